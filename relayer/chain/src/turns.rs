@@ -5,7 +5,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use tokio::sync::{Semaphore, SemaphorePermit};
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep_until};
 
 /// Questions that a node has at once, not counting those that can't wait; no more than it takes a second, if it has a limit.
 const AT_ONCE: u32 = 16;
@@ -16,7 +16,7 @@ const SPARE_PERCENT: u32 = 20;
 #[derive(Debug)]
 pub(super) struct Turns {
     slots: Semaphore,
-    pace: Option<Mutex<Pace>>,
+    pace: Option<Pace>,
 }
 
 /// How requests are spread where a node has a limit.
@@ -24,23 +24,34 @@ pub(super) struct Turns {
 struct Pace {
     /// From one to the next.
     apart: Duration,
-    next: Instant,
+    /// When the next may leave.
+    next: Mutex<Instant>,
 }
 
 impl Pace {
-    fn of(most_a_second: NonZeroU32, now: Instant) -> Self {
+    fn of(most_a_second: NonZeroU32) -> Self {
         let even = Duration::from_secs(1) / most_a_second.get();
         Self {
             apart: even.saturating_add(even / 100 * SPARE_PERCENT),
-            next: now,
+            next: Mutex::new(Instant::now()),
         }
     }
 
-    /// When a request may leave that would do so now.
-    fn take(&mut self, now: Instant) -> Instant {
-        let at = self.next.max(now);
-        self.next = at + self.apart;
-        at
+    /// Waits until a request may leave, and gives the instant at which it does. The next is counted from there, so that those
+    /// that were held up together don't leave together. Nobody has a place in a queue, which one that is put aside would keep.
+    async fn leave(&self) -> Instant {
+        loop {
+            let until = {
+                let mut next = self.next.lock().unwrap_or_else(PoisonError::into_inner);
+                let now = Instant::now();
+                if *next <= now {
+                    *next = now + self.apart;
+                    return now;
+                }
+                *next
+            };
+            sleep_until(until).await;
+        }
     }
 }
 
@@ -48,10 +59,9 @@ impl Turns {
     /// The turns at a node that takes so many requests a second, or any number.
     pub(super) fn at(most_a_second: Option<NonZeroU32>) -> Self {
         let at_once = most_a_second.map_or(AT_ONCE, |most| most.get().min(AT_ONCE));
-        let pace = most_a_second.map(|most| Pace::of(most, Instant::now()));
         Self {
             slots: Semaphore::new(usize::try_from(at_once).unwrap_or(1)),
-            pace: pace.map(Mutex::new),
+            pace: most_a_second.map(Pace::of),
         }
     }
 
@@ -65,11 +75,7 @@ impl Turns {
     /// Waits until the node takes another request: every single one has to.
     pub(super) async fn go(&self) {
         if let Some(pace) = &self.pace {
-            let at = {
-                let mut pace = pace.lock().unwrap_or_else(PoisonError::into_inner);
-                pace.take(Instant::now())
-            };
-            tokio::time::sleep_until(at).await;
+            pace.leave().await;
         }
     }
 }
@@ -77,6 +83,7 @@ impl Turns {
 #[cfg(test)]
 mod tests {
     use futures::FutureExt;
+    use futures::future::join_all;
 
     use super::*;
 
@@ -94,17 +101,22 @@ mod tests {
         }
     }
 
-    #[test]
-    fn a_node_never_gets_more_a_second_than_it_takes() {
-        let start = Instant::now();
-        let mut pace = Pace::of(NonZeroU32::new(5).unwrap(), start);
-        // fifty at once, and one after a pause
-        let mut asked: Vec<Instant> = (0..50).map(|_| pace.take(start)).collect();
-        assert!(asked[49] - start < Duration::from_secs(12));
-        asked.push(pace.take(start + Duration::from_secs(60)));
-        for (first, sixth) in asked.iter().zip(asked.iter().skip(5)) {
-            assert!(*sixth - *first > Duration::from_secs(1));
+    #[tokio::test]
+    async fn a_node_never_gets_more_a_second_than_it_takes() {
+        let pace = Pace::of(NonZeroU32::new(1_000).unwrap());
+        pace.leave().await;
+        let mut put_aside = Box::pin(pace.leave());
+        assert!(put_aside.as_mut().now_or_never().is_none());
+        let all = join_all((0..50).map(|_| pace.leave()));
+        let busy = async {
+            // a machine that is held up lets nobody leave meanwhile
+            std::thread::sleep(Duration::from_millis(10));
+        };
+        let (mut left, ()) = tokio::join!(all, busy);
+        left.push(put_aside.await);
+        left.sort_unstable();
+        for pair in left.windows(2) {
+            assert!(pair[1] - pair[0] >= Duration::from_micros(1_200));
         }
-        assert_eq!(asked[50], start + Duration::from_secs(60));
     }
 }

@@ -8,7 +8,7 @@ use crate::planner::Scene;
 use crate::{Assessment, Ballot, Duty, Group, Proposal, Refused, WaitingBallot, assess_with};
 
 /// Ballots carried at once: as many as take about a tenth of a usual block's gas.
-pub const MAX_CARRIED: usize = 500;
+pub const MAX_CARRIED: usize = 600;
 
 /// The ballots that wait for one proposal, sorted by what can become of them.
 #[derive(Default)]

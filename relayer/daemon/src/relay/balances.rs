@@ -46,23 +46,33 @@ pub(super) async fn watch(context: Context, stop: CancellationToken) -> Result<(
                     Err(error) => debug!(%error, "what gas costs is not known"),
                 }
             }
-            for address in context.accounts.payers().to_look_at(AT_ONCE) {
-                look(&context, &address).await;
+            let payers = context.accounts.payers();
+            let mut any_failed = false;
+            for address in payers.to_look_at(AT_ONCE) {
+                any_failed |= !look(&context, &address).await;
             }
-            context.clock.sleep(PAUSE).await;
+            // at a start all are asked about without a pause
+            if any_failed || payers.are_known() {
+                context.clock.sleep(PAUSE).await;
+            }
         }
     };
     stop.run_until_cancelled(watching).await;
     Ok(())
 }
 
-async fn look(context: &Context, address: &str) {
+/// Asks what an account has. Says whether that is known now.
+async fn look(context: &Context, address: &str) -> bool {
     let denom = context.accounts.denom();
     match context.client.balance(address, denom).await {
         Ok(amount) => {
             context.accounts.payers().has(address, amount);
             context.metrics.balance(address, denom, amount);
+            true
         }
-        Err(error) => debug!(address, %error, "what the account has left is not known"),
+        Err(error) => {
+            debug!(address, %error, "what the account has left is not known");
+            false
+        }
     }
 }

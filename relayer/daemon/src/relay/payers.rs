@@ -59,6 +59,12 @@ impl Payers {
             .collect()
     }
 
+    /// Whether it is known of all what they have.
+    pub(super) fn are_known(&self) -> bool {
+        let state = self.state();
+        state.purses.values().all(|purse| purse.balance.is_some())
+    }
+
     /// What an account has.
     pub(super) fn has(&self, address: &str, amount: u128) {
         if let Some(purse) = self.state().purses.get_mut(address) {
@@ -151,8 +157,9 @@ mod tests {
         let payers = Payers::default();
         payers.add("a");
         let price = "0.01ustake".parse().unwrap();
-        assert!(payers.short(&price).is_empty(), "it is not known yet");
+        assert!(payers.short(&price).is_empty() && !payers.are_known());
         payers.has("a", 4_999);
+        assert!(payers.are_known());
         let short = payers.short(&price);
         let words = "account a has 4999ustake, and a vote takes 5000ustake";
         assert!(short[0].contains(words), "{short:?}");

@@ -12,7 +12,7 @@ use crate::relay::unread::Look;
 
 /// Waiting ballots of one proposal that planning looks at: more than go into one batch, so that it is known whether
 /// some are left behind.
-const MAX_WAITING: u32 = 550;
+const MAX_WAITING: u32 = 650;
 const _: () = assert!(MAX_WAITING as usize > MAX_CARRIED);
 /// Questions about waiting ballots that are asked at once.
 const AT_ONCE: usize = 16;

@@ -100,6 +100,7 @@ fn config(folder: &Path, task: Task) -> Result<Config, Failure> {
         requests_per_second: task.requests_per_second,
         poll_interval: task.poll_interval,
         groups: groups.collect(),
+        carrier: Some(key.clone()),
         ..Config::inside(&[task.node], folder, fees)?
     };
     // a few members vote as often as many do elsewhere

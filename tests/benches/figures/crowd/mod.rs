@@ -12,7 +12,7 @@ use folkmoot_rules::Choice;
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
-use tokio::time::{MissedTickBehavior, interval, sleep};
+use tokio::time::{MissedTickBehavior, interval, sleep, timeout};
 
 use crate::common::{Failure, digits, say, yes};
 use crate::process::{Process, Task, seal};
@@ -26,6 +26,8 @@ const LANES: u32 = 20;
 const CALM: Duration = Duration::from_secs(60);
 /// From one question of the assembly to the next.
 const PACE: Duration = Duration::from_secs(2);
+/// A question or a vote that takes longer does not come any more.
+const PATIENCE: Duration = Duration::from_secs(60);
 /// What the relayer may grow by in the crowd, in MB.
 const GROWTH: u64 = 16;
 /// How much later a vote may be above than without the crowd.
@@ -59,6 +61,7 @@ pub async fn measure(storm: Duration) -> Result<(), Failure> {
     let from_requests = relayer.node_requests().await?;
     let calm = live(&town, &relayer, CALM).await?;
     let calm_requests = relayer.node_requests().await? - from_requests;
+    calm.tell("members alone");
 
     let (crowd, answered) = crowd(&relayer, garbage);
     // its connections take their memory before it is looked at
@@ -73,7 +76,6 @@ pub async fn measure(storm: Duration) -> Result<(), Failure> {
     let requests = relayer.node_requests().await? - from_requests;
     drop(crowd);
 
-    calm.tell("members alone");
     stormy.tell("in the crowd");
     say(&format!(
         "{rate:.0} requests of the crowd answered a second for {seconds:.0} s; the relayer's memory {} MB before, {} MB after; \
@@ -116,7 +118,7 @@ async fn live(town: &Town, relayer: &Process, so_long: Duration) -> Result<Seen,
     let (begun, mut pace) = (Instant::now(), interval(PACE));
     while begun.elapsed() < so_long {
         pace.tick().await;
-        let (above, mirror) = town.ask().await?;
+        let (above, mirror) = timeout(PATIENCE, town.ask()).await??;
         let url = format!("{}{}", relayer.api, ballots(&town.club, mirror.proposal.0));
         let mut deciding = Instant::now();
         for (nth, member) in town.members.iter().enumerate() {
@@ -132,7 +134,7 @@ async fn live(town: &Town, relayer: &Process, so_long: Duration) -> Result<Seen,
             }
             seen.answers.push(deciding.elapsed());
         }
-        town.answered(above).await?;
+        timeout(PATIENCE, town.answered(above)).await??;
         seen.roll_ups.push(deciding.elapsed());
     }
     Ok(seen)

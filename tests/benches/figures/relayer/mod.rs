@@ -51,13 +51,13 @@ pub async fn measure_town() -> Result<(), Failure> {
     tell_start("cold", &relayer, &far)?;
 
     wait_for_blocks(&near, 5).await?;
-    let before = sum(&far);
-    wait_for_blocks(&near, IDLE_BLOCKS).await?;
-    let idle = (sum(&far) - before) as f64 / IDLE_BLOCKS as f64;
-    say(&format!("requests an idle block: {idle:.1}"));
+    let idle = tell_idle(&near, &far).await?;
 
-    let mirrors = ask_all(&mut town, &near).await?;
-    roll_up(&mut town, &near, &far, &mirrors, idle).await?;
+    // the first time each account has to be asked for its number
+    for round in 1..=2 {
+        let mirrors = ask_all(&mut town, &near, round).await?;
+        roll_up(&mut town, &near, &far, &mirrors, idle).await?;
+    }
     let (memory, most) = relayer.memory()?;
     say(&format!("memory: {memory} MB, at most {most} MB"));
     say(&format!("{}", relayer.health().await?));
@@ -82,6 +82,25 @@ fn tell_start(how: &str, relayer: &Process, far: &Proxy) -> Result<(), Failure> 
     Ok(())
 }
 
+/// Tells what is asked in a block in which nothing happens, and gives the number of requests.
+async fn tell_idle(near: &Client, far: &Proxy) -> Result<f64, Failure> {
+    let before = far.requests();
+    wait_for_blocks(near, IDLE_BLOCKS).await?;
+    let mut idle = 0.0;
+    let mut told = Vec::new();
+    for (method, after) in far.requests() {
+        let count = after - before.get(&method).copied().unwrap_or_default();
+        let a_block = count as f64 / IDLE_BLOCKS as f64;
+        idle += a_block;
+        told.push(format!("{method} {a_block:.1}"));
+    }
+    say(&format!(
+        "requests an idle block: {idle:.1}: {}",
+        told.join(", ")
+    ));
+    Ok(idle)
+}
+
 /// All requests that have come.
 fn sum(far: &Proxy) -> u64 {
     far.requests().values().sum()
@@ -98,8 +117,13 @@ async fn wait_for_blocks(near: &Client, blocks: u64) -> Result<u64, Failure> {
     }
 }
 
-/// One group of each joint venture proposes something there, and the relayer asks all of them. Gives their proposals.
-async fn ask_all(town: &mut Town, near: &Client) -> Result<Vec<(String, ProposalId)>, Failure> {
+/// One group of each joint venture proposes something there, and the relayer asks all of them. Gives their proposals. Before
+/// the first round each group has decided once: to join.
+async fn ask_all(
+    town: &mut Town,
+    near: &Client,
+    round: u64,
+) -> Result<Vec<(String, ProposalId)>, Failure> {
     let above = town.joint.clone();
     let first = town.groups.iter().step_by(MEMBERS).cloned();
     let upstream = |group: &String| Action::ProposeUpstream {
@@ -113,10 +137,10 @@ async fn ask_all(town: &mut Town, near: &Client) -> Result<Vec<(String, Proposal
     };
     let decisions = first.zip(above.iter().map(upstream)).collect();
     let begun = near.status().await?.height;
-    town.decide(near, ProposalId(2), decisions).await?;
+    town.decide(near, ProposalId(2 * round), decisions).await?;
     for group in &above {
         let query = QueryMsg::ProposalView {
-            proposal: ProposalId(1),
+            proposal: ProposalId(round),
         };
         loop {
             let view: Result<ProposalView, _> = near.smart(group, &query).await;
@@ -131,8 +155,8 @@ async fn ask_all(town: &mut Town, near: &Client) -> Result<Vec<(String, Proposal
         "{JOINT} joint proposals opened, and all groups asked, in {blocks} blocks"
     ));
     let mirrors = town.groups.iter().enumerate().map(|(place, group)| {
-        let own = if place % MEMBERS == 0 { 3 } else { 2 };
-        (group.clone(), ProposalId(own))
+        let own = if place % MEMBERS == 0 { round } else { 0 };
+        (group.clone(), ProposalId(own + round + 1))
     });
     Ok(mirrors.collect())
 }

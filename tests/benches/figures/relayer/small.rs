@@ -7,14 +7,12 @@ use folkmoot_chain::Client;
 use folkmoot_rules::ProposalId;
 
 use super::town::Town;
-use super::{BLOCK, DISTANCE, POLL, sum, tell_start, wait_for_blocks};
+use super::{BLOCK, DISTANCE, POLL, sum, tell_idle, tell_start, wait_for_blocks};
 use crate::ballots::{carry, sign};
 use crate::common::{Failure, say};
 use crate::process::{Process, Task, seal};
 
 const MOST_A_SECOND: NonZeroU32 = NonZeroU32::new(5).expect("it is not 0");
-/// Blocks in which nothing happens: whoever asks too much is refused in one of them.
-const IDLE_BLOCKS: u64 = 10;
 
 pub async fn measure() -> Result<(), Failure> {
     let folder = tempfile::tempdir()?;
@@ -44,7 +42,8 @@ pub async fn measure() -> Result<(), Failure> {
         let (_, _, blocks) = carry(&relayer.api, &near, group, proposal, ballots).await?;
         counted.push(blocks);
     }
-    wait_for_blocks(&near, IDLE_BLOCKS).await?;
+    // whoever asks too much is refused in one of them
+    tell_idle(&near, &far).await?;
     say(&format!(
         "a node that takes {MOST_A_SECOND} requests a second refused {} of {}; ballots were counted so many blocks after their receipts: {counted:?}",
         far.spoilt(),

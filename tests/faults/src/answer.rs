@@ -5,6 +5,7 @@ use std::sync::{Mutex, PoisonError};
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use cosmos_sdk_proto::cosmos::tx::v1beta1::SimulateResponse;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::QuerySmartContractStateResponse;
 use prost::Message;
 use serde_json::{Map, Value, json};
@@ -14,6 +15,8 @@ use crate::Fault;
 use crate::call::{Answer, Call, Node};
 use crate::heights::{Heights, number, real_height};
 
+/// Where the application is asked for a simulation.
+const SIMULATE: &str = "/cosmos.tx.v1beta1.Service/Simulate";
 /// A name that no version of any contract has.
 const UNKNOWN_FIELD: &str = "not_known_to_anybody_yet";
 
@@ -87,6 +90,9 @@ pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Cal
         Fault::Exchanged => {
             let answer = call.ask(node).await;
             answer.map(|result| told(result, |told| *told = json!({"count": 1})))
+        }
+        Fault::Underestimated if call.params.get("path") == Some(&SIMULATE.into()) => {
+            call.ask(node).await.map(underestimated)
         }
         Fault::Swallowed => swallowed(node, call).await,
         other => of_the_chain(node, kept, other, call).await,
@@ -170,22 +176,34 @@ async fn refused(node: &Node, call: &Call, code: u32, log: &str) -> Answer {
     }}))
 }
 
+/// Changes what the application answers, if it is such a message.
+fn answered<M: Message + Default>(result: &mut Value, change: impl FnOnce(&mut M)) {
+    let value = &mut result["response"]["value"];
+    let bytes = value
+        .as_str()
+        .and_then(|text| BASE64_STANDARD.decode(text).ok());
+    if let Some(mut answer) = bytes.and_then(|bytes| M::decode(&*bytes).ok()) {
+        change(&mut answer);
+        *value = BASE64_STANDARD.encode(answer.encode_to_vec()).into();
+    }
+}
+
 /// Changes what a contract tells.
 fn told(result: &mut Value, change: impl FnOnce(&mut Value)) {
-    let value = &mut result["response"]["value"];
-    let bytes = BASE64_STANDARD.decode(value.as_str().unwrap_or_default());
-    let answer = bytes
-        .ok()
-        .and_then(|bytes| QuerySmartContractStateResponse::decode(&*bytes).ok());
-    let Some(mut answer) = answer else {
-        return;
-    };
-    let Ok(mut told) = serde_json::from_slice::<Value>(&answer.data) else {
-        return;
-    };
-    change(&mut told);
-    answer.data = told.to_string().into_bytes();
-    *value = BASE64_STANDARD.encode(answer.encode_to_vec()).into();
+    answered(result, |answer: &mut QuerySmartContractStateResponse| {
+        if let Ok(mut told) = serde_json::from_slice::<Value>(&answer.data) {
+            change(&mut told);
+            answer.data = told.to_string().into_bytes();
+        }
+    });
+}
+
+fn underestimated(result: &mut Value) {
+    answered(result, |answer: &mut SimulateResponse| {
+        if let Some(gas) = &mut answer.gas_info {
+            gas.gas_used /= 2;
+        }
+    });
 }
 
 /// The objects in an answer: itself, or the entries of a list.

@@ -63,6 +63,9 @@ pub enum Fault {
     },
     /// An address whose contract was exchanged for one of another trade. Its answers are of a form that nobody here knows.
     Exchanged,
+    /// A chain whose state changes between a simulation and the block. Simulations tell half of the gas, so a transaction
+    /// that goes by them is in a block, paid for, and out of gas.
+    Underestimated,
 
     /// A node that is some blocks behind the others, steadily, as one of several behind a balancer is (cosmos/relayer#1401).
     /// Every answer is that of a chain so much shorter; transactions pass, since mempools gossip.

@@ -158,9 +158,11 @@ impl Fault {
             | Self::Html
             | Self::ErrorBody
             | Self::OtherJson => true,
-            Self::Refused { .. } | Self::Newer | Self::Unheard { .. } | Self::Exchanged => {
-                method == "abci_query"
-            }
+            Self::Refused { .. }
+            | Self::Newer
+            | Self::Unheard { .. }
+            | Self::Exchanged
+            | Self::Underestimated => method == "abci_query",
             Self::Behind { .. } | Self::CatchingUp { .. } | Self::Rollback { .. } => is_of_blocks,
             Self::Stalled { .. } => is_of_blocks || is_broadcast || method == "websocket",
             Self::OtherChain { .. } => matches!(method, "status" | "block" | "header"),

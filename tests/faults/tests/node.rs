@@ -47,6 +47,7 @@ on_both! {
     chance_is_the_same_from_the_same_seed => gateway;
     a_refusal_has_its_code_and_text => application;
     a_transaction_is_swallowed => application;
+    a_simulation_tells_too_little_gas => application;
     a_node_behind_answers_as_a_shorter_chain => chain;
     a_node_that_catches_up_says_so => chain;
     a_stalled_node_stays_where_it_is => chain;

@@ -3,6 +3,7 @@
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use conformance::draft::{Draft, Person};
+use cosmrs::proto::cosmos::tx::v1beta1::{SimulateRequest, SimulateResponse};
 use cosmrs::proto::cosmwasm::wasm::v1::{
     MsgInstantiateContract, QuerySmartContractStateRequest, QuerySmartContractStateResponse,
 };
@@ -27,6 +28,25 @@ pub async fn a_refusal_has_its_code_and_text(stage: &Stage) {
     assert!(height(&answer["height"]) >= real);
     stage.proxy.clear();
     assert_eq!(stage.see("abci_query", &query).await["response"]["code"], 0);
+}
+
+pub async fn a_simulation_tells_too_little_gas(stage: &Stage) {
+    let request = SimulateRequest {
+        tx_bytes: stage.gift().await,
+        ..SimulateRequest::default()
+    };
+    let data = hex::encode(request.encode_to_vec());
+    let query = json!({"path": "/cosmos.tx.v1beta1.Service/Simulate", "data": data});
+    let gas = async || {
+        let answer = stage.see("abci_query", &query).await;
+        let value = BASE64_STANDARD.decode(answer["response"]["value"].as_str().unwrap());
+        let answer = SimulateResponse::decode(value.unwrap().as_slice()).unwrap();
+        answer.gas_info.unwrap().gas_used
+    };
+    let real = gas().await;
+    stage.proxy.set(Fault::Underestimated);
+    let percent = gas().await * 100 / real;
+    assert!((45..=55).contains(&percent), "{percent} % of {real}");
 }
 
 pub async fn a_transaction_is_swallowed(stage: &Stage) {

@@ -8,6 +8,9 @@ use tendermint_rpc::endpoint::block_results;
 
 use super::{BlockView, ChainError, Event, Status, TxHash, TxResult};
 
+/// What the node of the embedded chain calls itself.
+const EMBEDDED: &str = "folkmoot-localnet";
+
 /// The wire has signed numbers where none is ever below 0: times since 1970, gas (-1 is "no limit" in a simulation).
 fn unsigned(value: i64) -> u64 {
     u64::try_from(value).unwrap_or(0)
@@ -20,6 +23,7 @@ pub(super) fn status(answer: &endpoint::status::Response) -> Status {
         hash: answer.sync_info.latest_block_hash.to_string(),
         time: unsigned(answer.sync_info.latest_block_time.unix_timestamp()),
         catching_up: answer.sync_info.catching_up,
+        is_embedded: answer.node_info.moniker.as_ref() == EMBEDDED,
     }
 }
 

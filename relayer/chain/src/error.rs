@@ -34,7 +34,7 @@ impl Refusal {
     }
 
     /// The message of the transaction that the refusal is about, if it says so.
-    pub(super) fn message(&self) -> Option<usize> {
+    pub fn message(&self) -> Option<usize> {
         let (_, rest) = self
             .log
             .split_once("failed to execute message; message index: ")?;
@@ -154,6 +154,11 @@ impl ChainError {
                 | Self::NoNode { .. }
                 | Self::OtherChain { .. }
         )
+    }
+
+    /// Whether a block that was asked for is there and can't be had: thrown away, or such that nobody can read it.
+    pub fn is_block_gone(&self) -> bool {
+        matches!(self, Self::Pruned { .. } | Self::Decode { .. })
     }
 
     /// Whether the node has too many requests.

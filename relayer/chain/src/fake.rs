@@ -343,6 +343,7 @@ impl Node for FakeNode {
                 hash: format!("{height:064X}"),
                 time: 1_000 + height,
                 catching_up: false,
+                is_embedded: false,
             })
         })
     }

@@ -10,6 +10,7 @@ use cosmos_sdk_proto::cosmos::bank::v1beta1::{
 use cosmos_sdk_proto::cosmos::base::node::v1beta1::{ConfigRequest, ConfigResponse};
 use cosmos_sdk_proto::cosmos::base::query::v1beta1::{PageRequest, PageResponse};
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin;
+use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{QueryAllowanceRequest, QueryAllowanceResponse};
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     QueryCodeRequest, QueryCodeResponse, QueryCodesRequest, QueryCodesResponse,
     QueryContractInfoRequest, QueryContractInfoResponse, QueryContractsByCodeRequest,
@@ -162,6 +163,27 @@ impl Client {
         };
         let answer: QueryBalanceResponse = self.query(PATH, &request).await?;
         answer.balance.map_or(Ok(0), |coin| amount(PATH, &coin))
+    }
+
+    /// The allowance by which one account pays the fees of another; `None` if there is none.
+    pub async fn fee_allowance(
+        &self,
+        granter: &str,
+        grantee: &str,
+    ) -> Result<Option<Any>, ChainError> {
+        const PATH: &str = "/cosmos.feegrant.v1beta1.Query/Allowance";
+        let request = QueryAllowanceRequest {
+            granter: granter.to_owned(),
+            grantee: grantee.to_owned(),
+        };
+        match self
+            .query::<_, QueryAllowanceResponse>(PATH, &request)
+            .await
+        {
+            Ok(answer) => Ok(answer.allowance.and_then(|grant| grant.allowance)),
+            Err(ChainError::Refused { .. }) => Ok(None),
+            Err(error) => Err(error),
+        }
     }
 
     /// All that an address has, by denomination.

@@ -20,6 +20,8 @@ pub struct Status {
     pub time: u64,
     /// Whether the node still catches up with its chain, so that it knows of the past only.
     pub catching_up: bool,
+    /// Whether it is the embedded chain, which may make blocks only when it is sent something. Real ones never rest.
+    pub is_embedded: bool,
 }
 
 /// An account's numbers, which a signature covers.

@@ -198,7 +198,7 @@ fn chain(status: Option<&Status>, now: &Heartbeat, clock: u64) -> Part {
     if let Some(SetBack { from, to, .. }) = now.set_back.as_ref().filter(recent) {
         return Part::ill(format!(
             "the chain was set back or begun anew: it had been read up to height {from} and was found at {to}; the groups \
-             were read anew, and ballots that were carried in lost blocks have to be handed in again"
+             were read anew, and what has a receipt is carried again; tell members who voted by transaction to look"
         ));
     }
     if let Some((idle, interval)) = now.trail.stands_still(clock) {
@@ -231,6 +231,7 @@ mod tests {
             hash: String::new(),
             time: 0,
             catching_up: false,
+            is_embedded: false,
         }
     }
 

@@ -25,9 +25,11 @@ mod relay {
     mod orders;
     mod peers;
     mod people;
+    mod porter;
     mod promises;
     mod questions;
     mod restarts;
+    mod set_back;
     mod steering;
     mod venture;
     mod wallets;

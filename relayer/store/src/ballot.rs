@@ -134,7 +134,7 @@ pub struct Ballot {
     pub payload: serde_json::Value,
     /// What became of it.
     pub state: BallotState,
-    /// What the group said to it.
+    /// What the group said to it; of one that waits, what it said before the chain was set back.
     pub result: Option<String>,
     /// The last transaction signed to carry it.
     pub tx: Option<SignedTx>,
@@ -233,6 +233,10 @@ pub trait BallotRepository: Send {
 
     /// refused → received, for one that never left: what stood in its way is gone.
     async fn reopen(&mut self, receipt: &ReceiptId, now: u64) -> Result<(), StoreError>;
+
+    /// carried → received, after the chain was set back to this height and time: for all that have not expired, or whose
+    /// transaction may have been in a later block. Says how many.
+    async fn set_back(&mut self, height: u64, time: u64) -> Result<u64, StoreError>;
 
     /// Ballots in pages.
     async fn list(

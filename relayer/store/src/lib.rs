@@ -34,7 +34,7 @@ pub use group::{Group, GroupRepository};
 pub use lock::Lock;
 pub use order::{NewOrder, Order as SignedOrder, OrderRepository};
 pub use page::{MAX_PAGE, Order, Page, PageRequest};
-pub use payment::{Payment, PaymentRepository, Spent};
+pub use payment::{DAY, Payment, PaymentRepository, Spent};
 pub use repository::{Repository, SignedTx, Store};
 pub use skip::SkipRepository;
 pub use sqlite::SqliteStore;

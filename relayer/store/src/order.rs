@@ -63,7 +63,8 @@ pub trait OrderRepository: Send {
     /// Orders that wait behind this mark, in the order of arrival. The first mark is 0.
     async fn waiting(&mut self, after: i64, limit: u32) -> Result<Vec<Order>, StoreError>;
 
-    /// Writes down the signed transaction that carries these; to be saved before it is sent.
+    /// Writes down the signed transaction that carries these; to be saved before it is sent. The place that is kept with
+    /// each is its own among them, by which the group tells what became of it.
     async fn signed(
         &mut self,
         receipts: &[ReceiptId],
@@ -79,6 +80,9 @@ pub trait OrderRepository: Send {
         result: &str,
         now: u64,
     ) -> Result<(), StoreError>;
+
+    /// As [`crate::BallotRepository::set_back`].
+    async fn set_back(&mut self, height: u64, time: u64) -> Result<u64, StoreError>;
 
     /// Forgets orders that were carried or refused before `before`, at most so many. Says how many.
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError>;

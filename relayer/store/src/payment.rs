@@ -43,6 +43,9 @@ pub trait PaymentRepository: Send {
     /// Writes down a fee that is signed for; to be saved before the transaction is sent.
     async fn signed(&mut self, payment: &Payment, now: u64) -> Result<(), StoreError>;
 
+    /// What is signed for a group in one transaction, and not paid yet.
+    async fn signed_in(&mut self, hash: &str, group: &str) -> Result<u128, StoreError>;
+
     /// The transaction is in a block, so its fee is paid. Gives what it is for at the first call, and nothing after that.
     async fn paid(&mut self, hash: &str, now: u64) -> Result<Vec<Payment>, StoreError>;
 

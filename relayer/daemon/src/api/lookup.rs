@@ -45,11 +45,6 @@ async fn first_roll(shared: &Shared, group: &str) -> Result<Arc<Roll>, Problem> 
     Ok(shared.recent.ask(height, question, roll).await?)
 }
 
-/// Whether a group has a proposal of this number, as far as can be told without asking.
-pub(super) fn may_have(roll: &Roll, proposal: ProposalId) -> bool {
-    proposal.0 <= roll.newest.0.saturating_add(AHEAD)
-}
-
 /// A proposal of a followed group.
 pub(super) async fn proposal(
     shared: &Shared,
@@ -57,6 +52,27 @@ pub(super) async fn proposal(
     group: &str,
     proposal: ProposalId,
 ) -> Result<ProposalView, Problem> {
+    let unknown = || {
+        let detail = format!("group {group} has no proposal {proposal}");
+        missing("proposal-unknown", "No such proposal", detail).with("proposal", proposal.0)
+    };
+    if proposal.0 > roll.newest.0.saturating_add(AHEAD) {
+        return Err(unknown());
+    }
+    // numbers have no gaps: the first that is missing answers for all behind it
+    for before in roll.newest.0.saturating_add(1)..proposal.0 {
+        view(shared, group, ProposalId(before))
+            .await?
+            .ok_or_else(unknown)?;
+    }
+    view(shared, group, proposal).await?.ok_or_else(unknown)
+}
+
+async fn view(
+    shared: &Shared,
+    group: &str,
+    proposal: ProposalId,
+) -> Result<Option<ProposalView>, ChainError> {
     let view = async {
         match shared.context.contract(group).proposal(proposal).await {
             Ok(view) => Ok(Some(view)),
@@ -66,14 +82,7 @@ pub(super) async fn proposal(
     };
     let question = format!("proposal {group}/{proposal}");
     let height = shared.context.pulse.moment().next_height;
-    let view = match may_have(roll, proposal) {
-        true => shared.recent.ask(height, question, view).await?,
-        false => None,
-    };
-    view.ok_or_else(|| {
-        let detail = format!("group {group} has no proposal {proposal}");
-        missing("proposal-unknown", "No such proposal", detail).with("proposal", proposal.0)
-    })
+    shared.recent.ask(height, question, view).await
 }
 
 fn missing(slug: &str, title: &'static str, detail: String) -> Problem {

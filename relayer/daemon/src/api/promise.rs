@@ -2,6 +2,7 @@
 
 use axum::http::StatusCode;
 use folkmoot_chain::Node;
+use folkmoot_store::DAY;
 
 use super::{Problem, Shared};
 
@@ -9,9 +10,16 @@ use super::{Problem, Shared};
 const GAS: u64 = 400_000;
 /// Blocks that are left at least until time is over: one to see it, one to carry it, one to spare.
 const MIN_BLOCKS: u64 = 3;
+/// Seconds of a new day within which what waited for its budget is carried.
+const AFTER_MIDNIGHT: u64 = 300;
 
-/// Checks that an account here carries for the group, and can pay.
-pub(super) async fn check_payer(shared: &Shared, group: &str) -> Result<(), Problem> {
+/// Checks that an account here carries for the group, and can pay for this kind of duty before a time.
+pub(super) async fn check_payer(
+    shared: &Shared,
+    group: &str,
+    kind: &str,
+    until: u64,
+) -> Result<(), Problem> {
     let context = &shared.context;
     let Ok(writer) = context.any_writer(group) else {
         let detail = format!(
@@ -20,8 +28,41 @@ pub(super) async fn check_payer(shared: &Shared, group: &str) -> Result<(), Prob
         let title = "Nothing is carried for this group here";
         return Err(unavailable("no-carrier", title, detail).with("group", group));
     };
-    let (client, address) = (&context.client, writer.address());
-    let (denom, needed) = (context.accounts.denom(), context.accounts.fee(GAS));
+    let price = context.accounts.prices().current();
+    let price = price.map_err(|too_dear| cannot_pay(too_dear.to_string()))?;
+    let fee = price.fee(GAS);
+    let payer = payer_of(shared, writer.address()).await?;
+    check_balance(shared, group, payer, fee).await?;
+    check_budget(shared, group, kind, fee, until).await
+}
+
+/// Who pays an account's fees.
+async fn payer_of<'a>(shared: &'a Shared, address: &'a str) -> Result<&'a str, Problem> {
+    let Some(granter) = shared.context.accounts.granter_of(address) else {
+        return Ok(address);
+    };
+    let height = shared.context.pulse.moment().next_height;
+    let allowance = shared.context.client.fee_allowance(granter, address);
+    match shared
+        .recent
+        .ask(height, format!("allowance {address}"), allowance)
+        .await?
+    {
+        Some(_) => Ok(granter),
+        None => {
+            let detail = format!("account {address} has no fee grant from {granter}");
+            Err(cannot_pay(detail).with("account", address))
+        }
+    }
+}
+
+async fn check_balance(
+    shared: &Shared,
+    group: &str,
+    address: &str,
+    needed: u128,
+) -> Result<(), Problem> {
+    let (client, denom) = (&shared.context.client, shared.context.accounts.denom());
     let height = shared.context.pulse.moment().next_height;
     let balance = async {
         match needed {
@@ -30,25 +71,59 @@ pub(super) async fn check_payer(shared: &Shared, group: &str) -> Result<(), Prob
             _ => client.balance(address, denom).await,
         }
     };
-    let question = format!("balance {address}");
+    let question = format!("balance {address} for {needed}");
     let balance = shared.recent.ask(height, question, balance).await?;
     if balance >= needed.max(1) {
         return Ok(());
     }
     let detail = format!(
-        "account {address}, which carries for group {group}, can't pay for it: it has {balance}{denom} and needs {needed}{denom}"
+        "account {address}, which pays for group {group}, has {balance}{denom} and needs {needed}{denom}"
     );
-    let title = "The relayer's account is empty";
-    Err(unavailable("cannot-pay", title, detail).with("account", address))
+    Err(cannot_pay(detail).with("account", address))
 }
 
-/// Checks that some blocks are left until this time, which is later than now.
+/// What can wait until tomorrow has tomorrow's budget.
+async fn check_budget(
+    shared: &Shared,
+    group: &str,
+    kind: &str,
+    fee: u128,
+    until: u64,
+) -> Result<(), Problem> {
+    let context = &shared.context;
+    let clock = context.clock.now();
+    let left = until.saturating_sub(context.pulse.chain_time());
+    let mut spent = 0;
+    if left <= (DAY - clock % DAY).saturating_add(AFTER_MIDNIGHT) {
+        let mut store = context.store.read().await?;
+        spent = store.payments().on_day(group, clock).await?;
+        store.cancel().await?;
+    }
+    let refusal = context.over_budget(group, kind, spent, fee);
+    refusal.map_or(Ok(()), |detail| Err(cannot_pay(detail)))
+}
+
+/// Checks that some blocks are left until this time, which is later than now: also if other relayers come first, and are gone.
 pub(super) fn check_margin(shared: &Shared, until: u64) -> Result<(), Problem> {
-    let now = shared.context.pulse.moment();
-    let needed = now.block_time.saturating_mul(MIN_BLOCKS);
+    let context = &shared.context;
+    let now = context.pulse.moment();
+    let blocks = MIN_BLOCKS.saturating_add(context.peers.longest_wait());
+    let needed = now.block_time.saturating_mul(blocks);
     let left = until.saturating_sub(now.time);
     if left > needed {
-        return Ok(());
+        return match context.pulse.stands_still(context.clock.now()) {
+            Some(idle) if left.saturating_sub(idle) <= needed => {
+                let detail = format!(
+                    "the relayer has seen no block for {idle} seconds: by now it may be too late"
+                );
+                Err(unavailable(
+                    "node-gone",
+                    "The chain can't be asked just now",
+                    detail,
+                ))
+            }
+            _ => Ok(()),
+        };
     }
     let detail = format!(
         "{left} seconds are left until {until}, and it takes up to {needed} to carry it: it might come too late"
@@ -57,6 +132,10 @@ pub(super) fn check_margin(shared: &Shared, until: u64) -> Result<(), Problem> {
     Err(Problem::new(status, "too-late", title, detail)
         .with("until", until)
         .with("now", now.time))
+}
+
+fn cannot_pay(detail: String) -> Problem {
+    unavailable("cannot-pay", "The relayer can't pay for it", detail)
 }
 
 fn unavailable(slug: &str, title: &'static str, detail: String) -> Problem {

@@ -77,7 +77,8 @@ pub(super) async fn show(
     Ok(Json(elsewhere.ok_or_else(unknown)?).into_response())
 }
 
-fn said(result: Option<&str>) -> (Option<u64>, Option<String>) {
+fn said(state: BallotState, result: Option<&str>) -> (Option<u64>, Option<String>) {
+    let result = result.filter(|_| state != BallotState::Received);
     match result.and_then(Said::of_text) {
         Some(Said::Cast { height, .. }) => (height, None),
         Some(Said::Refused { reason, height }) => (height, Some(reason)),
@@ -86,7 +87,7 @@ fn said(result: Option<&str>) -> (Option<u64>, Option<String>) {
 }
 
 fn of_order(order: SignedOrder) -> Receipt {
-    let (height, reason) = said(order.result.as_deref());
+    let (height, reason) = said(order.state, order.result.as_deref());
     Receipt {
         receipt: order.receipt,
         state: order.state,
@@ -103,7 +104,7 @@ fn of_order(order: SignedOrder) -> Receipt {
 }
 
 fn of_ballot(ballot: Ballot) -> Receipt {
-    let (height, reason) = said(ballot.result.as_deref());
+    let (height, reason) = said(ballot.state, ballot.result.as_deref());
     Receipt {
         receipt: ballot.receipt,
         state: ballot.state,

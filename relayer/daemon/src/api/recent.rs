@@ -3,17 +3,25 @@
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::future::Future;
+use std::num::NonZeroU32;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use folkmoot_chain::ChainError;
-use tokio::sync::OnceCell;
+use tokio::sync::{OnceCell, Semaphore};
+
+/// Questions of members and strangers that are under way at once: half of what a node gets.
+const AT_ONCE: u32 = 8;
 
 /// An answer of the node; whoever comes while it is asked waits for the same one.
 type Answer = Arc<OnceCell<Arc<dyn Any + Send + Sync>>>;
 
 /// The answers of one block. Cloning it shares them.
-#[derive(Clone, Default)]
-pub(crate) struct Recent(Arc<Mutex<Answers>>);
+#[derive(Clone)]
+pub(crate) struct Recent {
+    answers: Arc<Mutex<Answers>>,
+    /// A crowd queues here, and not at the node before the votes that go up.
+    room: Arc<Semaphore>,
+}
 
 #[derive(Default)]
 struct Answers {
@@ -22,6 +30,15 @@ struct Answers {
 }
 
 impl Recent {
+    /// For a node that takes so many requests a second, or any number.
+    pub(crate) fn new(most_a_second: Option<NonZeroU32>) -> Self {
+        let room = most_a_second.map_or(AT_ONCE, |most| (most.get() / 2).clamp(1, AT_ONCE));
+        Self {
+            answers: Arc::default(),
+            room: Arc::new(Semaphore::new(usize::try_from(room).unwrap_or(1))),
+        }
+    }
+
     /// The answer to a question as of a height, out of memory where it was given already. A question has one type of answer;
     /// a failure is remembered by nobody.
     pub(super) async fn ask<T: Clone + Send + Sync + 'static>(
@@ -34,6 +51,7 @@ impl Recent {
         let mut asked = None;
         let found = answer
             .get_or_try_init(|| async {
+                let _room = self.room.acquire().await;
                 let fresh = ask.await?;
                 asked = Some(fresh.clone());
                 Ok::<_, ChainError>(Arc::new(fresh) as Arc<dyn Any + Send + Sync>)
@@ -49,7 +67,7 @@ impl Recent {
     }
 
     fn answer(&self, height: u64, question: String) -> Answer {
-        let mut answers = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
         if answers.height != height {
             *answers = Answers {
                 height,
@@ -64,11 +82,27 @@ impl Recent {
 mod tests {
     use std::sync::atomic::{AtomicU32, Ordering};
 
+    use futures::FutureExt;
+    use futures::future::join_all;
+
     use super::*;
 
     #[tokio::test]
+    async fn a_crowd_leaves_half_of_the_node_to_others() {
+        let (recent, asked) = (Recent::new(NonZeroU32::new(5)), AtomicU32::new(0));
+        let crowd = (0..20).map(|nth| {
+            recent.ask::<()>(7, nth.to_string(), async {
+                asked.fetch_add(1, Ordering::SeqCst);
+                std::future::pending().await
+            })
+        });
+        assert!(join_all(crowd).now_or_never().is_none());
+        assert_eq!(asked.into_inner(), 2);
+    }
+
+    #[tokio::test]
     async fn a_question_is_asked_once_a_block_however_many_ask_it() {
-        let (recent, asked) = (Recent::default(), AtomicU32::new(0));
+        let (recent, asked) = (Recent::new(None), AtomicU32::new(0));
         let ask = async |height| {
             let answer = async {
                 tokio::task::yield_now().await;

@@ -26,6 +26,7 @@ pub use context::Context;
 pub(crate) use error::Toll;
 pub use error::{DutyError, Reason};
 pub use fault::{Faults, NoFaults, Point};
+pub(crate) use note::CARRY_ORDERS;
 pub(crate) use recover::recover;
 pub(crate) use results::{Said, settle, signers, stands_already};
 

@@ -8,8 +8,8 @@ use tracing::warn;
 
 use super::{Context, Point};
 
-/// The part of a group's budget, in per cent, that is kept for votes that go up.
-const FOR_VOTES: u128 = 20;
+/// What carrying orders is counted as, beside the kinds of duties.
+pub(crate) const CARRY_ORDERS: &str = "carry_orders";
 
 /// Writes a duty's transaction down, with the ballots that it carries and the fee that it pays; where the group's budget
 /// does not allow the fee the transaction doesn't leave.
@@ -79,12 +79,14 @@ impl Context {
         ticket: &Ticket,
     ) -> Result<Result<(), String>, StoreError> {
         let now = self.clock.now();
-        let spent = store.payments().on_day(group, now).await?;
+        let hash = ticket.hash.to_string();
+        let paid = store.payments().on_day(group, now).await?;
+        let spent = paid.saturating_add(store.payments().signed_in(&hash, group).await?);
         if let Some(reason) = self.over_budget(group, kind, spent, ticket.fee) {
             return Ok(Err(reason));
         }
         let payment = Payment {
-            hash: ticket.hash.to_string(),
+            hash,
             place: ticket.place,
             group: group.to_owned(),
             kind: kind.to_owned(),
@@ -96,18 +98,27 @@ impl Context {
         Ok(Ok(()))
     }
 
-    /// Why a fee is too much after what was spent today. The last part of a budget is for votes that go up.
-    fn over_budget(&self, group: &str, kind: &str, spent: u128, fee: u128) -> Option<String> {
+    /// Why a fee is too much after what was spent today. Orders, of which one seat can give many, leave something for ballots,
+    /// and everything leaves something for votes that go up.
+    pub(crate) fn over_budget(
+        &self,
+        group: &str,
+        kind: &str,
+        spent: u128,
+        fee: u128,
+    ) -> Option<String> {
         let budget = self.accounts.budget();
-        let room = match kind == Kind::RollUp.as_str() {
-            true => budget,
-            false => budget.saturating_sub(budget / 100 * FOR_VOTES),
+        let kept = match kind {
+            CARRY_ORDERS => 40,
+            _ if kind == Kind::RollUp.as_str() => 0,
+            _ => 20,
         };
+        let room = budget.saturating_sub(budget / 100 * kept);
         let denom = self.accounts.denom();
         (spent.saturating_add(fee) > room).then(|| {
             format!(
                 "{spent}{denom} were spent for group {group} today, and {fee}{denom} more are above its budget of \
-                 {budget}{denom} a day, of which {FOR_VOTES} % are for votes going up"
+                 {budget}{denom} a day, of which {kept} % are kept for what is more urgent"
             )
         })
     }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
-use folkmoot_chain::{ChainError, Fate, TxHash, TxResult, fate};
+use folkmoot_chain::{Fate, TxHash, TxResult, fate};
 use folkmoot_plan::Kind;
 use folkmoot_store::{Ballot, BallotFilter, BallotState, Duty, PageRequest, SignedTx};
 use tracing::{info, warn};
@@ -56,7 +56,8 @@ async fn look(context: &Context, duty: &Duty) -> Result<(), DutyError> {
                 false => Ok(()),
             }
         }
-        Ok(Fate::Pending | Fate::Lost) | Err(ChainError::Pruned { .. }) => Ok(()),
+        Ok(Fate::Pending | Fate::Lost) => Ok(()),
+        Err(error) if error.is_block_gone() => Ok(()),
         Err(error) => Err(error.into()),
     }
 }

@@ -111,20 +111,20 @@ pub(super) async fn on_chain(
     }
 }
 
-/// What the group's record says of a ballot that may have been carried: it was signed into a transaction before, or another
-/// relayer has it as well.
+/// What the group's record says of a ballot that may have been carried: it was signed into a transaction or counted before, or
+/// another relayer has it as well.
 pub(crate) async fn stands_already(
     context: &Context,
     contract: Contract<'_>,
     ballot: &Ballot,
 ) -> Result<Option<Said>, DutyError> {
-    match ballot.tx.is_some() || context.peers.has_any() {
+    match ballot.tx.is_some() || ballot.result.is_some() || context.peers.has_any() {
         true => stands(contract, ballot).await,
         false => Ok(None),
     }
 }
 
-/// Whether exactly this ballot stands in the group's record.
+/// Whether exactly this ballot stands in the group's record, or did.
 pub(super) async fn stands(
     contract: Contract<'_>,
     ballot: &Ballot,
@@ -136,13 +136,18 @@ pub(super) async fn stands(
         return Ok(None);
     };
     let found = contract.ballot(ProposalId(ballot.proposal), seat).await?;
+    // it was counted before the chain was set back, and the seat has changed it since
+    let was_changed = ballot.result.is_some()
+        && found
+            .as_ref()
+            .is_some_and(|found| found.revision > signed.revision);
     let same = found.is_some_and(|found| {
         found.revision == signed.revision
             && found.cast == Cast::Choice(signed.choice)
             && found.by == signers(&signed)
             && found.reason == signed.reason
     });
-    Ok(same.then_some(Said::Cast { seat, height: None }))
+    Ok((same || was_changed).then_some(Said::Cast { seat, height: None }))
 }
 
 /// Who signed a ballot, as the group records it.

@@ -63,28 +63,50 @@ impl Peers {
         Rota::new(Arc::clone(&self.addresses))
     }
 
-    /// Seconds for which an order is left to the relayers that come before this one.
-    pub(crate) fn leaves(&self, receipt: &str) -> u64 {
-        rota::seconds_left(&self.addresses, receipt)
+    /// Their addresses.
+    pub(crate) fn others(&self) -> &[String] {
+        &self.addresses.others
     }
 
-    /// Gives what was handed in at this path to all others, unless it came from one of them. One that is out of reach gets
-    /// it only if the member hands it in again.
+    /// Blocks for which something is left to them at most.
+    pub(crate) fn longest_wait(&self) -> u64 {
+        self.others().iter().map(|_| rota::BLOCKS).sum()
+    }
+
+    /// Whether those that come before this one have had their time for something of this name.
+    pub(crate) fn has_turn(&self, what: &str, since: Moment, now: Moment) -> bool {
+        rota::has_come(since, now, rota::rank(&self.addresses, what))
+    }
+
+    /// Gives what was handed in at this path to all others, unless it came from one of them. One that does not take it now is
+    /// given it later, for as long as it waits.
     pub(crate) async fn pass_on(&self, headers: &HeaderMap, path: &str, body: &Bytes) {
-        let Some(http) = self.http.as_ref().filter(|_| !is_from_peer(headers)) else {
+        if is_from_peer(headers) {
             return;
-        };
-        let passing = self.addresses.others.iter().map(|peer| async move {
-            let request = http.post(format!("{peer}{path}")).body(body.clone());
-            let request = request.header("content-type", "application/json");
-            let answer = request.header(FROM_PEER, "1").send().await;
-            let taken = answer.and_then(reqwest::Response::error_for_status);
-            if let Err(error) = taken {
-                let error = error.without_url();
-                warn!(peer, %error, "what was handed in is kept here alone: another relayer did not take it");
+        }
+        let passing = self.others().iter().map(|peer| async move {
+            if let Err(error) = self.give(peer, path, body.clone()).await {
+                warn!(peer, %error, "what was handed in is kept here alone for now: another relayer did not take it");
             }
         });
         futures::future::join_all(passing).await;
+    }
+
+    /// Hands something in at one of them.
+    pub(crate) async fn give(
+        &self,
+        peer: &str,
+        path: &str,
+        body: Bytes,
+    ) -> Result<(), reqwest::Error> {
+        let Some(http) = &self.http else {
+            return Ok(());
+        };
+        let request = http.post(format!("{peer}{path}")).body(body);
+        let request = request.header("content-type", "application/json");
+        let answer = request.header(FROM_PEER, "1").send().await;
+        let taken = answer.and_then(reqwest::Response::error_for_status);
+        taken.map(drop).map_err(reqwest::Error::without_url)
     }
 
     /// What another relayer says of a receipt that is not known here, unless it is another who asks.
@@ -100,6 +122,16 @@ impl Peers {
         }
         None
     }
+}
+
+/// Where a relayer takes ballots.
+pub(crate) fn ballots_path(group: &str, proposal: u64) -> String {
+    format!("/api/v1/groups/{group}/proposals/{proposal}/ballots")
+}
+
+/// Where a relayer takes orders.
+pub(crate) fn orders_path(group: &str) -> String {
+    format!("/api/v1/groups/{group}/orders")
 }
 
 fn is_from_peer(headers: &HeaderMap) -> bool {

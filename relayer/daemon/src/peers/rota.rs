@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 use super::PeerAddresses;
 
 /// Blocks that a relayer leaves to the one before it.
-const BLOCKS: u64 = 2;
+pub(super) const BLOCKS: u64 = 2;
 /// Seconds that it leaves to it at most: a chain may make no blocks while nothing is sent.
 const SECONDS: u64 = 30;
 
@@ -99,21 +99,17 @@ impl Rota {
 }
 
 /// How many relayers come before this one where something is to be done.
-fn rank(addresses: &PeerAddresses, what: &str) -> u64 {
+pub(super) fn rank(addresses: &PeerAddresses, what: &str) -> u64 {
     let lot = |relayer: &str| Sha256::digest(format!("{what} {relayer}"));
     let own = lot(&addresses.own);
     let others = addresses.others.iter();
     others.map(|other| u64::from(lot(other) < own)).sum()
 }
 
-/// Seconds for which something is left to the relayers that come before this one.
-pub(super) fn seconds_left(addresses: &PeerAddresses, what: &str) -> u64 {
-    rank(addresses, what).saturating_mul(SECONDS)
-}
-
-fn has_come(since: Moment, now: Moment, rank: u64) -> bool {
+/// Whether so many relayers have had their time. A clock that was set back makes nothing wait longer.
+pub(super) fn has_come(since: Moment, now: Moment, rank: u64) -> bool {
     let blocks = now.height.saturating_sub(since.height);
-    let seconds = now.clock.saturating_sub(since.clock);
+    let seconds = now.clock.abs_diff(since.clock);
     blocks >= BLOCKS.saturating_mul(rank) || seconds >= SECONDS.saturating_mul(rank)
 }
 

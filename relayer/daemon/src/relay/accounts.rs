@@ -194,9 +194,10 @@ impl Accounts {
         &self.payers
     }
 
-    /// What so much gas costs.
-    pub fn fee(&self, gas: u64) -> u128 {
-        self.config.gas_price.fee(gas)
+    /// Who pays the fees of an account by a grant, if somebody does: whoever grants pays for themselves.
+    pub fn granter_of(&self, address: &str) -> Option<&str> {
+        let granter = self.config.fee_granter.as_deref();
+        granter.filter(|granter| *granter != address)
     }
 
     /// The denomination that they pay fees in.
@@ -211,8 +212,7 @@ impl Accounts {
         }
         let (client, clock) = (self.client.clone(), Arc::clone(&self.clock));
         let mut config = self.config.clone();
-        // whoever grants pays for themselves
-        config.fee_granter = config.fee_granter.filter(|granter| *granter != address);
+        config.fee_granter = self.granter_of(&address).map(str::to_owned);
         self.payers
             .add(config.fee_granter.as_ref().unwrap_or(&address));
         let writer = Writer::spawn(client, signer, clock, config)?;

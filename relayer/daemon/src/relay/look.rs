@@ -5,7 +5,7 @@ mod tests;
 
 use std::collections::BTreeSet;
 
-use folkmoot_chain::{ChainError, Client, Node, Status as ChainStatus};
+use folkmoot_chain::{ChainError, Node, Status as ChainStatus};
 use folkmoot_group::charter::Basis;
 use folkmoot_group::msg::{
     BallotView, GroupView, HouseView, LinkState, Origin, ProposalView, SeatView, SignedBallot,
@@ -315,37 +315,39 @@ pub(crate) fn seat_of(ballot: &Ballot) -> Option<SeatId> {
     Some(SeatId(seat))
 }
 
-/// A ballot that waits. `None` if what is kept of it can't be read any more.
-pub(super) async fn waiting_ballot(
-    client: &Client,
-    ballot: &Ballot,
-    weight: Option<u64>,
-) -> Result<Option<WaitingBallot>, ChainError> {
-    let contract = Contract::new(client, &ballot.group);
-    let seat = seat_of(ballot);
-    let signed = serde_json::from_value::<SignedBallot>(ballot.payload.clone());
-    let (Some(seat), Ok(signed)) = (seat, signed) else {
-        return Ok(None);
-    };
-    let weight = match weight {
-        Some(weight) => weight,
-        None => contract.weight(ProposalId(ballot.proposal), seat).await?,
-    };
-    let before = match signed.revision {
-        0 | 1 => None,
-        _ => contract.ballot(ProposalId(ballot.proposal), seat).await?,
-    };
-    let live = before.filter(|before| !before.lapsed);
-    Ok(Some(WaitingBallot {
+/// A ballot that waits, as if its seat weighed nothing and had not voted: enough to carry it, and too little to foresee that it
+/// decides. With its revision; `None` if what is kept of it can't be read any more.
+pub(super) fn waiting_ballot(ballot: &Ballot) -> Option<(WaitingBallot, u32)> {
+    let signed = serde_json::from_value::<SignedBallot>(ballot.payload.clone()).ok()?;
+    let waiting = WaitingBallot {
         receipt: ballot.receipt.to_string(),
         proposal: ProposalId(ballot.proposal),
         ballot: folkmoot_plan::Ballot {
-            seat,
-            weight,
+            seat: seat_of(ballot)?,
+            weight: 0,
             choice: signed.choice,
-            before: live.and_then(|before| before.cast.counted(before.weight)),
+            before: None,
             carries: Vec::new(),
         },
         expires: signed.expires,
-    }))
+    };
+    Some((waiting, signed.revision))
+}
+
+/// Asks what a waiting ballot weighs, unless that is known, and what it takes the place of.
+pub(super) async fn weigh(
+    contract: Contract<'_>,
+    waiting: &mut WaitingBallot,
+    revision: u32,
+) -> Result<(), ChainError> {
+    let (proposal, ballot) = (waiting.proposal, &mut waiting.ballot);
+    if ballot.weight == 0 {
+        ballot.weight = contract.weight(proposal, ballot.seat).await?;
+    }
+    if revision > 1 {
+        let before = contract.ballot(proposal, ballot.seat).await?;
+        let live = before.filter(|before| !before.lapsed);
+        ballot.before = live.and_then(|before| before.cast.counted(before.weight));
+    }
+    Ok(())
 }

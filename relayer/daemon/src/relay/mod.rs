@@ -12,6 +12,7 @@ mod blind;
 mod book;
 mod contract;
 mod error;
+mod handover;
 mod look;
 mod over;
 mod payers;

@@ -65,9 +65,12 @@ impl Payers {
         state.purses.values().all(|purse| purse.balance.is_some())
     }
 
-    /// What an account has.
+    /// What an account has. One that was given coins is taken to be able to pay again.
     pub(super) fn has(&self, address: &str, amount: u128) {
         if let Some(purse) = self.state().purses.get_mut(address) {
+            if purse.balance.is_some_and(|before| before < amount) {
+                purse.refused = None;
+            }
             purse.balance = Some(amount);
         }
     }
@@ -168,6 +171,9 @@ mod tests {
         payers.paid("a", Some("no allowance".to_owned()));
         assert!(payers.short(&price)[0].contains("no allowance"));
         payers.paid("a", None);
+        assert!(payers.short(&price).is_empty());
+        payers.paid("a", Some("insufficient funds".to_owned()));
+        payers.has("a", 90_000);
         assert!(payers.short(&price).is_empty());
     }
 }

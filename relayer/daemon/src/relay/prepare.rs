@@ -18,7 +18,9 @@ use super::accounts::{Accounts, Signers};
 use super::tasks::Tasks;
 use super::wishes::Wishes;
 use super::worker::Worker;
-use super::{Bell, Porter, Pulse, QUEUE, Relay, RelayError, Rolls, balances, strays, upkeep};
+use super::{
+    Bell, Porter, Pulse, QUEUE, Relay, RelayError, Rolls, balances, handover, strays, upkeep,
+};
 use crate::api;
 use crate::config::{Config, Limits};
 use crate::duty::{Context, Faults};
@@ -40,6 +42,7 @@ pub(super) struct Prepared {
     members: Listening,
     operator: Listening,
     limits: Limits,
+    recent: api::Recent,
     lock: Lock,
 }
 
@@ -82,6 +85,7 @@ pub(super) async fn prepare(
         members,
         operator,
         limits: config.limits.clone(),
+        recent: api::Recent::new(config.requests_per_second),
         lock,
     })
 }
@@ -122,6 +126,7 @@ impl Prepared {
             members,
             operator,
             limits,
+            recent,
             lock,
         } = self;
         let stop = CancellationToken::new();
@@ -136,7 +141,7 @@ impl Prepared {
             context: context.clone(),
             door,
             keeper,
-            recent: api::Recent::default(),
+            recent,
             porter: porter.clone(),
             checkers: Arc::new(Semaphore::new(processors)),
         };
@@ -151,6 +156,7 @@ impl Prepared {
         tasks.spawn("keeper", keeping.run(stop.clone()));
         tasks.spawn("balances", balances::watch(context.clone(), stop.clone()));
         tasks.spawn("strays", strays::watch(context.clone(), stop.clone()));
+        tasks.spawn("handover", handover::watch(context.clone(), stop.clone()));
         tasks.spawn("upkeep", upkeep::watch(context.clone(), stop.clone()));
         Relay {
             api,

@@ -84,6 +84,12 @@ impl Pulse {
         }
     }
 
+    /// Seconds since the last block, if the chain or its node stands still at this time of the relayer's clock.
+    pub fn stands_still(&self, clock: u64) -> Option<u64> {
+        let now = self.now.read().unwrap_or_else(PoisonError::into_inner);
+        now.trail.stands_still(clock).map(|(idle, _)| idle)
+    }
+
     /// The time of the chain.
     pub fn chain_time(&self) -> u64 {
         self.now

@@ -142,7 +142,7 @@ impl Sight {
     pub(super) async fn time(&mut self, clock: u64) -> Result<(u64, bool), ChainError> {
         if self.time.last() == 0 {
             let status = self.context.client.status().await?;
-            self.time.saw(status.time, clock);
+            self.hear(&status);
         }
         Ok(self.time.now(clock))
     }
@@ -159,7 +159,7 @@ impl Sight {
             self.trail.know(next.saturating_sub(1), hash);
         }
         let status = self.context.client.status().await?;
-        self.time.saw(status.time, self.context.clock.now());
+        self.hear(&status);
         let is_at_the_head = status.height.saturating_add(1) == next;
         let goes_on = !self.catch_up(&status).await && self.is_the_same(&status).await;
         if is_at_the_head && self.trail.agrees(&status) {
@@ -210,7 +210,7 @@ impl Sight {
         if let Ok(status) = self.context.client.status().await {
             there = status.height;
             let now = self.context.clock.now();
-            self.time.saw(status.time, now);
+            self.hear(&status);
             self.checked_at = Some(now);
             news.is_partial = self.catch_up(&status).await;
         }
@@ -235,6 +235,13 @@ impl Sight {
         news
     }
 
+    /// A node has said where the chain stands.
+    fn hear(&mut self, status: &Status) {
+        let now = self.context.clock.now();
+        self.time.saw(status.time, now);
+        self.trail.hear(status, now);
+    }
+
     fn tell_height(&self, height: u64) {
         let height = i64::try_from(height).unwrap_or(i64::MAX);
         self.context.metrics.height.set(height);
@@ -255,16 +262,15 @@ impl Sight {
     /// otherwise too is waited for.
     async fn pass(&mut self, error: &ChainError) -> News {
         self.looks.0 = self.looks.0.saturating_add(1);
-        let is_certain = matches!(error, ChainError::Pruned { .. } | ChainError::Decode { .. });
         let status = self.context.client.status().await;
         match status {
-            Ok(status) if is_certain || self.looks.0 >= MAX_LOOKS => {
+            Ok(status) if error.is_block_gone() || self.looks.0 >= MAX_LOOKS => {
                 let height = self.reader.next_height();
                 warn!(height, %error, "a block can't be read; the groups are read instead");
                 self.looks = (0, Backoff::new(WAITS.0, WAITS.1));
                 self.leap(&status);
                 self.blind.missed_a_block(error);
-                self.time.saw(status.time, self.context.clock.now());
+                self.hear(&status);
             }
             _ => {
                 let wait = self.looks.1.step();
@@ -316,7 +322,7 @@ impl Sight {
         }
         self.checked_at = Some(now);
         let status = self.context.client.status().await?;
-        self.time.saw(status.time, now);
+        self.hear(&status);
         if !self.trail.agrees(&status) {
             self.go_back_to(&status);
             return Ok(());
@@ -338,7 +344,7 @@ impl Sight {
         self.context.client.set_back_to(status.height);
         self.reader.go_to(status.height.saturating_add(1));
         self.trail.know(status.height, status.hash.clone());
-        self.time.saw(status.time, self.context.clock.now());
+        self.hear(status);
     }
 
     /// Nothing that was read holds any more.

@@ -1,5 +1,5 @@
-//! Ballots of groups that this relayer does not follow any more, or has never been able to read: nobody here carries them,
-//! and their receipts have to say so.
+//! Ballots that planning does not see, since their group is followed no longer, or it or their proposal can't be read: nobody
+//! here carries them, and their receipts have to say so.
 
 use std::convert::Infallible;
 use std::time::Duration;
@@ -16,6 +16,8 @@ use crate::duty::{Context, DutyError, Reason, Said, settle, stands_already};
 
 /// Until the first look, so that all groups have been named by then, and from one to the next.
 const PAUSE: Duration = Duration::from_secs(60);
+/// Seconds after its expiry by which planning has ended any ballot that it sees.
+const OVERDUE: u64 = 3_600;
 /// Proposals, and ballots of each, that are looked at together.
 const PAGE: u32 = 500;
 
@@ -25,7 +27,7 @@ pub(super) async fn watch(context: Context, stop: CancellationToken) -> Result<(
         loop {
             context.clock.sleep(PAUSE).await;
             if let Err(error) = look(&context, &context.pulse.now()).await {
-                warn!(%error, "ballots of groups that aren't followed are looked at later");
+                warn!(%error, "stray ballots are looked at later");
             }
         }
     };
@@ -44,7 +46,8 @@ async fn look(context: &Context, now: &Heartbeat) -> Result<(), DutyError> {
         };
         mark = last.mark;
         for one in &waiting {
-            if !now.followed.contains(&one.group) {
+            let is_old = one.since.saturating_add(OVERDUE) <= now.chain_time;
+            if is_old || !now.followed.contains(&one.group) {
                 end(context, now, &one.group, one.proposal).await?;
             }
         }
@@ -83,7 +86,7 @@ async fn end(
             group,
             proposal,
             ballots = results.len(),
-            "not followed: nothing is carried"
+            "these won't be carried"
         );
         settle(context, results).await?;
     }
@@ -94,7 +97,8 @@ async fn end(
 fn reason(ballot: &Ballot, now: &Heartbeat) -> Option<String> {
     // one that can't be read may lead to the ballot's group
     let are_all_known = now.started && now.unread.is_empty();
-    if are_all_known {
+    let is_followed = now.followed.contains(&ballot.group);
+    if are_all_known && !is_followed {
         return Some(format!(
             "this relayer does not follow group {} any more: hand the ballot in at another one",
             ballot.group
@@ -103,5 +107,6 @@ fn reason(ballot: &Ballot, now: &Heartbeat) -> Option<String> {
     let signed = serde_json::from_value::<SignedBallot>(ballot.payload.clone());
     let expires = signed.map_or(0, |signed| signed.expires);
     let now = now.chain_time;
-    (expires <= now).then(|| Refused::Expired { expires, now }.to_string())
+    let grace = if is_followed { OVERDUE } else { 0 };
+    (expires.saturating_add(grace) <= now).then(|| Refused::Expired { expires, now }.to_string())
 }

@@ -12,11 +12,15 @@ const IN_A_ROW: u64 = 4;
 const SPAN: u64 = 4;
 /// A chain that makes blocks by itself stands still after so many seconds, or so many times its usual interval.
 const STILL: (u64, u64) = (20, 4);
+/// Seconds from block to block on a real chain of which too few were read to tell.
+const USUAL: u64 = 6;
 
 /// The last blocks that were read.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Trail {
     steps: BTreeMap<u64, Step>,
+    /// The height of a real chain, and since when it has been that, by the relayer's clock.
+    head: Option<(u64, u64)>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -51,6 +55,14 @@ impl Trail {
         }
     }
 
+    /// A node has said where the chain stands.
+    pub(super) fn hear(&mut self, status: &Status, now: u64) {
+        let is_news = |(height, since)| height < status.height || now < since;
+        if !status.is_embedded && self.head.is_none_or(is_news) {
+            self.head = Some((status.height, now));
+        }
+    }
+
     /// The height of the last block.
     pub(super) fn end(&self) -> Option<u64> {
         self.steps.keys().next_back().copied()
@@ -76,14 +88,27 @@ impl Trail {
 
     /// Seconds since the last block and the chain's usual interval, if it makes blocks by itself and has made none for long.
     pub(crate) fn stands_still(&self, now: u64) -> Option<(u64, u64)> {
-        let interval = self.interval()?;
-        let last = self.steps.values().next_back()?.read_at?;
+        let (last, interval) = match self.head {
+            Some((_, since)) => (since, self.usual_interval()),
+            None => (self.steps.values().next_back()?.read_at?, self.interval()?),
+        };
         let idle = now.checked_sub(last)?;
         let is_long = idle > STILL.0.max(interval.saturating_mul(STILL.1));
         is_long.then_some((idle, interval))
     }
 
-    /// Seconds from one block to the next, at least 1, if the chain makes blocks also when there is nothing to do.
+    /// The median of the seconds between blocks, without those that were read at once.
+    fn usual_interval(&self) -> u64 {
+        let times = || self.steps.values().filter_map(|step| step.read_at);
+        let intervals = times()
+            .zip(times().skip(1))
+            .map(|(one, next)| next.saturating_sub(one));
+        let mut intervals: Vec<u64> = intervals.filter(|seconds| *seconds > 0).collect();
+        intervals.sort_unstable();
+        intervals.get(intervals.len() / 2).copied().unwrap_or(USUAL)
+    }
+
+    /// Seconds from one block to the next, at least 1, if an embedded chain makes blocks also when there is nothing to do.
     fn interval(&self) -> Option<u64> {
         let mut found = None;
         // the blocks of a row, and when its first one came
@@ -138,6 +163,7 @@ mod tests {
             hash: format!("{fork}{height}"),
             time: 0,
             catching_up: false,
+            is_embedded: false,
         }
     }
 
@@ -173,6 +199,21 @@ mod tests {
         assert_eq!(trail.stands_still(130 + 25), Some((25, 6)));
         // a clock that was set back
         assert_eq!(trail.stands_still(90), None);
+    }
+
+    #[test]
+    fn a_real_chain_stands_still_also_if_it_was_busy_or_did_so_from_the_start() {
+        let mut trail = Trail::default();
+        for now in [100, 110] {
+            trail.hear(&status(0, "a"), now);
+        }
+        assert_eq!(trail.stands_still(125), Some((25, 6)));
+        for height in 1..=5 {
+            trail.keep(&block(height, "a", true), 200 + 7 * height);
+            trail.hear(&status(height, "a"), 200 + 7 * height);
+        }
+        assert_eq!(trail.stands_still(235 + 28), None);
+        assert_eq!(trail.stands_still(235 + 29), Some((29, 7)));
     }
 
     #[test]

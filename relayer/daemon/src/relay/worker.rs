@@ -12,7 +12,7 @@ use tokio_util::sync::CancellationToken;
 use tracing::{debug, info, warn};
 
 use super::at_work::{AtWork, Ended};
-use super::sight::Sight;
+use super::sight::{SetBack, Sight};
 use super::stuck::Turns;
 use super::touched::touched;
 use super::undone::Undone;
@@ -62,6 +62,8 @@ pub(super) struct Worker {
     undone: Undone,
     waiters: Vec<oneshot::Sender<()>>,
     trouble: Backoff,
+    /// The last setting back of the chain that receipts were opened again for.
+    reopened: Option<SetBack>,
 }
 
 impl Worker {
@@ -84,6 +86,7 @@ impl Worker {
             undone: Undone::default(),
             waiters: Vec::new(),
             trouble: Backoff::new(WAITS.0, WAITS.1),
+            reopened: None,
         }
     }
 
@@ -234,10 +237,29 @@ impl Worker {
 
     /// Tells the database how far it is, and what was learnt.
     async fn save(&mut self) -> Result<(), DutyError> {
+        // first: once the cursor has moved, a new start can't tell that the chain was set back
+        self.reopen_receipts().await?;
         let learnt = self.views.unsaved(&self.context);
         if self.sight.save(&learnt).await? {
             self.views.saved(learnt);
         }
+        Ok(())
+    }
+
+    /// What was carried before the chain was set back waits again: it is found in its group, or carried once more.
+    async fn reopen_receipts(&mut self) -> Result<(), DutyError> {
+        let is_new = |set_back: &SetBack| self.reopened.as_ref() != Some(set_back);
+        let Some(set_back) = self.sight.set_back().cloned().filter(is_new) else {
+            return Ok(());
+        };
+        let time = self.sight.last_time();
+        let mut store = self.context.store.begin().await?;
+        let ballots = store.ballots().set_back(set_back.to, time).await?;
+        let orders = store.orders().set_back(set_back.to, time).await?;
+        store.save().await?;
+        info!(ballots, orders, "what was carried is looked for again");
+        self.views.find_ballots(&self.context).await?;
+        self.reopened = Some(set_back);
         Ok(())
     }
 

@@ -218,3 +218,18 @@ async fn accounts_without_a_coin_carry_votes_up_by_a_fee_grant() {
     world.clock.advance(Duration::from_secs(30));
     world.ready(&relay).await;
 }
+
+#[tokio::test]
+async fn duties_that_share_a_transaction_stay_within_the_budget_together() {
+    let cell = Cell::new().await;
+    for _ in 0..20 {
+        cell.decides(1).await;
+    }
+    let account = cell.world.address("north's relayer");
+    let before = cell.world.balance(&account).await;
+    let mut config = cell.config();
+    config.fees.budget = 10_000;
+    cell.relay(&config).await.settle().await.unwrap();
+    let spent = before - cell.world.balance(&account).await;
+    assert!((1..=8_000).contains(&spent), "{spent}");
+}

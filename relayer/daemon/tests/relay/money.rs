@@ -41,13 +41,8 @@ impl Poor {
 
     /// The transactions that the group's account has paid for.
     async fn paid(&self) -> u64 {
-        paid(&self.world, "north's relayer").await
+        self.world.transactions("north's relayer").await
     }
-}
-
-async fn paid(world: &World, name: &str) -> u64 {
-    let account = world.client.account(&world.address(name)).await.unwrap();
-    account.map_or(0, |account| account.sequence)
 }
 
 /// Lets time pass for the chain and for the relayer, which does what is due.
@@ -129,10 +124,10 @@ async fn a_neighbour_that_refuses_is_not_asked_again_at_a_price() {
     let id = venture.propose(vec![]).await;
     relay.settle().await.unwrap();
     assert_eq!(world.proposal(&venture.joint, id).await.asked.seats, 1);
-    let before = paid(world, "joint's relayer").await;
+    let before = world.transactions("joint's relayer").await;
     assert!(before <= 2, "{before}");
     for _ in 0..24 {
         pass(world, &relay, HOUR / 4).await;
     }
-    assert_eq!(paid(world, "joint's relayer").await, before);
+    assert_eq!(world.transactions("joint's relayer").await, before);
 }

@@ -37,6 +37,25 @@ pub fn sign(form: &Value, by: &str) -> Value {
     json!({ "wallet": wallet.address(), "signature": hex::encode(signature) })
 }
 
+/// Somebody signs the order to open a proposal and hands it in. Gives the receipt.
+pub async fn proposes(
+    world: &World,
+    relay: &Relay,
+    group: &str,
+    by: &str,
+    proposal: Value,
+) -> String {
+    let act = json!({ "propose": { "proposal": proposal } });
+    let wanted = json!({ "wallet": ethereum(by).address(), "act": act });
+    let (status, form) = form(world, relay, group, &wanted).await;
+    assert_eq!(status, 200, "{form}");
+    let mut order = form["order"].clone();
+    order["signatures"] = json!([sign(&form, by)]);
+    let (status, answer) = hand_in(world, relay, group, &order).await;
+    assert_eq!(status, 202, "{answer}");
+    answer["receipt"].as_str().unwrap().to_owned()
+}
+
 #[tokio::test]
 async fn an_order_is_signed_by_its_form_and_carried_once() {
     let names = ["founder", "carrier", "Ann", "north's relayer"];

@@ -6,7 +6,7 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use faults::Proxy;
+use faults::{Fault, Proxy, Rule};
 use folkmoot_chain::Node;
 use folkmoot_chain::clock::Clock;
 use folkmoot_daemon::config::{Config, Fees};
@@ -20,7 +20,7 @@ use futures::future::BoxFuture;
 use serde_json::json;
 
 use super::orders;
-use super::people::{account, charter, ethereum, member, signer};
+use super::people::{account, charter, member, signer};
 use super::world::{DAY, DENOM, World};
 
 /// Seconds from one block to the next.
@@ -210,15 +210,9 @@ async fn an_order_is_kept_by_both_and_paid_for_once() {
     let mut receipts = Vec::new();
     for (nth, name) in ["Eve", "Eli", "Eno"].into_iter().enumerate() {
         let (here, there) = (both[nth % 2], both[1 - nth % 2]);
-        let act = json!({ "propose": { "proposal": { "title": format!("By {name}") } } });
-        let wanted = json!({ "wallet": ethereum(name).address(), "act": act });
-        let (status, form) = orders::form(world, here, north, &wanted).await;
-        assert_eq!(status, 200, "{form}");
-        let mut order = form["order"].clone();
-        order["signatures"] = json!([orders::sign(&form, name)]);
-        let (status, answer) = orders::hand_in(world, here, north, &order).await;
-        assert_eq!(status, 202, "{answer}");
-        let receipt: ReceiptId = serde_json::from_value(answer["receipt"].clone()).unwrap();
+        let proposal = json!({ "title": format!("By {name}") });
+        let receipt = orders::proposes(world, here, north, name, proposal).await;
+        let receipt: ReceiptId = receipt.parse().unwrap();
         let mut store = there.store().read().await.unwrap();
         let kept = store.orders().lookup(&receipt).await.unwrap();
         assert!(
@@ -249,6 +243,26 @@ async fn an_order_is_kept_by_both_and_paid_for_once() {
         "{made} transactions for {} orders",
         receipts.len()
     );
+}
+
+#[tokio::test]
+async fn a_relayer_that_was_away_is_given_what_still_waits() {
+    let pair = Pair::new().await;
+    let (world, north) = (&pair.world, &pair.north);
+    let id = world.propose("Ann", north, "A tent", vec![]).await;
+    let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
+    proxy.set(Rule::of(Fault::Status(403)).only(&["broadcast_tx_sync"]));
+    let mut config = pair.config(0, "first.db");
+    config.nodes = vec![proxy.url()];
+    let first = pair.start_by(config, Arc::new(NoFaults)).await;
+    world.cast(&first, "Eve", north, id, Choice::Yes).await;
+    orders::proposes(world, &first, north, "Eli", json!({ "title": "A grill" })).await;
+    let _second = pair.start(1, "second.db", Arc::new(NoFaults)).await;
+    let are_carried = async || {
+        let proposals = world.contract(north).group().await.unwrap().proposals;
+        (proposals, world.proposal(north, id).await.tally.seats.yes) == (2, 1)
+    };
+    world.until("the second carries both", are_carried).await;
 }
 
 /// Blocks that come whenever the relayers have done what they could: usual ones are slower than relayers too.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use faults::Proxy;
+use faults::{Fault, Proxy, Rule};
 use folkmoot_chain::Signer;
 use folkmoot_daemon::duty::{Faults, Point};
 use folkmoot_daemon::relay::{Relay, Signers, start};
@@ -17,7 +17,7 @@ use tokio::sync::Semaphore;
 use super::ballots::{group, kept};
 use super::orders;
 use super::people::{account, ethereum};
-use super::world::World;
+use super::world::{DAY, World};
 
 /// A relayer that kept a ballot before it was started again, now with an account that has no coins.
 async fn with_a_kept_ballot(world: &World, north: &str, id: ProposalId) -> (Relay, String) {
@@ -126,6 +126,12 @@ async fn a_crowd_of_strangers_costs_one_question_a_proposal_and_block() {
         }
     }
     assert_eq!(queries() - before, 1, "{:?}", proxy.requests());
+    // proposals that may have been opened a moment ago cost one more, all together
+    for ahead in 1..=16 {
+        let next = ProposalId(id.0 + ahead);
+        assert_eq!(world.hand_in(&relay, &north, next, &stranger).await.0, 404);
+    }
+    assert_eq!(queries() - before, 2, "{:?}", proxy.requests());
 }
 
 #[tokio::test]
@@ -176,6 +182,82 @@ async fn a_ballot_of_a_group_that_is_followed_no_longer_ends_with_a_reason() {
     );
     relay.settle().await.unwrap();
     assert_eq!(world.receipt(&relay, &receipt).await["state"], "carried");
+}
+
+/// Hands Eve's ballot in, which is good for so many seconds. Gives the status and what a problem says.
+async fn offer(world: &World, relay: &Relay, north: &str, seconds: u64) -> (u16, String) {
+    let view = world.proposal(north, ProposalId(1)).await;
+    let expires = world.now().await + seconds;
+    let ballot = world.ballot_on(&view, "Eve", north, Choice::Yes, 1, expires);
+    let (status, answer) = world
+        .hand_in(relay, north, view.proposal, &json!(ballot))
+        .await;
+    (status, answer["detail"].to_string())
+}
+
+#[tokio::test]
+async fn a_receipt_is_given_where_a_granter_pays_and_only_then() {
+    let (world, north, id) = group(false).await;
+    world.send_all("north's relayer", "founder").await;
+    let mut config = world.config("relay.db");
+    config.fees.gas_price = "0.01ustake".parse().unwrap();
+    config.fees.granter = Some(world.address("carrier"));
+    let relay = world.relay_by(&config, &[("north", &north)]).await;
+    let (status, detail) = offer(&world, &relay, &north, DAY).await;
+    assert!(status == 503 && detail.contains("fee grant"), "{detail}");
+    world.grant_fees("carrier", "north's relayer").await;
+    relay.settle().await.unwrap();
+    assert_eq!(offer(&world, &relay, &north, DAY).await.0, 202);
+    relay.settle().await.unwrap();
+    assert_eq!(world.proposal(&north, id).await.tally.seats.yes, 1);
+}
+
+#[tokio::test]
+async fn no_receipt_is_given_while_gas_is_too_dear() {
+    let (world, north, _) = group(false).await;
+    world.set_gas_price("3").await;
+    let relay = world.relay(&[("north", &north)]).await;
+    relay.settle().await.unwrap();
+    world.not_ready(&relay).await;
+    let (status, detail) = offer(&world, &relay, &north, DAY).await;
+    assert!(
+        status == 503 && detail.contains("max_gas_price"),
+        "{detail}"
+    );
+}
+
+#[tokio::test]
+async fn with_a_spent_budget_a_receipt_is_given_only_for_what_can_wait_a_day() {
+    let (world, north, id) = group(false).await;
+    let mut config = world.config("relay.db");
+    config.fees.gas_price = "0.01ustake".parse().unwrap();
+    config.fees.budget = 6_000;
+    let relay = world.relay_by(&config, &[("north", &north)]).await;
+    world.cast(&relay, "Eli", &north, id, Choice::Yes).await;
+    relay.settle().await.unwrap();
+    let (status, detail) = offer(&world, &relay, &north, 3_600).await;
+    assert!(
+        status == 503 && detail.contains("budget of 6000"),
+        "{detail}"
+    );
+    assert_eq!(offer(&world, &relay, &north, 2 * DAY).await.0, 202);
+}
+
+#[tokio::test]
+async fn a_ballot_on_a_proposal_that_can_not_be_read_any_more_ends() {
+    let (world, north, id) = group(false).await;
+    let (relay, receipt) = with_a_kept_ballot(&world, &north, id).await;
+    drop(relay);
+    let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
+    proxy.set(Fault::Unheard { proposal: id.0 });
+    proxy.set(Rule::of(Fault::Status(403)).only(&["broadcast_tx_sync"]));
+    world.vote("Ann", &north, id, Choice::Yes).await;
+    let mut config = world.config("relay.db");
+    config.nodes = vec![proxy.url()];
+    let relay = world.relay_by(&config, &[("north", &north)]).await;
+    relay.settle().await.unwrap();
+    world.advance(4 * DAY).await;
+    assert_eq!(world.ended(&relay, &receipt).await["state"], "refused");
 }
 
 /// Holds duties back between taking them on and doing them.

@@ -1,7 +1,6 @@
 //! What the relayer asks its node: little, and no group keeps it from asking another.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use faults::{Fault, Gate, Proxy, Rule};
 use folkmoot_daemon::relay::{Signers, start};
@@ -56,16 +55,33 @@ async fn a_group_that_answers_slowly_delays_no_other() {
     relay.nudge().await.unwrap();
     gate.reached(1).await;
     let id = behind.decided(&["Bob"], &behind.south).await;
-    for _ in 0..1_000 {
-        if behind.status(&behind.south, id).await == Status::Executed {
-            gate.open();
-            relay.settle().await.unwrap();
-            return;
-        }
-        world.clock.advance(Duration::from_secs(1));
-        relay.nudge().await.unwrap();
-    }
-    panic!("south waits for north");
+    let is_executed = async || behind.status(&behind.south, id).await == Status::Executed;
+    world.until("south goes on", is_executed).await;
+    gate.open();
+    relay.settle().await.unwrap();
+}
+
+#[tokio::test]
+async fn ballots_whose_group_answers_slowly_delay_no_other() {
+    let behind = Behind::new().await;
+    let (world, north) = (&behind.world, &behind.north);
+    let id = world.propose("Ann", north, "A tent", vec![]).await;
+    let relay = behind.relay().await;
+    let mute = Rule::of(Fault::Status(403)).only(&["broadcast_tx_sync"]);
+    behind.proxy.set(mute);
+    world.cast(&relay, "Eve", north, id, Choice::Yes).await;
+    relay.settle().await.unwrap();
+    relay.stop().await.unwrap();
+    behind.proxy.clear();
+    let gate = Gate::default();
+    behind
+        .proxy
+        .set(Rule::of(Fault::Held(gate.clone())).about(north));
+    let _relay = behind.relay().await;
+    gate.reached(1).await;
+    let id = behind.decided(&["Bob"], &behind.south).await;
+    let is_executed = async || behind.status(&behind.south, id).await == Status::Executed;
+    world.until("south goes on", is_executed).await;
 }
 
 #[tokio::test]

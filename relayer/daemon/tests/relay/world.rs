@@ -162,11 +162,24 @@ impl World {
             .await;
     }
 
-    async fn ask(&self, method: &str, params: Value) {
+    /// Has the chain remember how it is.
+    pub async fn snapshot(&self) -> Value {
+        self.ask("folkmoot_snapshot", json!({})).await
+    }
+
+    /// Sets the chain back, state and all, and lets it go on with another block.
+    pub async fn set_back(&self, snapshot: Value) {
+        self.ask("folkmoot_revert", snapshot).await;
+        self.client.set_back_to(0);
+        self.advance(7).await;
+    }
+
+    async fn ask(&self, method: &str, params: Value) -> Value {
         let call = json!({"jsonrpc": "2.0", "id": 1, "method": method, "params": params});
         let answer = self.http.post(self.chain.rpc_url()).json(&call).send();
         let answer: Value = answer.await.unwrap().json().await.unwrap();
         assert!(answer.get("error").is_none(), "{answer}");
+        answer["result"].clone()
     }
 
     /// Founds a group that is its own admin, with `<name>'s relayer` as its account.
@@ -476,6 +489,30 @@ impl World {
             .await;
         assert_eq!(status, 200, "{answer}");
         answer
+    }
+
+    /// The relayers' time passes, a second at a time, until something is so.
+    pub async fn until(&self, what: &str, is_so: impl AsyncFn() -> bool) {
+        for _ in 0..2_000 {
+            if is_so().await {
+                return;
+            }
+            self.clock.advance(Duration::from_secs(1));
+        }
+        panic!("waited in vain until {what}");
+    }
+
+    /// A receipt once it has ended.
+    pub async fn ended(&self, relay: &Relay, receipt: &str) -> Value {
+        let has_ended = async || self.receipt(relay, receipt).await["state"] != "received";
+        self.until("a receipt ends", has_ended).await;
+        self.receipt(relay, receipt).await
+    }
+
+    /// The transactions that somebody has paid for.
+    pub async fn transactions(&self, name: &str) -> u64 {
+        let account = self.client.account(&self.address(name)).await.unwrap();
+        account.map_or(0, |account| account.sequence)
     }
 
     pub async fn balance(&self, address: &str) -> u128 {

@@ -252,6 +252,17 @@ impl BallotRepository for Ballots<'_> {
         })
     }
 
+    async fn set_back(&mut self, height: u64, time: u64) -> Result<u64, StoreError> {
+        let done = sqlx::query(
+            "UPDATE ballots SET state = 'received' WHERE state = 'carried' AND (tx_timeout > ? OR payload ->> 'expires' > ?)",
+        )
+        .bind(stored("height", height)?)
+        .bind(stored("time", time)?)
+        .execute(&mut *self.db)
+        .await?;
+        Ok(done.rows_affected())
+    }
+
     async fn list(
         &mut self,
         filter: &BallotFilter,

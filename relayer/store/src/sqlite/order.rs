@@ -107,7 +107,7 @@ impl OrderRepository for Orders<'_> {
         tx: &SignedTx,
         now: u64,
     ) -> Result<(), StoreError> {
-        for receipt in receipts {
+        for (place, receipt) in (0..).zip(receipts) {
             let done = sqlx::query(
                 "UPDATE orders SET tx_hash = ?, tx_from = ?, tx_timeout = ?, tx_place = ?, updated_at = ? \
                  WHERE receipt = ? AND state = 'received'",
@@ -115,7 +115,7 @@ impl OrderRepository for Orders<'_> {
             .bind(&tx.hash)
             .bind(stored("from height", tx.from_height)?)
             .bind(stored("timeout height", tx.timeout_height)?)
-            .bind(stored("place", tx.place)?)
+            .bind(stored("place", place)?)
             .bind(stored("now", now)?)
             .bind(receipt.as_str())
             .execute(&mut *self.db)
@@ -142,6 +142,17 @@ impl OrderRepository for Orders<'_> {
         .execute(&mut *self.db)
         .await?;
         self.changed(receipt, &done).await
+    }
+
+    async fn set_back(&mut self, height: u64, time: u64) -> Result<u64, StoreError> {
+        let done = sqlx::query(
+            "UPDATE orders SET state = 'received' WHERE state = 'carried' AND (tx_timeout > ? OR expires > ?)",
+        )
+        .bind(stored("height", height)?)
+        .bind(stored("time", time)?)
+        .execute(&mut *self.db)
+        .await?;
+        Ok(done.rows_affected())
     }
 
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError> {

@@ -23,6 +23,11 @@ fn amount(row: &SqliteRow) -> Result<u128, StoreError> {
     })
 }
 
+fn sum(rows: &[SqliteRow]) -> Result<u128, StoreError> {
+    let add = |sum: u128, row| Ok(sum.saturating_add(amount(row)?));
+    rows.iter().try_fold(0, add)
+}
+
 fn payment(row: &SqliteRow) -> Result<Payment, StoreError> {
     Ok(Payment {
         hash: row.try_get("tx_hash")?,
@@ -88,6 +93,16 @@ impl PaymentRepository for Payments<'_> {
         Ok(())
     }
 
+    async fn signed_in(&mut self, hash: &str, group: &str) -> Result<u128, StoreError> {
+        let rows =
+            sqlx::query("SELECT amount FROM payments WHERE tx_hash = ? AND group_address = ?")
+                .bind(hash)
+                .bind(group)
+                .fetch_all(&mut *self.db)
+                .await?;
+        sum(&rows)
+    }
+
     async fn paid(&mut self, hash: &str, now: u64) -> Result<Vec<Payment>, StoreError> {
         let found = sqlx::query("DELETE FROM payments WHERE tx_hash = ? RETURNING *")
             .bind(hash)
@@ -106,8 +121,7 @@ impl PaymentRepository for Payments<'_> {
             .bind(stored("day", time / DAY)?)
             .fetch_all(&mut *self.db)
             .await?;
-        let amounts = rows.iter().map(amount).collect::<Result<Vec<_>, _>>()?;
-        Ok(amounts.into_iter().fold(0, u128::saturating_add))
+        sum(&rows)
     }
 
     async fn totals(&mut self) -> Result<Vec<Spent>, StoreError> {

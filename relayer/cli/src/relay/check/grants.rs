@@ -2,14 +2,13 @@
 
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{
-    AllowedMsgAllowance, BasicAllowance, PeriodicAllowance, QueryAllowanceRequest,
-    QueryAllowanceResponse,
+    AllowedMsgAllowance, BasicAllowance, PeriodicAllowance,
 };
 use cosmos_sdk_proto::cosmwasm::wasm::v1::MsgExecuteContract;
 use cosmos_sdk_proto::prost::{Message, Name};
+use folkmoot_chain::Client;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::KeyName;
-use folkmoot_chain::{ChainError, Client};
 use folkmoot_daemon::config::Config;
 
 use super::accounts::votes;
@@ -39,22 +38,13 @@ pub async fn check(
     granter: &str,
     (key, address): (&KeyName, &str),
 ) -> Check {
-    let asked = QueryAllowanceRequest {
-        granter: granter.to_owned(),
-        grantee: address.to_owned(),
-    };
-    let path = "/cosmos.feegrant.v1beta1.Query/Allowance";
     let denom = config.fees.gas_price.denom();
-    let found: Result<QueryAllowanceResponse, ChainError> = client.query(path, &asked).await;
     let mend = format!(
         "grant it: `wasmd tx feegrant grant {granter} {address}`, or the same with the chain's own program"
     );
-    let bounds = match found {
-        Ok(found) => {
-            let allowance = found.allowance.and_then(|grant| grant.allowance);
-            allowance.and_then(|allowance| bounds(&allowance, denom))
-        }
-        Err(ChainError::Refused { .. }) => {
+    let bounds = match client.fee_allowance(granter, address).await {
+        Ok(Some(allowance)) => bounds(&allowance, denom),
+        Ok(None) => {
             let found = format!("{granter} does not pay the fees of {key}, {address}");
             return Check::broken("fee grant", found, mend);
         }

@@ -6,6 +6,7 @@ use axum::extract::{Extension, Path, State};
 use axum::http::HeaderMap;
 use axum::response::Response;
 use folkmoot_group::msg::SignedBallot;
+use folkmoot_plan::Kind;
 use folkmoot_rules::ProposalId;
 use folkmoot_store::ReceiptId;
 use tracing::field::Empty;
@@ -16,7 +17,7 @@ use super::super::{Problem, Shared, promise, receipts};
 use super::body::{Handed, read};
 use super::booth::Booth;
 use super::keep::Checked;
-use crate::traces;
+use crate::{peers, traces};
 
 /// Answers 202 with a receipt, or with a result for each ballot of a batch.
 pub(super) async fn submit(
@@ -50,7 +51,7 @@ pub(super) async fn submit(
     count(&shared, &results);
     if results.iter().any(Result::is_ok) {
         // before the receipt is given out: so it outlives this disk
-        let path = format!("/api/v1/groups/{group}/proposals/{proposal}/ballots");
+        let path = peers::ballots_path(&group, proposal.0);
         shared.context.peers.pass_on(&headers, &path, &body).await;
     }
     receipts::answer(results, is_one)
@@ -136,7 +137,8 @@ async fn check(
     booth.check_time(&ballot)?;
     let voter = booth.voter(&keys).await?;
     voter.check_count(keys.len())?;
-    promise::check_payer(shared, group).await?;
+    let until = ballot.expires.min(booth.proposal.deadline);
+    promise::check_payer(shared, group, Kind::CarryBallots.as_str(), until).await?;
     Ok(Checked {
         receipt,
         group: group.to_owned(),

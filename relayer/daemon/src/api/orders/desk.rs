@@ -113,12 +113,21 @@ impl<'a> Desk<'a> {
             Problem::new(StatusCode::NOT_FOUND, "notice-unknown", title, detail)
         };
         let reviewed = lookup::followed(self.shared, group).await?;
-        if !lookup::may_have(&reviewed, proposal) {
+        let height = self.shared.context.pulse.moment().next_height;
+        let contract = self.shared.context.contract(self.group);
+        let question = format!("reviewed {}", self.group);
+        let links = self
+            .shared
+            .recent
+            .ask(height, question, contract.reviewed())
+            .await?;
+        if links.iter().all(|link| link.group != group) {
             return Err(unknown());
         }
-        let height = self.shared.context.pulse.moment().next_height;
+        if proposal > reviewed.newest {
+            lookup::proposal(self.shared, &reviewed, group, proposal).await?;
+        }
         let question = format!("notice {}/{group}/{proposal}", self.group);
-        let contract = self.shared.context.contract(self.group);
         let notice = contract.notice(group, proposal);
         let notice = self.shared.recent.ask(height, question, notice).await?;
         let notice = notice.ok_or_else(unknown)?;

@@ -21,6 +21,8 @@ use super::super::ballots::wallet_of;
 use super::super::door::Client;
 use super::super::{Problem, Shared, promise, receipts};
 use super::desk::{Desk, ToSign, refuse};
+use crate::duty::CARRY_ORDERS;
+use crate::peers;
 
 /// An order as handed in.
 #[derive(Deserialize)]
@@ -71,7 +73,7 @@ pub(super) async fn submit(
     }
     if results.iter().any(Result::is_ok) {
         // before the receipt is given out: so it outlives this disk
-        let path = format!("/api/v1/groups/{group}/orders");
+        let path = peers::orders_path(&group);
         shared.context.peers.pass_on(&headers, &path, &body).await;
     }
     receipts::answer(results, is_one)
@@ -141,7 +143,7 @@ async fn take(
     let to_sign = desk.to_sign(&order).await?;
     let receipt = ReceiptId::of(&to_sign.digest, &wallets.join(","));
     order.signatures = check_all(shared, answers, to_sign).await?;
-    promise::check_payer(shared, group).await?;
+    promise::check_payer(shared, group, CARRY_ORDERS, order.expires).await?;
     let payload = serde_json::to_value(&order).map_err(|error| wrong(error.to_string()))?;
     let new = NewOrder {
         receipt: receipt.clone(),

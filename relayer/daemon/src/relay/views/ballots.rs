@@ -2,13 +2,14 @@
 
 use folkmoot_plan::{Book, Key, Kind, MAX_CARRIED, Progress, WaitingBallot};
 use folkmoot_rules::{Moment, ProposalId, SeatId};
-use futures::StreamExt;
+use futures::future::{BoxFuture, Shared};
+use futures::{FutureExt, StreamExt, TryStreamExt};
 use tracing::warn;
 
-use super::{Known, Refreshed, Views};
+use super::{Known, Refreshed, SLICE, Views};
 use crate::duty::{Context, DutyError};
-use crate::relay::look;
 use crate::relay::unread::Look;
+use crate::relay::{Contract, look};
 
 /// Waiting ballots of one proposal that planning looks at: more than go into one batch, so that it is known whether
 /// some are left behind.
@@ -18,6 +19,9 @@ const _: () = assert!(MAX_WAITING as usize > MAX_CARRIED);
 const AT_ONCE: usize = 16;
 /// Proposals with waiting ballots that are read of the book at once.
 const MAX_PROPOSALS: u32 = 500;
+
+/// Ends when all other groups have waited long enough for questions about ballots.
+type Slice<'a> = Shared<BoxFuture<'a, ()>>;
 
 impl Views {
     /// Notes that ballots for a proposal came or went.
@@ -68,13 +72,17 @@ impl Views {
         refreshed: &mut Refreshed,
     ) {
         let now = context.clock.now();
+        let slice = context.clock.sleep(SLICE).shared();
         for (group, proposal) in std::mem::take(&mut self.ballots) {
             let look: Look = (group.clone(), Some(proposal));
             if is_carrying(context, book, &group, proposal) || self.unread.waits(&look, now) {
                 self.ballots.insert((group, proposal));
                 continue;
             }
-            match self.refresh_ballots(context, &group, proposal, since).await {
+            match self
+                .refresh_ballots(context, &group, proposal, since, &slice)
+                .await
+            {
                 Ok(()) => {
                     refreshed.any_read = true;
                     self.unread.forget(&look);
@@ -99,13 +107,14 @@ impl Views {
         address: &str,
         proposal: ProposalId,
         since: Moment,
+        slice: &Slice<'_>,
     ) -> Result<(), DutyError> {
         if !self.groups.contains_key(address) {
             // once the group is read, as a neighbour too, they are looked at
             self.early.insert((address.to_owned(), proposal));
             return Ok(());
         }
-        let waiting = self.waiting(context, address, proposal).await?;
+        let waiting = self.waiting(context, address, proposal, slice).await?;
         let any = !waiting.is_empty();
         if let Some(known) = self.groups.get_mut(address) {
             let ballots = &mut known.group.ballots;
@@ -119,18 +128,25 @@ impl Views {
         let known = self.groups.get(address).is_some_and(is_known);
         // what ballots wait for is looked at also when it is over; once none waits it can go
         if any != known {
-            self.refresh_proposal(context, address, proposal, since)
-                .await?;
+            tokio::select! {
+                biased;
+                () = slice.clone() => {
+                    let again = self.again.entry(address.to_owned()).or_default();
+                    again.touched.proposals.insert(proposal);
+                }
+                read = self.refresh_proposal(context, address, proposal, since) => read?,
+            }
         }
         Ok(())
     }
 
-    /// The ballots that wait for a proposal.
+    /// The ballots that wait for a proposal, weighed as far as there is time for it.
     async fn waiting(
         &mut self,
         context: &Context,
         address: &str,
         proposal: ProposalId,
+        slice: &Slice<'_>,
     ) -> Result<Vec<WaitingBallot>, DutyError> {
         let mut store = context.store.read().await?;
         let kept = store
@@ -138,27 +154,25 @@ impl Views {
             .waiting_for(address, proposal.0, MAX_WAITING)
             .await?;
         store.cancel().await?;
-        let weights = &self.weights;
-        let looks = kept.iter().map(|ballot| {
-            let seat = look::seat_of(ballot);
-            let weight =
-                seat.and_then(|seat| weights.get(&(address.to_owned(), proposal, seat)).copied());
-            look::waiting_ballot(&context.client, ballot, weight)
-        });
-        let looks = futures::stream::iter(looks.collect::<Vec<_>>());
-        let found: Vec<_> = looks.buffered(AT_ONCE).collect().await;
-        let mut waiting: Vec<WaitingBallot> = Vec::with_capacity(kept.len());
-        for (ballot, found) in kept.iter().zip(found) {
-            match found? {
-                Some(found) => {
-                    let key = (address.to_owned(), proposal, found.ballot.seat);
-                    self.weights.insert(key, found.ballot.weight);
-                    waiting.push(found);
-                }
+        let key = |one: &WaitingBallot| (address.to_owned(), proposal, one.ballot.seat);
+        let mut waiting = Vec::with_capacity(kept.len());
+        for ballot in &kept {
+            match look::waiting_ballot(ballot) {
+                Some(found) => waiting.push(found),
                 None => warn!(receipt = %ballot.receipt, "a kept ballot can't be read"),
             }
         }
-        Ok(waiting)
+        let contract = Contract::new(&context.client, address);
+        let mut looks = Vec::with_capacity(waiting.len());
+        for (one, revision) in &mut waiting {
+            one.ballot.weight = self.weights.get(&key(one)).copied().unwrap_or(0);
+            looks.push(look::weigh(contract, one, *revision));
+        }
+        let looks = futures::stream::iter(looks).buffer_unordered(AT_ONCE);
+        looks.take_until(slice.clone()).try_collect::<()>().await?;
+        self.weights
+            .extend(waiting.iter().map(|(one, _)| (key(one), one.ballot.weight)));
+        Ok(waiting.into_iter().map(|(one, _)| one).collect())
     }
 }
 

@@ -1,0 +1,133 @@
+//! Orders that can't be carried: they keep no other waiting, and cost little.
+
+use std::time::Duration;
+
+use faults::{Fault, Gate, Proxy, Rule};
+use folkmoot_daemon::config::Config;
+use folkmoot_daemon::metrics::DutyLabels;
+use folkmoot_daemon::relay::Relay;
+use folkmoot_group::msg::Text;
+use serde_json::json;
+
+use super::orders::proposes;
+use super::people::{charter, signer};
+use super::world::World;
+
+/// Two groups of Eve's, behind a proxy.
+struct Two {
+    world: World,
+    proxy: Proxy,
+    config: Config,
+    north: String,
+    south: String,
+}
+
+impl Two {
+    async fn new() -> Self {
+        let world =
+            World::with(&["founder", "carrier", "north's relayer", "south's relayer"]).await;
+        let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
+        let mut config = world.config("relay.db");
+        config.nodes = vec![proxy.url()];
+        Self {
+            north: world.found("north", charter(3), vec![signer("Eve")]).await,
+            south: world.found("south", charter(3), vec![signer("Eve")]).await,
+            world,
+            proxy,
+            config,
+        }
+    }
+
+    async fn relay(&self) -> Relay {
+        let groups = [("north", self.north.as_str()), ("south", &self.south)];
+        let relay = self.world.relay_by(&self.config, &groups).await;
+        relay.settle().await.unwrap();
+        relay
+    }
+
+    async fn order(&self, relay: &Relay, group: &str) -> String {
+        proposes(
+            &self.world,
+            relay,
+            group,
+            "Eve",
+            json!({ "title": "A tent" }),
+        )
+        .await
+    }
+
+    /// An order to north whose transaction is written down and never arrives.
+    async fn held_order(&self, relay: &Relay) -> String {
+        let gate = Gate::default();
+        let held = Rule::of(Fault::Held(gate.clone()));
+        self.proxy.set(held.only(&["broadcast_tx_sync"]).times(1));
+        let receipt = self.order(relay, &self.north).await;
+        gate.reached(1).await;
+        receipt
+    }
+
+    async fn is_carried(&self, relay: &Relay, receipt: &str) {
+        let found = self.world.ended(relay, receipt).await;
+        assert_eq!(found["state"], "carried", "{found}");
+    }
+}
+
+#[tokio::test]
+async fn an_order_that_takes_too_much_gas_is_refused_and_the_next_is_carried() {
+    let mut two = Two::new().await;
+    two.config.fees.max_gas = 600_000;
+    let relay = two.relay().await;
+    let long = json!({ "title": "A book", "text": Text::Stored("word".repeat(5_000)) });
+    let dear = proposes(&two.world, &relay, &two.north, "Eve", long).await;
+    let cheap = two.order(&relay, &two.north).await;
+    two.is_carried(&relay, &cheap).await;
+    let found = two.world.ended(&relay, &dear).await;
+    assert!(
+        found["reason"].as_str().unwrap().contains("max_gas"),
+        "{found}"
+    );
+}
+
+#[tokio::test]
+async fn an_order_under_way_delays_no_other_group_and_is_counted_as_undone() {
+    let two = Two::new().await;
+    let relay = two.relay().await;
+    let held = two.held_order(&relay).await;
+    let other = two.order(&relay, &two.south).await;
+    two.is_carried(&relay, &other).await;
+    assert_eq!(two.world.receipt(&relay, &held).await["state"], "received");
+    let kind = "carry_orders".to_owned();
+    let undone = &relay.metrics().duties_undone;
+    assert!(undone.get_or_create(&DutyLabels { kind }).get() > 0);
+}
+
+#[tokio::test]
+async fn an_order_is_carried_where_no_block_tells_what_became_of_its_transaction() {
+    let two = Two::new().await;
+    let relay = two.relay().await;
+    let receipt = two.held_order(&relay).await;
+    drop(relay);
+    for _ in 0..25 {
+        two.world.advance(6).await;
+    }
+    let below = two.proxy.height().await.unwrap();
+    two.proxy.set(Fault::Pruned { below });
+    two.is_carried(&two.relay().await, &receipt).await;
+}
+
+#[tokio::test]
+async fn an_order_that_fails_in_its_block_waits_longer_each_time() {
+    let two = Two::new().await;
+    let (world, relay) = (&two.world, two.relay().await);
+    two.proxy.set(Fault::Underestimated);
+    let receipt = two.order(&relay, &two.north).await;
+    for _ in 0..180 {
+        world.clock.advance(Duration::from_secs(10));
+        relay.settle().await.unwrap();
+    }
+    let paid = world.transactions("north's relayer").await;
+    assert!((1..=3).contains(&paid), "{paid} in half an hour");
+    two.proxy.clear();
+    world.clock.advance(Duration::from_secs(1_800));
+    two.is_carried(&relay, &receipt).await;
+}

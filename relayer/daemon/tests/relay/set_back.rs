@@ -1,0 +1,82 @@
+//! A chain that loses blocks with all that they did: whoever has a receipt need not do anything.
+
+use std::time::Duration;
+
+use folkmoot_daemon::relay::Relay;
+use folkmoot_rules::Choice;
+use serde_json::json;
+
+use super::ballots::group;
+use super::orders::proposes;
+use super::world::{DAY, World};
+
+/// The relayer has the time to find out.
+async fn finds_out(world: &World, relay: &Relay) {
+    for _ in 0..3 {
+        world.clock.advance(Duration::from_secs(10));
+        relay.settle().await.unwrap();
+    }
+}
+
+#[tokio::test]
+async fn what_was_carried_in_lost_blocks_is_carried_again() {
+    let (world, north, id) = group(false).await;
+    let relay = world.relay(&[("north", &north)]).await;
+    relay.settle().await.unwrap();
+    let snapshot = world.snapshot().await;
+    let ballot = world.cast(&relay, "Eve", &north, id, Choice::Yes).await;
+    let order = proposes(&world, &relay, &north, "Eli", json!({ "title": "A grill" })).await;
+    for receipt in [&ballot, &order] {
+        world.ended(&relay, receipt).await;
+    }
+    relay.settle().await.unwrap();
+    world.set_back(snapshot).await;
+    finds_out(&world, &relay).await;
+    for receipt in [&ballot, &order] {
+        assert_eq!(world.ended(&relay, receipt).await["state"], "carried");
+    }
+    assert_eq!(world.proposal(&north, id).await.tally.seats.yes, 1);
+    assert_eq!(world.contract(&north).group().await.unwrap().proposals, 2);
+}
+
+#[tokio::test]
+async fn what_was_carried_before_them_is_not_paid_for_again() {
+    let (world, north, id) = group(true).await;
+    let relay = world.relay(&[("north", &north)]).await;
+    let view = world.proposal(&north, id).await;
+    let order = proposes(&world, &relay, &north, "Eli", json!({ "title": "A grill" })).await;
+    world.ended(&relay, &order).await;
+    let mut receipts = vec![order];
+    for (revision, choice) in [(1, Choice::Yes), (2, Choice::No)] {
+        let ballot = world.ballot_on(&view, "Eve", &north, choice, revision, view.deadline);
+        let (_, answer) = world.hand_in(&relay, &north, id, &json!(ballot)).await;
+        receipts.push(answer["receipt"].as_str().unwrap().to_owned());
+        relay.settle().await.unwrap();
+    }
+    let snapshot = world.snapshot().await;
+    let paid = world.transactions("north's relayer").await;
+    world.advance(60).await;
+    relay.settle().await.unwrap();
+    world.set_back(snapshot).await;
+    finds_out(&world, &relay).await;
+    for receipt in &receipts {
+        let found = world.ended(&relay, receipt).await;
+        assert_eq!(found["state"], "carried", "{found}");
+    }
+    assert_eq!(world.transactions("north's relayer").await, paid);
+}
+
+#[tokio::test]
+async fn a_ballot_whose_proposal_was_lost_ends_when_it_has_expired() {
+    let (world, north, _) = group(false).await;
+    let relay = world.relay(&[("north", &north)]).await;
+    let snapshot = world.snapshot().await;
+    let id = world.propose("Ann", &north, "A boat", vec![]).await;
+    let receipt = world.cast(&relay, "Eve", &north, id, Choice::Yes).await;
+    relay.settle().await.unwrap();
+    world.set_back(snapshot).await;
+    finds_out(&world, &relay).await;
+    world.advance(4 * DAY).await;
+    let found = world.ended(&relay, &receipt).await;
+    assert_eq!(found["state"], "refused", "{found}");
+}

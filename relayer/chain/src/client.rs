@@ -15,6 +15,7 @@ use tendermint_rpc::endpoint::{
 
 use super::node_at::NodeAt;
 use super::nodes::Nodes;
+use super::turns::Lane;
 use super::{
     Account, BlockView, ChainError, Event, Node, Refusal, Simulation, Status, TxHash, TxResult,
     decode,
@@ -31,6 +32,7 @@ const LOOKS: u32 = 3;
 #[derive(Debug, Clone)]
 pub struct Client {
     shared: Arc<Shared>,
+    lane: Lane,
 }
 
 #[derive(Debug)]
@@ -80,6 +82,7 @@ impl Client {
                     };
                     return Ok(Self {
                         shared: Arc::new(shared),
+                        lane: Lane::Reads,
                     });
                 }
                 Err(error) => reasons.push(error.to_string()),
@@ -92,6 +95,17 @@ impl Client {
                 false => reasons.join("; "),
             },
         })
+    }
+
+    /// The same client for writers: its requests don't queue behind those of others.
+    #[must_use]
+    pub fn for_writing(&self) -> Self {
+        self.in_lane(Lane::Writes)
+    }
+
+    fn in_lane(&self, lane: Lane) -> Self {
+        let shared = Arc::clone(&self.shared);
+        Self { shared, lane }
     }
 
     /// The chain's id.
@@ -140,19 +154,7 @@ impl Client {
             let request = request.clone();
             async move { node.ask(request).await }
         };
-        self.shared.nodes.any(ask).await
-    }
-
-    /// The same for what others wait for.
-    async fn ask_first<R: SimpleRequest + Clone>(
-        &self,
-        request: R,
-    ) -> Result<R::Output, ChainError> {
-        let ask = |node: Arc<NodeAt>| {
-            let request = request.clone();
-            async move { node.ask(request).await }
-        };
-        self.shared.nodes.at_once(ask).await
+        self.shared.nodes.any(self.lane, ask).await
     }
 
     /// That the chain has this height. Says the highest that was told.
@@ -184,7 +186,7 @@ impl Client {
             let request = request.clone();
             async move { node.fresh(request, told, patience).await }
         };
-        let answer = self.shared.nodes.any(ask).await?;
+        let answer = self.shared.nodes.any(self.lane, ask).await?;
         if answer.code.is_err() {
             return Err(ChainError::Refused {
                 path: path.to_owned(),
@@ -207,16 +209,16 @@ impl Node for Client {
         let nodes = &self.shared.nodes;
         let ask =
             |node: Arc<NodeAt>| async move { node.status_of(self.shared.nodes.chain_id()).await };
-        let mut status = nodes.any(ask).await?;
+        let mut status = nodes.any(self.lane, ask).await?;
         if status.catching_up && nodes.are_several() && nodes.compare().await {
-            status = nodes.any(ask).await?;
+            status = nodes.any(self.lane, ask).await?;
         }
         for _ in 1..LOOKS {
             if status.height >= self.learn(status.height) {
                 break;
             }
             // behind one address may be several nodes
-            let again = nodes.any(ask).await?;
+            let again = nodes.any(self.lane, ask).await?;
             if again.height > status.height {
                 status = again;
             }
@@ -306,7 +308,8 @@ impl Node for Client {
             what: format!("height {height}"),
             reason: error.to_string(),
         })?;
-        let found = match self.ask_first(block::Request::new(asked)).await {
+        let blocks = self.in_lane(Lane::Blocks);
+        let found = match blocks.ask(block::Request::new(asked)).await {
             Ok(found) => found,
             Err(error) => return absent(self.node_host(), height, error),
         };
@@ -318,7 +321,7 @@ impl Node for Client {
                 found: chain.to_owned(),
             });
         }
-        let ask = || self.ask_first(block_results::Request::new(asked));
+        let ask = || blocks.ask(block_results::Request::new(asked));
         let results = match ask().await {
             // they are written before the application has the block: by now they are there, or won't come any more
             Err(error) if error.is_without_results() && self.has_applied(height).await? => ask()

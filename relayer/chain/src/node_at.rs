@@ -12,7 +12,7 @@ use tokio::sync::{OnceCell, SemaphorePermit};
 
 use super::address::{discreet, shown};
 use super::http::http;
-use super::turns::Turns;
+use super::turns::{Lane, Turns};
 use super::{ChainError, Status, decode};
 use crate::clock::Backoff;
 
@@ -60,8 +60,8 @@ impl NodeAt {
     }
 
     /// Waits until there is room for another question beside those that it has.
-    pub(super) async fn room(&self) -> Option<SemaphorePermit<'_>> {
-        self.turns.room().await
+    pub(super) async fn room(&self, lane: Lane) -> Option<SemaphorePermit<'_>> {
+        self.turns.room(lane).await
     }
 
     /// Waits until it takes another request.

@@ -13,6 +13,7 @@ use tracing::{info, warn};
 
 use super::error::Blame;
 use super::node_at::NodeAt;
+use super::turns::Lane;
 use super::{ChainError, Status};
 use crate::clock::{Backoff, Clock};
 
@@ -116,22 +117,15 @@ impl Nodes {
     }
 
     /// Asks one node after the other until one answers, the best one first.
-    pub(super) async fn any<T, F>(&self, ask: impl Fn(Arc<NodeAt>) -> F) -> Result<T, ChainError>
-    where
-        F: Future<Output = Result<T, ChainError>>,
-    {
-        self.one_by_one(ask, |_| true, true).await
-    }
-
-    /// The same for blocks, by which everybody goes: no other question keeps them waiting.
-    pub(super) async fn at_once<T, F>(
+    pub(super) async fn any<T, F>(
         &self,
+        lane: Lane,
         ask: impl Fn(Arc<NodeAt>) -> F,
     ) -> Result<T, ChainError>
     where
         F: Future<Output = Result<T, ChainError>>,
     {
-        self.one_by_one(ask, |_| true, false).await
+        self.one_by_one(ask, |_| true, lane).await
     }
 
     /// The same for what must not arrive twice: the next node is asked only if the last one did not let it in.
@@ -145,14 +139,15 @@ impl Nodes {
                 ChainError::TurnedAway { .. } | ChainError::OtherChain { .. }
             )
         };
-        self.one_by_one(ask, |error| !was_let_in(error), true).await
+        self.one_by_one(ask, |error| !was_let_in(error), Lane::Writes)
+            .await
     }
 
     async fn one_by_one<T, F>(
         &self,
         ask: impl Fn(Arc<NodeAt>) -> F,
         may_go_on: impl Fn(&ChainError) -> bool,
-        can_wait: bool,
+        lane: Lane,
     ) -> Result<T, ChainError>
     where
         F: Future<Output = Result<T, ChainError>>,
@@ -163,10 +158,7 @@ impl Nodes {
             let Some(node) = self.list.get(index) else {
                 continue;
             };
-            let _room = match can_wait {
-                true => node.room().await,
-                false => None,
-            };
+            let _room = node.room(lane).await;
             let asked = async {
                 node.check(&self.chain_id).await?;
                 ask(Arc::clone(node)).await

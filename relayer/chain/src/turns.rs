@@ -7,15 +7,29 @@ use std::time::Duration;
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::{Instant, sleep_until};
 
-/// Questions that a node has at once, not counting those that can't wait; no more than it takes a second, if it has a limit.
-const AT_ONCE: u32 = 16;
+/// Questions that a node has at once; no more than it takes a second, if it has a limit.
+const READS: u32 = 16;
+/// The same for writers, each of whose transactions takes three or four requests in a row.
+const WRITES: u32 = 48;
 /// Requests are this much further apart than the limit says, in per cent: they don't arrive as evenly as they leave.
 const SPARE_PERCENT: u32 = 20;
+
+/// Whom a request queues with.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Lane {
+    /// Questions about state.
+    Reads,
+    /// All that it takes to send a transaction: no reading keeps a vote from going up.
+    Writes,
+    /// Blocks, by which everybody goes: nothing keeps them waiting.
+    Blocks,
+}
 
 /// The turns at one node.
 #[derive(Debug)]
 pub(super) struct Turns {
-    slots: Semaphore,
+    reads: Semaphore,
+    writes: Semaphore,
     pace: Option<Pace>,
 }
 
@@ -58,18 +72,25 @@ impl Pace {
 impl Turns {
     /// The turns at a node that takes so many requests a second, or any number.
     pub(super) fn at(most_a_second: Option<NonZeroU32>) -> Self {
-        let at_once = most_a_second.map_or(AT_ONCE, |most| most.get().min(AT_ONCE));
+        let slots = |usual: u32| {
+            let at_once = most_a_second.map_or(usual, |most| most.get().min(usual));
+            Semaphore::new(usize::try_from(at_once).unwrap_or(1))
+        };
         Self {
-            slots: Semaphore::new(usize::try_from(at_once).unwrap_or(1)),
+            reads: slots(READS),
+            writes: slots(WRITES),
             pace: most_a_second.map(Pace::of),
         }
     }
 
-    /// Waits until there is room for another question, which has it until this is dropped. Whoever can't wait for others
-    /// asks without.
-    pub(super) async fn room(&self) -> Option<SemaphorePermit<'_>> {
-        // it is never closed
-        self.slots.acquire().await.ok()
+    /// Waits until there is room for another request in a lane, which has it until this is dropped.
+    pub(super) async fn room(&self, lane: Lane) -> Option<SemaphorePermit<'_>> {
+        // they are never closed
+        match lane {
+            Lane::Reads => self.reads.acquire().await.ok(),
+            Lane::Writes => self.writes.acquire().await.ok(),
+            Lane::Blocks => None,
+        }
     }
 
     /// Waits until the node takes another request: every single one has to.
@@ -93,11 +114,12 @@ mod tests {
             let turns = Turns::at(most_a_second);
             let mut held = Vec::new();
             for _ in 0..at_once {
-                held.push(turns.room().now_or_never().unwrap());
+                held.push(turns.room(Lane::Reads).now_or_never().unwrap());
             }
-            assert!(turns.room().now_or_never().is_none());
+            assert!(turns.room(Lane::Reads).now_or_never().is_none());
+            assert!(turns.room(Lane::Writes).now_or_never().is_some());
             held.pop();
-            assert!(turns.room().now_or_never().is_some());
+            assert!(turns.room(Lane::Reads).now_or_never().is_some());
         }
     }
 

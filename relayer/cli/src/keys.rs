@@ -185,7 +185,7 @@ pub fn run(args: KeysArgs, output: &mut Output) -> Result<(), CliError> {
             keys,
             prefix,
         } => {
-            let numbers: Vec<u32> = (0..count).collect();
+            let numbers: Vec<_> = (0..count).map(Some).collect();
             let signers = keys.open()?.load_accounts(&name, &numbers)?;
             let addresses = signers.iter().map(|signer| signer.address(&prefix));
             let addresses = addresses.collect::<Result<Vec<_>, _>>();

@@ -5,20 +5,26 @@ use crate::LocalSigner;
 
 impl Keystore {
     /// The accounts of a Cosmos key's mnemonic that have these numbers, ready to sign. The number takes the last place of the
-    /// key's derivation path, so every wallet finds them by the same words; 0 is usually the key itself. The file is opened
-    /// once, however many they are.
+    /// key's derivation path, so every wallet finds them by the same words; no number is the key itself, as 0 usually is.
+    /// The file is opened once, however many they are.
     ///
     /// # Errors
     /// The key was imported as digits, which have no further accounts.
     pub fn load_accounts(
         &self,
         name: &KeyName,
-        numbers: &[u32],
+        numbers: &[Option<u32>],
     ) -> Result<Vec<LocalSigner>, KeystoreError> {
         let secret = self.unseal(name)?;
         secret.expect(name, KeyKind::Cosmos)?;
-        let keys = secret.accounts(name, numbers)?;
-        Ok(keys.into_iter().map(LocalSigner::from_key).collect())
+        let numbered: Vec<u32> = numbers.iter().flatten().copied().collect();
+        let mut numbered = secret.accounts(name, &numbered)?.into_iter();
+        let own = secret.key()?;
+        let keys = numbers.iter().filter_map(|number| match number {
+            Some(_) => numbered.next(),
+            None => Some(own.clone()),
+        });
+        Ok(keys.map(LocalSigner::from_key).collect())
     }
 }
 
@@ -39,12 +45,14 @@ mod tests {
         let name: KeyName = "relayer".parse().unwrap();
         let source = KeySource::Mnemonic(WORDS.into());
         keys.import(&name, KeyKind::Cosmos, source).unwrap();
-        let accounts = keys.load_accounts(&name, &[0, 7, 1_999]).unwrap();
+        let accounts = keys
+            .load_accounts(&name, &[None, Some(7), Some(0), Some(1_999)])
+            .unwrap();
         assert_eq!(
             accounts[0].public_key(),
             keys.load(&name).unwrap().public_key()
         );
-        for (account, number) in accounts.iter().zip([0, 7, 1_999]) {
+        for (account, number) in accounts.iter().zip([0, 7, 0, 1_999]) {
             let path = format!("m/44'/118'/0'/0/{number}");
             let expected = LocalSigner::from_mnemonic_at(&WORDS.into(), &path).unwrap();
             assert_eq!(account.public_key(), expected.public_key(), "{path}");
@@ -52,7 +60,10 @@ mod tests {
         let digits: KeyName = "digits".parse().unwrap();
         let source = KeySource::Hex("11".repeat(32).into());
         keys.import(&digits, KeyKind::Cosmos, source).unwrap();
-        let error = keys.load_accounts(&digits, &[1]).unwrap_err().to_string();
+        let error = keys
+            .load_accounts(&digits, &[Some(1)])
+            .unwrap_err()
+            .to_string();
         assert!(error.contains("key digits has no mnemonic"), "{error}");
     }
 }

@@ -32,29 +32,27 @@ impl Signers {
     /// The keys that a configuration names, out of a keystore.
     pub fn of_keystore(config: &Config, keystore: &Keystore) -> Result<Self, KeystoreError> {
         let mut signers = Self::default();
-        // opening a file takes a fraction of a second, deriving one of its accounts next to nothing
-        let mut by_key: BTreeMap<&KeyName, Vec<(&str, u32)>> = BTreeMap::new();
+        // each key's accounts, for a group or as the carrier: opening a file takes a fraction of a second, deriving one of
+        // its accounts next to nothing
+        let mut by_key: BTreeMap<&KeyName, Vec<_>> = BTreeMap::new();
         for group in &config.groups {
-            match group.account {
-                Some(number) => {
-                    let accounts = by_key.entry(&group.key).or_default();
-                    accounts.push((&group.address, number));
-                }
-                None => {
-                    let signer = Arc::new(keystore.load(&group.key)?);
-                    signers = signers.with_group(&group.address, signer);
-                }
-            }
-        }
-        for (key, accounts) in by_key {
-            let numbers: Vec<u32> = accounts.iter().map(|(_, number)| *number).collect();
-            let loaded = keystore.load_accounts(key, &numbers)?;
-            for ((group, _), signer) in accounts.into_iter().zip(loaded) {
-                signers = signers.with_group(group, Arc::new(signer));
-            }
+            let accounts = by_key.entry(&group.key).or_default();
+            accounts.push((Some(&group.address), group.account));
         }
         if let Some(key) = &config.carrier {
-            signers = signers.with_carrier(Arc::new(keystore.load(key)?));
+            by_key.entry(key).or_default().push((None, None));
+        }
+        for (key, accounts) in by_key {
+            let (groups, numbers): (Vec<_>, Vec<_>) = accounts.into_iter().unzip();
+            for (group, signer) in groups
+                .into_iter()
+                .zip(keystore.load_accounts(key, &numbers)?)
+            {
+                signers = match group {
+                    Some(group) => signers.with_group(group, Arc::new(signer)),
+                    None => signers.with_carrier(Arc::new(signer)),
+                };
+            }
         }
         Ok(signers)
     }
@@ -210,7 +208,7 @@ impl Accounts {
         if let Some(known) = self.read(|writers| writers.by_address.get(&address).cloned()) {
             return Ok(known);
         }
-        let (client, clock) = (self.client.clone(), Arc::clone(&self.clock));
+        let (client, clock) = (self.client.for_writing(), Arc::clone(&self.clock));
         let mut config = self.config.clone();
         config.fee_granter = self.granter_of(&address).map(str::to_owned);
         self.payers

@@ -103,6 +103,11 @@ impl AtWork {
         self.tasks.join_next_with_id().await
     }
 
+    /// One that has ended already, if there is one.
+    pub(super) fn next_now(&mut self) -> Option<Ended> {
+        self.tasks.try_join_next_with_id()
+    }
+
     /// What there is to say of one that has ended.
     pub(super) async fn conclude(&mut self, ended: Ended) -> Option<Finished> {
         let finished = match ended {

@@ -109,7 +109,7 @@ impl Worker {
                 biased;
                 () = stop.cancelled() => break,
                 wish = self.wishes.next(&self.book, self.sight.saved()) => self.grant(wish),
-                Some(ended) = self.at_work.next() => self.ended(ended).await,
+                Some(ended) = self.at_work.next() => self.all_ended(ended).await,
                 // before commands: there may always be another one
                 block = self.sight.next() => self.read(block).await,
                 command = self.commands.recv() => match command {
@@ -383,6 +383,14 @@ impl Worker {
             self.views.look_at_one(block.height);
         }
         self.context.faults.reach(Point::BlockRead).await;
+    }
+
+    /// Takes in this duty and all others that have ended: a block may end a thousand, and one plan does for all.
+    async fn all_ended(&mut self, first: Ended) {
+        self.ended(first).await;
+        while let Some(ended) = self.at_work.next_now() {
+            self.ended(ended).await;
+        }
     }
 
     async fn ended(&mut self, ended: Ended) {

@@ -107,6 +107,8 @@ async fn connect(
         .acquire_timeout(BUSY_TIMEOUT)
         .idle_timeout(None)
         .max_lifetime(None)
+        // a file does not hang up, and each connection is tried when it comes back
+        .test_before_acquire(false)
         .after_release(|connection, _| Box::pin(is_clean(connection)))
         .connect_with(options)
         .await;

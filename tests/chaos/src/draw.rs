@@ -98,9 +98,33 @@ impl Plan {
             groups,
             troubles: (0..steps).map(|_| Trouble::draw(&mut rng)).collect(),
             second_node: rng.gen_bool(0.2),
-            relayers: if rng.gen_bool(0.3) { 2 } else { 1 },
+            relayers: if rng.gen_bool(0.2) { 2 } else { 1 },
             poor: rng.gen_bool(0.25),
         }
+    }
+
+    /// The same as far as real nodes allow: they have no days to wait for coins, and are never set back.
+    #[must_use]
+    pub fn on_real_nodes(self) -> Self {
+        Self {
+            troubles: self
+                .troubles
+                .into_iter()
+                .map(Trouble::on_real_nodes)
+                .collect(),
+            poor: false,
+            ..self
+        }
+    }
+
+    /// Who opens a proposal by a signed order, when it is their turn to vote: the first who signs, with their group and wallet.
+    pub(crate) fn orderer(&self) -> Option<(usize, &Person, Kind)> {
+        self.groups.iter().enumerate().find_map(|(group, plan)| {
+            plan.people.iter().find_map(|person| match person.means {
+                Means::Signed(kind) => Some((group, person, kind)),
+                Means::Transaction => None,
+            })
+        })
     }
 
     /// What a group decides if every ballot counts, and what it tells above.

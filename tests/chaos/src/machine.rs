@@ -109,7 +109,7 @@ impl<'a> Machine<'a> {
     /// Something goes wrong from now on.
     pub async fn suffers(&mut self, trouble: &Trouble) {
         match trouble.kind {
-            Kind::Nothing => {}
+            Kind::Nothing | Kind::SetBack => {}
             Kind::Death(point, nth) => {
                 let place = Point::ALL.iter().position(|place| *place == point);
                 self.arm(place.map(|place| (place, nth)));

@@ -25,7 +25,7 @@ struct Args {
     /// The seed of the first; each further one has the next. A new one each time if none is given
     #[arg(long)]
     seed: Option<u64>,
-    /// Runs at once: 4, and all of them on real nodes, where most of a run is waiting
+    /// Runs at once: 6, and all of them on real nodes, where most of a run is waiting
     #[arg(long)]
     threads: Option<usize>,
     /// Only runs whose description has this text, such as "disk lost"; seeds of others are passed over
@@ -144,7 +144,7 @@ fn play_all(args: &Args, stage: &Stage, seed: u64) -> impl Iterator<Item = Ended
     let with = args.with.clone();
     let seeds = (seed..).filter(move |seed| Plan::draw(*seed).to_string().contains(&with));
     let seeds = Arc::new(Mutex::new(seeds.take(args.runs)));
-    let usual = if args.wasmd.is_some() { args.runs } else { 4 };
+    let usual = if args.wasmd.is_some() { args.runs } else { 6 };
     for _ in 0..args.threads.unwrap_or(usual).max(1) {
         let (ended, seeds, stage) = (ended.clone(), Arc::clone(&seeds), stage.clone());
         let next = move || seeds.lock().unwrap_or_else(PoisonError::into_inner).next();
@@ -160,9 +160,10 @@ fn play_all(args: &Args, stage: &Stage, seed: u64) -> impl Iterator<Item = Ended
 }
 
 fn play(stage: &Stage, seed: u64) -> Ended {
-    let mut plan = Plan::draw(seed);
-    // to wait for coins takes days, which real nodes have none of
-    plan.poor &= stage.real.is_none();
+    let plan = match stage.real {
+        Some(_) => Plan::draw(seed).on_real_nodes(),
+        None => Plan::draw(seed),
+    };
     let played = catch_unwind(AssertUnwindSafe(|| {
         let runtime = runtime().map_err(|error| error.to_string())?;
         runtime.block_on(chaos::play(stage, &plan))

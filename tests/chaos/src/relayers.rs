@@ -15,9 +15,9 @@ use crate::town::Town;
 use crate::world::Stage;
 
 /// The longest step of time while somebody waits, in seconds.
-const MAX_STEP: u64 = 600;
+const MAX_STEP: u64 = 1_200;
 /// From one look to the next: looking costs as much as the relayers' own work.
-const BETWEEN_LOOKS: Duration = Duration::from_millis(1);
+const BETWEEN_LOOKS: Duration = Duration::from_millis(15);
 /// After so many seconds a relayer looks after what it has left to another.
 const TURN: u64 = 60;
 /// Looks in a row that find nothing moving before time goes on.
@@ -56,7 +56,7 @@ impl<'a> Relayers<'a> {
                     .map(address)
                     .collect(),
             };
-            machines.push(Machine::new(stage, town, nth, second_node || nth > 0, peers).await);
+            machines.push(Machine::new(stage, town, nth, second_node, peers).await);
         }
         Self { town, machines }
     }
@@ -159,7 +159,7 @@ impl<'a> Relayers<'a> {
             if *left == 0 {
                 return Err(Stuck::Late(waited));
             }
-            step = (step * 2).min(MAX_STEP).min(*left);
+            step = (step * 3).min(MAX_STEP).min(*left);
             self.pass(step).await;
             waited += step;
             *left -= step;

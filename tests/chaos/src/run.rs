@@ -2,24 +2,28 @@
 
 use std::collections::BTreeMap;
 
+use faults::Fault;
 use folkmoot_rules::{Choice, Outcome, ProposalId};
-use serde_json::Value;
+use serde_json::{Value, json};
 
+use crate::doubles::Double;
 use crate::draw::{FOUNDER, Means, Person, Plan, VOTING};
 use crate::process::Process;
 use crate::relayers::{Relayers, Stuck};
-use crate::town::{PRICE, Town, takes_ballots};
+use crate::town::{ORDERED, PRICE, Town, takes_ballots};
 use crate::trouble::{Kind, Trouble};
 use crate::world::{DAY, Stage};
 
 const HOUR: u64 = 3_600;
 /// How long each trouble lasts at most.
-const TROUBLED: u64 = 2 * HOUR;
+const TROUBLED: u64 = HOUR;
 /// How long a relayer that is well again may take for everything that is due: longer than its longest wait.
 const PATIENCE: u64 = 12 * HOUR;
 
 /// Minutes in which a relayer could pay for the same failure each time.
-const MINUTES_WITHOUT_COINS: u64 = 20;
+const MINUTES_IN_VAIN: u64 = 5;
+/// Seconds in which a relayer finds out that its chain was set back: it looks twice, since a node may only lag.
+const LOOKS_AT_THE_CHAIN: [u64; 2] = [10, 20];
 
 /// What a run left behind.
 pub struct Run<'a> {
@@ -31,6 +35,16 @@ pub struct Run<'a> {
     pub joint: ProposalId,
     one_unreadable: bool,
     /// The people who have voted or need not any more, by group and place.
+    heard: BTreeMap<(usize, usize), Heard>,
+    /// The receipt of the order, once there is one.
+    pub order: Option<String>,
+    /// What the chain is set back to at the end of this step.
+    snapshot: Option<Snapshot>,
+}
+
+/// A moment that a chain goes back to, and what people had heard by then.
+struct Snapshot {
+    chain: Value,
     heard: BTreeMap<(usize, usize), Heard>,
 }
 
@@ -66,6 +80,8 @@ impl<'a> Run<'a> {
             joint: ProposalId(0),
             one_unreadable: false,
             heard: BTreeMap::new(),
+            order: None,
+            snapshot: None,
         };
         run.settles("at the start").await?;
         let mut troubles = plan.troubles.iter();
@@ -104,22 +120,38 @@ impl<'a> Run<'a> {
 
     /// What can't be paid is not tried again and again at the group's cost, and done once it can be.
     async fn waits_for_coins(&mut self) -> Result<(), Broken> {
-        let before = self.town.transactions().await;
-        for _ in 0..MINUTES_WITHOUT_COINS {
-            self.relayers.pass(60).await;
-            self.settles("without coins").await?;
-        }
-        let paid = self.town.transactions().await - before;
-        if paid > 2 {
-            return Err(format!(
-                "{paid} transactions in {MINUTES_WITHOUT_COINS} minutes for a payment without coins"
-            ));
-        }
+        self.pays_at_most(1, "a payment without coins").await?;
+        // no simulation tells of this failure, so only waits keep it cheap
+        self.relayers.first().proxy.set(Fault::Underestimated);
         self.town.world.give(&self.town.groups[0], PRICE).await;
+        self.pays_at_most(3, "a payment out of gas").await?;
+        self.relayers.first().recovers();
+        self.relayers.pass(6 * HOUR).await;
         self.settles("with the coins").await
     }
 
+    /// Some minutes pass, in which the first group pays for no more than so many transactions.
+    async fn pays_at_most(&mut self, most: u64, what: &str) -> Result<(), Broken> {
+        let before = self.town.transactions().await;
+        for _ in 0..MINUTES_IN_VAIN {
+            self.relayers.pass(60).await;
+            self.settles(&format!("with {what}")).await?;
+        }
+        match self.town.transactions().await - before {
+            paid if paid > most => Err(format!(
+                "{paid} transactions in {MINUTES_IN_VAIN} minutes for {what}"
+            )),
+            _ => Ok(()),
+        }
+    }
+
     async fn suffers(&mut self, trouble: &Trouble) {
+        if let Kind::SetBack = trouble.kind {
+            self.snapshot = Some(Snapshot {
+                chain: self.town.world.snapshot().await,
+                heard: self.heard(),
+            });
+        }
         self.one_unreadable = matches!(trouble.kind, Kind::Unreadable(_));
         self.relayers.first().suffers(trouble).await;
         if self.one_unreadable {
@@ -177,10 +209,30 @@ impl<'a> Run<'a> {
 
     async fn recovers(&mut self, when: &str) -> Result<(), Broken> {
         self.relayers.first().recovers();
+        if let Some(snapshot) = self.snapshot.take() {
+            self.is_set_back(snapshot).await?;
+        }
         self.settles(when).await?;
         // what failed meanwhile is tried again
         self.relayers.pass(HOUR).await;
         self.settles(when).await
+    }
+
+    /// People do again what they did by transaction. Whoever has a receipt relies on it.
+    async fn is_set_back(&mut self, to: Snapshot) -> Result<(), Broken> {
+        let world = &self.town.world;
+        world.set_back(to.chain).await;
+        self.heard
+            .retain(|who, heard| matches!(heard, Heard::Receipt(_)) || to.heard.contains_key(who));
+        let joint = world.contract(&self.town.groups[0]).group().await.unwrap();
+        if joint.proposals < self.joint.0 {
+            self.joint = self.town.propose().await;
+        }
+        for seconds in LOOKS_AT_THE_CHAIN {
+            self.relayers.pass(seconds).await;
+            self.settles("with a chain that was set back").await?;
+        }
+        Ok(())
     }
 
     async fn settles(&mut self, when: &str) -> Result<(), Broken> {
@@ -193,18 +245,21 @@ impl<'a> Run<'a> {
 
     /// Everybody votes whose turn it is, or was.
     async fn people_vote(&mut self, step: usize) -> Result<(), Broken> {
+        self.somebody_orders(step).await?;
         let plan = self.plan;
         for (group, people) in plan.groups.iter().map(|group| &group.people).enumerate() {
+            let due = people.iter().enumerate().filter(|(place, person)| {
+                person.step <= step && !self.heard.contains_key(&(group, *place))
+            });
+            let due = due.filter_map(|(place, person)| Some((place, person, person.choice?)));
+            let due: Vec<_> = due.collect();
+            if due.is_empty() {
+                continue;
+            }
             let Some(view) = self.town.asked(plan, group, self.joint).await else {
                 continue;
             };
-            for (place, person) in people.iter().enumerate() {
-                let Some(choice) = person.choice else {
-                    continue;
-                };
-                if person.step > step || self.heard.contains_key(&(group, place)) {
-                    continue;
-                }
+            for (place, person, choice) in due {
                 let address = &self.town.groups[group];
                 let now = self.town.world.proposal(address, view.proposal).await;
                 let heard = match person.means {
@@ -216,13 +271,47 @@ impl<'a> Run<'a> {
                         let ballot = self.town.ballot(kind, person, group, &view, choice).await;
                         let body = serde_json::to_value(ballot).unwrap();
                         let nth = place % self.relayers.count();
-                        self.hand_in(nth, address, view.proposal, &body).await?
+                        let path = format!("{address}/proposals/{}/ballots", view.proposal);
+                        self.hand_in(nth, &path, &body).await?
                     }
                 };
                 if let Some(heard) = heard {
                     self.heard.insert((group, place), heard);
                 }
             }
+        }
+        Ok(())
+    }
+
+    /// Asks for the form of an order, signs it, and hands it in.
+    async fn somebody_orders(&mut self, step: usize) -> Result<(), Broken> {
+        let orderer = self.plan.orderer();
+        let is_due = |person: &Person| person.step <= step && self.order.is_none();
+        let Some((group, person, kind)) = orderer.filter(|(_, person, _)| is_due(person)) else {
+            return Ok(());
+        };
+        let (group, double) = (&self.town.groups[group], Double::new(kind, &person.name));
+        let wallet = double.wallet();
+        let act = json!({ "propose": { "proposal": { "title": ORDERED } } });
+        // with the same end it is the same order, however often it is asked for
+        let joint = self
+            .town
+            .world
+            .proposal(&self.town.groups[0], self.joint)
+            .await;
+        let wanted = json!({ "wallet": wallet.key(), "act": act, "expires": joint.deadline });
+        let mut form = match self.post(0, &format!("{group}/order-form"), &wanted).await {
+            Some((200, form)) => form,
+            Some((500.., _)) | None => return Ok(()),
+            Some((status, answer)) => return Err(format!("no form, but {status} {answer}")),
+        };
+        let digest = hex::decode(form["digest"].as_str().unwrap()).unwrap();
+        let (digest, text) = (digest.try_into().unwrap(), form["text"].as_str().unwrap());
+        let signature = double.answers(&digest, text).await;
+        form["order"]["signatures"] = json!([{ "wallet": wallet.key(), "signature": signature }]);
+        let path = format!("{group}/orders");
+        if let Some(Heard::Receipt(receipt)) = self.hand_in(0, &path, &form["order"]).await? {
+            self.order = Some(receipt);
         }
         Ok(())
     }
@@ -246,28 +335,29 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Hands a ballot in, twice as some pages do. Nothing if it has to be tried again later.
+    /// Posts to a path below the groups of a relayer's API.
+    async fn post(&mut self, nth: usize, path: &str, body: &Value) -> Option<(u16, Value)> {
+        let http = &self.town.world.http;
+        let post = async |_: &Process, api: &str| {
+            let request = http.post(format!("{api}/api/v1/groups/{path}")).json(body);
+            let answer = request.send().await.ok()?;
+            Some((answer.status().as_u16(), answer.json().await.ok()?))
+        };
+        // by the clock of the world: whoever gets no answer asks again later
+        self.relayers.does(nth, HOUR / 4, post).await.ok()?
+    }
+
+    /// Hands a ballot or an order in, twice as some pages do. Nothing if it has to be tried again later.
     async fn hand_in(
         &mut self,
         nth: usize,
-        group: &str,
-        proposal: ProposalId,
+        path: &str,
         body: &Value,
     ) -> Result<Option<Heard>, Broken> {
-        let path = format!("/api/v1/groups/{group}/proposals/{proposal}/ballots");
-        let http = &self.town.world.http;
-        let post = async |_: &Process, api: &str| {
-            let url = format!("{api}{path}");
-            let mut last = None;
-            for _ in 0..2 {
-                let answer = http.post(&url).json(body).send().await.ok()?;
-                let status = answer.status().as_u16();
-                last = Some((status, answer.json::<Value>().await.ok()?));
-            }
-            last
-        };
-        // by the clock of the world: whoever gets no answer asks again later
-        let Ok(Some((status, answer))) = self.relayers.does(nth, HOUR / 4, post).await else {
+        let first = self.post(nth, path, body).await;
+        let second = self.post(nth, path, body).await;
+        let taken = first.filter(|(status, _)| *status == 202);
+        let Some((status, answer)) = taken.or(second) else {
             return Ok(None);
         };
         match (status, answer["type"].as_str().unwrap_or_default()) {
@@ -280,7 +370,9 @@ impl<'a> Run<'a> {
             (409, "/problems/proposal-not-open" | "/problems/too-late") => Ok(Some(Heard::TooLate)),
             // what the relayer's node knows of may be older
             (500.., _) | (404, "/problems/proposal-unknown") => Ok(None),
-            _ => Err(format!("a good ballot was answered by {status} {answer}")),
+            _ => Err(format!(
+                "{path} answered something good by {status} {answer}"
+            )),
         }
     }
 

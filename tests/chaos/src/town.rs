@@ -22,6 +22,9 @@ const CATERER: &str = "caterer";
 /// What they get.
 pub const PRICE: u128 = 500;
 
+/// The title of the proposal that is opened by an order.
+pub const ORDERED: &str = "A new grill";
+
 /// The groups of a plan on a chain.
 pub struct Town {
     /// The chain.
@@ -151,6 +154,17 @@ impl Town {
             asked = contract.mirror_of(above, asked.proposal).await.unwrap()?;
         }
         Some(asked)
+    }
+
+    /// How many proposals of a group were opened by the order.
+    pub async fn ordered(&self, group: usize) -> usize {
+        let group = &self.groups[group];
+        let mut found = 0;
+        for id in 1..=self.world.contract(group).group().await.unwrap().proposals {
+            let view = self.world.proposal(group, ProposalId(id)).await;
+            found += usize::from(view.title == ORDERED);
+        }
+        found
     }
 
     /// A signed ballot of somebody.

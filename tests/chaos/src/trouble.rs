@@ -38,6 +38,8 @@ pub enum Kind {
     FullDisk,
     /// The relayer's clock is set by so many seconds.
     Clock(i64),
+    /// The chain is set back to the beginning of the step: all its blocks are lost, with what they did.
+    SetBack,
     /// The relayer's node misbehaves.
     Node(Sick),
     /// One group, the last one, can't be read. That is no reason to keep another waiting.
@@ -51,7 +53,12 @@ const HOUR: i64 = 3_600;
 /// Milliseconds within which a process is killed at a random moment: what a step gives it to do takes about as long.
 const LIVES: u64 = 100;
 
-const NODES: [(&str, Sick); 17] = [
+const FORK: (&str, Sick) = ("node of a fork", |from, _| {
+    let to = from.saturating_sub(3);
+    Rule::of(Fault::Rollback { from, to })
+});
+
+const NODES: [(&str, Sick); 24] = [
     ("node gone now and then", |_, _| {
         Rule::of(Fault::Gone).odds(0.3)
     }),
@@ -78,6 +85,22 @@ const NODES: [(&str, Sick); 17] = [
             .only(&["abci_query"])
             .odds(0.1)
     }),
+    ("no key (401)", |_, _| {
+        Rule::of(Fault::Status(401)).odds(0.5)
+    }),
+    ("node broken (500)", |_, _| {
+        Rule::of(Fault::Status(500)).odds(0.5)
+    }),
+    ("node behind", |_, _| Rule::of(Fault::Behind { blocks: 2 })),
+    ("node catching up", |_, _| {
+        Rule::of(Fault::CatchingUp { blocks: 5 })
+    }),
+    ("node stalled", |at, _| Rule::of(Fault::Stalled { at })),
+    ("node of another chain", |_, _| {
+        let id = "elsewhere-1".to_owned();
+        Rule::of(Fault::OtherChain { id })
+    }),
+    FORK,
     ("transactions not indexed", |_, _| Rule::of(Fault::NoIndex)),
     ("transactions hidden", |_, _| {
         Rule::of(Fault::HiddenTx { hash: None })
@@ -114,9 +137,10 @@ const DEATHS: [(&str, Point); 6] = [
     ("death: block read", Point::BlockRead),
 ];
 
-const OTHERS: [(&str, Kind); 8] = [
+const OTHERS: [(&str, Kind); 9] = [
     ("death at a random request", Kind::Cut(None)),
     ("death while sending", Kind::Cut(Some("broadcast_tx_sync"))),
+    ("chain set back", Kind::SetBack),
     ("disk lost", Kind::LostDisk),
     ("old copy of the disk", Kind::OldDisk),
     ("disk full", Kind::FullDisk),
@@ -139,7 +163,7 @@ impl Trouble {
                 Kind::Killed(rng.gen_range(0..LIVES)),
             ),
             6 => ("death, and first reads that fail", Kind::FirstReads),
-            7..=8 => *OTHERS.choose(rng).expect("there are eight"),
+            7..=8 => *OTHERS.choose(rng).expect("there are nine"),
             9 => {
                 let (name, sick) = *UNREADABLE.choose(rng).expect("there are two");
                 (name, Kind::Unreadable(sick))
@@ -150,6 +174,18 @@ impl Trouble {
             }
         };
         Self { name, kind }
+    }
+
+    /// What comes nearest to it on a chain that runs share, and that none of them can set back.
+    #[must_use]
+    pub const fn on_real_nodes(self) -> Self {
+        match self.kind {
+            Kind::SetBack => Self {
+                name: FORK.0,
+                kind: Kind::Node(FORK.1),
+            },
+            _ => self,
+        }
     }
 
     /// Its name in tables.

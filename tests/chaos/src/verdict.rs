@@ -1,17 +1,16 @@
 //! Whether all came out as the rules say.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
-use folkmoot_chain::{Node, TxResult};
 use folkmoot_group::msg::Verdict;
 use folkmoot_rules::{Outcome, Status};
+use serde_json::Value;
 
 use crate::draw::Plan;
 use crate::machine::BUDGET;
 use crate::run::{Broken, Heard, Run};
 use crate::town::{PRICE, Town};
 use crate::trouble::{Kind, Trouble};
-use crate::world::DAY;
 
 /// Events of which each happens once at most.
 const ONCE: [&str; 5] = [
@@ -29,6 +28,7 @@ const ONCE: [&str; 5] = [
 pub async fn check(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     votes(plan, run).await?;
     receipts(plan, run).await?;
+    order(plan, run).await?;
     spent(plan, run).await?;
     doubled(run.town).await
 }
@@ -82,24 +82,43 @@ async fn votes(plan: &Plan, run: &Run<'_>) -> Result<(), Broken> {
     }
 }
 
-/// Every receipt has ended. Only with the only disk are receipts lost.
-async fn receipts(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
+/// Only with the only disk are receipts lost.
+fn may_forget(plan: &Plan) -> bool {
     let forgets = |trouble: &Trouble| matches!(trouble.kind, Kind::LostDisk | Kind::OldDisk);
-    let may_forget = plan.relayers == 1 && plan.troubles.iter().any(forgets);
+    plan.relayers == 1 && plan.troubles.iter().any(forgets)
+}
+
+/// The order was done once, and its receipt says so.
+async fn order(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
+    let Some((group, ..)) = plan.orderer() else {
+        return Ok(());
+    };
+    let receipt = run.order.clone().ok_or("the order was never taken")?;
+    match (run.receipt(&receipt).await?, run.town.ordered(group).await) {
+        (Some(found), 1) if found["state"] == "carried" => Ok(()),
+        (None, 0 | 1) if may_forget(plan) => Ok(()),
+        (found, times) => Err(format!(
+            "the order was done {times} times, and is {found:?}"
+        )),
+    }
+}
+
+/// Every ballot's receipt has ended.
+async fn receipts(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     for ((group, place), heard) in run.heard() {
         let Heard::Receipt(receipt) = heard else {
             continue;
         };
         let who = &plan.groups[group].people[place].name;
         let Some(found) = run.receipt(&receipt).await? else {
-            match may_forget {
+            match may_forget(plan) {
                 true => continue,
                 false => return Err(format!("the receipt of {who} is forgotten")),
             }
         };
         let reason = found["reason"].as_str().unwrap_or_default();
         let ended = match found["state"].as_str() {
-            Some("carried") => true,
+            Some("carried") => is_counted(run.town, &found).await,
             Some("refused") => reason.contains("takes no ballots"),
             _ => false,
         };
@@ -110,11 +129,18 @@ async fn receipts(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     Ok(())
 }
 
+/// Whether the group has a ballot of the seat that a receipt names.
+async fn is_counted(town: &Town, receipt: &Value) -> bool {
+    let proposal = serde_json::from_value(receipt["proposal"].clone()).unwrap();
+    let seat = serde_json::from_value(receipt["seat"].clone()).unwrap();
+    let group = town.world.contract(receipt["group"].as_str().unwrap());
+    group.ballot(proposal, seat).await.unwrap().is_some()
+}
+
 /// No group has paid more than relayers may spend for it.
 async fn spent(plan: &Plan, run: &Run<'_>) -> Result<(), Broken> {
-    // each has a budget of its own, for each day that the run took and those that it touched
-    let days = plan.groups[0].period().0 / DAY + 4;
-    let budget = u128::from(BUDGET * days) * plan.relayers as u128;
+    // each has a budget of its own, and that of one day does for a whole run
+    let budget = u128::from(BUDGET) * plan.relayers as u128;
     for group in 0..plan.groups.len() {
         let spent = run.town.spent(group).await;
         if spent > budget {
@@ -128,33 +154,31 @@ async fn spent(plan: &Plan, run: &Run<'_>) -> Result<(), Broken> {
 
 /// Nothing has happened twice.
 async fn doubled(town: &Town) -> Result<(), Broken> {
-    let mut found: BTreeMap<String, u32> = BTreeMap::new();
-    let world = &town.world;
-    let height = world.client.status().await.unwrap().height;
-    for height in world.from..=height {
-        let block = world.client.block(height).await.unwrap().unwrap();
-        let good = block.txs.iter().filter(|tx| tx.code == 0);
+    for group in &town.groups {
+        let mut calls = town.world.calls(group).await;
         // an execution that failed is told as one, with a call for attention beside it
-        let is_failure = |tx: &&TxResult| {
-            tx.events
-                .iter()
-                .any(|event| event.attribute("what") == Some("execution_failed"))
-        };
-        let good = good.filter(|tx| !is_failure(tx));
-        for event in good.flat_map(|tx| &tx.events) {
-            let group = event.attribute("_contract_address").unwrap_or_default();
-            let is_ours = town.groups.iter().any(|ours| ours == group);
-            if is_ours && ONCE.iter().any(|kind| event.kind == *kind) {
-                let part = |key| event.attribute(key).unwrap_or_default();
-                let keys = ["_contract_address", "mirror", "proposal", "seat"];
-                let about = keys.map(part).join(" ");
-                *found.entry(format!("{} {about}", event.kind)).or_default() += 1;
+        let is_failure = |event: &Value| attribute(event, "what") == "execution_failed";
+        calls.retain(|events| !events.iter().any(is_failure));
+        let mut seen = BTreeSet::new();
+        for event in calls.iter().flatten() {
+            let kind = event["type"].as_str().unwrap_or_default();
+            let about = ["mirror", "proposal", "seat"].map(|key| attribute(event, key));
+            let counts = ONCE.contains(&kind) && attribute(event, "_contract_address") == group;
+            if counts && !seen.insert((kind, about)) {
+                return Err(format!("{kind} {about:?} happened twice in {group}"));
             }
         }
+        if seen.is_empty() {
+            return Err(format!("nothing is found of what happened in {group}"));
+        }
     }
-    let twice = found.into_iter().find(|(_, times)| *times > 1);
-    match twice {
-        Some((event, times)) => Err(format!("{event} happened {times} times")),
-        None => Ok(()),
-    }
+    Ok(())
+}
+
+fn attribute<'a>(event: &'a Value, key: &str) -> &'a str {
+    let mut all = event["attributes"].as_array().into_iter().flatten();
+    let found = all.find(|attribute| attribute["key"] == key);
+    found
+        .and_then(|found| found["value"].as_str())
+        .unwrap_or_default()
 }

@@ -19,7 +19,7 @@ use folkmoot_group::msg::{ExecuteMsg, InstantiateMsg, ProposalSpec, ProposalView
 use folkmoot_localnet::{Clock as ChainClock, Config as ChainConfig, Handle, spawn};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
 use k256::ecdsa::SigningKey;
-use serde_json::json;
+use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use tempfile::TempDir;
 
@@ -69,8 +69,6 @@ pub struct World {
     pub edition: String,
     /// The nodes' RPC addresses.
     pub nodes: Vec<String>,
-    /// The height at which it began.
-    pub from: u64,
     time: Time,
     code: (u64, [u8; 32]),
     writers: BTreeMap<String, Writer>,
@@ -133,7 +131,6 @@ impl World {
         let client = Client::connect_any(&nodes).await.unwrap();
         let folder = tempfile::tempdir_in(IN_MEMORY).or_else(|_| tempfile::tempdir());
         let mut world = Self {
-            from: client.status().await.unwrap().height,
             client,
             folder: folder.unwrap(),
             http: reqwest::Client::new(),
@@ -193,12 +190,51 @@ impl World {
             let seconds = self.on_chain(Seconds(seconds)).0;
             return tokio::time::sleep(Duration::from_secs(seconds)).await;
         };
-        let params = json!({ "seconds": seconds });
-        let call =
-            json!({"jsonrpc": "2.0", "id": 1, "method": "folkmoot_advance_time", "params": params});
-        let answer = self.http.post(&self.nodes[0]).json(&call).send();
-        answer.await.unwrap().error_for_status().unwrap();
+        self.advance(seconds).await;
         clock.advance(Duration::from_secs(seconds));
+    }
+
+    async fn advance(&self, seconds: u64) {
+        let params = json!({ "seconds": seconds });
+        self.ask("folkmoot_advance_time", params).await;
+    }
+
+    /// Has an embedded chain remember how it is.
+    pub async fn snapshot(&self) -> Value {
+        self.ask("folkmoot_snapshot", json!({})).await
+    }
+
+    /// Sets an embedded chain back. It goes on at today's time, as a real one would.
+    pub async fn set_back(&self, snapshot: Value) {
+        let now = self.client.status().await.unwrap().time;
+        self.ask("folkmoot_revert", snapshot).await;
+        self.client.set_back_to(0);
+        let then = self.client.status().await.unwrap().time;
+        self.advance(now - then + 1).await;
+    }
+
+    /// The events of each transaction that has called a contract and succeeded.
+    pub async fn calls(&self, contract: &str) -> Vec<Vec<Value>> {
+        let query = format!("execute._contract_address='{contract}'");
+        let params = json!({ "query": query, "page": "1", "per_page": "100" });
+        let found = self.ask("tx_search", params).await;
+        let txs = found["txs"].as_array().unwrap();
+        assert_eq!(found["total_count"], txs.len().to_string(), "one page");
+        let events = txs.iter().map(|tx| tx["tx_result"]["events"].as_array());
+        events.map(|events| events.unwrap().clone()).collect()
+    }
+
+    /// Asks the first node that is there.
+    async fn ask(&self, method: &str, params: Value) -> Value {
+        let call = json!({"jsonrpc": "2.0", "id": 1, "method": method, "params": params});
+        for node in &self.nodes {
+            if let Ok(answer) = self.http.post(node).json(&call).send().await {
+                let mut answer: Value = answer.json().await.unwrap();
+                assert!(answer.get("error").is_none(), "{answer}");
+                return answer["result"].take();
+            }
+        }
+        panic!("no node answers {method}");
     }
 
     /// Founds a group that is its own admin, with the account of this name as its own.

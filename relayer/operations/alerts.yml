@@ -39,7 +39,7 @@ groups:
       summary: "{{ $value }} groups can't be read"
       runbook: docs/operators.md#folkmootgroupunread
   - alert: FolkmootLowBalance
-    # 100 votes at a price of 0.025 a unit of gas: write your own chain's figure here
+    # some 90 votes at a price of 0.025 a unit of gas: write your own chain's figure here
     expr: folkmoot_account_balance < 525000
     for: 5m
     labels: {severity: ticket}

@@ -71,7 +71,12 @@ pub struct KeystoreArgs {
     )]
     pub keystore: Option<PathBuf>,
     /// A file whose first line is the passphrase [else: env FOLKMOOT_PASSPHRASE, or it is asked for]
-    #[arg(long, value_name = "FILE")]
+    #[arg(
+        long,
+        env = "FOLKMOOT_PASSPHRASE_FILE",
+        value_name = "FILE",
+        hide_env_values = true
+    )]
     pub passphrase_file: Option<PathBuf>,
 }
 

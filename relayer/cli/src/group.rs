@@ -55,6 +55,6 @@ pub async fn run(args: GroupArgs, output: &mut Output) -> Result<(), CliError> {
     }
 }
 
-pub use create::{members_of, read_json};
+pub use create::{members_of, read_charter, read_json};
 pub use founding::Founding;
 pub use preset::PresetArgs;

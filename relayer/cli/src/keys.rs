@@ -16,6 +16,9 @@ use super::args::{KeystoreArgs, ask};
 use super::output::{Report, bold, warn};
 use super::{CliError, Output};
 
+/// Characters that the passphrase of a new keystore has at least.
+const MIN_PASSPHRASE: usize = 8;
+
 /// Manage the keys that sign: each encrypted with the keystore's passphrase
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot keys new joe")]
@@ -70,6 +73,27 @@ enum Command {
     /// Send coins to a key's account; on `folkmoot localnet` a test account pays
     #[command(after_help = "Example:\n  folkmoot keys fund joe 1000000ustake")]
     Fund(Box<fund::FundArgs>),
+    /// Give a key another name
+    #[command(after_help = "Example:\n  folkmoot keys rename joe joseph")]
+    Rename {
+        /// The key's name
+        name: KeyName,
+        /// Its new one
+        to: KeyName,
+        #[command(flatten)]
+        keys: KeystoreArgs,
+    },
+    /// Remove a key for good: only the paper with its words brings it back
+    #[command(after_help = "Example:\n  folkmoot keys remove joe --yes")]
+    Remove {
+        /// The key's name
+        name: KeyName,
+        /// It is meant
+        #[arg(long)]
+        yes: bool,
+        #[command(flatten)]
+        keys: KeystoreArgs,
+    },
     /// Show a key's secret: whoever sees it can sign
     #[command(after_help = "Example:\n  folkmoot keys export joe")]
     Export {
@@ -129,6 +153,13 @@ struct KeyList {
 struct AccountList {
     name: KeyName,
     accounts: Vec<String>,
+}
+
+/// A key that has another name now, or none.
+#[derive(Debug, Serialize)]
+struct Moved {
+    name: KeyName,
+    now: Option<KeyName>,
 }
 
 #[derive(Serialize)]
@@ -194,6 +225,20 @@ pub fn run(args: KeysArgs, output: &mut Output) -> Result<(), CliError> {
                 accounts: addresses.map_err(KeystoreError::from)?,
             })
         }
+        Command::Rename { name, to, keys } => {
+            let now = Some(keys.open()?.rename(&name, &to)?.name);
+            output.tell(&Moved { name, now })
+        }
+        Command::Remove {
+            name, yes: false, ..
+        } => Err(CliError::refused(format!(
+            "without its words, the seats and coins of key {name} are lost with it: `folkmoot keys export {name}` shows \
+             them, --yes removes it"
+        ))),
+        Command::Remove { name, keys, .. } => {
+            keys.open()?.remove(&name)?;
+            output.tell(&Moved { name, now: None })
+        }
         Command::Export { name, keys } => {
             let secret = keys.open()?.export(&name)?;
             output.tell(&SecretReport {
@@ -213,6 +258,12 @@ fn open(keys: &KeystoreArgs) -> Result<Keystore, CliError> {
             Some(given) => given,
             None => choose()?,
         };
+        let length = chosen.expose_secret().chars().count();
+        if (1..MIN_PASSPHRASE).contains(&length) {
+            return Err(CliError::refused(format!(
+                "the passphrase of a new keystore has at least {MIN_PASSPHRASE} characters, not {length}: four words are good"
+            )));
+        }
         return Ok(Keystore::open(&keys.folder()?, chosen)?);
     };
     let store = keys.open()?;
@@ -328,6 +379,18 @@ impl Report for AccountList {
         let accounts = self.accounts.iter().enumerate();
         let lines = accounts.map(|(number, address)| format!("{number}  {address}"));
         lines.collect::<Vec<_>>().join("\n")
+    }
+}
+
+impl Report for Moved {
+    fn words(&self) -> String {
+        match &self.now {
+            Some(now) => format!(
+                "Key {} is called {now} now; write so in a relayer's configuration too.",
+                self.name
+            ),
+            None => format!("Key {} is removed.", self.name),
+        }
     }
 }
 

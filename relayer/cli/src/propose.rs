@@ -223,7 +223,7 @@ async fn actions(args: ActionArgs, reader: &Reader<'_>) -> Result<Vec<Action>, C
     if let Some(path) = args.amend_charter {
         actions.push(Action::AmendCharter {
             version: reader.charter(None).await?.version,
-            charter: super::group::read_json(&path, "charter")?,
+            charter: Box::new(super::group::read_charter(&path)?),
         });
     }
     for path in args.adopt_document {

@@ -45,6 +45,12 @@ pub(super) fn replace(path: &Path, bytes: &[u8]) -> Result<(), KeystoreError> {
     sync_folder(path)
 }
 
+/// Removes a file.
+pub(super) fn remove(path: &Path) -> Result<(), KeystoreError> {
+    fs::remove_file(path).map_err(io_error(path))?;
+    sync_folder(path)
+}
+
 /// A file beside its place, safely on disk. Such files are made for their owner alone (mode 0600).
 fn written(path: &Path, bytes: &[u8]) -> Result<NamedTempFile, KeystoreError> {
     let folder = path.parent().unwrap_or(Path::new("."));

@@ -131,6 +131,24 @@ impl Keystore {
         Ok(info)
     }
 
+    /// Gives a key another name, which must be free. Broken off half-way, it has both.
+    pub fn rename(&self, name: &KeyName, to: &KeyName) -> Result<KeyInfo, KeystoreError> {
+        let info = self.unseal(name)?.info(to)?;
+        let sealed = files::read(&self.secret_path(name))?.ok_or_else(|| self.unknown(name))?;
+        files::create(&self.secret_path(to), &sealed)?;
+        files::replace(&self.info_path(to), &info_json(&info)?)?;
+        self.remove(name)?;
+        Ok(info)
+    }
+
+    /// Removes a key for good, if the passphrase opens it. Gives what it was.
+    pub fn remove(&self, name: &KeyName) -> Result<KeyInfo, KeystoreError> {
+        let info = self.unseal(name)?.info(name)?;
+        files::remove(&self.secret_path(name))?;
+        files::remove(&self.info_path(name))?;
+        Ok(info)
+    }
+
     /// All keys, by name. Needs no passphrase to be right.
     pub fn list(&self) -> Result<Vec<KeyInfo>, KeystoreError> {
         let names = files::names(&self.folder)?;

@@ -1,15 +1,13 @@
 //! `folkmoot charter explain`.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::Args;
 use folkmoot_chain::Client;
-use folkmoot_group::charter::CharterSpec;
 use serde::Serialize;
-use serde_json::Value;
 
 use crate::args::ChainArgs;
-use crate::group::{PresetArgs, read_json};
+use crate::group::{PresetArgs, read_charter};
 use crate::output::{Report, bold, indent};
 use crate::reader::Reader;
 use crate::words;
@@ -59,7 +57,7 @@ pub async fn run(args: ExplainArgs, output: &mut Output) -> Result<(), CliError>
     } else if let Some(path) = &args.file {
         Explained {
             charter: path.display().to_string(),
-            sections: explain(&of_file(path)?, None),
+            sections: explain(&read_charter(path)?, None),
         }
     } else {
         Explained {
@@ -82,20 +80,6 @@ async fn of_group(args: &ExplainArgs, address: &str) -> Result<Explained, CliErr
     Ok(Explained {
         charter: format!("{}, version {}", group.name, view.version),
         sections: explain(&view.charter, Some(seated)),
-    })
-}
-
-/// A charter, or what `charter show --json` prints, or a group's file.
-fn of_file(path: &Path) -> Result<CharterSpec, CliError> {
-    let mut value: Value = read_json(path, "charter")?;
-    let charter = match value.get_mut("charter") {
-        Some(inner) => inner.take(),
-        None => value,
-    };
-    serde_json::from_value(charter).map_err(|error| CliError::Content {
-        path: path.to_owned(),
-        what: "charter",
-        reason: error.to_string(),
     })
 }
 

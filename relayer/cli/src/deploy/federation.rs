@@ -15,7 +15,7 @@ use super::file::{FederationFile, GroupWords};
 use super::order::{check_leads, in_order};
 use super::seat::{Seat, Sitter, seat};
 use super::words::charter_of;
-use crate::group::{members_of, read_json};
+use crate::group::{members_of, read_charter};
 use crate::{CliError, parse};
 
 /// A whole federation.
@@ -147,7 +147,7 @@ fn group(words: GroupWords, beside: &Path, names: &BTreeSet<String>) -> Result<G
                 "it has a charter and a charter_file: leave one out",
             ));
         }
-        Some(path) => read_json(&beside.join(path), "charter")?,
+        Some(path) => read_charter(&beside.join(path))?,
         None => charter_of(&words.charter, &seats)?,
     };
     for account in &words.group_accounts {

@@ -12,6 +12,7 @@ use super::{Check, DoctorArgs};
 use crate::args::KeystoreArgs;
 use crate::code::group_code;
 use crate::keys::address_of;
+use crate::reader::Reader;
 use crate::words;
 
 /// The chain's time may be this much off the clock before somebody should look, in seconds.
@@ -29,9 +30,27 @@ pub async fn all(args: DoctorArgs, checks: &mut Vec<Check>) {
     }
     keys(client.as_ref(), &args, checks).await;
     if let Some(config) = config {
+        checks.extend(groups(&config, client.as_ref()).await);
         let chain = client.as_ref().map(Client::chain_id);
         checks.push(database(&config.database, chain).await);
     }
+}
+
+/// What is wrong with the groups of a configuration.
+async fn groups(config: &Config, client: Option<&Client>) -> Vec<Check> {
+    let mend = "name groups under [[groups]]; `folkmoot relay check` tells more";
+    let mut wrong = Vec::new();
+    if config.groups.is_empty() {
+        wrong.push(Check::look("group", "none is signed for", mend));
+    }
+    for group in &config.groups {
+        if let Some(client) = client
+            && let Err(error) = Reader::new(client, &group.address).group().await
+        {
+            wrong.push(Check::broken("group", error.chain(), mend));
+        }
+    }
+    wrong
 }
 
 /// The arguments with what the configuration says.

@@ -176,6 +176,20 @@ fn group_of(args: &CreateArgs) -> Result<InstantiateMsg, CliError> {
     })
 }
 
+/// A charter, or what `charter show --json` prints, or a group's file.
+pub fn read_charter(path: &Path) -> Result<CharterSpec, CliError> {
+    let mut value: serde_json::Value = read_json(path, "charter")?;
+    let charter = match value.get_mut("charter") {
+        Some(inner) => inner.take(),
+        None => value,
+    };
+    serde_json::from_value(charter).map_err(|error| CliError::Content {
+        path: path.to_owned(),
+        what: "charter",
+        reason: error.to_string(),
+    })
+}
+
 /// A JSON file.
 pub fn read_json<T: serde::de::DeserializeOwned>(
     path: &Path,

@@ -80,3 +80,40 @@ fn keys_where_earlier_versions_kept_them_are_named() {
     );
     assert!(!elsewhere.exists(), "no second keystore is begun");
 }
+
+#[test]
+fn a_key_is_renamed_and_removed_and_a_short_passphrase_refused() {
+    let net = Net::start();
+    let mut short = command(&net, &["keys", "new", "joe"]);
+    let error = Said::of(&short.env("FOLKMOOT_PASSPHRASE", "a").output().unwrap()).error();
+    assert!(error.contains("characters, not 1"), "{error}");
+    prepared(&net);
+    let keys = || run(&net, &["keys", "list", "--json"]).json()["keys"].take();
+    run(&net, &["keys", "rename", "relay", "relay"]).error();
+    run(&net, &["keys", "rename", "relay", "north"]).words();
+    let error = run(&net, &["keys", "remove", "north"]).error();
+    assert!(error.contains("--yes"), "{error}");
+    assert_eq!(keys()[0]["address"], net.address(7).as_str());
+    run(&net, &["keys", "remove", "north", "--yes"]).words();
+    assert_eq!(keys(), serde_json::json!([]));
+}
+
+#[test]
+fn an_address_that_is_mistyped_or_no_group_is_named() {
+    let net = Net::start();
+    let group = prepared(&net);
+    run(&net, &["relay", "init"]).words();
+    let path = net.folder.path().join("relay.toml");
+    let config = std::fs::read_to_string(&path).unwrap();
+    for (address, words) in [
+        (&group[..60], "checksum"),
+        (&net.address(1), "broken  group"),
+    ] {
+        std::fs::write(&path, config.replace(&group, address)).unwrap();
+        let doctor = command(&net, &["doctor", "--config", "relay.toml"])
+            .output()
+            .unwrap();
+        let said = String::from_utf8_lossy(&doctor.stdout);
+        assert!(!doctor.status.success() && said.contains(words), "{said}");
+    }
+}

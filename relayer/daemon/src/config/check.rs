@@ -179,11 +179,7 @@ fn check_groups(
         .enumerate()
         .map(|(index, group)| {
             let at = |field: &str| format!("groups[{index}].{field}");
-            let decoded = bech32::decode(&group.address);
-            if !decoded.is_ok_and(|(found, _)| found.as_str() == prefix) {
-                let expected = format!("an address that starts with {prefix}1");
-                return Err(wrong(at("address"), &group.address, expected));
-            }
+            check_address(&at("address"), &group.address, prefix)?;
             if !seen.insert(group.address.clone()) {
                 return Err(wrong(at("address"), &group.address, "each group once"));
             }
@@ -194,6 +190,19 @@ fn check_groups(
             })
         })
         .collect()
+}
+
+/// Checks an address of the chain.
+pub(super) fn check_address(key: &str, text: &str, prefix: &str) -> Result<(), ConfigError> {
+    let start = format!("{prefix}1");
+    let expected = match bech32::decode(text) {
+        Ok((found, _)) if found.as_str() == prefix => return Ok(()),
+        Err(_) if text.starts_with(&start) => {
+            "an address whose checksum is right: a character is mistyped or missing".to_owned()
+        }
+        _ => format!("an address that starts with {start}"),
+    };
+    Err(wrong(key, text, expected))
 }
 
 fn check_skip(duties: &[String]) -> Result<BTreeSet<String>, ConfigError> {

@@ -2,7 +2,7 @@
 
 use folkmoot_chain::GasPrice;
 
-use super::check::wrong;
+use super::check::{check_address, wrong};
 use super::{ConfigError, UncheckedConfig};
 
 /// The bounds of what is spent. All amounts are in one denomination.
@@ -66,12 +66,8 @@ impl Fees {
             let expected = "1000000 or more: a vote takes about half of that";
             return Err(wrong("max_gas", config.max_gas, expected));
         }
-        let is_address = |text: &String| {
-            bech32::decode(text).is_ok_and(|(prefix, _)| prefix.as_str() == config.prefix)
-        };
-        if let Some(granter) = config.fee_granter.as_ref().filter(|text| !is_address(text)) {
-            let expected = format!("an address that starts with {}1", config.prefix);
-            return Err(wrong("fee_granter", granter, expected));
+        if let Some(granter) = &config.fee_granter {
+            check_address("fee_granter", granter, &config.prefix)?;
         }
         Ok(Self {
             gas_price,

@@ -104,7 +104,7 @@ impl Payers {
             let balance = purse.balance?;
             if balance < needed {
                 return Some(format!(
-                    "account {address} has {balance}{denom}, and a vote takes {needed}{denom}: send it some"
+                    "account {address} has {balance}{denom}, and a vote may take {needed}{denom}: send it some"
                 ));
             }
             let reason = purse.refused.as_ref()?;
@@ -164,7 +164,7 @@ mod tests {
         payers.has("a", 4_999);
         assert!(payers.are_known());
         let short = payers.short(&price);
-        let words = "account a has 4999ustake, and a vote takes 5000ustake";
+        let words = "account a has 4999ustake, and a vote may take 5000ustake";
         assert!(short[0].contains(words), "{short:?}");
         payers.has("a", 5_000);
         assert!(payers.short(&price).is_empty());

@@ -120,7 +120,7 @@ async fn an_account_that_can_not_pay_is_named_within_half_a_minute() {
     world.clock.advance(Duration::from_secs(30));
     let answer = world.not_ready(&relay).await;
     let account = world.address("north's relayer");
-    let words = format!("account {account} has 0ustake, and a vote takes 5500ustake");
+    let words = format!("account {account} has 0ustake, and a vote may take 5500ustake");
     let detail = answer["fees"]["detail"].as_str().unwrap();
     assert!(detail.contains(&words), "{detail}");
     world.send(&account, 1_000_000).await;

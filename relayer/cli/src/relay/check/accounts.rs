@@ -23,8 +23,11 @@ const ENOUGH: u128 = 100;
 pub async fn check(config: &Config, client: &Client, checks: &mut Vec<Check>) {
     let accounts = Accounts::of(config);
     if config.groups.is_empty() {
-        let mend = "name groups under [[groups]]: `folkmoot relay init` finds those that name your account";
-        checks.push(Check::look("group", "none is signed for", mend));
+        let mend = "add a table [[groups]] with `address` and `key` for each, at the end of the configuration";
+        checks.push(match config.carrier {
+            Some(_) => Check::look("group", "none is signed for", mend),
+            None => Check::broken("group", "none is signed for, and there is no carrier", mend),
+        });
     }
     // each account once, with the key that it belongs to
     let mut named = BTreeMap::new();
@@ -137,6 +140,7 @@ async fn pays(config: &Config, client: &Client, who: &str, address: &str) -> Che
 
 /// How many votes can be carried up for so much, and what enough of them take.
 pub(super) fn votes(config: &Config, amount: u128) -> (u128, u128) {
-    let fee = config.fees.gas_price.fee(ROLL_UP_GAS).max(1);
+    let price = config.fees.gas_price.percent(config.fees.gas_price_percent);
+    let fee = price.fee(ROLL_UP_GAS).max(1);
     (amount / fee, ENOUGH.saturating_mul(fee))
 }

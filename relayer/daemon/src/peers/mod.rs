@@ -22,6 +22,9 @@ pub(crate) use rota::{Moment, Rota};
 const PATIENCE: Duration = Duration::from_secs(2);
 /// The header of a request that comes from a relayer: what it brings goes no further.
 const FROM_PEER: &str = "folkmoot-peer";
+/// Its values: what it brings was handed in just now, or has waited there.
+const FRESH: &str = "1";
+const LATE: &str = "late";
 
 /// Where relayers of the same groups are, as the configuration has it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -85,26 +88,36 @@ impl Peers {
             return;
         }
         let passing = self.others().iter().map(|peer| async move {
-            if let Err(error) = self.give(peer, path, body.clone()).await {
+            if let Err(error) = self.give(peer, path, body.clone(), FRESH).await {
                 warn!(peer, %error, "what was handed in is kept here alone for now: another relayer did not take it");
             }
         });
         futures::future::join_all(passing).await;
     }
 
-    /// Hands something in at one of them.
-    pub(crate) async fn give(
+    /// Hands something in at one of them that has waited here.
+    pub(crate) async fn give_late(
         &self,
         peer: &str,
         path: &str,
         body: Bytes,
+    ) -> Result<(), reqwest::Error> {
+        self.give(peer, path, body, LATE).await
+    }
+
+    async fn give(
+        &self,
+        peer: &str,
+        path: &str,
+        body: Bytes,
+        when: &str,
     ) -> Result<(), reqwest::Error> {
         let Some(http) = &self.http else {
             return Ok(());
         };
         let request = http.post(format!("{peer}{path}")).body(body);
         let request = request.header("content-type", "application/json");
-        let answer = request.header(FROM_PEER, "1").send().await;
+        let answer = request.header(FROM_PEER, when).send().await;
         let taken = answer.and_then(reqwest::Response::error_for_status);
         taken.map(drop).map_err(reqwest::Error::without_url)
     }
@@ -114,7 +127,7 @@ impl Peers {
         let http = self.http.as_ref().filter(|_| !is_from_peer(headers))?;
         for peer in &self.addresses.others {
             let request = http.get(format!("{peer}/api/v1/receipts/{id}"));
-            let answer = request.header(FROM_PEER, "1").send().await;
+            let answer = request.header(FROM_PEER, FRESH).send().await;
             match answer.and_then(reqwest::Response::error_for_status) {
                 Ok(answer) => return answer.json().await.ok(),
                 Err(error) => debug!(peer, error = %error.without_url(), "no receipt from there"),
@@ -132,6 +145,11 @@ pub(crate) fn ballots_path(group: &str, proposal: u64) -> String {
 /// Where a relayer takes orders.
 pub(crate) fn orders_path(group: &str) -> String {
     format!("/api/v1/groups/{group}/orders")
+}
+
+/// Whether a request brings what has waited at another relayer: its member may have changed their mind since.
+pub(crate) fn is_late(headers: &HeaderMap) -> bool {
+    headers.get(FROM_PEER).is_some_and(|when| when == LATE)
 }
 
 fn is_from_peer(headers: &HeaderMap) -> bool {

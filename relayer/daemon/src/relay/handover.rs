@@ -59,7 +59,7 @@ async fn give(
         .partition(|one| taken.contains(&one.receipt));
     for one in new {
         let body = one.payload.to_string().into();
-        match context.peers.give(peer, &one.path, body).await {
+        match context.peers.give_late(peer, &one.path, body).await {
             Ok(()) => there.push(one),
             Err(error) => {
                 debug!(peer, receipt = %one.receipt, %error, "to be handed over later");

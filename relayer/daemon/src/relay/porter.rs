@@ -144,7 +144,7 @@ impl Work {
             self.orders.insert(order.receipt.clone(), tries);
             if is_due {
                 due.entry(order.group.clone()).or_default().push(order);
-            } else {
+            } else if order.expires > context.pulse.chain_time() {
                 held.insert(seat);
             }
         }

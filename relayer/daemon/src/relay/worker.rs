@@ -24,6 +24,8 @@ use crate::peers::{Moment, Rota};
 
 /// The longest time between two blocks that is taken for their usual one, in seconds.
 const MAX_BLOCK_TIME: u64 = 10;
+/// Seconds of a chain that may be lost when it was set back: where the two parted is not known.
+const MAY_BE_LOST: u64 = 7 * 86_400;
 /// From one plan to the next where nothing happens, and where groups are still being read.
 const PLAN_AGAIN: (Duration, Duration) = (Duration::from_secs(5), Duration::from_millis(100));
 /// The first and the longest wait while node or database are gone.
@@ -253,8 +255,10 @@ impl Worker {
             return Ok(());
         };
         let time = self.sight.last_time();
+        // a group tells of a ballot for good, of an order only until it expires
+        let since = time.saturating_sub(MAY_BE_LOST);
         let mut store = self.context.store.begin().await?;
-        let ballots = store.ballots().set_back(set_back.to, time).await?;
+        let ballots = store.ballots().set_back(set_back.to, since).await?;
         let orders = store.orders().set_back(set_back.to, time).await?;
         store.save().await?;
         info!(ballots, orders, "what was carried is looked for again");

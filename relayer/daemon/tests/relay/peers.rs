@@ -265,6 +265,24 @@ async fn a_relayer_that_was_away_is_given_what_still_waits() {
     world.until("the second carries both", are_carried).await;
 }
 
+#[tokio::test]
+async fn a_ballot_that_is_handed_over_late_replaces_none() {
+    let (world, north, id) = super::ballots::group(true).await;
+    let stuck = Arc::new(StuckAt(Point::Claimed));
+    let relay = world
+        .relay_with("relay.db", &[("north", &north)], stuck)
+        .await;
+    let older = world.ballot("Eve", &north, id, Choice::Yes).await;
+    let newer = world.cast(&relay, "Eve", &north, id, Choice::No).await;
+    let url = format!(
+        "{}/api/v1/groups/{north}/proposals/{id}/ballots",
+        relay.api_url()
+    );
+    let request = world.http.post(url).header("folkmoot-peer", "late");
+    assert_eq!(request.json(&older).send().await.unwrap().status(), 409);
+    assert_eq!(world.receipt(&relay, &newer).await["state"], "received");
+}
+
 /// Blocks that come whenever the relayers have done what they could: usual ones are slower than relayers too.
 struct SlowBlocks {
     /// What the relayers have for a node.

@@ -80,3 +80,24 @@ async fn a_ballot_whose_proposal_was_lost_ends_when_it_has_expired() {
     let found = world.ended(&relay, &receipt).await;
     assert_eq!(found["state"], "refused", "{found}");
 }
+
+#[tokio::test]
+async fn a_lost_ballot_that_has_expired_meanwhile_is_not_told_as_carried() {
+    let (world, north, id) = group(false).await;
+    let relay = world.relay(&[("north", &north)]).await;
+    let snapshot = world.snapshot().await;
+    let receipt = world.cast(&relay, "Eve", &north, id, Choice::Yes).await;
+    relay.settle().await.unwrap();
+    for _ in 0..25 {
+        world.advance(6).await;
+    }
+    relay.settle().await.unwrap();
+    relay.stop().await.unwrap();
+    world.set_back(snapshot).await;
+    for _ in 0..32 {
+        world.advance(DAY / 8).await;
+    }
+    let relay = world.relay(&[("north", &north)]).await;
+    finds_out(&world, &relay).await;
+    assert_eq!(world.ended(&relay, &receipt).await["state"], "refused");
+}

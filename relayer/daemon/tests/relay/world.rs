@@ -498,6 +498,8 @@ impl World {
                 return;
             }
             self.clock.advance(Duration::from_secs(1));
+            // the threads of chain and database get their turn
+            tokio::time::sleep(Duration::from_millis(5)).await;
         }
         panic!("waited in vain until {what}");
     }

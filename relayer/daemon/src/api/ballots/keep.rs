@@ -16,6 +16,8 @@ pub(super) struct Checked {
     pub proposal: ProposalId,
     pub voter: Voter,
     pub ballot: SignedBallot,
+    /// Whether it has waited at another relayer: then it takes the place of none that waits here.
+    pub is_late: bool,
 }
 
 impl Checked {
@@ -112,7 +114,8 @@ impl Checked {
     fn check_revision(&self, waiting: &[Ballot]) -> Result<(), Problem> {
         let (seat, revision) = (self.voter.seat.seat, self.ballot.revision);
         let has_voted = self.voter.before.is_some() || !waiting.is_empty();
-        if has_voted && !self.voter.may_change {
+        let may_be_older = self.is_late && !waiting.is_empty();
+        if may_be_older || (has_voted && !self.voter.may_change) {
             let detail = format!("seat {seat} has voted on proposal {}", self.proposal);
             let title = "The seat has voted";
             return Err(Problem::new(

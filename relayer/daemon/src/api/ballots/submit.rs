@@ -44,7 +44,7 @@ pub(super) async fn submit(
             let booth = Booth::open(&shared, &group, proposal).await?;
             let span = info_span!("ballots", otel.name = Empty, %group, %proposal);
             let span = traces::about(&format!("{group}/{proposal}"), "take_in", span);
-            let taking = take(&shared, &booth, &group, ballots);
+            let taking = take(&shared, &booth, &group, ballots, peers::is_late(&headers));
             taking.instrument(span).await?
         }
     };
@@ -63,6 +63,7 @@ async fn take(
     booth: &Booth<'_>,
     group: &str,
     ballots: Vec<Result<SignedBallot, Problem>>,
+    is_late: bool,
 ) -> Result<Vec<Result<ReceiptId, Problem>>, Problem> {
     let mut results = Vec::with_capacity(ballots.len());
     let (mut good, mut places) = (Vec::new(), Vec::new());
@@ -76,7 +77,10 @@ async fn take(
             Ok(Judged::New(checked)) => {
                 let receipt = checked.receipt.clone();
                 places.push(place);
-                good.push(*checked);
+                good.push(Checked {
+                    is_late,
+                    ..*checked
+                });
                 Ok(receipt)
             }
             Err(problem) => Err(problem),
@@ -145,6 +149,7 @@ async fn check(
         proposal: booth.proposal.proposal,
         voter,
         ballot,
+        is_late: false,
     })
 }
 

@@ -3,7 +3,7 @@
 //! An order counts once, whoever carries it and however often. Its transaction is written down before it leaves; after a
 //! restart the blocks tell what became of it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use async_trait::async_trait;
@@ -61,7 +61,7 @@ async fn end_the_late(
     Ok(good)
 }
 
-/// A batch that the chain does not take comes apart: one order must not keep the others waiting.
+/// A batch that the chain does not take comes apart: an order keeps only the later ones of its own seat waiting.
 async fn carry_in_batches(
     context: &Context,
     group: &str,
@@ -69,19 +69,30 @@ async fn carry_in_batches(
     in_vain: &mut Vec<ReceiptId>,
 ) -> Result<(), DutyError> {
     let mut batches: Vec<&[Kept]> = orders.chunks(MAX_CARRIED).rev().collect();
+    let mut held = BTreeSet::new();
     while let Some(batch) = batches.pop() {
-        let Err(error) = carry(context, group, batch).await else {
+        let free = batch.iter().filter(|order| !held.contains(&order.seat));
+        let free: Vec<Kept> = free.cloned().collect();
+        if free.is_empty() {
+            continue;
+        }
+        let Err(error) = carry(context, group, &free).await else {
             continue;
         };
         let is_paid = error.toll().is_some_and(|toll| toll.paid);
-        match batch {
-            _ if !is_paid && !is_refused(&error) => return Err(error),
+        let is_simulated = matches!(
+            error,
+            DutyError::Retry(Reason::Write(WriteError::Simulated(_)))
+        );
+        match free.as_slice() {
+            _ if !(is_paid || is_simulated || is_refused(&error)) => return Err(error),
             [order] if is_refused(&error) => {
                 settle(context, vec![(order, refused(error.to_string(), None))]).await?;
             }
             [order] => {
-                warn!(group, receipt = %order.receipt, %error, "an order was paid for in vain");
-                in_vain.push(order.receipt.clone());
+                warn!(group, receipt = %order.receipt, %error, "an order is to be tried again");
+                in_vain.extend(is_paid.then(|| order.receipt.clone()));
+                held.insert(order.seat);
             }
             _ => batches.extend(batch.chunks(1).rev()),
         }

@@ -1,6 +1,7 @@
 //! One run: a joint decision from its opening to its end, with something going wrong in each step.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
 use faults::Fault;
 use folkmoot_rules::{Choice, Outcome, ProposalId};
@@ -120,28 +121,33 @@ impl<'a> Run<'a> {
 
     /// What can't be paid is not tried again and again at the group's cost, and done once it can be.
     async fn waits_for_coins(&mut self) -> Result<(), Broken> {
-        self.pays_at_most(1, "a payment without coins").await?;
+        let before = self.town.transactions().await;
+        let before = self.pays(before, 0..=1, "a payment without coins").await?;
         // no simulation tells of this failure, so only waits keep it cheap
         self.relayers.first().proxy.set(Fault::Underestimated);
         self.town.world.give(&self.town.groups[0], PRICE).await;
-        self.pays_at_most(3, "a payment out of gas").await?;
+        self.pays(before, 1..=4, "a payment out of gas").await?;
         self.relayers.first().recovers();
         self.relayers.pass(6 * HOUR).await;
         self.settles("with the coins").await
     }
 
-    /// Some minutes pass, in which the first group pays for no more than so many transactions.
-    async fn pays_at_most(&mut self, most: u64, what: &str) -> Result<(), Broken> {
-        let before = self.town.transactions().await;
+    /// Some minutes pass, by whose end the first group has paid for so many transactions more than before. Gives them all.
+    async fn pays(
+        &mut self,
+        before: u64,
+        more: RangeInclusive<u64>,
+        what: &str,
+    ) -> Result<u64, Broken> {
         for _ in 0..MINUTES_IN_VAIN {
             self.relayers.pass(60).await;
             self.settles(&format!("with {what}")).await?;
         }
         match self.town.transactions().await - before {
-            paid if paid > most => Err(format!(
+            paid if more.contains(&paid) => Ok(before + paid),
+            paid => Err(format!(
                 "{paid} transactions in {MINUTES_IN_VAIN} minutes for {what}"
             )),
-            _ => Ok(()),
         }
     }
 
@@ -354,10 +360,22 @@ impl<'a> Run<'a> {
         path: &str,
         body: &Value,
     ) -> Result<Option<Heard>, Broken> {
-        let first = self.post(nth, path, body).await;
-        let second = self.post(nth, path, body).await;
-        let taken = first.filter(|(status, _)| *status == 202);
-        let Some((status, answer)) = taken.or(second) else {
+        let first = self.offer(nth, path, body).await?;
+        match (first, self.offer(nth, path, body).await?) {
+            (Some(first @ Heard::Receipt(_)), Some(second)) if first != second => Err(format!(
+                "{path} answered the same by {first:?} and by {second:?}"
+            )),
+            (first, second) => Ok(second.or(first)),
+        }
+    }
+
+    async fn offer(
+        &mut self,
+        nth: usize,
+        path: &str,
+        body: &Value,
+    ) -> Result<Option<Heard>, Broken> {
+        let Some((status, answer)) = self.post(nth, path, body).await else {
             return Ok(None);
         };
         match (status, answer["type"].as_str().unwrap_or_default()) {

@@ -168,7 +168,7 @@ fn votes(net: &Net, group: &str, doubles: &[Double]) {
 /// An Ethereum key of the keystore.
 fn import(net: &Net) {
     std::fs::write(net.folder.path().join("key"), HEX).unwrap();
-    std::fs::write(net.folder.path().join("pass"), "sesame").unwrap();
+    std::fs::write(net.folder.path().join("pass"), "open sesame").unwrap();
     net.json(
         5,
         &[

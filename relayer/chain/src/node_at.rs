@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use tendermint_rpc::endpoint::abci_query::{self, AbciQuery};
 use tendermint_rpc::endpoint::status;
-use tendermint_rpc::{Client as _, HttpClient, HttpClientUrl, SimpleRequest};
+use tendermint_rpc::{Client as _, HttpClient, HttpClientUrl, Method, SimpleRequest};
 use tokio::sync::{OnceCell, SemaphorePermit};
 
 use super::address::{discreet, shown};
@@ -93,11 +93,18 @@ impl NodeAt {
 
     pub(super) async fn ask<R: SimpleRequest>(&self, request: R) -> Result<R::Output, ChainError> {
         self.turn().await;
-        self.count(request.method().as_str());
-        self.http
-            .perform(request)
-            .await
-            .map_err(|error| ChainError::of_rpc(&self.shown, &error))
+        let method = request.method();
+        self.count(method.as_str());
+        // blocks may hold what nobody can parse; any other answer that can't be read is no node's, as a login page
+        let is_of_a_block = matches!(method, Method::Block | Method::BlockResults | Method::Tx);
+        let answer = self.http.perform(request).await;
+        answer.map_err(|error| match ChainError::of_rpc(&self.shown, &error) {
+            ChainError::Decode { reason, .. } if !is_of_a_block => ChainError::Transport {
+                node: self.shown.clone(),
+                reason,
+            },
+            error => error,
+        })
     }
 
     pub(super) async fn status(&self) -> Result<Status, ChainError> {
@@ -140,18 +147,7 @@ impl NodeAt {
         let mut pauses = Backoff::new(PAUSES.0, PAUSES.1);
         let mut waited = Duration::ZERO;
         loop {
-            let answer = self
-                .ask(request.clone())
-                .await
-                .map_err(|error| match error {
-                    // the same envelope around all that an application says: what can't be read is somebody else's, as a login page
-                    ChainError::Decode { reason, .. } => ChainError::Transport {
-                        node: self.shown.clone(),
-                        reason,
-                    },
-                    error => error,
-                });
-            let answer = answer?.response;
+            let answer = self.ask(request.clone()).await?.response;
             let found = answer.height.value();
             if found == 0 || found >= height {
                 return Ok(answer);

@@ -151,6 +151,11 @@ impl Views {
         !self.readings.is_empty()
     }
 
+    /// Until a group that took long has been read.
+    pub(super) async fn one_is_read(&mut self) {
+        self.readings.one_ends().await;
+    }
+
     /// Whether every followed group was read since the start, or can't be.
     pub(super) fn are_complete(&self) -> bool {
         let mut followed = self.followed.iter();
@@ -232,6 +237,8 @@ impl Views {
         let any_read = refreshed.any_read;
         let is_trouble = |error: &DutyError| !any_read || error.is_of_the_store();
         refreshed.trouble = refreshed.trouble.filter(is_trouble);
+        // what ballots had no time to ask for
+        self.set_off(context, since, now);
         refreshed
     }
 

@@ -26,8 +26,8 @@ use crate::peers::{Moment, Rota};
 const MAX_BLOCK_TIME: u64 = 10;
 /// Seconds of a chain that may be lost when it was set back: where the two parted is not known.
 const MAY_BE_LOST: u64 = 7 * 86_400;
-/// From one plan to the next where nothing happens, and where groups are still being read.
-const PLAN_AGAIN: (Duration, Duration) = (Duration::from_secs(5), Duration::from_millis(100));
+/// From one plan to the next where nothing happens.
+const PLAN_AGAIN: Duration = Duration::from_secs(5);
 /// The first and the longest wait while node or database are gone.
 const WAITS: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(30));
 
@@ -103,8 +103,7 @@ impl Worker {
                 break;
             };
             let wait = match worked {
-                Ok(()) if self.views.are_being_read() => PLAN_AGAIN.1,
-                Ok(()) => PLAN_AGAIN.0,
+                Ok(()) => PLAN_AGAIN,
                 Err(error) => self.troubled(&error),
             };
             tokio::select! {
@@ -118,6 +117,7 @@ impl Worker {
                     Some(command) => self.obey_all(command),
                     None => break,
                 },
+                () = self.views.one_is_read() => {}
                 () = clock.sleep(wait) => {}
             }
         }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use faults::{Fault, Gate, Proxy, Rule};
-use folkmoot_chain::Node;
+use folkmoot_chain::{Client, Node};
 use folkmoot_daemon::relay::{Relay, Signers, start};
 use folkmoot_rules::{Choice, ProposalId, Status};
 use serde_json::{Value, json};
@@ -416,6 +416,15 @@ async fn a_node_that_catches_up_is_not_ready() {
     assert_eq!(status, 503, "{health}");
     let detail = health["node"]["detail"].as_str().unwrap();
     assert!(detail.contains("catching up"), "{health}");
+    // however far behind it is, the chain is the same
+    behind.proxy.clear();
+    behind.proxy.set(Fault::CatchingUp { blocks: 3 });
+    for _ in 0..2 {
+        behind.later(&relay).await;
+    }
+    behind.proxy.clear();
+    let (status, health) = behind.ready(&relay).await;
+    assert_eq!(status, 200, "{health}");
 }
 
 #[tokio::test]
@@ -538,4 +547,13 @@ async fn a_login_page_is_no_proposal_of_a_newer_kind() {
         () = time_passes => {}
     }
     assert_eq!(behind.status(south, id).await, Status::Executed);
+}
+
+#[tokio::test]
+async fn a_status_that_can_not_be_read_is_the_nodes_trouble() {
+    let behind = Behind::new().await;
+    let client = Client::connect(&behind.proxy.url()).await.unwrap();
+    behind.proxy.set(Fault::OtherJson);
+    let error = client.status().await.unwrap_err();
+    assert!(error.is_retry(), "{error}");
 }

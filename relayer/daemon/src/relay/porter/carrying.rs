@@ -50,6 +50,11 @@ async fn end_the_late(
     let (late, good): (Vec<_>, Vec<_>) = orders.into_iter().partition(|order| order.expires <= now);
     let late = late.iter().map(|order| {
         // of an order that has expired a group does not tell whether it was carried
+        let before = order.result.as_deref().and_then(Said::of_text);
+        if let Some(said @ Said::Cast { height: None, .. }) = before {
+            // it had told so before the chain seemed set back, and no block says otherwise
+            return (order, said);
+        }
         let reason = format!(
             "the order expired at {} and this relayer has not seen it carried; it is {now} now. Somebody else may have \
              carried it: look at the group before you sign it again",

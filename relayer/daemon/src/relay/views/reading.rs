@@ -7,7 +7,7 @@ use folkmoot_chain::ChainError;
 use folkmoot_group::msg::{ProposalView, SeatView};
 use folkmoot_plan::Proposal;
 use folkmoot_rules::{Moment, ProposalId};
-use tokio::task::{Id, JoinSet};
+use tokio::task::{Id, JoinError, JoinSet};
 use tracing::warn;
 
 use crate::duty::Context;
@@ -103,7 +103,11 @@ pub(super) struct Read {
 pub(super) struct Readings {
     tasks: JoinSet<Result<Found, ChainError>>,
     groups: BTreeMap<Id, UnderWay>,
+    /// One that has ended and is not taken yet.
+    ended: Option<Ended>,
 }
+
+type Ended = Result<(Id, Result<Found, ChainError>), JoinError>;
 
 struct UnderWay {
     group: String,
@@ -157,11 +161,22 @@ impl Readings {
         self.groups.insert(id, under_way);
     }
 
+    /// Until one ends, which [`Self::next`] gives then; for ever if none is under way, or one waits to be taken already.
+    pub(super) async fn one_ends(&mut self) {
+        if self.ended.is_some() || self.tasks.is_empty() {
+            return std::future::pending().await;
+        }
+        self.ended = self.tasks.join_next_with_id().await;
+    }
+
     /// The next that ends; `None` if none is under way but such as take long. Dropped half-way, nothing is lost.
     pub(super) async fn next(&mut self) -> Option<Read> {
-        let ended = match self.groups.values().any(|one| !one.is_long) {
-            true => self.tasks.join_next_with_id().await?,
-            false => self.tasks.try_join_next_with_id()?,
+        let ended = match self.ended.take() {
+            Some(ended) => ended,
+            None if self.groups.values().all(|one| one.is_long) => {
+                self.tasks.try_join_next_with_id()?
+            }
+            None => self.tasks.join_next_with_id().await?,
         };
         let (id, found) = match ended {
             Ok(ended) => ended,

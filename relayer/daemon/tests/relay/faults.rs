@@ -100,7 +100,9 @@ async fn a_node_that_is_gone_is_waited_for() {
 
     let world = world.stopped().await.start().await;
     relay.settle().await.unwrap();
-    assert_eq!(world.proposal(&north, id).await.status, Status::Executed);
+    // a try that met the node's end has a wait behind it
+    let is_executed = async || world.proposal(&north, id).await.status == Status::Executed;
+    world.until("it is executed", is_executed).await;
     drop(relay);
 
     // one that is not there yet when the relayer starts

@@ -22,8 +22,9 @@ const BETWEEN_LOOKS: Duration = Duration::from_millis(15);
 const TURN: u64 = 60;
 /// Looks in a row that find nothing moving before time goes on.
 const QUIET: u32 = 2;
-/// What is waited for at least where time passes by itself: days are short there, and a relayer's waits are not.
-const REAL_PATIENCE: Duration = Duration::from_secs(10);
+/// What is waited for at least where time passes by itself: days are short there, and a relayer's waits are not. A
+/// transaction that dies with its node is sent again after 15 s.
+const REAL_PATIENCE: Duration = Duration::from_secs(25);
 
 /// Why something was not done.
 #[derive(Debug, Clone)]

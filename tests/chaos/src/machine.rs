@@ -151,8 +151,7 @@ impl<'a> Machine<'a> {
         if std::mem::take(&mut self.first_reads_fail) {
             self.dies();
             self.proxy.clear();
-            let groups = u32::try_from(self.town.groups.len());
-            self.proxy.set(refused(groups.expect("few groups")));
+            self.proxy.set(refused());
         }
     }
 

@@ -200,10 +200,10 @@ pub(crate) fn mute() -> Rule {
     Rule::of(Fault::Gone).only(&["broadcast_tx_sync"])
 }
 
-/// Refuses the first questions to groups, so many.
-pub(crate) fn refused(times: u32) -> Rule {
+/// Refuses all questions to the application.
+pub(crate) fn refused() -> Rule {
     let log = "out of gas in location: wasm contract".to_owned();
-    Rule::of(Fault::Refused { code: 11, log }).times(times)
+    Rule::of(Fault::Refused { code: 11, log })
 }
 
 /// Holds one request, so that the process can die under it.

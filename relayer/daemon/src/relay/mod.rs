@@ -74,6 +74,7 @@ pub struct Relay {
     admin: SocketAddr,
     context: Context,
     bell: Bell,
+    porter: Porter,
     stop: CancellationToken,
     tasks: AbortOnDropHandle<Result<(), String>>,
     /// Keeps a second relayer off the database.
@@ -152,12 +153,15 @@ impl Relay {
         self.bell.send(Command::Nudge).await
     }
 
-    /// Returns when all blocks up to the chain's height are read and no duty is due. One that has failed and waits for
+    /// Returns when all blocks up to the chain's height are read and no duty or order is due. One that has failed and waits for
     /// another try is not due; nor is a group that can't be read, and waits for another look.
     ///
     /// # Errors
     /// The relayer has stopped.
     pub async fn settle(&self) -> Result<(), RelayError> {
+        // orders first: what they do may call for duties
+        let carried = self.stop.run_until_cancelled(self.porter.settle()).await;
+        carried.ok_or_else(stopped)?;
         let (waiter, settled) = oneshot::channel();
         self.bell.send(Command::Settle(waiter)).await?;
         settled.await.map_err(|_| stopped())

@@ -6,11 +6,11 @@ mod carrying;
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 use std::ops::Range;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use folkmoot_store::{MAX_PAGE, ReceiptId, SignedOrder as Kept, StoreError};
-use tokio::sync::Notify;
+use tokio::sync::{Notify, oneshot};
 use tokio::task::{Id, JoinError, JoinSet};
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
@@ -24,12 +24,28 @@ const PAUSE: (Duration, Duration) = (Duration::from_secs(5), Duration::from_secs
 
 /// Calls the one who carries orders. Cloning it shares it.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Porter(Arc<Notify>);
+pub(crate) struct Porter {
+    bell: Arc<Notify>,
+    waiters: Arc<Mutex<Vec<oneshot::Sender<()>>>>,
+}
 
 impl Porter {
     /// There is something to carry.
     pub(crate) fn call(&self) {
-        self.0.notify_one();
+        self.bell.notify_one();
+    }
+
+    /// Until no order is under way or due. Never, if it has stopped.
+    pub(super) async fn settle(&self) {
+        let (waiter, settled) = oneshot::channel();
+        self.waiters().push(waiter);
+        self.call();
+        // letting go of a waiter is the answer
+        let _ = settled.await;
+    }
+
+    fn waiters(&self) -> MutexGuard<'_, Vec<oneshot::Sender<()>>> {
+        self.waiters.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Carries until it is told to stop.
@@ -40,10 +56,15 @@ impl Porter {
     ) -> Result<(), Infallible> {
         let mut work = Work::default();
         let watching = async {
+            let mut waiters = Vec::new();
             loop {
+                waiters.append(&mut self.waiters());
                 match waiting(&context).await {
                     Ok(orders) => work.set_going(&context, orders),
                     Err(error) => warn!(%error, "the orders that wait can't be read"),
+                }
+                if work.under_way.is_empty() {
+                    waiters.clear();
                 }
                 let pause = if work.orders.is_empty() {
                     PAUSE.0
@@ -51,7 +72,7 @@ impl Porter {
                     PAUSE.1
                 };
                 tokio::select! {
-                    () = self.0.notified() => {}
+                    () = self.bell.notified() => {}
                     () = context.clock.sleep(pause) => {}
                     Some(ended) = work.tasks.join_next_with_id() => work.ended(ended, context.clock.now()),
                 }

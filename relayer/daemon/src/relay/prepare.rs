@@ -152,7 +152,10 @@ impl Prepared {
         tasks.spawn("api", serving);
         let serving = api::serve_operator(operator.listener, state, stop.clone());
         tasks.spawn("admin", serving);
-        tasks.spawn("porter", porter.watch(context.clone(), stop.clone()));
+        tasks.spawn(
+            "porter",
+            porter.clone().watch(context.clone(), stop.clone()),
+        );
         tasks.spawn("keeper", keeping.run(stop.clone()));
         tasks.spawn("balances", balances::watch(context.clone(), stop.clone()));
         tasks.spawn("strays", strays::watch(context.clone(), stop.clone()));
@@ -163,6 +166,7 @@ impl Prepared {
             admin,
             context,
             bell,
+            porter,
             stop,
             tasks: AbortOnDropHandle::new(tokio::spawn(tasks.run())),
             _lock: lock,

@@ -87,7 +87,10 @@ async fn an_order_is_signed_by_its_form_and_carried_once() {
     order["signatures"] = json!([sign(&eves, "Eve")]);
     let (status, answer) = hand_in(&world, &relay, &north, &order).await;
     assert_eq!(status, 202, "{answer}");
-    let receipt = settled(&world, &relay, &answer["receipt"]).await;
+    relay.settle().await.unwrap();
+    let receipt = world
+        .receipt(&relay, answer["receipt"].as_str().unwrap())
+        .await;
     assert_eq!(receipt["state"], "carried", "{receipt}");
     assert_eq!(world.proposal(&north, ProposalId(1)).await.title, "A tent");
     let again = hand_in(&world, &relay, &north, &order).await;

@@ -24,5 +24,5 @@ mod rpc;
 mod wallet;
 
 pub use config::{BlockMode, Clock, Config, NativeCode};
-pub use node::{Code, Error, Handle, spawn};
+pub use node::{Caller, Code, Error, Handle, spawn};
 pub use wallet::{DevAccount, WalletError, dev_accounts};

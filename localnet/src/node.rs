@@ -2,6 +2,7 @@
 
 use std::net::{Ipv4Addr, SocketAddr};
 
+use serde_json::Value;
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
@@ -49,6 +50,17 @@ pub struct Handle {
     server: Option<JoinHandle<std::io::Result<()>>>,
 }
 
+/// Asks a chain from within its process, without a connection.
+#[derive(Clone)]
+pub struct Caller(ChainClient);
+
+impl Caller {
+    /// Answers a JSON-RPC request as the server would; nothing if it is none, or wants no answer.
+    pub async fn answer(&self, request: Value) -> Option<Value> {
+        rpc::answer(&self.0, rpc::Request::parse(request).ok()?).await
+    }
+}
+
 /// Starts a chain and its server.
 pub async fn spawn(config: Config) -> Result<Handle, Error> {
     let port = config.port;
@@ -88,6 +100,11 @@ impl Handle {
     /// Where the websocket is, such as `ws://127.0.0.1:26657/websocket`.
     pub fn ws_url(&self) -> String {
         format!("ws://{}/websocket", self.address)
+    }
+
+    /// The way to it from within this process.
+    pub fn caller(&self) -> Option<Caller> {
+        self.client.clone().map(Caller)
     }
 
     /// The chain's id.

@@ -15,7 +15,9 @@ mod subscriptions;
 mod uri;
 
 pub use backend::{Backend, Notice};
+pub(crate) use envelope::Request;
 pub use envelope::RpcError;
+pub(crate) use http::answer;
 pub use method::Method;
 pub use params::{Bytes, Count, Hex, Number, Page, part_size};
 pub use query::Query;

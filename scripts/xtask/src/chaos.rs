@@ -40,6 +40,9 @@ pub fn run(root: &Path, options: &Options) -> Result<()> {
     let status = Command::new(target(root).join(profile).join("chaos"))
         .current_dir(root)
         .args(&options.arguments)
+        // nothing there speaks TLS, and each of its many clients would read all the system's certificates
+        .env("SSL_CERT_FILE", "/dev/null")
+        .env_remove("SSL_CERT_DIR")
         .status()
         .context("the program can't be run")?;
     ensure!(status.success(), "chaos ended with {status}");

@@ -75,7 +75,7 @@ impl<'a> Machine<'a> {
         std::fs::create_dir(&folder).unwrap();
         let others = nodes.iter().filter(|other| second_node || *other != node);
         Self {
-            proxy: Proxy::seeded(node, town.seed).await.unwrap(),
+            proxy: town.world.proxy(node, town.seed).await,
             other_nodes: others.cloned().collect(),
             stage,
             town,

@@ -25,7 +25,7 @@ struct Args {
     /// The seed of the first; each further one has the next. A new one each time if none is given
     #[arg(long)]
     seed: Option<u64>,
-    /// Runs at once: 6, and all of them on real nodes, where most of a run is waiting
+    /// Runs at once: 8, and all of them on real nodes, where most of a run is waiting
     #[arg(long)]
     threads: Option<usize>,
     /// Only runs whose description has this text, such as "disk lost"; seeds of others are passed over
@@ -77,6 +77,10 @@ fn main() -> Result<()> {
     let args = Args::parse();
     if let Some(Part::Relayer { config, start }) = &args.part {
         return runtime()?.block_on(chaos::relayer::serve(config, start));
+    }
+    if let Some(logs) = &args.logs {
+        std::fs::create_dir_all(logs)
+            .with_context(|| format!("{} can't be made", logs.display()))?;
     }
     let mut stage = Stage {
         program: std::env::current_exe()?,
@@ -144,7 +148,7 @@ fn play_all(args: &Args, stage: &Stage, seed: u64) -> impl Iterator<Item = Ended
     let with = args.with.clone();
     let seeds = (seed..).filter(move |seed| Plan::draw(*seed).to_string().contains(&with));
     let seeds = Arc::new(Mutex::new(seeds.take(args.runs)));
-    let usual = if args.wasmd.is_some() { args.runs } else { 6 };
+    let usual = if args.wasmd.is_some() { args.runs } else { 8 };
     for _ in 0..args.threads.unwrap_or(usual).max(1) {
         let (ended, seeds, stage) = (ended.clone(), Arc::clone(&seeds), stage.clone());
         let next = move || seeds.lock().unwrap_or_else(PoisonError::into_inner).next();

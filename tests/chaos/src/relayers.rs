@@ -4,7 +4,6 @@ use std::future::Future;
 use std::pin::pin;
 use std::time::Duration;
 
-use folkmoot_chain::Node;
 use folkmoot_rules::Seconds;
 use futures::future::select_all;
 
@@ -191,7 +190,7 @@ impl<'a> Relayers<'a> {
         while quiet < QUIET {
             tokio::time::sleep(BETWEEN_LOOKS).await;
             if requests() == seen {
-                self.town.world.client.status().await.unwrap();
+                self.town.world.take_turn().await;
                 for machine in &self.machines {
                     machine.process().take_turn().await;
                 }

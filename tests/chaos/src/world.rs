@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cosmwasm_std::{CanonicalAddr, instantiate2_address};
+use faults::Proxy;
 use folkmoot_chain::clock::{Clock, ManualClock, SystemClock};
 use folkmoot_chain::{
     Client, Included, Job, LocalSigner, Node, Signer, WriteError, Writer, WriterConfig, coin,
@@ -72,7 +73,7 @@ pub struct World {
     time: Time,
     code: (u64, [u8; 32]),
     writers: BTreeMap<String, Writer>,
-    _chain: Option<Handle>,
+    chain: Option<Handle>,
 }
 
 impl World {
@@ -103,7 +104,7 @@ impl World {
         let nodes = vec![chain.rpc_url()];
         let world = Self::of(edition, names, nodes, time, (code, checksum)).await;
         Self {
-            _chain: Some(chain),
+            chain: Some(chain),
             ..world
         }
     }
@@ -139,7 +140,7 @@ impl World {
             time,
             code,
             writers: BTreeMap::new(),
-            _chain: None,
+            chain: None,
         };
         for name in names {
             let writer = world.writer(account(&world.edition, name));
@@ -162,6 +163,26 @@ impl World {
             }
         };
         Writer::spawn(self.client.clone(), Arc::new(signer), clock, config).unwrap()
+    }
+
+    /// A proxy before one of its nodes.
+    pub async fn proxy(&self, node: &str, seed: u64) -> Proxy {
+        let proxy = Proxy::seeded(node, seed).await.unwrap();
+        if let Some(caller) = self.chain.as_ref().and_then(Handle::caller) {
+            proxy.take_shortcut(move |request| {
+                let caller = caller.clone();
+                async move { caller.answer(request).await }
+            });
+        }
+        proxy
+    }
+
+    /// Until an embedded chain has done what it was asked before.
+    pub async fn take_turn(&self) {
+        if let Some(caller) = self.chain.as_ref().and_then(Handle::caller) {
+            let request = json!({"jsonrpc": "2.0", "id": 1, "method": "status"});
+            caller.answer(request).await;
+        }
     }
 
     pub fn address(&self, name: &str) -> String {

@@ -1,6 +1,6 @@
 //! What a node with a fault answers.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 
 use base64::Engine;
@@ -31,20 +31,18 @@ pub(crate) enum Reply {
     None,
 }
 
-/// What the application answered, by question and height.
+/// What the application answered, by question, oldest first. Few are ever wanted again, so none is read before that.
 #[derive(Debug, Default)]
-pub(crate) struct Kept(Mutex<HashMap<String, BTreeMap<u64, Value>>>);
+pub(crate) struct Kept(Mutex<HashMap<String, Vec<Vec<u8>>>>);
 
 impl Kept {
     /// Keeps what the application answers to a question.
     pub(crate) fn keep(&self, call: &Call, answer: Answer) -> Answer {
-        if call.method == "abci_query"
-            && let Some(result) = answer.result()
-            && let Some(height) = number(&result["response"]["height"])
-        {
+        if call.method == "abci_query" {
             let mut kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-            let answers = kept.entry(call.question()).or_default();
-            answers.insert(height, result);
+            kept.entry(call.question())
+                .or_default()
+                .push(answer.body.to_vec());
         }
         answer
     }
@@ -52,9 +50,14 @@ impl Kept {
     /// The last answer to a question that is not above a height, and its own height.
     pub(crate) fn answer(&self, call: &Call, height: u64) -> Option<(u64, Value)> {
         let kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let answers = kept.get(&call.question())?;
-        let (height, last) = answers.range(..=height).next_back()?;
-        Some((*height, last.clone()))
+        kept.get(&call.question())?.iter().rev().find_map(|body| {
+            let result = serde_json::from_slice::<Value>(body)
+                .ok()?
+                .get_mut("result")?
+                .take();
+            let own = number(&result["response"]["height"])?;
+            (own <= height).then_some((own, result))
+        })
     }
 }
 

@@ -1,7 +1,11 @@
 //! A request as the node understands it, whichever way it came, and the node's own answer to it.
 
+use std::fmt;
+use std::sync::OnceLock;
+
 use axum::body::Bytes;
 use axum::http::{Method, Uri};
+use futures::future::BoxFuture;
 use serde_json::{Map, Value, json};
 
 /// A request.
@@ -133,9 +137,15 @@ impl Call {
     /// Asks the node.
     pub(crate) async fn ask(&self, node: &Node) -> Answer {
         let request = match &self.form {
-            Form::Body { id } => node.http.post(&node.url).json(&json!({
-                "jsonrpc": "2.0", "id": id, "method": self.method, "params": self.params,
-            })),
+            Form::Body { id } => {
+                let body = || json!({"jsonrpc": "2.0", "id": id, "method": self.method, "params": self.params});
+                if let Some(Shortcut(ask)) = node.shortcut.get()
+                    && let Some(answer) = ask(body()).await
+                {
+                    return Answer::json(200, &answer);
+                }
+                node.http.post(&node.url).json(&body())
+            }
             Form::Opaque(body) => {
                 let request = node.http.post(&node.url).body(body.clone());
                 request.header("content-type", "application/json")
@@ -174,6 +184,19 @@ pub(crate) struct Node {
     pub url: String,
     /// Asks it.
     pub http: reqwest::Client,
+    /// Asks it faster, where it is in this process.
+    pub shortcut: OnceLock<Shortcut>,
+}
+
+/// From a JSON-RPC request to its answer.
+pub(crate) struct Shortcut(
+    pub Box<dyn Fn(Value) -> BoxFuture<'static, Option<Value>> + Send + Sync>,
+);
+
+impl fmt::Debug for Shortcut {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Shortcut")
+    }
 }
 
 impl Node {

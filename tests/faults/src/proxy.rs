@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher, RandomState};
 use std::net::{Ipv4Addr, SocketAddr};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
-use serde_json::json;
+use serde_json::{Value, json};
 use thiserror::Error;
 use tokio::net::TcpListener;
 use tokio_util::sync::{CancellationToken, DropGuard};
 
 use crate::answer::{Kept, Reply, misbehave};
-use crate::call::{Call, Node};
+use crate::call::{Call, Node, Shortcut};
 use crate::heights::real_height;
 use crate::{Fault, Rule, server};
 
@@ -69,6 +69,7 @@ impl Proxy {
             node: Node {
                 url: url.trim_end_matches('/').to_owned(),
                 http: reqwest::Client::new(),
+                shortcut: OnceLock::new(),
             },
             seed,
             tells_seed,
@@ -82,6 +83,16 @@ impl Proxy {
             state,
             _stop: stop.drop_guard(),
         })
+    }
+
+    /// Has JSON-RPC requests answered by this function instead of over a connection: for a node in the same process, where
+    /// that saves half of all HTTP. What it gives no answer to goes the usual way. The first function given stays.
+    pub fn take_shortcut<F>(&self, ask: impl Fn(Value) -> F + Send + Sync + 'static)
+    where
+        F: Future<Output = Option<Value>> + Send + 'static,
+    {
+        let shortcut = || Shortcut(Box::new(move |request| Box::pin(ask(request))));
+        self.state.node.shortcut.get_or_init(shortcut);
     }
 
     /// Where requests go, such as `http://127.0.0.1:40123`; the websocket is at `/websocket`.

@@ -185,7 +185,7 @@ impl<'a> Booth<'a> {
         let title = "The proposal takes no ballots";
         Err(
             Problem::new(StatusCode::CONFLICT, "proposal-not-open", title, detail)
-                .with("status", word)
+                .with("proposal_status", word)
                 .with("deadline", deadline),
         )
     }

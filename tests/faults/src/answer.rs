@@ -149,7 +149,7 @@ async fn of_the_chain(node: &Node, kept: &Kept, fault: &Fault, call: Call) -> An
             }
         }
         Fault::HiddenTx { hash } => hidden(node, call, hash.as_deref()).await,
-        Fault::NoIndex if call.method == "tx" => call.error("transaction indexing is disabled"),
+        Fault::NoIndex if call.method != "status" => call.error("transaction indexing is disabled"),
         Fault::NoIndex => {
             let answer = call.ask(node).await;
             answer.map(|status| status["node_info"]["other"]["tx_index"] = "off".into())

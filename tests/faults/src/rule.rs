@@ -177,7 +177,7 @@ impl Fault {
             | Self::Eventless
             | Self::Unparsable { .. } => method == "block_results",
             Self::HiddenTx { .. } => method == "tx",
-            Self::NoIndex => matches!(method, "tx" | "status"),
+            Self::NoIndex => matches!(method, "tx" | "tx_search" | "status"),
             Self::Swallowed | Self::Closed => is_broadcast,
         }
     }

@@ -42,3 +42,30 @@ async fn contracts_are_made_called_and_asked() {
     assert_eq!(found.tx_result, done.tx_result);
     assert_eq!((found.height, found.index), (done.height, 0));
 }
+
+#[tokio::test]
+async fn a_browser_wallet_simulates_and_sends_by_rest() {
+    let net = Net::start().await;
+    let (ann, ben) = (net.person(0), net.person(1));
+    let before = net.balance(&ben.address).await;
+    let tx = net
+        .sign(&ann, Draft::of(&send(&ann, &ben.address, 7)))
+        .await;
+    let body = format!(
+        r#"{{"tx_bytes":"{}","mode":"BROADCAST_MODE_SYNC"}}"#,
+        cosmwasm_std::to_base64(tx)
+    );
+    for (path, body, status, part) in [
+        ("simulate", body.as_str(), 200, "gas_used"),
+        ("txs", &body, 200, "\"code\":0"),
+        ("txs", "{}", 400, "no tx_bytes"),
+    ] {
+        let request = format!(
+            "POST /cosmos/tx/v1beta1/{path} HTTP/1.1\r\nhost: node\r\nconnection: close\r\ncontent-length: {}\r\n\r\n{body}",
+            body.len()
+        );
+        let answer = common::http(&net.handle, request).await;
+        assert!(answer.0 == status && answer.1.contains(part), "{answer:?}");
+    }
+    assert_eq!(net.balance(&ben.address).await, before + 7);
+}

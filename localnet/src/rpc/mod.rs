@@ -9,6 +9,7 @@ mod http;
 mod method;
 mod params;
 mod query;
+mod rest;
 mod server;
 mod socket;
 mod subscriptions;

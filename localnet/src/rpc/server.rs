@@ -11,7 +11,7 @@ use tokio_util::sync::CancellationToken;
 use tower_http::cors::{AllowHeaders, AllowMethods, Any, CorsLayer};
 
 use super::backend::Backend;
-use super::{http, socket};
+use super::{http, rest, socket};
 
 /// A body may hold a transaction well above the size limit, so that it is refused as too large by
 /// the chain and not by a closed connection.
@@ -44,6 +44,7 @@ pub async fn serve<B: Backend>(
         .route("/", get(http::index).post(http::post::<B>))
         .route("/websocket", get(socket::upgrade::<B>))
         .route("/{method}", get(http::get::<B>))
+        .merge(rest::routes())
         .layer(DefaultBodyLimit::max(MAX_BODY))
         .layer(cors)
         .with_state(shared);

@@ -1,6 +1,7 @@
 //! A typed client over the JSON-RPC of a chain's nodes.
 
 use std::num::NonZeroU32;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -8,10 +9,12 @@ use std::time::Duration;
 use cosmos_sdk_proto::cosmos::tx::v1beta1::{SimulateRequest, SimulateResponse};
 use prost::Message;
 use tendermint::block::Height as BlockHeight;
+use tendermint_rpc::Order;
 use tendermint_rpc::SimpleRequest;
 use tendermint_rpc::endpoint::{
-    abci_info, abci_query, block, block_results, broadcast::tx_sync, tx,
+    abci_info, abci_query, block, block_results, broadcast::tx_sync, tx, tx_search,
 };
+use tendermint_rpc::query::Query;
 
 use super::node_at::NodeAt;
 use super::nodes::Nodes;
@@ -201,6 +204,54 @@ impl Client {
             what: path.to_owned(),
             reason: error.to_string(),
         })
+    }
+
+    /// The heights within a stretch that have a transaction with this attribute, such as `transfer.recipient`, in order. None
+    /// where no node keeps an index.
+    ///
+    /// # Errors
+    /// No node answers.
+    pub async fn heights_with(
+        &self,
+        attribute: &str,
+        value: &str,
+        stretch: &RangeInclusive<u64>,
+    ) -> Result<Option<Vec<u64>>, ChainError> {
+        /// Each comes whole, with all its events.
+        const PAGE: u8 = 30;
+        let mut heights: Vec<u64> = Vec::new();
+        loop {
+            let from = heights
+                .last()
+                .map_or(*stretch.start(), |last| last.saturating_add(1));
+            let query = Query::eq(attribute, value)
+                .and_gte("tx.height", from)
+                .and_lte("tx.height", *stretch.end());
+            let found = match self
+                .ask(tx_search::Request::new(
+                    query,
+                    false,
+                    1,
+                    PAGE,
+                    Order::Ascending,
+                ))
+                .await
+            {
+                Err(error) if error.is_unindexed() => return Ok(None),
+                found => found?.txs,
+            };
+            let before = heights.len();
+            heights.extend(
+                found
+                    .iter()
+                    .map(|tx| tx.height.value())
+                    .filter(|height| (from..=*stretch.end()).contains(height)),
+            );
+            if heights.len() - before < PAGE.into() {
+                heights.dedup();
+                return Ok(Some(heights));
+            }
+        }
     }
 }
 

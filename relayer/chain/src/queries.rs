@@ -14,8 +14,9 @@ use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{QueryAllowanceRequest, QueryAl
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     QueryCodeRequest, QueryCodeResponse, QueryCodesRequest, QueryCodesResponse,
     QueryContractInfoRequest, QueryContractInfoResponse, QueryContractsByCodeRequest,
-    QueryContractsByCodeResponse, QueryRawContractStateRequest, QueryRawContractStateResponse,
-    QuerySmartContractStateRequest, QuerySmartContractStateResponse,
+    QueryContractsByCodeResponse, QueryContractsByCreatorRequest, QueryContractsByCreatorResponse,
+    QueryRawContractStateRequest, QueryRawContractStateResponse, QuerySmartContractStateRequest,
+    QuerySmartContractStateResponse,
 };
 use prost::{Message, Name};
 use serde::Serialize;
@@ -149,6 +150,23 @@ impl Client {
             };
             let answer: QueryContractsByCodeResponse = self.query(PATH, &request).await?;
             contracts.extend(answer.contracts);
+            pages.turn(answer.pagination);
+        }
+        Ok(contracts)
+    }
+
+    /// The addresses of all contracts that an account has created.
+    pub async fn contracts_by_creator(&self, creator: &str) -> Result<Vec<String>, ChainError> {
+        const PATH: &str = "/cosmwasm.wasm.v1.Query/ContractsByCreator";
+        let mut contracts = Vec::new();
+        let mut pages = Pages::new();
+        while let Some(page) = pages.next() {
+            let request = QueryContractsByCreatorRequest {
+                creator_address: creator.to_owned(),
+                pagination: Some(page),
+            };
+            let answer: QueryContractsByCreatorResponse = self.query(PATH, &request).await?;
+            contracts.extend(answer.contract_addresses);
             pages.turn(answer.pagination);
         }
         Ok(contracts)

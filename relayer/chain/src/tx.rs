@@ -52,6 +52,16 @@ impl fmt::Debug for Signed {
 }
 
 impl Draft {
+    /// With the signature that a wallet made of it as amino JSON; for a simulation with neither key nor signature.
+    pub fn by_amino(&self, public_key: Option<[u8; 33]>, signature: Vec<u8>) -> Vec<u8> {
+        TxRaw {
+            body_bytes: self.body(),
+            auth_info_bytes: self.auth_info(public_key, SignMode::LegacyAminoJson),
+            signatures: vec![signature],
+        }
+        .encode_to_vec()
+    }
+
     fn body(&self) -> Vec<u8> {
         TxBody {
             messages: self.messages.clone(),
@@ -62,20 +72,16 @@ impl Draft {
         .encode_to_vec()
     }
 
-    fn auth_info(&self, public_key: [u8; 33]) -> Vec<u8> {
-        let key = PubKey {
-            key: public_key.to_vec(),
+    fn auth_info(&self, public_key: Option<[u8; 33]>, mode: SignMode) -> Vec<u8> {
+        let key = |key: [u8; 33]| Any {
+            type_url: PubKey::type_url(),
+            value: PubKey { key: key.to_vec() }.encode_to_vec(),
         };
-        let direct = mode_info::Single {
-            mode: SignMode::Direct.into(),
-        };
+        let single = mode_info::Single { mode: mode.into() };
         let signer = SignerInfo {
-            public_key: Some(Any {
-                type_url: PubKey::type_url(),
-                value: key.encode_to_vec(),
-            }),
+            public_key: public_key.map(key),
             mode_info: Some(ModeInfo {
-                sum: Some(mode_info::Sum::Single(direct)),
+                sum: Some(mode_info::Sum::Single(single)),
             }),
             sequence: self.account.sequence,
         };
@@ -97,7 +103,7 @@ impl Draft {
     pub fn unsigned(&self, public_key: [u8; 33]) -> Vec<u8> {
         TxRaw {
             body_bytes: self.body(),
-            auth_info_bytes: self.auth_info(public_key),
+            auth_info_bytes: self.auth_info(Some(public_key), SignMode::Direct),
             signatures: vec![Vec::new()],
         }
         .encode_to_vec()
@@ -105,7 +111,10 @@ impl Draft {
 
     /// Signs it.
     pub async fn sign(&self, signer: &dyn Signer) -> Result<Signed, SignerError> {
-        let (body_bytes, auth_info_bytes) = (self.body(), self.auth_info(signer.public_key()));
+        let (body_bytes, auth_info_bytes) = (
+            self.body(),
+            self.auth_info(Some(signer.public_key()), SignMode::Direct),
+        );
         let document = SignDoc {
             body_bytes: body_bytes.clone(),
             auth_info_bytes: auth_info_bytes.clone(),

@@ -125,7 +125,11 @@ impl Api {
         let url = format!("{}/api/v1/receipts/{number}", self.url);
         let mut left = wait;
         loop {
-            let receipt: Receipt = self.send(|| self.http.get(&url)).await?;
+            let receipt: Receipt = self.send(|| self.http.get(&url)).await.map_err(|error| {
+                let what =
+                    format!("it was handed in, and may still be carried; its receipt is {url}");
+                CliError::other(what, error)
+            })?;
             if receipt.state != "received" || left.is_zero() {
                 return Ok(receipt);
             }

@@ -1,5 +1,6 @@
 //! `folkmoot charter`.
 
+mod change;
 mod explain;
 mod presets;
 mod show;
@@ -24,6 +25,7 @@ enum Command {
     Explain(Box<explain::ExplainArgs>),
     /// List the presets of charters, each with a sentence that says whom it is for
     Presets(presets::PresetsArgs),
+    Change(Box<change::ChangeArgs>),
 }
 
 /// Runs the command.
@@ -31,6 +33,7 @@ pub async fn run(args: CharterArgs, output: &mut Output) -> Result<(), CliError>
     match args.command {
         Command::Show(args) => show::run(*args, output).await,
         Command::Explain(args) => explain::run(*args, output).await,
+        Command::Change(args) => change::run(*args, output).await,
         Command::Presets(args) => presets::run(&args, output),
     }
 }

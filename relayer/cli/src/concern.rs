@@ -136,7 +136,9 @@ pub async fn run(args: ConcernArgs, output: &mut Output) -> Result<(), CliError>
             .as_ref()
             .map_or_else(String::new, |notice| notice.title.clone()),
         withdrawn,
-        until: notice.map(|notice| notice.ends.at),
+        until: notice
+            .filter(|notice| notice.runs && !notice.closed)
+            .map(|notice| notice.ends.at),
         transaction: Transaction::from(&sent),
     })
 }

@@ -78,8 +78,22 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
     if args.once {
         return Ok(());
     }
-    if !output.is_json() {
-        output.line(&open.words())?;
+    let pages = host.open_pages().await.map_err(failed)?;
+    // elsewhere time can't be moved, and a seat would cost real coins
+    let wishes = place
+        .is_none()
+        .then(|| pages.open_playground(host.node_url()));
+    match output.is_json() {
+        true => output.object(&serde_json::json!({ "step": "pages", "url": pages.url() }))?,
+        false => output.line(&format!(
+            "{}\n\n{} {}",
+            open.words(),
+            bold("Read it all, and vote yourself:"),
+            pages.url()
+        ))?,
+    }
+    if let Some(wishes) = wishes {
+        folkmoot_stories::playground::serve(&host, wishes).await;
     }
     std::future::pending().await
 }

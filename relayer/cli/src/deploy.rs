@@ -55,6 +55,12 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
     let path = path.unwrap_or_else(|| args.file.with_extension("manifest.json"));
     let mut deployment = Deployment::of(&session, &federation, path, &code)?;
     deployment.check().await?;
+    if !output.is_json() {
+        output.line(&format!(
+            "The plan; what is done already is left out when it is carried out.\n{}\n",
+            deployment.plan(&code)?.join("\n")
+        ))?;
+    }
     let code = deployment.store(code, output).await?;
     for group in &federation.groups {
         let founded = deployment.found(group, &code, output).await;

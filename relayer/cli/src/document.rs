@@ -169,7 +169,10 @@ async fn check(paper: &InFile, chain: &ChainArgs, output: &mut Output) -> Result
         .rev()
         .filter(|adopted| adopted.sha256.as_slice() == sha256);
     let Some(adopted) = same.next() else {
-        let (file, document) = (paper.file.display(), words::document(&paper.document));
+        let (file, document) = (
+            paper.file.display(),
+            words::here().document(&paper.document),
+        );
         return Err(CliError::refused(format!(
             "{file} is not a version of {document} that the group adopted: its sha-256 is {}",
             hex::encode(sha256)

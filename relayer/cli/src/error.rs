@@ -17,6 +17,12 @@ use super::parse::ParseError;
 /// An error of a command. Its text says what to do about it where that isn't plain.
 #[derive(Debug, Error)]
 pub enum CliError {
+    /// A founding.
+    #[error(transparent)]
+    Founding(#[from] folkmoot_founding::FoundingError),
+    /// The journal.
+    #[error("{0}")]
+    Journal(Box<folkmoot_journal::JournalError>),
     /// What was typed makes no sense.
     #[error(transparent)]
     Parse(#[from] ParseError),
@@ -92,6 +98,12 @@ pub enum CliError {
         #[source]
         source: Box<dyn std::error::Error + Send + Sync>,
     },
+}
+
+impl From<folkmoot_journal::JournalError> for CliError {
+    fn from(error: folkmoot_journal::JournalError) -> Self {
+        Self::Journal(Box::new(error))
+    }
 }
 
 impl CliError {

@@ -211,7 +211,9 @@ impl Report for Taken {
             let up = words::carried_up(&self.proposal, self.now);
             lines.extend(up.map(|up| format!("  {up}")));
         }
-        lines.push(self.transaction.words());
+        if !(dry && self.failed()) {
+            lines.push(self.transaction.words());
+        }
         lines.join("\n")
     }
 }

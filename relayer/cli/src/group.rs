@@ -2,12 +2,12 @@
 
 mod admission;
 mod create;
-mod founding;
 mod let_go;
 mod list;
 mod preset;
 mod proposal;
 mod show;
+mod surroundings;
 mod upgrade;
 mod viewer;
 mod wind_up;
@@ -56,5 +56,6 @@ pub async fn run(args: GroupArgs, output: &mut Output) -> Result<(), CliError> {
 }
 
 pub use create::{members_of, read_charter, read_json};
-pub use founding::Founding;
 pub use preset::PresetArgs;
+pub use surroundings::Surroundings;
+pub use viewer::ViewerArgs;

@@ -293,7 +293,7 @@ fn secret(from_file: Option<PathBuf>) -> Result<SecretString, CliError> {
             error => error,
         });
     };
-    let text = std::fs::read_to_string(&path).map_err(CliError::file(&path))?;
+    let text = folkmoot_chain::read_text(&path).map_err(CliError::file(&path))?;
     let text = zeroize::Zeroizing::new(text);
     let line = text.lines().map(str::trim).find(|line| !line.is_empty());
     match line {

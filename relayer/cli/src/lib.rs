@@ -18,7 +18,9 @@ mod document;
 mod error;
 mod execute;
 mod group;
+mod inbox;
 mod join;
+mod journal;
 mod keys;
 mod leave;
 mod localnet;
@@ -74,6 +76,7 @@ enum Command {
     Localnet(localnet::LocalnetArgs),
     /// Found a whole federation from a file
     Deploy(deploy::DeployArgs),
+    Inbox(inbox::InboxArgs),
     /// Found groups and look at them
     Group(group::GroupArgs),
     /// Open a proposal
@@ -114,6 +117,8 @@ enum Command {
     Treasury(treasury::TreasuryArgs),
     /// Run the relayer, or look inside it
     Relay(relay::RelayArgs),
+    /// Check, rebuild and list a relayer's journal
+    Journal(journal::JournalArgs),
     /// Manage the keys that sign
     Keys(keys::KeysArgs),
     /// Check everything a member or relayer needs, and say what to fix
@@ -182,6 +187,7 @@ fn dispatch(command: Command, output: &mut Output) -> Result<(), CliError> {
         Command::Relay(args) => runtime()?.block_on(relay::run(args, output)),
         other => {
             start_log()?;
+            words::denominations()?;
             runtime()?.block_on(ask(other, output))
         }
     }
@@ -211,6 +217,8 @@ async fn ask(command: Command, output: &mut Output) -> Result<(), CliError> {
         Command::Role(args) => role::run(args, output).await,
         Command::Delegate(args) => delegate::run(args, output).await,
         Command::Treasury(args) => treasury::run(args, output).await,
+        Command::Journal(args) => journal::run(args, output).await,
+        Command::Inbox(args) => inbox::run(args, output).await,
         Command::Doctor(args) => doctor::run(args, output).await,
         Command::Relay(args) => relay::run(args, output).await,
         Command::Keys(args) => keys::run_on_chain(args, output).await,

@@ -21,6 +21,7 @@ use super::reader::Reader;
 use super::session::{Sent, Session};
 use super::transaction::{self, Transaction, Warned};
 use super::{CliError, Output, parse, words};
+use crate::group::Surroundings;
 use houses::HouseArgs;
 use payees::{Payee, payees};
 
@@ -178,7 +179,7 @@ fn call(path: &Path) -> Result<Action, CliError> {
 fn text(text: Option<String>, file: Option<PathBuf>, carry: bool) -> Result<Text, CliError> {
     let text = match (text, file) {
         (Some(text), _) => text,
-        (None, Some(path)) => std::fs::read_to_string(&path).map_err(CliError::file(path))?,
+        (None, Some(path)) => folkmoot_chain::read_text(&path).map_err(CliError::file(path))?,
         (None, None) => return Ok(Text::None),
     };
     Ok(if carry {
@@ -261,7 +262,7 @@ pub struct Opened {
     #[serde(flatten)]
     transaction: Transaction,
     #[serde(skip)]
-    actions: Vec<Action>,
+    actions: Vec<String>,
     #[serde(skip)]
     procedure: Option<Procedure>,
 }
@@ -294,6 +295,7 @@ pub async fn open(
     let view = reader.group().await?;
     let procedure = procedure(&reader, &proposal.actions).await?;
     let (title, actions) = (proposal.title.clone(), proposal.actions.clone());
+    let around = Surroundings::read(&session.client, target, None).await?;
     let message = match upstream {
         None => ExecuteMsg::Propose { proposal },
         Some(above) => ExecuteMsg::ProposeUpstream {
@@ -313,7 +315,10 @@ pub async fn open(
         payees: payees(&session.client, &reader, &actions).await?,
         warnings: transaction::warnings(sent.events(), target),
         transaction: Transaction::from(&sent),
-        actions,
+        actions: actions
+            .iter()
+            .map(|action| around.action(target, action))
+            .collect(),
         procedure,
     })
 }
@@ -370,7 +375,7 @@ impl Report for Opened {
         lines.push("If it passes, it will:".to_owned());
         match self.actions.as_slice() {
             [] => lines.push("  do nothing: it is a statement".to_owned()),
-            actions => lines.extend(actions.iter().map(|a| indent(&words::action(a)))),
+            actions => lines.extend(actions.iter().map(|action| indent(action))),
         }
         let payees = self.payees.iter();
         lines.extend(payees.map(|one| format!("  {} is {}", one.address, one.is)));

@@ -3,7 +3,7 @@
 use folkmoot_chain::{ChainError, Client, Node, Page};
 use folkmoot_group::document::DocumentKind;
 use folkmoot_group::msg::{
-    AdmissionView, AskView, BallotView, CharterView, ClaimKey, ClaimView, ContentView, CycleView,
+    AdmissionView, BallotView, CharterView, ClaimKey, ClaimView, ContentView, CycleView,
     DelegationView, DocumentView, GroupView, HouseView, NoticeView, ObjectionRef, ObjectionView,
     PayOutView, ProposalId, ProposalView, QueryMsg, RoleView, SeatId, SeatView, StakeView,
     SubgroupView, TreasurySum, TreasuryView, UplinkView, WeightView,
@@ -328,29 +328,9 @@ impl<'a> Reader<'a> {
         self.ask(&QueryMsg::Ballot { proposal, seat }).await
     }
 
-    /// All ballots.
-    pub async fn ballots(&self, proposal: ProposalId) -> Result<Vec<BallotView>, CliError> {
-        self.all(|last: Option<&BallotView>, limit| QueryMsg::Ballots {
-            proposal,
-            start_after: last.map(|ballot| ballot.seat),
-            limit: Some(limit),
-        })
-        .await
-    }
-
     /// What a seat weighs in a proposal's electorate, and for whom it speaks there.
     pub async fn weight(&self, proposal: ProposalId, seat: SeatId) -> Result<WeightView, CliError> {
         self.ask(&QueryMsg::Weight { proposal, seat }).await
-    }
-
-    /// How the group seats were asked.
-    pub async fn asks(&self, proposal: ProposalId) -> Result<Vec<AskView>, CliError> {
-        self.all(|last: Option<&AskView>, limit| QueryMsg::Asks {
-            proposal,
-            start_after: last.map(|ask| ask.seat),
-            limit: Some(limit),
-        })
-        .await
     }
 }
 

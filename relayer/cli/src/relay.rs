@@ -38,7 +38,7 @@ pub struct RelayArgs {
 
 /// The relayer's configuration.
 #[derive(Args, Debug, Clone)]
-struct ConfigArgs {
+pub(crate) struct ConfigArgs {
     /// The configuration, a TOML file; FOLKMOOT_… variables take precedence [default: relay.toml in the home folder]
     #[arg(
         long,
@@ -52,7 +52,7 @@ struct ConfigArgs {
 }
 
 impl ConfigArgs {
-    fn read(&self) -> Result<Config, CliError> {
+    pub(crate) fn read(&self) -> Result<Config, CliError> {
         let home = self.home.find()?;
         let is_bare = self.config.is_none() && !home.config().exists();
         Config::read(self.config.as_deref(), &home).map_err(|error| match error {

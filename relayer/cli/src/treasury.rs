@@ -1,6 +1,7 @@
 //! `folkmoot treasury`.
 
 mod look;
+mod movements;
 mod own;
 
 use clap::{Args, Subcommand};
@@ -46,6 +47,7 @@ enum Command {
         #[command(flatten)]
         sign: Box<SignArgs>,
     },
+    Movements(movements::MovementsArgs),
     #[command(flatten)]
     Look(look::Look),
     #[command(flatten)]
@@ -91,6 +93,7 @@ pub async fn run(args: TreasuryArgs, output: &mut Output) -> Result<(), CliError
             let name = Reader::new(&session.client, &group).group().await?.name;
             output.tell(&contribute(&session, group, name, amount).await?)
         }
+        Command::Movements(args) => movements::run(args, output).await,
         Command::Look(command) => look::run(command, output).await,
         Command::Own(command) => own::run(*command, output).await,
     }

@@ -192,8 +192,14 @@ async fn with_ballot(
     choice: Choice,
 ) -> Result<ProposalView, CliError> {
     if view.status != Status::Open {
+        let hint = match view.status {
+            Status::Resolving { .. } => {
+                ". To take an objection back: `folkmoot objection`, or with any wallet `folkmoot sign ballot`"
+            }
+            _ => "",
+        };
         return Err(CliError::refused(format!(
-            "proposal {} takes no ballots any more: {}",
+            "proposal {} takes no ballots any more: {}{hint}",
             view.proposal,
             words::status(view, reader.now().await?)
         )));
@@ -262,7 +268,7 @@ impl Report for Voted {
             indent(&words::tally(&view.rule, &view.electorate, &view.tally)),
             format!("  {}", words::status(view, self.now)),
         ];
-        let missing = words::missing_yes(&view.rule, &view.electorate, &view.tally);
+        let missing = words::here().missing_yes(&view.rule, &view.electorate, &view.tally);
         lines.extend(missing.map(|missing| format!("  {missing}")));
         lines.push(match &self.delivery {
             Delivery::Sent(transaction) => transaction.words(),

@@ -2,7 +2,6 @@
 
 mod action;
 mod charter;
-mod explain;
 mod figure;
 mod foreign;
 mod house;
@@ -11,14 +10,48 @@ mod seat;
 #[cfg(test)]
 mod tests;
 
-pub use action::{action, adopted, document};
+use std::sync::LazyLock;
+
+use folkmoot_words::{Denomination, TimeZone, Words};
+
+use crate::CliError;
+pub use action::{action, action_in, adopted};
 pub use charter::{charter, procedure};
-pub use explain::{Seated, Section, explain};
 pub use figure::{coins, count, instant, sums, treasury, until};
 pub use foreign::{aside, line, shown, text};
 pub use house::house;
-pub use proposal::{carried_up, choices, missing_yes, outcome, proposal_title, status, tally};
-pub use seat::{cast, holder, seat, uplink, upstream_ballot};
+pub use proposal::{carried_up, choices, outcome, proposal_title, status, tally};
+pub use seat::{seat, uplink};
+
+/// Denominations that are shown with decimals and a name, with commas between them.
+const DENOMINATIONS: &str = "FOLKMOOT_DENOMINATIONS";
+
+/// How things are said on this machine: in English, in its time zone, with the denominations that its environment names.
+pub fn here() -> &'static Words {
+    static HERE: LazyLock<Words> = LazyLock::new(|| match cfg!(test) {
+        true => Words::default(),
+        false => Words {
+            zone: TimeZone::try_system().unwrap_or(TimeZone::UTC),
+            denominations: denominations().unwrap_or_default().into(),
+            ..Words::default()
+        },
+    });
+    &HERE
+}
+
+/// Those that the environment names.
+pub fn denominations() -> Result<Vec<Denomination>, CliError> {
+    let read = |text: &str| {
+        text.trim().parse().map_err(|expected| {
+            CliError::refused(format!("{DENOMINATIONS} has {text:?}, expected {expected}"))
+        })
+    };
+    std::env::var(DENOMINATIONS)
+        .unwrap_or_default()
+        .split_terminator(',')
+        .map(read)
+        .collect()
+}
 
 /// Moves every line to the right.
 fn indented(text: &str) -> String {

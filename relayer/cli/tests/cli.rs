@@ -21,6 +21,7 @@ mod cli {
     pub mod operator;
     mod orders;
     pub mod program;
+    mod reading;
     pub mod relay;
     mod steering;
     mod traces;

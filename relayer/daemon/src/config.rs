@@ -8,6 +8,7 @@ mod example;
 mod fees;
 mod home;
 mod limits;
+mod site;
 #[cfg(test)]
 mod tests;
 mod unchecked;
@@ -29,6 +30,7 @@ pub use example::{Known, example};
 pub use fees::Fees;
 pub use home::{HOME_VARIABLE, Home, HomeError};
 pub use limits::{Limits, ProxyHeader};
+pub use site::Site;
 pub use unchecked::{Absent, GROUP_SETTINGS, SETTINGS, Setting, UncheckedConfig, UncheckedGroup};
 use unchecked::{defaults, keys};
 
@@ -85,6 +87,8 @@ pub struct Config {
     pub passphrase_file: Option<PathBuf>,
     /// The database file.
     pub database: PathBuf,
+    /// Its pages, if it has any, and so a journal.
+    pub pages: Option<Site>,
     /// Where members are served.
     pub listen: SocketAddr,
     /// Where the operator is served.
@@ -125,13 +129,27 @@ pub struct GroupAccount {
 }
 
 impl Config {
+    /// The journal's file.
+    pub fn journal(&self) -> PathBuf {
+        self.database.with_extension("journal.sqlite")
+    }
+
+    /// Requests that the journal has under way at once: where the node takes few, duties must get their turn.
+    pub fn journal_reads(&self) -> usize {
+        if self.requests_per_second.is_some() {
+            1
+        } else {
+            8
+        }
+    }
+
     /// Reads the file, that of the home folder where none is named, and the environment, and checks all of it. Relative
     /// names of files begin at the home folder, those of the environment where one stands.
     pub fn read(path: Option<&Path>, home: &Home) -> Result<Self, ConfigError> {
         let mut figment = Figment::from(Toml::string(&defaults()));
         let usual = Some(home.config()).filter(|usual| usual.exists());
         if let Some(path) = path.map(Path::to_owned).or(usual) {
-            let text = std::fs::read_to_string(&path)
+            let text = folkmoot_chain::read_text(&path)
                 .map_err(|source| ConfigError::File { path, source })?;
             figment = figment.merge(Toml::string(&text));
         }

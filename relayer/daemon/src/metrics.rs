@@ -109,6 +109,8 @@ figures! {
     node_requests: Family<RequestLabels, Counter> = "node_requests";
     /// Times the node did not answer.
     node_failures: Counter = "node_failures";
+    /// The last block that the journal has read, and the pages show; 0 without pages.
+    journal_height: Gauge = "journal_height";
     /// Groups that could not be read the last time.
     groups_unread: Gauge = "groups_unread";
     /// Duties done, by kind.

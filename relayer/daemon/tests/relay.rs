@@ -13,6 +13,7 @@ mod relay {
     mod backup;
     mod ballots;
     mod blind;
+    mod browser;
     mod decisions;
     mod disk;
     mod docs;
@@ -20,9 +21,11 @@ mod relay {
     mod faults;
     mod fees;
     mod houses;
+    mod journal;
     mod members;
     mod money;
     mod orders;
+    mod pages;
     mod peers;
     mod people;
     mod porter;

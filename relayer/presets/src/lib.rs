@@ -4,10 +4,12 @@
 //! The doors: [`Preset::all`] lists them, a [`Preset`] is read from its name, and [`Preset::charter`] makes the charter for
 //! a group's [`Setting`].
 
+mod association;
 mod cell;
 mod consensus_community;
 mod equal_partnership;
 mod federation;
+mod housing_cooperative;
 mod joint_venture_double_majority;
 mod proportional_joint_venture;
 mod setting;
@@ -24,7 +26,7 @@ use folkmoot_group::charter::CharterSpec;
 use folkmoot_rules as rules;
 use thiserror::Error;
 
-pub use setting::{BUDGET, House, Setting, decide_by, round};
+pub use setting::{Adjustment, BUDGET, House, Setting, decide_by, deciding, round};
 
 /// A charter made for a kind of group.
 #[derive(Debug)]
@@ -37,11 +39,13 @@ pub struct Blueprint {
 }
 
 /// The table, in the order in which they are offered.
-static BLUEPRINTS: [&Blueprint; 9] = [
+static BLUEPRINTS: [&Blueprint; 11] = [
     &equal_partnership::BLUEPRINT,
     &proportional_joint_venture::BLUEPRINT,
     &joint_venture_double_majority::BLUEPRINT,
     &worker_cooperative::BLUEPRINT,
+    &housing_cooperative::BLUEPRINT,
+    &association::BLUEPRINT,
     &consensus_community::BLUEPRINT,
     &sociocratic_circle::BLUEPRINT,
     &cell::BLUEPRINT,

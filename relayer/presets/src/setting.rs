@@ -3,7 +3,7 @@
 use cosmwasm_std::Coin;
 use folkmoot_group::action::ActionKind;
 use folkmoot_group::charter::{CharterSpec, Covers, Procedure, Refer, Round, Stage};
-use folkmoot_rules::{Fallback, Resolving, ReviewMode, Rule, Seconds};
+use folkmoot_rules::{Fallback, Ratio, Resolving, ReviewMode, Rule, Seconds};
 
 /// The procedure for payments above the bar.
 pub const BUDGET: &str = "budget";
@@ -154,4 +154,42 @@ pub fn decide_by(procedure: &mut Procedure, rule: Rule) {
 pub fn with<const N: usize>(mut charter: CharterSpec, first: [Procedure; N]) -> CharterSpec {
     charter.procedures.splice(0..0, first);
     charter
+}
+
+/// What people change of a round without writing a charter; what is not named stays.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Adjustment {
+    /// Another rule, with the quorum of the one before.
+    pub rule: Option<Rule>,
+    /// How many must take part.
+    pub quorum: Option<Ratio>,
+    /// How long ballots are taken.
+    pub period: Option<Seconds>,
+}
+
+impl Adjustment {
+    /// Changes a round.
+    pub fn apply(self, round: &mut Round) {
+        let quorum = self.quorum.or(match round.rule {
+            Rule::Threshold(rule) => Some(rule.quorum),
+            Rule::Consent(rule) => rule.quorum,
+        });
+        if let Some(rule) = self.rule {
+            round.rule = rule;
+            round.resolving = resolving(rule).map(|usual| round.resolving.unwrap_or(usual));
+        }
+        match &mut round.rule {
+            Rule::Threshold(rule) => rule.quorum = quorum.unwrap_or(rule.quorum),
+            Rule::Consent(rule) => rule.quorum = quorum,
+        }
+        round.period = self.period.unwrap_or(round.period);
+    }
+}
+
+/// A procedure's deciding round.
+pub fn deciding(procedure: &mut Procedure) -> Option<&mut Round> {
+    procedure.stages.iter_mut().find_map(|stage| match stage {
+        Stage::Decide(round) => Some(round),
+        Stage::Delay { .. } | Stage::Refer(_) => None,
+    })
 }

@@ -22,6 +22,7 @@ pub mod joint_venture;
 mod narrator;
 mod people;
 mod place;
+pub mod playground;
 mod proposal;
 mod relayer;
 mod rpc;

@@ -7,9 +7,10 @@ use std::time::Duration;
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::keystore::{KeyKind, KeyName, KeySource, Keystore};
 use folkmoot_chain::{LocalSigner, Signer, http};
-use folkmoot_daemon::config::{Config, Fees};
+use folkmoot_daemon::config::{Config, Fees, Site};
 use folkmoot_daemon::relay::{self, Relay, Signers};
 use folkmoot_group::msg::SignedBallot;
+use folkmoot_pages::{ANYBODY, Pages};
 use folkmoot_store::BallotState;
 use rand::RngCore;
 use rand::rngs::OsRng;
@@ -38,6 +39,7 @@ pub(super) struct Relayer {
     http: reqwest::Client,
     /// None while it is stopped.
     running: Option<Relay>,
+    carrier: Option<LocalSigner>,
     groups: Vec<(String, KeyName)>,
     edition: String,
     _folder: TempDir,
@@ -93,6 +95,7 @@ impl Relayer {
             keystore: keystore.with_work_factor(WORK_FACTOR),
             http: http(ANSWER).map_err(broken)?,
             running: None,
+            carrier: None,
             groups: vec![],
             edition: setting.edition.clone(),
             _folder: folder,
@@ -117,6 +120,9 @@ impl Relayer {
             return Ok(());
         }
         let mut signers = Signers::default();
+        if let Some(carrier) = self.carrier.clone() {
+            signers = signers.with_carrier(Arc::new(carrier));
+        }
         for (group, key) in &self.groups {
             signers = signers.with_group(group, Arc::new(self.load(key)?));
         }
@@ -164,6 +170,35 @@ impl Relayer {
         }
     }
 
+    /// Starts it again with pages, at the same address. With a carrier, anybody may found groups of this code there.
+    pub(super) async fn open_pages(
+        &mut self,
+        carrier: Option<LocalSigner>,
+        code_id: u64,
+    ) -> Result<Pages, HostError> {
+        let listen = self
+            .api_url()
+            .and_then(|url| url.trim_start_matches("http://").parse().ok());
+        self.pause().await?;
+        self.config.listen = listen.unwrap_or(self.config.listen);
+        self.config.pages = Some(match carrier {
+            Some(_) => Site {
+                code_id: Some(code_id),
+                founders: vec![ANYBODY.to_owned()],
+                ..Site::default()
+            },
+            None => Site::default(),
+        });
+        self.carrier = carrier;
+        self.resume().await?;
+        self.settle().await?;
+        self.running
+            .as_ref()
+            .and_then(Relay::pages)
+            .cloned()
+            .ok_or_else(|| broken("the relayer has no pages"))
+    }
+
     fn load(&self, name: &KeyName) -> Result<LocalSigner, HostError> {
         self.keystore.load(name).map_err(broken)
     }
@@ -171,7 +206,10 @@ impl Relayer {
     /// Until it has read all blocks and nothing is due; at once where it is stopped.
     pub(super) async fn settle(&self) -> Result<(), HostError> {
         match &self.running {
-            Some(running) => running.settle().await.map_err(broken),
+            Some(running) => {
+                running.settle().await.map_err(broken)?;
+                running.refresh_pages().await.map_err(broken)
+            }
             None => Ok(()),
         }
     }

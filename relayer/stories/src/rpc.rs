@@ -46,7 +46,7 @@ pub struct Rpc {
     purse: Account,
     relayer: Mutex<Relayer>,
     /// The chain, where it runs in this process and ends with the host.
-    _chain: Option<Handle>,
+    chain: Option<Handle>,
 }
 
 impl Rpc {
@@ -55,7 +55,7 @@ impl Rpc {
         let chain = spawn(config()).await.map_err(broken)?;
         let host = Self::connect(Place::embedded(&chain)?).await?;
         Ok(Self {
-            _chain: Some(chain),
+            chain: Some(chain),
             ..host
         })
     }
@@ -90,7 +90,7 @@ impl Rpc {
             writing,
             writers: RefCell::default(),
             relayer: Mutex::new(relayer),
-            _chain: None,
+            chain: None,
         })
     }
 
@@ -102,6 +102,48 @@ impl Rpc {
     /// Where the relayer's API is, while it runs.
     pub async fn api_url(&self) -> Option<String> {
         self.relayer.lock().await.api_url()
+    }
+
+    /// Gives the relayer pages, which show all that has happened so far.
+    ///
+    /// # Errors
+    /// It can't be started with them.
+    pub async fn open_pages(&self) -> Result<folkmoot_pages::Pages, HostError> {
+        let mut carrier = None;
+        // elsewhere a founding would cost real coins
+        if self.chain.is_some() {
+            let account = Account::named("the pages' carrier", &self.setting)?;
+            self.submit(
+                &self.purse,
+                vec![Message::Send {
+                    to: account.address.clone(),
+                    amount: self.setting.pocket_money,
+                }],
+            )
+            .await?;
+            carrier = Some(account.signer().clone());
+        }
+        self.relayer
+            .lock()
+            .await
+            .open_pages(carrier, self.setting.code_id)
+            .await
+    }
+
+    /// Has a chain of its own make so many blocks.
+    pub(crate) async fn mine(&self, blocks: u64) -> Result<(), HostError> {
+        let chain = self
+            .chain
+            .as_ref()
+            .and_then(Handle::caller)
+            .ok_or_else(|| broken("the chain is not its own"))?;
+        let request = serde_json::json!({ "jsonrpc": "2.0", "id": 1, "method": "folkmoot_mine", "params": { "blocks": blocks } });
+        chain
+            .answer(request)
+            .await
+            .unwrap_or_default()
+            .get("error")
+            .map_or(Ok(()), |error| Err(broken(error)))
     }
 
     fn encoded(&self, by: &Account, message: Message) -> Result<Any, ChainError> {

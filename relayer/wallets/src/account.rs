@@ -102,3 +102,17 @@ fn point(key: &str) -> Result<Vec<u8>, AccountError> {
         )),
     }
 }
+
+/// A wallet of any kind by its address or key, as a contract keeps it.
+///
+/// # Errors
+/// It is none, or its checksum does not hold.
+pub fn wallet_of(text: &str) -> Result<Wallet, AccountError> {
+    let kind = match text.get(..2) {
+        Some("0x" | "0X") => Wallet::Ethereum,
+        Some("02" | "03") if text.len() == 2 * PASSKEY => Wallet::Passkey,
+        _ => Wallet::Cosmos,
+    };
+    Account::of(&kind(text.to_owned()))?;
+    Ok(kind(text.to_ascii_lowercase()))
+}

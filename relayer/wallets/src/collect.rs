@@ -270,3 +270,18 @@ fn bytes_of(part: &'static str, text: &str) -> Result<Vec<u8>, CollectError> {
         .decode(standard)
         .map_err(|_| CollectError::Bytes { part })
 }
+
+/// The passkeys that may have given an answer with `authenticatorData`, `clientDataJSON` and a `signature` in DER: it does not
+/// name its key, and two fit each signature.
+pub fn passkeys_of(answer: &Value) -> Vec<Wallet> {
+    let part = |name| bytes_of(name, answer.get(name)?.as_str()?).ok();
+    let key = |parity| {
+        let hash = Sha256::new()
+            .chain_update(part("authenticatorData")?)
+            .chain_update(Sha256::digest(part("clientDataJSON")?));
+        let (rs, _) = der::low_s(&der::of_der(&part("signature")?)?, &der::P256);
+        let key = cosmwasm_crypto::secp256r1_recover_pubkey(&hash.finalize(), &rs, parity).ok()?;
+        Some(Wallet::Passkey(hex::encode(compressed(&key)?)))
+    };
+    [0, 1].into_iter().filter_map(key).collect()
+}

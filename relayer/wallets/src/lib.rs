@@ -10,7 +10,7 @@ mod sign;
 #[cfg(test)]
 mod tests;
 
-pub use account::{Account, AccountError, passkey};
+pub use account::{Account, AccountError, passkey, wallet_of};
 pub use check::{SignatureError, check_signature, signs_typed_data};
-pub use collect::{CollectError, collect};
+pub use collect::{CollectError, collect, passkeys_of};
 pub use sign::{sign_adr036, sign_eip191, sign_eip712};

@@ -9,6 +9,7 @@
 mod ballots;
 mod common;
 mod crowd;
+mod pages;
 mod process;
 mod relayer;
 mod votes;
@@ -35,10 +36,12 @@ async fn main() -> Result<(), Failure> {
             ballots::measure().await
         }
         ["town"] => relayer::measure_town().await,
+        ["journal"] => pages::measure_journal().await,
+        ["pages"] => pages::measure_pages().await,
         ["small"] => relayer::measure_small().await,
         ["ballots"] => ballots::measure_many().await,
         ["crowd"] => crowd::measure(STORM).await,
         ["crowd", seconds] => crowd::measure(Duration::from_secs(seconds.parse()?)).await,
-        _ => Err("say nothing, or: town, small, ballots, crowd [SECONDS]".into()),
+        _ => Err("say nothing, or: town, small, journal, pages, ballots, crowd [SECONDS]".into()),
     }
 }

@@ -32,6 +32,8 @@ pub struct Task {
     pub groups: Vec<String>,
     pub requests_per_second: Option<NonZeroU32>,
     pub poll_interval: Duration,
+    /// Whether it has pages, with room for 2,000 streams of events.
+    pub has_pages: bool,
 }
 
 /// What it tells.
@@ -105,6 +107,10 @@ fn config(folder: &Path, task: Task) -> Result<Config, Failure> {
     };
     // a few members vote as often as many do elsewhere
     config.limits.max_acts_per_day = NonZeroU32::MAX;
+    if task.has_pages {
+        config.pages = Some(Default::default());
+        config.limits.max_connections = 4_000;
+    }
     Ok(config)
 }
 

@@ -23,6 +23,32 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("folkmoot-wasmd", &[]),
     ("faults", &[]),
     ("folkmoot-chain", &[]),
+    ("folkmoot-words", &["folkmoot-api", "folkmoot-rules"]),
+    (
+        "folkmoot-founding",
+        &["folkmoot-api", "folkmoot-chain", "folkmoot-words"],
+    ),
+    (
+        "folkmoot-journal",
+        &[
+            "folkmoot-api",
+            "folkmoot-chain",
+            "folkmoot-rules",
+            "folkmoot-words",
+        ],
+    ),
+    (
+        "folkmoot-pages",
+        &[
+            "folkmoot-api",
+            "folkmoot-founding",
+            "folkmoot-journal",
+            "folkmoot-presets",
+            "folkmoot-rules",
+            "folkmoot-wallets",
+            "folkmoot-words",
+        ],
+    ),
     ("folkmoot-presets", &["folkmoot-group", "folkmoot-rules"]),
     (
         "folkmoot-wallets",
@@ -35,6 +61,10 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-daemon",
         &[
+            "folkmoot-founding",
+            "folkmoot-journal",
+            "folkmoot-pages",
+            "folkmoot-words",
             "folkmoot-chain",
             "folkmoot-group",
             "folkmoot-plan",
@@ -46,6 +76,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-stories",
         &[
+            "folkmoot-pages",
             "folkmoot-chain",
             "folkmoot-daemon",
             "folkmoot-embedded",
@@ -60,6 +91,9 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot",
         &[
+            "folkmoot-founding",
+            "folkmoot-journal",
+            "folkmoot-words",
             "folkmoot-chain",
             "folkmoot-daemon",
             "folkmoot-embedded",
@@ -118,6 +152,8 @@ const KEPT_OUT: &[(&str, &[&str])] = &[
             "reqwest",
         ],
     ),
+    ("folkmoot-words", &["tokio", "sqlx", "axum", "reqwest"]),
+    ("folkmoot-journal", &["axum", "reqwest"]),
     ("folkmoot-store", &["cosmwasm-std", "axum", "reqwest"]),
     ("folkmoot-localnet", &["sqlx", "reqwest"]),
     (

@@ -4,6 +4,7 @@ mod architecture;
 mod fellowship;
 mod four_nodes;
 mod joint_venture;
+mod journal;
 mod stories;
 mod traceability;
 mod two_houses;

@@ -12,7 +12,9 @@ use crate::SignerError;
 #[derive(Debug, Error)]
 pub enum KeystoreError {
     /// The name can't be a key's.
-    #[error("key name {0} is not 1 to 64 letters, digits, - or _, starting with a letter or digit")]
+    #[error(
+        "key name {0} is not 1 to 64 letters (a to z), digits, - or _, starting with a letter or digit"
+    )]
     Name(String),
     /// The name is taken.
     #[error("there is a key at {0} already; a key is never overwritten")]

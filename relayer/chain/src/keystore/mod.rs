@@ -124,7 +124,7 @@ impl Keystore {
     ) -> Result<KeyInfo, KeystoreError> {
         let secret = Secret::new(kind, source);
         let info = secret.info(name)?;
-        let sealed = secret.seal(&self.passphrase, self.work_factor)?;
+        let sealed = secret.seal(&passphrase::normalised(&self.passphrase), self.work_factor)?;
         files::create_folder(&self.folder)?;
         files::create(&self.secret_path(name), &sealed)?;
         files::replace(&self.info_path(name), &info_json(&info)?)?;
@@ -193,7 +193,13 @@ impl Keystore {
     fn unseal(&self, name: &KeyName) -> Result<Secret, KeystoreError> {
         let path = self.secret_path(name);
         let sealed = files::read(&path)?.ok_or_else(|| self.unknown(name))?;
-        let secret = Secret::unseal(&path, &sealed, &self.passphrase)?;
+        let unseal = |spelling: &SecretString| Secret::unseal(&path, &sealed, spelling);
+        let secret = unseal(&passphrase::normalised(&self.passphrase)).or_else(|error| {
+            passphrase::other_spellings(&self.passphrase)
+                .iter()
+                .find_map(|spelling| unseal(spelling).ok())
+                .ok_or(error)
+        })?;
         let info = secret.info(name)?;
         let info_path = self.info_path(name);
         match files::read(&info_path)? {

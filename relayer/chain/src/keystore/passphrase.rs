@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use secrecy::{ExposeSecret, SecretString};
+use unicode_normalization::UnicodeNormalization;
 use zeroize::Zeroizing;
 
 use super::KeystoreError;
@@ -27,7 +28,7 @@ pub fn passphrase_of_environment() -> Result<Option<SecretString>, KeystoreError
 
 /// The passphrase in the first line of a file, as secret mounts have it.
 pub fn passphrase_of_file(path: &Path) -> Result<SecretString, KeystoreError> {
-    let text = std::fs::read_to_string(path).map(Zeroizing::new);
+    let text = crate::read_text(path).map(Zeroizing::new);
     let text = text.map_err(|source| KeystoreError::Io {
         path: path.to_owned(),
         source,
@@ -47,4 +48,23 @@ pub(super) fn check(passphrase: &SecretString) -> Result<(), KeystoreError> {
         return Err(KeystoreError::NoPassphrase("it is empty".to_owned()));
     }
     Ok(())
+}
+
+/// What a key is sealed with: the same letters are the same passphrase, however a keyboard composes them.
+pub(super) fn normalised(passphrase: &SecretString) -> SecretString {
+    passphrase.expose_secret().nfc().collect::<String>().into()
+}
+
+/// What else a key may have been sealed with by a version that took the bytes as they came, a file's byte order mark too.
+pub(super) fn other_spellings(passphrase: &SecretString) -> Vec<SecretString> {
+    let (typed, normal) = (passphrase.expose_secret(), normalised(passphrase));
+    let all = [
+        typed.to_owned(),
+        typed.nfd().collect(),
+        format!("\u{feff}{typed}"),
+    ]
+    .map(SecretString::from);
+    all.into_iter()
+        .filter(|one| one.expose_secret() != normal.expose_secret())
+        .collect()
 }

@@ -245,3 +245,21 @@ fn a_passphrase_comes_from_a_files_first_line() {
         Err(KeystoreError::Io { .. })
     ));
 }
+
+#[test]
+fn a_passphrase_is_the_same_however_its_accents_are_composed() {
+    let (folder, composed, apart) = (folder(), "s\u{e9}same", "se\u{301}same");
+    keystore(&folder, apart)
+        .create(&name("cell"), KeyKind::Cosmos)
+        .unwrap();
+    for passphrase in [composed, apart] {
+        keystore(&folder, passphrase).load(&name("cell")).unwrap();
+    }
+    assert!(keystore(&folder, "sesame").load(&name("cell")).is_err());
+
+    // as it was sealed before passphrases were normalised
+    let path = folder.path().join("keys/cell.age");
+    let secret = Secret::unseal(&path, &std::fs::read(&path).unwrap(), &composed.into()).unwrap();
+    std::fs::write(&path, secret.seal(&apart.into(), 4).unwrap()).unwrap();
+    keystore(&folder, composed).load(&name("cell")).unwrap();
+}

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use folkmoot_chain::Client;
+use folkmoot_words::{Seated, Section};
 use serde::Serialize;
 
 use crate::args::ChainArgs;
@@ -11,7 +12,7 @@ use crate::group::{PresetArgs, read_charter};
 use crate::output::{Report, bold, indent};
 use crate::reader::Reader;
 use crate::words;
-use crate::words::{Seated, Section, explain};
+use crate::words::here;
 use crate::{CliError, Output, parse};
 
 /// Put a charter into plain words, with what follows from it
@@ -57,12 +58,12 @@ pub async fn run(args: ExplainArgs, output: &mut Output) -> Result<(), CliError>
     } else if let Some(path) = &args.file {
         Explained {
             charter: path.display().to_string(),
-            sections: explain(&read_charter(path)?, None),
+            sections: here().explain(&read_charter(path)?, None),
         }
     } else {
         Explained {
             charter: format!("preset {}", args.preset.preset()),
-            sections: explain(&args.preset.charter(&[])?, None),
+            sections: here().explain(&args.preset.charter(&[])?, None),
         }
     };
     output.tell(&explained)
@@ -79,7 +80,10 @@ async fn of_group(args: &ExplainArgs, address: &str) -> Result<Explained, CliErr
     };
     Ok(Explained {
         charter: format!("{}, version {}", group.name, view.version),
-        sections: explain(&view.charter, Some(seated)),
+        sections: crate::group::Surroundings::read(&client, &group.address, None)
+            .await?
+            .words(&group.address)
+            .explain(&view.charter, Some(seated)),
     })
 }
 

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 
 use cosmwasm_std::Uint256;
 use folkmoot_chain::CodeInfo;
+use folkmoot_founding::Founding;
 use folkmoot_group::msg::InstantiateMsg;
 use indicatif::ProgressBar;
 
@@ -14,7 +15,6 @@ use super::federation::{Federation, Group, in_group};
 use super::manifest::{CodeLine, DecisionLine, GroupLine, Manifest};
 use super::steps::{Decided, Founded, Step};
 use crate::code::{Code, is_native, stored};
-use crate::group::Founding;
 use crate::reader::Reader;
 use crate::session::Session;
 use crate::transaction::Transaction;
@@ -90,6 +90,46 @@ impl<'a> Deployment<'a> {
             salt: self.federation.salt.clone(),
             deposit: group.deposit.clone(),
         })
+    }
+
+    /// All that is done where nothing was done before, for people to read before anything is signed.
+    pub fn plan(&self, code: &Code) -> Result<Vec<String>, CliError> {
+        let (words, deployer) = (crate::words::here(), &self.session.address);
+        let mut lines = Vec::new();
+        for group in &self.federation.groups {
+            let founding = self.founding(group, &code.info())?;
+            let mut own = founding.in_words(words);
+            let above = self
+                .federation
+                .groups
+                .iter()
+                .filter(|above| above.sitting().any(|(name, _)| name == group.name));
+            let joins = above.map(|above| format!("join {}", words.quoted(&above.name)));
+            let decisions: Vec<String> = joins
+                .chain(
+                    group
+                        .representatives
+                        .iter()
+                        .map(|name| format!("make {} a representative", words.quoted(name))),
+                )
+                .collect();
+            if !decisions.is_empty() {
+                own.push(format!(
+                    "It is to decide whether to {}.",
+                    words.list(decisions)
+                ));
+                if founding
+                    .group
+                    .seats
+                    .iter()
+                    .any(|seat| seat.standing.is_core() && seat.brings(deployer))
+                {
+                    own.push(format!("{deployer} proposes that, and votes yes."));
+                }
+            }
+            lines.push(own.join("\n  "));
+        }
+        Ok(lines)
     }
 
     fn address(&self, group: &Group) -> Result<&String, CliError> {

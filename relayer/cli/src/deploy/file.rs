@@ -86,7 +86,7 @@ pub struct SeatWords {
 
 /// Reads a file.
 pub fn read(path: &Path) -> Result<FederationFile, CliError> {
-    let text = std::fs::read_to_string(path).map_err(CliError::file(path))?;
+    let text = folkmoot_chain::read_text(path).map_err(CliError::file(path))?;
     let figment = Figment::from(Toml::string(&text));
     figment.extract().map_err(|error| CliError::Content {
         path: path.to_owned(),

@@ -62,7 +62,7 @@ pub struct DecisionLine {
 impl Manifest {
     /// Reads one; `None` if there is no such file.
     pub fn read(path: &Path) -> Result<Option<Self>, CliError> {
-        let text = match std::fs::read_to_string(path) {
+        let text = match folkmoot_chain::read_text(path) {
             Ok(text) => text,
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
             Err(error) => return Err(CliError::file(path)(error)),

@@ -72,7 +72,7 @@ fn condition(view: &ConditionView) -> String {
         Condition::Document { kind, sha256 } => {
             format!(
                 "it has adopted {} with the sha-256 {sha256}",
-                words::document(kind)
+                words::here().document(kind)
             )
         }
         Condition::LeadTime { max } => format!("it decides what is asked within {max}"),

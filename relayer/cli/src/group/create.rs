@@ -3,13 +3,13 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use folkmoot_founding::Founding;
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::{InstantiateMsg, SeatSpec, Standing};
 use folkmoot_group::wallet::Holder;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde::{Deserialize, Serialize};
 
-use super::founding::Founding;
 use super::preset::PresetArgs;
 use crate::args::SignArgs;
 use crate::code::{Code, CodeArgs, find, is_native, stored};
@@ -153,6 +153,7 @@ fn group_of(args: &CreateArgs) -> Result<InstantiateMsg, CliError> {
         None => GroupFile::default(),
     };
     let name = args.name.clone().or(file.name);
+    let name = name.filter(|name| !name.trim().is_empty());
     let name = name.ok_or_else(|| CliError::refused("name the group with --name"))?;
     let mut seats = file.seats;
     if let Some(path) = &args.members_file {
@@ -195,7 +196,7 @@ pub fn read_json<T: serde::de::DeserializeOwned>(
     path: &Path,
     what: &'static str,
 ) -> Result<T, CliError> {
-    let text = std::fs::read_to_string(path).map_err(CliError::file(path))?;
+    let text = folkmoot_chain::read_text(path).map_err(CliError::file(path))?;
     serde_json::from_str(&text).map_err(|error| CliError::Content {
         path: path.to_owned(),
         what,
@@ -205,7 +206,7 @@ pub fn read_json<T: serde::de::DeserializeOwned>(
 
 /// Seats, one a line; empty lines and those that begin with # are nothing.
 pub fn members_of(path: &Path) -> Result<Vec<SeatSpec>, CliError> {
-    let text = std::fs::read_to_string(path).map_err(CliError::file(path))?;
+    let text = folkmoot_chain::read_text(path).map_err(CliError::file(path))?;
     let lines = text.lines().map(str::trim).enumerate();
     lines
         .filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))

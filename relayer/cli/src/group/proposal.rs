@@ -1,10 +1,18 @@
 //! One proposal in full.
 
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use folkmoot_chain::Client;
 use folkmoot_group::msg::{
     AskState, AskView, BallotView, ContentView, ProposalId, ProposalView, SeatView, TextView,
 };
+use folkmoot_journal::Notice;
+use folkmoot_rules::{SeatId, visible};
+use folkmoot_words::{Names, Words, csv};
 use serde::Serialize;
 
+use super::Surroundings;
 use super::viewer::Need;
 use crate::output::{Report, bold, indent};
 use crate::reader::Reader;
@@ -18,12 +26,24 @@ pub struct ProposalReport {
     content: ContentView,
     ballots: Vec<BallotView>,
     asks: Vec<AskView>,
+    /// The seats of its electorate without a ballot.
+    not_voted: Vec<SeatId>,
+    /// Of a mirror what its original says, if that has the hash that is voted on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    original: Option<ContentView>,
+    /// What houses have of it, by their addresses.
+    notices: BTreeMap<String, Notice>,
+    #[serde(skip)]
+    group: String,
+    #[serde(skip)]
+    around: Surroundings,
     #[serde(skip_serializing_if = "Option::is_none")]
     you: Option<Need>,
 }
 
 /// Reads it.
 pub async fn read(
+    client: &Client,
     reader: &Reader<'_>,
     number: ProposalId,
     viewer: Option<&SeatView>,
@@ -33,17 +53,92 @@ pub async fn read(
         Some(seat) => Some(Need::of(reader, &proposal, seat).await?),
         None => None,
     };
+    let address = reader.address();
+    let around = Surroundings::read(client, address, Some(number)).await?;
+    let model = Arc::clone(&around.0);
+    let read = model
+        .group(address)
+        .and_then(|group| Some((group, group.proposal(number)?)));
+    let (group, read) = read.ok_or_else(|| {
+        CliError::refused(format!(
+            "proposal {number} is of a kind that is newer than this program"
+        ))
+    })?;
     Ok(ProposalReport {
-        now: reader.now().await?,
-        content: reader.content(number).await?,
-        ballots: reader.ballots(number).await?,
-        asks: match proposal.group_electorate.seats {
-            0 => Vec::new(),
-            _ => reader.asks(number).await?,
-        },
-        proposal,
+        now: model.now.at,
+        proposal: read.view.clone(),
+        content: read.content.clone(),
+        ballots: read.ballots.clone(),
+        asks: read.asks.clone(),
+        not_voted: read.silent().collect(),
+        original: read
+            .mirrors()
+            .and(model.content(group, read))
+            .map(|(_, content)| content.clone()),
+        notices: model
+            .groups
+            .iter()
+            .filter_map(|(house, it)| Some((house.clone(), it.notice(address, number)?.clone())))
+            .collect(),
+        group: address.to_owned(),
+        around,
         you,
     })
+}
+
+impl ProposalReport {
+    /// A row for each seat of its electorate.
+    pub fn csv(&self) -> String {
+        let (words, options) = (words::here(), self.proposal.ballot_options);
+        let name =
+            |seat| words.foreign(self.around.0.of_seat(&self.group, seat).unwrap_or_default());
+        let cast = self.ballots.iter().filter(|one| !one.lapsed).map(|one| {
+            [
+                one.seat.to_string(),
+                name(one.seat),
+                words.cast(&one.cast, options),
+                one.weight.to_string(),
+                visible(&one.reason, true),
+                words.instant(one.at),
+            ]
+        });
+        let silent = self
+            .not_voted
+            .iter()
+            .map(|seat| [&seat.to_string(), &name(*seat), "", "", "", ""].map(str::to_owned));
+        csv(
+            ["seat", "name", "vote", "weight", "reason", "when"],
+            cast.chain(silent),
+        )
+    }
+
+    fn effects(&self) -> Vec<String> {
+        let model = &self.around.0;
+        let home = model
+            .group(&self.group)
+            .and_then(|group| model.original(group, group.proposal(self.proposal.proposal)?));
+        let home = home.map_or(self.group.as_str(), |(group, _)| group.address());
+        let mut lines = match (&self.original, self.proposal.origin.is_mirror()) {
+            (None, true) => return vec!["the group says yes above, to something that can't be found with the hash that is voted on".to_owned()],
+            (Some(_), _) => vec![format!("the group says yes above; in {} this is proposed, as its hash confirms:", self.around.words(home).address(home))],
+            (None, false) => Vec::new(),
+        };
+        match self
+            .original
+            .as_ref()
+            .unwrap_or(&self.content)
+            .actions
+            .as_slice()
+        {
+            [] => lines.push("it is a statement: nothing is done".to_owned()),
+            actions => lines.extend(
+                actions
+                    .iter()
+                    .map(|action| self.around.action(home, action)),
+            ),
+        }
+        lines
+    }
 }
 
 /// A proposal in some lines: where it stands, its ballots, what it needs.
@@ -54,7 +149,7 @@ pub fn summary(view: &ProposalView, now: u64) -> String {
         indent(&words::tally(&view.rule, &view.electorate, &view.tally)),
     ];
     if view.status == folkmoot_rules::Status::Open {
-        let missing = words::missing_yes(&view.rule, &view.electorate, &view.tally);
+        let missing = words::here().missing_yes(&view.rule, &view.electorate, &view.tally);
         lines.extend(missing.map(|missing| format!("  {missing}")));
         let procedure = words::line(&view.procedure);
         lines.push(format!("  {} ({procedure})", view.rule.describe()));
@@ -63,7 +158,7 @@ pub fn summary(view: &ProposalView, now: u64) -> String {
     lines.join("\n")
 }
 
-fn ask(ask: &AskView) -> String {
+fn ask(named: &Words, ask: &AskView) -> String {
     let state = match &ask.state {
         AskState::Waiting {} => "not asked yet".to_owned(),
         AskState::Asked { at } => format!("asked {}", words::instant(*at)),
@@ -76,10 +171,14 @@ fn ask(ask: &AskView) -> String {
             reason: Some(reason),
         } => format!("not asked: {}", words::line(reason)),
     };
-    format!("seat {}, group {}: {state}", ask.seat, ask.group)
+    format!(
+        "seat {}, group {}: {state}",
+        named.seat(ask.seat),
+        ask.group
+    )
 }
 
-fn ballot(ballot: &BallotView) -> String {
+fn ballot(named: &Words, view: &ProposalView, ballot: &BallotView) -> String {
     let reason = match ballot.reason.as_str() {
         "" => String::new(),
         reason => format!(": {}", words::aside(reason)),
@@ -90,8 +189,8 @@ fn ballot(ballot: &BallotView) -> String {
     };
     format!(
         "seat {}: {}, {}{reason}{lapsed}",
-        ballot.seat,
-        words::cast(&ballot.cast),
+        named.seat(ballot.seat),
+        named.cast(&ballot.cast, view.ballot_options),
         words::instant(ballot.at)
     )
 }
@@ -100,7 +199,7 @@ impl Report for ProposalReport {
     fn words(&self) -> String {
         let mut lines = vec![summary(&self.proposal, self.now)];
         lines.extend(self.you.iter().map(|you| indent(&you.words())));
-        match &self.content.text {
+        match &self.original.as_ref().unwrap_or(&self.content).text {
             TextView::None {} => {}
             TextView::Stored { text } => {
                 lines.push(bold("Text"));
@@ -116,20 +215,38 @@ impl Report for ProposalReport {
                 lines.push(format!("Its text is at {uri} (sha-256 {sha256})."));
             }
         }
-        lines.push(bold("If it passes"));
-        let is_mirror = self.proposal.origin.is_mirror();
-        match self.content.actions.as_slice() {
-            [] if is_mirror => lines.push("  the group says yes above".to_owned()),
-            [] => lines.push("  it is a statement: nothing is done".to_owned()),
-            actions => lines.extend(actions.iter().map(|a| indent(&words::action(a)))),
-        }
-        if !self.asks.is_empty() {
-            lines.push(bold("Group seats"));
-            lines.extend(self.asks.iter().map(|one| indent(&ask(one))));
-        }
-        if !self.ballots.is_empty() {
-            lines.push(bold("Ballots"));
-            lines.extend(self.ballots.iter().map(|one| indent(&ballot(one))));
+        let named = self.around.words(&self.group);
+        let notices = self.notices.iter().filter_map(|(house, notice)| {
+            Some(format!(
+                "{}\n{}",
+                named.address(house),
+                indent(&self.around.notice(self.around.0.group(house)?, notice))
+            ))
+        });
+        let parts = [
+            ("If it passes", self.effects()),
+            ("Houses", notices.collect()),
+            (
+                "Group seats",
+                self.asks.iter().map(|one| ask(&named, one)).collect(),
+            ),
+            (
+                "Ballots",
+                self.ballots
+                    .iter()
+                    .map(|one| ballot(&named, &self.proposal, one))
+                    .collect(),
+            ),
+            (
+                "Not voted",
+                self.not_voted
+                    .iter()
+                    .map(|seat| format!("seat {}", named.seat(*seat)))
+                    .collect(),
+            ),
+        ];
+        for (title, part) in parts.into_iter().filter(|(_, part)| !part.is_empty()) {
+            lines.extend([bold(title), indent(&part.join("\n"))]);
         }
         lines.join("\n")
     }

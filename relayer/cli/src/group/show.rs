@@ -6,10 +6,11 @@ use folkmoot_group::msg::{
     CharterView, DocumentView, GroupView, HouseView, ProposalId, ProposalView, SeatView,
     SubgroupView, TreasuryView, UplinkView,
 };
+use folkmoot_journal::Notice;
 use serde::Serialize;
 
-use super::proposal;
 use super::viewer::{Need, ViewerArgs};
+use super::{Surroundings, proposal};
 use crate::args::ChainArgs;
 use crate::output::{Report, bold, indent, warn};
 use crate::reader::Reader;
@@ -36,6 +37,9 @@ pub struct ShowArgs {
     /// One proposal: text, actions, ballots, how group seats were asked
     #[arg(long, value_name = "NUMBER", conflicts_with = "proposals")]
     proposal: Option<ProposalId>,
+    /// Its votes for a spreadsheet
+    #[arg(long, requires = "proposal")]
+    csv: bool,
     /// Every seat, however many there are
     #[arg(long)]
     seats: bool,
@@ -57,6 +61,10 @@ struct Shown {
     houses: Vec<HouseView>,
     reviewed: Vec<HouseView>,
     treasury: TreasuryView,
+    /// What waits for it as a house.
+    notices: Vec<Notice>,
+    #[serde(skip)]
+    around: Surroundings,
 }
 
 #[derive(Debug, Serialize)]
@@ -82,7 +90,12 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     let reader = Reader::new(&client, &args.group);
     if let Some(number) = args.proposal {
         let seat = args.viewer.seat(&reader, &args.chain.prefix).await?;
-        return output.tell(&proposal::read(&reader, number, seat.as_ref()).await?);
+        let report = proposal::read(&client, &reader, number, seat.as_ref()).await?;
+        return if args.csv {
+            output.line(report.csv().trim_end())
+        } else {
+            output.tell(&report)
+        };
     }
     if args.proposals {
         return output.tell(&proposals(&reader, &args).await?);
@@ -92,8 +105,17 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     } else {
         FIRST_SEATS
     };
+    let group = reader.group().await?;
+    let around = Surroundings::read(&client, &group.address, None).await?;
+    let notices = around
+        .0
+        .group(&group.address)
+        .into_iter()
+        .flat_map(|own| own.state.notices.iter());
     output.tell(&Shown {
-        group: reader.group().await?,
+        notices: notices.filter(|one| one.is_open()).cloned().collect(),
+        around,
+        group,
         charter: reader.charter(None).await?,
         seats: reader.seats(most).await?,
         representatives: reader.representatives().await?,
@@ -127,11 +149,49 @@ async fn proposals(reader: &Reader<'_>, args: &ShowArgs) -> Result<Proposals, Cl
 
 fn subgroup(view: &SubgroupView) -> String {
     format!(
-        "  {} {} by proposal {}",
+        "{} {} by proposal {}",
         words::line(&view.name),
         view.group,
         view.proposal
     )
+}
+
+impl Shown {
+    fn parts(&self) -> [(&'static str, Vec<String>); 6] {
+        let (named, own) = (
+            self.around.words(&self.group.address),
+            self.around.0.group(&self.group.address),
+        );
+        let houses = |links: &[HouseView]| {
+            links
+                .iter()
+                .map(|link| words::house(&named, link))
+                .collect()
+        };
+        [
+            (
+                "Sits in",
+                self.above
+                    .iter()
+                    .map(|link| words::uplink(&named, link))
+                    .collect(),
+            ),
+            ("Founded", self.subgroups.iter().map(subgroup).collect()),
+            (
+                "Documents",
+                self.documents.iter().map(words::adopted).collect(),
+            ),
+            ("Houses", houses(&self.houses)),
+            ("Is the house of", houses(&self.reviewed)),
+            (
+                "Notices",
+                self.notices
+                    .iter()
+                    .filter_map(|one| Some(self.around.notice(own?, one)))
+                    .collect(),
+            ),
+        ]
+    }
 }
 
 impl Report for Shown {
@@ -148,7 +208,7 @@ impl Report for Shown {
         };
         lines.push(format!("  {state}"));
         lines.push(format!(
-            "  {} that weigh {}; {} opened so far",
+            "  {} with a weight of {}; {} opened so far",
             words::count(group.core_seats, "core seat"),
             group.electorate.weight,
             words::count(group.proposals, "proposal")
@@ -159,31 +219,19 @@ impl Report for Shown {
             lines.push("  … and any more with --seats".to_owned());
         }
         if !self.representatives.is_empty() {
-            let names = self.representatives.iter().map(|seat| seat.name.as_str());
-            let names: Vec<&str> = names.collect();
+            let names = self
+                .representatives
+                .iter()
+                .map(|seat| words::line(&seat.name));
+            let names: Vec<String> = names.collect();
             lines.push(format!("  Representatives: {}", names.join(", ")));
         }
-        if !self.above.is_empty() {
-            lines.push(bold("Sits in"));
-            lines.extend(self.above.iter().map(|link| indent(&words::uplink(link))));
-        }
-        if !self.subgroups.is_empty() {
-            lines.push(bold("Founded"));
-            lines.extend(self.subgroups.iter().map(subgroup));
-        }
-        if !self.documents.is_empty() {
-            lines.push(bold("Documents"));
-            let documents = self.documents.iter();
-            lines.extend(documents.map(|document| indent(&words::adopted(document))));
-        }
-        for (title, links) in [
-            ("Houses", &self.houses),
-            ("Is the house of", &self.reviewed),
-        ] {
-            if !links.is_empty() {
-                lines.push(bold(title));
-                lines.extend(links.iter().map(|link| indent(&words::house(link))));
-            }
+        for (title, part) in self
+            .parts()
+            .into_iter()
+            .filter(|(_, part)| !part.is_empty())
+        {
+            lines.extend([bold(title), indent(&part.join("\n"))]);
         }
         lines.push(bold("Treasury"));
         lines.push(indent(&words::treasury(&self.treasury)));

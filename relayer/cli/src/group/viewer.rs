@@ -3,7 +3,7 @@
 use clap::Args;
 use folkmoot_group::msg::{BallotView, Cast, ProposalView, SeatView, Standing};
 use folkmoot_group::wallet::Holder;
-use folkmoot_rules::{ProposalId, SeatId, Status};
+use folkmoot_rules::{BallotOptions, ProposalId, SeatId, Status};
 use serde::Serialize;
 
 use crate::args::KeystoreArgs;
@@ -47,7 +47,8 @@ impl ViewerArgs {
         }
     }
 
-    fn wallet(&self, prefix: &str) -> Result<Option<String>, CliError> {
+    /// The viewer's wallet, if there is a viewer.
+    pub fn wallet(&self, prefix: &str) -> Result<Option<String>, CliError> {
         let keys = self.keys.list()?;
         let key = match &self.viewer {
             Some(viewer) => match keys.iter().find(|key| key.name.as_str() == viewer) {
@@ -79,7 +80,7 @@ pub struct Need {
     #[serde(skip)]
     proposal: ProposalId,
     #[serde(skip)]
-    choices: String,
+    options: BallotOptions,
     #[serde(skip)]
     by_group: bool,
 }
@@ -105,7 +106,7 @@ impl Need {
             ballot,
             group: reader.address().to_owned(),
             proposal: view.proposal,
-            choices: words::choices(view.ballot_options),
+            options: view.ballot_options,
             by_group,
         })
     }
@@ -116,14 +117,19 @@ impl Need {
         match &self.ballot {
             Some(ballot) if is_carried(ballot) => good(&format!(
                 "{who}, count as {}; your own ballot takes that one's place.",
-                words::cast(&ballot.cast)
+                words::here().cast(&ballot.cast, self.options)
             )),
-            Some(ballot) => good(&format!("{who}, voted {}.", words::cast(&ballot.cast))),
+            Some(ballot) => good(&format!(
+                "{who}, voted {}.",
+                words::here().cast(&ballot.cast, self.options)
+            )),
             None if self.by_group => format!("{who}, vote by your own group's decision."),
             None if self.weight == 0 => format!("{who}, have no vote on this one."),
             None if self.vote => warn(&format!(
                 "{who}, have not voted: folkmoot vote {} {} {}",
-                self.group, self.proposal, self.choices
+                self.group,
+                self.proposal,
+                words::choices(self.options)
             )),
             None => format!("{who}, did not vote."),
         }

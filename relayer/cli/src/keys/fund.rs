@@ -3,7 +3,7 @@
 use clap::Args;
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use cosmwasm_std::Coin;
-use folkmoot_chain::keystore::{KeyKind, KeyName};
+use folkmoot_chain::keystore::KeyKind;
 use folkmoot_chain::{Client, LocalSigner, send};
 use folkmoot_localnet::dev_accounts;
 use secrecy::SecretString;
@@ -19,8 +19,8 @@ use crate::{CliError, Output, parse, words};
 
 #[derive(Args, Debug)]
 pub struct FundArgs {
-    /// The key that gets them
-    name: KeyName,
+    /// The key that gets them, or an address
+    name: String,
     /// How much
     #[arg(value_parser = parse::coin, default_value = "1000000ustake")]
     amount: Coin,
@@ -30,7 +30,7 @@ pub struct FundArgs {
 
 #[derive(Debug, Serialize)]
 struct Funded {
-    name: KeyName,
+    name: String,
     address: String,
     from: String,
     amount: Coin,
@@ -38,24 +38,19 @@ struct Funded {
     transaction: Transaction,
 }
 
-/// Runs the command. On an embedded chain a test account pays unless a key is named.
+/// Runs the command. On an embedded chain a test account pays unless another key is named.
 pub async fn run(args: FundArgs, output: &mut Output) -> Result<(), CliError> {
     let FundArgs { name, amount, sign } = args;
-    let keys = sign.signer.keys.list()?;
-    let folder = sign.signer.keys.folder()?;
-    let key = keys.into_iter().find(|key| key.name == name);
-    let key = key.ok_or_else(|| {
-        CliError::refused(format!("there is no key {name} in {}", folder.display()))
-    })?;
-    if key.kind == KeyKind::Ethereum {
-        return Err(CliError::refused(format!(
-            "key {name} is an Ethereum wallet's: it signs what others carry, and needs no coins here"
-        )));
-    }
-    let address = address_of(&key, &sign.chain.prefix)?;
+    let address = parse::address(&name).or_else(|_| address_of_key(&name, &sign))?;
     let client = Client::connect(&sign.chain.node).await?;
     let is_test = client.codes().await?.iter().any(is_native);
-    let mut session = match is_test && sign.signer.key.is_none() {
+    let mut session = match is_test
+        && sign
+            .signer
+            .key
+            .as_ref()
+            .is_none_or(|payer| payer.as_str() == name)
+    {
         true => test_account(client, &sign).await?,
         false => Session::open(&sign).await?,
     };
@@ -74,6 +69,21 @@ pub async fn run(args: FundArgs, output: &mut Output) -> Result<(), CliError> {
         address,
         amount,
     })
+}
+
+fn address_of_key(name: &str, sign: &SignArgs) -> Result<String, CliError> {
+    let keys = sign.signer.keys.list()?;
+    let folder = sign.signer.keys.folder()?;
+    let key = keys.into_iter().find(|key| key.name.as_str() == name);
+    let key = key.ok_or_else(|| {
+        CliError::refused(format!("there is no key {name} in {}", folder.display()))
+    })?;
+    if key.kind == KeyKind::Ethereum {
+        return Err(CliError::refused(format!(
+            "key {name} is an Ethereum wallet's: it signs what others carry, and needs no coins here"
+        )));
+    }
+    address_of(&key, &sign.chain.prefix)
 }
 
 /// The first test account of an embedded chain.

@@ -1,10 +1,11 @@
 //! `folkmoot verify`.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
 use folkmoot_group::msg::WalletSignature;
 use folkmoot_group::wallet::Wallet;
+use folkmoot_journal::Record;
 use folkmoot_wallets::signs_typed_data;
 use serde::Serialize;
 
@@ -71,6 +72,11 @@ fn verdict(path: PathBuf) -> Verdict {
         signed_by: Vec::new(),
         reason: None,
     };
+    if let Some(checked) = record(&verdict.file) {
+        verdict.good = checked.is_ok();
+        (verdict.text, verdict.reason) = (checked.clone().ok(), checked.err());
+        return verdict;
+    }
     let file = match SignedFile::read(&verdict.file) {
         Ok(file) => file,
         Err(error) => {
@@ -88,6 +94,24 @@ fn verdict(path: PathBuf) -> Verdict {
         Err(error) => verdict.reason = Some(error.to_string()),
     }
     verdict
+}
+
+/// What the record of a decision says, or what is wrong with it; none if the file is something else.
+fn record(path: &Path) -> Option<Result<String, String>> {
+    let file: serde_json::Value =
+        serde_json::from_str(&folkmoot_chain::read_text(path).ok()?).ok()?;
+    file.get("receipt")?;
+    let checked = serde_json::from_value(file).map_err(|error| error.to_string()).and_then(|record: Record| {
+        record.check().map_err(|error| error.to_string())?;
+        let (receipt, title) = (words::shown(&record.receipt), words::line(&record.title));
+        Ok(format!(
+            "#{} {title}, of group {} on {}: {} on {}.\n{}\nContent hash, tally and outcome follow from the rest of the file. Whether the chain \
+             has this receipt, this rule, these ballots and any link only a node can say.",
+            receipt.proposal, receipt.group, receipt.chain_id, words::outcome(receipt.outcome), words::instant(receipt.decided_at),
+            words::tally(&record.rule, &receipt.electorate, &receipt.tally),
+        ))
+    });
+    Some(checked)
 }
 
 fn format_of(signed: &WalletSignature) -> Signed {

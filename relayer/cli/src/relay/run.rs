@@ -16,6 +16,8 @@ use crate::{CliError, Output};
 struct Started {
     api: String,
     admin: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pages: Option<String>,
 }
 
 /// Runs it until it is told to stop: Ctrl-C, or SIGTERM where there is one.
@@ -35,6 +37,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     output.tell(&Started {
         api: relay.api_url(),
         admin: relay.admin_url(),
+        pages: relay.pages().map(|pages| pages.url().to_owned()),
     })?;
     let stopper = relay.stopper();
     let ended = relay.ended();
@@ -64,8 +67,13 @@ fn signers(config: &Config) -> Result<Signers, CliError> {
 
 impl Report for Started {
     fn words(&self) -> String {
+        let pages = self
+            .pages
+            .as_ref()
+            .map(|url| format!(", with pages at {url}"))
+            .unwrap_or_default();
         format!(
-            "{} at {}, for members. You see at {}/readyz how it is. Ctrl-C ends it.",
+            "{} at {}, for members{pages}. You see at {}/readyz how it is. Ctrl-C ends it.",
             bold("The relayer runs"),
             self.api,
             self.admin

@@ -2,16 +2,13 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_group::msg::{TreasurySum, TreasuryView};
-use folkmoot_rules::{Seconds, UNITS_PER_WEIGHT};
-use tendermint::Time;
+use folkmoot_rules::Seconds;
+
+use super::here;
 
 /// Coins as `500 ustake and 3 uatom`.
 pub fn coins(coins: &[Coin]) -> String {
-    let words: Vec<String> = coins
-        .iter()
-        .map(|coin| format!("{} {}", coin.amount, super::line(&coin.denom)))
-        .collect();
-    list(&words, "nothing")
+    here().coins(coins)
 }
 
 pub(super) fn list(words: &[String], none: &str) -> String {
@@ -22,33 +19,6 @@ pub(super) fn list(words: &[String], none: &str) -> String {
     }
 }
 
-/// A share in per cent: exact, or cut off behind the second digit and marked so.
-pub fn percent(part: u128, whole: u128) -> String {
-    let hundredths = part
-        .checked_mul(10_000)
-        .and_then(|scaled| Some((scaled.checked_div(whole)?, scaled.checked_rem(whole)?)));
-    let Some((hundredths, rest)) = hundredths else {
-        return "– %".to_owned();
-    };
-    let (whole, fraction) = (hundredths / 100, hundredths % 100);
-    match (fraction, rest) {
-        (0, 0) => format!("{whole} %"),
-        (fraction, 0) if fraction % 10 == 0 => format!("{whole}.{} %", fraction / 10),
-        (fraction, 0) => format!("{whole}.{fraction:02} %"),
-        (fraction, _) => format!("{whole}.{fraction:02}… %"),
-    }
-}
-
-/// The weight of some units of a tally, with as many digits as it has.
-pub fn weight(units: u128) -> String {
-    let (whole, fraction) = (units / UNITS_PER_WEIGHT, units % UNITS_PER_WEIGHT);
-    if fraction == 0 {
-        return whole.to_string();
-    }
-    let digits = format!("{fraction:06}");
-    format!("{whole}.{}", digits.trim_end_matches('0'))
-}
-
 /// A number of things: `1 seat`, `2 seats`.
 pub fn count(number: impl Into<u128>, thing: &str) -> String {
     let number: u128 = number.into();
@@ -56,15 +26,9 @@ pub fn count(number: impl Into<u128>, thing: &str) -> String {
     format!("{number} {thing}{ending}")
 }
 
-/// A unix second as `2026-11-28 04:00:00 UTC`.
+/// A unix second in local time, as `2026-11-28 04:00:00 UTC`.
 pub fn instant(seconds: u64) -> String {
-    i64::try_from(seconds)
-        .ok()
-        .and_then(|seconds| Time::from_unix_timestamp(seconds, 0).ok())
-        .map_or_else(
-            || "the end of time".to_owned(),
-            |time| time.to_rfc3339().replace('T', " ").replace('Z', " UTC"),
-        )
+    here().instant(seconds)
 }
 
 /// A unix second and how far it is: `2026-11-28 04:00:00 UTC, in 6 d 23 h`.
@@ -101,8 +65,9 @@ pub fn treasury(treasury: &TreasuryView) -> String {
 pub fn sums(sums: &[TreasurySum]) -> Vec<String> {
     sums.iter()
         .map(|sum| {
-            let denom = super::line(&sum.balance.denom);
-            let (common, given, paid) = (sum.common_fund.amount, sum.given.amount, sum.paid.amount);
+            let denom = here().denomination(&sum.balance.denom);
+            let amount = |part: &Coin| here().amount(part.amount, &part.denom);
+            let [common, given, paid] = [&sum.common_fund, &sum.given, &sum.paid].map(amount);
             let mut line = format!(
                 "{common} {denom} in the common fund; {given} given and {paid} paid so far"
             );
@@ -113,7 +78,7 @@ pub fn sums(sums: &[TreasurySum]) -> Vec<String> {
                 (&sum.deposits, "deposits"),
             ] {
                 if !part.amount.is_zero() {
-                    line.push_str(&format!("\n  {} in {what}", part.amount));
+                    line.push_str(&format!("\n  {} in {what}", amount(part)));
                 }
             }
             line

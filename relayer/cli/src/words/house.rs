@@ -1,9 +1,9 @@
 //! Houses: what one does to a decision, in words.
 
-use folkmoot_group::action::Ground;
 use folkmoot_group::charter::Refer;
 use folkmoot_group::msg::{HouseView, LinkState};
 use folkmoot_rules::ReviewMode;
+use folkmoot_words::Words;
 
 /// A stage in which a house reviews a decision.
 pub fn refer(refer: &Refer) -> String {
@@ -33,22 +33,14 @@ pub fn refer(refer: &Refer) -> String {
 }
 
 /// A link with a house, or with a group that is looked at.
-pub fn house(link: &HouseView) -> String {
+pub fn house(named: &Words, link: &HouseView) -> String {
     let state = match link.state {
         LinkState::Offered => "offered, and not agreed there yet",
         LinkState::Linked => "linked",
     };
     format!(
         "{}: {state}; answers within {}",
-        link.group, link.response_time
+        named.address(&link.group),
+        link.response_time
     )
-}
-
-/// Why a house stops a decision.
-pub const fn ground(ground: Ground) -> &'static str {
-    match ground {
-        Ground::MisalignedWithPurpose => "it is not what the purpose asks for",
-        Ground::BreachOfAgreement => "it breaks an agreement",
-        Ground::CaptureOrMalice => "the group was captured, or means harm",
-    }
 }

@@ -3,10 +3,9 @@
 use folkmoot_group::msg::{Origin, ProposalView};
 use folkmoot_rules::{
     BallotOptions, Count, Electorate, Measure, Outcome, Phase, Rule, Status, Tally,
-    UNITS_PER_WEIGHT, early_outcome, outcome as outcome_of,
 };
 
-use super::figure::{count, instant, percent, until, weight};
+use super::{count, here, instant, until};
 
 /// Number and title.
 pub fn proposal_title(view: &ProposalView) -> String {
@@ -58,6 +57,7 @@ pub fn status(view: &ProposalView, now: u64) -> String {
             "blocked, and escalated: the group that it was escalated to decides until {}",
             until(end, now)
         ),
+Status::Referred { until: end } if end <= now => "passed; a house's time for it is over, and the review waits for the number of blocks that the charter asks for".to_owned(),
         Status::Referred { until: end } => {
             format!("passed; under review by a house until {}", until(end, now))
         }
@@ -105,6 +105,7 @@ pub fn tally(rule: &Rule, electorate: &Electorate, tally: &Tally) -> String {
         Rule::Threshold(threshold) => threshold,
         Rule::Consent(_) => return answers(rule.ballot_options(), electorate, tally),
     };
+    let weight = |units| here().weight(units);
     let weights = || {
         let of = format!("a weight of {}", electorate.weight);
         measure(&tally.weight, electorate.units(), weight, &of)
@@ -142,7 +143,7 @@ fn answers(ballot_options: BallotOptions, electorate: &Electorate, tally: &Tally
         (seats.abstain, "abstain"),
         (seats.stand_aside, "stand aside"),
         (seats.not_cast, "not cast"),
-        (all.saturating_sub(seats.answered()), "still waited for"),
+        (all.saturating_sub(seats.answered()), "without a ballot"),
     ];
     let parts = parts.into_iter().filter(|(count, _)| *count > 0);
     let parts: Vec<String> = [(seats.yes, consent), (seats.block, object)]
@@ -153,7 +154,7 @@ fn answers(ballot_options: BallotOptions, electorate: &Electorate, tally: &Tally
     format!(
         "{}, of {of}: {} of all weight took part",
         parts.join(", "),
-        percent(tally.weight.present(), electorate.units())
+        here().percent(tally.weight.present(), electorate.units())
     )
 }
 
@@ -173,71 +174,20 @@ fn measure(measure: &Measure, all: u128, figure: impl Fn(u128) -> String, of: &s
     }
     let waiting = all.saturating_sub(measure.answered());
     if waiting > 0 {
-        parts.push(format!("{} still waited for", figure(waiting)));
+        parts.push(format!("{} without a ballot", figure(waiting)));
     }
     let share = match measure.cast() {
         0 => "no yes or no yet".to_owned(),
-        cast => format!("{} of yes and no are yes", percent(measure.yes, cast)),
+        cast => format!(
+            "{} of yes and no are yes",
+            here().percent(measure.yes, cast)
+        ),
     };
     format!(
         "{}, of {of}: {share}, {} of all took part",
         parts.join(", "),
-        percent(measure.present(), all)
+        here().percent(measure.present(), all)
     )
-}
-
-/// How much more yes an undecided proposal needs to pass if nobody else votes.
-pub fn missing_yes(rule: &Rule, electorate: &Electorate, tally: &Tally) -> Option<String> {
-    if early_outcome(rule, electorate, tally) != Outcome::Undecided {
-        return None;
-    }
-    let (units, seats) = tally.silent(electorate);
-    if outcome_of(rule, electorate, tally) == Outcome::Passed {
-        return Some("it passes if nobody else votes".to_owned());
-    }
-    let passes = |extra_units: u128, extra_seats: u128| {
-        let mut next = *tally;
-        next.weight.yes = next.weight.yes.saturating_add(extra_units);
-        next.seats.yes = next.seats.yes.saturating_add(extra_seats);
-        outcome_of(rule, electorate, &next) == Outcome::Passed
-    };
-    if !passes(units, seats) {
-        return None;
-    }
-    let weights = least(units.div_ceil(UNITS_PER_WEIGHT), |more| {
-        passes(more.saturating_mul(UNITS_PER_WEIGHT).min(units), seats)
-    });
-    let heads = least(seats, |more| passes(units, more));
-    let alike = electorate.weight == u64::from(electorate.seats);
-    let counted = match rule {
-        Rule::Threshold(threshold) => threshold.count,
-        // a quorum counts weight, consent counts seats
-        Rule::Consent(_) => Count::Both,
-    };
-    let words = match counted {
-        Count::Both if alike => count(weights.max(heads), "more seat"),
-        Count::Seats => count(heads, "more seat"),
-        Count::Weight if alike => count(weights, "more seat"),
-        Count::Weight => format!("{weights} more weight"),
-        Count::Both => format!("{weights} more weight and {}", count(heads, "more seat")),
-    };
-    Some(format!(
-        "to pass it needs the yes of {words}, if nobody else votes"
-    ))
-}
-
-/// The least number up to `most` for which `enough` holds, given that it holds for `most` and stays so once it does.
-fn least(most: u128, enough: impl Fn(u128) -> bool) -> u128 {
-    let (mut low, mut high) = (0, most);
-    while low < high {
-        let middle = low.midpoint(high);
-        if enough(middle) {
-            high = middle;
-        } else {
-            low = middle.saturating_add(1);
-        }
-    }
-    low
 }
 
 /// What became of a mirror above; nothing for another proposal.
@@ -260,7 +210,7 @@ pub fn carried_up(view: &ProposalView, now: u64) -> Option<String> {
     Some(match &view.roll_up {
         Some(roll_up) => format!(
             "carried up as {} on {}: {}{}",
-            super::upstream_ballot(&roll_up.ballot),
+            here().upstream_ballot(&roll_up.ballot),
             instant(roll_up.at),
             roll_up.verdict.as_str(),
             if roll_up.by_group_account {

@@ -13,7 +13,6 @@ use folkmoot_rules::{
     Rule, SeatId, Seconds, Status, Tally, ThresholdMissed, Translation, early_outcome,
 };
 
-use super::figure::{percent, weight};
 use super::*;
 
 #[test]
@@ -32,11 +31,11 @@ fn shares_are_exact_or_marked_as_cut_off() {
         (u128::MAX, u128::MAX, "– %"),
     ];
     for (part, whole, words) in table {
-        assert_eq!(percent(part, whole), words, "{part}/{whole}");
+        assert_eq!(here().percent(part, whole), words, "{part}/{whole}");
     }
-    assert_eq!(weight(27_000_000), "27");
-    assert_eq!(weight(1_250_000), "1.25");
-    assert_eq!(weight(1), "0.000001");
+    assert_eq!(here().weight(27_000_000), "27");
+    assert_eq!(here().weight(1_250_000), "1.25");
+    assert_eq!(here().weight(1), "0.000001");
 }
 
 #[test]
@@ -110,7 +109,7 @@ fn what_is_missing_is_what_the_rules_say() {
     ];
     for (rule, electorate, ballots, missing) in table {
         let tally = cast(ballots);
-        let words = missing_yes(&rule, &electorate, &tally);
+        let words = here().missing_yes(&rule, &electorate, &tally);
         match missing {
             None => assert_eq!(words, None, "{ballots:?}"),
             Some(part) => assert!(
@@ -133,7 +132,7 @@ fn tallies() {
         (
             Rule::consensus(),
             cast(&[(Yes, 1), (Choice::StandAside, 1), (Choice::Block, 1)]),
-            "1 yes, 1 block, 1 stand aside, 1 still waited for, of 4 seats: 75 % of all weight took part",
+            "1 yes, 1 block, 1 stand aside, 1 without a ballot, of 4 seats: 75 % of all weight took part",
         ),
         (
             Rule::sociocratic_circles(),

@@ -63,7 +63,7 @@ fn above(net: Net) {
     let words = net.words(0, &[&stake[..], &["--dry-run"]].concat());
     for part in [
         "Stake 40ustake in Committee would be open",
-        &format!("put 40 ustake as a stake into group {committee}"),
+        &format!("put 40 ustake as a stake into group “Committee” ({committee})"),
     ] {
         assert!(words.contains(part), "{part}: {words}");
     }

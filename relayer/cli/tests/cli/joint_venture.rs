@@ -67,7 +67,9 @@ fn by_hand(net: Net) {
     assert!(!shown.contains("waits for that group"), "{shown}");
     let above = net.words(0, &["group", "show", &oem]);
     assert!(
-        above.contains(&format!("{committee}: linked; decides within 3 d")),
+        above.contains(&format!(
+            "“Committee” ({committee}): linked; decides within 3 d"
+        )),
         "{above}"
     );
 

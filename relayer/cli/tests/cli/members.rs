@@ -71,7 +71,7 @@ fn from_opening_to_payment(net: Net) {
     );
     let voted = net.words(1, &["vote", &address, "1", "yes"]);
     assert!(
-        voted.contains("2 yes, 0 no, 1 still waited for, of 3 seats"),
+        voted.contains("2 yes, 0 no, 1 without a ballot, of 3 seats"),
         "{voted}"
     );
     assert!(voted.contains("decided: passed"), "{voted}");
@@ -279,7 +279,7 @@ fn amending(net: Net) {
     ];
     let words = net.words(0, &propose);
     assert!(
-        words.contains("replace version 1 of the charter by:"),
+        words.contains("replace version 1 of the charter, with these changes:"),
         "{words}"
     );
     net.json(0, &["vote", &address, "1", "yes"]);

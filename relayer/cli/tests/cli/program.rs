@@ -16,6 +16,7 @@ pub fn program(folder: &Path) -> Command {
     command
         .current_dir(folder)
         .env_clear()
+        .env("TZ", "UTC")
         .env("FOLKMOOT_HOME", folder)
         .stdin(Stdio::null());
     command

@@ -9,11 +9,13 @@ mod door;
 mod figures;
 mod lookup;
 mod orders;
+mod pages;
 mod probes;
 mod problem;
 mod promise;
 mod receipts;
 mod recent;
+mod transactions;
 
 use std::sync::Arc;
 
@@ -21,7 +23,8 @@ use axum::Router;
 use axum::extract::DefaultBodyLimit;
 use axum::http::{Method, header};
 use axum::middleware::from_fn_with_state;
-use axum::routing::get;
+use axum::routing::{any, get};
+use folkmoot_pages::Pages;
 use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
@@ -32,6 +35,7 @@ use crate::duty::Context;
 use crate::relay::Porter;
 pub(crate) use ballots::Keeper;
 pub(crate) use door::Door;
+pub(crate) use pages::Counter;
 pub use problem::Problem;
 pub(crate) use recent::Recent;
 
@@ -54,10 +58,11 @@ pub(crate) struct Shared {
 pub(crate) async fn serve(
     listener: TcpListener,
     shared: Shared,
+    pages: Option<Pages>,
     stop: CancellationToken,
 ) -> std::io::Result<()> {
     let door = shared.door.clone();
-    door.serve(listener, for_members(shared), stop).await
+    door.serve(listener, for_members(shared, pages), stop).await
 }
 
 /// Serves the operator until it is told to stop.
@@ -71,22 +76,35 @@ pub(crate) async fn serve_operator(
 }
 
 /// What the world may see.
-fn for_members(shared: Shared) -> Router {
+fn for_members(shared: Shared, pages: Option<Pages>) -> Router {
     let cors = CorsLayer::new()
         .allow_origin(Any)
         .allow_methods([Method::GET, Method::POST])
         .allow_headers([header::CONTENT_TYPE]);
+    let door = shared.door.clone();
+    let guarded = |routes: Router| {
+        routes
+            .layer(from_fn_with_state(door.clone(), door::admit))
+            .layer(DefaultBodyLimit::max(MAX_BODY))
+    };
+    let api = endpoints()
+        .route("/api/{*rest}", any(problem::no_such_path))
+        .method_not_allowed_fallback(problem::no_such_method);
+    let api = guarded(api.with_state(shared))
+        .layer(cors)
+        .layer(TraceLayer::new_for_http());
+    // pages are for no other site, and their addresses for no log
+    api.fallback_service(match pages {
+        Some(pages) => pages.routes(guarded),
+        None => guarded(Router::new().fallback(problem::no_such_path)),
+    })
+}
+
+fn endpoints() -> Router<Shared> {
     Router::new()
         .merge(ballots::routes())
         .merge(orders::routes())
         .route("/api/v1/receipts/{id}", get(receipts::show))
-        .fallback(problem::no_such_path)
-        .method_not_allowed_fallback(problem::no_such_method)
-        .layer(from_fn_with_state(shared.door.clone(), door::admit))
-        .layer(DefaultBodyLimit::max(MAX_BODY))
-        .layer(cors)
-        .layer(TraceLayer::new_for_http())
-        .with_state(shared)
 }
 
 /// What tells balances, nodes and troubles.

@@ -12,7 +12,8 @@ use folkmoot_plan::Key;
 use crate::peers::PeerAddresses;
 
 use super::{
-    Config, ConfigError, Fees, GroupAccount, Limits, MAX_GROUPS, UncheckedConfig, UncheckedGroup,
+    Config, ConfigError, Fees, GroupAccount, Limits, MAX_GROUPS, Site, UncheckedConfig,
+    UncheckedGroup,
 };
 
 /// The shortest and longest time between two looks for a block, in milliseconds.
@@ -52,6 +53,7 @@ impl UncheckedConfig {
             let expected = "another address or port than that of listen";
             return Err(wrong("admin_listen", admin_listen, expected));
         }
+        let pages = Site::of(&self)?;
         let limits = Limits::of(&self)?;
         if !(POLL_RANGE.0..=POLL_RANGE.1).contains(&self.poll_interval_ms) {
             let expected = format!("{} to {}", POLL_RANGE.0, POLL_RANGE.1);
@@ -86,6 +88,7 @@ impl UncheckedConfig {
             keystore: self.keystore,
             passphrase_file: self.passphrase_file,
             database: self.database,
+            pages,
             listen,
             admin_listen,
             limits,

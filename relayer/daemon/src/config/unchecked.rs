@@ -88,7 +88,19 @@ settings! {
     passphrase_file: Option<PathBuf>, Nothing "passphrase";
     /// The database file.
     database: PathBuf, Default "folkmoot.sqlite";
-    /// Where members' wallets are served: `/api/v1/…` and nothing else.
+    /// Whether members get pages at `public_url`. The relayer then keeps a journal beside its database, and asks its node more.
+    pages: bool, Default false;
+    /// How pages write amounts: each denomination with its decimals and its name.
+    denominations: Option<Vec<String>>, Nothing ["ustake:6:STAKE"];
+    /// Wallets that may found groups on the pages, or "anybody". The carrier pays for that, and for those groups from then on.
+    founders: Vec<String>, Default [];
+    /// The code that they are founded with. While it is set, the relayer works for all groups that its carrier has founded.
+    code_id: Option<u64>, Nothing 1;
+    /// Sends mail to members who ask for it. It holds a password, so the environment's FOLKMOOT_MAIL_SERVER is a better place.
+    mail_server: Option<String>, Nothing "smtps://USER:PASSWORD@mail.example.org";
+    /// The sender of that mail.
+    mail_from: Option<String>, Nothing "Folkmoot <folkmoot@example.org>";
+    /// Where members' wallets are served: `/api/v1/…`, and the pages if there are any.
     listen: String, Default "127.0.0.1:8080";
     /// Where the operator is served: `/healthz`, `/readyz` and `/metrics`, which tell balances and nodes.
     admin_listen: String, Default "127.0.0.1:8081";
@@ -119,7 +131,7 @@ settings! {
     /// Other relayers of the same groups, by the addresses of their APIs: they take turns, and each keeps what members hand
     /// in at the others.
     peers: Vec<String>, Default [];
-    /// This relayer's own address, as the others have it among their peers.
+    /// This relayer's own address, as members type it and the others have it among their peers.
     public_url: Option<String>, Nothing "https://relay.example.org";
     /// The key of the account that pays for fan-outs and carries ballots.
     carrier: Option<String>, Nothing "relayer";

@@ -157,6 +157,18 @@ impl Accounts {
         Ok(())
     }
 
+    /// From now on the carrier signs for the group, unless somebody does. Says whether that is new.
+    pub(super) fn host(&self, group: &str) -> bool {
+        let carrier = self.carrier().filter(|_| self.own(group).is_none());
+        let is_new = carrier.is_some();
+        self.change(|writers| {
+            writers
+                .of_groups
+                .extend(carrier.map(|carrier| (group.to_owned(), carrier)))
+        });
+        is_new
+    }
+
     /// The groups that have an account of their own here.
     pub fn operated(&self) -> Vec<String> {
         self.read(|writers| writers.of_groups.keys().cloned().collect())

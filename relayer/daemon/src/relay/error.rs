@@ -33,6 +33,12 @@ pub enum RelayError {
     /// Connections to other relayers.
     #[error("the system offers no connections to other relayers: {0}")]
     Peers(#[from] reqwest::Error),
+    /// The journal.
+    #[error(transparent)]
+    Journal(#[from] folkmoot_journal::JournalError),
+    /// The pages' own file.
+    #[error(transparent)]
+    Pages(#[from] folkmoot_pages::TalkError),
     /// The API's address.
     #[error("the API can't listen at {address}: {source}")]
     Listen {

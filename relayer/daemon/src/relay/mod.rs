@@ -10,9 +10,11 @@ mod at_work;
 mod balances;
 mod blind;
 mod book;
+mod chronicler;
 mod contract;
 mod error;
 mod handover;
+mod hosting;
 mod look;
 mod over;
 mod payers;
@@ -43,6 +45,7 @@ use std::sync::Arc;
 
 use folkmoot_chain::Signer;
 use folkmoot_chain::clock::Clock;
+use folkmoot_pages::Pages;
 use folkmoot_store::{Lock, Store};
 use tokio::sync::{mpsc, oneshot};
 use tokio_util::sync::CancellationToken;
@@ -52,6 +55,7 @@ use crate::config::Config;
 use crate::duty::{Context, Faults, NoFaults};
 use crate::metrics::Metrics;
 pub use accounts::{Accounts, Signers};
+pub(crate) use chronicler::Chronicler;
 pub use contract::Contract;
 pub use error::RelayError;
 pub(crate) use look::seat_of;
@@ -75,6 +79,7 @@ pub struct Relay {
     context: Context,
     bell: Bell,
     porter: Porter,
+    site: Option<(Pages, Chronicler)>,
     stop: CancellationToken,
     tasks: AbortOnDropHandle<Result<(), String>>,
     /// Keeps a second relayer off the database.
@@ -112,7 +117,7 @@ pub async fn start_with(
     faults: Arc<dyn Faults>,
 ) -> Result<Relay, RelayError> {
     let prepared = prepare::prepare(config, signers, clock, faults).await?;
-    Ok(prepared.launch())
+    prepared.launch(config).await
 }
 
 impl Relay {
@@ -124,6 +129,22 @@ impl Relay {
     /// Where the operator is served, such as `http://127.0.0.1:8081`.
     pub fn admin_url(&self) -> String {
         format!("http://{}", self.admin)
+    }
+
+    /// Its pages, if it has any.
+    pub fn pages(&self) -> Option<&Pages> {
+        self.site.as_ref().map(|(pages, _)| pages)
+    }
+
+    /// Returns when its pages show all that the chain has now.
+    ///
+    /// # Errors
+    /// The node or the journal is gone.
+    pub async fn refresh_pages(&self) -> Result<(), RelayError> {
+        match &self.site {
+            Some((_, chronicler)) => Ok(chronicler.catch_up().await?),
+            None => Ok(()),
+        }
     }
 
     /// The book of work.
@@ -203,6 +224,14 @@ impl Bell {
     async fn send(&self, command: Command) -> Result<(), RelayError> {
         let sent = self.commands.send(command).await;
         sent.map_err(|_| stopped())
+    }
+
+    /// The carrier has founded a group, and works for it.
+    pub(crate) async fn host(&self, context: &Context, group: &str) -> Result<(), RelayError> {
+        match context.accounts.host(group) {
+            true => self.send(Command::Follow(group.to_owned())).await,
+            false => Ok(()),
+        }
     }
 
     /// Ballots of seats that weigh so much were handed in.

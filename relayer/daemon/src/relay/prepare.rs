@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::{Backoff, Clock};
 use folkmoot_chain::{BlockReader, Client, Node, Pace, Status, Wake, WriterConfig};
+use folkmoot_pages::{Pages, Settings};
 use folkmoot_store::{Lock, SqliteStore, Store, StoreError};
 use tokio::net::TcpListener;
 use tokio::sync::{Semaphore, mpsc};
@@ -19,7 +20,8 @@ use super::tasks::Tasks;
 use super::wishes::Wishes;
 use super::worker::Worker;
 use super::{
-    Bell, Porter, Pulse, QUEUE, Relay, RelayError, Rolls, balances, handover, strays, upkeep,
+    Bell, Chronicler, Porter, Pulse, QUEUE, Relay, RelayError, Rolls, balances, handover, hosting,
+    strays, upkeep,
 };
 use crate::api;
 use crate::config::{Config, Limits};
@@ -118,7 +120,7 @@ pub(super) fn context(
 
 impl Prepared {
     /// Sets all tasks going.
-    pub(super) fn launch(self) -> Relay {
+    pub(super) async fn launch(self, config: &Config) -> Result<Relay, RelayError> {
         let Self {
             context,
             reader,
@@ -146,9 +148,25 @@ impl Prepared {
             checkers: Arc::new(Semaphore::new(processors)),
         };
         let mut tasks = Tasks::new(stop.clone());
+        let site = site(config, &state, &bell, members.address).await?;
+        if let Some((pages, chronicler)) = site.clone() {
+            tasks.spawn("journal", chronicler.watch(stop.clone()));
+            tasks.spawn("mail", hosting::mail(context.clone(), pages, stop.clone()));
+        }
+        if config
+            .pages
+            .as_ref()
+            .is_some_and(|site| site.code_id.is_some())
+        {
+            tasks.spawn(
+                "hosting",
+                hosting::watch(context.clone(), bell.clone(), stop.clone()),
+            );
+        }
+        let pages = site.as_ref().map(|(pages, _)| pages.clone());
         tasks.spawn("worker", worker.run(stop.clone()));
         let (api, admin) = (members.address, operator.address);
-        let serving = api::serve(members.listener, state.clone(), stop.clone());
+        let serving = api::serve(members.listener, state.clone(), pages, stop.clone());
         tasks.spawn("api", serving);
         let serving = api::serve_operator(operator.listener, state, stop.clone());
         tasks.spawn("admin", serving);
@@ -161,7 +179,8 @@ impl Prepared {
         tasks.spawn("strays", strays::watch(context.clone(), stop.clone()));
         tasks.spawn("handover", handover::watch(context.clone(), stop.clone()));
         tasks.spawn("upkeep", upkeep::watch(context.clone(), stop.clone()));
-        Relay {
+        Ok(Relay {
+            site,
             api,
             admin,
             context,
@@ -170,8 +189,45 @@ impl Prepared {
             stop,
             tasks: AbortOnDropHandle::new(tokio::spawn(tasks.run())),
             _lock: lock,
-        }
+        })
     }
+}
+
+/// The pages and what keeps them up to date, if the configuration asks for them.
+async fn site(
+    config: &Config,
+    state: &api::Shared,
+    bell: &Bell,
+    address: SocketAddr,
+) -> Result<Option<(Pages, Chronicler)>, RelayError> {
+    let Some(site) = &config.pages else {
+        return Ok(None);
+    };
+    let context = &state.context;
+    let chronicler = Chronicler::new(config, context.clone());
+    let settings = Settings {
+        origin: match config.peers.own.as_str() {
+            // by name: a passkey can't belong to a number
+            "" => format!("http://localhost:{}", address.port()),
+            own => own.to_owned(),
+        },
+        chain_id: context.client.chain_id().to_owned(),
+        prefix: config.prefix.clone(),
+        denom: context.accounts.denom().to_owned(),
+        denominations: site.denominations.as_slice().into(),
+        founders: site.founders.clone(),
+        mail: site.mail.clone(),
+        // the other half is for those who vote
+        max_streams: config.limits.max_connections / 2,
+        talk: config.database.with_extension("pages.sqlite"),
+    };
+    let pages = Pages::open(
+        settings,
+        chronicler.model(),
+        api::Counter::new(state.clone(), bell.clone(), site.code_id),
+    )
+    .await?;
+    Ok(Some((pages, chronicler)))
 }
 
 async fn connect(config: &Config, clock: &Arc<dyn Clock>) -> Result<Client, RelayError> {

@@ -74,6 +74,15 @@ impl Pulse {
         now.followed.contains(group)
     }
 
+    /// How many groups are followed.
+    pub fn groups(&self) -> usize {
+        self.now
+            .read()
+            .unwrap_or_else(PoisonError::into_inner)
+            .followed
+            .len()
+    }
+
     /// How far the chain is, without the groups.
     pub fn moment(&self) -> Moment {
         let now = self.now.read().unwrap_or_else(PoisonError::into_inner);

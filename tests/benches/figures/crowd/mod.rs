@@ -55,6 +55,7 @@ pub async fn measure(storm: Duration) -> Result<(), Failure> {
         groups: vec![town.club.clone()],
         requests_per_second: None,
         poll_interval: PACE / 20,
+        has_pages: false,
     };
     let relayer = Process::start(folder.path(), &task).await?;
     let garbage = garbage(&town).await?;

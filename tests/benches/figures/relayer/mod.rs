@@ -46,6 +46,7 @@ pub async fn measure_town() -> Result<(), Failure> {
         groups: town.all(),
         requests_per_second: None,
         poll_interval: POLL,
+        has_pages: false,
     };
     let mut relayer = Process::start(folder.path(), &task).await?;
     tell_start("cold", &relayer, &far)?;

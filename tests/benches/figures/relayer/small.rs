@@ -29,6 +29,7 @@ pub async fn measure() -> Result<(), Failure> {
         groups: town.groups.clone(),
         requests_per_second: Some(MOST_A_SECOND),
         poll_interval: POLL,
+        has_pages: false,
     };
     let relayer = Process::start(folder.path(), &task).await?;
     tell_start("small operator's", &relayer, &far)?;

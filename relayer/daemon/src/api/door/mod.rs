@@ -8,6 +8,7 @@ mod connections;
 mod meter;
 
 use std::net::IpAddr;
+use std::num::NonZeroU32;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -32,6 +33,10 @@ use meter::Meter;
 
 const MINUTE: Duration = Duration::from_secs(60);
 const DAY: Duration = Duration::from_secs(86_400);
+/// Steps of members' own transactions a minute, of all together; and as many of foundings.
+const TRANSACTIONS: NonZeroU32 = NonZeroU32::new(60).unwrap();
+/// Those of one address.
+const OWN_TRANSACTIONS: NonZeroU32 = NonZeroU32::new(20).unwrap();
 /// How long a request may wait for its turn and be worked on. What it has begun to write down is finished all the same.
 const PATIENCE: Duration = Duration::from_secs(30);
 
@@ -43,12 +48,15 @@ struct Inner {
     limits: Limits,
     addresses: Meter<IpAddr>,
     seats: Meter<(String, SeatId)>,
+    transactions: Meter<()>,
+    own_transactions: Meter<IpAddr>,
+    foundings: Meter<()>,
     turns: Semaphore,
     metrics: Metrics,
 }
 
 /// The address that a request counts for, if it is limited.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Client(Option<IpAddr>);
 
 impl Door {
@@ -57,6 +65,9 @@ impl Door {
         Self(Arc::new(Inner {
             addresses: Meter::new(limits.max_requests_per_minute, MINUTE),
             seats: Meter::new(limits.max_acts_per_day, DAY),
+            transactions: Meter::new(TRANSACTIONS, MINUTE),
+            own_transactions: Meter::new(OWN_TRANSACTIONS, MINUTE),
+            foundings: Meter::new(TRANSACTIONS, MINUTE),
             turns: Semaphore::new(limits.max_requests_at_once),
             limits,
             metrics,
@@ -104,6 +115,22 @@ impl Door {
                 .with("limit", most.get())
                 .after(wait)
         })
+    }
+
+    /// Counts a step for which the node is asked at anybody's wish: duties must keep their share of it.
+    pub(super) fn count_transaction(&self, from: Option<IpAddr>) -> Result<(), Problem> {
+        if let Some(from) = from {
+            self.0
+                .own_transactions
+                .take(&from, 1)
+                .map_err(|_| self.busy())?;
+        }
+        self.0.transactions.take(&(), 1).map_err(|_| self.busy())
+    }
+
+    /// The same for a founder, whom strangers must not crowd out.
+    pub(super) fn count_founding(&self) -> Result<(), Problem> {
+        self.0.foundings.take(&(), 1).map_err(|_| self.busy())
     }
 
     fn refuse(
@@ -159,6 +186,7 @@ pub(super) async fn admit(
     door.count(client, 1)?;
     let (mut head, body) = request.into_parts();
     head.extensions.insert(client);
+    head.extensions.insert(folkmoot_pages::Visitor(client.0));
     let body = Bytes::from_request(Request::from_parts(head.clone(), body), &());
     let body = timeout(inner.limits.client_timeout, body).await;
     let body = body.map_err(|_| door.too_slow())?;

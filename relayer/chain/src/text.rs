@@ -1,0 +1,29 @@
+//! Files of text, as people's editors write them.
+
+use std::io::{Error, ErrorKind};
+use std::path::Path;
+
+use zeroize::Zeroizing;
+
+/// Reads UTF-8, without its byte order mark and with line feeds for CRLF.
+///
+/// # Errors
+/// It can't be read, or is in another encoding.
+pub fn read_text(path: impl AsRef<Path>) -> Result<String, Error> {
+    // it may be a secret
+    let bytes = Zeroizing::new(std::fs::read(path)?);
+    let encoding = match (bytes.as_slice(), str::from_utf8(&bytes)) {
+        ([0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [_, 0, ..] | [0, _, ..], _) => "UTF-16".to_owned(),
+        (_, Err(error)) => format!("not UTF-8 from byte {} on", error.valid_up_to() + 1),
+        (_, Ok(text)) => {
+            return Ok(text
+                .strip_prefix('\u{feff}')
+                .unwrap_or(text)
+                .replace("\r\n", "\n"));
+        }
+    };
+    Err(Error::new(
+        ErrorKind::InvalidData,
+        format!("it is {encoding}: save it as UTF-8"),
+    ))
+}

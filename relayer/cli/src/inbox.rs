@@ -1,0 +1,121 @@
+//! `folkmoot inbox`.
+
+use clap::Args;
+use folkmoot_chain::Client;
+use folkmoot_journal::{Matter, Model, Need};
+use serde::Serialize;
+
+use crate::args::ChainArgs;
+use crate::code::{CodeArgs, group_code};
+use crate::group::ViewerArgs;
+use crate::output::{Report, bold};
+use crate::reader::Reader;
+use crate::{CliError, Output, words};
+
+/// What needs you, over all your groups, nearest deadline first
+#[derive(Args, Debug)]
+#[command(after_help = "Example:\n  folkmoot inbox --as 0x…")]
+pub struct InboxArgs {
+    #[command(flatten)]
+    viewer: ViewerArgs,
+    #[command(flatten)]
+    code: CodeArgs,
+    #[command(flatten)]
+    chain: ChainArgs,
+}
+
+#[derive(Serialize)]
+struct Inbox {
+    now: u64,
+    groups: Vec<String>,
+    needs: Vec<Item>,
+}
+
+#[derive(Serialize)]
+struct Item {
+    what: &'static str,
+    about: String,
+    group: String,
+    group_name: String,
+    until: u64,
+    /// The command that shows it.
+    command: String,
+}
+
+/// Runs the command.
+pub async fn run(args: InboxArgs, output: &mut Output) -> Result<(), CliError> {
+    let wallet = args.viewer.wallet(&args.chain.prefix)?;
+    let wallet = wallet
+        .ok_or_else(|| CliError::refused("say whose inbox it is with --as KEY or --as WALLET"))?
+        .to_lowercase();
+    let client = Client::connect(&args.chain.node).await?;
+    let mut model = Model::default();
+    for group in client
+        .contracts_by_code(group_code(&client, &args.code).await?.id)
+        .await?
+    {
+        let reader = Reader::new(&client, &group);
+        if reader.seat_of(&wallet).await?.is_some() {
+            let open = reader
+                .proposals(false)
+                .await?
+                .into_iter()
+                .map(|view| view.proposal);
+            model.read(&client, &group, open.collect()).await?;
+        }
+    }
+    output.tell(&Inbox {
+        now: model.now.at,
+        groups: model.groups.keys().cloned().collect(),
+        needs: model.needs(&wallet).iter().map(item).collect(),
+    })
+}
+
+fn item(need: &Need<'_>) -> Item {
+    let group = need.group.address();
+    let command = match need.matter {
+        Matter::Vote(one) | Matter::Amend(one) | Matter::Objection(one) => {
+            format!("group show {group} --proposal {}", one.view.proposal)
+        }
+        Matter::Notice(one) => format!(
+            "group show {} --proposal {}",
+            one.view.group, one.view.proposal
+        ),
+        Matter::Nomination(_) => format!("role list {group}"),
+        Matter::Wallet => format!("group show {group} --seats"),
+    };
+    Item {
+        what: need.matter.as_str(),
+        about: need.subject(),
+        group: group.to_owned(),
+        group_name: need.group.name().to_owned(),
+        until: need.until,
+        command: format!("folkmoot {command}"),
+    }
+}
+
+impl Report for Inbox {
+    fn words(&self) -> String {
+        if self.needs.is_empty() {
+            return format!(
+                "Nothing waits for you in your {}.",
+                words::count(self.groups.len() as u64, "group")
+            );
+        }
+        let items = self.needs.iter().map(|one| {
+            let head = format!(
+                "{}: {}",
+                words::here().term("need", one.what),
+                words::line(&one.about)
+            );
+            format!(
+                "{}\n  in {}, until {}\n  {}",
+                bold(&head),
+                words::line(&one.group_name),
+                words::until(one.until, self.now),
+                one.command
+            )
+        });
+        items.collect::<Vec<_>>().join("\n")
+    }
+}

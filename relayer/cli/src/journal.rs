@@ -1,0 +1,198 @@
+//! `folkmoot journal`: the events and read models of a relayer with pages, while it runs or not.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use clap::{Args, Subcommand};
+use folkmoot_chain::Client;
+use folkmoot_chain::clock::SystemClock;
+use folkmoot_daemon::config::Config;
+use folkmoot_journal::{Checked, Difference, Event, Follower, JournalError, SqliteStore, Store};
+use serde::Serialize;
+
+use crate::output::{Report, bad, good};
+use crate::relay::ConfigArgs;
+use crate::{CliError, Output, words};
+
+/// Arguments of `folkmoot journal`.
+#[derive(Debug, Args)]
+#[command(after_help = "Example:\n  folkmoot journal check")]
+pub struct JournalArgs {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Debug, Subcommand)]
+enum Command {
+    /// Check the chain of hashes, and every row against the contracts; what differs is noted as an event and read anew
+    #[command(after_help = "Example:\n  folkmoot journal check")]
+    Check(ConfigArgs),
+    /// Make all read models anew, out of the events and the contracts
+    #[command(after_help = "Example:\n  folkmoot journal rebuild")]
+    Rebuild(ConfigArgs),
+    /// List events in order
+    #[command(after_help = "Example:\n  folkmoot journal events --after 1200")]
+    Events {
+        /// Behind this position
+        #[arg(long, value_name = "POSITION", default_value_t = 0)]
+        after: u32,
+        /// At most this many
+        #[arg(long, value_name = "NUMBER", default_value_t = 100)]
+        limit: u32,
+        #[command(flatten)]
+        config: ConfigArgs,
+    },
+}
+
+/// Does what is asked.
+pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError> {
+    match args.command {
+        Command::Check(config) => {
+            let checked = follower(&config.read()?)
+                .await?
+                .check(&BTreeSet::new())
+                .await?;
+            output.tell(&checked)?;
+            match checked.differences.is_empty() && checked.unread.is_empty() {
+                true => Ok(()),
+                false => Err(CliError::Failed(
+                    "not all is as the chain has it; check again to see what stays".to_owned(),
+                )),
+            }
+        }
+        Command::Rebuild(config) => {
+            let mut follower = follower(&config.read()?).await?;
+            follower.rebuild(&BTreeSet::new()).await?;
+            let model = follower.model();
+            match model.unread.first_key_value() {
+                Some((group, reason)) => Err(CliError::Failed(format!(
+                    "group {group} can't be read: {reason}"
+                ))),
+                None => output.tell(&Rebuilt {
+                    groups: model.groups.len(),
+                    events: model.position,
+                }),
+            }
+        }
+        Command::Events {
+            after,
+            limit,
+            config,
+        } => {
+            for entry in store(&config.read()?)
+                .await?
+                .entries(after.into(), limit)
+                .await?
+            {
+                let event = entry.event().map_err(JournalError::from)?;
+                output.tell(&Listed {
+                    position: entry.position,
+                    hash: hex::encode(entry.hash),
+                    event,
+                })?;
+            }
+            Ok(())
+        }
+    }
+}
+
+async fn store(config: &Config) -> Result<SqliteStore, CliError> {
+    let path = config.journal();
+    if !path.exists() {
+        return Err(CliError::refused(format!(
+            "there is no journal {}: a relayer keeps one once its configuration says `pages = true`",
+            path.display()
+        )));
+    }
+    Ok(SqliteStore::open(&path).await?)
+}
+
+async fn follower(config: &Config) -> Result<Follower, CliError> {
+    let store = Arc::new(store(config).await?);
+    let client = Client::connect_within(
+        &config.nodes,
+        config.requests_per_second,
+        Arc::new(SystemClock),
+    )
+    .await?;
+    Ok(Follower::open(store, client, config.journal_reads()).await?)
+}
+
+impl Report for Checked {
+    fn words(&self) -> String {
+        let mut lines = vec![format!(
+            "{}, each following from the one before; the last has the hash {}.",
+            words::count(self.events, "event"),
+            self.hash
+        )];
+        lines.extend(self.unread.iter().map(|(group, reason)| {
+            format!("{} {group}: {}", bad("not read"), words::line(reason))
+        }));
+        lines.extend(self.differences.iter().map(
+            |Difference {
+                 group,
+                 path,
+                 kept,
+                 found,
+             }| {
+                format!(
+                    "{} {}",
+                    bad("differs"),
+                    words::line(&format!(
+                        "{group} {path}: {kept} was kept, the chain has {found}"
+                    ))
+                )
+            },
+        ));
+        if lines.len() == 1 {
+            lines.push(good(&format!(
+                "All rows of {} are as the chain has them.",
+                words::count(self.groups as u64, "group")
+            )));
+        }
+        lines.extend(self.incomplete.iter().map(|(group, to)| {
+            format!("The movements of {group} were not checked: blocks up to {to} are missing.")
+        }));
+        lines.join("\n")
+    }
+}
+
+#[derive(Serialize)]
+struct Rebuilt {
+    groups: usize,
+    events: u64,
+}
+
+impl Report for Rebuilt {
+    fn words(&self) -> String {
+        format!(
+            "Rebuilt {} from {} and the contracts.",
+            words::count(self.groups as u64, "group"),
+            words::count(self.events, "event")
+        )
+    }
+}
+
+#[derive(Serialize)]
+struct Listed {
+    position: u64,
+    hash: String,
+    event: Event,
+}
+
+impl Report for Listed {
+    fn words(&self) -> String {
+        let Event {
+            at,
+            name,
+            stream,
+            data,
+            ..
+        } = &self.event;
+        words::line(&format!(
+            "{} {} {name} {stream} {data:?}",
+            self.position,
+            words::instant(*at)
+        ))
+    }
+}

@@ -1,0 +1,146 @@
+//! `folkmoot treasury movements`.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use clap::Args;
+use folkmoot_chain::Client;
+use folkmoot_journal::{Follower, Movement, SqliteStore};
+use folkmoot_words::{Words, csv};
+use serde::Serialize;
+
+use crate::args::ChainArgs;
+use crate::output::{Report, warn};
+use crate::reader::Reader;
+use crate::{CliError, Output, parse, words};
+
+/// Requests at once.
+const AT_ONCE: usize = 4;
+const COLUMNS: [&str; 8] = [
+    "when",
+    "who",
+    "why",
+    "in",
+    "out",
+    "balance",
+    "denomination",
+    "transaction",
+];
+
+/// Every movement of coins with date, payee, proposal and the balance after it
+#[derive(Args, Debug)]
+#[command(after_help = "Example:\n  folkmoot treasury movements wasm1… --csv > movements.csv")]
+pub struct MovementsArgs {
+    /// The group's address
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// For a spreadsheet
+    #[arg(long)]
+    csv: bool,
+    #[command(flatten)]
+    chain: ChainArgs,
+}
+
+#[derive(Serialize)]
+struct Movements<'a> {
+    movements: &'a [Movement],
+    /// The height up to which the node lacks blocks.
+    missing_to: Option<u64>,
+    #[serde(skip)]
+    rows: Vec<[String; COLUMNS.len()]>,
+}
+
+/// Reads the group's past from the node, into a journal that is thrown away.
+pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliError> {
+    let client = Client::connect(&args.chain.node).await?;
+    let address = Reader::new(&client, &args.group).group().await?.address;
+    let folder =
+        tempfile::tempdir().map_err(|error| CliError::other("no temporary folder", error))?;
+    let mut follower = Follower::open(
+        Arc::new(SqliteStore::open(&folder.path().join("journal")).await?),
+        client,
+        AT_ONCE,
+    )
+    .await?;
+    follower
+        .catch_up(&BTreeSet::from([address.clone()]))
+        .await?;
+    let model = Arc::new(follower.model());
+    let group = model
+        .group(&address)
+        .ok_or_else(|| CliError::Failed(model.unread.values().cloned().collect()))?;
+    let words = Words {
+        names: Some(model.clone()),
+        ..words::here().within(&address)
+    };
+    let rows = group.history.movements.iter().map(|one| {
+        let amount = |amount: Option<_>| {
+            amount
+                .map(|amount: cosmwasm_std::Uint256| words.amount(amount, &one.coin.denom))
+                .unwrap_or_default()
+        };
+        let proposal = one.proposal.and_then(|id| group.proposal(id));
+        [
+            words.instant(one.at),
+            words.address(&one.other),
+            proposal.map_or_else(
+                || words::line(&one.cause.replace('_', " ")),
+                |proposal| words::proposal_title(&proposal.view),
+            ),
+            amount(one.is_incoming.then_some(one.coin.amount)),
+            amount((!one.is_incoming).then_some(one.coin.amount)),
+            amount(one.balance),
+            words.denomination(&one.coin.denom),
+            one.tx.map(String::from).unwrap_or_default(),
+        ]
+    });
+    match (args.csv, group.history.missing_to) {
+        (false, missing_to) => output.tell(&Movements {
+            movements: &group.history.movements,
+            missing_to,
+            rows: rows.collect(),
+        }),
+        (true, missing_to) => {
+            output.line(csv(COLUMNS, rows).trim_end())?;
+            missing_to.map_or(Ok(()), |height| Err(CliError::Failed(missing(height))))
+        }
+    }
+}
+
+fn missing(height: u64) -> String {
+    folkmoot_words::say!(words::here(), "history-missing", height = height)
+}
+
+impl Report for Movements<'_> {
+    fn words(&self) -> String {
+        let rows = self
+            .rows
+            .iter()
+            .map(|[when, who, why, came, went, balance, denom, _]| {
+                let moved = if came.is_empty() {
+                    format!("-{went} {denom} to")
+                } else {
+                    format!("+{came} {denom} from")
+                };
+                format!(
+                    "{when}  {moved} {who}\n  {why}; balance {}",
+                    if balance.is_empty() {
+                        "unknown"
+                    } else {
+                        balance
+                    }
+                )
+            });
+        let lines: Vec<String> = self
+            .missing_to
+            .map(|height| warn(&missing(height)))
+            .into_iter()
+            .chain(rows)
+            .collect();
+        if lines.is_empty() {
+            "No coins have come or gone.".to_owned()
+        } else {
+            lines.join("\n")
+        }
+    }
+}

@@ -1,0 +1,214 @@
+//! What a member, a secretary and a treasurer read on the command line.
+
+use super::program::{Net, Said, on_both_chains};
+
+on_both_chains! {
+    names_local_time_decimals_and_spreadsheets => club, 3;
+}
+
+#[track_caller]
+fn has(words: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(words.contains(part), "no {part:?} in\n{words}");
+    }
+}
+
+fn decide(net: &Net, who: usize, group: &str, number: &str, options: &[&str]) {
+    net.json(
+        who,
+        &[&["propose", group, "--title", "T"], options].concat(),
+    );
+    net.json(who, &["vote", group, number, "yes"]);
+    net.json(who, &["execute", group, number]);
+}
+
+fn club(net: Net) {
+    let (ann, list) = (net.address(1), net.folder.path().join("members.txt"));
+    let members = format!("\u{feff}Joe={}\r\nAnn={ann}\r\n", net.address(0));
+    std::fs::write(
+        &list,
+        members
+            .encode_utf16()
+            .flat_map(u16::to_le_bytes)
+            .collect::<Vec<u8>>(),
+    )
+    .unwrap();
+    has(
+        &net.error(
+            0,
+            &[
+                "group",
+                "create",
+                "--name",
+                "Readers",
+                "--members-file",
+                "members.txt",
+            ],
+        ),
+        &["UTF-16"],
+    );
+    std::fs::write(&list, members).unwrap();
+    let group = net.found("Readers", &[], &["--members-file", "members.txt"]);
+    let local = |arguments: &[&str]| {
+        Said::of(
+            &net.command(0)
+                .env("TZ", "JST-9")
+                .env("FOLKMOOT_DENOMINATIONS", "ustake:2:EUR")
+                .args(arguments)
+                .output()
+                .unwrap(),
+        )
+        .words()
+    };
+    net.json(0, &["treasury", "contribute", &group, "10000ustake"]);
+    net.json(
+        0,
+        &[
+            "propose",
+            &group,
+            "--title",
+            "Lamp",
+            "--spend",
+            &format!("{ann}:1250ustake"),
+        ],
+    );
+    net.json(0, &["vote", &group, "1", "yes"]);
+    has(
+        &local(&["inbox", "--as", &ann]),
+        &["Vote: #1 Lamp", "in Readers", " JST"],
+    );
+    has(
+        &local(&["inbox", "--as", &net.address(0)]),
+        &["Nothing waits"],
+    );
+    has(
+        &local(&["group", "show", &group, "--proposal", "1"]),
+        &[
+            "pay 12.50 EUR to “Ann”",
+            "seat 1 (Joe): yes",
+            "Not voted\n  seat 2 (Ann)",
+        ],
+    );
+    has(
+        &local(&["group", "show", &group, "--proposal", "1", "--csv"]),
+        &["1,\"Joe\",\"yes\",1,", "2,\"Ann\",\"\""],
+    );
+    net.json(1, &["vote", &group, "1", "yes"]);
+    net.json(1, &["execute", &group, "1"]);
+    has(
+        &local(&["treasury", "movements", &group, "--csv"]),
+        &[
+            "\"contribution received\",100.00,\"\",100.00",
+            "\"#1 Lamp\",\"\",12.50,87.50,\"EUR\"",
+        ],
+    );
+    let changed = local(&["charter", "change", &group, "--quorum", "60%", "--dry-run"]);
+    has(
+        &changed,
+        &["- It passes with", "Quorum: at least 60 % of all weight"],
+    );
+    assert_eq!(changed.matches("  + ").count(), 1, "{changed}");
+}
+
+#[test]
+fn a_mirror_shows_its_original_and_a_house_its_notices_concerns_and_vetoes() {
+    let net = Net::start();
+    let [cell, house] = [("Cell", 0), ("House", 1)]
+        .map(|(name, who)| net.found(name, &[format!("Ann={}", net.address(who))], &[]));
+    let spend = format!("{}:7ustake", net.address(2));
+    let joint = net.found(
+        "Joint",
+        &[
+            format!("Ann={}", net.address(0)),
+            format!("Cell=group:{cell}@3d"),
+        ],
+        &[],
+    );
+    net.json(0, &["join", &cell, &joint, "--lead-time", "3d"]);
+    net.json(0, &["vote", &cell, "1", "yes"]);
+    net.json(0, &["execute", &cell, "1"]);
+    net.json(
+        0,
+        &[
+            "propose",
+            &joint,
+            "--title",
+            "Bike",
+            "--text",
+            "For all of us",
+            "--spend",
+            &spend,
+        ],
+    );
+    net.json(0, &["execute", &joint, "1", "--fan-out"]);
+    has(
+        &net.words(0, &["group", "show", &cell, "--proposal", "2"]),
+        &["| For all of us", "“Joint”", "pay 7 ustake"],
+    );
+
+    decide(
+        &net,
+        0,
+        &cell,
+        "3",
+        &["--appoint-house", &format!("{house}@7d")],
+    );
+    decide(
+        &net,
+        1,
+        &house,
+        "1",
+        &["--become-house", &format!("{cell}@7d")],
+    );
+    let charter = net.json(
+        0,
+        &[
+            "charter",
+            "show",
+            "--preset",
+            "cell",
+            "--house",
+            &format!("{house}@7d"),
+        ],
+    );
+    std::fs::write(net.folder.path().join("charter.json"), charter.to_string()).unwrap();
+    decide(&net, 0, &cell, "4", &["--amend-charter", "charter.json"]);
+    net.json(0, &["propose", &cell, "--title", "T", "--spend", &spend]);
+    net.json(0, &["vote", &cell, "5", "yes"]);
+    net.json(0, &["execute", &cell, "5", "--refer"]);
+    let about = format!("{cell}:5");
+    net.json(
+        1,
+        &[
+            "concern",
+            "raise",
+            &house,
+            "--about",
+            &about,
+            "--text",
+            "Who is paid?",
+        ],
+    );
+    has(
+        &net.words(1, &["group", "show", &house]),
+        &[
+            "Notices\n  #5 T of group “Cell”",
+            "more blocks",
+            "concern of seat 1 (Ann): Who is paid?",
+        ],
+    );
+    decide(
+        &net,
+        1,
+        &house,
+        "2",
+        &["--veto", &about, "--ground", "breach-of-agreement"],
+    );
+    has(
+        &net.words(0, &["group", "show", &cell, "--proposal", "5"]),
+        &[
+            "Who is paid?",
+            "proposal #2, executed: it breaks an agreement",
+        ],
+    );
+}

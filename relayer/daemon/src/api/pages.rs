@@ -1,0 +1,237 @@
+//! The relayer as its own pages use it: the same endpoints as everybody's, without a connection.
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use axum::Router;
+use axum::body::{Body, to_bytes};
+use axum::http::{Method, Request, StatusCode};
+use cosmos_sdk_proto::Any;
+use folkmoot_chain::{Announce, Job, Ticket, TxHash, WriteError, Writer, execute};
+use folkmoot_founding::{CodeInfo, Founding};
+use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_pages::{Call, Intake, Refusal};
+use folkmoot_rules::SeatId;
+use folkmoot_store::StoreError;
+use hyper::service::Service;
+use hyper_util::service::TowerToHyperService;
+use serde_json::{Value, json};
+
+use super::door::Client;
+use super::{Problem, Shared, promise, transactions};
+use crate::duty::{CARRY_ORDERS, Context};
+use crate::relay::Bell;
+
+/// All foundings together have the daily budget of one group, under this name.
+const FOUNDINGS: &str = "foundings";
+
+/// No group is founded while the relayer works for so many: each has a daily budget of its own.
+const MAX_GROUPS: usize = 200;
+
+/// What pages are given.
+pub(crate) struct Counter {
+    shared: Shared,
+    endpoints: TowerToHyperService<Router>,
+    bell: Bell,
+    /// Of the groups that are founded.
+    code_id: Option<u64>,
+}
+
+impl Counter {
+    pub(crate) fn new(shared: Shared, bell: Bell, code_id: Option<u64>) -> Self {
+        Self {
+            endpoints: TowerToHyperService::new(super::endpoints().with_state(shared.clone())),
+            shared,
+            bell,
+            code_id,
+        }
+    }
+
+    /// Sends messages within a group's budget. Gives the height of their block.
+    async fn write(
+        &self,
+        writer: &Writer,
+        group: &str,
+        messages: Vec<Any>,
+    ) -> Result<u64, Problem> {
+        let context = &self.shared.context;
+        promise::check_payer(
+            &self.shared,
+            group,
+            CARRY_ORDERS,
+            context.pulse.chain_time(),
+        )
+        .await?;
+        let bill = Bill {
+            context: context.clone(),
+            group: group.to_owned(),
+        };
+        Ok(writer
+            .write(Job::of(messages).announced_to(Arc::new(bill)))
+            .await
+            .map_err(unwritten)?
+            .height)
+    }
+
+    fn writer(&self, group: &str) -> Result<Writer, Problem> {
+        let writer = self.shared.context.any_writer(group);
+        writer.map_err(|error| {
+            Problem::new(
+                StatusCode::SERVICE_UNAVAILABLE,
+                "no-carrier",
+                "Nothing is carried for it here",
+                error.to_string(),
+            )
+        })
+    }
+}
+
+impl From<Problem> for Refusal {
+    fn from(problem: Problem) -> Self {
+        Self::of_problem(&json!(problem))
+    }
+}
+
+#[async_trait]
+impl Intake for Counter {
+    async fn ask(&self, path: &str, body: Option<Value>) -> Result<Value, Refusal> {
+        let request = Request::builder()
+            .method(if body.is_some() {
+                Method::POST
+            } else {
+                Method::GET
+            })
+            .uri(format!("/api/v1/{path}"))
+            // the request for the page has been counted
+            .extension(Client::default())
+            .body(body.map_or_else(Body::empty, |body| body.to_string().into()))
+            .map_err(|error| Problem::malformed(error.to_string()))?;
+        let Ok(response) = self.endpoints.call(request).await;
+        let is_good = response.status().is_success();
+        let answer = to_bytes(response.into_body(), usize::MAX)
+            .await
+            .unwrap_or_default();
+        let answer = serde_json::from_slice(&answer).unwrap_or_default();
+        if is_good {
+            Ok(answer)
+        } else {
+            Err(Refusal::of_problem(&answer))
+        }
+    }
+
+    async fn call(&self, group: &str, seat: SeatId, message: &ExecuteMsg) -> Result<u64, Refusal> {
+        self.shared.door.count_for_seat(group, seat)?;
+        let writer = self.writer(group)?;
+        let call = execute(writer.address(), group, message, Vec::new()).map_err(Problem::from)?;
+        Ok(self.write(&writer, group, vec![call]).await?)
+    }
+
+    async fn draft(&self, call: Call<'_>) -> Result<Value, Refusal> {
+        self.shared.door.count_transaction(call.from)?;
+        Ok(transactions::draft(&self.shared.context, call).await?)
+    }
+
+    async fn send(&self, call: Call<'_>, answer: &Value) -> Result<(u64, String), Refusal> {
+        self.shared.door.count_transaction(call.from)?;
+        Ok(transactions::send(&self.shared.context, call, answer).await?)
+    }
+
+    async fn founder(&self) -> Result<(String, CodeInfo), Refusal> {
+        self.shared.door.count_founding()?;
+        let groups = self.shared.context.accounts.operated().len();
+        if groups >= MAX_GROUPS {
+            let why = format!(
+                "this relayer works for {groups} groups, and founds none beyond {MAX_GROUPS}"
+            );
+            return Err(transactions::refused(&why).into());
+        }
+        let id = self.code_id.unwrap_or_default();
+        let code = self
+            .shared
+            .context
+            .client
+            .code_info(id)
+            .await
+            .map_err(Problem::from)?;
+        let code = code.ok_or_else(|| {
+            transactions::refused(&format!(
+                "this relayer's code_id is {id}, and there is no such code"
+            ))
+        })?;
+        Ok((self.writer(FOUNDINGS)?.address().to_owned(), code))
+    }
+
+    async fn found(&self, founding: &Founding) -> Result<(), Refusal> {
+        let (context, writer) = (&self.shared.context, self.writer(FOUNDINGS)?);
+        let planned = founding
+            .address()
+            .and_then(|address| Ok((address, founding.batches(None)?)));
+        let (address, batches) =
+            planned.map_err(|error| transactions::refused(&error.to_string()))?;
+        if context
+            .client
+            .contract_info(&address)
+            .await
+            .map_err(Problem::from)?
+            .is_none()
+        {
+            self.write(
+                &writer,
+                FOUNDINGS,
+                batches
+                    .into_iter()
+                    .flat_map(|batch| batch.messages)
+                    .collect(),
+            )
+            .await?;
+        }
+        Ok(self
+            .bell
+            .host(context, &address)
+            .await
+            .map_err(|_| Problem::starting())?)
+    }
+
+    fn now(&self) -> u64 {
+        self.shared.context.clock.now()
+    }
+}
+
+fn unwritten(error: WriteError) -> Problem {
+    match error.refusal() {
+        Some(refusal) => transactions::refused(&refusal.log),
+        None => Problem::new(
+            StatusCode::SERVICE_UNAVAILABLE,
+            "not-sent",
+            "It could not be sent",
+            error.to_string(),
+        ),
+    }
+}
+
+/// Counts a transaction against what a group may spend on orders.
+struct Bill {
+    context: Context,
+    group: String,
+}
+
+#[async_trait]
+impl Announce for Bill {
+    async fn signed(&self, ticket: &Ticket) -> Result<(), String> {
+        let noting = async {
+            let mut store = self.context.store.begin().await?;
+            let allowed = self
+                .context
+                .account_for(store.as_mut(), &self.group, CARRY_ORDERS, ticket)
+                .await?;
+            store.save().await.map(|()| allowed)
+        };
+        noting
+            .await
+            .map_err(|error: StoreError| error.to_string())?
+    }
+
+    async fn included(&self, hash: TxHash) {
+        self.context.paid(&hash.to_string()).await;
+    }
+}

@@ -1,0 +1,180 @@
+//! A member's own transaction, signed as amino JSON: what every Cosmos wallet and a Ledger can show.
+
+use std::time::Duration;
+
+use axum::http::StatusCode;
+use cosmwasm_std::{Binary, Coin, Uint64};
+use folkmoot_chain::{Account, ChainError, Draft, Node, TxHash, execute};
+use folkmoot_pages::Call;
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::Problem;
+use crate::duty::Context;
+
+/// Gas for what a simulation took, in per cent.
+const GAS_PERCENT: u64 = 150;
+/// How long it is looked for. The door gives up later, and would say that nothing was sent.
+const PATIENCE: Duration = Duration::from_secs(20);
+
+/// What `signAmino` answers. A wallet may have changed fee and memo.
+#[derive(Deserialize)]
+struct Answer {
+    signed: Document,
+    signature: Signature,
+}
+
+#[derive(Deserialize)]
+struct Document {
+    fee: Fee,
+    memo: String,
+    sequence: Uint64,
+}
+
+#[derive(Deserialize)]
+struct Fee {
+    amount: Vec<Coin>,
+    gas: Uint64,
+}
+
+#[derive(Deserialize)]
+struct Signature {
+    pub_key: Key,
+    signature: Binary,
+}
+
+#[derive(Deserialize)]
+struct Key {
+    value: Binary,
+}
+
+pub(super) fn refused(detail: &str) -> Problem {
+    Problem::new(
+        StatusCode::CONFLICT,
+        "refused",
+        "The chain refuses it",
+        detail,
+    )
+}
+
+fn told(error: ChainError) -> Problem {
+    error
+        .refusal()
+        .map(|refusal| refused(&refusal.log))
+        .unwrap_or_else(|| error.into())
+}
+
+fn drafted(
+    context: &Context,
+    call: Call<'_>,
+    Document {
+        fee,
+        memo,
+        sequence,
+    }: Document,
+) -> Result<Draft, ChainError> {
+    let coins = |coins: &[Coin]| {
+        let one = |coin: &Coin| cosmos_sdk_proto::cosmos::base::v1beta1::Coin {
+            denom: coin.denom.clone(),
+            amount: coin.amount.to_string(),
+        };
+        coins.iter().map(one).collect()
+    };
+    Ok(Draft {
+        messages: vec![execute(
+            call.sender,
+            call.group,
+            call.message,
+            coins(call.funds),
+        )?],
+        memo,
+        timeout_height: 0,
+        gas_limit: fee.gas.u64(),
+        fee: coins(&fee.amount),
+        granter: None,
+        chain_id: context.client.chain_id().to_owned(),
+        // the number is signed, and not sent
+        account: Account {
+            number: 0,
+            sequence: sequence.u64(),
+        },
+    })
+}
+
+/// What the wallet is to sign.
+pub(super) async fn draft(context: &Context, call: Call<'_>) -> Result<Value, Problem> {
+    let account = context.client.account(call.sender).await?;
+    let Account { number, sequence } =
+        account.ok_or_else(|| refused(&format!("{} has never had any coins", call.sender)))?;
+    let trial = Document {
+        fee: Fee {
+            amount: Vec::new(),
+            gas: Uint64::zero(),
+        },
+        memo: String::new(),
+        sequence: sequence.into(),
+    };
+    let simulated = context
+        .client
+        .simulate(drafted(context, call, trial)?.by_amino(None, Vec::new()))
+        .await
+        .map_err(told)?;
+    let gas = simulated.gas.saturating_mul(GAS_PERCENT) / 100;
+    let price = context
+        .accounts
+        .prices()
+        .current()
+        .map_err(|too_dear| refused(&too_dear.to_string()))?;
+    let fee = Vec::from_iter(
+        Some(price.fee(gas))
+            .filter(|fee| *fee > 0)
+            .map(|fee| Coin::new(fee, price.denom())),
+    );
+    let value = json!({ "sender": call.sender, "contract": call.group, "msg": call.message, "funds": call.funds });
+    Ok(json!({
+        "chain_id": context.client.chain_id(), "account_number": number.to_string(), "sequence": sequence.to_string(),
+        "fee": { "amount": fee, "gas": gas.to_string() }, "memo": "",
+        "msgs": [{ "type": "wasm/MsgExecuteContract", "value": value }],
+    }))
+}
+
+/// Sends what it answered, unless that was done before. Gives height and hash.
+pub(super) async fn send(
+    context: &Context,
+    call: Call<'_>,
+    answer: &Value,
+) -> Result<(u64, String), Problem> {
+    let Answer { signed, signature } = Answer::deserialize(answer)
+        .map_err(|error| Problem::malformed(format!("the wallet's answer: {error}")))?;
+    let bytes = drafted(context, call, signed)?.by_amino(
+        signature.pub_key.value.to_array().ok(),
+        signature.signature.into(),
+    );
+    let hash = TxHash::of(&bytes);
+    let sending = async {
+        let mut refusal = context
+            .client
+            .broadcast(bytes)
+            .await
+            .err()
+            .filter(|error| !error.is_retry());
+        loop {
+            match (context.client.transaction(hash).await, refusal.take()) {
+                (Ok(Some(found)), _) if found.code == 0 => {
+                    return Ok((found.height, hash.to_string()));
+                }
+                (Ok(Some(failed)), _) => return Err(refused(&failed.log)),
+                (_, Some(refusal)) => return Err(told(refusal)),
+                _ => tokio::time::sleep(Duration::from_secs(1)).await,
+            }
+        }
+    };
+    tokio::time::timeout(PATIENCE, sending).await.map_err(|_| {
+        Problem::new(
+            StatusCode::SERVICE_UNAVAILABLE,
+            "under-way",
+            "It is in no block yet",
+            format!("transaction {hash}"),
+        )
+    })?
+}

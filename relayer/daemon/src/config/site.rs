@@ -1,0 +1,85 @@
+//! What is said about pages.
+
+use folkmoot_pages::{ANYBODY, Mail, MailError};
+use folkmoot_words::{Denomination, DenominationError};
+
+use super::check::wrong;
+use super::{ConfigError, UncheckedConfig};
+
+/// A relayer's pages.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Site {
+    /// How amounts are written.
+    pub denominations: Vec<Denomination>,
+    /// The code that groups are founded with. The carrier works for all that it has founded.
+    pub code_id: Option<u64>,
+    /// Wallets that may found groups, or [`ANYBODY`].
+    pub founders: Vec<String>,
+    /// Who sends mail.
+    pub mail: Option<Mail>,
+}
+
+impl Site {
+    /// None where there are no pages.
+    pub(super) fn of(config: &UncheckedConfig) -> Result<Option<Self>, ConfigError> {
+        let denominations = config
+            .denominations
+            .iter()
+            .flatten()
+            .enumerate()
+            .map(|(nth, text)| {
+                text.parse().map_err(|expected: DenominationError| {
+                    wrong(format!("denominations[{nth}]"), text, expected.to_string())
+                })
+            });
+        let founders =
+            config.founders.iter().enumerate().map(
+                |(nth, text)| match folkmoot_wallets::wallet_of(text) {
+                    Err(_) if text != ANYBODY => Err(wrong(
+                        format!("founders[{nth}]"),
+                        text,
+                        format!("a wallet, or {ANYBODY}"),
+                    )),
+                    _ => Ok(text.to_ascii_lowercase()),
+                },
+            );
+        for (key, is_missing) in [
+            ("code_id", config.code_id.is_none()),
+            ("carrier", config.carrier.is_none()),
+        ] {
+            if is_missing && !config.founders.is_empty() {
+                return Err(wrong(
+                    key,
+                    "missing",
+                    "it where there are founders: the carrier founds groups of that code",
+                ));
+            }
+        }
+        if let Some(url) = config
+            .public_url
+            .as_ref()
+            .filter(|url| config.pages && url.trim_end_matches('/').matches('/').count() > 2)
+        {
+            return Err(wrong(
+                "public_url",
+                url,
+                "a host without a path where there are pages",
+            ));
+        }
+        let from = config.mail_from.as_deref().unwrap_or("missing");
+        let mail = config.mail_server.as_ref().map(|url| {
+            Mail::new(url, from).map_err(|expected| match expected {
+                // it holds a password
+                MailError::Server => wrong("mail_server", "unreadable", expected.to_string()),
+                MailError::Sender => wrong("mail_from", from, expected.to_string()),
+            })
+        });
+        let site = Self {
+            denominations: denominations.collect::<Result<_, _>>()?,
+            code_id: config.code_id,
+            founders: founders.collect::<Result<_, _>>()?,
+            mail: mail.transpose()?,
+        };
+        Ok(config.pages.then_some(site))
+    }
+}

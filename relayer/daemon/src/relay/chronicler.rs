@@ -1,0 +1,100 @@
+//! Keeps the journal up with what the relayer has read. No duty ever waits for it.
+
+use std::convert::Infallible;
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+
+use folkmoot_chain::clock::Backoff;
+use folkmoot_journal::{Follower, JournalError, Model, SqliteStore};
+use tokio::sync::{Mutex, watch};
+use tokio_util::sync::CancellationToken;
+use tracing::warn;
+
+use crate::config::Config;
+use crate::duty::Context;
+
+/// From one look at the relayer's height to the next; it costs no request.
+const LOOK: Duration = Duration::from_millis(100);
+/// Seconds after which it catches up though no block has come: another process may have appended something.
+const ANYWAY: u64 = 10;
+/// The first and the longest wait while node or journal are gone.
+const WAITS: (Duration, Duration) = (Duration::from_millis(500), Duration::from_secs(30));
+
+/// Cloning it shares it.
+#[derive(Clone)]
+pub(crate) struct Chronicler {
+    context: Context,
+    path: PathBuf,
+    at_once: usize,
+    /// Opened at the first round: a long journal takes its time.
+    follower: Arc<Mutex<Option<Follower>>>,
+    model: watch::Sender<Arc<Model>>,
+}
+
+impl Chronicler {
+    pub(super) fn new(config: &Config, context: Context) -> Self {
+        Self {
+            context,
+            path: config.journal(),
+            at_once: config.journal_reads(),
+            follower: Arc::default(),
+            model: watch::Sender::default(),
+        }
+    }
+
+    /// Always the latest.
+    pub(crate) fn model(&self) -> watch::Receiver<Arc<Model>> {
+        self.model.subscribe()
+    }
+
+    /// Reads what is new, and shows as much as could be read.
+    pub(crate) async fn catch_up(&self) -> Result<(), JournalError> {
+        let mut kept = self.follower.lock().await;
+        let follower = match &mut *kept {
+            Some(follower) => follower,
+            None => {
+                let store = Arc::new(SqliteStore::open(&self.path).await?);
+                let follower = kept.insert(
+                    Follower::open(store, self.context.client.clone(), self.at_once).await?,
+                );
+                self.model.send_replace(Arc::new(follower.model()));
+                follower
+            }
+        };
+        let caught_up = follower.catch_up(&self.context.pulse.now().followed).await;
+        let model = follower.model();
+        self.context
+            .metrics
+            .journal_height
+            .set(model.now.height.0.cast_signed());
+        self.model.send_replace(Arc::new(model));
+        caught_up
+    }
+
+    /// Catches up whenever the relayer has read a block, until it is told to stop.
+    pub(super) async fn watch(self, stop: CancellationToken) -> Result<(), Infallible> {
+        let Context { clock, pulse, .. } = &self.context;
+        let watching = async {
+            let (mut waits, mut seen) = (Backoff::new(WAITS.0, WAITS.1), None);
+            loop {
+                let now = Some((
+                    pulse.moment().next_height,
+                    pulse.groups(),
+                    clock.now() / ANYWAY,
+                ));
+                if now == seen {
+                    clock.sleep(LOOK).await;
+                } else if let Err(error) = self.catch_up().await {
+                    warn!(%error, "the journal is behind, and so are the pages");
+                    clock.sleep(waits.step()).await;
+                } else {
+                    waits.reset();
+                    seen = now;
+                }
+            }
+        };
+        stop.run_until_cancelled(watching).await;
+        Ok(())
+    }
+}

@@ -1,0 +1,183 @@
+//! A browser without JavaScript, and a server that takes mail.
+
+use std::collections::BTreeMap;
+use std::io::{BufRead, BufReader, Write};
+use std::net::TcpListener;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, mpsc};
+
+use folkmoot_daemon::relay::Relay;
+use folkmoot_rules::wallet_formats::eip191_digest;
+use reqwest::redirect::Policy;
+
+use super::people::ethereum;
+
+pub struct Browser {
+    http: reqwest::Client,
+    origin: String,
+    name: &'static str,
+    pub cookies: BTreeMap<String, String>,
+    pub path: String,
+    pub status: u16,
+    pub html: String,
+}
+
+impl Browser {
+    /// With the Ethereum wallet of a name chosen.
+    pub async fn of(relay: &Relay, name: &'static str) -> Self {
+        let http = reqwest::Client::builder()
+            .redirect(Policy::none())
+            .build()
+            .unwrap();
+        let mut browser = Self {
+            http,
+            origin: relay.api_url(),
+            name,
+            cookies: BTreeMap::new(),
+            path: String::new(),
+            status: 0,
+            html: String::new(),
+        };
+        browser
+            .open("/wallet")
+            .await
+            .send("wallet", &[("wallet", &ethereum(name).address())])
+            .await;
+        browser
+    }
+
+    pub async fn open(&mut self, path: &str) -> &mut Self {
+        path.clone_into(&mut self.path);
+        self.follow(self.http.get(format!("{}{path}", self.origin)))
+            .await
+    }
+
+    /// Sends a form of the page that it is on.
+    pub async fn send(&mut self, form: &str, fields: &[(&str, &str)]) -> &mut Self {
+        let fields = [
+            &[("form", form), ("csrf", &self.cookies["folkmoot-csrf"])],
+            fields,
+        ]
+        .concat();
+        self.follow(
+            self.http
+                .post(format!("{}{}", self.origin, self.path))
+                .form(&fields),
+        )
+        .await
+    }
+
+    async fn follow(&mut self, mut request: reqwest::RequestBuilder) -> &mut Self {
+        loop {
+            let cookies: String = self
+                .cookies
+                .iter()
+                .map(|(name, value)| format!("{name}={value}; "))
+                .collect();
+            let answer = request.header("cookie", cookies).send().await.unwrap();
+            for cookie in answer.headers().get_all("set-cookie") {
+                let (name, value) = between(cookie.to_str().unwrap(), "", ";")
+                    .split_once('=')
+                    .unwrap();
+                self.cookies.insert(name.to_owned(), value.to_owned());
+            }
+            let Some(next) = answer.headers().get("location") else {
+                self.status = answer.status().as_u16();
+                self.html = answer.text().await.unwrap();
+                return self;
+            };
+            next.to_str().unwrap().clone_into(&mut self.path);
+            request = self.http.get(format!("{}{}", self.origin, self.path));
+        }
+    }
+
+    /// Somebody's signature of the text that the page shows.
+    pub fn signature_of(&self, name: &str) -> String {
+        let shown = between(&self.html, "<pre lang=\"en\">", "</pre>").to_owned();
+        let text = "\"'<>&".chars().fold(shown, |text, sign| {
+            text.replace(&format!("&#{};", sign as u32), &sign.to_string())
+        });
+        hex::encode(ethereum(name).sign_digest(&eip191_digest(&text)).unwrap())
+    }
+
+    pub async fn sign(&mut self) -> &mut Self {
+        let signature = self.signature_of(self.name);
+        self.send("sign", &[("signature", &signature)]).await
+    }
+
+    pub async fn sign_in(&mut self, path: &str) -> &mut Self {
+        self.open(path)
+            .await
+            .send("sign-in", &[])
+            .await
+            .sign()
+            .await
+    }
+
+    #[track_caller]
+    pub fn says(&mut self, status: u16, text: &str) -> &mut Self {
+        assert!(
+            self.status == status && self.html.contains(text),
+            "{} {}: {}",
+            self.status,
+            self.path,
+            self.html.split("<main").last().unwrap()
+        );
+        self
+    }
+}
+
+#[track_caller]
+pub fn between<'a>(text: &'a str, start: &str, end: &str) -> &'a str {
+    text.split_once(start)
+        .and_then(|(_, rest)| rest.split_once(end))
+        .unwrap_or_else(|| panic!("no {start} in {text}"))
+        .0
+}
+
+/// Speaks SMTP, and keeps what it is given.
+pub struct Mailbox {
+    pub url: String,
+    pub is_down: Arc<AtomicBool>,
+    mails: mpsc::Receiver<String>,
+}
+
+impl Mailbox {
+    pub fn open() -> Self {
+        let (listener, (taken, mails)) =
+            (TcpListener::bind("127.0.0.1:0").unwrap(), mpsc::channel());
+        let mailbox = Self {
+            url: format!("smtp://{}", listener.local_addr().unwrap()),
+            is_down: Arc::default(),
+            mails,
+        };
+        let is_down = Arc::clone(&mailbox.is_down);
+        std::thread::spawn(move || {
+            for stream in listener
+                .incoming()
+                .flatten()
+                .filter(|_| !is_down.load(Ordering::SeqCst))
+            {
+                let say =
+                    |code: u16| drop((&stream).write_all(format!("{code} here\r\n").as_bytes()));
+                let mut lines = BufReader::new(&stream).lines().map_while(Result::ok);
+                say(220);
+                while let Some(line) = lines.next() {
+                    if line == "DATA" {
+                        say(354);
+                        let mail: Vec<String> =
+                            lines.by_ref().take_while(|line| line != ".").collect();
+                        taken.send(mail.join("\n").replace("=\n", "")).unwrap();
+                    }
+                    say(250);
+                }
+            }
+        });
+        mailbox
+    }
+
+    /// What has come since the last look.
+    pub fn new_mail(&self) -> Vec<String> {
+        self.mails.try_iter().collect()
+    }
+}

@@ -1,0 +1,507 @@
+//! The pages without JavaScript, and under attack. `tests/browser` has them in a real browser.
+
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+use folkmoot_daemon::config::{Config, Site};
+use folkmoot_daemon::relay::Relay;
+use folkmoot_group::msg::SeatSpec;
+use folkmoot_group::wallet::{Holder, Wallet};
+use folkmoot_pages::Mail;
+use folkmoot_rules::{Choice, ProposalId};
+
+use super::browser::{Browser, Mailbox, between};
+use super::people::{charter, ethereum, member, signer, spend};
+use super::world::{DAY, World};
+
+struct Club {
+    world: World,
+    relay: Relay,
+    group: String,
+    config: Config,
+    mailbox: Mailbox,
+}
+
+impl Club {
+    /// Ann with an account, Eve and Fay with wallets, and a board of which Bea and Ben must sign; a payment is proposed.
+    async fn open() -> Self {
+        let (world, mailbox) = (
+            World::with(&["founder", "carrier", "club's relayer", "Ann"]).await,
+            Mailbox::open(),
+        );
+        let wallets = ["Bea", "Ben"]
+            .map(|name| Wallet::Ethereum(ethereum(name).address()))
+            .into();
+        let board = SeatSpec {
+            holder: Holder::Keys {
+                wallets,
+                signatures: 2,
+            },
+            ..signer("=1+1")
+        };
+        let group = world
+            .found(
+                "club",
+                charter(3),
+                vec![member("Ann"), signer("Eve"), signer("Fay"), board],
+            )
+            .await;
+        world.give(&group, 10_000).await;
+        world
+            .propose(
+                "Ann",
+                &group,
+                "<b>Tent</b>; \"big\", & dry",
+                vec![spend(&world.address("Ann"), 1_250)],
+            )
+            .await;
+        let site = Site {
+            denominations: vec!["ustake:2:EUR".parse().unwrap()],
+            code_id: Some(1),
+            founders: vec![ethereum("Eve").address()],
+            mail: Some(Mail::new(&mailbox.url, "club@example.org").unwrap()),
+        };
+        let config = Config {
+            pages: Some(site),
+            ..world.config("relay.db")
+        };
+        let relay = world.relay_by(&config, &[("club", &group)]).await;
+        let club = Self {
+            world,
+            relay,
+            group,
+            config,
+            mailbox,
+        };
+        club.settles().await;
+        club
+    }
+
+    async fn settles(&self) {
+        self.relay.settle().await.unwrap();
+        self.relay.refresh_pages().await.unwrap();
+    }
+
+    /// Does something while the relayer works on, whose clock stands still.
+    async fn meanwhile<T>(&self, work: impl Future<Output = T>) -> T {
+        let (done, mut is_done) = tokio::sync::oneshot::channel();
+        let working = async {
+            while is_done.try_recv().is_err() {
+                self.settles().await;
+            }
+            self.settles().await;
+        };
+        tokio::join!(async { (work.await, done.send(())) }, working)
+            .0
+            .0
+    }
+
+    fn at(&self, page: &str) -> String {
+        format!("/groups/{}/{page}", self.group)
+    }
+
+    async fn mail(&self) -> Vec<String> {
+        self.settles().await;
+        self.relay.pages().unwrap().send_mail().await;
+        self.mailbox.new_mail()
+    }
+}
+
+#[tokio::test]
+async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other() {
+    let club = Club::open().await;
+    let mut bea = Browser::of(&club.relay, "Bea").await;
+    bea.says(200, "#1 &#60;b&#62;Tent")
+        .open(&club.at("proposals/1"))
+        .await;
+    bea.says(200, "pay 12.50 EUR to “Ann”")
+        .says(200, "87.50 EUR would be left")
+        .says(200, "the yes of 2 more seats");
+    bea.send("vote1", &[("choice", "yes"), ("reason", "dry\u{202e}")])
+        .await
+        .says(422, "Character 4");
+    bea.send(
+        "vote1",
+        &[("choice", "yes"), ("reason", "It rains\r\na lot")],
+    )
+    .await;
+    let (paper, own, foreign) = (
+        bea.path.clone(),
+        bea.signature_of("Bea"),
+        bea.signature_of("Eve"),
+    );
+    bea.send("sign", &[("signature", &foreign)])
+        .await
+        .says(403, "sign again");
+    bea.sign().await.says(200, "1 so far, 1 to go");
+    bea.send("sign", &[("signature", &own)])
+        .await
+        .says(403, "1 so far");
+    let mut ben = Browser::of(&club.relay, "Ben").await;
+    ben.open(&paper)
+        .await
+        .says(200, "prepared in another browser");
+    club.meanwhile(ben.sign()).await;
+    bea.open(&paper)
+        .await
+        .says(200, "Your vote was counted in block");
+    bea.open("/").await.says(200, "Nothing waits for you");
+    bea.open(&club.at("proposals/1?table=ballots&format=csv"))
+        .await
+        .says(200, "\"'=1+1 (4)\",\"yes\",1,\"It rains\na lot\"");
+    bea.open(&club.at("proposals/1?table=silent&format=json"))
+        .await
+        .says(
+            200,
+            r#"[{"member":"Ann (1)"},{"member":"Eve (2)"},{"member":"Fay (3)"}]"#,
+        );
+
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.open(&club.at("proposals/1"))
+        .await
+        .send("vote1", &[("choice", "no"), ("reason", "Too dear")])
+        .await;
+    let mut fay = Browser::of(&club.relay, "Fay").await;
+    fay.open(&club.at("proposals/1")).await;
+    club.world.advance(3 * DAY).await;
+    club.settles().await;
+    fay.send("vote1", &[("choice", "no"), ("reason", "Too big")])
+        .await
+        .says(409, "closed in the meantime")
+        .says(409, "Too big");
+    eve.sign()
+        .await
+        .says(409, "closed in the meantime")
+        .says(409, "Too dear");
+}
+
+#[tokio::test]
+async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
+    let club = Club::open().await;
+    let (talk, mut eve, mut thief) = (
+        club.at("talk"),
+        Browser::of(&club.relay, "Eve").await,
+        Browser::of(&club.relay, "Eve").await,
+    );
+    eve.open(&talk)
+        .await
+        .send("sign-in", &[])
+        .await
+        .says(200, "wants you to sign in with your Ethereum account");
+    let (paper, signature) = (eve.path.clone(), eve.signature_of("Eve"));
+    let signed = [("signature", signature.as_str())];
+    thief
+        .open(&paper)
+        .await
+        .send("sign", &signed)
+        .await
+        .says(404, "expired");
+    eve.send("sign", &signed).await.says(200, "Sharing rounds");
+    eve.open(&paper)
+        .await
+        .send("sign", &signed)
+        .await
+        .says(404, "expired");
+    thief
+        .open(&talk)
+        .await
+        .send("sign-in", &[])
+        .await
+        .send("sign", &signed)
+        .await
+        .says(403, "sign again");
+
+    // a stranger's own session, under a member's name
+    let mut stranger = Browser::of(&club.relay, "Mallory").await;
+    stranger
+        .sign_in(&talk)
+        .await
+        .says(403, "no seat in this group");
+    for session in [stranger.cookies["folkmoot-session"].clone(), "0".repeat(32)] {
+        thief.cookies.insert("folkmoot-session".to_owned(), session);
+        thief
+            .open(&talk)
+            .await
+            .send("round", &[("question", "Who?")])
+            .await
+            .says(403, "not signed in");
+    }
+    eve.open(&talk)
+        .await
+        .send("round", &[("question", "Who?"), ("csrf", "guessed")])
+        .await
+        .says(403, "did not come from this site");
+    eve.send("round", &[("question", &"x".repeat(100_000))])
+        .await
+        .says(413, "shorten it");
+    eve.open("/preferences?back=//example.org")
+        .await
+        .send("preferences", &[("language", "es"), ("zone", "UTC")])
+        .await
+        .says(200, "Inicio");
+    club.world.clock.advance(Duration::from_secs(3_600));
+    eve.open(&talk).await.says(200, "Inicia sesión");
+}
+
+#[tokio::test]
+async fn each_speaks_once_and_only_authors_delete_their_words_which_leave_the_disk() {
+    const WORDS: &str = "I was afraid all winter";
+    let club = Club::open().await;
+    let (mut eve, mut fay) = (
+        Browser::of(&club.relay, "Eve").await,
+        Browser::of(&club.relay, "Fay").await,
+    );
+    eve.sign_in(&club.at("talk"))
+        .await
+        .send("round", &[("question", "How are you?")])
+        .await;
+    eve.send("post", &[("words", WORDS)])
+        .await
+        .says(200, WORDS)
+        .send("post", &[("words", "Also")])
+        .await
+        .says(409, "spoken");
+    eve.open(&club.at("propose/statement"))
+        .await
+        .send("review", &[("title", "An idea"), ("button", "draft")])
+        .await
+        .says(200, "Edit and open it");
+    assert!(!fay.open(&club.at("talk/1")).await.html.contains("afraid"));
+    fay.sign_in(&club.at("talk/1"))
+        .await
+        .says(200, WORDS)
+        .send("delete2", &[])
+        .await
+        .says(403, "Only its author");
+    assert!(
+        !fay.open(&eve.path)
+            .await
+            .says(200, "An idea")
+            .html
+            .contains("Edit and open it")
+    );
+    fay.send("delete3", &[]).await.says(403, "Only its author");
+
+    let is_on_disk = || {
+        let mut files = std::fs::read_dir(club.world.folder.path())
+            .unwrap()
+            .flatten()
+            .filter_map(|file| std::fs::read(file.path()).ok());
+        files.any(|bytes| String::from_utf8_lossy(&bytes).contains(WORDS))
+    };
+    eve.open("/my-words?format=json").await.says(200, WORDS);
+    assert!(is_on_disk());
+    eve.open(&club.at("talk/1"))
+        .await
+        .send("delete2", &[])
+        .await
+        .says(200, "Deleted by its author");
+    assert!(!is_on_disk());
+    eve.send("post", &[("words", "Again")])
+        .await
+        .says(409, "spoken");
+}
+
+#[tokio::test]
+async fn a_group_is_founded_once_by_who_may_and_served_after_a_lost_disk() {
+    let mut club = Club::open().await;
+    Browser::of(&club.relay, "Fay")
+        .await
+        .sign_in("/found/group")
+        .await
+        .says(403, "not open to you");
+    let (mut eve, wallet) = (
+        Browser::of(&club.relay, "Eve").await,
+        ethereum("Eve").address(),
+    );
+    let pasted =
+        format!("Eve\t{wallet}\r\nJo\t0x7225d4d2712858B8730850318afb2b78a1c97a99\nEva; {wallet}");
+    let answers = |members| {
+        [
+            ("name", "Elm House"),
+            ("preset", "housing-cooperative"),
+            ("quorum", "60"),
+            ("members", members),
+        ]
+    };
+    eve.sign_in("/found/group")
+        .await
+        .send("plan", &answers(&pasted))
+        .await;
+    eve.says(422, "Row 2, “Jo")
+        .says(422, "checksum")
+        .says(422, "The same wallet is in row 1");
+    let answers = answers(pasted.lines().next().unwrap());
+    eve.send("plan", &answers)
+        .await
+        .says(200, "at least 60 % of all weight")
+        .says(200, "pays the fees");
+    assert_eq!(club.world.transactions("carrier").await, 0);
+    let confirmed = [&answers[..], &[("button", "found")]].concat();
+    for _ in 0..2 {
+        club.meanwhile(eve.open("/found/group").await.send("plan", &confirmed))
+            .await
+            .says(200, "Invitations");
+    }
+    assert_eq!(club.world.transactions("carrier").await, 1);
+
+    club.config.database.set_file_name("new disk.db");
+    club.relay = club.world.relay_by(&club.config, &[]).await;
+    let is_served = async || {
+        Browser::of(&club.relay, "Eve")
+            .await
+            .html
+            .contains("Elm House")
+    };
+    club.world.until("it is served again", is_served).await;
+}
+
+#[tokio::test]
+async fn mail_goes_once_to_who_has_confirmed_and_reminds_only_who_has_not_voted() {
+    let club = Club::open().await;
+    let mut tokens = Vec::new();
+    for (name, often) in [
+        ("Eve", "each"),
+        ("Fay", "each"),
+        ("Bea", "digest"),
+        ("Ben", "each"),
+    ] {
+        let mut browser = Browser::of(&club.relay, name).await;
+        browser
+            .sign_in("/notifications")
+            .await
+            .send(
+                "subscribe",
+                &[("mail", "root@db.internal"), ("often", often)],
+            )
+            .await
+            .says(422, "public internet");
+        browser
+            .send(
+                "subscribe",
+                &[("mail", &format!("{name}@example.org")), ("often", often)],
+            )
+            .await
+            .says(200, "gets nothing until");
+        let token = between(&club.mailbox.new_mail()[0], "/mail/", ">").to_owned();
+        assert!(!browser.html.contains(&token));
+        browser.open(&format!("/mail/{token}/confirm")).await;
+        if name != "Ben" {
+            browser
+                .send("confirm-mail", &[])
+                .await
+                .says(200, "Confirmed");
+        }
+        tokens.push(token);
+    }
+    let told = |mails: &[String], what: &str| {
+        mails
+            .iter()
+            .filter(|mail| mail.contains(what))
+            .map(|mail| between(mail, "To: ", "@"))
+            .collect::<Vec<_>>()
+            .join(" ")
+    };
+    assert_eq!(told(&club.mail().await, ""), "Bea");
+    club.world
+        .cast(&club.relay, "Eve", &club.group, ProposalId(1), Choice::Yes)
+        .await;
+    club.world.advance(2 * DAY + 60).await;
+    club.mailbox.is_down.store(true, Ordering::SeqCst);
+    assert_eq!(told(&club.mail().await, ""), "");
+    club.mailbox.is_down.store(false, Ordering::SeqCst);
+    assert_eq!(told(&club.mail().await, "you have not voted"), "Fay");
+    assert_eq!(told(&club.mail().await, ""), "", "once");
+
+    let stop = club
+        .world
+        .http
+        .post(format!("{}/mail/{}", club.relay.api_url(), tokens[1]));
+    assert!(
+        stop.body("List-Unsubscribe=One-Click")
+            .send()
+            .await
+            .unwrap()
+            .status()
+            .is_success()
+    );
+    club.world.advance(DAY).await;
+    club.world
+        .propose("Ann", &club.group, "Another", vec![])
+        .await;
+    let mails = club.mail().await;
+    assert_eq!(
+        [
+            told(&mails, "is decided: no quorum"),
+            told(&mails, "is open until")
+        ],
+        ["Eve", "Eve"]
+    );
+}
+
+#[tokio::test]
+async fn feeds_calendars_and_streams_tell_and_a_calendar_can_be_revoked() {
+    let club = Club::open().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    for feed in [
+        club.at("feed.atom"),
+        format!("/members/{}/feed.atom", ethereum("Eve").address()),
+    ] {
+        eve.open(&feed)
+            .await
+            .says(200, "<title>club: “&#60;b&#62;Tent");
+    }
+    let meeting = [
+        ("title", "Assembly"),
+        ("when", "2026-02-01T19:30"),
+        ("link", "https://meet.example.org/x"),
+    ];
+    eve.sign_in(&club.at("talk"))
+        .await
+        .send("meeting", &meeting)
+        .await
+        .says(200, "2026-02-01 19:30:00 UTC");
+    eve.open(&club.at("calendar.ics"))
+        .await
+        .says(200, "</b>\\; \"big\"\\, & dry")
+        .says(200, "DTSTART:20260104T");
+    assert!(!eve.html.contains("Assembly") && eve.html.split("\r\n").all(|line| line.len() <= 75));
+    eve.open("/notifications").await.send("calendar", &[]).await;
+    let own = format!(
+        "/members/{}",
+        between(
+            eve.html.split_once("<h2>Calendar").unwrap().1,
+            "/members/",
+            "?"
+        )
+    );
+    eve.open(&own)
+        .await
+        .says(200, "DTSTART:20260201T193000Z")
+        .says(200, "URL:https://meet.example.org/x");
+    eve.open("/notifications")
+        .await
+        .send("calendar", &[])
+        .await
+        .open(&own)
+        .await
+        .says(404, "nothing at this address");
+
+    let mut stream = club
+        .world
+        .http
+        .get(format!("{}{}", club.relay.api_url(), club.at("events")))
+        .send()
+        .await
+        .unwrap();
+    let first = stream.chunk().await.unwrap().unwrap();
+    club.world
+        .vote("Ann", &club.group, ProposalId(1), Choice::Yes)
+        .await;
+    club.settles().await;
+    let second = stream.chunk().await.unwrap().unwrap();
+    assert!(
+        second.starts_with(b"data: ") && second != first,
+        "{second:?}"
+    );
+}

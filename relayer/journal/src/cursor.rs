@@ -1,0 +1,75 @@
+//! How far a chain was read, with enough of the way to find where another branch parts from it.
+
+use folkmoot_rules::{Height, Moment};
+use serde::{Deserialize, Serialize};
+
+/// Blocks that were read, ever fewer the longer ago.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct Cursor {
+    pub(crate) chain: String,
+    /// Oldest first.
+    pub(crate) marks: Vec<Mark>,
+}
+
+/// A block that was read.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct Mark {
+    pub(crate) height: u64,
+    pub(crate) hash: String,
+    pub(crate) at: u64,
+}
+
+impl Cursor {
+    /// The last block that was read.
+    pub(crate) fn now(&self) -> Moment {
+        let moment = |mark: &Mark| Moment {
+            at: mark.at,
+            height: Height(mark.height),
+        };
+        self.marks.last().map(moment).unwrap_or_default()
+    }
+
+    /// One more was read. A mark goes once its neighbours are close for their age, so there are never more than a few dozen.
+    pub(crate) fn pass(&mut self, mark: Mark) {
+        let head = mark.height;
+        self.marks.push(mark);
+        let is_close = |three: &[Mark]| {
+            three[2].height.saturating_sub(three[0].height) <= head.saturating_sub(three[2].height)
+        };
+        while let Some(place) = self.marks.windows(3).position(is_close) {
+            self.marks.remove(place + 1);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn few_marks_reach_far_back() {
+        let mut cursor = Cursor {
+            chain: String::new(),
+            marks: Vec::new(),
+        };
+        for height in 1..=100_000 {
+            cursor.pass(Mark {
+                height,
+                hash: String::new(),
+                at: 0,
+            });
+        }
+        assert!(cursor.marks.len() < 40, "{}", cursor.marks.len());
+        for back in [1, 10, 1_000, 40_000] {
+            let below = cursor
+                .marks
+                .iter()
+                .rev()
+                .find(|mark| mark.height <= 100_000 - back);
+            assert!(
+                100_000 - below.unwrap().height <= 2 * back,
+                "{back}: {below:?}"
+            );
+        }
+    }
+}

@@ -1,0 +1,398 @@
+//! Keeps the journal and the read models up with a chain.
+//!
+//! What it knows it has read back from the store, its own events too. So a second process may append beside it, and a new
+//! start finds all as it was.
+
+mod blocks;
+mod checking;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use folkmoot_chain::Client;
+use folkmoot_rules::Outcome;
+use tracing::warn;
+
+use crate::cursor::Cursor;
+use crate::error::JournalError;
+use crate::event::{Event, names};
+use crate::history::History;
+use crate::model::{Group, Model};
+use crate::reading::Reader;
+use crate::rows::{self, Stamp};
+use crate::stale::Stale;
+use crate::state::{Proposal, State};
+use crate::store::{PAGE, Store};
+
+/// The most rounds that a group sits out which can't be read.
+const MAX_REST: u32 = 64;
+
+/// Follows groups.
+pub struct Follower {
+    store: Arc<dyn Store>,
+    client: Client,
+    at_once: usize,
+    cursor: Cursor,
+    /// The last event that was taken in.
+    position: u64,
+    /// The heights that the chain was set back to, in order.
+    set_backs: Vec<u64>,
+    /// The last block that was gone, until one behind it is there.
+    gone: Option<u64>,
+    /// Searches in a row that have failed.
+    failed_searches: u32,
+    groups: BTreeMap<String, Followed>,
+    /// Groups that could not be read.
+    troubles: BTreeMap<String, Trouble>,
+}
+
+#[derive(Default)]
+struct Followed {
+    /// Whether all of its past is in the journal.
+    has_past: bool,
+    history: History,
+    state: Option<State>,
+    stamp: Stamp,
+    stale: Stale,
+    /// History and state as models have them, until one of them changes.
+    shown: Option<Arc<Group>>,
+}
+
+#[derive(Default)]
+struct Trouble {
+    reason: String,
+    failures: u32,
+    /// Rounds until the next try.
+    rest: u32,
+}
+
+impl Follower {
+    /// Takes up a journal where it stands. It will have so many requests under way at most.
+    ///
+    /// # Errors
+    /// The journal can't be read, or is of another chain.
+    pub async fn open(
+        store: Arc<dyn Store>,
+        client: Client,
+        at_once: usize,
+    ) -> Result<Self, JournalError> {
+        let found = client.chain_id().to_owned();
+        let cursor = match store.cursor().await? {
+            Some(kept) => serde_json::from_str(&kept)?,
+            None => Cursor {
+                chain: found.clone(),
+                marks: Vec::new(),
+            },
+        };
+        if cursor.chain != found {
+            return Err(JournalError::OtherChain {
+                kept: cursor.chain,
+                found,
+            });
+        }
+        let mut follower = Self {
+            store,
+            client,
+            at_once: at_once.max(1),
+            cursor,
+            position: 0,
+            set_backs: Vec::new(),
+            gone: None,
+            failed_searches: 0,
+            groups: BTreeMap::new(),
+            troubles: BTreeMap::new(),
+        };
+        follower.take_in().await?;
+        Ok(follower)
+    }
+
+    /// The read models as they are now.
+    pub fn model(&mut self) -> Model {
+        let groups = self.groups.iter_mut().filter_map(
+            |(
+                address,
+                Followed {
+                    state,
+                    history,
+                    shown,
+                    ..
+                },
+            )| {
+                let state = state.as_ref()?;
+                let group = || {
+                    Arc::new(Group {
+                        state: state.clone(),
+                        history: history.clone(),
+                    })
+                };
+                Some((address.clone(), Arc::clone(shown.get_or_insert_with(group))))
+            },
+        );
+        Model {
+            now: self.cursor.now(),
+            position: self.position,
+            groups: groups.collect(),
+            unread: self
+                .troubles
+                .iter()
+                .map(|(group, trouble)| (group.clone(), trouble.reason.clone()))
+                .collect(),
+        }
+    }
+
+    /// Reads all new blocks, and what they and time have changed. These groups are followed from now on, beside all that ever
+    /// were. One that can't be read is named in the model, and keeps no other waiting.
+    ///
+    /// # Errors
+    /// The node or the store is gone. Nothing is lost: the next call goes on.
+    pub async fn catch_up(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
+        self.take_in().await?;
+        self.read_blocks().await?;
+        let all: BTreeSet<String> = self.groups.keys().chain(groups).cloned().collect();
+        for group in all {
+            if let Some(trouble) = self
+                .troubles
+                .get_mut(&group)
+                .filter(|trouble| trouble.rest > 0)
+            {
+                trouble.rest -= 1;
+                continue;
+            }
+            match self.refresh(&group).await {
+                Ok(()) => drop(self.troubles.remove(&group)),
+                Err(JournalError::Chain(error)) => {
+                    warn!(group, %error, "the journal can't read a group");
+                    let trouble = self.troubles.entry(group).or_default();
+                    trouble.reason = error.to_string();
+                    trouble.rest = 2_u32.saturating_pow(trouble.failures).min(MAX_REST) - 1;
+                    trouble.failures = trouble.failures.saturating_add(1);
+                    if error.is_retry() {
+                        return Err(error.into());
+                    }
+                }
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(())
+    }
+
+    /// Makes all read models anew, out of the events and the contracts.
+    ///
+    /// # Errors
+    /// As [`Follower::catch_up`].
+    pub async fn rebuild(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
+        self.take_in().await?;
+        self.troubles.clear();
+        self.append(&[self.own_event("", names::REBUILD_REQUESTED, self.position, [])])
+            .await?;
+        self.catch_up(groups).await
+    }
+
+    async fn append(&mut self, events: &[Event]) -> Result<(), JournalError> {
+        if !events.is_empty() {
+            self.store.append(events, None).await?;
+            self.take_in().await?;
+        }
+        Ok(())
+    }
+
+    /// Projects the events that are new in the store.
+    async fn take_in(&mut self) -> Result<(), JournalError> {
+        loop {
+            let entries = self.store.entries(self.position, PAGE).await?;
+            for entry in &entries {
+                let event = entry.event()?;
+                if event.name == names::CHAIN_SET_BACK {
+                    let to = event.number("to").unwrap_or_default();
+                    self.set_backs.push(to);
+                    // another process may have seen it first
+                    if let Some(kept) = self.store.cursor().await? {
+                        self.cursor = serde_json::from_str(&kept)?;
+                    }
+                }
+                if event.stream.is_empty() {
+                    self.groups
+                        .values_mut()
+                        .for_each(|group| group.apply(entry.position, &event));
+                } else {
+                    self.followed(&event.stream)
+                        .await?
+                        .apply(entry.position, &event);
+                }
+                self.position = entry.position;
+            }
+            if entries.len() < PAGE as usize {
+                return Ok(());
+            }
+        }
+    }
+
+    async fn followed(&mut self, group: &str) -> Result<&mut Followed, JournalError> {
+        let mut kept = None;
+        if !self.groups.contains_key(group) {
+            kept = rows::state(&self.store.rows(group).await?);
+        }
+        Ok(self.groups.entry(group.to_owned()).or_insert_with(|| {
+            let (state, stamp) = kept.unzip();
+            // calls without an event are not in the journal
+            let stale = Stale {
+                notices: true,
+                ..Stale::default()
+            };
+            Followed {
+                state,
+                stamp: stamp.unwrap_or_default(),
+                stale,
+                ..Followed::default()
+            }
+        }))
+    }
+
+    fn reader<'a>(&'a self, group: &'a str) -> Reader<'a> {
+        Reader {
+            client: &self.client,
+            group,
+            at_once: self.at_once,
+        }
+    }
+
+    /// Reads what is stale of a group.
+    async fn refresh(&mut self, address: &str) -> Result<(), JournalError> {
+        if !self.groups.get(address).is_some_and(|group| group.has_past) {
+            self.read_past(address).await?;
+        }
+        let (now, Some(group)) = (self.cursor.now(), self.groups.get(address)) else {
+            return Ok(());
+        };
+        let mut stale = group.stale.clone();
+        stale.all |= group.state.is_none();
+        let before = group.state.as_ref().filter(|_| !stale.all);
+        if let Some(state) = before {
+            stale.by_time(state, &group.history, group.stamp.at, now);
+            // no event of its own tells that it has lost its admin
+            stale.about |= stale.notices && !state.about.group.sealed;
+            stale.notices &= stale.about || !state.about.reviewed.is_empty();
+            if stale.is_nothing() {
+                return Ok(());
+            }
+        }
+        let state = self.reader(address).state(before, &stale).await?;
+        // first what can't be read again later
+        let learnt: Vec<Event> = state
+            .proposals
+            .values()
+            .flat_map(|one| self.learnt(address, &group.history, one))
+            .collect();
+        if !learnt.is_empty() {
+            self.store.append(&learnt, None).await?;
+        }
+        let stamp = Stamp {
+            position: self.position,
+            at: now.at,
+        };
+        self.store
+            .save(
+                address,
+                stamp.position,
+                &rows::rows(&state, before, stamp)?,
+                before.is_none(),
+            )
+            .await?;
+        let group = self.followed(address).await?;
+        (group.state, group.stamp, group.stale, group.shown) =
+            (Some(state), stamp, Stale::default(), None);
+        self.take_in().await
+    }
+
+    /// Events that no block has: a decision falls by time alone as well, and a text is in no event.
+    fn learnt(&self, group: &str, history: &History, proposal: &Proposal) -> Vec<Event> {
+        let (view, now) = (&proposal.view, self.cursor.now());
+        let (id, timeline) = (view.proposal, history.timelines.get(&view.proposal));
+        let about = || ("proposal", id.to_string());
+        let mut events = Vec::new();
+        if view.rounds.resolving.is_some() && !view.origin.is_mirror() {
+            let hash = view.content_hash.to_hex();
+            if !timeline.is_some_and(|timeline| timeline.contents.contains_key(&hash)) {
+                let content = serde_json::to_string(&proposal.content).unwrap_or_default();
+                let data = [
+                    about(),
+                    ("version", view.version.to_string()),
+                    ("content_hash", hash.clone()),
+                    ("content", content),
+                ];
+                events.push(self.own_event(
+                    group,
+                    names::CONTENT_SEEN,
+                    format!("{id}/{hash}"),
+                    data,
+                ));
+            }
+        }
+        // a contract may be ahead of the blocks that were read; it is read again when they are
+        if let Some(receipt) = &proposal.receipt
+            && receipt.decided_at <= now.at
+            && receipt.height.is_none_or(|height| height <= now.height)
+            && !timeline.is_some_and(|timeline| timeline.steps.iter().any(|step| step.decides()))
+        {
+            let name = match receipt.outcome {
+                Outcome::Passed => names::CONSENSUS_REACHED,
+                _ => names::PROPOSAL_REJECTED,
+            };
+            let data = [
+                about(),
+                ("outcome", receipt.outcome.to_string()),
+                ("content_hash", receipt.content_hash.to_hex()),
+            ];
+            events.push(Event {
+                at: receipt.decided_at,
+                ..self.own_event(group, name, id, data)
+            });
+        }
+        events
+    }
+
+    /// An event of the journal's own. Two processes that see the same make the same key.
+    fn own_event<const N: usize>(
+        &self,
+        stream: &str,
+        name: &str,
+        about: impl std::fmt::Display,
+        data: [(&str, String); N],
+    ) -> Event {
+        let now = self.cursor.now();
+        Event {
+            key: format!("{}/{name}/{stream}/{about}", self.branch(u64::MAX)),
+            stream: stream.to_owned(),
+            name: name.to_owned(),
+            contract_name: None,
+            at: now.at,
+            height: now.height.0,
+            place: None,
+            data: data
+                .into_iter()
+                .map(|(key, value)| (key.to_owned(), value))
+                .collect(),
+        }
+    }
+
+    /// The chain's id, and how often a block of this height was lost, if ever.
+    fn branch(&self, height: u64) -> String {
+        match self.set_backs.iter().filter(|to| **to < height).count() {
+            0 => self.cursor.chain.clone(),
+            times => format!("{}~{times}", self.cursor.chain),
+        }
+    }
+}
+
+impl Followed {
+    fn apply(&mut self, position: u64, event: &Event) {
+        self.shown = None;
+        self.history.apply(event);
+        self.has_past |= event.name == names::GROUP_FOLLOWED;
+        if position > self.stamp.position {
+            self.stale.by_event(event);
+            // it may never have been so
+            self.state.take_if(|_| event.name == names::CHAIN_SET_BACK);
+        }
+    }
+}

@@ -1,0 +1,273 @@
+//! Which blocks are read: each new one; of a long stretch those that the node's index names.
+
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+
+use folkmoot_api::msg::{GroupView, QueryMsg};
+use folkmoot_chain::{BlockView, ChainError, Node, Status};
+use futures::future::try_join_all;
+use tracing::warn;
+
+use super::Follower;
+use crate::blocks::{called, events_of};
+use crate::cursor::Mark;
+use crate::error::JournalError;
+use crate::event::{Event, names};
+
+/// Blocks for each group that are read rather than searched.
+const READ_ALL: u64 = 20;
+/// The most blocks that are read where a node has no index.
+const MAX_UNINDEXED: u64 = 10_000;
+/// How often a search or a block may fail before it is done without.
+const TRIES: u32 = 3;
+/// Attributes by which a node finds what a transaction did with a group.
+const INDEXED: [&str; 3] = [
+    "instantiate._contract_address",
+    "execute._contract_address",
+    "transfer.recipient",
+];
+
+impl Follower {
+    /// Reads up to the node's height.
+    pub(super) async fn read_blocks(&mut self) -> Result<(), JournalError> {
+        let head = self.client.status().await?;
+        if !self.is_on_the_way(&head).await? {
+            self.go_back(&head).await?;
+        }
+        let groups = self.groups.iter().filter(|(_, group)| group.has_past);
+        let groups: BTreeSet<String> = groups.map(|(address, _)| address.clone()).collect();
+        let stretch = self.cursor.now().height.0 + 1..=head.height;
+        let mut heights = self.heights(&groups, &stretch).await?;
+        // the cursor comes to rest on a block that was read
+        if !stretch.is_empty() && heights.last() != Some(&head.height) {
+            heights.push(head.height);
+        }
+        for heights in heights.chunks(self.at_once) {
+            let (blocks, mut events) = self.read(heights, &groups).await?;
+            let is_there = |height: &u64| blocks.iter().any(|block| block.height == *height);
+            self.gone = heights
+                .iter()
+                .copied()
+                .rfind(|height| !is_there(height))
+                .or(self.gone);
+            if let Some(to) = self.gone.take_if(|_| heights.last().is_some_and(is_there)) {
+                events.extend(groups.iter().map(|group| self.missing(group, to)));
+            }
+            let mut cursor = self.cursor.clone();
+            for block in &blocks {
+                if cursor.marks.last().is_some_and(|last| {
+                    last.height + 1 == block.height && last.hash != block.parent
+                }) {
+                    self.go_back(&head).await?;
+                    return Err(JournalError::NoBlock {
+                        height: block.height,
+                    });
+                }
+                cursor.pass(Mark {
+                    height: block.height,
+                    hash: block.hash.clone(),
+                    at: block.time,
+                });
+                for group in called(block) {
+                    self.groups
+                        .entry(group.to_owned())
+                        .and_modify(|group| group.stale.notices = true);
+                }
+            }
+            if heights.last() == Some(&head.height) && cursor.now().height.0 < head.height {
+                cursor.pass(Mark {
+                    height: head.height,
+                    hash: head.hash.clone(),
+                    at: head.time,
+                });
+            }
+            self.store
+                .append(&events, Some(&serde_json::to_string(&cursor)?))
+                .await?;
+            self.cursor = cursor;
+            self.take_in().await?;
+        }
+        Ok(())
+    }
+
+    /// Reads what happened to a group before the cursor.
+    pub(super) async fn read_past(&mut self, group: &str) -> Result<(), JournalError> {
+        // an address that is no group must not be followed for good
+        self.client
+            .smart::<_, GroupView>(group, &QueryMsg::Group {})
+            .await?;
+        let groups = BTreeSet::from([group.to_owned()]);
+        let now = self.cursor.now().height.0;
+        let heights = self.heights(&groups, &(1..=now)).await?;
+        let created = self
+            .client
+            .contract_info(group)
+            .await?
+            .and_then(|info| info.created);
+        if created.is_some_and(|created| created <= now && !heights.contains(&created)) {
+            // the node's index begins later
+            let to = heights.first().map_or(now, |first| first - 1);
+            self.append(&[self.missing(group, to)]).await?;
+        }
+        for heights in heights.chunks(self.at_once) {
+            let (_, events) = self.read(heights, &groups).await?;
+            self.append(&events).await?;
+        }
+        self.append(&[self.own_event(group, names::GROUP_FOLLOWED, "", [])])
+            .await
+    }
+
+    /// The heights of a stretch that may have something about these groups, in order.
+    async fn heights(
+        &mut self,
+        groups: &BTreeSet<String>,
+        stretch: &RangeInclusive<u64>,
+    ) -> Result<Vec<u64>, JournalError> {
+        let (first, last) = (*stretch.start(), *stretch.end());
+        if stretch.is_empty() || last - first < READ_ALL.saturating_mul(groups.len() as u64) {
+            return Ok(stretch.clone().collect());
+        }
+        // an index is written behind its blocks; and where the first is gone, the index may have lost as much
+        let mut heights = BTreeSet::from([last.saturating_sub(1).max(first), last]);
+        heights.extend((first > 1).then_some(first));
+        for group in groups {
+            for attribute in INDEXED {
+                match self.client.heights_with(attribute, group, stretch).await {
+                    Ok(Some(found)) => heights.extend(found),
+                    Err(error) if self.failed_searches < TRIES => {
+                        self.failed_searches += 1;
+                        return Err(error.into());
+                    }
+                    Ok(None) | Err(_) => return self.without_index(groups, first, last).await,
+                }
+            }
+            // an index may have holes
+            self.groups
+                .entry(group.clone())
+                .and_modify(|group| group.stale.all = true);
+        }
+        self.failed_searches = 0;
+        Ok(heights.into_iter().collect())
+    }
+
+    async fn without_index(
+        &mut self,
+        groups: &BTreeSet<String>,
+        first: u64,
+        last: u64,
+    ) -> Result<Vec<u64>, JournalError> {
+        let mut oldest = last;
+        for group in groups {
+            let created = self
+                .client
+                .contract_info(group)
+                .await?
+                .and_then(|info| info.created);
+            oldest = oldest.min(created.unwrap_or(first).max(first));
+        }
+        let from = oldest.max(last.saturating_sub(MAX_UNINDEXED));
+        if from > oldest {
+            let missing: Vec<Event> = groups
+                .iter()
+                .map(|group| self.missing(group, from - 1))
+                .collect();
+            self.append(&missing).await?;
+        }
+        Ok((from..=last).collect())
+    }
+
+    /// These blocks, as far as there are any, and their events.
+    async fn read(
+        &self,
+        heights: &[u64],
+        groups: &BTreeSet<String>,
+    ) -> Result<(Vec<BlockView>, Vec<Event>), JournalError> {
+        let reading: Vec<_> = heights.iter().map(|height| self.block(*height)).collect();
+        let found = try_join_all(reading).await?;
+        let mut events = Vec::new();
+        for (height, block) in heights.iter().zip(&found) {
+            match block {
+                Some(block) => events.extend(events_of(&self.branch(*height), block, groups)),
+                // a node that gives no block at all has the groups read anew once in a hundred
+                None => events.extend(groups.iter().map(|group| {
+                    self.own_event(
+                        group,
+                        names::BLOCKS_MISSING,
+                        format!("{}xx", height / 100),
+                        [("to", height.to_string())],
+                    )
+                })),
+            }
+        }
+        Ok((found.into_iter().flatten().collect(), events))
+    }
+
+    /// None if it is gone for good.
+    async fn block(&self, height: u64) -> Result<Option<BlockView>, JournalError> {
+        let mut found = self.client.block(height).await;
+        for _ in 1..TRIES {
+            if let Err(ChainError::Decode { .. }) = found {
+                found = self.client.block(height).await;
+            }
+        }
+        match found {
+            Err(error) if error.is_block_gone() => Ok(None),
+            found => found?.map(Some).ok_or(JournalError::NoBlock { height }),
+        }
+    }
+
+    /// It has the group read anew.
+    pub(super) fn missing(&self, group: &str, to: u64) -> Event {
+        self.own_event(group, names::BLOCKS_MISSING, to, [("to", to.to_string())])
+    }
+
+    /// Whether the node's chain may be the one that was read. Where it is higher, the next block tells.
+    async fn is_on_the_way(&self, head: &Status) -> Result<bool, JournalError> {
+        if head.height > self.cursor.now().height.0 {
+            return Ok(true);
+        }
+        match self
+            .cursor
+            .marks
+            .iter()
+            .rfind(|mark| mark.height <= head.height)
+        {
+            Some(mark) if mark.height == head.height => Ok(mark.hash == head.hash),
+            Some(mark) => self.has(mark).await,
+            // lower than all that was read: nothing tells, and nothing can be read
+            None if !self.cursor.marks.is_empty() => Err(JournalError::NoBlock {
+                height: self.cursor.now().height.0,
+            }),
+            None => Ok(true),
+        }
+    }
+
+    /// Only another hash proves a block lost: a node that is lower may just lag.
+    async fn has(&self, mark: &Mark) -> Result<bool, JournalError> {
+        Ok(self
+            .block(mark.height)
+            .await?
+            .is_none_or(|block| block.hash == mark.hash))
+    }
+
+    /// Goes back to the last block that is still the same, and says so.
+    async fn go_back(&mut self, head: &Status) -> Result<(), JournalError> {
+        let mut cursor = self.cursor.clone();
+        while let Some(mark) = cursor.marks.last() {
+            if mark.height <= head.height && self.has(mark).await? {
+                break;
+            }
+            cursor.marks.pop();
+        }
+        let (from, to) = (self.cursor.now().height, cursor.now().height);
+        if to < from {
+            warn!(%from, %to, "the chain was set back: the journal reads on from there");
+            let event = self.own_event("", names::CHAIN_SET_BACK, "", [("to", to.to_string())]);
+            self.store
+                .append(&[event], Some(&serde_json::to_string(&cursor)?))
+                .await?;
+            self.cursor = cursor;
+        }
+        self.take_in().await
+    }
+}

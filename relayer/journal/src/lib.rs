@@ -1,0 +1,42 @@
+//! What happened, in order, for good; and what is so now.
+//!
+//! Data flows one way:
+//!
+//! ```text
+//! blocks ─► events ─► store ─► history ─┐
+//!                        └───► what is stale ─► contracts' state ─┴─► model
+//! ```
+//!
+//! [`events_of`] and [`History::apply`] are pure, storage is behind [`Store`], and only the [`Follower`] and [`Model::read`] talk to a chain.
+
+mod blocks;
+mod check;
+mod cursor;
+mod error;
+mod event;
+mod follower;
+mod history;
+mod model;
+mod needs;
+mod news;
+mod reading;
+mod record;
+mod rows;
+mod sqlite;
+mod stale;
+mod state;
+mod store;
+
+pub use blocks::events_of;
+pub use check::{Checked, Difference};
+pub use error::JournalError;
+pub use event::{Entry, Event, Hash, Place, names};
+pub use follower::Follower;
+pub use history::{History, Movement, Step, Timeline};
+pub use model::{Group, Model};
+pub use needs::{Matter, Need};
+pub use news::{Happening, News};
+pub use record::{Record, RecordError, hash_of};
+pub use sqlite::SqliteStore;
+pub use state::{About, Notice, Proposal, SeatSet, Seats, State, Treasury};
+pub use store::{Row, Store, verify};

@@ -1,0 +1,407 @@
+//! Reads a group's state from its contract.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use folkmoot_api::charter::ElectorateKind;
+use folkmoot_api::msg::{
+    AskView, BallotView, CharterView, ClaimKey, ClaimView, ConcernView, CycleView, DelegationView,
+    DocumentView, HouseView, NoticeView, ObjectionRef, ObjectionView, ProposalView, QueryMsg,
+    Receipt, SeatView, StakeView, SubgroupView, TreasuryView, UplinkView, WeightView,
+};
+use folkmoot_chain::{ChainError, Client, Node};
+use folkmoot_rules::{Height, Moment, Phase, ProposalId, SeatId, Status, Tally};
+use futures::{StreamExt, TryStreamExt, stream};
+use serde::de::DeserializeOwned;
+use tracing::warn;
+
+use crate::history::History;
+use crate::model::{Group, Model};
+use crate::stale::Stale;
+use crate::state::{About, Notice, Proposal, SeatSet, Seats, State, Treasury};
+
+type Read<T> = Result<T, ChainError>;
+
+/// All pages of a list: its query, how an entry names the place to go on at, and what else the query takes.
+macro_rules! list {
+    ($reader:expr, $query:ident, $after:expr $(, $field:ident: $value:expr)*) => {
+        $reader.client.list($reader.group, usize::MAX, |last, limit| QueryMsg::$query {
+            start_after: last.map($after),
+            limit: Some(limit),
+            $($field: $value,)*
+        })
+    };
+}
+
+impl Model {
+    /// For whoever keeps no journal: adds a group as its contract has it, with these proposals, without stakes and history.
+    ///
+    /// # Errors
+    /// It can't be read.
+    pub async fn read(
+        &mut self,
+        client: &Client,
+        group: &str,
+        proposals: BTreeSet<ProposalId>,
+    ) -> Read<Arc<Group>> {
+        let status = client.status().await?;
+        let state = Reader {
+            client,
+            group,
+            at_once: 4,
+        }
+        .state(
+            None,
+            &Stale {
+                proposals,
+                ..Stale::default()
+            },
+        )
+        .await?;
+        let read = Arc::new(Group {
+            state,
+            history: History::default(),
+        });
+        self.now = Moment {
+            at: status.time,
+            height: Height(status.height),
+        };
+        self.groups.insert(group.to_owned(), Arc::clone(&read));
+        Ok(read)
+    }
+}
+
+/// One group's contract.
+pub(crate) struct Reader<'a> {
+    pub(crate) client: &'a Client,
+    pub(crate) group: &'a str,
+    /// Requests at once.
+    pub(crate) at_once: usize,
+}
+
+impl Reader<'_> {
+    /// The state now: what is stale of one that was read before. Without one, of stakes and proposals only what is stale.
+    pub(crate) async fn state(&self, before: Option<&State>, stale: &Stale) -> Read<State> {
+        let fresh = |is_stale: bool| before.filter(|_| !is_stale);
+        let about = match fresh(stale.about) {
+            Some(state)
+                if stale
+                    .proposals
+                    .iter()
+                    .all(|id| id.0 <= state.about.group.proposals) =>
+            {
+                Arc::clone(&state.about)
+            }
+            Some(state) => Arc::new(About {
+                group: self.ask(QueryMsg::Group {}).await?,
+                ..About::clone(&state.about)
+            }),
+            None => Arc::new(self.about(before).await?),
+        };
+        let seats = match fresh(stale.seats) {
+            Some(state) => Arc::clone(&state.seats),
+            None => Arc::new(list!(self, Seats, |one: &SeatView| one.seat).await?.into()),
+        };
+        let treasury = match fresh(stale.treasury) {
+            Some(state) if stale.sums => {
+                let TreasuryView { sums, .. } = self.ask(QueryMsg::Treasury {}).await?;
+                Arc::new(Treasury {
+                    sums,
+                    ..Treasury::clone(&state.treasury)
+                })
+            }
+            Some(state) => Arc::clone(&state.treasury),
+            None => {
+                let stakers = match before {
+                    Some(state) => state
+                        .treasury
+                        .stakes
+                        .keys()
+                        .chain(&stale.stakers)
+                        .copied()
+                        .collect(),
+                    None if stale.all => seats.all().iter().map(|seat| seat.seat).collect(),
+                    None => BTreeSet::new(),
+                };
+                Arc::new(self.treasury(stakers).await?)
+            }
+        };
+        let notices = match fresh(stale.notices) {
+            Some(state) => Arc::clone(&state.notices),
+            None => Arc::new(self.notices(&about).await?),
+        };
+        let wanted = match stale.all {
+            true => (1..=about.group.proposals).map(ProposalId).collect(),
+            false => stale.proposals.iter().copied().collect(),
+        };
+        let proposals = before
+            .map(|state| state.proposals.clone())
+            .unwrap_or_default();
+        let mut state = State {
+            about,
+            seats,
+            treasury,
+            notices,
+            proposals,
+        };
+        let read = self
+            .each(wanted, |id| self.proposal_if_known(id, &state))
+            .await?;
+        state.proposals.extend(
+            read.into_iter()
+                .flatten()
+                .map(|one| (one.view.proposal, Arc::new(one))),
+        );
+        Ok(state)
+    }
+
+    async fn ask<R: DeserializeOwned>(&self, query: QueryMsg) -> Read<R> {
+        self.client.smart(self.group, &query).await
+    }
+
+    async fn each<I, T, F: Future<Output = Read<T>>>(
+        &self,
+        all: Vec<I>,
+        read: impl Fn(I) -> F,
+    ) -> Read<Vec<T>> {
+        stream::iter(all)
+            .map(read)
+            .buffered(self.at_once)
+            .try_collect()
+            .await
+    }
+
+    async fn about(&self, before: Option<&State>) -> Read<About> {
+        let charter: CharterView = self.ask(QueryMsg::Charter { version: None }).await?;
+        let mut earlier_charters = before
+            .map(|state| state.about.earlier_charters.clone())
+            .unwrap_or_default();
+        for version in (1..charter.version).skip(earlier_charters.len()) {
+            earlier_charters.push(
+                self.ask(QueryMsg::Charter {
+                    version: Some(version),
+                })
+                .await?,
+            );
+        }
+        let representatives: Vec<SeatView> = self.ask(QueryMsg::Representatives {}).await?;
+        Ok(About {
+            group: self.ask(QueryMsg::Group {}).await?,
+            charter,
+            earlier_charters,
+            uplinks: list!(self, Uplinks, |one: &UplinkView| one.group.clone()).await?,
+            houses: self.ask(QueryMsg::Houses {}).await?,
+            reviewed: list!(self, Reviewed, |one: &HouseView| one.group.clone()).await?,
+            subgroups: list!(self, Subgroups, |one: &SubgroupView| one.number).await?,
+            representatives: representatives.iter().map(|seat| seat.seat).collect(),
+            roles: self.ask(QueryMsg::Roles {}).await?,
+            delegations: list!(self, Delegations, |one: &DelegationView| one.seat).await?,
+            documents: list!(self, Documents, |one: &DocumentView| one.kind.clone()).await?,
+        })
+    }
+
+    async fn treasury(&self, stakers: BTreeSet<SeatId>) -> Read<Treasury> {
+        let TreasuryView { sums, .. } = self.ask(QueryMsg::Treasury {}).await?;
+        let mut cycles = Vec::new();
+        for sum in &sums {
+            if sum.last_cycle.is_some() {
+                cycles.extend(list!(self, Cycles, |one: &CycleView| one.cycle, denom: sum.balance.denom.clone()).await?);
+            }
+        }
+        let mut stakes: BTreeMap<SeatId, Vec<StakeView>> = BTreeMap::new();
+        if sums.iter().any(|sum| !sum.free_stakes.amount.is_zero())
+            || cycles.iter().any(|one| !one.unsettled.amount.is_zero())
+        {
+            let of_seat =
+                |seat| async move { Ok((seat, self.ask(QueryMsg::Stakes { seat }).await?)) };
+            stakes.extend(self.each(stakers.into_iter().collect(), of_seat).await?);
+            stakes.retain(|_, of_seat| {
+                of_seat.retain(|stake| !stake.free.is_zero() || stake.committed.is_some());
+                !of_seat.is_empty()
+            });
+        }
+        let key = |one: &ClaimView| ClaimKey {
+            claimant: one.claimant.clone(),
+            denom: one.amount.denom.clone(),
+        };
+        let claims = list!(self, Claims, key).await?;
+        Ok(Treasury {
+            sums,
+            stakes,
+            cycles,
+            claims,
+        })
+    }
+
+    async fn notices(&self, about: &About) -> Read<Vec<Notice>> {
+        let mut views = Vec::new();
+        for link in &about.reviewed {
+            views.extend(
+                list!(self, Notices, |one: &NoticeView| one.proposal, group: link.group.clone())
+                    .await?,
+            );
+        }
+        let with_concerns = |view: NoticeView| async move {
+            let after = |one: &ConcernView| one.seat;
+            let concerns =
+                list!(self, Concerns, after, group: view.group.clone(), proposal: view.proposal)
+                    .await?;
+            Ok(Notice { view, concerns })
+        };
+        self.each(views, with_concerns).await
+    }
+
+    /// One of a kind that is newer than this program keeps no other from being read.
+    async fn proposal_if_known(&self, id: ProposalId, state: &State) -> Read<Option<Proposal>> {
+        match self.proposal(id, state).await {
+            Err(error @ ChainError::Decode { .. }) => {
+                warn!(group = self.group, proposal = id.0, %error, "a proposal is left out of the read models");
+                Ok(None)
+            }
+            read => read.map(Some),
+        }
+    }
+
+    async fn proposal(&self, id: ProposalId, state: &State) -> Read<Proposal> {
+        let mut view: ProposalView = self.ask(QueryMsg::ProposalView { proposal: id }).await?;
+        if view
+            .consent
+            .is_none_or(|course| course.phase != Phase::Fallback)
+        {
+            // time changes it even where that round never comes
+            view.rounds.fallback = Tally::default();
+        }
+        let before = state.proposals.get(&id);
+        let (content, versions) = match before.filter(|before| before.view.version == view.version)
+        {
+            Some(same) => (same.content.clone(), same.versions.clone()),
+            None if view.version == 1 => (
+                self.ask(QueryMsg::Content { proposal: id }).await?,
+                Vec::new(),
+            ),
+            None => (
+                self.ask(QueryMsg::Content { proposal: id }).await?,
+                self.ask(QueryMsg::Versions { proposal: id }).await?,
+            ),
+        };
+        let ballots = list!(self, Ballots, |one: &BallotView| one.seat, proposal: id).await?;
+        let electorate = match before {
+            Some(before) => before.electorate.clone(),
+            None => {
+                // all versions have the electorate of the first
+                let opened_at = versions
+                    .first()
+                    .map_or(view.opened_at, |first| first.opened_at);
+                self.electorate(
+                    &ProposalView {
+                        opened_at,
+                        ..view.clone()
+                    },
+                    &ballots,
+                    &state.seats,
+                )
+                .await?
+            }
+        };
+        let after = |one: &ObjectionView| ObjectionRef {
+            version: one.version,
+            seat: one.seat,
+        };
+        let objections = match view.consent {
+            Some(_) => list!(self, Objections, after, proposal: id).await?,
+            None => Vec::new(),
+        };
+        let asks = match view.group_electorate.seats {
+            0 => Vec::new(),
+            _ => list!(self, Asks, |one: &AskView| one.seat, proposal: id).await?,
+        };
+        let receipt = self.receipt(&view).await?;
+        Ok(Proposal {
+            view,
+            content,
+            versions,
+            electorate,
+            ballots,
+            objections,
+            asks,
+            receipt,
+        })
+    }
+
+    async fn receipt(&self, view: &ProposalView) -> Read<Option<Receipt>> {
+        let is_taken_back = view.facts.ended.is_some_and(|ended| ended.is_taken_back())
+            && view.facts.moved.is_none();
+        if is_taken_back || matches!(view.status, Status::Open | Status::Resolving { .. }) {
+            return Ok(None);
+        }
+        match self
+            .ask(QueryMsg::Receipt {
+                proposal: view.proposal,
+            })
+            .await
+        {
+            // a sunset has ended it before it was decided
+            Err(ChainError::Refused { .. }) if view.status == Status::Expired => Ok(None),
+            read => read.map(Some),
+        }
+    }
+
+    /// A contract tells how many seats decide a proposal, and of one seat at a time whether it does. So seats are asked about,
+    /// the doubtful ones first, until the count leaves no doubt about the rest; mostly that takes no question at all.
+    async fn electorate(
+        &self,
+        view: &ProposalView,
+        ballots: &[BallotView],
+        seats: &Seats,
+    ) -> Read<SeatSet> {
+        if !view.parties.is_empty() {
+            return Ok(view.parties.clone().into());
+        }
+        let mut sure: Vec<SeatId> = ballots.iter().map(|ballot| ballot.seat).collect();
+        let mut open = candidates(view, seats, &sure);
+        let size = view.electorate.seats as usize;
+        while sure.len() < size && sure.len() + open.len() > size {
+            let asked = open.split_off(open.len().saturating_sub(self.at_once));
+            let decides = |seat| async move {
+                let WeightView { weight, .. } = self
+                    .ask(QueryMsg::Weight {
+                        proposal: view.proposal,
+                        seat,
+                    })
+                    .await?;
+                Ok((weight > 0).then_some(seat))
+            };
+            sure.extend(self.each(asked, decides).await?.into_iter().flatten());
+        }
+        if sure.len() < size {
+            sure.append(&mut open);
+        }
+        Ok(sure.into())
+    }
+}
+
+/// All seats without a ballot that may be in a proposal's electorate, the doubtful ones last.
+fn candidates(view: &ProposalView, seats: &Seats, voted: &[SeatId]) -> Vec<SeatId> {
+    let may_decide = |seat: &&SeatView| {
+        let is_changed = seat.revision > 1;
+        let is_of_the_kind = match view.electorate_kind {
+            ElectorateKind::CoreSeats => seat.standing.is_core(),
+            ElectorateKind::GroupSeats => seat.holder.is_group(),
+            ElectorateKind::Representatives | ElectorateKind::Role(_) => true,
+        };
+        // a mirror's electorate is older than the mirror
+        let was_gone =
+            !view.origin.is_mirror() && seat.left_at.is_some_and(|at| at < view.opened_at);
+        (is_changed || (is_of_the_kind && seat.since <= view.opened_at))
+            && !was_gone
+            && voted.binary_search(&seat.seat).is_err()
+    };
+    let mut open: Vec<&SeatView> = seats.all().iter().filter(may_decide).collect();
+    open.sort_by_key(|seat| {
+        (
+            seat.weight == 0,
+            seat.revision > 1 || seat.holder.is_group(),
+        )
+    });
+    open.into_iter().map(|seat| seat.seat).collect()
+}

@@ -1,0 +1,157 @@
+//! The record of a decision: its receipt, with all that the receipt can be worked out from.
+
+use cosmwasm_std::HexBinary;
+use folkmoot_api::msg::{BallotView, Cast, ContentView, Receipt, TextView};
+use folkmoot_rules::{
+    Content, Measure, Outcome, Rule, SeatId, Tally, TallyError, TextRef, UpstreamBallot, Voter,
+    content_hash, outcome,
+};
+use serde::{Deserialize, Serialize};
+
+use crate::model::{Group, Model};
+use crate::state::Proposal;
+
+/// A decision, for the minutes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Record {
+    /// As the contract answers the query `receipt`.
+    pub receipt: Receipt,
+    /// The proposal's title.
+    pub title: String,
+    /// The version of the content; of a mirror, the original's.
+    pub version: u32,
+    /// What was decided on.
+    pub content: ContentView,
+    /// By which rule.
+    pub rule: Rule,
+    /// The ballots that count, in order of their seats.
+    pub ballots: Vec<BallotView>,
+}
+
+/// What of a record does not fit its receipt.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+pub enum RecordError {
+    /// The content.
+    #[error("title, text and actions are not those of the receipt's content hash {0}")]
+    Content(HexBinary),
+    /// A seat.
+    #[error("the ballot of seat {0} is there twice, or out of order")]
+    Doubled(SeatId),
+    /// A ballot.
+    #[error("the ballots can't be counted: {0}")]
+    Uncountable(#[from] TallyError),
+    /// The tally.
+    #[error("the ballots don't add up to the receipt's tally")]
+    Tally,
+    /// The outcome.
+    #[error("by its rule the tally makes it {computed}, the receipt says {told}")]
+    Outcome {
+        /// By the rule.
+        computed: Outcome,
+        /// By the receipt.
+        told: Outcome,
+    },
+}
+
+impl Record {
+    /// None before the decision, or where the content is not known.
+    pub fn of(model: &Model, group: &Group, proposal: &Proposal) -> Option<Self> {
+        let (version, content) = model.content(group, proposal)?;
+        Some(Self {
+            receipt: proposal.receipt.clone()?,
+            title: proposal.view.title.clone(),
+            version,
+            content: content.clone(),
+            rule: proposal.view.rule,
+            ballots: proposal
+                .ballots
+                .iter()
+                .filter(|ballot| !ballot.lapsed)
+                .cloned()
+                .collect(),
+        })
+    }
+
+    /// Works content hash, tally and outcome out again. That receipt, rule and ballots are the chain's only a node can say.
+    ///
+    /// # Errors
+    /// The first of them that is not the receipt's.
+    pub fn check(&self) -> Result<(), RecordError> {
+        let receipt = &self.receipt;
+        if hash_of(self.version, &self.title, &self.content)
+            .is_none_or(|hash| hash != receipt.content_hash)
+        {
+            return Err(RecordError::Content(receipt.content_hash.clone()));
+        }
+        if let Some(pair) = self
+            .ballots
+            .windows(2)
+            .find(|pair| pair[0].seat >= pair[1].seat)
+        {
+            return Err(RecordError::Doubled(pair[1].seat));
+        }
+        // a group that was not asked is not cast, and has no ballot
+        let cast = |tally: &Tally| {
+            [tally.weight, tally.seats].map(|measure| Measure {
+                not_cast: 0,
+                ..measure
+            })
+        };
+        if cast(&self.count()?) != cast(&receipt.tally) {
+            return Err(RecordError::Tally);
+        }
+        match outcome(&self.rule, &receipt.electorate, &receipt.tally) {
+            computed if computed == receipt.outcome => Ok(()),
+            computed => Err(RecordError::Outcome {
+                computed,
+                told: receipt.outcome,
+            }),
+        }
+    }
+
+    fn count(&self) -> Result<Tally, TallyError> {
+        let mut tally = Tally::default();
+        for BallotView { cast, weight, .. } in &self.ballots {
+            match cast {
+                Cast::Choice(choice) | Cast::Carried { choice, .. } => {
+                    tally.add_ballot(*choice, *weight)?
+                }
+                Cast::Upstream { ballot, .. } => {
+                    let whole = UpstreamBallot::Signal(ballot.signal());
+                    let counted = if self.receipt.parties.is_empty() {
+                        ballot
+                    } else {
+                        &whole
+                    };
+                    tally.add_upstream_on(
+                        self.rule.ballot_options(),
+                        Voter::default(),
+                        counted,
+                        *weight,
+                    )?;
+                }
+                Cast::Absent {} => {}
+            }
+        }
+        Ok(tally)
+    }
+}
+
+/// The content hash of a version; none for what no contract would have taken.
+pub fn hash_of(version: u32, title: &str, content: &ContentView) -> Option<[u8; 32]> {
+    let text = match &content.text {
+        TextView::None {} => TextRef::Text(""),
+        TextView::Stored { text } => TextRef::Text(text),
+        TextView::Carried { sha256 } | TextView::Linked { sha256, .. } => {
+            TextRef::Sha256(sha256.to_array().ok()?)
+        }
+    };
+    content_hash(&Content {
+        version,
+        title,
+        text,
+        actions: &content.actions,
+    })
+    .ok()
+}

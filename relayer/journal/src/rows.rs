@@ -1,0 +1,91 @@
+//! A state as rows, and back.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+use crate::state::{Proposal, State};
+use crate::store::Row;
+
+/// The row that says how new the others are.
+pub(crate) const STAMP: &str = "stamp";
+const PROPOSALS: &str = "proposals/";
+
+/// A state holds all that happened up to here, and perhaps more.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Stamp {
+    /// The journal's last event.
+    pub(crate) position: u64,
+    /// The chain's time, unix seconds.
+    pub(crate) at: u64,
+}
+
+/// The rows in which a state differs from the one before it; all, if there was none.
+pub(crate) fn rows(
+    state: &State,
+    before: Option<&State>,
+    stamp: Stamp,
+) -> Result<Vec<Row>, serde_json::Error> {
+    let parts = [
+        row(STAMP, &Arc::new(stamp), None),
+        row("about", &state.about, before.map(|before| &before.about)),
+        row("seats", &state.seats, before.map(|before| &before.seats)),
+        row(
+            "treasury",
+            &state.treasury,
+            before.map(|before| &before.treasury),
+        ),
+        row(
+            "notices",
+            &state.notices,
+            before.map(|before| &before.notices),
+        ),
+    ];
+    let proposals = state.proposals.iter();
+    let proposals = proposals.map(|(id, now)| {
+        row(
+            &format!("{PROPOSALS}{id}"),
+            now,
+            before.and_then(|before| before.proposals.get(id)),
+        )
+    });
+    parts.into_iter().chain(proposals).flatten().collect()
+}
+
+fn row<T: Serialize + Eq>(
+    part: &str,
+    now: &Arc<T>,
+    before: Option<&Arc<T>>,
+) -> Option<Result<Row, serde_json::Error>> {
+    let written = || {
+        serde_json::to_string(now.as_ref()).map(|body| Row {
+            part: part.to_owned(),
+            body,
+        })
+    };
+    (before != Some(now)).then(written)
+}
+
+/// None where a row is missing or has another form: then the group is read anew.
+pub(crate) fn state(rows: &[Row]) -> Option<(State, Stamp)> {
+    let mut proposals = BTreeMap::new();
+    for row in rows.iter().filter(|row| row.part.starts_with(PROPOSALS)) {
+        let proposal: Proposal = serde_json::from_str(&row.body).ok()?;
+        proposals.insert(proposal.view.proposal, Arc::new(proposal));
+    }
+    let state = State {
+        about: part(rows, "about")?,
+        seats: part(rows, "seats")?,
+        treasury: part(rows, "treasury")?,
+        notices: part(rows, "notices")?,
+        proposals,
+    };
+    Some((state, *part(rows, STAMP)?))
+}
+
+fn part<T: DeserializeOwned>(rows: &[Row], name: &str) -> Option<Arc<T>> {
+    let row = rows.iter().find(|row| row.part == name)?;
+    serde_json::from_str(&row.body).ok().map(Arc::new)
+}

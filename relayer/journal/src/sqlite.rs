@@ -1,0 +1,211 @@
+//! The journal in a file of its own, so that it never keeps the relayer's book of work waiting.
+
+use std::collections::HashSet;
+use std::path::Path;
+use std::time::Duration;
+
+use async_trait::async_trait;
+use sqlx::pool::PoolConnection;
+use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, SqliteSynchronous};
+use sqlx::{QueryBuilder, Sqlite, SqliteConnection, SqlitePool};
+
+use crate::error::JournalError;
+use crate::event::{Entry, Event, Hash};
+use crate::store::{Row, Store};
+
+/// How long another process may hold the file.
+const BUSY_TIMEOUT: Duration = Duration::from_secs(10);
+/// Events in one statement.
+const AT_ONCE: usize = 250;
+
+/// A journal in SQLite.
+#[derive(Debug, Clone)]
+pub struct SqliteStore(SqlitePool);
+
+impl SqliteStore {
+    /// Opens a file, or makes it.
+    ///
+    /// # Errors
+    /// It can't be written, or is something else.
+    pub async fn open(path: &Path) -> Result<Self, JournalError> {
+        let options = SqliteConnectOptions::new()
+            .filename(path)
+            .create_if_missing(true)
+            .journal_mode(SqliteJournalMode::Wal)
+            .synchronous(SqliteSynchronous::Full)
+            .busy_timeout(BUSY_TIMEOUT);
+        let opening = async {
+            let pool = SqlitePoolOptions::new()
+                .max_connections(1)
+                .connect_with(options)
+                .await?;
+            sqlx::migrate!("./migrations/sqlite").run(&pool).await?;
+            Ok(Self(pool))
+        };
+        opening.await.map_err(|source| JournalError::Open {
+            path: path.to_owned(),
+            source,
+        })
+    }
+}
+
+#[async_trait]
+impl Store for SqliteStore {
+    async fn append(&self, events: &[Event], cursor: Option<&str>) -> Result<usize, JournalError> {
+        let mut writing = Writing::begin(&self.0).await?;
+        let mut new = 0;
+        for events in events.chunks(AT_ONCE) {
+            new += append(&mut writing.db, events).await?;
+        }
+        if let Some(cursor) = cursor {
+            sqlx::query("REPLACE INTO cursor (id, body) VALUES (1, ?)")
+                .bind(cursor)
+                .execute(&mut *writing.db)
+                .await?;
+        }
+        writing.commit().await?;
+        Ok(new)
+    }
+
+    async fn entries(&self, after: u64, limit: u32) -> Result<Vec<Entry>, JournalError> {
+        let found: Vec<(u64, String, Vec<u8>)> = sqlx::query_as(
+            "SELECT position, body, hash FROM events WHERE position > ? ORDER BY position LIMIT ?",
+        )
+        .bind(after.cast_signed())
+        .bind(limit)
+        .fetch_all(&self.0)
+        .await?;
+        let entry = |(position, body, hash)| {
+            Ok(Entry {
+                position,
+                body,
+                hash: hash_at(position, hash)?,
+            })
+        };
+        found.into_iter().map(entry).collect()
+    }
+
+    async fn cursor(&self) -> Result<Option<String>, JournalError> {
+        Ok(sqlx::query_scalar("SELECT body FROM cursor")
+            .fetch_optional(&self.0)
+            .await?)
+    }
+
+    async fn save(
+        &self,
+        stream: &str,
+        position: u64,
+        rows: &[Row],
+        whole: bool,
+    ) -> Result<(), JournalError> {
+        let position = position.cast_signed();
+        let mut writing = Writing::begin(&self.0).await?;
+        if whole {
+            sqlx::query("DELETE FROM read_models WHERE stream = ? AND position <= ?")
+                .bind(stream)
+                .bind(position)
+                .execute(&mut *writing.db)
+                .await?;
+        }
+        for row in rows {
+            sqlx::query(
+                "INSERT INTO read_models (stream, part, position, body) VALUES (?, ?, ?, ?) ON CONFLICT DO UPDATE \
+                 SET position = excluded.position, body = excluded.body WHERE excluded.position >= position",
+            )
+            .bind(stream)
+            .bind(&row.part)
+            .bind(position)
+            .bind(&row.body)
+            .execute(&mut *writing.db)
+            .await?;
+        }
+        writing.commit().await
+    }
+
+    async fn rows(&self, stream: &str) -> Result<Vec<Row>, JournalError> {
+        let found: Vec<(String, String)> =
+            sqlx::query_as("SELECT part, body FROM read_models WHERE stream = ?")
+                .bind(stream)
+                .fetch_all(&self.0)
+                .await?;
+        Ok(found
+            .into_iter()
+            .map(|(part, body)| Row { part, body })
+            .collect())
+    }
+}
+
+/// A transaction that holds the lock for writing from its start. One that is not committed takes its connection along: on a
+/// full disk SQLite rolls back by itself, and the driver would go on counting a transaction that is over.
+struct Writing {
+    db: PoolConnection<Sqlite>,
+    is_committed: bool,
+}
+
+impl Writing {
+    async fn begin(pool: &SqlitePool) -> Result<Self, JournalError> {
+        let mut writing = Self {
+            db: pool.acquire().await?,
+            is_committed: false,
+        };
+        sqlx::query("BEGIN IMMEDIATE")
+            .execute(&mut *writing.db)
+            .await?;
+        Ok(writing)
+    }
+
+    async fn commit(mut self) -> Result<(), JournalError> {
+        sqlx::query("COMMIT").execute(&mut *self.db).await?;
+        self.is_committed = true;
+        Ok(())
+    }
+}
+
+impl Drop for Writing {
+    fn drop(&mut self) {
+        if !self.is_committed {
+            self.db.close_on_drop();
+        }
+    }
+}
+
+async fn append(db: &mut SqliteConnection, events: &[Event]) -> Result<usize, JournalError> {
+    let keys: Vec<&str> = events.iter().map(|event| event.key.as_str()).collect();
+    let known: Vec<String> =
+        sqlx::query_scalar("SELECT key FROM events WHERE key IN (SELECT value FROM json_each(?))")
+            .bind(serde_json::to_string(&keys)?)
+            .fetch_all(&mut *db)
+            .await?;
+    let mut known: HashSet<&str> = known.iter().map(String::as_str).collect();
+    let last = sqlx::query_as("SELECT position, hash FROM events ORDER BY position DESC LIMIT 1");
+    let mut last = match last.fetch_optional(&mut *db).await? {
+        Some((position, hash)) => (position, hash_at(position, hash)?),
+        None => (0, Hash::default()),
+    };
+    let mut new = Vec::new();
+    for event in events {
+        if known.insert(&event.key) {
+            let entry = Entry::behind(last, serde_json::to_string(event)?);
+            last = (entry.position, entry.hash);
+            new.push((event.key.clone(), entry));
+        }
+    }
+    let count = new.len();
+    if count > 0 {
+        let mut insert = QueryBuilder::new("INSERT INTO events (position, key, body, hash) ");
+        insert.push_values(new, |mut row, (key, entry)| {
+            row.push_bind(entry.position.cast_signed())
+                .push_bind(key)
+                .push_bind(entry.body)
+                .push_bind(entry.hash.to_vec());
+        });
+        insert.build().execute(db).await?;
+    }
+    Ok(count)
+}
+
+fn hash_at(position: u64, bytes: Vec<u8>) -> Result<Hash, JournalError> {
+    bytes
+        .try_into()
+        .map_err(|_| JournalError::Altered { position })
+}

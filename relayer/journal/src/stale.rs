@@ -1,0 +1,120 @@
+//! Which parts of a group have to be read again: by what happened, and by time alone.
+
+use std::collections::BTreeSet;
+
+use folkmoot_rules::{Moment, ProposalId, SeatId};
+
+use crate::event::{Event, names};
+use crate::history::History;
+use crate::state::{Proposal, State};
+
+/// Events that change their proposal and nothing else.
+const OF_BALLOTS: [&str; 7] = [
+    "ballot_cast",
+    "ballots_carried",
+    "signal_counted",
+    "seat_asked",
+    "absent_counted",
+    "objection_raised",
+    "objection_ended",
+];
+/// Events that change nothing.
+const IDLE: [&str; 7] = [
+    "ballot_refused",
+    "order_refused",
+    "order_carried",
+    "opening_warned",
+    names::CONSENSUS_REACHED,
+    names::PROPOSAL_REJECTED,
+    names::CONTENT_SEEN,
+];
+/// Events behind which nothing that was read before is relied on.
+const ANEW: [&str; 5] = [
+    names::GROUP_FOLLOWED,
+    names::BLOCKS_MISSING,
+    names::CHAIN_SET_BACK,
+    names::DIFFERENCE_FOUND,
+    names::REBUILD_REQUESTED,
+];
+
+/// What of a group may have changed since it was read.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Stale {
+    pub(crate) all: bool,
+    pub(crate) about: bool,
+    pub(crate) seats: bool,
+    pub(crate) treasury: bool,
+    /// Of the treasury only these: a stranger's dust must not have every stake read.
+    pub(crate) sums: bool,
+    pub(crate) notices: bool,
+    pub(crate) proposals: BTreeSet<ProposalId>,
+    /// Seats that may have got a stake.
+    pub(crate) stakers: BTreeSet<SeatId>,
+}
+
+impl Stale {
+    pub(crate) fn is_nothing(&self) -> bool {
+        *self == Self::default()
+    }
+
+    /// Something has happened. What is not known to change little is taken to change much.
+    pub(crate) fn by_event(&mut self, event: &Event) {
+        let kind = event.kind();
+        if IDLE.contains(&kind) {
+            return;
+        }
+        self.all |= ANEW.contains(&kind);
+        self.proposals.extend(event.proposal());
+        match kind {
+            _ if OF_BALLOTS.contains(&kind) => {}
+            names::COINS_MOVED | "contribution_received" => self.sums = true,
+            "proposal_opened" | "mirror_opened" | "proposal_decided" | "rolled_up" => {
+                self.notices = true
+            }
+            _ => {
+                (self.about, self.seats, self.treasury, self.notices) = (true, true, true, true);
+                let staker = if kind == "stake_received" {
+                    "seat"
+                } else {
+                    "former"
+                };
+                self.stakers.extend(event.number::<SeatId>(staker));
+            }
+        }
+    }
+
+    /// Time has passed from `read`, unix seconds, to `now`.
+    pub(crate) fn by_time(&mut self, state: &State, history: &History, read: u64, now: Moment) {
+        let has_come = |instant: u64| read < instant && instant <= now.at;
+        let changes = history.pay_out_changes.iter().copied();
+        self.treasury |= changes
+            .chain(state.about.charter.charter.sunset)
+            .any(has_come);
+        for role in &state.about.roles {
+            let terms = role.holders.iter().filter_map(|holder| holder.until);
+            let nominations = role.nominations.iter().map(|nomination| nomination.lapses);
+            let period = role.allowance.as_ref().and_then(|left| left.until);
+            self.about |= terms.chain(nominations).chain(period).any(has_come);
+        }
+        let mut dropping = state.seats.all().iter().flat_map(|seat| &seat.dropping);
+        self.seats |= dropping.any(|wallet| wallet.from <= now.at);
+        self.treasury |= state
+            .treasury
+            .cycles
+            .iter()
+            .any(|cycle| !cycle.ended && cycle.ends_at <= now.at);
+        let mut notices = state.notices.iter().map(|notice| &notice.view);
+        self.notices |=
+            notices.any(|one| one.runs && one.ends.at <= now.at && one.ends.height <= now.height);
+        let has_moved = |Proposal { view, asks, .. }: &Proposal| {
+            (!asks.is_empty() && has_come(view.ask_until))
+                || has_come(view.deadline)
+                || (!view.status.is_final() && view.at(now).course.status != view.status)
+        };
+        let moved = state
+            .proposals
+            .iter()
+            .filter(|(_, proposal)| has_moved(proposal));
+        self.proposals.extend(moved.map(|(id, _)| *id));
+    }
+}

@@ -1,0 +1,268 @@
+//! What a group's contract says, in parts that are read and kept each by itself.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::msg::{
+    AskView, BallotView, CharterView, ClaimView, ConcernView, ContentView, CycleView,
+    DelegationView, DocumentView, GroupView, HouseView, NoticeView, ObjectionState, ObjectionView,
+    Origin, ProposalView, Receipt, RoleView, SeatView, StakeView, SubgroupView, TreasurySum,
+    UplinkView, VersionView,
+};
+use folkmoot_rules::{ProposalId, SeatId, Status};
+use serde::{Deserialize, Serialize};
+
+/// A group as its contract has it. Cloning it is cheap.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct State {
+    /// Its rules, links and offices.
+    pub about: Arc<About>,
+    /// Who belongs or belonged.
+    pub seats: Arc<Seats>,
+    /// Its coins.
+    pub treasury: Arc<Treasury>,
+    /// What it looks at as a house.
+    pub notices: Arc<Vec<Notice>>,
+    /// Its proposals and mirrors, but for those of a kind that is newer than this program.
+    pub proposals: BTreeMap<ProposalId, Arc<Proposal>>,
+}
+
+/// A group's rules, links and offices.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct About {
+    /// The group.
+    pub group: GroupView,
+    /// The charter in force.
+    pub charter: CharterView,
+    /// Those before it, oldest first.
+    pub earlier_charters: Vec<CharterView>,
+    /// The groups above.
+    pub uplinks: Vec<UplinkView>,
+    /// Its houses.
+    pub houses: Vec<HouseView>,
+    /// The groups whose house it is.
+    pub reviewed: Vec<HouseView>,
+    /// The groups that it founded.
+    pub subgroups: Vec<SubgroupView>,
+    /// Who may propose above.
+    pub representatives: Vec<SeatId>,
+    /// Its roles.
+    pub roles: Vec<RoleView>,
+    /// Who lets whom carry their weight.
+    pub delegations: Vec<DelegationView>,
+    /// The latest version of each document.
+    pub documents: Vec<DocumentView>,
+}
+
+impl About {
+    /// A version of its charter.
+    pub fn charter_of(&self, version: u32) -> Option<&CharterSpec> {
+        self.earlier_charters
+            .iter()
+            .chain([&self.charter])
+            .find(|one| one.version == version)
+            .map(|one| &one.charter)
+    }
+}
+
+/// All seats, those that have ended too, by number and by wallet.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "Vec<SeatView>", into = "Vec<SeatView>")]
+pub struct Seats {
+    all: Vec<SeatView>,
+    by_key: BTreeMap<String, SeatId>,
+}
+
+impl From<Vec<SeatView>> for Seats {
+    fn from(all: Vec<SeatView>) -> Self {
+        let (held, ended): (Vec<_>, Vec<_>) = all.iter().partition(|seat| seat.left_at.is_none());
+        let keys = |seat: &SeatView| {
+            seat.holder
+                .keys()
+                .into_iter()
+                .map(|key| (key.to_owned(), seat.seat))
+                .collect::<Vec<_>>()
+        };
+        let mut by_key = BTreeMap::new();
+        by_key.extend(ended.into_iter().chain(held).flat_map(keys));
+        Self { all, by_key }
+    }
+}
+
+impl From<Seats> for Vec<SeatView> {
+    fn from(seats: Seats) -> Self {
+        seats.all
+    }
+}
+
+impl Seats {
+    /// All, in order.
+    pub fn all(&self) -> &[SeatView] {
+        &self.all
+    }
+
+    /// Those that have not ended.
+    pub fn held(&self) -> impl Iterator<Item = &SeatView> + Clone {
+        self.all.iter().filter(|seat| seat.left_at.is_none())
+    }
+
+    /// One by its number.
+    pub fn get(&self, seat: SeatId) -> Option<&SeatView> {
+        self.all
+            .get(self.all.binary_search_by_key(&seat, |one| one.seat).ok()?)
+    }
+
+    /// The one that a wallet or a contract holds, or else held last.
+    pub fn last_of(&self, key: &str) -> Option<&SeatView> {
+        self.get(*self.by_key.get(key)?)
+    }
+
+    /// The one that a wallet or a contract holds.
+    pub fn of(&self, key: &str) -> Option<&SeatView> {
+        self.last_of(key).filter(|seat| seat.left_at.is_none())
+    }
+}
+
+/// A group's coins.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Treasury {
+    /// By denomination.
+    pub sums: Vec<TreasurySum>,
+    /// Of the seats that have any.
+    pub stakes: BTreeMap<SeatId, Vec<StakeView>>,
+    /// Of all denominations.
+    pub cycles: Vec<CycleView>,
+    /// What is due.
+    pub claims: Vec<ClaimView>,
+}
+
+/// A notice with its concerns.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Notice {
+    /// The notice.
+    pub view: NoticeView,
+    /// What seats raised about it.
+    pub concerns: Vec<ConcernView>,
+}
+
+impl Notice {
+    /// Whether the house may still speak.
+    pub fn is_open(&self) -> bool {
+        self.view.runs && !self.view.closed
+    }
+}
+
+/// All that a contract has of a proposal.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Proposal {
+    /// How it stands.
+    pub view: ProposalView,
+    /// What it says and does.
+    pub content: ContentView,
+    /// Its earlier versions.
+    pub versions: Vec<VersionView>,
+    /// The seats that decide it.
+    pub electorate: SeatSet,
+    /// In order of their seats.
+    pub ballots: Vec<BallotView>,
+    /// Its blocks, and what became of them.
+    pub objections: Vec<ObjectionView>,
+    /// How its group seats were asked.
+    pub asks: Vec<AskView>,
+    /// Once it is decided.
+    pub receipt: Option<Receipt>,
+}
+
+impl Proposal {
+    /// A seat's ballot in the round that counts.
+    pub fn ballot(&self, seat: SeatId) -> Option<&BallotView> {
+        let place = self
+            .ballots
+            .binary_search_by_key(&seat, |ballot| ballot.seat)
+            .ok()?;
+        self.ballots.get(place).filter(|ballot| !ballot.lapsed)
+    }
+
+    /// The seats of its electorate that have no such ballot.
+    pub fn silent(&self) -> impl Iterator<Item = SeatId> {
+        self.electorate
+            .iter()
+            .filter(|seat| self.ballot(*seat).is_none())
+    }
+
+    /// Whether it takes ballots and has none of this seat's.
+    pub fn waits_for(&self, seat: SeatId) -> bool {
+        self.view.status == Status::Open
+            && self.electorate.contains(seat)
+            && self.ballot(seat).is_none()
+    }
+
+    /// Whether an objection of this seat stands.
+    pub fn has_objection_of(&self, seat: SeatId) -> bool {
+        self.objections
+            .iter()
+            .any(|one| one.seat == seat && one.state == ObjectionState::Raised)
+    }
+
+    /// Whether its group is still at it.
+    pub fn is_undecided(&self) -> bool {
+        matches!(self.view.status, Status::Open | Status::Resolving { .. })
+    }
+
+    /// When the stage ends that it is in, unix seconds; none once all are behind it.
+    pub fn until(&self) -> Option<u64> {
+        match self.view.status {
+            Status::Open => Some(self.view.deadline),
+            Status::Resolving { until }
+            | Status::Delayed { until }
+            | Status::Referred { until } => Some(until),
+            _ => None,
+        }
+    }
+
+    /// The group and the proposal that it mirrors, if it does.
+    pub fn mirrors(&self) -> Option<(&str, ProposalId)> {
+        match &self.view.origin {
+            Origin::Mirror {
+                group, proposal, ..
+            }
+            | Origin::Review {
+                group, proposal, ..
+            } => Some((group, *proposal)),
+            Origin::Own { .. } | Origin::Outside { .. } => None,
+        }
+    }
+}
+
+/// Seats as runs of numbers: an electorate of thousands is mostly one.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SeatSet(Vec<(u32, u32)>);
+
+impl SeatSet {
+    /// Whether a seat is among them.
+    pub fn contains(&self, seat: SeatId) -> bool {
+        self.0
+            .iter()
+            .any(|(first, last)| (first..=last).contains(&&seat.0))
+    }
+
+    /// All, in order.
+    pub fn iter(&self) -> impl Iterator<Item = SeatId> {
+        self.0
+            .iter()
+            .flat_map(|(first, last)| *first..=*last)
+            .map(SeatId)
+    }
+}
+
+impl From<Vec<SeatId>> for SeatSet {
+    fn from(mut seats: Vec<SeatId>) -> Self {
+        seats.sort_unstable();
+        let runs = seats.chunk_by(|one, next| one.next() == *next);
+        Self(
+            runs.filter_map(|run| Some((run.first()?.0, run.last()?.0)))
+                .collect(),
+        )
+    }
+}

@@ -1,0 +1,39 @@
+// Keplr and Leap, by ADR-036 or by a transaction: each is an amino document, which a Ledger behind them signs as well.
+
+// their errors have no codes
+const TROUBLES = [[/reject|declin/i, 'refused'], [/chain/i, 'chain'], [/locked/i, 'locked']];
+
+/** A demo's chain, which no wallet knows. */
+function described(chainId, { node, prefix, denom }) {
+  const currencies = [{ coinDenom: denom, coinMinimalDenom: denom, coinDecimals: 0 }];
+  const kinds = { AccAddr: '', AccPub: 'pub', ValAddr: 'valoper', ValPub: 'valoperpub', ConsAddr: 'valcons', ConsPub: 'valconspub' };
+  const bech32Config = Object.fromEntries(Object.entries(kinds).map(([kind, end]) => [`bech32Prefix${kind}`, prefix + end]));
+  return { chainId, chainName: 'Folkmoot demo', rpc: node, rest: node, bip44: { coinType: 118 }, bech32Config, currencies, feeCurrencies: currencies };
+}
+
+export default function ({ task, wallets, text, transaction, chain, demo }, offer) {
+  const trouble = ({ message }) => {
+    const [, known] = TROUBLES.find(([pattern]) => pattern.test(message)) ?? [];
+    throw known ? new Error(known, { cause: chain }) : new Error(message);
+  };
+
+  async function act(provider) {
+    if (demo) await provider.experimentalSuggestChain(described(chain, demo)).catch(trouble);
+    await provider.enable(chain).catch(trouble);
+    const { bech32Address: wallet } = await provider.getKey(chain).catch(trouble);
+    if (task === 'connect') return { wallet };
+    if (!wallets.includes(wallet)) throw new Error('account', { cause: wallets.join(', ') });
+    if (transaction) return { signed: JSON.stringify(await provider.signAmino(chain, wallet, transaction).catch(trouble)) };
+    return { signature: JSON.stringify(await provider.signArbitrary(chain, wallet, text).catch(trouble)) };
+  }
+
+  function look() {
+    for (const [name, provider] of Object.entries({ Keplr: window.keplr, Leap: window.leap })) {
+      if (provider) offer(task, name, () => act(provider));
+    }
+  }
+
+  // an extension is sure to be there only once the page has loaded
+  if (document.readyState === 'complete') look();
+  else addEventListener('load', look);
+}

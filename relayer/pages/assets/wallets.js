@@ -1,0 +1,56 @@
+// Buttons that fill a form in by asking a wallet. The form works without them.
+//
+// The server says what is wanted (`task`: connect, create or sign) and has all sentences. Each kind of wallet offers its
+// buttons; a button's action gives the values of fields, or throws an error whose message is the key of a sentence.
+import cosmos from './cosmos.js';
+import ethereum from './ethereum.js';
+import passkey from './passkey.js';
+
+const island = document.getElementById('wallets');
+const [buttons, status] = island.children;
+const setup = JSON.parse(island.dataset.setup);
+const form = document.getElementById(`form-${setup.form}`);
+
+const sentence = (key, name = '') => (setup.say[key] ?? setup.say.failed).replace('%', () => name);
+
+function tell(key, name) {
+  status.textContent = key ? sentence(key, name) : '';
+  status.className = key ? 'warning' : '';
+}
+
+function fill(values) {
+  for (const [name, value] of Object.entries(values)) {
+    const field = form.elements[name] ?? form.appendChild(Object.assign(document.createElement('input'), { type: 'hidden', name }));
+    field.value = value;
+  }
+}
+
+function send() {
+  if (navigator.onLine) return form.submit();
+  tell('offline');
+  addEventListener('online', send, { once: true });
+}
+
+function offer(key, name, act) {
+  const button = Object.assign(document.createElement('button'), { type: 'button', textContent: sentence(key, name) });
+  // it stays enabled: a wallet whose window was closed may never answer
+  button.addEventListener('click', async () => {
+    tell('waiting');
+    try {
+      fill(await act());
+    } catch (error) {
+      return tell(error.message in setup.say ? error.message : 'failed', error.cause ?? error.message);
+    }
+    if (setup.task === 'create') tell('created');
+    else send();
+  });
+  buttons.append(button);
+  tell();
+}
+
+tell('none');
+for (const [kind, offers] of Object.entries({ ethereum, cosmos, passkey })) {
+  const wallets = setup.wallets.flatMap((wallet) => wallet[kind] ?? []);
+  const isWanted = { connect: true, create: kind === 'passkey', sign: wallets.length > 0 };
+  if (isWanted[setup.task]) offers({ ...setup, wallets }, offer);
+}

@@ -1,0 +1,339 @@
+//! What a member sets going by a form: proposals, and what a seat does by itself.
+
+mod actions;
+mod own;
+mod rules;
+
+use folkmoot_api::action::{Action, Bill};
+use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_api::msg::{ExecuteMsg, LinkState, ProposalSpec, Text as Written, TextView};
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::ProposalId;
+use folkmoot_words::say;
+use serde_json::json;
+
+pub(crate) use rules::preset;
+
+use crate::intake::Refusal;
+use crate::respond::{Answer, Reply};
+use crate::ui::{Form, Page, Text};
+use crate::visit::Visit;
+use crate::{paths, signing, talk};
+
+/// Bytes of a text: escaped for a form it must still fit into a request.
+const MAX_TEXT: usize = 16_000;
+
+impl Visit {
+    /// A link to the form for a proposal, with some fields filled in.
+    pub(crate) fn proposing(&self, group: &Group, kind: &str, filled: &[(&str, &str)]) -> Text {
+        Text::link(
+            self.words.term("propose", kind),
+            paths::with(
+                &paths::below(group.address(), &format!("propose/{kind}")),
+                filled,
+            ),
+        )
+    }
+
+    /// The same for what a seat does by itself.
+    pub(crate) fn doing(&self, group: &Group, kind: &str, filled: &[(&str, &str)]) -> Text {
+        Text::link(
+            self.words.term("act", kind),
+            paths::with(
+                &paths::below(group.address(), &format!("do/{kind}")),
+                filled,
+            ),
+        )
+    }
+
+    /// The proposal of which a new version is being written.
+    fn amended<'g>(&self, group: &'g Group) -> Option<&'g Proposal> {
+        group.proposal(self.asked("amends").parse().ok()?)
+    }
+}
+
+/// All that can be proposed.
+pub(crate) fn menu(visit: &Visit) -> Reply {
+    let group = visit.group()?;
+    let amends = visit
+        .amended(group)
+        .map(|_| ("amends", visit.asked("amends")));
+    let mut page = Page::new(
+        visit,
+        say!(
+            visit.words,
+            if amends.is_some() {
+                "propose-amend"
+            } else {
+                "page-propose"
+            }
+        ),
+    );
+    page.buttons(amends.map(|amends| visit.proposing(group, "reword", &[amends])));
+    for (topic, kinds) in actions::KINDS {
+        page.heading(topic);
+        page.buttons(
+            kinds
+                .iter()
+                .map(|(kind, _)| visit.proposing(group, kind, amends.as_slice())),
+        );
+    }
+    page.done()
+}
+
+/// The form for one kind of proposal.
+pub(crate) async fn propose(visit: &Visit) -> Reply {
+    let (group, kind, words) = (visit.group()?, visit.segment("kind"), &visit.words);
+    let mut form = Form::new(visit, "review").linked();
+    let spec = spec(&mut form, group, kind)?;
+    let mut page = Page::new(visit, words.term("propose", kind));
+    about(&mut page, kind);
+    let below = || {
+        group
+            .state
+            .seats
+            .held()
+            .filter(|seat| seat.link == Some(LinkState::Linked))
+            .filter_map(|seat| visit.model.group(seat.holder.keys().first()?))
+    };
+    let own = [group]
+        .into_iter()
+        .chain(below())
+        .find_map(|own| Some((own, visit.seat_in(own)?.seat, visit.wallet.as_ref()?)));
+    let Some((own, seat, wallet)) = own else {
+        signing::ask_for_wallet(&mut page);
+        return page.done();
+    };
+    let (is_own, represents) = (
+        own.address() == group.address(),
+        own.state.about.representatives.contains(&seat),
+    );
+    if !is_own {
+        page.text(say!(
+            words,
+            if represents {
+                "as-representative"
+            } else {
+                "through-own-group"
+            },
+            group = words.quoted(own.name())
+        ));
+    } else if visit.signed_in().is_some() {
+        form.button("draft");
+    }
+    match form.taken(spec) {
+        Some(spec) if visit.sent("button") == "draft" => {
+            page.attempt(talk::share_draft(visit, group, spec).await)
+        }
+        Some(proposal) => {
+            let old = visit.amended(group).map(|old| old.view.proposal);
+            let act = proposing(
+                proposal,
+                old,
+                (!is_own).then(|| group.address().to_owned()),
+                represents,
+            );
+            let name = old.map_or("page-propose", |_| "propose-amend");
+            page.attempt(
+                signing::order(visit, own, wallet, act, name.to_owned(), Vec::new()).await,
+            );
+        }
+        None => {}
+    }
+    page.form(form);
+    page.done()
+}
+
+/// What a seat orders in its own group, to open or amend a proposal there or in the group above.
+fn proposing(
+    spec: ProposalSpec,
+    old: Option<ProposalId>,
+    above: Option<String>,
+    represents: bool,
+) -> ExecuteMsg {
+    match (old, above) {
+        (Some(proposal), None) => ExecuteMsg::Amend { proposal, spec },
+        (Some(proposal), Some(group)) => ExecuteMsg::AmendUpstream {
+            group,
+            proposal,
+            spec,
+        },
+        (None, None) => ExecuteMsg::Propose { proposal: spec },
+        (None, Some(group)) if represents => ExecuteMsg::ProposeUpstream {
+            group,
+            proposal: spec,
+        },
+        (None, Some(group)) => ExecuteMsg::Propose {
+            proposal: ProposalSpec {
+                title: spec.title.clone(),
+                text: Written::None,
+                actions: vec![Action::ProposeUpstream {
+                    group,
+                    proposal: Box::new(spec),
+                }],
+                parties: Vec::new(),
+            },
+        },
+    }
+}
+
+fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<ProposalSpec>, Refusal> {
+    let old = form.visit.amended(group);
+    if let Some(old) = old {
+        form.preset("title", &old.view.title);
+        if let TextView::Stored { text } = &old.content.text {
+            form.preset("text", text);
+        }
+    }
+    let title = form.line("title", MAX_TITLE);
+    let actions = match (
+        actions::KINDS
+            .iter()
+            .flat_map(|(_, kinds)| *kinds)
+            .find(|(name, _)| *name == kind),
+        old,
+    ) {
+        (Some(("statement", _)), _) => Some(Vec::new()),
+        (Some((_, read)), _) => read(form, group).map(|action| vec![action]),
+        (None, Some(old)) if kind == "reword" => Some(old.content.actions.clone()),
+        (None, _) => return Err(Refusal::missing("no-such-path")),
+    };
+    if actions
+        .as_ref()
+        .is_some_and(|actions| Bill::of(actions).is_err())
+    {
+        form.fault("amount", say!(form.visit.words, "fault-zero"));
+    }
+    let text = form
+        .optional(|form| form.lines("text", MAX_TEXT))
+        .map_or(Written::None, Written::Stored);
+    Ok(title.zip(actions).map(|(title, actions)| ProposalSpec {
+        title,
+        text,
+        actions,
+        parties: old.map(|old| old.view.parties.clone()).unwrap_or_default(),
+    }))
+}
+
+/// The form for something that a seat does by itself: by a signed order, or, where anybody may, by asking the relayer.
+pub(crate) async fn act(visit: &Visit) -> Reply {
+    let (group, kind) = (visit.group()?, visit.segment("kind"));
+    match kind {
+        "contribute" => return pay_in(visit, group, kind, &ExecuteMsg::Contribute {}).await,
+        "stake" => return pay_in(visit, group, kind, &ExecuteMsg::Stake {}).await,
+        _ => {}
+    }
+    let find = |all: &'static [own::Kind]| all.iter().find(|(name, _)| *name == kind);
+    let (_, read) = find(own::ORDERS)
+        .or(find(own::CALLS))
+        .ok_or_else(|| Refusal::missing("no-such-path"))?;
+    let is_call = find(own::CALLS).is_some();
+    let mut page = Page::new(visit, visit.words.term("act", kind));
+    about(&mut page, kind);
+    let mut form = Form::new(visit, if is_call { "call" } else { "review" }).linked();
+    let message = read(&mut form, group);
+    // who has left still has their claims; a wallet that is offered a place has no seat yet
+    let seat = visit
+        .wallet
+        .as_ref()
+        .and_then(|wallet| group.state.seats.last_of(wallet.key()));
+    let wallet = if kind == "confirm-wallet" {
+        form.wallet()
+    } else {
+        visit.wallet.clone()
+    };
+    if seat.is_none() && kind != "confirm-wallet" {
+        signing::ask_for_wallet(&mut page);
+        return page.done();
+    }
+    if is_call && signing::require_sign_in(&mut page).is_none() {
+        return page.done();
+    }
+    match (form.taken(message.zip(wallet)), seat) {
+        (Some((message, _)), Some(seat)) if is_call => {
+            let height = visit
+                .site
+                .intake
+                .call(group.address(), seat.seat, &message)
+                .await;
+            visit.site.model_at(*height.as_ref().unwrap_or(&0)).await;
+            let is_of_roles = matches!(
+                message,
+                ExecuteMsg::Rotate { .. } | ExecuteMsg::Acclaim { .. }
+            );
+            page.attempt(height.map(|_| {
+                Answer::at(paths::below(
+                    group.address(),
+                    if is_of_roles { "roles" } else { "treasury" },
+                ))
+            }));
+        }
+        (Some((message, wallet)), _) => page.attempt(
+            signing::order(
+                visit,
+                group,
+                &wallet,
+                message,
+                format!("act-{kind}"),
+                form.summary(),
+            )
+            .await,
+        ),
+        (None, _) => {}
+    }
+    if kind == "add-wallet" {
+        signing::island(&mut page, "create", "review", json!({ "wallets": [] }));
+    }
+    page.form(form);
+    page.done()
+}
+
+/// Coins go only with their owner's own transaction.
+async fn pay_in(visit: &Visit, group: &Group, kind: &str, message: &ExecuteMsg) -> Reply {
+    let name = visit.words.term("act", kind);
+    let (mut page, mut form) = (Page::new(visit, name.clone()), Form::new(visit, "review"));
+    about(&mut page, kind);
+    page.say("problem-needs-cosmos");
+    let coin = form.coin(group);
+    if let Some(coin) = form.taken(coin) {
+        let facts = vec![
+            ("what", name.into()),
+            ("amount", visit.words.coin(&coin).into()),
+        ];
+        page.attempt(signing::transaction(visit, group, message, &[coin], facts).await);
+    }
+    page.form(form);
+    page.done()
+}
+
+/// What one should know of a form, if anything.
+pub(crate) fn about(page: &mut Page<'_>, kind: &str) {
+    let key = format!("about-{kind}");
+    if page.visit.words.knows(&key) {
+        page.say(&key);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_amendment_from_below_opens_no_second_proposal() {
+        let spec = ProposalSpec {
+            title: "Grill".into(),
+            text: Written::None,
+            actions: Vec::new(),
+            parties: Vec::new(),
+        };
+        for represents in [false, true] {
+            let act = proposing(
+                spec.clone(),
+                Some(ProposalId(1)),
+                Some("above".into()),
+                represents,
+            );
+            assert!(matches!(act, ExecuteMsg::AmendUpstream { .. }), "{act:?}");
+        }
+    }
+}

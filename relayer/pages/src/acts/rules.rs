@@ -1,0 +1,272 @@
+//! Forms that write charters.
+
+use folkmoot_api::action::{Action, ActionKind};
+use folkmoot_api::charter::{
+    CharterSpec, Covers, Filling, Procedure, Role, Round, Stage, UPSTREAM,
+};
+use folkmoot_api::limits::{MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES};
+use folkmoot_api::msg::{LinkState, SubgroupSpec};
+use folkmoot_journal::Group;
+use folkmoot_presets::{Adjustment, House, Preset, Setting, deciding};
+use folkmoot_rules::{Ratio, ReviewMode, Seconds};
+use folkmoot_words::say;
+
+use crate::ui::Form;
+use crate::wizards::PRESETS;
+
+/// How long a nomination waits for objections.
+const ACCLAMATION: Seconds = Seconds::days(7);
+
+/// The charter in force, changed.
+fn amended(group: &Group, change: impl FnOnce(&mut CharterSpec) -> Option<()>) -> Option<Action> {
+    let mut view = group.state.about.charter.clone();
+    change(&mut view.charter)?;
+    Some(Action::AmendCharter {
+        version: view.version,
+        charter: Box::new(view.charter),
+    })
+}
+
+pub(super) fn change_rule(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let (words, procedures) = (
+        &form.visit.words,
+        &group.state.about.charter.charter.procedures,
+    );
+    let own = procedures.iter().enumerate().map(|(place, one)| {
+        (
+            Some(place),
+            one.name.clone(),
+            words.procedure(place + 1, one, None).title,
+        )
+    });
+    let place = form.choice(
+        "procedure",
+        own.chain([(None, UPSTREAM.to_owned(), say!(words, "upstream"))]),
+    );
+    let rule = form.optional(|form| {
+        form.term(
+            "rule",
+            &folkmoot_rules::Preset::ALL,
+            folkmoot_rules::Preset::as_str,
+        )
+    });
+    let quorum = form.optional(|form| Ratio::new(form.number("quorum", 1..=100)?, 100).ok());
+    let period = form.optional(|form| form.days("period"));
+    amended(group, |charter| {
+        let round: &mut Round = match place? {
+            None => &mut charter.upstream.round,
+            Some(place) => deciding(charter.procedures.get_mut(place)?)?,
+        };
+        Adjustment {
+            rule: rule.map(folkmoot_rules::Preset::rule),
+            quorum,
+            period,
+        }
+        .apply(round);
+        Some(())
+    })
+}
+
+pub(super) fn add_role(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let words = &form.visit.words;
+    form.preset("places", 1);
+    let (name, places) = (
+        form.line("name", MAX_NAME),
+        form.number("places", 1..=MAX_PLACES.into()),
+    );
+    let ways = [
+        (Filling::Decision, "decision"),
+        (
+            Filling::Acclamation {
+                window: ACCLAMATION,
+            },
+            "acclamation",
+        ),
+        (Filling::Rotation, "rotation"),
+    ];
+    let filling = form.choice(
+        "filling",
+        ways.map(|(way, word)| {
+            (
+                way,
+                word.to_owned(),
+                say!(
+                    words,
+                    format!("filling-{word}"),
+                    time = words.time(ACCLAMATION)
+                ),
+            )
+        }),
+    );
+    let term = form.days("term");
+    let duties = form
+        .optional(|form| form.lines("duties", MAX_DUTIES))
+        .unwrap_or_default();
+    let commitment = form
+        .optional(|form| form.line("commitment", MAX_COMMITMENT))
+        .unwrap_or_default();
+    let role = Role {
+        name: name?,
+        duties,
+        commitment,
+        term,
+        places: places?.try_into().ok()?,
+        filling: filling?,
+        apprentice: true,
+        allowance: None,
+    };
+    amended(group, |charter| {
+        charter.roles.retain(|other| other.name != role.name);
+        charter.roles.push(role);
+        Some(())
+    })
+}
+
+/// One of the charters to begin with.
+pub(crate) fn preset(form: &mut Form<'_>, may_be: impl Fn(&str) -> bool) -> Option<Preset> {
+    let (words, made) = (
+        &form.visit.words,
+        Preset::all().filter(|one| matches!(one, Preset::Made(made) if may_be(made.name))),
+    );
+    form.choice(
+        "preset",
+        made.map(|one| (one, one.name(), words.term("preset", &one.name()))),
+    )
+}
+
+/// How the group decides is the preset's; whom it trusts, its roles and its end stay.
+pub(super) fn replace_charter(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let has_groups = group.state.seats.held().any(|seat| seat.link.is_some());
+    let (about, preset) = (
+        &group.state.about,
+        preset(form, |name| has_groups || !PRESETS.contains(&name))?,
+    );
+    let house = about
+        .houses
+        .iter()
+        .find(|link| link.state == LinkState::Linked);
+    let house = house.map(|link| House {
+        address: link.group.clone(),
+        response_time: link.response_time,
+    });
+    amended(group, |charter| {
+        let new = preset.charter(&Setting {
+            max_lead_time: about.group.max_lead_time,
+            relay_buffer: charter.relay_buffer,
+            house,
+            ..Setting::default()
+        });
+        let roles: Vec<Role> = new
+            .roles
+            .into_iter()
+            .filter(|role| charter.roles.iter().all(|old| old.name != role.name))
+            .collect();
+        charter.roles.extend(roles);
+        (
+            charter.weighting,
+            charter.procedures,
+            charter.upstream,
+            charter.delegation,
+        ) = (new.weighting, new.procedures, new.upstream, new.delegation);
+        charter.contribution_denom = new.contribution_denom;
+        Some(())
+    })
+}
+
+/// The house may stop payments, and must agree to documents and rules. Each is decided as it was before.
+pub(super) fn guard(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let houses = &group.state.about.houses;
+    let address = form.group_among(
+        houses
+            .iter()
+            .filter(|link| link.state == LinkState::Linked)
+            .map(|link| &link.group),
+    )?;
+    let house = House {
+        response_time: houses
+            .iter()
+            .find(|link| link.group == address)?
+            .response_time,
+        address,
+    };
+    amended(group, |charter| {
+        let setting = Setting {
+            relay_buffer: charter.relay_buffer,
+            house: Some(house),
+            ..Setting::default()
+        };
+        let guarded = [
+            (ActionKind::Spend, "payments", setting.house_may_stop()?),
+            (
+                ActionKind::Documents,
+                "documents",
+                setting.house_must_agree()?,
+            ),
+            (
+                ActionKind::AmendCharter,
+                "charter",
+                setting.house_must_agree()?,
+            ),
+            (ActionKind::Upgrade, "code", setting.house_must_agree()?),
+        ];
+        for (kind, name, stage) in guarded {
+            let names_it = |one: &Procedure| match &one.covers {
+                Covers::Kinds(kinds) => kinds.contains(&kind),
+                Covers::SpendsAbove(_) => kind == ActionKind::Spend,
+                Covers::Everything {} => false,
+            };
+            if !charter.procedures.iter().any(names_it) {
+                let own = Procedure {
+                    name: name.to_owned(),
+                    covers: Covers::Kinds(vec![kind]),
+                    ..charter.procedures.last()?.clone()
+                };
+                charter.procedures.insert(charter.procedures.len() - 1, own);
+            }
+            for procedure in charter.procedures.iter_mut().filter(|one| names_it(one)) {
+                refer(procedure, &stage);
+            }
+        }
+        Some(())
+    })
+}
+
+/// A house has one stage in a procedure: the stronger of what it had and what it gets.
+fn refer(procedure: &mut Procedure, stage: &Stage) {
+    for old in &mut procedure.stages {
+        if let (Stage::Refer(old), Stage::Refer(new)) = (old, stage)
+            && old.house == new.house
+        {
+            old.window = old.window.max(new.window);
+            if new.mode == ReviewMode::Ratify {
+                old.mode = new.mode;
+            }
+            return;
+        }
+    }
+    procedure.stages.push(stage.clone());
+}
+
+pub(super) fn found_subgroup(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let (name, preset, seats) = (
+        form.line("name", MAX_NAME),
+        preset(form, |name| !PRESETS.contains(&name)),
+        form.members(),
+    );
+    let (sunset, funds) = (
+        form.optional(|form| form.date("until")),
+        form.optional(|form| form.coin(group)),
+    );
+    let group_accounts = group.state.about.charter.charter.group_accounts.clone();
+    let charter = CharterSpec {
+        sunset,
+        group_accounts,
+        ..preset?.charter(&Setting::default())
+    };
+    Some(Action::FoundSubgroup(Box::new(SubgroupSpec {
+        name: name?,
+        charter,
+        seats: seats?,
+        funds: funds.into_iter().collect(),
+    })))
+}

@@ -1,0 +1,83 @@
+//! Style and scripts, in the binary and under the hash of all of them, so that a browser keeps them for good.
+
+use std::sync::LazyLock;
+
+use axum::extract::Path;
+use axum::http::{HeaderMap, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use sha2::{Digest, Sha256};
+
+use crate::respond::{gzip, takes_gzip};
+
+const SCRIPT: &str = "text/javascript; charset=utf-8";
+
+/// Name, media type, content.
+const ASSETS: [(&str, &str, &str); 9] = [
+    (
+        "style.css",
+        "text/css; charset=utf-8",
+        include_str!("../assets/style.css"),
+    ),
+    (
+        "icon.svg",
+        "image/svg+xml",
+        include_str!("../assets/icon.svg"),
+    ),
+    (
+        "htmx.js",
+        SCRIPT,
+        include_str!("../assets/htmx-2.0.11.min.js"),
+    ),
+    ("live.js", SCRIPT, include_str!("../assets/live.js")),
+    ("zone.js", SCRIPT, include_str!("../assets/zone.js")),
+    ("wallets.js", SCRIPT, include_str!("../assets/wallets.js")),
+    ("ethereum.js", SCRIPT, include_str!("../assets/ethereum.js")),
+    ("cosmos.js", SCRIPT, include_str!("../assets/cosmos.js")),
+    ("passkey.js", SCRIPT, include_str!("../assets/passkey.js")),
+];
+
+/// The folder that they are served from.
+pub(crate) static FOLDER: LazyLock<String> = LazyLock::new(|| {
+    let hash = ASSETS.iter().fold(Sha256::new(), |hash, (.., content)| {
+        hash.chain_update(content)
+    });
+    format!("/assets/{}", hex::encode(&hash.finalize()[..8]))
+});
+
+static GZIPPED: LazyLock<[Vec<u8>; ASSETS.len()]> =
+    LazyLock::new(|| ASSETS.map(|(.., content)| gzip(content.as_bytes())));
+
+pub(crate) async fn serve(Path(name): Path<String>, headers: HeaderMap) -> Response {
+    let Some(((_, kind, plain), gzipped)) = ASSETS
+        .iter()
+        .zip(&*GZIPPED)
+        .find(|((own, ..), _)| *own == name)
+    else {
+        return StatusCode::NOT_FOUND.into_response();
+    };
+    let head = [
+        (header::CONTENT_TYPE, *kind),
+        (header::CACHE_CONTROL, "public, max-age=31536000, immutable"),
+        (header::VARY, "accept-encoding"),
+        (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
+    ];
+    match takes_gzip(&headers) {
+        true => (
+            head,
+            [(header::CONTENT_ENCODING, "gzip")],
+            gzipped.as_slice(),
+        )
+            .into_response(),
+        false => (head, *plain).into_response(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn none_of_our_own_has_more_than_ten_kilobytes() {
+        for (name, _, content) in super::ASSETS {
+            assert!(name == "htmx.js" || content.len() <= 10_000, "{name}");
+        }
+    }
+}

@@ -1,0 +1,28 @@
+//! What members see in a browser: what needs them, what it means, and one signature away.
+//!
+//! Pages read the journal's [`Model`](folkmoot_journal::Model), never a node, and hand what is signed to an [`Intake`]. A
+//! page is a function from a visit to blocks (`views/`); the blocks become HTML in one place (`ui/`, `templates/`), so that
+//! nothing a member wrote is ever anything but text. All of it works without JavaScript.
+
+mod acts;
+mod assets;
+mod intake;
+mod locker;
+mod paths;
+mod respond;
+mod routes;
+mod signing;
+mod site;
+mod talk;
+mod told;
+mod ui;
+mod views;
+mod visit;
+mod wizards;
+
+pub use intake::{Call, Intake, Refusal};
+pub use site::{Pages, Settings, Wish, Wishes};
+pub use talk::TalkError;
+pub use told::{Mail, MailError};
+pub use visit::Visitor;
+pub use wizards::ANYBODY;

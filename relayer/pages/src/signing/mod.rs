@@ -1,0 +1,13 @@
+//! From "I want to" to "counted in block …": a paper is drawn up, shown in words, signed, handed in.
+
+mod paper;
+mod receipt;
+mod sign;
+mod transaction;
+mod wallet;
+
+pub(crate) use paper::{Paper, ballot, order};
+pub(crate) use receipt::receipt;
+pub(crate) use sign::sign;
+pub(crate) use transaction::transaction;
+pub(crate) use wallet::{ask_for_wallet, choose_wallet, island, require_sign_in};

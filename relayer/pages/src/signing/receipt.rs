@@ -1,0 +1,102 @@
+//! What became of something that was handed in.
+
+use folkmoot_journal::{Model, Step};
+use folkmoot_rules::ProposalId;
+use folkmoot_words::say;
+use serde_json::Value;
+
+use crate::intake::Refusal;
+use crate::paths;
+use crate::respond::Reply;
+use crate::ui::{Block, Page, Text};
+use crate::visit::Visit;
+
+/// Seconds from one look to the next while it waits.
+const EVERY: u32 = 2;
+
+pub(crate) async fn receipt(visit: &Visit) -> Reply {
+    let (words, id) = (&visit.words, visit.segment("id"));
+    hex::decode(id).map_err(|_| Refusal::missing("receipt-unknown"))?;
+    let receipt = visit
+        .site
+        .intake
+        .ask(&format!("receipts/{id}"), None)
+        .await?;
+    let said = |key: &str| receipt[key].as_str().unwrap_or_default();
+    let height = receipt["height"].as_u64();
+    let model = visit.site.model_at(height.unwrap_or_default()).await;
+    let mut page = Page::named(visit, "receipt");
+    page.live((said("state") == "received").then_some(EVERY), |page| {
+        match (said("state"), height) {
+            ("received", _) => {
+                page.say("receipt-received");
+                return page.buttons([visit.link(
+                    "look-again",
+                    paths::with(visit.uri.path(), &[("paper", visit.asked("paper"))]),
+                )]);
+            }
+            ("carried", Some(height)) => {
+                let key = if receipt["proposal"].is_null() {
+                    "receipt-done-in"
+                } else {
+                    "receipt-counted-in"
+                };
+                page.text(Text::from(say!(words, key, height = height)).styled("success"));
+                page.facts([("transaction", Text::code(said("tx")))]);
+            }
+            ("carried", None) => page.text(visit.say("receipt-carried").styled("success")),
+            _ => {
+                page.add(Block::Alert(
+                    say!(words, "receipt-refused"),
+                    words.foreign(said("reason")),
+                ));
+                if let Some(paper) = visit.site.papers.get(visit.asked("paper"), visit.clock()) {
+                    page.form(paper.filled.again(visit, "change"));
+                }
+            }
+        }
+        let proposal = proposal(&model, &receipt).map(|path| visit.link("to-the-proposal", path));
+        page.buttons(
+            proposal
+                .into_iter()
+                .chain([visit.link("to-what-needs-me", "/")]),
+        );
+    });
+    let seat = serde_json::from_value(receipt["seat"].clone())
+        .ok()
+        .zip(visit.model.group(said("group")));
+    let seat = seat
+        .map(|(seat, group)| visit.seat_link(group, seat))
+        .unwrap_or_default();
+    page.facts([
+        ("group", visit.group_link(said("group"))),
+        ("member", seat),
+        ("receipt", Text::code(id)),
+    ]);
+    page.done()
+}
+
+/// The one that was voted on; or the one that an order's transaction opened, if it opened just one.
+fn proposal(model: &Model, receipt: &Value) -> Option<String> {
+    let group = model.group(receipt["group"].as_str()?)?;
+    if let Some(id) = receipt["proposal"].as_u64() {
+        return Some(paths::proposal(group.address(), ProposalId(id)));
+    }
+    let tx = receipt["tx"].as_str()?.parse().ok()?;
+    let is_it = |step: &Step| step.place.as_ref().is_some_and(|place| place.tx == tx);
+    let above = group
+        .state
+        .about
+        .uplinks
+        .iter()
+        .filter_map(|link| model.group(&link.group));
+    let mut touched = above.chain([group]).flat_map(|group| {
+        let found = group
+            .history
+            .timelines
+            .iter()
+            .filter(|(_, timeline)| timeline.steps.iter().any(is_it));
+        found.map(|(id, _)| paths::proposal(group.address(), *id))
+    });
+    touched.next().filter(|_| touched.next().is_none())
+}

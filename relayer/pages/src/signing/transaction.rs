@@ -1,0 +1,80 @@
+//! A Cosmos wallet's own transaction: for what takes coins, and for wallets that sign no message.
+
+use cosmwasm_std::Coin;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_api::wallet::Wallet;
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+use serde_json::json;
+
+use super::island;
+use crate::intake::{Call, Refusal};
+use crate::paths;
+use crate::respond::Reply;
+use crate::ui::{Filled, Page, Text};
+use crate::visit::Visit;
+
+/// Shows it and its fee; sends it once the form comes back signed.
+pub(crate) async fn transaction(
+    visit: &Visit,
+    group: &Group,
+    message: &ExecuteMsg,
+    funds: &[Coin],
+    facts: Vec<(&'static str, Text)>,
+) -> Reply {
+    let Some(wallet @ Wallet::Cosmos(sender)) = &visit.wallet else {
+        return Err(Refusal::forbidden("needs-cosmos"));
+    };
+    let (words, intake, call) = (
+        &visit.words,
+        &visit.site.intake,
+        Call {
+            from: visit.from.0,
+            sender,
+            group: group.address(),
+            message,
+            funds,
+        },
+    );
+    if let Ok(answer) = serde_json::from_str(visit.sent("signed")) {
+        // a refusal leads back to the form, not to signing again: it may be on its way, and coins would go twice
+        let (height, tx) = intake.send(call, &answer).await?;
+        visit.site.model_at(height).await;
+        let (key, next) = match message {
+            ExecuteMsg::Vote { proposal, .. } => (
+                "receipt-counted-in",
+                visit.link(
+                    "to-the-proposal",
+                    paths::proposal(group.address(), *proposal),
+                ),
+            ),
+            _ => (
+                "receipt-done-in",
+                visit.link("page-treasury", paths::below(group.address(), "treasury")),
+            ),
+        };
+        let mut page = Page::named(visit, "receipt");
+        page.text(Text::from(say!(words, key, height = height)).styled("success"));
+        page.facts([("transaction", Text::code(tx))]);
+        page.buttons([next]);
+        return page.done();
+    }
+    let document = intake.draft(call).await?;
+    let fee: Vec<Coin> =
+        serde_json::from_value(document["fee"]["amount"].clone()).unwrap_or_default();
+    let mut page = Page::named(visit, "sign");
+    page.facts(
+        facts
+            .into_iter()
+            .chain([("own-fee", words.coins(&fee).into())]),
+    );
+    island(
+        &mut page,
+        "sign",
+        "transact",
+        json!({ "wallets": [wallet], "transaction": document }),
+    );
+    page.form(Filled::of(visit).unseen(visit, "transact"));
+    page.form(Filled::of(visit).again(visit, "change"));
+    page.done()
+}

@@ -1,0 +1,155 @@
+//! Who is looking: a wallet is named, and signs in only where something is not public.
+
+use folkmoot_api::wallet::Wallet;
+use folkmoot_words::say;
+use serde_json::{Value, json};
+
+use super::paper::sign_in;
+use crate::intake::Refusal;
+use crate::paths;
+use crate::respond::{Answer, Reply};
+use crate::ui::{Block, Form, Island, Page, Text};
+use crate::visit::Visit;
+
+/// What the scripts may have to say.
+const SENTENCES: [&str; 17] = [
+    "connect",
+    "sign",
+    "sign-text",
+    "passkey-create",
+    "passkey-use",
+    "passkey-sign",
+    "created",
+    "none",
+    "waiting",
+    "refused",
+    "locked",
+    "account",
+    "chain",
+    "unsupported",
+    "address",
+    "offline",
+    "failed",
+];
+
+/// Buttons that fill in a form by asking a wallet.
+pub(crate) fn island(page: &mut Page<'_>, task: &str, form: &str, mut setup: Value) {
+    let visit = page.visit;
+    setup["say"] = SENTENCES
+        .into_iter()
+        .map(|key| (key, say!(visit.words, format!("wallet-{key}"), name = "%")))
+        .collect();
+    for (key, value) in [
+        ("task", task),
+        ("form", form),
+        ("chain", &visit.site.settings.chain_id),
+    ] {
+        setup[key] = value.into();
+    }
+    if let Some((_, node)) = visit.site.playground.get() {
+        setup["demo"] = json!({ "node": node, "prefix": visit.site.settings.prefix, "denom": visit.site.settings.denom });
+    }
+    page.add(Block::Island(Island {
+        setup: setup.to_string(),
+    }));
+}
+
+pub(crate) fn choose_wallet(visit: &Visit) -> Reply {
+    let mut page = Page::named(visit, "wallet");
+    let switch = |wallet: String| {
+        visit
+            .site
+            .sessions
+            .take(visit.cookie("session"), visit.clock());
+        Answer::Elsewhere(
+            visit.asked("back").to_owned(),
+            vec![
+                ("wallet", wallet),
+                ("session", String::new()),
+                ("seen", String::new()),
+            ],
+        )
+    };
+    if !visit.sent("assertion").is_empty() {
+        return Ok(switch(passkey(visit)?.to_string()));
+    }
+    if let Some(wallet) = &visit.wallet {
+        let forget = Form::new(visit, "forget");
+        if forget.is_sent() {
+            return Ok(switch(String::new()));
+        }
+        page.facts([("wallet", Text::code(wallet))]);
+        page.form(forget);
+        page.text(visit.link("page-my-words", "/my-words"));
+        page.heading("another-wallet");
+    }
+    page.say("wallet-why");
+    island(&mut page, "connect", "wallet", json!({ "wallets": [] }));
+    let mut form = Form::new(visit, "wallet");
+    let wallet = form.wallet();
+    if let Some(wallet) = form.taken(wallet) {
+        return Ok(switch(wallet.to_string()));
+    }
+    page.form(form);
+    page.say("passkey-trust");
+    page.done()
+}
+
+/// Of the two keys that may have made a signature, the one that has or had a seat.
+fn passkey(visit: &Visit) -> Result<Wallet, Refusal> {
+    let keys = folkmoot_wallets::passkeys_of(
+        &serde_json::from_str(visit.sent("assertion")).unwrap_or_default(),
+    );
+    let has_seat = |wallet: &Wallet| {
+        visit
+            .model
+            .groups
+            .values()
+            .any(|group| group.state.seats.last_of(wallet.key()).is_some())
+    };
+    keys.into_iter()
+        .find(has_seat)
+        .ok_or_else(|| Refusal::missing("passkey-unknown"))
+}
+
+/// Says why a wallet, or another one, is needed, and leads to choosing it and back.
+pub(crate) fn ask_for_wallet(page: &mut Page<'_>) {
+    let visit = page.visit;
+    page.say(if visit.wallet.is_some() {
+        "problem-not-a-member"
+    } else {
+        "wallet-needed"
+    });
+    page.buttons([visit.link(
+        "choose-wallet",
+        paths::with("/wallet", &[("back", visit.here())]),
+    )]);
+}
+
+/// The wallet that has signed in. If there is none, the page says how, and shows what was just typed, to be sent again.
+pub(crate) fn require_sign_in<'v>(page: &mut Page<'v>) -> Option<&'v str> {
+    let visit = page.visit;
+    let signed_in = visit.signed_in();
+    match &visit.wallet {
+        _ if signed_in.is_some() => {}
+        None => ask_for_wallet(page),
+        Some(wallet) => {
+            let form = Form::new(visit, "sign-in");
+            if form.is_sent() {
+                page.attempt(Ok(sign_in(visit, wallet)));
+            } else if !visit.posted.is_empty() {
+                page.refusal(&Refusal::forbidden("signed-out"));
+                for (_, typed) in visit
+                    .posted
+                    .iter()
+                    .filter(|(name, _)| visit.words.knows(&format!("field-{name}")))
+                {
+                    page.text(Text::quote(typed));
+                }
+            }
+            page.say("sign-in-needed");
+            page.form(form);
+        }
+    }
+    signed_in
+}

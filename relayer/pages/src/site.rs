@@ -1,0 +1,141 @@
+//! What all visits share.
+
+use std::path::PathBuf;
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use folkmoot_api::wallet::Wallet;
+use folkmoot_journal::Model;
+use folkmoot_rules::Seconds;
+use folkmoot_words::Denomination;
+use tokio::sync::{Semaphore, mpsc, oneshot, watch};
+
+use crate::intake::Intake;
+use crate::locker::Locker;
+use crate::signing::Paper;
+use crate::talk::{Talk, TalkError};
+use crate::told::Mail;
+
+/// How long somebody stays signed in.
+pub(crate) const SESSION: Seconds = Seconds::hours(1);
+/// How long something waits for its signatures.
+const PAPER: Seconds = Seconds::days(1);
+/// How long a page waits for the journal to show what was just done.
+const PATIENCE: Duration = Duration::from_secs(3);
+
+/// Where pages are served, and for which chain.
+#[derive(Debug, Clone)]
+pub struct Settings {
+    /// Scheme, host and port as members type them. Signing in is bound to it.
+    pub origin: String,
+    /// The chain.
+    pub chain_id: String,
+    /// The prefix of its addresses.
+    pub prefix: String,
+    /// Its coin.
+    pub denom: String,
+    /// Denominations that have a name and decimals.
+    pub denominations: Arc<[Denomination]>,
+    /// The file of what members say off chain.
+    pub talk: PathBuf,
+    /// Wallets that may found groups, or [`ANYBODY`](crate::ANYBODY).
+    pub founders: Vec<String>,
+    /// Who sends mail, if anybody.
+    pub mail: Option<Mail>,
+    /// Streams of events that may be open at once.
+    pub max_streams: usize,
+}
+
+/// What a visitor of a demo may ask for.
+#[derive(Debug, Clone)]
+pub enum Wish {
+    /// A seat of this name in a group that has something to decide.
+    Seat(String, Wallet),
+    /// That the chain's time goes on.
+    Forward(Seconds),
+    /// So many blocks.
+    Mine(u64),
+    /// Coins for this address.
+    Coins(String),
+}
+
+type Asked = (Wish, oneshot::Sender<Result<(), String>>);
+
+/// Visitors' wishes, each with the way to say that it is granted, or why not.
+pub type Wishes = mpsc::Receiver<Asked>;
+
+/// The pages. Cloning them shares them.
+#[derive(Clone)]
+pub struct Pages(pub(crate) Arc<Site>);
+
+pub(crate) struct Site {
+    pub(crate) settings: Settings,
+    pub(crate) model: watch::Receiver<Arc<Model>>,
+    pub(crate) intake: Box<dyn Intake>,
+    pub(crate) papers: Locker<Paper>,
+    /// Wallets that have signed in.
+    pub(crate) sessions: Locker<String>,
+    pub(crate) talk: Talk,
+    pub(crate) streams: Arc<Semaphore>,
+    /// With the address of its chain, for wallets that don't know it.
+    pub(crate) playground: OnceLock<(mpsc::Sender<Asked>, String)>,
+}
+
+impl Pages {
+    /// Pages that show the latest of these models.
+    ///
+    /// # Errors
+    /// The file for talk can't be opened.
+    pub async fn open(
+        settings: Settings,
+        model: watch::Receiver<Arc<Model>>,
+        intake: impl Intake + 'static,
+    ) -> Result<Self, TalkError> {
+        Ok(Self(Arc::new(Site {
+            talk: Talk::open(&settings.talk).await?,
+            streams: Arc::new(Semaphore::new(settings.max_streams)),
+            settings,
+            model,
+            intake: Box::new(intake),
+            papers: Locker::new(PAPER),
+            sessions: Locker::new(SESSION),
+            playground: OnceLock::new(),
+        })))
+    }
+
+    /// Where they are.
+    pub fn url(&self) -> &str {
+        &self.0.settings.origin
+    }
+
+    /// Opens the page on which anybody may ask for a seat and move time on the chain of this node. Only the first caller hears of wishes.
+    pub fn open_playground(&self, node: &str) -> Wishes {
+        let (asking, wishes) = mpsc::channel(1);
+        self.0.playground.get_or_init(|| (asking, node.to_owned()));
+        wishes
+    }
+}
+
+impl Site {
+    /// The model, once it has a block; or as it is, if that takes too long.
+    pub(crate) async fn model_at(&self, height: u64) -> Arc<Model> {
+        self.model_once(PATIENCE, |model| model.now.height.0 >= height)
+            .await
+    }
+
+    /// The same once it has a group, all of which has to be read first.
+    pub(crate) async fn model_with(&self, group: &str) -> Arc<Model> {
+        self.model_once(4 * PATIENCE, |model| model.group(group).is_some())
+            .await
+    }
+
+    async fn model_once(
+        &self,
+        patience: Duration,
+        is_so: impl FnMut(&Arc<Model>) -> bool,
+    ) -> Arc<Model> {
+        let mut model = self.model.clone();
+        drop(tokio::time::timeout(patience, model.wait_for(is_so)).await);
+        Arc::clone(&model.borrow())
+    }
+}

@@ -1,0 +1,151 @@
+//! Where talk is kept: a file of its own, in which what is deleted is overwritten.
+
+use std::path::{Path, PathBuf};
+
+use axum::http::StatusCode;
+use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions};
+use sqlx::{FromRow, SqlitePool};
+
+use crate::intake::Refusal;
+
+/// Posts of one seat within a day.
+const MAX_A_DAY: u32 = 100;
+
+/// The file of what members say off chain can't be opened.
+#[derive(Debug, thiserror::Error)]
+#[error("{path} can't be opened: {source}")]
+pub struct TalkError {
+    path: PathBuf,
+    source: sqlx::Error,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, sqlx::Type)]
+#[sqlx(rename_all = "lowercase")]
+pub(super) enum Kind {
+    /// The question of a sharing round.
+    Round,
+    Draft,
+    Meeting,
+    /// What one says in a round, once.
+    Share,
+    /// What one says of a proposal or a draft.
+    Remark,
+}
+
+#[derive(FromRow)]
+pub(super) struct Post {
+    pub(super) id: i64,
+    #[sqlx(rename = "grp")]
+    pub(super) group: String,
+    pub(super) thread: String,
+    pub(super) seat: u32,
+    pub(super) wallet: String,
+    pub(super) at: u64,
+    pub(super) text: String,
+    pub(super) details: String,
+    pub(super) kind: Kind,
+}
+
+pub(crate) struct Talk(pub(crate) SqlitePool);
+
+impl From<sqlx::Error> for Refusal {
+    fn from(error: sqlx::Error) -> Self {
+        // SQLite's errors name no values
+        tracing::warn!(%error, "the pages' database does not answer");
+        Self::new(StatusCode::SERVICE_UNAVAILABLE, "try-later")
+    }
+}
+
+impl Talk {
+    pub(crate) async fn open(path: &Path) -> Result<Self, TalkError> {
+        // a write-ahead log would keep deleted words until it is written over
+        let options = SqliteConnectOptions::new()
+            .filename(path)
+            .journal_mode(SqliteJournalMode::Delete)
+            .pragma("secure_delete", "ON");
+        let opening = async {
+            let mut file = std::fs::OpenOptions::new();
+            #[cfg(unix)]
+            std::os::unix::fs::OpenOptionsExt::mode(&mut file, 0o600);
+            file.create(true).append(true).open(path)?;
+            let pool = SqlitePoolOptions::new()
+                .max_connections(1)
+                .connect_with(options)
+                .await?;
+            sqlx::migrate!().run(&pool).await?;
+            Ok(Self(pool))
+        };
+        opening.await.map_err(|source| TalkError {
+            path: path.to_owned(),
+            source,
+        })
+    }
+
+    /// Gives its number.
+    pub(super) async fn add(&self, post: &Post) -> Result<i64, Refusal> {
+        let added = sqlx::query_scalar(
+            "INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind) SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8 \
+             WHERE (SELECT count(*) FROM posts WHERE grp = ?1 AND seat = ?3 AND at > ?5 - 86400) < ?9 RETURNING id",
+        );
+        let added = added
+            .bind(&post.group)
+            .bind(&post.thread)
+            .bind(post.seat)
+            .bind(&post.wallet)
+            .bind(post.at.cast_signed());
+        // all rows, though it is one: only the statement's end says that it was written
+        match added
+            .bind(&post.text)
+            .bind(&post.details)
+            .bind(post.kind)
+            .bind(MAX_A_DAY)
+            .fetch_all(&self.0)
+            .await
+        {
+            Err(sqlx::Error::Database(error)) if error.is_unique_violation() => {
+                Err(Refusal::new(StatusCode::CONFLICT, "has-spoken"))
+            }
+            added => added?.pop().ok_or_else(|| {
+                Refusal::new(StatusCode::TOO_MANY_REQUESTS, "too-many-acts")
+                    .because(format!("a seat may post {MAX_A_DAY} times a day"))
+            }),
+        }
+    }
+
+    pub(super) async fn get(&self, id: i64) -> Result<Post, Refusal> {
+        let found = sqlx::query_as("SELECT * FROM posts WHERE id = ?")
+            .bind(id)
+            .fetch_optional(&self.0)
+            .await?;
+        found.ok_or_else(|| Refusal::missing("no-such-path"))
+    }
+
+    /// Oldest first, and drafts without their details.
+    pub(super) async fn thread(&self, group: &str, thread: &str) -> Result<Vec<Post>, Refusal> {
+        let posts = "SELECT id, grp, thread, seat, wallet, at, text, iif(kind = 'draft', '', details) AS details, kind FROM posts WHERE grp = ? AND thread = ? ORDER BY id";
+        Ok(sqlx::query_as(posts)
+            .bind(group)
+            .bind(thread)
+            .fetch_all(&self.0)
+            .await?)
+    }
+
+    /// Newest first.
+    pub(super) async fn of_wallet(&self, wallet: &str) -> Result<Vec<Post>, Refusal> {
+        Ok(
+            sqlx::query_as("SELECT * FROM posts WHERE wallet = ? AND text != '' ORDER BY id DESC")
+                .bind(wallet)
+                .fetch_all(&self.0)
+                .await?,
+        )
+    }
+
+    /// The words go; that somebody spoke stays, so that nobody speaks twice in a round.
+    pub(super) async fn erase(&self, id: i64) -> Result<(), Refusal> {
+        sqlx::query("UPDATE posts SET text = '', details = '' WHERE id = ?")
+            .bind(id)
+            .execute(&self.0)
+            .await?;
+        Ok(())
+    }
+}

@@ -1,0 +1,368 @@
+//! Mail, to those who asked for it and confirmed. What a server has taken is noted, and not sent again.
+
+use std::collections::HashSet;
+use std::fmt;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::http::StatusCode;
+use folkmoot_journal::{Happening, Model};
+use folkmoot_rules::Seconds;
+use folkmoot_words::{Language, TimeZone, Words, say};
+use lettre::message::Mailbox;
+use lettre::message::header::{ContentType, HeaderName, HeaderValue};
+use lettre::{Address, Message, SmtpTransport, Transport};
+use sqlx::FromRow;
+use tracing::warn;
+
+use crate::intake::Refusal;
+use crate::locker::token;
+use crate::site::{Pages, Site};
+use crate::views::home::subject;
+
+/// What is older is no news.
+const FRESH: Seconds = Seconds::days(14);
+const DAY: u64 = Seconds::days(1).0;
+/// Requests for a confirmation that one wallet may have sent a day.
+const MAX_CONFIRMATIONS: u32 = 3;
+/// How long a server may take for one step.
+const PATIENCE: Duration = Duration::from_secs(15);
+/// Ends of names that lead into somebody's own network.
+const PRIVATE: [&str; 10] = [
+    "local",
+    "localhost",
+    "localdomain",
+    "internal",
+    "intranet",
+    "lan",
+    "home",
+    "corp",
+    "private",
+    "arpa",
+];
+
+/// A server that sends mail, and in whose name.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Mail {
+    url: String,
+    from: Mailbox,
+}
+
+impl fmt::Debug for Mail {
+    /// The address holds a password.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Mail")
+            .field("from", &self.from)
+            .finish_non_exhaustive()
+    }
+}
+
+/// What a setting should have been.
+#[derive(Debug, thiserror::Error)]
+pub enum MailError {
+    /// The server.
+    #[error("an address such as smtps://USER:PASSWORD@mail.example.org")]
+    Server,
+    /// The sender.
+    #[error("a sender such as Folkmoot <folkmoot@example.org>")]
+    Sender,
+}
+
+impl Mail {
+    /// By `smtps://…`, by `smtp://…?tls=required` for STARTTLS, or by `smtp://…` in the clear.
+    ///
+    /// # Errors
+    /// One of them can't be read.
+    pub fn new(url: &str, from: &str) -> Result<Self, MailError> {
+        SmtpTransport::from_url(url).map_err(|_| MailError::Server)?;
+        Ok(Self {
+            url: url.to_owned(),
+            from: from.parse().map_err(|_| MailError::Sender)?,
+        })
+    }
+}
+
+/// An address of mail, unless it names a number or a private network.
+pub(super) fn public_address(text: &str) -> Option<String> {
+    let address: Address = text.parse().ok()?;
+    let domain = address.domain().to_ascii_lowercase();
+    let (_, top) = domain.rsplit_once('.')?;
+    let is_a_name = domain.is_ascii()
+        && !domain.contains(['[', ':'])
+        && top.starts_with(|first: char| first.is_ascii_alphabetic());
+    // these would have a server hand it on to another host
+    let is_routed = address.user().contains(['%', '!', '@', '"']);
+    (is_a_name && !is_routed && !PRIVATE.contains(&top)).then(|| address.to_string())
+}
+
+#[derive(FromRow)]
+pub(super) struct Subscription {
+    pub(super) token: String,
+    pub(super) wallet: String,
+    pub(super) address: String,
+    pub(super) language: String,
+    pub(super) zone: String,
+    pub(super) is_digest: bool,
+    pub(super) since: Option<u64>,
+}
+
+impl Subscription {
+    fn words(&self) -> Words {
+        let language = Language::among(&self.language).unwrap_or(Language::English);
+        Words {
+            language,
+            zone: TimeZone::get(&self.zone).unwrap_or(TimeZone::UTC),
+            ..Words::default()
+        }
+    }
+
+    /// Of each thing that it may be told now: its key, a sentence and a path.
+    fn due(&self, model: &Model, is_new: impl Fn(&str) -> bool) -> Vec<(String, (String, String))> {
+        let (words, now) = (self.words(), model.now.at);
+        if self.is_digest {
+            let key = format!("digest/{}", now / DAY);
+            let lines = model
+                .needs(&self.wallet)
+                .into_iter()
+                .filter(|_| is_new(&key))
+                .map(|need| {
+                    let (what, about) = (
+                        words.term("need", need.matter.as_str()),
+                        subject(&words, &need),
+                    );
+                    let said = say!(
+                        words,
+                        "digest-line",
+                        group = words.foreign(need.group.name()),
+                        what = what,
+                        about = about.text,
+                        at = words.instant(need.until)
+                    );
+                    (key.clone(), (said, about.href))
+                });
+            return lines.collect();
+        }
+        let since = self.since.unwrap_or(now).max(now.saturating_sub(FRESH.0));
+        let news = super::news_for(model, &self.wallet).into_iter();
+        let fresh = news.filter(|one| {
+            one.at > since
+                || matches!(
+                    one.what,
+                    Happening::Closing(_) | Happening::OfficeEnding(..)
+                )
+        });
+        fresh
+            .filter(|one| is_new(&one.key()))
+            .map(|one| (one.key(), super::headline(&words, &one)))
+            .collect()
+    }
+}
+
+impl Pages {
+    /// Sends all mail that is due. What fails is due the next time too.
+    pub async fn send_mail(&self) {
+        if self.0.settings.mail.is_some() {
+            // it is in the log
+            drop(self.0.send_all().await);
+        }
+    }
+}
+
+impl Site {
+    async fn send_all(&self) -> Result<(), Refusal> {
+        let (db, model) = (&self.talk.0, Arc::clone(&self.model.borrow()));
+        let all: Vec<Subscription> =
+            sqlx::query_as("SELECT * FROM subscriptions WHERE since IS NOT NULL")
+                .fetch_all(db)
+                .await?;
+        for to in all {
+            let sent: Vec<String> = sqlx::query_scalar("SELECT what FROM mailed WHERE wallet = ?")
+                .bind(&to.wallet)
+                .fetch_all(db)
+                .await?;
+            let sent: HashSet<String> = sent.into_iter().collect();
+            let (keys, lines): (Vec<_>, Vec<_>) = to
+                .due(&model, |key| !sent.contains(key))
+                .into_iter()
+                .unzip();
+            let subject = match lines.as_slice() {
+                [] => continue,
+                _ if to.is_digest => say!(to.words(), "table-needs"),
+                [(only, _)] => only.clone(),
+                several => say!(to.words(), "mail-several", count = several.len()),
+            };
+            // noted first: a database that can't be written must not have the same mail sent every minute
+            self.note(&to.wallet, &keys).await?;
+            if self
+                .send(&to, subject, &lines)
+                .await
+                .is_err_and(|refusal| refusal.status.is_server_error())
+            {
+                let again = sqlx::query(
+                    "DELETE FROM mailed WHERE wallet = ? AND what IN (SELECT value FROM json_each(?))",
+                );
+                again
+                    .bind(&to.wallet)
+                    .bind(serde_json::json!(keys).to_string())
+                    .execute(db)
+                    .await?;
+            }
+        }
+        sqlx::query("DELETE FROM mailed WHERE at < ?")
+            .bind(model.now.at.saturating_sub(2 * FRESH.0).cast_signed())
+            .execute(db)
+            .await?;
+        Ok(())
+    }
+
+    /// Says how many were new.
+    async fn note(&self, wallet: &str, keys: &[String]) -> Result<u64, Refusal> {
+        let now = self.model.borrow().now.at.cast_signed();
+        let note = sqlx::query(
+            "INSERT OR IGNORE INTO mailed (wallet, what, at) SELECT ?, value, ? FROM json_each(?)",
+        );
+        Ok(note
+            .bind(wallet)
+            .bind(now)
+            .bind(serde_json::json!(keys).to_string())
+            .execute(&self.talk.0)
+            .await?
+            .rows_affected())
+    }
+
+    /// Takes the place of the wallet's earlier one, and asks its address to confirm it.
+    pub(super) async fn subscribe(&self, new: &Subscription) -> Result<(), Refusal> {
+        let (day, mut nth) = (self.intake.now() / DAY, 1);
+        while self
+            .note(&new.wallet, &[format!("confirm/{day}/{nth}")])
+            .await?
+            == 0
+        {
+            if nth == MAX_CONFIRMATIONS {
+                return Err(Refusal::new(StatusCode::TOO_MANY_REQUESTS, "too-many-acts")
+                    .because(format!("{nth} confirmations a day")));
+            }
+            nth += 1;
+        }
+        let keep = sqlx::query(
+            "REPLACE INTO subscriptions (token, wallet, address, language, zone, is_digest) VALUES (?, ?, ?, ?, ?, ?)",
+        );
+        keep.bind(&new.token)
+            .bind(&new.wallet)
+            .bind(&new.address)
+            .bind(&new.language)
+            .bind(&new.zone)
+            .bind(new.is_digest)
+            .execute(&self.talk.0)
+            .await?;
+        let line = (
+            say!(new.words(), "mail-please-confirm"),
+            format!("/mail/{}/confirm", new.token),
+        );
+        self.send(new, say!(new.words(), "submit-confirm-mail"), &[line])
+            .await
+    }
+
+    /// Forgets the address.
+    pub(super) async fn unsubscribe(&self, token: &str) -> Result<(), Refusal> {
+        sqlx::query("DELETE FROM subscriptions WHERE token = ?")
+            .bind(token)
+            .execute(&self.talk.0)
+            .await?;
+        Ok(())
+    }
+
+    async fn send(
+        &self,
+        to: &Subscription,
+        subject: String,
+        lines: &[(String, String)],
+    ) -> Result<(), Refusal> {
+        let (never, later) = (
+            || Refusal::new(StatusCode::CONFLICT, "refused"),
+            || Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "try-later"),
+        );
+        let (origin, Mail { url, from }) = (
+            &self.settings.origin,
+            self.settings.mail.clone().ok_or_else(never)?,
+        );
+        let stop = (
+            say!(to.words(), "submit-stop-mail"),
+            format!("/mail/{}/stop", to.token),
+        );
+        let header = |name, value| HeaderValue::new(HeaderName::new_from_ascii_str(name), value);
+        let message = Message::builder()
+            .message_id(Some(format!("<{}@{}>", token(), from.email.domain())))
+            .from(from)
+            .to(to.address.parse().map_err(|_| never())?)
+            .subject(subject)
+            .header(ContentType::TEXT_PLAIN)
+            .raw_header(header(
+                "List-Unsubscribe",
+                format!("<{origin}/mail/{}>", to.token),
+            ))
+            .raw_header(header(
+                "List-Unsubscribe-Post",
+                "List-Unsubscribe=One-Click".to_owned(),
+            ))
+            .body(
+                lines
+                    .iter()
+                    .chain([&stop])
+                    .map(|(said, path)| format!("{said}\n{origin}{path}\n\n"))
+                    .collect::<String>(),
+            )
+            .map_err(|_| never())?;
+        let sending = tokio::task::spawn_blocking(move || {
+            SmtpTransport::from_url(&url)?
+                .timeout(Some(PATIENCE))
+                .build()
+                .send(&message)
+        });
+        sending
+            .await
+            .map_err(|_| later())?
+            .map(drop)
+            .map_err(|error| {
+                // a server's own words may name the member's address
+                let reason = error
+                    .status()
+                    .map_or_else(|| error.to_string(), |code| code.to_string());
+                warn!(reason, "a mail was not sent");
+                // RFC 3463: only these say that there is no such mailbox; the operator can mend the rest
+                if ["5.1.1", "5.1.2", "5.1.3"]
+                    .iter()
+                    .any(|code| error.to_string().contains(code))
+                {
+                    never()
+                } else {
+                    later()
+                }
+            })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_mail_goes_into_a_private_network() {
+        assert!(public_address("ann+coop@mail.example.org").is_some());
+        let private = [
+            "a@localhost",
+            "a@printer.LOCAL",
+            "a@db.internal",
+            "a@router.home.arpa",
+            "a@10.0.0.1",
+            "a@[192.168.1.1]",
+            "a@[IPv6:::1]",
+            "a%db.internal@example.org",
+            "a@example.org\r\nBcc: b@example.org",
+            "a@db.internal.",
+        ];
+        for address in private {
+            assert_eq!(public_address(address), None, "{address}");
+        }
+    }
+}

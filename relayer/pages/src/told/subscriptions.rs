@@ -1,0 +1,187 @@
+//! How a member wants to be told.
+
+use axum::extract::{Path, State};
+use axum::http::StatusCode;
+use folkmoot_words::say;
+
+use super::mail::{Subscription, public_address};
+use crate::intake::Refusal;
+use crate::locker::token;
+use crate::paths;
+use crate::respond::{Answer, Reply};
+use crate::signing::require_sign_in;
+use crate::site::Pages;
+use crate::ui::{Control, Form, Page, Text};
+use crate::visit::Visit;
+
+impl Visit {
+    /// A path for a program that sends no cookie, in this visitor's language and time.
+    pub(crate) fn for_programs(&self, path: &str) -> String {
+        let own = [
+            ("language", self.words.language.code()),
+            ("zone", self.words.zone.iana_name().unwrap_or("UTC")),
+        ];
+        format!("{}{}", self.site.settings.origin, paths::with(path, &own))
+    }
+}
+
+pub(crate) async fn settings(visit: &Visit) -> Reply {
+    let mut page = Page::named(visit, "notifications");
+    if let Some(wallet) = &visit.wallet {
+        page.facts([(
+            "feed",
+            Text::uri(&visit.for_programs(&format!("/members/{wallet}/feed.atom"))),
+        )]);
+    }
+    let Some(wallet) = require_sign_in(&mut page) else {
+        return page.done();
+    };
+    if super::seats(&visit.model, wallet).next().is_none() {
+        return Err(Refusal::forbidden("not-a-member"));
+    }
+    calendar(&mut page, wallet).await?;
+    page.heading("by-mail");
+    match visit.site.settings.mail {
+        Some(_) => by_mail(&mut page, wallet).await?,
+        None => page.say("no-mail"),
+    }
+    page.done()
+}
+
+async fn calendar(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
+    let (visit, db, form) = (
+        page.visit,
+        &page.visit.site.talk.0,
+        Form::new(page.visit, "calendar"),
+    );
+    if form.is_sent() {
+        sqlx::query("REPLACE INTO calendars (token, wallet) VALUES (?, ?)")
+            .bind(token())
+            .bind(wallet)
+            .execute(db)
+            .await?;
+        page.attempt(Ok(Answer::at(visit.here())));
+    }
+    let token: Option<String> = sqlx::query_scalar("SELECT token FROM calendars WHERE wallet = ?")
+        .bind(wallet)
+        .fetch_optional(db)
+        .await?;
+    page.heading("col-calendar");
+    page.say("calendar-is-private");
+    page.list(
+        token
+            .map(|token| Text::uri(&visit.for_programs(&format!("/members/{token}/calendar.ics")))),
+    );
+    page.form(form);
+    Ok(())
+}
+
+async fn by_mail(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
+    let (visit, words, db) = (page.visit, &page.visit.words, &page.visit.site.talk.0);
+    let kept: Option<Subscription> = sqlx::query_as("SELECT * FROM subscriptions WHERE wallet = ?")
+        .bind(wallet)
+        .fetch_optional(db)
+        .await?;
+    if let Some(kept) = kept {
+        page.text(say!(
+            words,
+            if kept.since.is_some() {
+                "mail-goes-to"
+            } else {
+                "mail-unconfirmed"
+            },
+            address = kept.address
+        ));
+        // never by its token, with which an address of somebody else's could be confirmed
+        let form = Form::new(visit, "stop-mail");
+        if form.is_sent() {
+            page.attempt(
+                visit
+                    .site
+                    .unsubscribe(&kept.token)
+                    .await
+                    .map(|()| Answer::at(visit.here())),
+            );
+        }
+        page.form(form);
+    }
+    let mut form = Form::new(visit, "subscribe");
+    form.preset("often", "each");
+    let address = form.field("mail", Control::Line(Vec::new()), |text| {
+        public_address(text).ok_or_else(|| say!(words, "fault-mail"))
+    });
+    let often = form.term("often", &["each", "digest"], |word| word);
+    if let Some((address, often)) = form.taken(address.zip(often)) {
+        let subscription = Subscription {
+            token: token(),
+            wallet: wallet.to_owned(),
+            address,
+            language: words.language.code().to_owned(),
+            zone: words.zone.iana_name().unwrap_or("UTC").to_owned(),
+            is_digest: often == "digest",
+            since: None,
+        };
+        page.attempt(
+            visit
+                .site
+                .subscribe(&subscription)
+                .await
+                .map(|()| Answer::at(visit.here())),
+        );
+    }
+    page.form(form);
+    Ok(())
+}
+
+/// By a button: programs that scan mail follow its links.
+pub(crate) async fn confirm(visit: &Visit) -> Reply {
+    let (mut page, form) = (
+        Page::named(visit, "notifications"),
+        Form::new(visit, "confirm-mail"),
+    );
+    if !form.is_sent() {
+        page.form(form);
+        return page.done();
+    }
+    if visit.now() == 0 {
+        return Err(Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "try-later"));
+    }
+    let confirm =
+        sqlx::query("UPDATE subscriptions SET since = coalesce(since, ?) WHERE token = ?")
+            .bind(visit.now().cast_signed());
+    if confirm
+        .bind(visit.segment("token"))
+        .execute(&visit.site.talk.0)
+        .await?
+        .rows_affected()
+        == 0
+    {
+        return Err(Refusal::missing("no-such-path"));
+    }
+    page.text(visit.say("mail-confirmed").styled("success"));
+    page.done()
+}
+
+pub(crate) async fn stop(visit: &Visit) -> Reply {
+    let (mut page, form) = (
+        Page::named(visit, "notifications"),
+        Form::new(visit, "stop-mail"),
+    );
+    if form.is_sent() {
+        visit.site.unsubscribe(visit.segment("token")).await?;
+        page.text(visit.say("mail-stopped").styled("success"));
+    } else {
+        page.form(form);
+    }
+    page.done()
+}
+
+/// RFC 8058: a mail program posts here, without cookies.
+pub(crate) async fn stop_at_one_click(
+    State(Pages(site)): State<Pages>,
+    Path(token): Path<String>,
+) -> StatusCode {
+    site.unsubscribe(&token)
+        .await
+        .map_or_else(|refusal| refusal.status, |()| StatusCode::OK)
+}

@@ -1,0 +1,306 @@
+//! The kinds of field.
+
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+
+use cosmwasm_std::{Coin, HexBinary};
+use folkmoot_api::msg::SeatView;
+use folkmoot_api::wallet::Wallet;
+use folkmoot_journal::Group;
+use folkmoot_rules::{SeatId, Seconds, visible};
+use folkmoot_words::say;
+
+use super::{Control, Form};
+use crate::visit::Visit;
+
+/// Addresses that are suggested.
+const MAX_SUGGESTED: usize = 200;
+/// No period of a charter is longer.
+const MAX_DAYS: u64 = 366;
+
+impl Form<'_> {
+    /// One line of at most so many bytes.
+    pub(crate) fn line(&mut self, name: &'static str, limit: usize) -> Option<String> {
+        self.written(name, Control::Line(Vec::new()), limit)
+    }
+
+    /// Several.
+    pub(crate) fn lines(&mut self, name: &'static str, limit: usize) -> Option<String> {
+        self.written(name, Control::Area, limit)
+    }
+
+    fn written(&mut self, name: &'static str, control: Control, limit: usize) -> Option<String> {
+        let (words, has_lines) = (&self.visit.words, matches!(control, Control::Area));
+        self.field(name, control, |text| {
+            if text.len() > limit {
+                return Err(say!(words, "fault-long", limit = limit, bytes = text.len()));
+            }
+            match text
+                .chars()
+                .zip(visible(text, has_lines).chars())
+                .position(|(typed, seen)| typed != seen)
+            {
+                Some(place) => Err(say!(words, "fault-unseen", place = place + 1)),
+                None => Ok(text.to_owned()),
+            }
+        })
+    }
+
+    /// One of some things, each with its value and its label.
+    pub(crate) fn choice<T>(
+        &mut self,
+        name: &'static str,
+        options: impl IntoIterator<Item = (T, String, String)>,
+    ) -> Option<T> {
+        let (things, options): (Vec<T>, Vec<_>) = options
+            .into_iter()
+            .map(|(thing, value, label)| (thing, (value, label)))
+            .unzip();
+        let place = options
+            .iter()
+            .position(|(value, _)| value == self.raw(name));
+        let words = &self.visit.words;
+        let chosen = place.and_then(|place| things.into_iter().nth(place));
+        self.field(name, Control::Choice(options), |_| {
+            chosen.ok_or_else(|| say!(words, "fault-choice"))
+        })
+    }
+
+    /// One of some words of the contract, which are the messages `{name}-{word}`.
+    pub(crate) fn term<T: Copy>(
+        &mut self,
+        name: &'static str,
+        all: &[T],
+        word: fn(T) -> &'static str,
+    ) -> Option<T> {
+        let words = &self.visit.words;
+        self.choice(
+            name,
+            all.iter()
+                .map(|one| (*one, word(*one).to_owned(), words.term(name, word(*one)))),
+        )
+    }
+
+    /// One of some names that members gave.
+    pub(crate) fn name_among<'a>(
+        &mut self,
+        name: &'static str,
+        all: impl IntoIterator<Item = &'a str>,
+    ) -> Option<String> {
+        let words = &self.visit.words;
+        self.choice(
+            name,
+            all.into_iter()
+                .map(|one| (one.to_owned(), one.to_owned(), words.foreign(one))),
+        )
+    }
+
+    pub(crate) fn number(&mut self, name: &'static str, range: RangeInclusive<u64>) -> Option<u64> {
+        let fault = say!(
+            self.visit.words,
+            "fault-number",
+            least = range.start(),
+            most = range.end()
+        );
+        self.field(name, Control::Number, |text| {
+            text.parse()
+                .ok()
+                .filter(|number| range.contains(number))
+                .ok_or(fault)
+        })
+    }
+
+    pub(crate) fn days(&mut self, name: &'static str) -> Option<Seconds> {
+        Some(Seconds::days(
+            self.number(name, 1..=MAX_DAYS)?.try_into().ok()?,
+        ))
+    }
+
+    /// The start of a day within the next year.
+    pub(crate) fn date(&mut self, name: &'static str) -> Option<u64> {
+        self.instant(name, Control::Date)
+    }
+
+    /// An instant within the next year.
+    pub(crate) fn instant(&mut self, name: &'static str, control: Control) -> Option<u64> {
+        let (words, now) = (&self.visit.words, self.visit.now());
+        let last = now + MAX_DAYS * Seconds::days(1).0;
+        let fault = say!(
+            words,
+            "fault-date",
+            first = words.instant(now),
+            last = words.instant(last)
+        );
+        self.field(name, control, |text| {
+            words
+                .read_date(text)
+                .filter(|at| (now + 1..=last).contains(at))
+                .ok_or(fault)
+        })
+    }
+
+    /// A denomination that the group has to do with, or the chain's own.
+    pub(crate) fn denom(&mut self, group: &Group) -> Option<String> {
+        let (words, own) = (&self.visit.words, &self.visit.site.settings.denom);
+        let held = group
+            .state
+            .treasury
+            .sums
+            .iter()
+            .map(|sum| &sum.balance.denom);
+        let moved = group.history.movements.iter().map(|one| &one.coin.denom);
+        let all: BTreeSet<&String> = held.clone().chain(moved).chain([own]).collect();
+        self.preset("denom", held.clone().next().unwrap_or(own));
+        self.choice(
+            "denom",
+            all.into_iter()
+                .map(|denom| (denom.clone(), denom.clone(), words.denomination(denom))),
+        )
+    }
+
+    pub(crate) fn coin(&mut self, group: &Group) -> Option<Coin> {
+        let (words, denom) = (&self.visit.words, self.raw("denom").to_owned());
+        let fault = say!(words, "fault-amount", decimals = words.decimals(&denom));
+        let coin = self.field("amount", Control::Number, |text| {
+            words.read_coin(text, &denom).ok_or(fault)
+        });
+        self.denom(group).and(coin)
+    }
+
+    /// An address of this chain; some are suggested by their names.
+    pub(crate) fn address<'a>(
+        &mut self,
+        name: &'static str,
+        known: impl Iterator<Item = (&'a str, &'a str)>,
+    ) -> Option<String> {
+        let visit = self.visit;
+        let known = known
+            .filter(|(address, _)| address.starts_with(&visit.site.settings.prefix))
+            .take(MAX_SUGGESTED);
+        let known = known
+            .map(|(address, name)| (address.to_owned(), visit.words.foreign(name)))
+            .collect();
+        self.field(name, Control::Line(known), |text| visit.read_address(text))
+    }
+
+    pub(crate) fn payee(&mut self, name: &'static str, group: &Group) -> Option<String> {
+        let seats = group.state.seats.held();
+        self.address(
+            name,
+            seats.flat_map(|seat| {
+                seat.holder
+                    .keys()
+                    .into_iter()
+                    .map(|key| (key, seat.name.as_str()))
+            }),
+        )
+    }
+
+    /// Any other group.
+    pub(crate) fn other_group(&mut self, own: &Group) -> Option<String> {
+        let others = self
+            .visit
+            .model
+            .groups
+            .values()
+            .filter(|group| group.address() != own.address());
+        self.address("group", others.map(|group| (group.address(), group.name())))
+    }
+
+    /// One of these groups.
+    pub(crate) fn group_among<'a>(
+        &mut self,
+        addresses: impl Iterator<Item = &'a String>,
+    ) -> Option<String> {
+        let visit = self.visit;
+        self.choice(
+            "group",
+            addresses.map(|address| {
+                (
+                    address.clone(),
+                    address.clone(),
+                    visit.group_link(address).text,
+                )
+            }),
+        )
+    }
+
+    pub(crate) fn seat(
+        &mut self,
+        group: &Group,
+        may_be: impl Fn(&SeatView) -> bool,
+    ) -> Option<SeatId> {
+        let (visit, seats) = (
+            self.visit,
+            group.state.seats.held().filter(|seat| may_be(seat)),
+        );
+        self.choice(
+            "seat",
+            seats.map(|one| {
+                (
+                    one.seat,
+                    one.seat.to_string(),
+                    visit.seat_link(group, one.seat).text,
+                )
+            }),
+        )
+    }
+
+    pub(crate) fn role(&mut self, group: &Group) -> Option<String> {
+        self.name_among(
+            "role",
+            group
+                .state
+                .about
+                .roles
+                .iter()
+                .map(|one| one.role.name.as_str()),
+        )
+    }
+
+    pub(crate) fn wallet(&mut self) -> Option<Wallet> {
+        let visit = self.visit;
+        self.field("wallet", Control::Line(Vec::new()), |text| {
+            visit.read_wallet(text)
+        })
+    }
+
+    pub(crate) fn hash(&mut self) -> Option<HexBinary> {
+        let fault = say!(self.visit.words, "fault-hash");
+        self.field("hash", Control::Line(Vec::new()), |text| {
+            HexBinary::from_hex(text)
+                .ok()
+                .filter(|hash| hash.len() == 32)
+                .ok_or(fault)
+        })
+    }
+}
+
+impl Visit {
+    fn read_address(&self, text: &str) -> Result<String, String> {
+        let prefix = &self.site.settings.prefix;
+        match bech32::decode(text) {
+            Ok((found, _)) if found.to_lowercase() == *prefix => Ok(text.to_lowercase()),
+            Ok((found, _)) => Err(say!(
+                self.words,
+                "fault-other-chain",
+                found = found.as_str(),
+                prefix = prefix
+            )),
+            Err(_) => Err(say!(self.words, "fault-address", prefix = prefix)),
+        }
+    }
+
+    pub(crate) fn read_wallet(&self, text: &str) -> Result<Wallet, String> {
+        match folkmoot_wallets::wallet_of(text) {
+            Ok(Wallet::Cosmos(address)) => self.read_address(&address).map(Wallet::Cosmos),
+            read => read.map_err(|_| {
+                say!(
+                    self.words,
+                    "fault-wallet",
+                    prefix = self.site.settings.prefix
+                )
+            }),
+        }
+    }
+}

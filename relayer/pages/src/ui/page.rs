@@ -1,0 +1,234 @@
+//! A page as a row of blocks.
+
+use std::hash::{DefaultHasher, Hash, Hasher};
+
+use askama::Template;
+use axum::http::StatusCode;
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use super::form::Form;
+use super::frame::Frame;
+use super::table::Table;
+use super::{Figure, Text};
+use crate::intake::Refusal;
+use crate::paths;
+use crate::respond::{Answer, Reply};
+use crate::visit::Visit;
+
+/// What a page can show.
+pub(crate) enum Block<'v> {
+    Heading(Text),
+    Paragraph(Text),
+    List(Vec<Text>),
+    /// Names with what there is to say of each.
+    Facts(Vec<(String, Text)>),
+    /// Links that lead to doing something.
+    Buttons(Vec<Text>),
+    /// A sentence, and details in English.
+    Alert(String, String),
+    /// To be copied as it stands.
+    Verbatim(String),
+    Table(Table),
+    Form(Form<'v>),
+    Figure(Figure),
+    Island(Island),
+    /// Blocks behind a summary.
+    Fold(String, Blocks<'v>),
+    /// Blocks that belong together, one level further in.
+    Cards(Vec<Blocks<'v>>),
+    /// Blocks that the browser asks for again, at this address and every so many seconds.
+    Live(Option<(String, u32)>, Blocks<'v>),
+}
+
+/// A place for the buttons that talk to wallets: `assets/wallets.js`.
+pub(crate) struct Island {
+    /// What it is told, as JSON.
+    pub(crate) setup: String,
+}
+
+#[derive(Default, Template)]
+#[template(path = "blocks.html")]
+pub(crate) struct Blocks<'v>(Vec<Block<'v>>);
+
+impl askama::filters::HtmlSafe for Blocks<'_> {}
+
+/// A page that is being written.
+pub(crate) struct Page<'v> {
+    pub(crate) visit: &'v Visit,
+    pub(super) title: String,
+    /// Whose navigation it has.
+    pub(super) group: Option<&'v Group>,
+    pub(super) blocks: Blocks<'v>,
+    pub(super) is_live: bool,
+    /// Whether its tables have all their rows, however many.
+    pub(crate) is_whole: bool,
+    status: StatusCode,
+    /// What was asked for instead of the whole page.
+    pub(super) instead: Option<Answer>,
+}
+
+impl<'v> Page<'v> {
+    pub(crate) fn new(visit: &'v Visit, title: String) -> Self {
+        let group = visit.group().ok();
+        let mut page = Self {
+            visit,
+            title,
+            group,
+            blocks: Blocks::default(),
+            is_live: false,
+            is_whole: false,
+            status: StatusCode::OK,
+            instead: None,
+        };
+        if group.is_some_and(|group| visit.model.unread.contains_key(group.address())) {
+            page.warning(say!(visit.words, "may-be-old"));
+        }
+        page
+    }
+
+    /// One whose title is the message `page-{name}`.
+    pub(crate) fn named(visit: &'v Visit, name: &str) -> Self {
+        Self::new(visit, visit.words.term("page", name))
+    }
+
+    pub(crate) fn add(&mut self, block: Block<'v>) {
+        self.blocks.0.push(block);
+    }
+
+    pub(crate) fn heading(&mut self, key: &str) {
+        self.add(Block::Heading(self.visit.say(key)));
+    }
+
+    /// A message without arguments as a paragraph.
+    pub(crate) fn say(&mut self, key: &str) {
+        self.text(self.visit.say(key));
+    }
+
+    pub(crate) fn text(&mut self, text: impl Into<Text>) {
+        self.add(Block::Paragraph(text.into()));
+    }
+
+    pub(crate) fn warning(&mut self, text: String) {
+        self.text(Text::from(text).styled("warning"));
+    }
+
+    pub(crate) fn list(&mut self, items: impl IntoIterator<Item = impl Into<Text>>) {
+        self.several(items.into_iter().map(Into::into), Block::List);
+    }
+
+    pub(crate) fn buttons(&mut self, links: impl IntoIterator<Item = Text>) {
+        self.several(links, Block::Buttons);
+    }
+
+    /// Each under the message `col-{name}`; empty ones are left out.
+    pub(crate) fn facts(&mut self, facts: impl IntoIterator<Item = (&'static str, Text)>) {
+        let (words, facts) = (
+            &self.visit.words,
+            facts.into_iter().filter(|(_, fact)| !fact.text.is_empty()),
+        );
+        self.several(
+            facts.map(|(name, fact)| (words.term("col", name), fact)),
+            Block::Facts,
+        );
+    }
+
+    fn several<T>(&mut self, all: impl IntoIterator<Item = T>, block: fn(Vec<T>) -> Block<'v>) {
+        let all: Vec<T> = all.into_iter().collect();
+        if !all.is_empty() {
+            self.add(block(all));
+        }
+    }
+
+    pub(crate) fn form(&mut self, form: Form<'v>) {
+        if form.has_faults() {
+            self.refusal(&Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "form"));
+        }
+        self.is_live |= form.is_checked_live;
+        self.add(Block::Form(form));
+    }
+
+    /// Says at the top why something was not done.
+    pub(crate) fn refusal(&mut self, refusal: &Refusal) {
+        let words = &self.visit.words;
+        self.status = refusal.status;
+        self.blocks.0.insert(
+            0,
+            Block::Alert(refusal.sentence(words), words.foreign(&refusal.detail)),
+        );
+    }
+
+    /// Answers with what an attempt led to; where it was refused, with this page, which says why.
+    pub(crate) fn attempt(&mut self, reply: Reply) {
+        match reply {
+            Ok(answer) => self.instead = Some(answer),
+            Err(refusal) => self.refusal(&refusal),
+        }
+    }
+
+    fn apart(&mut self, write: impl FnOnce(&mut Self)) -> Blocks<'v> {
+        let outer = std::mem::take(&mut self.blocks);
+        write(self);
+        std::mem::replace(&mut self.blocks, outer)
+    }
+
+    pub(crate) fn fold(&mut self, key: &str, write: impl FnOnce(&mut Self)) {
+        let inner = self.apart(write);
+        self.add(Block::Fold(say!(self.visit.words, key), inner));
+    }
+
+    pub(crate) fn cards<T>(
+        &mut self,
+        items: impl IntoIterator<Item = T>,
+        mut write: impl FnMut(&mut Self, T),
+    ) {
+        let cards: Vec<_> = items
+            .into_iter()
+            .map(|item| self.apart(|page| write(page, item)))
+            .collect();
+        self.several(cards, Block::Cards);
+    }
+
+    /// A part that is asked for again every so many seconds, if at all, and replaced only when it has changed: a screen reader
+    /// reads it out each time.
+    pub(crate) fn live(&mut self, every: Option<u32>, write: impl FnOnce(&mut Self)) {
+        let (inner, mut hasher) = (self.apart(write), DefaultHasher::new());
+        inner.to_string().hash(&mut hasher);
+        let shown = format!("{:x}", hasher.finish());
+        if self.visit.asked("shown") == shown {
+            self.instead = Some(Answer::Unchanged);
+        }
+        self.is_live |= every.is_some();
+        self.add(Block::Live(
+            every.map(|every| (self.here_with(&[("shown", &shown)]), every)),
+            inner,
+        ));
+    }
+
+    /// This page's address with more in its query.
+    pub(super) fn here_with(&self, more: &[(&str, &str)]) -> String {
+        let query = self
+            .visit
+            .query
+            .iter()
+            .map(|(name, value)| (name.as_str(), value.as_str()));
+        let kept = query.filter(|(name, _)| more.iter().all(|(other, _)| other != name));
+        paths::with(
+            self.visit.uri.path(),
+            &kept.chain(more.iter().copied()).collect::<Vec<_>>(),
+        )
+    }
+
+    /// The page, or what was asked for instead.
+    pub(crate) fn done(mut self) -> Reply {
+        self.instead.take().map_or_else(|| self.html(), Ok)
+    }
+
+    pub(crate) fn html(&self) -> Reply {
+        let html = Frame::around(self).render();
+        let html = html.map_err(|error| {
+            Refusal::new(StatusCode::INTERNAL_SERVER_ERROR, "try-later").because(error)
+        })?;
+        Ok(Answer::Html(self.status, html))
+    }
+}

@@ -1,0 +1,117 @@
+//! Tables: shown a part at a time, and whole as CSV and JSON.
+
+use askama::Template;
+use folkmoot_words::{csv, say};
+use serde_json::Value;
+
+use super::{Block, Page, Text};
+use crate::respond::Answer;
+
+/// Rows that are shown at a time.
+const ROWS: usize = 50;
+
+#[derive(Template)]
+#[template(path = "table.html")]
+pub(crate) struct Table {
+    id: &'static str,
+    title: String,
+    columns: Vec<String>,
+    rows: Vec<Vec<Text>>,
+    /// To its other parts, and to its files.
+    links: Vec<Text>,
+}
+
+impl askama::filters::HtmlSafe for Table {}
+
+impl Page<'_> {
+    /// A table under the heading `table-{id}`, with the columns `col-{name}`. Without rows it says `none-{id}`, or is left
+    /// out. Only the rows that are shown are made.
+    pub(crate) fn table<T, const N: usize>(
+        &mut self,
+        id: &'static str,
+        columns: [&str; N],
+        items: impl IntoIterator<Item = T>,
+        row: impl Fn(T) -> [Text; N],
+    ) {
+        let (visit, words) = (self.visit, &self.visit.words);
+        if visit.asked("table") == id {
+            let rows = items.into_iter().map(|item| row(item).map(exported));
+            self.instead = Some(match visit.asked("format") {
+                "csv" => Answer::File(format!("{id}.csv"), csv(columns, rows).into()),
+                _ => Answer::File(format!("{id}.json"), json(columns, rows)),
+            });
+            return;
+        }
+        let items: Vec<T> = items.into_iter().collect();
+        if items.is_empty() {
+            if words.knows(&format!("none-{id}")) {
+                self.heading(&format!("table-{id}"));
+                self.say(&format!("none-{id}"));
+            }
+            return;
+        }
+        let (shown, mut links) = self.part(id, items);
+        for format in ["csv", "json"] {
+            links.push(Text::link(
+                format.to_uppercase(),
+                self.here_with(&[("table", id), ("format", format)]),
+            ));
+        }
+        self.add(Block::Table(Table {
+            id,
+            title: words.term("table", id),
+            columns: columns.map(|name| words.term("col", name)).into(),
+            rows: shown.into_iter().map(|item| row(item).into()).collect(),
+            links,
+        }));
+    }
+
+    /// The items that are shown now, and links to the others.
+    pub(crate) fn part<T>(&self, id: &str, items: Vec<T>) -> (Vec<T>, Vec<Text>) {
+        let (visit, all) = (self.visit, items.len());
+        if self.is_whole || all <= ROWS {
+            return (items, Vec::new());
+        }
+        let from = visit.asked(id).parse().unwrap_or(0).min(all - 1);
+        let to = all.min(from + ROWS);
+        let link = |key, from: usize| {
+            visit.link(
+                key,
+                format!("{}#{id}", self.here_with(&[(id, &from.to_string())])),
+            )
+        };
+        let links = [
+            Some(say!(visit.words, "rows", first = from + 1, last = to, all = all).into()),
+            (from > 0).then(|| link("rows-before", from.saturating_sub(ROWS))),
+            (to < all).then(|| link("rows-next", to)),
+        ];
+        (
+            items.into_iter().take(to).skip(from).collect(),
+            links.into_iter().flatten().collect(),
+        )
+    }
+}
+
+fn exported(
+    Text {
+        text, note, value, ..
+    }: Text,
+) -> String {
+    let shown = || {
+        if note.is_empty() {
+            text
+        } else {
+            format!("{text}; {note}")
+        }
+    };
+    value
+        .unwrap_or_else(shown)
+        .replace(['\u{2068}', '\u{2069}'], "")
+}
+
+fn json<const N: usize>(columns: [&str; N], rows: impl Iterator<Item = [String; N]>) -> Vec<u8> {
+    let rows: Value = rows
+        .map(|row| columns.into_iter().zip(row).collect::<Value>())
+        .collect();
+    rows.to_string().into()
+}

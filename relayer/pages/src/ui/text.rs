@@ -1,0 +1,199 @@
+//! A piece of text: a paragraph, an item of a list, a cell of a table.
+
+use askama::Template;
+use cosmwasm_std::Coin;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{SeatId, Status, visible};
+use folkmoot_words::{Language, Words, say};
+
+use crate::paths;
+use crate::visit::Visit;
+
+/// Always shown as text, whatever it holds.
+#[derive(Debug, Clone, Default, Template)]
+#[template(path = "text.html")]
+pub(crate) struct Text {
+    pub(crate) text: String,
+    /// Where it leads, if anywhere.
+    pub(crate) href: String,
+    /// A class of the style sheet.
+    pub(crate) class: &'static str,
+    /// Shown small below it.
+    pub(crate) note: String,
+    /// What a program gets instead.
+    pub(crate) value: Option<String>,
+}
+
+impl askama::filters::HtmlSafe for Text {}
+
+impl From<String> for Text {
+    fn from(text: String) -> Self {
+        Self {
+            text,
+            ..Self::default()
+        }
+    }
+}
+
+impl Text {
+    pub(crate) fn of(figure: impl ToString) -> Self {
+        figure.to_string().into()
+    }
+
+    pub(crate) fn link(text: String, href: String) -> Self {
+        Self {
+            href,
+            ..text.into()
+        }
+    }
+
+    /// An address that a member gave: a link only where it leads to the web.
+    pub(crate) fn uri(uri: &str) -> Self {
+        let is_of_the_web = uri.starts_with("https://") || uri.starts_with("http://");
+        Self::link(
+            visible(uri, false),
+            if is_of_the_web {
+                uri.to_owned()
+            } else {
+                String::new()
+            },
+        )
+    }
+
+    /// An address or a hash.
+    pub(crate) fn code(code: impl ToString) -> Self {
+        Self::from(visible(&code.to_string(), false)).styled("code")
+    }
+
+    /// What a member wrote, set off from what the page says.
+    pub(crate) fn quote(text: &str) -> Self {
+        Self::from(visible(text, true)).styled("quote")
+    }
+
+    pub(crate) fn styled(self, class: &'static str) -> Self {
+        Self { class, ..self }
+    }
+
+    pub(crate) fn noted(self, note: String) -> Self {
+        Self { note, ..self }
+    }
+
+    pub(crate) fn valued(self, value: String) -> Self {
+        Self {
+            value: Some(value),
+            ..self
+        }
+    }
+}
+
+/// How the things of a group are shown wherever they are named.
+impl Visit {
+    pub(crate) fn say(&self, key: &str) -> Text {
+        say!(self.words, key).into()
+    }
+
+    pub(crate) fn link(&self, key: &str, href: impl Into<String>) -> Text {
+        Text::link(say!(self.words, key), href.into())
+    }
+
+    /// An instant, and how far it is.
+    pub(crate) fn when(&self, at: u64) -> Text {
+        self.instant(at).noted(self.words.distance(at, self.now()))
+    }
+
+    pub(crate) fn instant(&self, at: u64) -> Text {
+        Text::from(self.words.instant(at)).valued(rfc3339(at))
+    }
+
+    /// The same within a sentence.
+    pub(crate) fn until(&self, at: u64) -> String {
+        format!(
+            "{} ({})",
+            self.words.instant(at),
+            self.words.distance(at, self.now())
+        )
+    }
+
+    /// An amount in a table that has a column for its denomination.
+    pub(crate) fn amount(&self, Coin { amount, denom }: &Coin) -> Text {
+        let plain = Words {
+            language: Language::English,
+            ..self.words.clone()
+        };
+        Text::from(self.words.amount(*amount, denom))
+            .valued(plain.amount(*amount, denom))
+            .styled("figure")
+    }
+
+    pub(crate) fn transaction(&self, height: u64, tx: impl ToString) -> Text {
+        Text::from(say!(self.words, "block", height = height))
+            .noted(tx.to_string())
+            .valued(tx.to_string())
+    }
+
+    pub(crate) fn group_link(&self, address: &str) -> Text {
+        match self.model.group(address) {
+            Some(group) => Text::link(self.words.foreign(group.name()), paths::group(address)),
+            None => Text::code(address),
+        }
+    }
+
+    pub(crate) fn seat_link(&self, group: &Group, seat: SeatId) -> Text {
+        let name = group
+            .state
+            .seats
+            .get(seat)
+            .map(|seat| self.words.foreign(&seat.name))
+            .unwrap_or_default();
+        Text::link(
+            format!("{name} ({seat})"),
+            paths::seat(group.address(), seat),
+        )
+    }
+
+    /// Whoever has an address, by name if they have one here.
+    pub(crate) fn somebody(&self, group: &Group, address: &str) -> Text {
+        let named = match group.state.seats.last_of(address) {
+            _ if self.model.group(address).is_some() => self.group_link(address),
+            Some(seat) => self.seat_link(group, seat.seat),
+            None if group
+                .state
+                .about
+                .charter
+                .charter
+                .group_accounts
+                .iter()
+                .any(|own| own == address) =>
+            {
+                self.say("its-relayer")
+            }
+            None => return Text::code(address),
+        };
+        named.noted(address.to_owned())
+    }
+
+    pub(crate) fn proposal_link(&self, group: &Group, Proposal { view, .. }: &Proposal) -> Text {
+        Text::link(
+            format!("#{} {}", view.proposal, self.words.foreign(&view.title)),
+            paths::proposal(group.address(), view.proposal),
+        )
+    }
+
+    pub(crate) fn status(&self, status: Status) -> Text {
+        Text::from(self.words.term("status", status.as_str()))
+            .valued(status.to_string())
+            .styled(match status {
+                Status::Passed | Status::Executed => "badge good",
+                Status::ExecutionFailed => "badge bad",
+                _ if status.is_final() => "badge",
+                _ => "badge open",
+            })
+    }
+}
+
+/// A unix second as programs read it.
+pub(crate) fn rfc3339(at: u64) -> String {
+    jiff::Timestamp::from_second(at.cast_signed())
+        .map(|at| at.to_string())
+        .unwrap_or_default()
+}

@@ -1,0 +1,270 @@
+//! What a proposal says, and what happens if it passes.
+
+use std::collections::BTreeMap;
+
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_api::action::{Action, Bill};
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::msg::{ContentView, ProposalSpec, Text as Written, TextView};
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_words::{Change, Words, changes, say};
+
+use super::group::{explain, seated};
+use crate::ui::{Page, Text};
+
+/// Text and effects; of a mirror those of its original.
+pub(super) fn whole(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+    let (visit, words) = (page.visit, &page.visit.words);
+    match visit
+        .model
+        .content(group, proposal)
+        .map(|(_, content)| &content.text)
+    {
+        Some(TextView::Stored { text }) => page.text(Text::quote(text)),
+        Some(TextView::Carried { sha256 }) => {
+            page.text(say!(words, "text-is-carried", hash = sha256.to_hex()))
+        }
+        Some(TextView::Linked { uri, sha256 }) => {
+            page.facts([("text", Text::uri(uri)), ("hash", Text::code(sha256))])
+        }
+        Some(TextView::None {}) | None => {}
+    }
+    effects(page, group, proposal);
+}
+
+pub(crate) fn effects(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+    let (model, words) = (&page.visit.model, &page.visit.words);
+    let Some(((home, original), (_, content))) = model
+        .original(group, proposal)
+        .zip(model.content(group, proposal))
+    else {
+        return page.warning(say!(
+            words,
+            "original-unknown",
+            hash = proposal.view.content_hash.to_hex()
+        ));
+    };
+    page.heading(if original.receipt.is_none() {
+        "if-it-passes"
+    } else {
+        "what-was-proposed"
+    });
+    if proposal.mirrors().is_some() {
+        page.text(say!(
+            words,
+            "original-checked",
+            group = words.quoted(home.name())
+        ));
+    }
+    actions(page, home.address(), &content.actions);
+    if !original.view.status.is_final() {
+        what_is_left(page, home, &content.actions);
+    }
+}
+
+/// A proposal that is not open yet, and what it would need.
+pub(crate) fn preview(page: &mut Page<'_>, group: &Group, spec: &ProposalSpec) {
+    let words = &page.visit.words;
+    page.facts([("title", words.foreign(&spec.title).into())]);
+    written(page, &spec.text);
+    page.heading("if-it-passes");
+    actions(page, group.address(), &spec.actions);
+    what_is_left(page, group, &spec.actions);
+    let (charter, first) = (&group.state.about.charter.charter, spec.actions.first());
+    page.heading("what-it-needs");
+    if let Some(Action::Rescind { .. }) = first {
+        page.say("execution-rescind");
+    } else if let Some((place, procedure)) = Bill::of(&spec.actions)
+        .ok()
+        .and_then(|bill| charter.procedure_for(first.and_then(Action::kind), &bill))
+    {
+        page.list(
+            words
+                .procedure(place + 1, procedure, Some(seated(group)))
+                .lines,
+        );
+    }
+}
+
+fn written(page: &mut Page<'_>, text: &Written) {
+    match text {
+        Written::None => {}
+        Written::Stored(text) | Written::Carried(text) => page.text(Text::quote(text)),
+        Written::Linked { uri, sha256 } => {
+            page.facts([("text", Text::uri(uri)), ("hash", Text::code(sha256))])
+        }
+    }
+}
+
+fn actions(page: &mut Page<'_>, group: &str, all: &[Action]) {
+    let (model, words) = (&page.visit.model, page.visit.words.within(group));
+    if all.is_empty() {
+        page.say("is-a-statement");
+    }
+    page.cards(all, |page, action| {
+        page.text(Text::from(words.action(action)).styled("lead"));
+        match action {
+            Action::AmendCharter { version, charter } => {
+                if let Some(before) = model
+                    .group(group)
+                    .and_then(|group| group.state.about.charter_of(*version))
+                {
+                    charter_diff(page, before, charter);
+                }
+                page.fold("whole-charter", |page| explain(page, charter, None));
+            }
+            Action::ProposeUpstream { group, proposal } => {
+                written(page, &proposal.text);
+                actions(page, group, &proposal.actions);
+            }
+            Action::FoundSubgroup(subgroup) => {
+                page.list(subgroup.seats.iter().map(|seat| words.new_seat(seat)));
+                page.fold("whole-charter", |page| {
+                    explain(page, &subgroup.charter, None)
+                });
+            }
+            Action::AdoptDocument(document) => {
+                page.list(document.answers.iter().map(|answer| words.answer(answer)))
+            }
+            Action::Veto {
+                group, proposal, ..
+            } => {
+                page.list(model.group(group).and_then(|group| {
+                    Some(page.visit.proposal_link(group, group.proposal(*proposal)?))
+                }));
+            }
+            _ => {}
+        }
+    });
+}
+
+/// What actions take out of the common fund or a cycle's pool, by denomination.
+pub(super) fn drawn<'a>(
+    actions: impl IntoIterator<Item = &'a Action>,
+) -> BTreeMap<(&'a str, Option<u32>), Uint256> {
+    let mut sums = BTreeMap::<_, Uint256>::new();
+    // a pledge is made of what lies in another group
+    for action in actions
+        .into_iter()
+        .filter(|action| !matches!(action, Action::Pledge { .. }))
+    {
+        for coin in action.coins() {
+            let sum = sums
+                .entry((coin.denom.as_str(), action.cycle()))
+                .or_default();
+            *sum = sum.saturating_add(coin.amount);
+        }
+    }
+    sums
+}
+
+fn what_is_left(page: &mut Page<'_>, group: &Group, actions: &[Action]) {
+    let (words, treasury) = (&page.visit.words, &group.state.treasury);
+    for ((denom, cycle), amount) in drawn(actions) {
+        let (source, has) = match cycle {
+            None => (say!(words, "the-common-fund"), group.common_fund(denom)),
+            Some(cycle) => {
+                let pool = treasury
+                    .cycles
+                    .iter()
+                    .find(|one| one.cycle == cycle && one.pool.denom == denom && !one.ended);
+                (
+                    say!(words, "the-pool", cycle = cycle),
+                    pool.map(|one| one.pool.amount).unwrap_or_default(),
+                )
+            }
+        };
+        let coins = |amount| words.coin(&Coin::new(amount, denom));
+        match has.checked_sub(amount) {
+            Ok(left) => page.text(say!(
+                words,
+                "would-leave",
+                source = source,
+                has = coins(has),
+                left = coins(left)
+            )),
+            Err(_) => page.warning(say!(
+                words,
+                "would-overdraw",
+                source = source,
+                has = coins(has),
+                needed = coins(amount)
+            )),
+        }
+    }
+}
+
+pub(super) fn charter_diff(page: &mut Page<'_>, before: &CharterSpec, after: &CharterSpec) {
+    diff(page, page.visit.words.charter_changes(before, after));
+}
+
+fn diff(page: &mut Page<'_>, changes: Vec<Change>) {
+    let words = &page.visit.words;
+    if changes.is_empty() {
+        page.say("no-change");
+    }
+    for change in changes {
+        page.text(match change {
+            Change::Within(title) => Text::from(title).styled("lead"),
+            Change::Removed(line) => {
+                Text::from(say!(words, "line-removed", line = line)).styled("removed")
+            }
+            Change::Added(line) => {
+                Text::from(say!(words, "line-added", line = line)).styled("added")
+            }
+        });
+    }
+}
+
+/// What each version changed.
+pub(super) fn versions(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+    let (words, view) = (&page.visit.words, &proposal.view);
+    let seen = |hash: String| group.timeline(view.proposal)?.contents.get(&hash);
+    let earlier = proposal
+        .versions
+        .iter()
+        .map(|one| (one.version, &one.title, seen(one.content_hash.to_hex())));
+    let all: Vec<_> = earlier
+        .chain([(view.version, &view.title, Some(&proposal.content))])
+        .collect();
+    if all.len() > 1 {
+        page.heading("versions");
+    }
+    page.cards(all.windows(2).rev(), |page, pair| {
+        let ((_, old_title, old), (version, new_title, new)) = (pair[0], pair[1]);
+        page.text(Text::from(say!(words, "version-changed", version = version)).styled("lead"));
+        let (old, new) = old.zip(new).unzip();
+        if old.is_none() {
+            page.say("version-unknown");
+        }
+        diff(
+            page,
+            changes(&lines(words, old_title, old), &lines(words, new_title, new)),
+        );
+    });
+}
+
+/// A text of more lines is compared as one: the work grows with the square of their number.
+const MAX_COMPARED: usize = 300;
+
+fn lines(words: &Words, title: &str, content: Option<&ContentView>) -> Vec<String> {
+    let mut lines = vec![words.quoted(title)];
+    let Some(ContentView { text, actions }) = content else {
+        return lines;
+    };
+    match text {
+        TextView::None {} => {}
+        TextView::Stored { text } if text.lines().count() > MAX_COMPARED => {
+            lines.push(words.quoted(text))
+        }
+        TextView::Stored { text } => lines.extend(text.lines().map(|line| words.quoted(line))),
+        TextView::Carried { sha256 } => lines.push(sha256.to_hex()),
+        TextView::Linked { uri, sha256 } => lines.extend([words.foreign(uri), sha256.to_hex()]),
+    }
+    lines.extend(
+        actions
+            .iter()
+            .flat_map(|action| words.action_in_full(action)),
+    );
+    lines
+}

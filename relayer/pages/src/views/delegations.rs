@@ -1,0 +1,59 @@
+//! Who lets whom vote for them.
+
+use folkmoot_words::say;
+
+use crate::respond::Reply;
+use crate::ui::{Block, Figure, Page};
+use crate::visit::Visit;
+
+pub(crate) fn show(visit: &Visit) -> Reply {
+    let (group, words) = (visit.group()?, &visit.words);
+    let mut page = Page::named(visit, "delegations");
+    page.say("delegating");
+    let mut given: Vec<_> = group
+        .state
+        .about
+        .delegations
+        .iter()
+        .filter(|one| one.until > visit.now())
+        .collect();
+    given.sort_by_key(|one| one.to);
+    let own = visit
+        .seat_in(group)
+        .filter(|own| given.iter().any(|one| one.seat == own.seat));
+    page.buttons(
+        [visit.doing(group, "delegate", &[])]
+            .into_iter()
+            .chain(own.map(|_| visit.doing(group, "undelegate", &[]))),
+    );
+    let name = |seat| visit.seat_link(group, seat);
+    let (shown, _) = page.part("delegations", given.clone());
+    let arrows: Vec<_> = shown
+        .iter()
+        .map(|one| (name(one.seat).text, name(one.to).text))
+        .collect();
+    if !arrows.is_empty() {
+        page.add(Block::Figure(Figure::arrows(
+            say!(words, "delegations-graph"),
+            &arrows,
+        )));
+    }
+    page.table(
+        "delegations",
+        ["member", "delegate", "procedure", "until"],
+        given,
+        |one| {
+            let procedures = match one.procedures.is_empty() {
+                true => say!(words, "all-procedures"),
+                false => words.list(one.procedures.iter().map(|name| words.quoted(name))),
+            };
+            [
+                name(one.seat),
+                name(one.to),
+                procedures.into(),
+                visit.when(one.until),
+            ]
+        },
+    );
+    page.done()
+}

@@ -1,0 +1,238 @@
+//! A group at a glance, and its charter.
+
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::document::DocumentKind;
+use folkmoot_api::msg::LinkState;
+use folkmoot_journal::Group;
+use folkmoot_words::{Seated, say};
+
+use super::{content, health, proposals};
+use crate::paths;
+use crate::respond::Reply;
+use crate::ui::{Block, Page, Text};
+use crate::visit::Visit;
+
+pub(crate) fn show(visit: &Visit) -> Reply {
+    let group = visit.group()?;
+    let mut page = Page::named(visit, "overview");
+    in_short(&mut page, group);
+    page.buttons([
+        visit.link("page-propose", paths::below(group.address(), "propose")),
+        visit.link(
+            "page-invitations",
+            paths::below(group.address(), "invitations"),
+        ),
+    ]);
+    proposals::table(
+        &mut page,
+        "open",
+        group,
+        group.proposals().rev().filter(|one| one.until().is_some()),
+    );
+    links(&mut page, group);
+    documents(&mut page, group);
+    let for_programs = |key, file| {
+        visit.link(
+            key,
+            visit.for_programs(&paths::below(group.address(), file)),
+        )
+    };
+    page.heading("page-notifications");
+    page.buttons([
+        for_programs("col-feed", "feed.atom"),
+        for_programs("col-calendar", "calendar.ics"),
+    ]);
+    page.done()
+}
+
+/// A line for each of its other pages.
+fn in_short(page: &mut Page<'_>, group: &Group) {
+    let (visit, words, about) = (page.visit, &page.visit.words, &group.state.about);
+    let to = |page, text| Text::link(text, paths::below(group.address(), page));
+    let purpose = about
+        .documents
+        .iter()
+        .find(|one| one.kind == DocumentKind::Purpose);
+    let fund: Vec<_> = group
+        .state
+        .treasury
+        .sums
+        .iter()
+        .map(|sum| sum.common_fund.clone())
+        .collect();
+    let vacancies: u32 = about.roles.iter().map(|role| role.vacancies).sum();
+    let rule = about
+        .charter
+        .charter
+        .procedures
+        .last()
+        .and_then(|last| last.round());
+    page.facts([
+        (
+            "purpose",
+            purpose
+                .map(|one| Text {
+                    text: words.foreign(&one.title),
+                    ..Text::uri(&one.uri)
+                })
+                .unwrap_or_default(),
+        ),
+        (
+            "members",
+            to(
+                "seats",
+                say!(
+                    words,
+                    "seats-in-short",
+                    voting = about.group.electorate.seats,
+                    all = group.state.seats.held().count()
+                ),
+            ),
+        ),
+        (
+            "usual-rule",
+            rule.map(|round| to("charter", words.rule(&round.rule)))
+                .unwrap_or_default(),
+        ),
+        ("common-fund", to("treasury", words.coins(&fund))),
+        (
+            "vacancies",
+            if vacancies > 0 {
+                to("roles", vacancies.to_string())
+            } else {
+                Text::default()
+            },
+        ),
+        ("health", to("health", health::in_short(visit, group))),
+        (
+            "ends",
+            about
+                .charter
+                .charter
+                .sunset
+                .map(|at| visit.when(at))
+                .unwrap_or_default(),
+        ),
+        ("address", Text::code(group.address())),
+    ]);
+}
+
+/// What it has adopted, and which agreement answers which requirement.
+fn documents(page: &mut Page<'_>, group: &Group) {
+    let (visit, words, about) = (page.visit, &page.visit.words, &group.state.about);
+    page.table(
+        "documents",
+        ["document", "version", "proposal", "hash"],
+        &about.documents,
+        |one| {
+            let title = Text {
+                text: words.foreign(&one.title),
+                ..Text::uri(&one.uri)
+            };
+            let adopted = group
+                .proposal(one.proposal)
+                .map(|proposal| visit.proposal_link(group, proposal));
+            [
+                title.noted(format!(
+                    "{}: {}",
+                    words.document(&one.kind),
+                    words.foreign(&one.uri)
+                )),
+                Text::of(one.version),
+                adopted.unwrap_or_default(),
+                Text::code(&one.sha256),
+            ]
+        },
+    );
+    let answers = about
+        .documents
+        .iter()
+        .flat_map(|document| &document.answers);
+    page.table("answers", ["requirement", "agreement"], answers, |one| {
+        [
+            words.foreign(&one.requirement).into(),
+            Text::uri(&one.agreement),
+        ]
+    });
+}
+
+fn links(page: &mut Page<'_>, group: &Group) {
+    let (visit, about) = (page.visit, &group.state.about);
+    let below = group
+        .state
+        .seats
+        .held()
+        .filter_map(|seat| Some(("below", *seat.holder.keys().first()?, seat.link?)));
+    let links = (about
+        .uplinks
+        .iter()
+        .map(|link| ("above", link.group.as_str(), link.state)))
+    .chain(below)
+    .chain(
+        about
+            .houses
+            .iter()
+            .map(|link| ("house", link.group.as_str(), link.state)),
+    )
+    .chain(
+        about
+            .reviewed
+            .iter()
+            .map(|link| ("reviewed", link.group.as_str(), link.state)),
+    )
+    .chain(
+        about
+            .subgroups
+            .iter()
+            .map(|one| ("founded", one.group.as_str(), LinkState::Linked)),
+    );
+    page.table(
+        "links",
+        ["group", "relation", "status"],
+        links,
+        |(relation, other, state)| {
+            let state = if state == LinkState::Linked {
+                "link-linked"
+            } else {
+                "link-offered"
+            };
+            [
+                visit.group_link(other),
+                visit.words.term("relation", relation).into(),
+                visit.say(state),
+            ]
+        },
+    );
+}
+
+pub(crate) fn charter(visit: &Visit) -> Reply {
+    let group = visit.group()?;
+    let about = &group.state.about;
+    let mut page = Page::named(visit, "charter");
+    page.facts([("version", Text::of(about.charter.version))]);
+    page.buttons([visit.link(
+        "propose-rule",
+        paths::below(group.address(), "propose/rule"),
+    )]);
+    explain(&mut page, &about.charter.charter, Some(seated(group)));
+    if let Some(before) = about.earlier_charters.last() {
+        page.heading("last-change");
+        content::charter_diff(&mut page, &before.charter, &about.charter.charter);
+    }
+    page.done()
+}
+
+pub(crate) fn explain(page: &mut Page<'_>, charter: &CharterSpec, seated: Option<Seated>) {
+    for section in page.visit.words.explain(charter, seated) {
+        page.add(Block::Heading(section.title.into()));
+        page.list(section.lines);
+    }
+}
+
+pub(super) fn seated(group: &Group) -> Seated {
+    let view = &group.state.about.group;
+    Seated {
+        all: view.electorate,
+        groups: view.group_electorate,
+    }
+}

@@ -1,0 +1,299 @@
+//! Whether a group decides, and whether a few could decide for it.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use cosmwasm_std::{Coin, Uint128};
+use folkmoot_api::charter::ElectorateKind;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{
+    Choice, Electorate, Outcome, Rule, SeatId, Seconds, Status, Tally, early_outcome, outcome,
+};
+use folkmoot_words::say;
+
+use super::{proposals, treasury};
+use crate::respond::Reply;
+use crate::ui::{Page, Text};
+use crate::visit::Visit;
+
+pub(crate) fn show(visit: &Visit) -> Reply {
+    let (group, words) = (visit.group()?, &visit.words);
+    let mut page = Page::named(visit, "health");
+    let mut months = BTreeMap::<_, Vec<_>>::new();
+    for receipt in group.proposals().filter_map(|one| one.receipt.as_ref()) {
+        months
+            .entry(words.month(receipt.decided_at))
+            .or_default()
+            .push(receipt.outcome);
+    }
+    page.table(
+        "months",
+        ["month", "decisions", "quorum-rate", "rejection-rate"],
+        months.into_iter().rev(),
+        |(month, all)| {
+            let rate = |is_it: fn(&&Outcome) -> bool| {
+                words
+                    .percent(all.iter().filter(is_it).count() as u128, all.len() as u128)
+                    .into()
+            };
+            [
+                month.into(),
+                Text::of(all.len()),
+                rate(|one| **one != Outcome::NoQuorum),
+                rate(|one| matches!(one, Outcome::Rejected | Outcome::Blocked)),
+            ]
+        },
+    );
+    proposals::table(
+        &mut page,
+        "deadlock",
+        group,
+        group
+            .proposals()
+            .filter(|one| is_near_deadlock(one, visit.now())),
+    );
+    let rounds = group
+        .state
+        .about
+        .charter
+        .charter
+        .procedures
+        .iter()
+        .filter_map(|one| Some((one, one.round()?)));
+    page.table(
+        "fewest",
+        ["procedure", "members", "fewest-quorum", "fewest-pass"],
+        rounds,
+        |(procedure, round)| {
+            let weights = weights(group, &procedure.electorate);
+            let [quorum, pass] = fewest(&round.rule, weights.clone())
+                .map(|count| count.map(Text::of).unwrap_or_default());
+            [
+                words.foreign(&procedure.name).into(),
+                Text::of(weights.len()),
+                quorum,
+                pass,
+            ]
+        },
+    );
+    concentration(&mut page, group);
+    delays(&mut page, group);
+    treasury::liquidity(&mut page, group);
+    treasury::calendar(&mut page, group);
+    page.done()
+}
+
+/// How long the group's votes took to be carried up.
+fn delays(page: &mut Page<'_>, group: &Group) {
+    let (visit, words) = (page.visit, &page.visit.words);
+    let carried = group
+        .proposals()
+        .rev()
+        .filter_map(|one| Some((one, one.view.roll_up.as_ref()?.at)));
+    page.table(
+        "delays",
+        ["proposal", "when", "delay"],
+        carried,
+        |(mirror, at)| {
+            let last = mirror
+                .ballots
+                .iter()
+                .map(|ballot| ballot.at)
+                .max()
+                .filter(|_| at < mirror.view.deadline);
+            let delay = at.saturating_sub(last.unwrap_or(mirror.view.deadline));
+            [
+                visit.proposal_link(group, mirror),
+                visit.instant(at),
+                Text::from(words.time(Seconds(delay))).valued(delay.to_string()),
+            ]
+        },
+    );
+}
+
+pub(super) fn in_short(visit: &Visit, group: &Group) -> String {
+    let receipts = group.proposals().filter_map(|one| one.receipt.as_ref());
+    let quorate = receipts
+        .clone()
+        .filter(|receipt| receipt.outcome != Outcome::NoQuorum)
+        .count();
+    let stuck = group
+        .proposals()
+        .filter(|one| is_near_deadlock(one, visit.now()))
+        .count();
+    say!(
+        visit.words,
+        "health-in-short",
+        quorate = quorate,
+        all = receipts.count(),
+        stuck = stuck
+    )
+}
+
+/// Blocked; or tied or without a quorum in the last quarter of its time.
+fn is_near_deadlock(Proposal { view, .. }: &Proposal, now: u64) -> bool {
+    let is_late =
+        view.deadline.saturating_sub(now) <= view.deadline.saturating_sub(view.opened_at) / 4;
+    match (
+        view.status,
+        outcome(&view.rule, &view.electorate, &view.tally),
+    ) {
+        (Status::Resolving { .. }, _) | (Status::Open, Outcome::Blocked) => true,
+        (Status::Open, Outcome::NoQuorum) => is_late,
+        (Status::Open, Outcome::Rejected) => {
+            is_late && view.tally.weight.yes == view.tally.weight.no
+        }
+        _ => false,
+    }
+}
+
+fn weights(group: &Group, electorate: &ElectorateKind) -> Vec<u64> {
+    let (about, voting) = (
+        &group.state.about,
+        group.state.seats.held().filter(|seat| seat.weight > 0),
+    );
+    match electorate {
+        ElectorateKind::CoreSeats => voting.map(|seat| seat.weight).collect(),
+        ElectorateKind::GroupSeats => voting
+            .filter(|seat| seat.holder.is_group())
+            .map(|seat| seat.weight)
+            .collect(),
+        ElectorateKind::Representatives => vec![1; about.representatives.len()],
+        ElectorateKind::Role(name) => about
+            .roles
+            .iter()
+            .filter(|one| one.role.name == *name)
+            .flat_map(|one| &one.holders)
+            .map(|_| 1)
+            .collect(),
+    }
+}
+
+/// How many of the heaviest seats reach the quorum, and how many pass something whatever the others say.
+fn fewest(rule: &Rule, mut weights: Vec<u64>) -> [Option<u32>; 2] {
+    weights.sort_unstable_by_key(|weight| Reverse(*weight));
+    let electorate = Electorate {
+        weight: weights
+            .iter()
+            .fold(0, |sum, weight| weight.saturating_add(sum)),
+        seats: weights.len() as u32,
+    };
+    let (mut tally, mut quorum) = (
+        Tally {
+            proposer_yes: true,
+            ..Tally::default()
+        },
+        None,
+    );
+    let passes = (1..).zip(weights).find(|(count, weight)| {
+        let so_far = tally
+            .add_ballot(Choice::Yes, *weight)
+            .map_or(Outcome::NoQuorum, |()| outcome(rule, &electorate, &tally));
+        quorum = quorum.or((so_far != Outcome::NoQuorum).then_some(*count));
+        match rule {
+            Rule::Threshold(_) => early_outcome(rule, &electorate, &tally) == Outcome::Passed,
+            Rule::Consent(rule) => {
+                so_far == Outcome::Passed
+                    && electorate.seats - count <= rule.passes_over(electorate.seats)
+            }
+        }
+    });
+    [quorum, passes.map(|(count, _)| count)]
+}
+
+/// Who has the most of each thing.
+fn concentration(page: &mut Page<'_>, group: &Group) {
+    let (visit, words, state) = (page.visit, &page.visit.words, &group.state);
+    let of_seats = |what: String, parts: Vec<(SeatId, u128)>| {
+        largest(parts).map(|(seat, part, all)| (what, visit.seat_link(group, seat), part, all))
+    };
+    let holders = state
+        .about
+        .roles
+        .iter()
+        .flat_map(|role| &role.holders)
+        .map(|holder| &holder.seat);
+    let mut rows = vec![
+        of_seats(
+            say!(words, "col-weight"),
+            state
+                .seats
+                .held()
+                .map(|seat| (seat.seat, seat.weight.into()))
+                .collect(),
+        ),
+        of_seats(
+            say!(words, "page-roles"),
+            holders
+                .chain(&state.about.representatives)
+                .map(|seat| (*seat, 1))
+                .collect(),
+        ),
+    ];
+    for Coin { denom, .. } in state.treasury.sums.iter().map(|sum| &sum.balance) {
+        let stakes = state.treasury.stakes.iter().filter_map(|(seat, stakes)| {
+            let stake = stakes.iter().find(|stake| stake.denom == *denom)?;
+            let share = stake.committed.as_ref().map(|part| part.share);
+            let own = stake.free.saturating_add(share.unwrap_or_default());
+            Some((*seat, own.u128()))
+        });
+        rows.push(of_seats(
+            say!(words, "stakes-in", denom = words.denomination(denom)),
+            stakes.collect(),
+        ));
+        let paid = group.history.movements.iter().filter(|one| {
+            one.coin.denom == *denom && (one.proposal.is_some() || one.cause == "allowance_spent")
+        });
+        let paid =
+            largest(paid.filter_map(|one| {
+                Some((&one.other, Uint128::try_from(one.coin.amount).ok()?.u128()))
+            }));
+        rows.push(paid.map(|(to, part, all)| {
+            (
+                say!(words, "payments-in", denom = words.denomination(denom)),
+                visit.somebody(group, to),
+                part,
+                all,
+            )
+        }));
+    }
+    page.table(
+        "concentration",
+        ["what", "largest", "of-all"],
+        rows.into_iter().flatten(),
+        |(what, who, part, all)| [what.into(), who, words.percent(part, all).into()],
+    );
+}
+
+/// Whose parts add up to the most, that sum, and the sum of all.
+fn largest<K: Ord>(parts: impl IntoIterator<Item = (K, u128)>) -> Option<(K, u128, u128)> {
+    let (mut sums, mut all) = (BTreeMap::<K, u128>::new(), 0_u128);
+    for (whose, part) in parts {
+        sums.entry(whose)
+            .and_modify(|sum| *sum = sum.saturating_add(part))
+            .or_insert(part);
+        all = all.saturating_add(part);
+    }
+    let (whose, sum) = sums.into_iter().min_by_key(|(_, sum)| Reverse(*sum))?;
+    (all > 0).then_some((whose, sum, all))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_heaviest_seats_are_counted_first() {
+        let table = [
+            (Rule::majority(), vec![1; 50], [25, 26]),
+            (Rule::majority(), vec![4, 50], [1, 1]),
+            (Rule::double_majority(), vec![4, 50], [1, 2]),
+            (Rule::consensus(), vec![1; 8], [4, 8]),
+            (Rule::consensus_minus_one(), vec![1; 8], [4, 7]),
+        ];
+        for (rule, weights, expected) in table {
+            assert_eq!(fewest(&rule, weights), expected.map(Some), "{rule:?}");
+        }
+        assert_eq!(fewest(&Rule::majority(), Vec::new()), [None, None]);
+    }
+}

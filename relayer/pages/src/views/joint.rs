@@ -1,0 +1,155 @@
+//! A joint proposal with its mirrors, to any depth.
+
+use folkmoot_api::msg::{AskState, AskView, Origin};
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_words::say;
+
+use crate::paths;
+use crate::ui::{Page, Text};
+use crate::visit::Visit;
+
+/// Groups of a tree that are shown on one page; each has a page with its own branch.
+const MAX_SHOWN: usize = 200;
+
+/// What goes up from it, and what was asked below it.
+pub(super) fn tree(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+    if proposal.mirrors().is_some() {
+        page.heading("vote-above");
+        upwards(page, proposal);
+    }
+    if !proposal.asks.is_empty() {
+        page.heading("groups-asked");
+        branches(page, group, proposal, &mut { MAX_SHOWN });
+    }
+}
+
+fn branches(page: &mut Page<'_>, group: &Group, joint: &Proposal, room: &mut usize) {
+    let (visit, words) = (page.visit, &page.visit.words);
+    let Some(left) = room.checked_sub(joint.asks.len()) else {
+        return;
+    };
+    *room = left;
+    page.cards(&joint.asks, |page, ask| {
+        match mirror(visit, group, joint, ask) {
+            Some((below, mirror)) => {
+                let view = &mirror.view;
+                page.text(
+                    Text::link(
+                        words.foreign(below.name()),
+                        paths::proposal(below.address(), view.proposal),
+                    )
+                    .styled("lead"),
+                );
+                let tests = words
+                    .tests(&view.rule, &view.electorate, &view.tally)
+                    .into_iter();
+                let tests = tests.map(|test| {
+                    format!(
+                        "{} {} {}",
+                        test.name,
+                        if test.is_met { '✓' } else { '✗' },
+                        test.detail
+                    )
+                });
+                page.facts([
+                    (
+                        "status",
+                        visit
+                            .status(view.status)
+                            .noted(tests.collect::<Vec<_>>().join(" · ")),
+                    ),
+                    (
+                        "until",
+                        mirror.until().map(|at| visit.when(at)).unwrap_or_default(),
+                    ),
+                ]);
+                upwards(page, mirror);
+                branches(page, below, mirror, room);
+            }
+            None => {
+                let (key, reason) = match &ask.state {
+                    AskState::Waiting {} => ("ask-waiting", None),
+                    AskState::Asked { .. } => ("ask-elsewhere", None),
+                    AskState::Failed { reason } => ("ask-failed", Some(reason)),
+                    AskState::NotAsked { reason } => ("ask-never", reason.as_ref()),
+                };
+                page.text(visit.seat_link(group, ask.seat).styled("lead"));
+                page.text(
+                    visit.say(key).noted(
+                        reason
+                            .map(|reason| words.foreign(reason))
+                            .unwrap_or_default(),
+                    ),
+                );
+            }
+        }
+    });
+}
+
+fn mirror<'v>(
+    visit: &'v Visit,
+    group: &Group,
+    joint: &Proposal,
+    ask: &AskView,
+) -> Option<(&'v Group, &'v Proposal)> {
+    let below = visit
+        .model
+        .group(&ask.group)
+        .filter(|_| matches!(ask.state, AskState::Asked { .. }))?;
+    Some((
+        below,
+        below.mirror_of(group.address(), joint.view.proposal)?,
+    ))
+}
+
+/// A mirror's signal, or the time that is left for it, and how it is translated.
+fn upwards(page: &mut Page<'_>, Proposal { view, .. }: &Proposal) {
+    let (visit, words) = (page.visit, &page.visit.words);
+    match (&view.roll_up, &view.origin) {
+        (Some(up), _) => {
+            let fate = say!(
+                words,
+                format!("verdict-{}", up.verdict.as_str()),
+                at = words.instant(up.at)
+            );
+            page.facts([(
+                "signal",
+                Text::from(words.upstream_ballot(&up.ballot))
+                    .styled("lead")
+                    .noted(fate),
+            )]);
+        }
+        (None, Origin::Mirror { deadline, .. } | Origin::Review { deadline, .. }) => {
+            page.facts([("buffer", visit.when(*deadline))])
+        }
+        (None, _) => {}
+    }
+    if let Some(translation) = &view.translation {
+        page.fold("translation", |page| {
+            page.list(words.translation(&view.rule, translation))
+        });
+    }
+}
+
+/// Where somebody votes on a joint proposal who sits in a group below.
+pub(super) fn own_mirror(visit: &Visit, group: &Group, joint: &Proposal) -> Option<Text> {
+    let is_it = |(home, original): (&Group, &Proposal)| {
+        home.address() == group.address() && original.view.proposal == joint.view.proposal
+    };
+    visit
+        .model
+        .seats_of(visit.wallet.as_ref()?.key())
+        .find_map(|(own, _)| {
+            let mirror = own.proposals().rfind(|one| {
+                one.mirrors().is_some() && visit.model.original(own, one).is_some_and(is_it)
+            })?;
+            Some(Text::link(
+                say!(
+                    visit.words,
+                    "vote-below",
+                    group = visit.words.foreign(own.name())
+                ),
+                paths::proposal(own.address(), mirror.view.proposal),
+            ))
+        })
+}

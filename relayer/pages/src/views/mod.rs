@@ -1,0 +1,18 @@
+//! The pages that show something, a file each, and the parts that several of them have.
+
+pub(crate) mod content;
+pub(crate) mod delegations;
+pub(crate) mod group;
+pub(crate) mod health;
+pub(crate) mod home;
+pub(crate) mod house;
+mod joint;
+pub(crate) mod playground;
+pub(crate) mod preferences;
+pub(crate) mod proposal;
+pub(crate) mod proposals;
+pub(crate) mod record;
+pub(crate) mod roles;
+pub(crate) mod seats;
+mod tally;
+pub(crate) mod treasury;

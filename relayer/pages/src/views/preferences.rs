@@ -1,0 +1,43 @@
+//! Language and time zone.
+
+use folkmoot_words::{Language, TimeZone, Words, say};
+
+use crate::respond::{Answer, Reply};
+use crate::ui::{Control, Form, Page};
+use crate::visit::Visit;
+
+pub(crate) fn show(visit: &Visit) -> Reply {
+    let words = &visit.words;
+    let mut form = Form::new(visit, "preferences");
+    form.preset("language", words.language.code());
+    form.preset("zone", words.zone.iana_name().unwrap_or("UTC"));
+    let named = |language: Language| {
+        (
+            language,
+            language.code().to_owned(),
+            say!(
+                Words {
+                    language,
+                    ..Words::default()
+                },
+                "language"
+            ),
+        )
+    };
+    let language = form.choice("language", Language::ALL.map(named));
+    let zone = form.field("zone", Control::Line(Vec::new()), |name| {
+        TimeZone::get(name)
+            .ok()
+            .and_then(|zone| zone.iana_name().map(str::to_owned))
+            .ok_or_else(|| say!(words, "fault-zone"))
+    });
+    if let Some((language, zone)) = form.taken(language.zip(zone)) {
+        return Ok(Answer::Elsewhere(
+            visit.asked("back").to_owned(),
+            vec![("language", language.code().to_owned()), ("zone", zone)],
+        ));
+    }
+    let mut page = Page::named(visit, "preferences");
+    page.form(form);
+    page.done()
+}

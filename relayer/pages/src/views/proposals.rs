@@ -1,0 +1,80 @@
+//! A group's proposals.
+
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::Status;
+
+use crate::paths;
+use crate::respond::Reply;
+use crate::ui::{Form, Page};
+use crate::visit::Visit;
+
+pub(crate) fn show(visit: &Visit) -> Reply {
+    let group = visit.group()?;
+    let mut page = Page::named(visit, "proposals");
+    page.buttons([visit.link("page-propose", paths::below(group.address(), "propose"))]);
+    let mut form = Form::filter(visit);
+    let wanted = form.term(
+        "show",
+        &["open", "unvoted", "passed", "failed", "joint"],
+        |word| word,
+    );
+    let sought = form
+        .line("search", usize::MAX)
+        .unwrap_or_default()
+        .to_lowercase();
+    page.form(form);
+    let own = visit.seat_in(group).map(|seat| seat.seat);
+    let is_wanted = |one: &&Proposal| match wanted {
+        Some("open") => one.until().is_some(),
+        Some("unvoted") => own.is_some_and(|own| one.waits_for(own)),
+        Some("passed") => matches!(
+            one.view.status,
+            Status::Passed | Status::Executed | Status::ExecutionFailed
+        ),
+        Some("failed") => one.view.status.is_final() && one.view.status != Status::Executed,
+        Some(_) => one.mirrors().is_some() || !one.asks.is_empty(),
+        None => true,
+    };
+    let found = group
+        .proposals()
+        .rev()
+        .filter(is_wanted)
+        .filter(|one| one.view.title.to_lowercase().contains(&sought));
+    table(&mut page, "proposals", group, found);
+    page.done()
+}
+
+pub(super) fn table<'a>(
+    page: &mut Page<'_>,
+    id: &'static str,
+    group: &Group,
+    proposals: impl Iterator<Item = &'a Proposal>,
+) {
+    let visit = page.visit;
+    page.table(
+        id,
+        ["proposal", "status", "turnout", "until"],
+        proposals,
+        |one| {
+            let (view, decided) = (
+                &one.view,
+                one.receipt.as_ref().map(|receipt| receipt.decided_at),
+            );
+            let turnout = folkmoot_words::say!(
+                visit.words,
+                "of",
+                part = view.tally.seats.present(),
+                all = view.electorate.seats
+            );
+            [
+                visit.proposal_link(group, one),
+                visit.status(view.status),
+                turnout.into(),
+                one.until()
+                    .or(decided)
+                    .map(|at| visit.when(at))
+                    .unwrap_or_default(),
+            ]
+        },
+    );
+}

@@ -1,0 +1,141 @@
+//! How a proposal stands, and who said what.
+
+use folkmoot_api::msg::ObjectionState;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{Choice, Outcome, Phase, Status};
+use folkmoot_words::say;
+
+use crate::ui::{Block, Page, Text};
+
+/// Status, countdown, count and tests.
+pub(super) fn standing(page: &mut Page<'_>, proposal: &Proposal) {
+    let (visit, words, view) = (page.visit, &page.visit.words, &proposal.view);
+    let until = proposal.until().map(|at| match at > visit.now() {
+        true => say!(words, "until", at = visit.until(at)),
+        false => say!(words, "waits-for-blocks"),
+    });
+    page.text(visit.status(view.status).noted(until.unwrap_or_default()));
+    if view
+        .consent
+        .is_some_and(|course| course.phase == Phase::Fallback)
+    {
+        page.say("is-in-fallback");
+    }
+    if let Some(failure) = view
+        .failure
+        .as_ref()
+        .filter(|_| view.status != Status::Executed)
+    {
+        page.add(Block::Alert(
+            say!(words, "execution-failed"),
+            words.foreign(failure),
+        ));
+    }
+    let seats = &view.tally.seats;
+    let counts = view.ballot_options.choices().iter().map(|choice| {
+        let count = match choice {
+            Choice::Yes => seats.yes,
+            Choice::No => seats.no,
+            Choice::Abstain => seats.abstain,
+            Choice::StandAside => seats.stand_aside,
+            Choice::Block => seats.block,
+        };
+        format!("{}: {count}", words.choice(*choice, view.ballot_options))
+    });
+    let silent = say!(
+        words,
+        "not-voted",
+        count = u128::from(view.electorate.seats).saturating_sub(seats.present())
+    );
+    page.text(counts.chain([silent]).collect::<Vec<_>>().join(" · "));
+    let tests = words
+        .tests(&view.rule, &view.electorate, &view.tally)
+        .into_iter();
+    let tests = tests.map(|test| {
+        (
+            test.name,
+            say!(
+                words,
+                if test.is_met {
+                    "test-met"
+                } else {
+                    "test-unmet"
+                },
+                detail = test.detail
+            )
+            .into(),
+        )
+    });
+    page.add(Block::Facts(tests.collect()));
+    outlook(page, proposal);
+}
+
+/// What it still needs, or that its outcome is certain.
+fn outlook(page: &mut Page<'_>, proposal: &Proposal) {
+    let (words, view) = (&page.visit.words, &proposal.view);
+    let outlook = match (view.status, view.outcome) {
+        (Status::Open, Outcome::Undecided) => {
+            words.missing_yes(&view.rule, &view.electorate, &view.tally)
+        }
+        (Status::Open, outcome) => Some(say!(
+            words,
+            "is-certain",
+            outcome = words.term("status", outcome.as_str())
+        )),
+        _ => None,
+    };
+    if let Some(outlook) = outlook {
+        page.text(Text::from(format!("{outlook}.")).styled("lead"));
+    }
+}
+
+pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+    let (visit, view) = (page.visit, &proposal.view);
+    let timeline = group.timeline(view.proposal);
+    let counting = proposal.ballots.iter().filter(|ballot| !ballot.lapsed);
+    page.table(
+        "ballots",
+        ["member", "vote", "weight", "reason", "when", "transaction"],
+        counting,
+        |ballot| {
+            let place = timeline.and_then(|timeline| timeline.ballots.get(&ballot.seat)?.last());
+            [
+                visit.seat_link(group, ballot.seat),
+                visit.words.cast(&ballot.cast, view.ballot_options).into(),
+                Text::of(ballot.weight),
+                Text::quote(&ballot.reason),
+                visit.instant(ballot.at),
+                place
+                    .map(|(height, tx)| visit.transaction(*height, tx))
+                    .unwrap_or_default(),
+            ]
+        },
+    );
+    page.table("silent", ["member"], proposal.silent(), |seat| {
+        [visit.seat_link(group, seat)]
+    });
+}
+
+pub(super) fn objections(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+    let visit = page.visit;
+    page.table(
+        "objections",
+        ["member", "version", "reason", "status"],
+        &proposal.objections,
+        |one| {
+            let state = match one.state {
+                ObjectionState::Raised => "objection-raised",
+                ObjectionState::Withdrawn => "objection-withdrawn",
+                ObjectionState::Integrated => "objection-integrated",
+                ObjectionState::NotUpheld => "objection-not-upheld",
+                ObjectionState::Lapsed => "objection-lapsed",
+            };
+            [
+                visit.seat_link(group, one.seat),
+                Text::of(one.version),
+                Text::quote(&one.reason),
+                visit.say(state),
+            ]
+        },
+    );
+}

@@ -1,0 +1,342 @@
+//! What there is, whose it is, where it went, and what is coming.
+
+use std::collections::BTreeSet;
+
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_api::msg::Claimant;
+use folkmoot_journal::Group;
+use folkmoot_rules::Outcome;
+use folkmoot_words::say;
+
+use super::content::drawn;
+use crate::respond::Reply;
+use crate::ui::{Block, Figure, Page, Text};
+use crate::visit::Visit;
+
+/// Denominations that get a chart.
+const MAX_CHARTS: usize = 3;
+
+pub(crate) fn show(visit: &Visit) -> Reply {
+    let (group, words) = (visit.group()?, &visit.words);
+    let treasury = &group.state.treasury;
+    let mut page = Page::named(visit, "treasury");
+    page.text(say!(words, "how-to-give", address = group.address()));
+    let has_stake = visit
+        .seat_in(group)
+        .is_some_and(|own| treasury.stakes.contains_key(&own.seat));
+    let own = ["pledge", "take-stake"]
+        .into_iter()
+        .filter(|_| has_stake)
+        .map(|kind| visit.doing(group, kind, &[]));
+    page.buttons(
+        [visit.proposing(group, "spend", &[])]
+            .into_iter()
+            .chain(["contribute", "stake"].map(|kind| visit.doing(group, kind, &[])))
+            .chain(own),
+    );
+    let columns = [
+        "denomination",
+        "balance",
+        "common-fund",
+        "pools",
+        "free-stakes",
+        "claims",
+        "deposits",
+    ];
+    page.table("sums", columns, &treasury.sums, |sum| {
+        let parts = [
+            &sum.balance,
+            &sum.common_fund,
+            &sum.pools,
+            &sum.free_stakes,
+            &sum.claims,
+            &sum.deposits,
+        ];
+        let [balance, common, pools, stakes, claims, deposits] =
+            parts.map(|part| visit.amount(part));
+        [
+            words.denomination(&sum.balance.denom).into(),
+            balance,
+            common,
+            pools,
+            stakes,
+            claims,
+            deposits,
+        ]
+    });
+    liquidity(&mut page, group);
+    calendar(&mut page, group);
+    stakes(&mut page, group);
+    movements(&mut page, group);
+    page.done()
+}
+
+/// What of the common fund is promised by decisions that are not carried out yet.
+pub(super) fn liquidity(page: &mut Page<'_>, group: &Group) {
+    let visit = page.visit;
+    let pending = group
+        .proposals()
+        .filter(|one| one.view.outcome == Outcome::Passed && !one.view.status.is_final());
+    let promised = drawn(pending.flat_map(|one| &one.content.actions));
+    page.table(
+        "liquidity",
+        ["denomination", "free", "promised", "pools", "on-demand"],
+        &group.state.treasury.sums,
+        |sum| {
+            let denom = sum.balance.denom.as_str();
+            let promised = promised.get(&(denom, None)).copied().unwrap_or_default();
+            let owed = sum
+                .free_stakes
+                .amount
+                .saturating_add(sum.claims.amount)
+                .saturating_add(sum.deposits.amount);
+            let amounts = [
+                sum.common_fund.amount.saturating_sub(promised),
+                promised,
+                sum.pools.amount,
+                owed,
+            ];
+            let [free, promised, pools, owed] =
+                amounts.map(|amount| visit.amount(&Coin::new(amount, denom)));
+            [
+                visit.words.denomination(denom).into(),
+                free,
+                promised,
+                pools,
+                owed,
+            ]
+        },
+    );
+}
+
+/// What falls due, month by month.
+pub(super) fn calendar(page: &mut Page<'_>, group: &Group) {
+    let (visit, words, treasury) = (page.visit, &page.visit.words, &group.state.treasury);
+    let mut due: Vec<(u64, Text, Coin)> = Vec::new();
+    for cycle in treasury.cycles.iter().filter(|cycle| !cycle.ended) {
+        due.push((
+            cycle.ends_at,
+            say!(words, "cycle-ends", cycle = cycle.cycle).into(),
+            cycle.pool.clone(),
+        ));
+    }
+    for (seat, stakes) in treasury.stakes.iter().filter(|(seat, _)| {
+        group
+            .state
+            .seats
+            .get(**seat)
+            .is_some_and(|seat| seat.left_at.is_some())
+    }) {
+        for (denom, part) in stakes
+            .iter()
+            .filter_map(|stake| Some((&stake.denom, stake.committed.as_ref()?)))
+        {
+            due.push((
+                part.ends_at,
+                say!(words, "exit-share", seat = words.seat(*seat)).into(),
+                Coin::new(part.share, denom),
+            ));
+        }
+    }
+    for one in group
+        .proposals()
+        .filter(|one| one.view.outcome == Outcome::Passed && !one.view.status.is_final())
+    {
+        for ((denom, _), amount) in drawn(&one.content.actions) {
+            due.push((
+                one.until().unwrap_or(visit.now()),
+                visit.proposal_link(group, one),
+                Coin::new(amount, denom),
+            ));
+        }
+    }
+    due.sort_by_key(|(at, ..)| *at);
+    page.table(
+        "calendar",
+        ["month", "when", "what", "amount", "denomination"],
+        due,
+        |(at, what, coin)| {
+            [
+                words.month(at).into(),
+                visit.when(at),
+                what,
+                visit.amount(&coin),
+                words.denomination(&coin.denom).into(),
+            ]
+        },
+    );
+}
+
+fn stakes(page: &mut Page<'_>, group: &Group) {
+    let (visit, words, treasury) = (page.visit, &page.visit.words, &group.state.treasury);
+    page.table(
+        "cycles",
+        [
+            "cycle",
+            "denomination",
+            "since",
+            "until",
+            "pledged",
+            "pools",
+        ],
+        treasury.cycles.iter().rev(),
+        |one| {
+            let denom = words.denomination(&one.pool.denom).into();
+            [
+                Text::of(one.cycle),
+                denom,
+                visit.instant(one.opened_at),
+                visit.when(one.ends_at),
+                visit.amount(&one.pledges),
+                visit.amount(&one.pool),
+            ]
+        },
+    );
+    let stakes = treasury
+        .stakes
+        .iter()
+        .flat_map(|(seat, stakes)| stakes.iter().map(move |stake| (*seat, stake)));
+    page.table(
+        "stakes",
+        ["member", "denomination", "free", "pledged", "share"],
+        stakes.clone(),
+        |(seat, stake)| {
+            let share = stake
+                .committed
+                .as_ref()
+                .map(|part| part.share)
+                .unwrap_or_default();
+            let [free, pledged, share] = [stake.free, stake.pledged, share]
+                .map(|amount| visit.amount(&Coin::new(amount, &stake.denom)));
+            [
+                visit.seat_link(group, seat),
+                words.denomination(&stake.denom).into(),
+                free,
+                pledged,
+                share,
+            ]
+        },
+    );
+    let has_ended = stakes
+        .filter_map(|(_, stake)| stake.committed.as_ref())
+        .any(|part| part.ends_at <= visit.now());
+    page.buttons(has_ended.then(|| visit.doing(group, "settle", &[])));
+    claims(page, group);
+}
+
+/// What the group owes.
+fn claims(page: &mut Page<'_>, group: &Group) {
+    let (visit, words, treasury) = (page.visit, &page.visit.words, &group.state.treasury);
+    page.table(
+        "claims",
+        ["member", "amount", "denomination", "address"],
+        &treasury.claims,
+        |claim| {
+            let to = claim
+                .pay_to
+                .as_ref()
+                .map_or_else(|| visit.doing(group, "pay-out", &[]), Text::code);
+            [
+                claimant(visit, group, &claim.claimant),
+                visit.amount(&claim.amount),
+                words.denomination(&claim.amount.denom).into(),
+                to,
+            ]
+        },
+    );
+    page.buttons(
+        treasury
+            .claims
+            .first()
+            .map(|_| visit.doing(group, "pay-claim", &[])),
+    );
+}
+
+pub(crate) fn claimant(visit: &Visit, group: &Group, claimant: &Claimant) -> Text {
+    match claimant {
+        Claimant::Seat(seat) => visit.seat_link(group, *seat),
+        Claimant::Address(address) => visit.somebody(group, address),
+    }
+}
+
+fn movements(page: &mut Page<'_>, group: &Group) {
+    let (visit, words, history) = (page.visit, &page.visit.words, &group.history);
+    if let Some(height) = history.missing_to {
+        page.warning(say!(words, "history-missing", height = height));
+    }
+    let columns = ["when", "who", "why", "in", "out", "balance", "denomination"];
+    page.table(
+        "movements",
+        columns,
+        history.movements.iter().rev(),
+        |one| {
+            let cause = if words.knows(&format!("cause-{}", one.cause)) {
+                &one.cause
+            } else {
+                "transfer"
+            };
+            let proposal = one.proposal.and_then(|id| group.proposal(id));
+            let amount = |is_it: bool| {
+                if is_it {
+                    visit.amount(&one.coin)
+                } else {
+                    Text::default()
+                }
+            };
+            [
+                visit.instant(one.at),
+                visit.somebody(group, &one.other),
+                proposal.map_or_else(
+                    || words.term("cause", cause).into(),
+                    |proposal| visit.proposal_link(group, proposal),
+                ),
+                amount(one.is_incoming),
+                amount(!one.is_incoming),
+                one.balance
+                    .map(|amount| visit.amount(&Coin::new(amount, &one.coin.denom)))
+                    .unwrap_or_default(),
+                words.denomination(&one.coin.denom).into(),
+            ]
+        },
+    );
+    charts(page, group);
+}
+
+/// Balances over time, where all movements are known.
+fn charts(page: &mut Page<'_>, group: &Group) {
+    let (visit, words, history) = (page.visit, &page.visit.words, &group.history);
+    let charted = group
+        .state
+        .treasury
+        .sums
+        .iter()
+        .take(MAX_CHARTS)
+        .filter(|_| history.missing_to.is_none());
+    for denom in charted
+        .map(|sum| &sum.balance.denom)
+        .collect::<BTreeSet<_>>()
+    {
+        let own = history
+            .movements
+            .iter()
+            .filter(|one| one.coin.denom == *denom);
+        let levels: Vec<(u64, Uint256)> =
+            own.filter_map(|one| Some((one.at, one.balance?))).collect();
+        if let Some(((since, _), highest)) = levels
+            .first()
+            .zip(levels.iter().map(|(_, level)| *level).max())
+        {
+            let caption = say!(
+                words,
+                "balance-chart",
+                since = words.instant(*since),
+                highest = words.coin(&Coin::new(highest, denom))
+            );
+            let levels: Vec<_> = levels
+                .iter()
+                .map(|(at, level)| (*at, level.to_string().parse().unwrap_or_default()))
+                .collect();
+            page.add(Block::Figure(Figure::steps(caption, &levels, visit.now())));
+        }
+    }
+}

@@ -1,0 +1,223 @@
+//! One request: who asks for what, in which language, and the model that it is answered from.
+
+use std::collections::BTreeMap;
+use std::net::IpAddr;
+use std::str::FromStr;
+use std::sync::Arc;
+
+use axum::body::Bytes;
+use axum::extract::{FromRequest, FromRequestParts, Path, Request};
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, Method, StatusCode, Uri, header};
+use axum::response::Response;
+use folkmoot_api::msg::SeatView;
+use folkmoot_api::wallet::Wallet;
+use folkmoot_journal::{Group, Model, Proposal};
+use folkmoot_words::{Language, TimeZone, Words};
+
+use crate::intake::Refusal;
+use crate::locker::token;
+use crate::site::{Pages, Site};
+
+/// Names with values: a query, a form, cookies.
+pub(crate) type Values = BTreeMap<String, String>;
+
+/// The cookie and the field that must be the same in every POST.
+pub(crate) const CSRF: &str = "csrf";
+
+/// The address that a request comes from, as an extension of it; none for the machine itself.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub struct Visitor(pub Option<IpAddr>);
+
+pub(crate) struct Visit {
+    pub(crate) site: Arc<Site>,
+    pub(crate) model: Arc<Model>,
+    pub(crate) words: Words,
+    pub(crate) uri: Uri,
+    pub(crate) headers: HeaderMap,
+    pub(crate) from: Visitor,
+    /// Whose pages these are. It proves nothing: all that it shows is public.
+    pub(crate) wallet: Option<Wallet>,
+    /// This browser's token against forged requests.
+    pub(crate) csrf: String,
+    pub(crate) query: Values,
+    pub(crate) posted: Values,
+    segments: Values,
+    cookies: Values,
+}
+
+impl Visit {
+    pub(crate) fn new(Pages(site): &Pages, head: &Parts) -> Self {
+        let lines = head
+            .headers
+            .get_all(header::COOKIE)
+            .iter()
+            .map(|line| String::from_utf8_lossy(line.as_bytes()));
+        let lines = lines.collect::<Vec<_>>().join(";");
+        let cookies = lines.split(';').filter_map(|pair| {
+            pair.trim()
+                .strip_prefix(site.cookie_prefix())?
+                .split_once('=')
+        });
+        let cookies: Values = cookies
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .collect();
+        let accepted = head
+            .headers
+            .get(header::ACCEPT_LANGUAGE)
+            .and_then(|tags| tags.to_str().ok());
+        let model = Arc::clone(&site.model.borrow());
+        let query: Values =
+            serde_urlencoded::from_str(head.uri.query().unwrap_or_default()).unwrap_or_default();
+        // a feed reader has no cookies
+        let chosen = |name| cookies.get(name).or_else(|| query.get(name));
+        let words = Words {
+            language: chosen("language")
+                .and_then(|code| Language::among(code))
+                .or_else(|| Language::among(accepted?))
+                .unwrap_or(Language::English),
+            zone: chosen("zone")
+                .and_then(|zone| TimeZone::get(zone).ok())
+                .unwrap_or(TimeZone::UTC),
+            denominations: Arc::clone(&site.settings.denominations),
+            names: Some(model.clone()),
+            group: String::new(),
+            isolates: true,
+        };
+        // a nested router sees only the end of the path
+        let uri = head
+            .extensions
+            .get::<axum::extract::OriginalUri>()
+            .map_or(&head.uri, |whole| &whole.0)
+            .clone();
+        Self {
+            wallet: folkmoot_wallets::wallet_of(value(&cookies, "wallet")).ok(),
+            csrf: cookies
+                .get(CSRF)
+                .filter(|token| !token.is_empty())
+                .cloned()
+                .unwrap_or_else(token),
+            query,
+            from: head.extensions.get().copied().unwrap_or_default(),
+            headers: head.headers.clone(),
+            posted: Values::new(),
+            segments: Values::new(),
+            site: Arc::clone(site),
+            model,
+            words,
+            uri,
+            cookies,
+        }
+    }
+
+    /// Path and query.
+    pub(crate) fn here(&self) -> &str {
+        crate::paths::local(self.uri.path_and_query().map_or("/", |here| here.as_str()))
+    }
+
+    /// The chain's time, unix seconds.
+    pub(crate) fn now(&self) -> u64 {
+        self.model.now.at
+    }
+
+    /// The relayer's.
+    pub(crate) fn clock(&self) -> u64 {
+        self.site.intake.now()
+    }
+
+    pub(crate) fn cookie(&self, name: &str) -> &str {
+        value(&self.cookies, name)
+    }
+
+    pub(crate) fn asked(&self, name: &str) -> &str {
+        value(&self.query, name)
+    }
+
+    pub(crate) fn sent(&self, name: &str) -> &str {
+        value(&self.posted, name)
+    }
+
+    pub(crate) fn segment(&self, name: &str) -> &str {
+        value(&self.segments, name)
+    }
+
+    /// The number in the path.
+    pub(crate) fn id<T: FromStr>(&self) -> Result<T, Refusal> {
+        self.segment("id")
+            .parse()
+            .map_err(|_| Refusal::missing("no-such-path"))
+    }
+
+    /// The group in the path.
+    pub(crate) fn group(&self) -> Result<&Group, Refusal> {
+        self.group_at(self.segment("group"))
+    }
+
+    pub(crate) fn group_at(&self, address: &str) -> Result<&Group, Refusal> {
+        self.model.group(address).ok_or_else(|| {
+            match self.model.position == 0 || self.model.unread.contains_key(address) {
+                true => Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "try-later"),
+                false => Refusal::missing("group-not-followed"),
+            }
+        })
+    }
+
+    /// The proposal in the path.
+    pub(crate) fn proposal(&self) -> Result<(&Group, &Proposal), Refusal> {
+        let group = self.group()?;
+        Ok((
+            group,
+            group
+                .proposal(self.id()?)
+                .ok_or_else(|| Refusal::missing("proposal-unknown"))?,
+        ))
+    }
+
+    /// The seat of the visitor's wallet.
+    pub(crate) fn seat_in<'g>(&self, group: &'g Group) -> Option<&'g SeatView> {
+        group.state.seats.of(self.wallet.as_ref()?.key())
+    }
+
+    /// The visitor's wallet, if it has signed in.
+    pub(crate) fn signed_in(&self) -> Option<&str> {
+        let proven = self
+            .site
+            .sessions
+            .get(self.cookie("session"), self.clock())?;
+        self.wallet
+            .as_ref()
+            .map(Wallet::key)
+            .filter(|key| *key == proven)
+    }
+}
+
+pub(crate) fn value<'a>(values: &'a Values, name: &str) -> &'a str {
+    values.get(name).map_or("", String::as_str)
+}
+
+impl FromRequest<Pages> for Visit {
+    type Rejection = Response;
+
+    async fn from_request(request: Request, pages: &Pages) -> Result<Self, Response> {
+        let (mut head, body) = request.into_parts();
+        let mut visit = Self::new(pages, &head);
+        if let Ok(Path(segments)) = Path::from_request_parts(&mut head, pages).await {
+            visit.segments = segments;
+            visit.words.group = visit.segment("group").to_owned();
+        }
+        if head.method == Method::POST {
+            let is_foreign = head
+                .headers
+                .get("sec-fetch-site")
+                .is_some_and(|site| site != "same-origin" && site != "none");
+            let body = Bytes::from_request(Request::from_parts(head, body), pages)
+                .await
+                .unwrap_or_default();
+            visit.posted = serde_urlencoded::from_bytes(&body).unwrap_or_default();
+            if is_foreign || visit.posted.remove(CSRF).as_ref() != Some(&visit.csrf) {
+                return Err(visit.respond(Err(Refusal::forbidden("forged"))));
+            }
+        }
+        Ok(visit)
+    }
+}

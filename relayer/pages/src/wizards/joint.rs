@@ -1,0 +1,148 @@
+//! A joint venture: a group whose seats are groups.
+
+use std::collections::BTreeSet;
+
+use folkmoot_api::limits::MAX_NAME;
+use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
+use folkmoot_api::wallet::Holder;
+use folkmoot_journal::Group;
+use folkmoot_presets::{Setting, deciding};
+use folkmoot_rules::{Seconds, check_period};
+use folkmoot_words::say;
+
+use crate::acts::preset;
+use crate::respond::Reply;
+use crate::ui::{Form, Page, Text};
+use crate::visit::Visit;
+
+/// The presets for groups of groups.
+pub(crate) const PRESETS: [&str; 4] = [
+    "equal-partnership",
+    "proportional-joint-venture",
+    "joint-venture-double-majority",
+    "federation",
+];
+const DAY: u64 = Seconds::days(1).0;
+
+pub(crate) async fn joint(visit: &Visit) -> Reply {
+    let (words, mut page) = (&visit.words, Page::named(visit, "found-joint"));
+    let Some(wallet) = super::founder(&mut page)? else {
+        return page.done();
+    };
+    let chosen: BTreeSet<&str> = visit.asked("with").split('.').collect();
+    let partners: Vec<&Group> = chosen
+        .into_iter()
+        .filter_map(|address| visit.model.group(address))
+        .collect();
+    let without = |other: &str| {
+        let kept = partners
+            .iter()
+            .map(|group| group.address())
+            .filter(|address| *address != other);
+        kept.fold("/found/joint?with=".to_owned(), |path, address| {
+            format!("{path}{address}.")
+        })
+    };
+    page.table(
+        "partners",
+        ["group", "lead-time", "what"],
+        &partners,
+        |group| {
+            [
+                visit.group_link(group.address()),
+                words.time(lead_time(group)).into(),
+                visit.link("take-out", without(group.address())),
+            ]
+        },
+    );
+    super::choose_or_found(&mut page, "", &without(""));
+    if partners.len() < 2 {
+        return page.done();
+    }
+    page.heading("the-joint-venture");
+    let mut form = Form::new(visit, "plan");
+    form.is_checked_live = true;
+    let (group, verdict) = read(&mut form, &partners);
+    if let Some(group) = form.taken(group) {
+        page.attempt(super::plan(visit, wallet, group).await);
+    }
+    page.form(form);
+    page.live(None, |page| page.text(verdict));
+    page.done()
+}
+
+/// In whole days, as people agree on it.
+fn lead_time(group: &Group) -> Seconds {
+    Seconds(group.state.about.group.lead_time.0.next_multiple_of(DAY))
+}
+
+/// With whether its times fit.
+fn read(form: &mut Form<'_>, partners: &[&Group]) -> (Option<InstantiateMsg>, Text) {
+    let (words, usual) = (&form.visit.words, Setting::default().relay_buffer);
+    let lead = partners
+        .iter()
+        .map(|group| lead_time(group))
+        .max()
+        .unwrap_or(Seconds::ZERO);
+    form.preset("preset", PRESETS[0]);
+    form.preset("buffer", usual.0 / DAY);
+    form.preset("period", lead.saturating_add(usual).0 / DAY);
+    let (name, preset) = (
+        form.line("name", MAX_NAME),
+        preset(form, |name| PRESETS.contains(&name)),
+    );
+    let heir = form.optional(|form| {
+        form.address(
+            "heir",
+            partners.iter().map(|group| (group.address(), group.name())),
+        )
+    });
+    let Some((period, buffer)) = form.days("period").zip(form.days("buffer")) else {
+        return (None, form.visit.say("hint-buffer"));
+    };
+    let fits = check_period(period, lead, buffer).is_ok();
+    let [needed, lead_said, buffer_said] =
+        [lead.saturating_add(buffer), lead, buffer].map(|time| words.time(time));
+    let verdict = say!(
+        words,
+        if fits { "times-fit" } else { "times-too-short" },
+        needed = needed,
+        lead = lead_said,
+        buffer = buffer_said
+    );
+    if !fits {
+        form.fault("period", verdict.clone());
+    }
+    let seats = partners.iter().map(|group| SeatSpec {
+        name: group.name().to_owned(),
+        holder: Holder::Group {
+            address: group.address().to_owned(),
+            lead_time: lead_time(group),
+        },
+        standing: Standing::Core,
+        weight: None,
+    });
+    let group = name.zip(preset).map(|(name, preset)| {
+        let mut charter = preset.charter(&Setting {
+            max_lead_time: Some(lead),
+            relay_buffer: buffer,
+            ..Setting::default()
+        });
+        charter
+            .procedures
+            .iter_mut()
+            .filter_map(deciding)
+            .for_each(|round| round.period = period);
+        charter.heir = heir;
+        InstantiateMsg {
+            name,
+            charter,
+            seats: seats.collect(),
+            founded: false,
+        }
+    });
+    (
+        group,
+        Text::from(verdict).styled(if fits { "success" } else { "warning" }),
+    )
+}

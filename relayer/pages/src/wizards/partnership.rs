@@ -1,0 +1,167 @@
+//! A partnership of two houses, as a checklist. What is ticked is read from the groups: it keeps nothing of its own.
+
+use folkmoot_api::action::Action;
+use folkmoot_api::charter::Procedure;
+use folkmoot_api::document::DocumentKind;
+use folkmoot_api::msg::HouseView;
+use folkmoot_journal::Group;
+use folkmoot_rules::Seconds;
+use folkmoot_words::say;
+
+use super::invitations::under_way;
+use crate::respond::Reply;
+use crate::ui::{Block, Page, Text};
+use crate::visit::Visit;
+
+pub(crate) fn partnership(visit: &Visit) -> Reply {
+    let mut page = Page::named(visit, "found-partnership");
+    page.say("about-found-partnership");
+    let [house, cell] = ["house", "cell"].map(|side| visit.model.group(visit.asked(side)));
+    step(&mut page, "meet", house.is_some() && cell.is_some());
+    let named = |group: Option<&Group>| {
+        group
+            .map(|group| visit.group_link(group.address()))
+            .unwrap_or_default()
+    };
+    page.facts([("stakeholders", named(house)), ("team", named(cell))]);
+    let Some((house, cell)) = house.zip(cell) else {
+        let (key, preset, back) = match house {
+            None => (
+                "choose-stakeholders",
+                "stakeholder-group",
+                "/found/partnership?house=".to_owned(),
+            ),
+            Some(house) => (
+                "choose-team",
+                "cell",
+                format!("/found/partnership?house={}&cell=", house.address()),
+            ),
+        };
+        page.say(key);
+        super::choose_or_found(&mut page, preset, &back);
+        for name in ["decide", "purpose", "requirements", "cell_state"] {
+            step(&mut page, name, false);
+        }
+        return page.done();
+    };
+    let is_guarded = link(&mut page, house, cell);
+    for (group, kind) in [
+        (house, DocumentKind::Purpose),
+        (house, DocumentKind::Requirements),
+        (cell, DocumentKind::CellState),
+    ] {
+        let (key, is_done) = (
+            kind.key(),
+            group
+                .state
+                .about
+                .documents
+                .iter()
+                .any(|one| one.kind == kind),
+        );
+        step(&mut page, &key, is_done);
+        // before the link nobody would ask the stakeholders
+        if !is_done && (is_guarded || kind != DocumentKind::CellState) {
+            let title = visit.words.term("title", &key);
+            let adopts =
+                |action: &Action| matches!(action, Action::AdoptDocument(one) if one.kind == kind);
+            let form = visit.proposing(
+                group,
+                "document",
+                &[
+                    ("title", &title),
+                    ("document", &title),
+                    ("document-kind", &key),
+                ],
+            );
+            page.list([under_way(visit, group, adopts).unwrap_or(Text {
+                text: title,
+                ..form
+            })]);
+        }
+    }
+    page.done()
+}
+
+fn step(page: &mut Page<'_>, name: &str, is_done: bool) {
+    let words = &page.visit.words;
+    page.add(Block::Heading(
+        say!(
+            words,
+            if is_done { "is-done" } else { "is-to-do" },
+            step = words.term("partnership", name)
+        )
+        .into(),
+    ));
+    page.say(&format!("about-partnership-{name}"));
+}
+
+/// Both decide on their link; then the team's charter names its house. Says whether it does.
+fn link(page: &mut Page<'_>, house: &Group, cell: &Group) -> bool {
+    let visit = page.visit;
+    let is_guarded = cell
+        .state
+        .about
+        .charter
+        .charter
+        .procedures
+        .iter()
+        .flat_map(Procedure::refers)
+        .any(|refer| refer.house == house.address());
+    step(page, "decide", is_guarded);
+    let has =
+        |links: &[HouseView], other: &Group| links.iter().any(|link| link.group == other.address());
+    let (asked, agreed) = (
+        has(&cell.state.about.houses, house),
+        has(&house.state.about.reviewed, cell),
+    );
+    let days = response_days(house).to_string();
+    let task = |group, other: &Group, kind, is_it: fn(&Action) -> bool| {
+        let title = visit.words.term("propose", kind);
+        let form = visit.proposing(
+            group,
+            kind,
+            &[
+                ("title", &title),
+                ("group", other.address()),
+                ("response-time", &days),
+            ],
+        );
+        under_way(visit, group, is_it)
+            .unwrap_or_else(|| form.noted(visit.group_link(group.address()).text))
+    };
+    let tasks = [
+        (!asked).then(|| {
+            task(cell, house, "appoint-house", |action| {
+                matches!(action, Action::AppointHouse { .. })
+            })
+        }),
+        (!agreed).then(|| {
+            task(house, cell, "become-house", |action| {
+                matches!(action, Action::BecomeHouse { .. })
+            })
+        }),
+        (asked && agreed && !is_guarded).then(|| {
+            task(cell, house, "guard", |action| {
+                matches!(action, Action::AmendCharter { .. })
+            })
+        }),
+    ];
+    page.list(tasks.into_iter().flatten());
+    is_guarded
+}
+
+/// Enough for a veto and for a ratification, and a week at least.
+fn response_days(house: &Group) -> u64 {
+    let charter = &house.state.about.charter.charter;
+    let veto = charter.procedure_for(
+        Some(folkmoot_api::action::ActionKind::Veto),
+        &Default::default(),
+    );
+    let veto = veto.and_then(|(_, one)| Some(one.round()?.longest(1).saturating_add(one.delay())));
+    veto.unwrap_or(Seconds::ZERO)
+        .max(charter.lead_time())
+        .max(Seconds::days(7))
+        .0
+        .div_ceil(Seconds::days(1).0)
+}

@@ -1,0 +1,39 @@
+//! A majority decides, and the offices go round.
+
+use folkmoot_group::charter::{CharterSpec, Delegating, Filling, Role};
+use folkmoot_rules::{Rule, Seconds};
+
+use super::setting::with;
+use super::{Blueprint, Setting};
+
+pub static BLUEPRINT: Blueprint = Blueprint {
+    name: "association",
+    for_whom: "For a club or an association in which nobody stays in charge: a majority decides, the rules take two thirds, \
+               and the members take turns as chair, secretary and treasurer.",
+    charter,
+};
+
+fn charter(setting: &Setting) -> CharterSpec {
+    // terms of different lengths, so that the offices don't go round together
+    let offices = [
+        ("chair", "calls and leads the meetings", 91),
+        ("secretary", "keeps what was decided", 182),
+        ("treasurer", "keeps the accounts", 365),
+    ];
+    let roles = offices.map(|(name, duties, days)| Role {
+        name: name.to_owned(),
+        duties: duties.to_owned(),
+        commitment: "some hours a month".to_owned(),
+        term: Some(Seconds::days(days)),
+        places: 1,
+        filling: Filling::Rotation,
+        apprentice: true,
+        allowance: None,
+    });
+    let plain = CharterSpec {
+        roles: roles.into(),
+        delegation: Delegating::InVotes,
+        ..setting.plain(Rule::majority())
+    };
+    with(plain, [setting.foundations(Rule::two_thirds())])
+}

@@ -1,0 +1,245 @@
+//! What a decision does, and who sits in a seat.
+
+use folkmoot_api::action::Action;
+use folkmoot_api::document::{Answer, DocumentKind};
+use folkmoot_api::msg::{Cast, SeatSpec};
+use folkmoot_api::wallet::Holder;
+use folkmoot_rules::{BallotOptions, Choice, Shares, UpstreamBallot};
+
+use crate::{Words, say};
+
+impl Words {
+    /// What an action does, in a sentence. A charter, a list of seats or answers, or a proposal that it holds is left to
+    /// the caller, who shows it below.
+    #[rustfmt::skip]
+    pub fn action(&self, action: &Action) -> String {
+        let (at, seat) = (|address: &str| self.address(address), |seat: &_| self.seat(*seat));
+        let paid = match action.cycle() {
+            Some(cycle) => say!(self, "from-pool", coins = self.coins(action.coins()), cycle = cycle),
+            None => self.coins(action.coins()),
+        };
+        let linked = |key: &str, group, time: &_| say!(self, key, group = at(group), time = self.time(*time));
+        match action {
+            Action::Spend { to, .. } => say!(self, "do-spend", coins = paid, to = at(to)),
+            Action::Contribute { group, .. } => say!(self, "do-contribute", coins = paid, group = at(group)),
+            Action::Stake { group, .. } => say!(self, "do-stake", coins = paid, group = at(group)),
+            Action::Pledge { group, amount } => say!(self, "do-pledge", coins = self.coin(amount), group = at(group)),
+            Action::TakeStake { group, amount } => say!(self, "do-take-stake", coins = self.coin(amount), group = at(group)),
+            Action::OpenCycle { denom, ends_at } => {
+                say!(self, "do-open-cycle", denom = self.denomination(denom), until = self.instant(*ends_at))
+            }
+            Action::AdmitSeat { seat } => self.admit(seat),
+            Action::RemoveSeat { seat: id } => say!(self, "do-remove", seat = seat(id)),
+            Action::ChangeSeat { seat: id, revision, name, standing, holder, weight } => {
+                let changes = [
+                    name.as_ref().map(|name| say!(self, "change-name", name = self.foreign(name))),
+                    standing.map(|one| say!(self, "change-standing", standing = self.term("standing", one.as_str()))),
+                    holder.as_ref().map(|holder| say!(self, "change-holder", holder = self.holder(holder))),
+                    weight.map(|weight| say!(self, "change-weight", weight = weight)),
+                ];
+                say!(self, "do-change", seat = seat(id), revision = revision, changes = self.list(changes.into_iter().flatten()))
+            }
+            Action::Join { group, lead_time } => linked("do-join", group, lead_time),
+            Action::Leave { group } => say!(self, "do-leave", group = at(group)),
+            Action::AmendCharter { version, .. } => say!(self, "do-amend-charter", version = version),
+            Action::Appoint { seat: id, role: None, .. } => say!(self, "do-appoint-representative", seat = seat(id)),
+            Action::Appoint { seat: id, role: Some(role), apprentice } => {
+                let key = if *apprentice { "do-apprentice" } else { "do-appoint" };
+                say!(self, key, seat = seat(id), role = self.foreign(role))
+            }
+            Action::Release { seat: id, role: None } => say!(self, "do-release-representative", seat = seat(id)),
+            Action::Release { seat: id, role: Some(role) } => say!(self, "do-release", seat = seat(id), role = self.foreign(role)),
+            Action::ProposeUpstream { group, proposal } => {
+                say!(self, "do-propose-upstream", title = self.foreign(&proposal.title), group = at(group))
+            }
+            Action::WithdrawUpstream { group, proposal } => say!(self, "do-withdraw-upstream", proposal = proposal, group = at(group)),
+            Action::Rescind { proposal } => say!(self, "do-rescind", proposal = proposal),
+            Action::Upgrade { code_id } => say!(self, "do-upgrade", code = code_id),
+            Action::Call { contract, msg, funds } => {
+                let key = if funds.is_empty() { "do-call" } else { "do-call-with" };
+                say!(self, key, contract = at(contract), coins = paid, message = self.foreign(&String::from_utf8_lossy(msg)))
+            }
+            Action::AppointHouse { group, response_time } => linked("do-appoint-house", group, response_time),
+            Action::DismissHouse { group } => say!(self, "do-dismiss-house", group = at(group)),
+            Action::BecomeHouse { group, response_time } => linked("do-become-house", group, response_time),
+            Action::EndReview { group } => say!(self, "do-end-review", group = at(group)),
+            Action::AnswerConcern { house, proposal, seat, text } => {
+                let seat = self.within(house).seat(*seat);
+                say!(self, "do-answer", seat = seat, house = at(house), proposal = proposal, text = self.aside(text))
+            }
+            Action::Veto { group, proposal, ground } => {
+                say!(self, "do-veto", proposal = proposal, group = at(group), ground = self.term("ground", ground.as_str()))
+            }
+            Action::AdoptDocument(one) => {
+                let (title, uri, kind) = (self.foreign(&one.title), self.foreign(&one.uri), self.document(&one.kind));
+                say!(self, "do-adopt", title = title, kind = kind, uri = uri, hash = one.sha256.to_hex())
+            }
+            Action::FoundSubgroup(one) => {
+                let key = if one.funds.is_empty() { "do-found" } else { "do-found-with" };
+                say!(self, key, name = self.foreign(&one.name), coins = paid)
+            }
+        }
+    }
+
+    fn admit(&self, seat: &SeatSpec) -> String {
+        let who = match &seat.holder {
+            Holder::Group { address, lead_time } => say!(
+                self,
+                "admit-group",
+                group = self.address(address),
+                time = self.time(*lead_time)
+            ),
+            other => self.holder(other),
+        };
+        let key = format!("do-admit-{}", seat.standing.as_str());
+        self.weighing(
+            say!(self, key, name = self.foreign(&seat.name), who = who),
+            seat,
+        )
+    }
+
+    /// A seat of a group that is to be founded.
+    pub fn new_seat(&self, seat: &SeatSpec) -> String {
+        let key = if seat.standing.is_core() {
+            "new-seat"
+        } else {
+            "new-seat-without-vote"
+        };
+        self.weighing(
+            say!(
+                self,
+                key,
+                name = self.foreign(&seat.name),
+                who = self.holder(&seat.holder)
+            ),
+            seat,
+        )
+    }
+
+    fn weighing(&self, mut said: String, seat: &SeatSpec) -> String {
+        said.extend(
+            seat.weight
+                .map(|weight| say!(self, "weighing", weight = weight)),
+        );
+        said
+    }
+
+    /// Who sits in a seat.
+    pub fn holder(&self, holder: &Holder) -> String {
+        match holder {
+            Holder::Keys {
+                wallets,
+                signatures,
+            } => {
+                let keys = self.list(wallets.iter().map(|wallet| self.foreign(wallet.key())));
+                match wallets.len() {
+                    1 => keys,
+                    _ => say!(
+                        self,
+                        "holder-keys",
+                        count = u32::from(*signatures),
+                        keys = keys
+                    ),
+                }
+            }
+            Holder::Group { address, lead_time } => say!(
+                self,
+                "holder-group",
+                group = self.address(address),
+                time = self.time(*lead_time)
+            ),
+            Holder::Contract { address } => {
+                say!(self, "holder-contract", contract = self.foreign(address))
+            }
+        }
+    }
+
+    /// A kind of document as people call it.
+    pub fn document(&self, kind: &DocumentKind) -> String {
+        match kind {
+            DocumentKind::Other(name) => say!(self, "document-other", name = self.foreign(name)),
+            known => self.term("document", &known.key()),
+        }
+    }
+
+    /// Which agreement answers a requirement.
+    pub fn answer(
+        &self,
+        Answer {
+            requirement,
+            agreement,
+        }: &Answer,
+    ) -> String {
+        say!(
+            self,
+            "answered-by",
+            requirement = self.foreign(requirement),
+            agreement = self.foreign(agreement)
+        )
+    }
+
+    /// A choice as its round calls it.
+    pub fn choice(&self, choice: Choice, options: BallotOptions) -> String {
+        match (options, choice) {
+            (BallotOptions::Circle, Choice::Yes) => say!(self, "choice-consent"),
+            (BallotOptions::Circle, Choice::Block) => say!(self, "choice-object"),
+            _ => self.term("choice", choice.as_str()),
+        }
+    }
+
+    /// What a seat cast.
+    pub fn cast(&self, cast: &Cast, options: BallotOptions) -> String {
+        match cast {
+            Cast::Choice(choice) => self.choice(*choice, options),
+            Cast::Upstream {
+                ballot,
+                mirror,
+                by_group_account,
+            } => {
+                let key = if *by_group_account {
+                    "cast-upstream-signed"
+                } else {
+                    "cast-upstream"
+                };
+                say!(
+                    self,
+                    key,
+                    ballot = self.upstream_ballot(ballot),
+                    mirror = mirror
+                )
+            }
+            Cast::Absent {} => say!(self, "cast-absent"),
+            Cast::Carried { choice, delegate } => say!(
+                self,
+                "cast-carried",
+                choice = self.choice(*choice, options),
+                seat = self.seat(*delegate)
+            ),
+        }
+    }
+
+    /// A group's vote above; of a split one also what the group decided, where its members' shares don't show it.
+    pub fn upstream_ballot(&self, ballot: &UpstreamBallot) -> String {
+        let split = |shares: &Shares| {
+            let of = |part| self.percent(part, shares.of);
+            say!(
+                self,
+                "split",
+                yes = of(shares.yes),
+                no = of(shares.no),
+                abstain = of(shares.abstain),
+                silent = of(shares.not_cast)
+            )
+        };
+        match ballot {
+            UpstreamBallot::Signal(signal) => self.term("choice", signal.as_str()),
+            UpstreamBallot::Split(shares) => split(shares),
+            UpstreamBallot::SplitAs { word, shares } => say!(
+                self,
+                "split-as",
+                split = split(shares),
+                word = self.term("choice", word.as_str())
+            ),
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! What differs between two texts or two charters.
+
+use std::time::{Duration, Instant};
+
+use folkmoot_api::action::Action;
+use folkmoot_api::charter::CharterSpec;
+use similar::{Algorithm, ChangeTag, capture_diff_slices_deadline};
+
+use crate::Words;
+
+/// After this a comparison settles for a longer difference than the shortest.
+const PATIENCE: Duration = Duration::from_millis(200);
+
+/// A line of a difference.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Change {
+    /// The title of the section that the next changes are in.
+    Within(String),
+    /// It is there no more.
+    Removed(String),
+    /// It is new.
+    Added(String),
+}
+
+/// Whether each that differs is new.
+fn differing<T: Ord + std::hash::Hash + Clone>(old: &[T], new: &[T]) -> Vec<(bool, T)> {
+    let steps =
+        capture_diff_slices_deadline(Algorithm::Myers, old, new, Some(Instant::now() + PATIENCE));
+    let all = steps
+        .iter()
+        .flat_map(|step| step.iter_changes(old, new))
+        .filter(|one| one.tag() != ChangeTag::Equal);
+    all.map(|one| (one.tag() == ChangeTag::Insert, one.value()))
+        .collect()
+}
+
+fn change((is_new, line): (bool, String)) -> Change {
+    if is_new {
+        Change::Added(line)
+    } else {
+        Change::Removed(line)
+    }
+}
+
+/// The lines that differ.
+pub fn changes(old: &[String], new: &[String]) -> Vec<Change> {
+    differing(old, new).into_iter().map(change).collect()
+}
+
+impl Words {
+    /// The sentences in which two charters are explained differently.
+    pub fn charter_changes(&self, old: &CharterSpec, new: &CharterSpec) -> Vec<Change> {
+        let (mut all, mut within) = (Vec::new(), String::new());
+        for (is_new, (title, line)) in differing(&self.sentences(old), &self.sentences(new)) {
+            if title != within {
+                within.clone_from(&title);
+                all.push(Change::Within(title));
+            }
+            all.push(change((is_new, line)));
+        }
+        all
+    }
+
+    /// Each with the title of its section.
+    fn sentences(&self, charter: &CharterSpec) -> Vec<(String, String)> {
+        let sections = self.explain(charter, None).into_iter();
+        sections
+            .flat_map(|one| {
+                one.lines
+                    .into_iter()
+                    .map(move |line| (one.title.clone(), line))
+            })
+            .collect()
+    }
+
+    /// An action with all that it holds, a sentence a line.
+    pub fn action_in_full(&self, action: &Action) -> Vec<String> {
+        let charter = |charter| {
+            self.sentences(charter)
+                .into_iter()
+                .map(|(title, line)| format!("{title}: {line}"))
+        };
+        let mut lines = vec![self.action(action)];
+        match action {
+            Action::AmendCharter { charter: new, .. } => lines.extend(charter(new)),
+            Action::FoundSubgroup(new) => lines.extend(
+                new.seats
+                    .iter()
+                    .map(|seat| self.new_seat(seat))
+                    .chain(charter(&new.charter)),
+            ),
+            Action::AdoptDocument(document) => {
+                lines.extend(document.answers.iter().map(|answer| self.answer(answer)))
+            }
+            Action::ProposeUpstream { group, proposal } => lines.extend(
+                proposal
+                    .actions
+                    .iter()
+                    .flat_map(|one| self.within(group).action_in_full(one)),
+            ),
+            _ => {}
+        }
+        lines
+    }
+}

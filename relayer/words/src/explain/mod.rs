@@ -1,0 +1,131 @@
+//! A whole charter in words that a member can check without knowing anything about contracts.
+//!
+//! Each type of the charter is taken apart field by field, so that nothing can be added to it without being explained.
+
+mod belonging;
+mod consequences;
+mod links;
+mod procedure;
+#[cfg(test)]
+mod tests;
+
+use folkmoot_api::charter::{CharterSpec, Delegating};
+use folkmoot_rules::Electorate;
+use serde::Serialize;
+
+use crate::{Words, say};
+
+/// A part of an explanation.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Section {
+    /// What it is about.
+    pub title: String,
+    /// Sentences, each for itself.
+    pub lines: Vec<String>,
+}
+
+/// Who sits in the group, where that is known: then rules are told in figures as well.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Seated {
+    /// All seats that vote.
+    pub all: Electorate,
+    /// The group seats among them.
+    pub groups: Electorate,
+}
+
+impl Words {
+    /// What the charter says and what follows from it.
+    pub fn explain(&self, charter: &CharterSpec, seated: Option<Seated>) -> Vec<Section> {
+        let CharterSpec {
+            weighting,
+            procedures,
+            upstream,
+            relay_buffer,
+            execution_window,
+            group_accounts,
+            key_notice,
+            weight_notice,
+            trusted_code,
+            sunset,
+            heir,
+            admission,
+            contribution_denom,
+            concerns_to_extend,
+            roles,
+            core_limit,
+            delegation,
+        } = charter;
+        let section = |key: &str, lines| Section {
+            title: say!(self, key),
+            lines,
+        };
+        let timed = |keys: [&str; 2], time| {
+            keys.map(|key| say!(self, key, time = self.time(time)))
+                .to_vec()
+        };
+        let belonging = self.belonging(
+            *weighting,
+            contribution_denom.as_deref(),
+            *key_notice,
+            *weight_notice,
+        );
+        let mut sections = vec![
+            section("belonging", belonging),
+            section("roles", self.roles(roles, *core_limit)),
+            section("deciding", self.deciding(procedures.len(), *delegation)),
+        ];
+        sections.extend(
+            (1..)
+                .zip(procedures)
+                .map(|(number, one)| self.procedure(number, one, seated)),
+        );
+        sections.extend([
+            section("upstream", self.upstream(upstream, seated)),
+            section(
+                "below",
+                timed(["below-asked", "below-buffer"], *relay_buffer),
+            ),
+            section(
+                "execution",
+                timed(["execution-window", "execution-rescind"], *execution_window),
+            ),
+            section("trust", self.trust(group_accounts, trusted_code)),
+            section(
+                "admission",
+                admission
+                    .as_ref()
+                    .map(|one| self.admission(one))
+                    .unwrap_or_default(),
+            ),
+            section("ending", self.ending(*sunset, heir.as_deref())),
+            section("houses", self.houses(procedures, *concerns_to_extend)),
+            section("follows", self.consequences(charter)),
+        ]);
+        sections.retain(|section| !section.lines.is_empty());
+        sections
+    }
+
+    fn deciding(&self, procedures: usize, delegation: Delegating) -> Vec<String> {
+        let mut lines = vec![say!(self, "deciding-procedures", count = procedures)];
+        lines.extend(self.where_so([
+            ("deciding-one-by-one", procedures > 1),
+            ("deciding-keeps-rules", true),
+            ("delegating", delegation != Delegating::Nowhere),
+            ("delegating-own-first", delegation != Delegating::Nowhere),
+            ("delegating-in-votes", delegation == Delegating::InVotes),
+            (
+                "delegating-everywhere",
+                delegation == Delegating::Everywhere,
+            ),
+        ]));
+        lines
+    }
+
+    /// Those of some messages that hold.
+    fn where_so<const N: usize>(&self, keys: [(&str, bool); N]) -> Vec<String> {
+        keys.into_iter()
+            .filter(|(_, holds)| *holds)
+            .map(|(key, _)| say!(self, key))
+            .collect()
+    }
+}

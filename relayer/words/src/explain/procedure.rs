@@ -1,0 +1,232 @@
+//! A procedure: what it decides, who, how, and how long it takes.
+
+use folkmoot_api::action::ActionKind;
+use folkmoot_api::charter::{Covers, ElectorateKind, Procedure, Proposers, Round, Stage};
+use folkmoot_api::limits::MAX_VERSIONS;
+use folkmoot_rules::{
+    BallotOptions, Choice, Consent, Counted, Electorate, Fallback, Outcome, Resolving, Rule,
+    Silence, Tally, Voter, outcome,
+};
+
+use super::{Seated, Section};
+use crate::{Words, say};
+
+impl Words {
+    /// One procedure of a charter, by its number from 1.
+    pub fn procedure(
+        &self,
+        number: usize,
+        procedure: &Procedure,
+        seated: Option<Seated>,
+    ) -> Section {
+        let Procedure {
+            name,
+            covers,
+            electorate,
+            stages,
+            proposers,
+        } = procedure;
+        let mut lines =
+            self.where_so([("covers-together", matches!(covers, Covers::SpendsAbove(_)))]);
+        lines.push(self.proposers(proposers, covers));
+        let (who, seats) = match electorate {
+            ElectorateKind::CoreSeats => (
+                say!(self, "electorate-core"),
+                seated.map(|seated| seated.all),
+            ),
+            ElectorateKind::GroupSeats => (
+                say!(self, "electorate-groups"),
+                seated.map(|seated| seated.groups),
+            ),
+            ElectorateKind::Representatives => (say!(self, "electorate-representatives"), None),
+            ElectorateKind::Role(role) => (
+                say!(self, "electorate-role", role = self.quoted(role)),
+                None,
+            ),
+        };
+        lines.push(say!(self, "electorate", who = who));
+        lines.extend(stages.iter().flat_map(|stage| match stage {
+            Stage::Decide(round) => self.round(round, seats),
+            Stage::Delay { duration } => {
+                vec![say!(self, "stage-delay", time = self.time(*duration))]
+            }
+            Stage::Refer(refer) => self.refer(refer),
+        }));
+        let covered = match covers {
+            Covers::Everything {} => say!(
+                self,
+                if number == 1 {
+                    "covers-everything"
+                } else {
+                    "covers-the-rest"
+                }
+            ),
+            Covers::Kinds(kinds) => {
+                self.list(kinds.iter().map(|kind| self.term("kind", kind.as_str())))
+            }
+            Covers::SpendsAbove(bar) => say!(
+                self,
+                "covers-above",
+                coins = self.either(bar.iter().map(|coin| self.coin(coin)))
+            ),
+        };
+        Section {
+            title: format!("{number}. {}: {covered}", self.foreign(name)),
+            lines,
+        }
+    }
+
+    fn proposers(&self, proposers: &Proposers, covers: &Covers) -> String {
+        let who = match proposers {
+            Proposers::CoreSeats => return say!(self, "proposers-core"),
+            Proposers::Standing(standing) => say!(
+                self,
+                "proposers-standing",
+                standing = self.term("standing", standing.as_str())
+            ),
+            Proposers::Representatives => say!(self, "proposers-representatives"),
+            Proposers::Role(role) => say!(self, "proposers-role", role = self.quoted(role)),
+            Proposers::Anybody { deposit } => {
+                say!(self, "proposers-anybody", coins = self.coin(deposit))
+            }
+        };
+        match may_cover(covers, ActionKind::AmendCharter) || may_cover(covers, ActionKind::Seats) {
+            true => say!(self, "proposers-but-core", who = who),
+            false => format!("{who}."),
+        }
+    }
+
+    /// A deciding round: its rule, its time, and what follows if somebody is in the way.
+    pub(super) fn round(&self, round: &Round, seats: Option<Electorate>) -> Vec<String> {
+        let Round {
+            rule,
+            period,
+            early_finish,
+            revoting,
+            resolving: _,
+        } = round;
+        let end = match (early_finish, revoting, rule) {
+            (true, _, Rule::Threshold(_)) => "round-ends-decided",
+            (true, _, Rule::Consent(_)) => "round-ends-answered",
+            (false, true, _) => "round-revoting",
+            (false, false, _) => "round-whole",
+        };
+        let options = rule.ballot_options();
+        let mut lines = vec![self.rule(rule)];
+        lines.extend(self.where_so([
+            ("round-consensus", options == BallotOptions::Consensus),
+            ("round-circle", options == BallotOptions::Circle),
+        ]));
+        lines.push(say!(
+            self,
+            "round-period",
+            time = self.time(*period),
+            end = say!(self, end)
+        ));
+        if let Rule::Consent(consent) = rule {
+            lines.extend(self.resolving(round, consent));
+        }
+        lines.extend(seats.and_then(|seats| self.figures(rule, &seats)));
+        lines
+    }
+
+    fn resolving(&self, round: &Round, consent: &Consent) -> Vec<String> {
+        let kind = if consent.abstain {
+            "block"
+        } else {
+            "objection"
+        };
+        let [stopped, stopper, one] =
+            ["stopped", "stopper", "one"].map(|word| self.term(word, kind));
+        let Some(Resolving { period, fallback }) = &round.resolving else {
+            return vec![say!(self, "resolving-none", stopped = stopped)];
+        };
+        let left = match consent.max_objections {
+            0 => say!(self, "resolving-one-left", one = one),
+            most => say!(
+                self,
+                "resolving-more-left",
+                most = say!(self, format!("count-{kind}"), count = most)
+            ),
+        };
+        let mut lines = vec![say!(
+            self,
+            "resolving",
+            stopped = stopped,
+            stopper = stopper,
+            time = self.time(*period),
+            versions = MAX_VERSIONS
+        )];
+        lines.extend(
+            (consent.silence == Silence::Lazy).then(|| say!(self, "resolving-lazy", one = one)),
+        );
+        lines.push(match fallback {
+            Fallback::Drop => say!(self, "fallback-drop", left = left),
+            Fallback::Escalate => say!(self, "fallback-escalate", left = left),
+            Fallback::Rule { rule, period } => say!(
+                self,
+                "fallback-rule",
+                left = left,
+                time = self.time(*period),
+                rule = self.rule(rule)
+            ),
+        });
+        let latest = if *fallback == Fallback::Escalate {
+            "latest-escalated"
+        } else {
+            "latest-decided"
+        };
+        lines.push(say!(
+            self,
+            latest,
+            time = self.time(round.longest(MAX_VERSIONS))
+        ));
+        lines
+    }
+
+    /// How many seats have to say yes; nothing where seats weigh differently, or nobody sits in the group.
+    pub(super) fn figures(&self, rule: &Rule, seats: &Electorate) -> Option<String> {
+        if u64::from(seats.seats) != seats.weight || seats.seats == 0 {
+            return None;
+        }
+        let needed = match (rule, fewest(rule, seats, true), fewest(rule, seats, false)) {
+            (Rule::Consent(_), _, Some(yes)) => say!(self, "figures-consent", yes = yes),
+            (Rule::Consent(_), ..) | (_, None, _) => say!(self, "figures-never"),
+            (_, Some(yes), Some(alone)) if yes != alone => {
+                say!(self, "figures-between", yes = yes, alone = alone)
+            }
+            (_, Some(yes), _) => say!(self, "figures-yes", yes = yes),
+        };
+        Some(say!(self, "figures", seats = seats.seats, needed = needed))
+    }
+}
+
+/// Whether a procedure that covers this may decide an action of the kind.
+pub(super) fn may_cover(covers: &Covers, kind: ActionKind) -> bool {
+    match covers {
+        Covers::Everything {} => true,
+        Covers::Kinds(kinds) => kinds.contains(&kind),
+        Covers::SpendsAbove(_) => kind == ActionKind::Spend,
+    }
+}
+
+/// The fewest yes that pass, where all others say no or nobody else votes: found by counting with the rule itself.
+fn fewest(rule: &Rule, seats: &Electorate, others_say_no: bool) -> Option<u32> {
+    // whoever proposed it says yes first
+    let mut tally = Tally {
+        proposer_yes: true,
+        ..Tally::default()
+    };
+    if others_say_no {
+        for _ in 0..seats.seats {
+            tally.add_ballot(Choice::No, 1).ok()?;
+        }
+    }
+    let no = others_say_no.then_some(Counted::own(Choice::No, 1));
+    (1..=seats.seats).find(|_| {
+        tally
+            .cast(Voter::default(), no, Counted::own(Choice::Yes, 1))
+            .is_ok()
+            && outcome(rule, seats, &tally) == Outcome::Passed
+    })
+}

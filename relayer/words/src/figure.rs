@@ -1,0 +1,142 @@
+//! Figures and times. Nothing is rounded to a figure that isn't so.
+
+use folkmoot_rules::{Seconds, UNITS_PER_WEIGHT};
+use jiff::Timestamp;
+use jiff::civil::DateTime;
+
+use crate::{Words, say};
+
+const UNITS: [(&str, u64); 4] = [
+    ("days", 86_400),
+    ("hours", 3_600),
+    ("minutes", 60),
+    ("seconds", 1),
+];
+
+impl Words {
+    /// A share in per cent: exact, or cut off behind the second digit and marked so.
+    pub fn percent(&self, part: u128, whole: u128) -> String {
+        let Some(scaled) = part.checked_mul(10_000).filter(|_| whole > 0) else {
+            return "– %".to_owned();
+        };
+        let hundredths = (scaled / whole).to_string();
+        match scaled % whole {
+            0 => format!("{} %", self.decimal(&hundredths, 2, 0)),
+            _ => format!("{}… %", self.decimal(&hundredths, 2, 2)),
+        }
+    }
+
+    /// The weight of some units of a tally, with as many digits as it has.
+    pub fn weight(&self, units: u128) -> String {
+        self.decimal(&units.to_string(), UNITS_PER_WEIGHT.ilog10() as usize, 0)
+    }
+
+    /// Digits of which so many are decimals, without zeros behind the `least` of them.
+    pub(crate) fn decimal(&self, digits: &str, decimals: usize, least: usize) -> String {
+        let digits = format!("{digits:0>width$}", width = decimals + 1);
+        let (whole, fraction) = digits.split_at(digits.len() - decimals);
+        match fraction
+            .trim_end_matches('0')
+            .len()
+            .max(least.min(decimals))
+        {
+            0 => whole.to_owned(),
+            shown => say!(
+                self,
+                "decimal",
+                whole = whole,
+                fraction = &fraction[..shown]
+            ),
+        }
+    }
+
+    /// A length of time as people say it: `7 days`, `1 day 12 hours`.
+    pub fn time(&self, length: Seconds) -> String {
+        self.units(length.0, UNITS.len())
+    }
+
+    fn units(&self, mut seconds: u64, most: usize) -> String {
+        let counts = UNITS.map(|(key, unit)| {
+            let count = seconds / unit;
+            seconds %= unit;
+            (key, count)
+        });
+        let counts = counts
+            .into_iter()
+            .skip_while(|(_, count)| *count == 0)
+            .take(most)
+            .filter(|(_, count)| *count > 0);
+        let parts: Vec<String> = counts
+            .map(|(key, count)| say!(self, key, count = count))
+            .collect();
+        if parts.is_empty() {
+            say!(self, "no-time")
+        } else {
+            parts.join(" ")
+        }
+    }
+
+    /// How far a unix second is from another: `in 6 days 23 hours`.
+    pub fn distance(&self, then: u64, now: u64) -> String {
+        let key = match then.cmp(&now) {
+            std::cmp::Ordering::Greater => "in-time",
+            std::cmp::Ordering::Less => "time-ago",
+            std::cmp::Ordering::Equal => "now",
+        };
+        say!(self, key, time = self.units(then.abs_diff(now), 2))
+    }
+
+    /// A unix second in the reader's zone: `2026-11-28 05:00:00 CET`.
+    pub fn instant(&self, seconds: u64) -> String {
+        self.local(seconds, "%F %T %Z")
+    }
+
+    /// Its month: `2026-11`.
+    pub fn month(&self, seconds: u64) -> String {
+        self.local(seconds, "%Y-%m")
+    }
+
+    fn local(&self, seconds: u64, format: &str) -> String {
+        match i64::try_from(seconds)
+            .ok()
+            .and_then(|seconds| Timestamp::from_second(seconds).ok())
+        {
+            Some(instant) => instant
+                .to_zoned_datetime(self.zone.clone())
+                .strftime(format)
+                .to_string(),
+            None => say!(self, "end-of-time"),
+        }
+    }
+
+    /// The unix second at which a day such as `2026-11-28`, or a minute such as `2026-11-28T19:30`, begins for the reader.
+    pub fn read_date(&self, text: &str) -> Option<u64> {
+        let start = text
+            .parse::<DateTime>()
+            .ok()?
+            .to_zoned_datetime(self.zone.clone())
+            .ok()?;
+        start.timestamp().as_second().try_into().ok()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{Language, TimeZone, Words};
+
+    #[test]
+    fn times_are_the_readers() {
+        let zone = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
+        let words = Words {
+            zone,
+            language: Language::Spanish,
+            ..Words::default()
+        };
+        assert_eq!(words.instant(1_800_000_000), "2027-01-15 09:00:00 CET");
+        let summer = words.read_date("2027-07-01").unwrap();
+        assert_eq!(Words::default().instant(summer), "2027-06-30 22:00:00 UTC");
+        assert_eq!(words.distance(90_061, 0), "dentro de 1 día 1 hora");
+        assert_eq!(words.distance(0, 172_801), "hace 2 días");
+        assert_eq!(words.percent(1, 8), "12,5 %");
+    }
+}

@@ -1,0 +1,122 @@
+//! A rule in a sentence or two.
+
+use folkmoot_rules::{Base, Consent, Count, Ratio, Rule, Silence, Threshold};
+
+use crate::{Words, say};
+
+impl Words {
+    /// What passes under it. In English these are the words of [`Rule::describe`].
+    pub fn rule(&self, rule: &Rule) -> String {
+        match rule {
+            Rule::Threshold(rule) => self.threshold(rule),
+            Rule::Consent(rule) => self.consent(rule),
+        }
+    }
+
+    fn threshold(&self, rule: &Threshold) -> String {
+        let share = |of| self.share(rule.threshold, rule.strict, of);
+        let quorum = |of| self.share(rule.quorum, false, of);
+        let (weight, seats) = match rule.base {
+            Base::Cast => ("of-weight-cast", "of-seats-cast"),
+            Base::Eligible => ("of-all-weight", "of-all-seats"),
+        };
+        let (yes, present) = match rule.count {
+            Count::Weight => (share(weight), quorum("of-all-weight")),
+            Count::Seats => (share(seats), quorum("of-all-seats")),
+            Count::Both => (
+                say!(
+                    self,
+                    "rule-and-of",
+                    first = share(weight),
+                    last = share("of-all-seats")
+                ),
+                self.list([quorum("of-all-weight"), quorum("of-all-seats")]),
+            ),
+        };
+        say!(self, "rule-threshold", yes = yes, quorum = present)
+    }
+
+    fn consent(&self, rule: &Consent) -> String {
+        let block = if rule.abstain { "block" } else { "objection" };
+        let mut head = match rule.max_objections {
+            0 => self.term("rule-no", block),
+            count => say!(self, format!("rule-at-most-{block}"), count = count),
+        };
+        head.extend(
+            rule.max_stand_asides
+                .map(|count| say!(self, "rule-stand-asides", count = count)),
+        );
+        let mut sentences = vec![match rule.min_yes {
+            Some(share) => say!(
+                self,
+                "rule-min-yes",
+                head = head,
+                yes = self.share(share, true, "of-all-weight")
+            ),
+            None => say!(self, "rule-any-yes", head = head),
+        }];
+        if rule.max_objections > 0 {
+            if rule.min_seats > 1 {
+                sentences.push(say!(
+                    self,
+                    format!("rule-min-seats-{block}"),
+                    count = rule.min_seats
+                ));
+            }
+            sentences.push(self.term("rule-concerned", block));
+        }
+        sentences.extend(match rule.silence {
+            Silence::AllMustAnswer => Some(say!(self, "rule-all-answer")),
+            Silence::Lazy => Some(say!(self, "rule-lazy")),
+            Silence::MinBallots(count) => {
+                (count > 1).then(|| say!(self, "rule-min-ballots", count = count))
+            }
+        });
+        let quorum = rule
+            .quorum
+            .map(|quorum| self.share(quorum, false, "of-all-weight"));
+        sentences.extend(quorum.map(|quorum| say!(self, "rule-quorum", quorum = quorum)));
+        sentences.join(" ")
+    }
+
+    /// `of` is the key of the base.
+    fn share(&self, ratio: Ratio, strict: bool, of: &str) -> String {
+        match ratio.is_one() && !strict {
+            true => self.term("all", of),
+            false => format!("{} {}", self.bar(ratio, strict), say!(self, of)),
+        }
+    }
+
+    /// `more than half`, `at least 60 %`.
+    pub(crate) fn bar(&self, ratio: Ratio, strict: bool) -> String {
+        let key = format!("ratio-{}-{}", ratio.numerator(), ratio.denominator());
+        let share = match ratio.denominator() {
+            _ if self.knows(&key) => say!(self, key),
+            100 => say!(self, "ratio-percent", percent = ratio.numerator()),
+            _ => ratio.to_string(),
+        };
+        say!(
+            self,
+            if strict { "more-than" } else { "at-least" },
+            share = share
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use folkmoot_rules::{Preset, Rule};
+
+    use crate::Words;
+
+    #[test]
+    fn english_is_what_the_rules_say_of_themselves() {
+        for rule in Preset::ALL
+            .map(Preset::rule)
+            .into_iter()
+            .chain([Rule::unanimity()])
+        {
+            assert_eq!(Words::default().rule(&rule), rule.describe());
+        }
+    }
+}

@@ -1,0 +1,343 @@
+//! The journal and the pages at the sizes that they are built for.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use folkmoot_chain::keystore::EthereumSigner;
+use folkmoot_chain::{Client, LocalSigner, Signer, execute};
+use folkmoot_group::limits::MAX_BATCH;
+use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalSpec, QueryMsg, Text};
+use folkmoot_group::wallet::Wallet;
+use folkmoot_journal::{Follower, SqliteStore, Store};
+use folkmoot_localnet::{BlockMode, Config, Handle, spawn};
+use folkmoot_rules::wallet_formats::eip191_digest;
+use tokio::task::JoinSet;
+
+use crate::common::{Failure, config, digits, found, say, send, yes};
+use crate::process::{Process, Task, accounts, seal};
+
+/// Those who read pages at the same moment.
+const READERS: usize = 4;
+
+struct Town {
+    chain: Handle,
+    client: Client,
+    founder: LocalSigner,
+}
+
+fn wallet(number: usize) -> Result<EthereumSigner, Failure> {
+    Ok(EthereumSigner::from_hex(&digits(number).into())?)
+}
+
+impl Town {
+    async fn with(mut funded: Vec<String>) -> Result<Self, Failure> {
+        let founder = LocalSigner::from_hex(&digits(1_000_000).into())?;
+        funded.push(founder.address("wasm")?);
+        let chain = spawn(Config {
+            block: BlockMode::PerTransaction,
+            ..config(&funded)
+        })
+        .await?;
+        Ok(Self {
+            client: Client::connect(&chain.rpc_url()).await?,
+            chain,
+            founder,
+        })
+    }
+
+    /// A group of the founder and these members, with one open proposal and so many that have a hundred ballots each.
+    async fn group(
+        &self,
+        members: std::ops::Range<usize>,
+        proposals: u64,
+    ) -> Result<String, Failure> {
+        let (
+            Self {
+                chain,
+                client,
+                founder,
+            },
+            from,
+        ) = (self, self.founder.address("wasm")?);
+        let members: Vec<_> = members.map(wallet).collect::<Result<_, _>>()?;
+        let wallets = members
+            .iter()
+            .map(|one| Wallet::Ethereum(one.address()))
+            .chain([Wallet::Cosmos(from.clone())]);
+        let group = found(chain, client, founder, wallets.collect()).await?;
+        for proposal in (2..proposals + 2).map(ProposalId) {
+            let spec = ProposalSpec {
+                title: format!("Proposal {proposal}"),
+                text: Text::None,
+                actions: vec![],
+                parties: vec![],
+            };
+            send(
+                client,
+                founder,
+                execute(
+                    &from,
+                    &group,
+                    &ExecuteMsg::Propose { proposal: spec },
+                    vec![],
+                )?,
+            )
+            .await?;
+            let view = client
+                .smart(&group, &QueryMsg::ProposalView { proposal })
+                .await?;
+            let ballots = members
+                .iter()
+                .take(MAX_BATCH)
+                .map(|one| yes(client, &group, &view, one))
+                .collect::<Result<_, _>>()?;
+            send(
+                client,
+                founder,
+                execute(
+                    &from,
+                    &group,
+                    &ExecuteMsg::CastBallots { proposal, ballots },
+                    vec![],
+                )?,
+            )
+            .await?;
+        }
+        Ok(group)
+    }
+}
+
+pub async fn measure_journal() -> Result<(), Failure> {
+    let (town, folder) = (Town::with(vec![]).await?, tempfile::tempdir()?);
+    let groups = BTreeSet::from([town.group(0..5_000, 500).await?]);
+    let proxy = faults::Proxy::before(&town.chain.rpc_url()).await?;
+    proxy.set(faults::Fault::Late(Duration::from_millis(20)));
+    let (store, client) = (
+        Arc::new(SqliteStore::open(&folder.path().join("journal")).await?),
+        Client::connect(&proxy.url()).await?,
+    );
+    for what in ["read from nothing", "rebuilt"] {
+        let begun = Instant::now();
+        let mut follower = Follower::open(store.clone(), client.clone(), 8).await?;
+        follower.rebuild(&groups).await?;
+        let ballots: usize = follower
+            .model()
+            .groups
+            .values()
+            .flat_map(|group| group.proposals())
+            .map(|one| one.ballots.len())
+            .sum();
+        say(&format!(
+            "5,000 members, 500 proposals, {ballots} ballots, node 20 ms away: {what} in {:.1?}",
+            begun.elapsed()
+        ));
+    }
+    let events: Vec<_> = store
+        .entries(0, u32::MAX)
+        .await?
+        .iter()
+        .map(|entry| entry.event())
+        .collect::<Result<_, _>>()?;
+    let (copy, begun) = (
+        SqliteStore::open(&folder.path().join("copy")).await?,
+        Instant::now(),
+    );
+    for batch in events.chunks(1_000) {
+        copy.append(batch, None).await?;
+    }
+    say(&format!(
+        "its {} events appended in durable batches of 1,000: {:.0} a second",
+        events.len(),
+        events.len() as f64 / begun.elapsed().as_secs_f64()
+    ));
+    Ok(())
+}
+
+pub async fn measure_pages() -> Result<(), Failure> {
+    let (town, folder) = (Town::with(accounts(200)?).await?, tempfile::tempdir()?);
+    let mut groups = Vec::new();
+    for nth in 0..200 {
+        groups.push(town.group(nth * 100..(nth + 1) * 100, 5).await?);
+    }
+    seal(folder.path())?;
+    let task = Task {
+        node: town.chain.rpc_url(),
+        groups: groups.clone(),
+        requests_per_second: None,
+        poll_interval: Duration::from_millis(200),
+        has_pages: true,
+    };
+    let (begun, relayer, http) = (
+        Instant::now(),
+        Process::start(folder.path(), &task).await?,
+        reqwest::Client::new(),
+    );
+    for group in &groups {
+        while !http
+            .get(format!("{}/groups/{group}/proposals/6/record", relayer.api))
+            .send()
+            .await?
+            .status()
+            .is_success()
+        {
+            tokio::time::sleep(Duration::from_millis(200)).await;
+        }
+    }
+    say(&format!(
+        "200 groups, 20,000 members, 100,000 ballots: all shown after {:.0?}, {} MB",
+        begun.elapsed(),
+        relayer.memory()?.0
+    ));
+    for page in [
+        "/",
+        "",
+        "/proposals",
+        "/proposals/1",
+        "/proposals/2",
+        "/proposals/2/record",
+        "/seats",
+        "/treasury",
+        "/charter",
+        "/health",
+    ] {
+        read(&http, &relayer.api, &groups, page).await?;
+    }
+    let mut streams = Vec::new();
+    for group in groups.iter().cycle().take(2_000) {
+        let mut stream = http
+            .get(format!("{}/groups/{group}/events", relayer.api))
+            .send()
+            .await?;
+        stream.chunk().await?.ok_or("a stream has ended")?;
+        streams.push(stream);
+    }
+    say(&format!(
+        "with {} open streams: {} MB",
+        streams.len(),
+        relayer.memory()?.0
+    ));
+    let begun = Instant::now();
+    // half of each of ten groups, so that none is decided before its last ballot
+    let members = (0..1_000).step_by(2);
+    let voting: JoinSet<_> = members
+        .map(|member| {
+            vote(
+                http.clone(),
+                format!(
+                    "{}/groups/{}/proposals/1",
+                    relayer.api,
+                    groups[member / 100]
+                ),
+                member,
+            )
+        })
+        .collect();
+    let counted = voting
+        .join_all()
+        .await
+        .into_iter()
+        .collect::<Result<Vec<()>, _>>()?;
+    say(&format!(
+        "{} people at once, from the proposal's page to \"counted in block\": {:.1?}",
+        counted.len(),
+        begun.elapsed()
+    ));
+    Ok(())
+}
+
+fn cookies(member: usize) -> Result<String, Failure> {
+    Ok(format!(
+        "folkmoot-csrf=token; folkmoot-wallet={}",
+        wallet(member)?.address()
+    ))
+}
+
+/// One page of each group, as one of its members.
+async fn read(
+    http: &reqwest::Client,
+    site: &str,
+    groups: &[String],
+    page: &str,
+) -> Result<(), Failure> {
+    let (mut reading, mut answers) = (JoinSet::new(), Vec::new());
+    for (nth, group) in groups.iter().enumerate() {
+        let url = if page == "/" {
+            site.to_owned()
+        } else {
+            format!("{site}/groups/{group}{page}")
+        };
+        let request = http
+            .get(url)
+            .header("accept-encoding", "gzip")
+            .header("cookie", cookies(nth * 100)?);
+        reading.spawn(async move {
+            let begun = Instant::now();
+            request
+                .send()
+                .await?
+                .error_for_status()?
+                .bytes()
+                .await
+                .map(|body| (begun.elapsed(), body.len()))
+        });
+        if reading.len() == READERS {
+            answers.extend(reading.join_next().await.transpose()?.transpose()?);
+        }
+    }
+    answers.sort_unstable();
+    let largest = answers
+        .iter()
+        .map(|(_, bytes)| *bytes)
+        .max()
+        .unwrap_or_default();
+    say(&format!(
+        "  {page:20} p95 {:.1?}, at most {largest} bytes",
+        answers[answers.len() * 95 / 100].0
+    ));
+    Ok(())
+}
+
+async fn vote(http: reqwest::Client, url: String, member: usize) -> Result<(), Failure> {
+    let cookies = cookies(member)?;
+    let sent = async |request: reqwest::RequestBuilder| {
+        request
+            .header("cookie", &cookies)
+            .send()
+            .await?
+            .error_for_status()
+    };
+    sent(http.get(&url)).await?.bytes().await?;
+    let paper =
+        sent(
+            http.post(&url)
+                .form(&[("csrf", "token"), ("form", "vote1"), ("choice", "yes")]),
+        )
+        .await?;
+    let (url, html) = (paper.url().clone(), paper.text().await?);
+    let text = html
+        .split("<pre lang=\"en\">")
+        .nth(1)
+        .and_then(|rest| rest.split('<').next())
+        .ok_or("nothing to sign")?;
+    let signature = cosmwasm_std::to_hex(wallet(member)?.sign_digest(&eip191_digest(
+        &text.replace("&#34;", "\"").replace("&#39;", "'"),
+    ))?);
+    let mut receipt = sent(http.post(url.clone()).form(&[
+        ("csrf", "token"),
+        ("form", "sign"),
+        ("signature", &signature),
+    ]))
+    .await?
+    .text()
+    .await?;
+    while receipt.contains("Received.") {
+        tokio::time::sleep(Duration::from_secs(2)).await;
+        receipt = sent(http.get(url.clone())).await?.text().await?;
+    }
+    if receipt.contains("counted in block") {
+        Ok(())
+    } else {
+        Err(receipt.into())
+    }
+}

@@ -1,0 +1,80 @@
+// Two clubs of 50 and 4 hold a barbecue, on a relayer as an operator runs it.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { audit, check } from './lib/audit.mjs';
+import { Person, othersVote } from './lib/person.mjs';
+import { folkmoot, home, relayer } from './lib/site.mjs';
+import { cosmos, ethereum, passkey } from './lib/wallets.mjs';
+
+const { site, rpc } = await relayer();
+const onWasmd = 'FOLKMOOT_NETWORK' in process.env;
+
+test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, and the joint treasury pays', async () => {
+  const [joe, bob, sam] = await Promise.all([await cosmos('Joe'), ethereum('Bob'), passkey('Sam')].map((one) => Person.with(one, site)));
+  const [tony, caterer] = [ethereum('Tony'), await cosmos('the caterer')];
+  const fifty = [bob.wallet, ...Array.from({ length: 49 }, (_, nth) => ethereum(`enthusiast ${nth}`))];
+  folkmoot('keys', 'fund', joe.wallet.address, '1000000ustake');
+
+  await joe.press('Found a group', 'A joint venture');
+  await joe.signsIn();
+  for (const [name, members] of [['Enthusiasts', fifty], ['Swim Buddies', [joe.wallet, bob.wallet, sam.wallet, tony]]]) {
+    await joe.press('Found a new group for it');
+    await joe.founds(name, 'association', members);
+  }
+  await joe.fill({ name: 'Barbecue Committee' });
+  await joe.press('Show the plan', 'Found it');
+  const committee = joe.group;
+  await joe.press('Invitation for Swim Buddies');
+  await othersVote(site, await joe.proposes(), [joe.wallet, bob.wallet, tony]);
+  await bob.open(`${committee}/invitations`);
+  await bob.press('Invitation for Enthusiasts');
+  const joining = await bob.proposes();
+  await othersVote(site, joining, fifty.slice(0, 26));
+  await bob.finds(joining, 'Carried out');
+
+  await joe.open(`${committee}/do/contribute`);
+  await joe.sends({ amount: '500' });
+  await joe.open(`${committee}/propose/spend`);
+  const asking = await joe.proposes({ title: 'Combined barbecue', to: caterer.address, amount: '420.50', text: 'Meat and bread' });
+  await othersVote(site, asking, [joe.wallet, bob.wallet, tony]);
+  const [small, large] = [`${joe.group}/proposals/3`, `${bob.group}/proposals/2`];
+
+  await sam.finds(small, 'Meat and bread');
+  await sam.sees(`pay 420.50 EUR to ${caterer.address}`, '79.50 EUR would be left', 'checked against the fingerprint', /CES?T/);
+  await bob.open(small);
+  await bob.votes('no', { reason: 'I would rather swim' });
+  await sam.sees('no: 1', 'needs the yes of 3 more seats');
+  await sam.votes('yes');
+  await joe.open(small);
+  await joe.fill({ choice: 'yes' });
+  await joe.press('Vote by transaction');
+  await check(joe.page, 'transaction');
+  await joe.signs();
+  await othersVote(site, small, [tony]);
+  await bob.finds(`${committee}/proposals/1`, 'counted on');
+  if (!onWasmd) await audit(bob, { joint: bob.path, mirror: large, home: '/' });
+
+  await othersVote(site, large, fifty.slice(0, 38));
+  await bob.finds(`${committee}/treasury`, 'Combined barbecue</a></td><td data-label="In"');
+  await bob.sees('79.50');
+  await bob.press('Combined barbecue', 'Record of the decision');
+  await bob.sees('passed', 'Carried out');
+  const record = await (await fetch(`${site}${bob.path}.json`)).text();
+  writeFileSync(`${home}/record.json`, record);
+  assert.match(folkmoot('verify', 'record.json'), /good\n.*Combined barbecue/);
+  writeFileSync(`${home}/record.json`, record.replace('42050', '42051'));
+  assert.throws(() => folkmoot('verify', 'record.json'), ({ stdout }) => /content hash/.test(stdout));
+  assert.match(folkmoot('journal', 'check'), /are as the chain has them/);
+  assert.match(folkmoot('journal', 'rebuild'), /Rebuilt \d groups/);
+  assert.match(folkmoot('journal', 'events', '--limit', '1000'), /consensus_reached/);
+  if (onWasmd) return;
+  await audit(bob, { record: bob.path });
+
+  // what a wallet asks the embedded chain by REST
+  const rest = async (path, body) => (await fetch(rpc + path, body && { method: 'POST', body: JSON.stringify(body) })).json();
+  assert.deepEqual((await rest(`/cosmos/bank/v1beta1/balances/${caterer.address}`)).balances, [{ denom: 'ustake', amount: '42050' }]);
+  assert.equal((await rest(`/cosmos/auth/v1beta1/accounts/${joe.wallet.address}`)).account.sequence, '2');
+  assert.equal((await rest(`/cosmos/auth/v1beta1/accounts/${(await cosmos('nobody')).address}`)).code, 5);
+  assert.equal((await rest(`/cosmwasm/wasm/v1/contract/${committee.split('/')[2]}/smart/${btoa('{"group":{}}')}`)).data.proposals, 1);
+});

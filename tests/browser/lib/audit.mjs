@@ -1,0 +1,51 @@
+// What holds for every page.
+import assert from 'node:assert/strict';
+import { fileURLToPath } from 'node:url';
+import axe from 'axe-core';
+import { browser, watched } from './person.mjs';
+
+const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
+/** A theme changes only colours. */
+const OF_COLOUR = ['color-contrast', 'link-in-text-block'];
+const MAX_BYTES = 60_000;
+const SCREENSHOTS = fileURLToPath(new URL('../../../artifacts/screenshots', import.meta.url));
+
+/** The page as it is open: axe in both themes, and a window of 1280 pixels at 400 %, which has 320. */
+export async function check(page, name, language = 'en') {
+  await page.evaluate(() => document.querySelectorAll('details').forEach((one) => (one.open = true)));
+  await page.evaluate(axe.source);
+  for (const [colorScheme, runOnly, width] of [['dark', OF_COLOUR, 320], ['light', RULES, 1280]]) {
+    await page.emulateMedia({ colorScheme });
+    await page.setViewportSize({ width, height: width * 0.8 });
+    const found = await page.evaluate(async (runOnly) => {
+      const { violations } = await axe.run({ runOnly, preload: false, resultTypes: ['violations'] });
+      const sideways = document.documentElement.scrollWidth > innerWidth ? ['it scrolls sideways'] : [];
+      return [...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), ...sideways];
+    }, runOnly);
+    assert.deepEqual(found, [], `${name}, ${language}, ${colorScheme}`);
+    if ((language === 'en') === (colorScheme === 'light')) await page.screenshot({ path: `${SCREENSHOTS}/${name}-${language}.png`, fullPage: true });
+  }
+}
+
+/** Pages by their names, as a person gets them: in both languages, by their weight, and without JavaScript. */
+export async function audit(person, pages) {
+  const storageState = { cookies: await person.context.cookies(), origins: [] };
+  const open = async (options) => watched(await browser.newContext({ baseURL: person.site, storageState, ...options }), person.site);
+  const views = { en: await open({ locale: 'en' }), es: await open({ locale: 'es' }), plain: await open({ javaScriptEnabled: false }) };
+  const headings = (page) => page.locator('h1, h2, th, dt').allTextContents();
+  for (const [name, path] of Object.entries(pages)) {
+    for (const language of ['en', 'es']) {
+      const page = views[language];
+      assert.equal((await page.goto(path)).status(), name === 'missing' ? 404 : 200, path);
+      const [lang, bytes] = await page.evaluate(() => {
+        const loaded = performance.getEntries().filter((one) => one.initiatorType !== 'xmlhttprequest');
+        return [document.documentElement.lang, loaded.reduce((sum, one) => sum + (one.encodedBodySize ?? 0), 0)];
+      });
+      assert.ok(lang === language && bytes > 1_000 && bytes <= MAX_BYTES, `${name}: ${lang}, ${bytes} bytes`);
+      await check(page, name, language);
+    }
+    await views.plain.goto(path);
+    assert.deepEqual(await headings(views.plain), await headings(views.en), `${name} without JavaScript`);
+  }
+  for (const page of Object.values(views)) await page.context().close();
+}

@@ -1,0 +1,196 @@
+// Somebody with a browser, a wallet and a keyboard, and no mouse.
+import assert from 'node:assert/strict';
+import { after } from 'node:test';
+import { setTimeout as pause } from 'node:timers/promises';
+import { chromium } from 'playwright-core';
+
+const PATIENCE = 90_000;
+export const browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ['--disable-gpu', '--disable-quic'] });
+
+/** What no page may ever do: ask another origin, break its own policy, throw, or open a dialog. */
+const offences = [];
+after(async () => {
+  await browser.close();
+  assert.deepEqual(offences, []);
+});
+
+export async function watched(context, site) {
+  context.setDefaultTimeout(PATIENCE);
+  const page = await context.newPage();
+  page.on('request', (request) => /^http/.test(request.url()) && !request.url().startsWith(`${site}/`) && offences.push(request.url()));
+  page.on('console', (message) => /Content Security Policy/.test(message.text()) && offences.push(message.text()));
+  page.on('pageerror', (error) => offences.push(String(error)));
+  page.on('dialog', (dialog) => offences.push(dialog.message()));
+  return page;
+}
+
+export class Person {
+  /** Links followed, fields filled in and buttons pressed. */
+  steps = 0;
+
+  static async with(wallet, site) {
+    const context = await browser.newContext({ baseURL: site, timezoneId: 'Europe/Madrid', reducedMotion: 'reduce' });
+    const person = Object.assign(new Person(), { wallet, site, context, page: await watched(context, site) });
+    await wallet.install(context, person.page);
+    await person.open('/wallet');
+    await person.press(wallet.address ? `Use ${wallet.label}` : 'Create a passkey');
+    wallet.address ??= await person.page.locator('main .code').innerText();
+    return person;
+  }
+
+  get path() {
+    return this.page.url().slice(this.site.length);
+  }
+
+  /** The path of the group whose page is open. */
+  get group() {
+    return this.path.match(/^\/groups\/\w+/)[0];
+  }
+
+  async open(path) {
+    this.steps += 1;
+    await this.page.goto(path);
+  }
+
+  /** Presses Tab until the focus is there. Further presses are swallowed, so that they can be sent in bursts. */
+  async reach(locator) {
+    this.steps += 1;
+    const target = await locator.first().elementHandle().catch(async (error) => assert.fail(`${error.message}\n${await this.text()}`));
+    await target.evaluate((it) => void (it.onkeydown = (event) => event.key !== 'Tab'));
+    for (let burst = 0; burst < 60; burst += 1) {
+      if (await target.evaluate((it) => it === document.activeElement && !(it.onkeydown = null))) return target;
+      await Promise.all(Array.from({ length: burst === 0 ? 2 : 10 }, () => this.page.keyboard.press('Tab')));
+    }
+    assert.fail(`the keyboard does not reach ${locator}`);
+  }
+
+  /** A link or a button that leads to another page. */
+  async press(...names) {
+    for (const name of names) {
+      await this.reach(this.control(name));
+      await Promise.all([this.page.waitForEvent('load'), this.page.keyboard.press('Enter')]).catch(async () => assert.fail(`${name} leads nowhere:\n${await this.text()}`));
+    }
+  }
+
+  /** One that does not. */
+  async push(name) {
+    await this.reach(this.control(name));
+    await this.page.keyboard.press('Enter');
+  }
+
+  control(name) {
+    return this.page.locator('a, button, summary').filter({ hasText: name });
+  }
+
+  /** By the names of the fields; of a choice by its value or its label. */
+  async fill(values) {
+    const { keyboard } = this.page;
+    for (const [name, value] of Object.entries(values)) {
+      const fields = this.page.locator(`[name="${name}"]:not([type=hidden])`);
+      const { type, at, wanted } = await fields.evaluateAll((all, value) => {
+        const options = [...(all[0].options ?? all)];
+        const wanted = options.findIndex((one) => one.value === value || (one.label ?? one.labels[0].textContent).trim().startsWith(value));
+        return { type: all[0].type, wanted, at: Math.max(0, options.findIndex((one) => one.checked || one.selected)) };
+      }, value);
+      await this.reach(fields.nth(type === 'radio' ? at : 0));
+      if (type === 'radio' || type === 'select-one') {
+        assert.notEqual(wanted, -1, `${name} has no ${value}`);
+        for (let moved = 0; moved < Math.abs(wanted - at); moved += 1) await keyboard.press(wanted > at ? 'ArrowDown' : 'ArrowUp');
+        if (type === 'radio') await keyboard.press('Space');
+      } else if (type === 'date') {
+        await keyboard.type(value.replace(/(\d+)-(\d+)-(\d+)/, '$2$3$1'));
+      } else {
+        await keyboard.press('Control+A');
+        await keyboard.insertText(value);
+      }
+    }
+  }
+
+  text() {
+    return this.page.locator('main').innerText();
+  }
+
+  /** Now or soon, without doing anything. */
+  async sees(...texts) {
+    for (const hasText of texts) {
+      await this.page.locator('main').filter({ hasText }).waitFor().catch(async () => assert.fail(`no ${hasText} at ${this.path}:\n${await this.text()}`));
+    }
+  }
+
+  /** Opens a page once it has a text: what a relayer does takes some blocks. */
+  async finds(path, text) {
+    const until = Date.now() + PATIENCE;
+    while (Date.now() < until && !(await (await this.context.request.get(path)).text()).includes(text)) await pause(300);
+    await this.open(path);
+    assert.ok((await this.page.content()).includes(text), `no ${text} at ${path}:\n${await this.text()}`);
+  }
+
+  async signs(button = `Sign with ${this.wallet.label}`) {
+    await this.press(button);
+    await this.sees(/in block \d|refused/);
+    assert.match(await this.text(), /in block \d/);
+  }
+
+  signsIn() {
+    return this.press('Sign in', `Sign with ${this.wallet.label}`);
+  }
+
+  /** Fills in the form that is open, and signs it. */
+  async sends(values = {}) {
+    await this.fill(values);
+    await this.press('Check and sign');
+    await this.signs();
+  }
+
+  async proposes(values) {
+    await this.sends(values);
+    await this.press('To the proposal');
+    return this.path;
+  }
+
+  /** On the proposal that is open. */
+  async votes(choice, more = {}) {
+    await this.fill({ choice, ...more });
+    await this.press('Go on to sign');
+    await this.signs();
+  }
+
+  /** On the proposal that their home page asks them about. */
+  async answers(title, choice) {
+    await this.finds('/', title);
+    await this.press(title);
+    const { path } = this;
+    await this.votes(choice);
+    return path;
+  }
+
+  async forward(days) {
+    await this.open('/playground');
+    await this.fill({ days: String(days) });
+    await this.press('Move the clock');
+  }
+
+  /** On the form for a group of people. */
+  async founds(name, preset, members) {
+    await this.fill({ name, preset, members: members.map((one) => `${one.name}\t${one.address}`).join('\n') });
+    await this.press('Show the plan');
+    await this.sees('pays the fees', members.at(-1).address);
+    await this.press('Found it');
+  }
+}
+
+/** The members whom a test does not follow vote by the same forms, without a browser. */
+export function othersVote(site, path, wallets, choice = 'yes', version = 1) {
+  const vote = async (wallet) => {
+    const headers = { cookie: `folkmoot-csrf=token; folkmoot-wallet=${wallet.address}` };
+    const post = (url, fields) => fetch(url, { method: 'POST', headers, body: new URLSearchParams({ csrf: 'token', ...fields }) });
+    const paper = await post(site + path, { form: `vote${version}`, choice });
+    const html = await paper.text();
+    const [, shown] = html.match(/<pre[^>]*>([^<]*)/) ?? assert.fail(html.split('<main')[1]);
+    let receipt = await post(paper.url, { form: 'sign', signature: await wallet.sign(shown.replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code))) });
+    let said;
+    while ((said = await receipt.text()).includes('Received.')) receipt = await pause(300).then(() => fetch(receipt.url));
+    assert.match(said, /counted in block/);
+  };
+  return Promise.all(wallets.map(vote));
+}

@@ -1,0 +1,48 @@
+// The real binary: a demo, or a relayer as an operator runs it.
+import { execFileSync, spawn } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+
+export const home = mkdtempSync(join(tmpdir(), 'folkmoot-'));
+const env = { ...process.env, FOLKMOOT_HOME: home, TMPDIR: home, FOLKMOOT_PASSPHRASE: 'open sesame' };
+const children = [];
+process.on('exit', () => {
+  for (const child of children) child.kill('SIGKILL');
+  rmSync(home, { recursive: true, force: true, maxRetries: 5 });
+});
+
+export const folkmoot = (...args) => execFileSync(process.env.FOLKMOOT, args, { env, cwd: home, encoding: 'utf8' });
+
+/** Starts a command that stays up; gives the first value that it tells under a key, with the rest of that line. */
+async function start(key, ...args) {
+  const child = spawn(process.env.FOLKMOOT, [...args, '--json'], { env, cwd: home, stdio: ['ignore', 'pipe', 'inherit'] });
+  children.push(child);
+  for await (const line of createInterface(child.stdout)) {
+    if (key in JSON.parse(line)) return JSON.parse(line);
+  }
+  throw new Error(`folkmoot ${args} has ended`);
+}
+
+/** The address of a demo's pages. */
+export const demo = async (story) => (await start('url', 'demo', '--story', story)).url;
+
+/** A relayer on whose pages anybody may found, on wasmd if a network is named. */
+export async function relayer() {
+  let rpc, account;
+  if (env.FOLKMOOT_NETWORK) {
+    const network = JSON.parse(readFileSync(env.FOLKMOOT_NETWORK));
+    [rpc, account] = [network.nodes[0].rpc, { ...network.accounts[0], mnemonic: network.mnemonic }];
+  } else {
+    ({ rpc, accounts: [account] } = await start('rpc', 'localnet', '--port', '0'));
+  }
+  env.FOLKMOOT_NODE = rpc;
+  writeFileSync(join(home, 'words'), account.mnemonic);
+  folkmoot('keys', 'import', 'carrier', '--from-file', 'words', '--path', account.path);
+  // the first group stores the code
+  if (env.FOLKMOOT_NETWORK) folkmoot('group', 'create', '--name', 'First', '--member', `Me=${account.address}`);
+  const settings = { nodes: [rpc], listen: '127.0.0.1:0', admin_listen: '127.0.0.1:0', carrier: 'carrier', log: 'warn', pages: true, founders: ['anybody'], code_id: 1, denominations: ['ustake:2:EUR'] };
+  writeFileSync(join(home, 'relay.toml'), Object.entries(settings).map(([key, value]) => `${key} = ${JSON.stringify(value)}\n`).join(''));
+  return { site: (await start('pages', 'relay')).pages, rpc };
+}

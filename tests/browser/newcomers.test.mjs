@@ -1,0 +1,168 @@
+// The demo as somebody meets it who has nothing but a browser.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { audit, check } from './lib/audit.mjs';
+import { Person, othersVote } from './lib/person.mjs';
+import { demo } from './lib/site.mjs';
+import { cosmos, ethereum, passkey } from './lib/wallets.mjs';
+
+const site = await demo('joint-venture');
+/** What a step takes a person who reads as they go, in seconds. */
+const STEP = 10;
+
+async function guest(wallet) {
+  const person = await Person.with(wallet, site);
+  await person.press('Try a vote');
+  await person.fill({ name: wallet.name });
+  await person.press('Give me a seat', 'A rain barrel');
+  return person;
+}
+
+test('a visitor without a wallet votes, and is found again by their passkey', async (t) => {
+  const vera = await guest(passkey('Vera'));
+  const { path, group, steps } = vera;
+  await vera.votes('yes');
+  t.diagnostic(`a vote takes ${vera.steps - steps} steps, the first one ${vera.steps} from nothing`);
+  const receipt = vera.path;
+  await vera.finds(path, 'Carried out');
+  await vera.press('Wallet', 'Sign out', 'Wallet', 'Use my passkey', 'Folkmoot');
+  await vera.sees('Decided since you last looked', 'Seat 3 (Vera)');
+  await vera.press('Mark as read');
+  assert.doesNotMatch(await vera.text(), /Decided since/);
+  await vera.open(`${group}/do/delegate`);
+  await vera.sends({ seat: 'Ana', until: '2027-01-01' });
+  await audit(vera, { receipt, delegations: `${group}/delegations`, wallet: '/wallet', playground: '/playground', preferences: '/preferences', missing: '/nothing' });
+});
+
+test('each trouble with a wallet has its sentence, and nothing is lost', async () => {
+  const eve = await guest(ethereum('Eve'));
+  const { path, group } = eve;
+  await eve.fill({ choice: 'no', reason: 'We have a pond' });
+  await eve.press('Go on to sign');
+  await audit(eve, { sign: eve.path });
+  const troubles = [
+    [{ error: { code: 4001 } }, 'declined or closed'],
+    [{ error: { code: 4100 } }, 'is locked'],
+    [new Promise(() => {}), 'open the wallet'],
+    [{ result: [ethereum('Other').address] }, `Switch to ${eve.wallet.address}`],
+  ];
+  for (const [trouble, sentence] of troubles) {
+    eve.wallet.trouble = trouble;
+    await eve.push('Sign with Fox');
+    await eve.sees(sentence);
+  }
+  await eve.context.setOffline(true);
+  await eve.push('hardware wallets');
+  await eve.sees('You are offline');
+  await eve.context.setOffline(false);
+  await eve.sees('counted in block');
+  await eve.finds(path, 'We have a pond');
+
+  // a passkey as a second wallet of her seat
+  await passkey().install(eve.context, eve.page);
+  await eve.open(`${group}/do/add-wallet`);
+  await eve.push('Create a passkey');
+  await eve.sees('is made');
+  await eve.sends();
+  await eve.press('Eve (3)', 'Confirm with the new wallet', 'Check and sign');
+  await eve.signs('Sign with my passkey');
+
+  // a phone without the wallet hands over to the device that has it
+  const leo = await guest(await cosmos('Leo', 'Leap'));
+  const phone = await Person.with(passkey('a phone'), site);
+  await phone.open(`/wallet?back=${leo.path}`);
+  await phone.fill({ wallet: leo.wallet.address });
+  await phone.press('Use this address');
+  await phone.fill({ choice: 'yes' });
+  await phone.press('Go on to sign');
+  await phone.sees('no such wallet');
+  await phone.push('another device');
+  await leo.open(await phone.page.locator('.qr + p a').innerText());
+  leo.wallet.trouble = { error: { message: 'There is no chain info for folkmoot-local-1' } };
+  await leo.push('Sign with Leap');
+  await leo.sees('does not know the chain');
+  await leo.signs();
+});
+
+test('what members write is shown as text, and forges nothing', async () => {
+  const markup = '"><img src=x onerror=alert(1)> שלום 👩‍🌾';
+  const mal = await guest(ethereum(markup.replace('"', "'")));
+  await mal.open(`${mal.group}/propose/statement`);
+  await mal.fill({ title: 'Pay\u202e01', text: 'kept' });
+  await mal.press('Check and sign');
+  await mal.sees('Character 4', 'kept');
+  await check(mal.page, 'faults');
+  const path = await mal.proposes({ title: `</title>${markup}${'W'.repeat(120)}`, text: `</textarea><script>alert(1)</script>\n\nIf it passes\n${'x'.repeat(1_000)}` });
+  await mal.votes('yes', { reason: `${markup}\nAna (1) yes` });
+  for (const page of ['/', `${mal.site}${path}`.replace(/\/\d+$/, ''), path]) {
+    await mal.open(page);
+    await mal.sees('<img src=x');
+    assert.equal(await mal.page.locator('img, main script').count(), 0);
+  }
+  const feed = await (await fetch(`${site}${mal.group}/feed.atom`)).text();
+  assert.ok((await mal.page.evaluate((xml) => new DOMParser().parseFromString(xml, 'text/xml').querySelector('entry title').textContent, feed)).includes(markup));
+  await audit(mal, { hostile: path });
+});
+
+test('a joint venture of three new groups is founded and decides within ten minutes of its founder', async (t) => {
+  const people = await Promise.all([passkey('Pia'), ethereum('Quin'), await cosmos('Rui')].map((one) => Person.with(one, site)));
+  const [pia, groups, second] = [people[0], ['Bakery', 'Mill', 'Farm'], ethereum('Sol')];
+  await pia.press('Found a group', 'A joint venture');
+  await pia.signsIn();
+  for (const [nth, name] of groups.entries()) {
+    await pia.press('Found a new group for it');
+    await pia.founds(name, 'worker-cooperative', [people[nth].wallet, second]);
+  }
+  const wizard = pia.path;
+  await pia.fill({ name: 'Bread Chain', period: '5' });
+  await pia.sees('Give a vote at least 7 days');
+  await pia.fill({ period: '8' });
+  await pia.sees('The times fit');
+  await pia.press('Show the plan');
+  await check(pia.page, 'plan');
+  await pia.press('Found it');
+  const { path: invitations, group: joint } = pia;
+  await audit(pia, { found: '/found', 'found-group': '/found/group', 'found-joint': wizard, invitations, notifications: '/notifications' });
+  const decides = async (person, values) => {
+    const path = await person.proposes(values);
+    await othersVote(site, path, [second]);
+    await person.votes('yes');
+    await person.finds(path, 'Carried out');
+  };
+  for (const [nth, person] of people.entries()) {
+    await person.open(invitations);
+    await person.press(`Invitation for ${groups[nth]}`);
+    await decides(person);
+  }
+  await people[1].open(invitations);
+  assert.equal((await people[1].text()).match(/has accepted/g).length, 3);
+  await people[1].press('Make a proposal', 'Propose a statement');
+  await decides(people[1], { title: 'Rye from next spring' });
+  for (const person of [pia, people[2]]) await othersVote(site, await person.answers('Rye from next spring', 'yes'), [second]);
+  await pia.finds(`${joint}/proposals/1/record`, 'Outcome');
+  await pia.sees(/Outcome\s*passed/);
+  t.diagnostic(`its founder takes ${pia.steps} steps, ${((pia.steps * STEP) / 60).toFixed(1)} minutes at ${STEP} s each`);
+  assert.ok(pia.steps * STEP <= 600);
+});
+
+test('an office goes round, and a round is shared', async () => {
+  const ann = await Person.with(await cosmos('Ann'), site);
+  await ann.open('/found/group');
+  await ann.signsIn();
+  await ann.founds('Bridge Group', 'association', [ann.wallet, ethereum('Ben')]);
+  const { group } = ann;
+  await ann.press('Roles', 'Pass it to the next', 'Do it');
+  await ann.sees(/chair\s*Ann \(1\)/);
+  await ann.forward(92);
+  await ann.open(`${group}/roles`);
+  await ann.press('Pass it to the next', 'Do it');
+  await ann.sees(/chair\s*Ben \(2\)/);
+  await ann.press('Talk');
+  await ann.fill({ question: 'How was your month?' });
+  await ann.press('Open a sharing round');
+  await ann.fill({ words: 'Hard, and I am glad to be here.' });
+  await ann.press('Say it');
+  await ann.sees(/Ann \(1\)\s*Has spoken\s*Ben \(2\)\s*Next in turn/);
+  assert.equal(await ann.control('Say it').count(), 0);
+  await audit(ann, { roles: `${group}/roles`, talk: `${group}/talk`, round: ann.path, 'my-words': '/my-words' });
+});

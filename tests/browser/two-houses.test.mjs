@@ -1,0 +1,129 @@
+// Stakeholders and a team, from their founding to a stakeholder's exit.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { audit } from './lib/audit.mjs';
+import { Person, othersVote } from './lib/person.mjs';
+import { demo } from './lib/site.mjs';
+import { cosmos, ethereum } from './lib/wallets.mjs';
+
+const site = await demo('joint-venture');
+
+test("a house's year in twenty steps", async (t) => {
+  const [hana, ada] = await Promise.all([await cosmos('Hana'), ethereum('Ada')].map((one) => Person.with(one, site)));
+  const [ivo, ben, builder] = [ethereum('Ivo'), ethereum('Ben'), await cosmos('the builder')];
+  const voters = new Map([[hana, [hana.wallet, ivo]], [ada, [ada.wallet, ben]]]);
+  let checklist, house, cell, budget, steps = 0;
+  const step = async (name, work) => {
+    t.diagnostic(`${(steps += 1)}. ${name}`);
+    await work();
+  };
+  /** From a page by a link to a form; all agree. */
+  const decides = async (person, [page, link], values, end = 'Carried out') => {
+    await person.open(page);
+    if (link) await person.press(link);
+    const path = await person.proposes(values);
+    await othersVote(site, path, voters.get(person));
+    if (end) await person.finds(path, end);
+    return path;
+  };
+  const pays = (title, amount) => decides(ada, [`${cell}/propose/spend`], { title, to: builder.address, amount, cycle: '1' }, 'Put before a house');
+
+  await step('they meet', async () => {
+    await hana.open('/found/partnership');
+    await hana.press('Found a new group');
+    await hana.signsIn();
+    await hana.founds('Neighbours', 'stakeholder-group', voters.get(hana));
+    await hana.press('Found a new group');
+    await hana.founds('Garden Team', 'cell', voters.get(ada));
+    checklist = hana.path;
+    [house, cell] = checklist.match(/wasm1\w+/g).map((address) => `/groups/${address}`);
+  });
+  await step('the team asks for a house', () => decides(ada, [checklist, 'to be our house']));
+  await step('the stakeholders agree', () => decides(hana, [checklist, 'Be the house']));
+  await step('the team puts its decisions before them', async () => {
+    const path = await decides(ada, [checklist, 'Put our decisions'], {}, '');
+    await ada.sees('After: Then the group “Neighbours”');
+    await ada.forward(15);
+    await ada.finds(path, 'Carried out');
+  });
+  await step('the purpose', () => decides(hana, [checklist, 'Our purpose'], { text: 'A street that feeds itself' }));
+  await step('the requirements', () => decides(hana, [checklist, 'Our requirements'], { text: 'Open accounts' }));
+  await step('the cell state', () => decides(ada, [checklist, 'Our cell state'], { answers: 'Open accounts = Monthly report', text: 'How we work' }, 'Put before a house'));
+  await step('it is ratified', async () => {
+    await othersVote(site, await hana.answers('Our cell state', 'yes'), [ivo]);
+    await hana.finds(checklist, 'Approve the cell state: done');
+    assert.doesNotMatch(await hana.text(), /to do/);
+  });
+  await step('a stakeholder looks on', () => decides(ada, [`${cell}/propose/admit`], { title: 'Hana looks on', name: 'Hana', wallet: hana.wallet.address, standing: 'observer' }));
+  await step('she stakes and pledges', async () => {
+    await hana.press('Playground', 'play money');
+    await hana.open(`${cell}/do/stake`);
+    await hana.sends({ amount: '10000' });
+    await hana.press('Treasury', 'Pledge');
+    await hana.sends({ amount: '6000' });
+  });
+  await step('a cycle opens', () => decides(ada, [`${cell}/propose/cycle`], { title: 'This year', until: '2027-06-01' }));
+  await step('a budget is objected to, and amended', async () => {
+    await ada.open(`${cell}/propose/spend`);
+    budget = await ada.proposes({ title: 'Greenhouse', to: builder.address, amount: '3000', cycle: '1' });
+    await othersVote(site, budget, [ben]);
+    await ada.votes('block', { reason: 'I have found a cheaper one' });
+    await ada.finds(budget, 'Write a new version');
+    await ada.press('Write a new version', 'Propose a payment');
+    await ada.proposes({ to: builder.address, amount: '2000', cycle: '1' });
+    await ada.sees('Before: pay 3000', 'After: pay 2000', 'lapsed with its version');
+    await othersVote(site, budget, voters.get(ada), 'yes', 2);
+  });
+  await step('a concern makes its review longer', async () => {
+    await hana.finds('/', 'Review a decision');
+    await hana.press('Greenhouse', 'Raise a concern');
+    await hana.sends({ concern: 'Who is the builder?' });
+    await hana.finds(`${house}/house`, 'made the review longer');
+  });
+  await step('the team answers', async () => {
+    await decides(ada, [budget, 'Answer a concern'], { title: 'The builder', answer: 'She built our first one' });
+    await hana.finds(`${house}/house`, 'She built our first one');
+    await audit(hana, { house: hana.path, reviewed: `${cell}/house`, amended: budget, partnership: checklist, veto: `${house}/propose/veto` });
+  });
+  await step('nobody stops it, and it is paid', async () => {
+    await ada.forward(22);
+    await ada.finds(budget, 'waits for the number of blocks');
+    await ada.press('Playground', 'Make the blocks');
+    await ada.finds(budget, 'Carried out');
+  });
+  await step('another budget', async () => void (budget = await pays('Company car', '3500')));
+  await step('is vetoed', async () => {
+    await decides(hana, [`${house}/house`, 'Propose a veto'], { ground: 'misaligned_with_purpose' });
+    await ada.finds(budget, 'vetoed');
+    await ada.sees('not what the purpose asks for');
+  });
+  await step('she leaves, with her free stake', async () => {
+    await hana.open(`${cell}/do/leave`);
+    await hana.sends();
+    await hana.finds(`${cell}/treasury`, 'which has left');
+    await audit(hana, { treasury: hana.path });
+    await hana.press('Have a claim paid', 'Do it');
+  });
+  await step('the cycle ends', () => hana.forward(340));
+  await step('and she gets the rest', async () => {
+    await hana.open(`${cell}/treasury`);
+    await hana.press('Settle a share', 'Do it', 'Have a claim paid', 'Do it');
+    const movements = await (await fetch(`${site}${cell}/treasury?table=movements&format=json`)).json();
+    assert.deepEqual(movements.map((one) => [one.in, one.out, one.balance].join()), [',4000,0', ',4000,4000', ',2000,8000', '10000,,10000']);
+  });
+
+  const pages = ['charter', 'seats', 'seats/1', 'proposals', 'health', 'propose', 'propose/subgroup'];
+  await audit(ada, { group: cell, ...Object.fromEntries(pages.map((page) => [page.replace('/', '-'), `${cell}/${page}`])) });
+
+  // All forms are made of the same fields. Each is there in both languages, and takes garbage without harm.
+  await ada.open(`${cell}/propose`);
+  const forms = await ada.page.locator('main a').evaluateAll((links) => links.map((link) => link.href));
+  const acts = 'withdraw resolve withdraw-concern undelegate nominate object-nomination resign spend-allowance take-stake pay-out keep-pay-out drop-wallet keep-wallet';
+  for (const url of [...forms, ...acts.split(' ').map((act) => `${site}${cell}/do/${act}`)]) {
+    const headers = { cookie: `folkmoot-csrf=token; folkmoot-wallet=${ada.wallet.address}` };
+    const names = [...(await (await fetch(url, { headers })).text()).matchAll(/ name="([\w-]+)"/g)].map(([, name]) => [name, '\u202e<']);
+    const body = new URLSearchParams({ ...Object.fromEntries(names), csrf: 'token', form: 'review' });
+    const answer = await fetch(url, { method: 'POST', headers: { ...headers, 'accept-language': 'es' }, body });
+    assert.equal(answer.status, /undelegate|keep-pay-out/.test(url) ? 200 : 422, url);
+  }
+});

@@ -48,7 +48,7 @@ impl Refer {
     }
 
     /// Takes over what is stronger in another stage of the same house.
-    fn strengthen(&mut self, other: &Self) {
+    pub fn strengthen(&mut self, other: &Self) {
         self.window = self.window.max(other.window);
         self.min_height_delta = self.min_height_delta.max(other.min_height_delta);
         // who guards a decision is not the one that what is blocked is escalated to

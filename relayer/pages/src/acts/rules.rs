@@ -8,7 +8,7 @@ use folkmoot_api::limits::{MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES};
 use folkmoot_api::msg::{LinkState, SubgroupSpec};
 use folkmoot_journal::Group;
 use folkmoot_presets::{Adjustment, House, Preset, Setting, deciding};
-use folkmoot_rules::{Ratio, ReviewMode, Seconds};
+use folkmoot_rules::{Fallback, Ratio, ReviewMode, Seconds};
 use folkmoot_words::say;
 
 use crate::ui::Form;
@@ -237,9 +237,14 @@ fn refer(procedure: &mut Procedure, stage: &Stage) {
         if let (Stage::Refer(old), Stage::Refer(new)) = (old, stage)
             && old.house == new.house
         {
-            old.window = old.window.max(new.window);
-            if new.mode == ReviewMode::Ratify {
-                old.mode = new.mode;
+            let was_escalated_to = old.mode == ReviewMode::Escalate;
+            old.strengthen(new);
+            // the contract takes no round that escalates without a stage to escalate to
+            if was_escalated_to
+                && let Some(resolving) =
+                    deciding(procedure).and_then(|round| round.resolving.as_mut())
+            {
+                resolving.fallback = Fallback::Drop;
             }
             return;
         }
@@ -269,4 +274,44 @@ pub(super) fn found_subgroup(form: &mut Form<'_>, group: &Group) -> Option<Actio
         seats: seats?,
         funds: funds.into_iter().collect(),
     })))
+}
+
+#[cfg(test)]
+mod tests {
+    use folkmoot_api::charter::Refer;
+
+    use super::*;
+
+    #[test]
+    fn a_guard_is_no_weaker_for_a_stage_that_the_house_had() {
+        let stage = |mode, days, min_height_delta| {
+            Stage::Refer(Refer {
+                house: "house".to_owned(),
+                mode,
+                window: Seconds::days(days),
+                min_height_delta,
+            })
+        };
+        let circle = Preset::all().find(|one| one.name() == "sociocratic-circle");
+        let mut charter = circle.unwrap().charter(&Setting::default());
+        let procedure = charter.procedures.last_mut().unwrap();
+        let round = deciding(procedure).unwrap().clone();
+        let decide = |fallback| {
+            let mut round = round.clone();
+            round.resolving.as_mut().unwrap().fallback = fallback;
+            Stage::Decide(round)
+        };
+        procedure.stages = vec![
+            decide(Fallback::Escalate),
+            stage(ReviewMode::Escalate, 9, 0),
+        ];
+        refer(procedure, &stage(ReviewMode::Optimistic, 7, 1_000));
+        assert_eq!(
+            procedure.stages,
+            [
+                decide(Fallback::Drop),
+                stage(ReviewMode::Optimistic, 9, 1_000)
+            ]
+        );
+    }
 }

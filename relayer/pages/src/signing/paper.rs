@@ -27,7 +27,7 @@ pub(crate) struct Paper {
     pub(super) signatures: Vec<WalletSignature>,
     /// The form that it came from.
     pub(super) filled: Filled,
-    /// The browser in which that was filled in.
+    /// The browser in which that was filled in. No other is signed in by it.
     pub(super) author: String,
     /// Once it is handed in.
     pub(super) receipt: Option<String>,
@@ -44,8 +44,6 @@ pub(super) enum Deed {
         summary: Vec<(&'static str, String)>,
     },
     SignIn {
-        /// Only the browser that asked is signed in.
-        browser: String,
         expires: u64,
         back: String,
     },
@@ -139,7 +137,6 @@ pub(super) fn sign_in(visit: &Visit, wallet: &Wallet) -> Answer {
         rfc3339(expires)
     );
     let deed = Deed::SignIn {
-        browser: visit.csrf.clone(),
         expires,
         back: visit.here().to_owned(),
     };

@@ -22,9 +22,9 @@ pub(crate) async fn sign(visit: &Visit) -> Reply {
     let (papers, token, now) = (&visit.site.papers, visit.segment("token"), visit.clock());
     let mut paper = papers.get(token, now).ok_or_else(gone)?;
     let is_sign_in = match &paper.deed {
-        Deed::SignIn {
-            browser, expires, ..
-        } if *browser != visit.csrf || *expires <= now => return Err(gone()),
+        Deed::SignIn { expires, .. } if paper.author != visit.csrf || *expires <= now => {
+            return Err(gone());
+        }
         deed => matches!(deed, Deed::SignIn { .. }),
     };
     let mut page = Page::named(visit, if is_sign_in { "sign-in" } else { "sign" });

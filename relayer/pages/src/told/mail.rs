@@ -185,11 +185,14 @@ impl Site {
                 .due(&model, |key| !sent.contains(key))
                 .into_iter()
                 .unzip();
+            if lines.is_empty() {
+                continue;
+            }
+            let words = to.words();
             let subject = match lines.as_slice() {
-                [] => continue,
-                _ if to.is_digest => say!(to.words(), "table-needs"),
+                _ if to.is_digest => say!(words, "table-needs"),
                 [(only, _)] => only.clone(),
-                several => say!(to.words(), "mail-several", count = several.len()),
+                several => say!(words, "mail-several", count = several.len()),
             };
             // noted first: a database that can't be written must not have the same mail sent every minute
             self.note(&to.wallet, &keys).await?;

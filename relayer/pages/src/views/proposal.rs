@@ -55,7 +55,7 @@ fn too_late(page: &mut Page<'_>, proposal: &Proposal) {
     let (visit, view) = (page.visit, &proposal.view);
     let why = match view.status {
         _ if visit.sent("choice").is_empty() => return,
-        Status::Open if visit.sent("form") == format!("vote{}", view.version) => return,
+        Status::Open if Form::about(visit, "vote", view.version).is_sent() => return,
         Status::Open => "other-version",
         _ => "proposal-not-open",
     };

@@ -8,13 +8,14 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
 use folkmoot_words::Denomination;
-use tokio::sync::{Semaphore, mpsc, oneshot, watch};
+use tokio::sync::{mpsc, oneshot, watch};
 
 use crate::intake::Intake;
 use crate::locker::Locker;
 use crate::signing::Paper;
 use crate::talk::{Talk, TalkError};
 use crate::told::Mail;
+use crate::told::Places;
 
 /// How long somebody stays signed in.
 pub(crate) const SESSION: Seconds = Seconds::hours(1);
@@ -76,7 +77,7 @@ pub(crate) struct Site {
     /// Wallets that have signed in.
     pub(crate) sessions: Locker<String>,
     pub(crate) talk: Talk,
-    pub(crate) streams: Arc<Semaphore>,
+    pub(crate) streams: Places,
     /// With the address of its chain, for wallets that don't know it.
     pub(crate) playground: OnceLock<(mpsc::Sender<Asked>, String)>,
 }
@@ -93,7 +94,7 @@ impl Pages {
     ) -> Result<Self, TalkError> {
         Ok(Self(Arc::new(Site {
             talk: Talk::open(&settings.talk).await?,
-            streams: Arc::new(Semaphore::new(settings.max_streams)),
+            streams: Places::new(settings.max_streams),
             settings,
             model,
             intake: Box::new(intake),

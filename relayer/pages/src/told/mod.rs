@@ -13,7 +13,7 @@ use folkmoot_words::{Words, say};
 pub(crate) use calendar::{of_group as group_calendar, of_member as member_calendar};
 pub(crate) use feed::{of_group as group_feed, of_member as member_feed};
 pub use mail::{Mail, MailError};
-pub(crate) use stream::stream;
+pub(crate) use stream::{Places, stream};
 pub(crate) use subscriptions::{confirm, settings, stop, stop_at_one_click};
 
 use crate::paths;

@@ -1,7 +1,6 @@
 //! What seats and proposals are called by: numbers of a group's own that can't be taken for one another.
 
 use core::fmt;
-use core::num::ParseIntError;
 use core::str::FromStr;
 
 use folkmoot_wire::{Decode, Encode};
@@ -11,11 +10,11 @@ use thiserror::Error;
 
 /// Why a text is no number of a seat or a proposal.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("'{text}' is no number of a {what}: {reason}")]
+#[error("'{text}' is no number of a {what}: it takes a whole number up to {most}")]
 pub struct NumberError {
     what: &'static str,
     text: String,
-    reason: ParseIntError,
+    most: u64,
 }
 
 macro_rules! number {
@@ -64,10 +63,10 @@ macro_rules! number {
             type Err = NumberError;
 
             fn from_str(text: &str) -> Result<Self, NumberError> {
-                let number = text.parse().map_err(|reason| NumberError {
+                let number = text.parse().map_err(|_| NumberError {
                     what: $what,
                     text: text.to_owned(),
-                    reason,
+                    most: <$integer>::MAX.into(),
                 })?;
                 Ok(Self(number))
             }

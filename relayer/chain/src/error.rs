@@ -229,6 +229,12 @@ impl ChainError {
                     reason: plain(error),
                 }
             }
+            ErrorDetail::Http(_) => Self::Transport {
+                node,
+                reason:
+                    "the connection failed; check that it runs, its port, and http:// or https://"
+                        .to_owned(),
+            },
             _ => Self::Transport {
                 node,
                 reason: plain(error),

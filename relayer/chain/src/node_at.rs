@@ -40,7 +40,10 @@ impl NodeAt {
     pub(super) fn of(url: &str, most_a_second: Option<NonZeroU32>) -> Result<Self, ChainError> {
         let address = |error: tendermint_rpc::Error| ChainError::Address {
             url: shown(url),
-            reason: discreet(&error.detail().to_string()),
+            reason: match url.split_once("://") {
+                Some(("http" | "https", _)) => discreet(&error.detail().to_string()),
+                _ => "it must begin with http:// or https://".to_owned(),
+            },
         };
         let parsed: HttpClientUrl = url.parse().map_err(address)?;
         let client =

@@ -304,7 +304,16 @@ pub async fn open(
         },
     };
     let call = execute(&session.address, group, &message, Vec::new())?;
-    let sent = session.send(vec![call]).await?;
+    let sent = match session.send(vec![call]).await {
+        Err(CliError::Refused(why))
+            if target == group && view.max_lead_time.is_some() && why.contains("holds no seat") =>
+        {
+            return Err(CliError::refused(format!(
+                "{why}. For a group that sits in it: `folkmoot propose YOUR_GROUP --upstream {group}`"
+            )));
+        }
+        sent => sent?,
+    };
     let (number, deadline) = number_and_deadline(&sent, &view)?;
     Ok(Opened {
         group: target.to_owned(),

@@ -129,7 +129,8 @@ impl Warned {
     pub fn words(&self) -> String {
         format!(
             "Warning: action {} could not be done today: {}.",
-            self.action, self.reason
+            self.action,
+            crate::words::here().reason(&self.reason)
         )
     }
 }
@@ -180,10 +181,8 @@ pub fn plain(refusal: &Refusal) -> String {
         // the chain appends more behind its own words, such as gas figures
         text = text.split_once(end).map_or(text, |(own, _)| own);
     }
-    for start in ["dispatch: submessages: ", "kind: Other, error: "] {
-        text = text.strip_prefix(start).unwrap_or(text);
-    }
-    text.to_owned()
+    let text = text.strip_prefix("dispatch: submessages: ").unwrap_or(text);
+    crate::words::here().reason(text)
 }
 
 /// A write that failed, its refusal in the contract's own words.
@@ -203,6 +202,9 @@ pub fn explain(error: WriteError) -> CliError {
     };
     match failed {
         Some((head, refusal)) => CliError::refused(format!("{head}{}", plain(refusal))),
+        None if matches!(error, WriteError::Unfunded { .. }) => {
+            CliError::refused(format!("{error} (see `folkmoot keys fund --help`)"))
+        }
         None => error.into(),
     }
 }
@@ -214,6 +216,10 @@ mod tests {
     #[test]
     fn the_contracts_own_words_are_told() {
         let table = [
+            (
+                "wallet 'a' is malformed: kind: Other, error: Wrong bech32 prefix",
+                "wallet 'a' is malformed: Wrong bech32 prefix",
+            ),
             (
                 "failed to execute message; message index: 0: wasm1a holds no seat: execute wasm contract failed",
                 "wasm1a holds no seat",

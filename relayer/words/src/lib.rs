@@ -9,6 +9,7 @@ mod explain;
 mod figure;
 mod money;
 mod needs;
+mod reason;
 mod rule;
 mod sheet;
 

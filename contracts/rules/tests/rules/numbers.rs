@@ -29,11 +29,11 @@ fn what_a_person_types_is_a_number_or_named_in_the_refusal() {
     let told = |text: &str| text.parse::<SeatId>().unwrap_err().to_string();
     assert_eq!(
         told("Ann"),
-        "'Ann' is no number of a seat: invalid digit found in string"
+        "'Ann' is no number of a seat: it takes a whole number up to 4294967295"
     );
     assert!(told("4294967296").starts_with("'4294967296' is no number of a seat: "));
     assert_eq!(
         "".parse::<ProposalId>().unwrap_err().to_string(),
-        "'' is no number of a proposal: cannot parse integer from empty string"
+        "'' is no number of a proposal: it takes a whole number up to 18446744073709551615"
     );
 }

@@ -95,6 +95,11 @@ fn above(net: Net) {
     agreed(&net, &[0], swim, &opened);
     let shown = net.words(1, &["group", "show", committee, "--proposal", "1"]);
     assert!(shown.contains("withdrawn"), "{shown}");
+    let error = net.error(0, &["propose", committee, "--title", "Cake"]);
+    assert!(
+        error.contains(&format!("--upstream {committee}")),
+        "{error}"
+    );
     // one's own is taken back without a decision
     let own = net.json(1, &["propose", committee, "--title", "Cake"]);
     let number = own["proposal"].to_string();

@@ -36,6 +36,7 @@ fn a_large_founding_that_was_stopped_goes_on() {
     let price = (1_200_000_000_000 / gas).to_string();
     let error = net.error(0, &[create.as_slice(), &["--gas-price", &price]].concat());
     assert!(error.contains("can't pay"), "{error}");
+    assert!(error.contains("folkmoot keys fund"), "{error}");
     let groups = net.json(0, &["group", "list"]);
     let begun = &groups["groups"][0];
     assert_eq!(

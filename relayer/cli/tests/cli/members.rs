@@ -204,6 +204,22 @@ fn failing(net: Net) {
     assert_eq!(net.funds(&address), "0");
 }
 
+#[test]
+fn a_node_that_cannot_be_reached_is_told_with_what_to_check() {
+    for (node, told) in [
+        ("localhost:1", "must begin with http://"),
+        ("http://127.0.0.1:1", "check that it runs"),
+    ] {
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_folkmoot"));
+        let output = command
+            .args(["group", "list", "--node", node])
+            .output()
+            .unwrap();
+        let error = super::program::Said::of(&output).error();
+        assert!(error.contains(told), "{error}");
+    }
+}
+
 fn refused(net: Net) {
     let Group { net, address } = swim_buddies(net);
     let stranger = net.address(4);

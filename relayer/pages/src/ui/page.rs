@@ -154,7 +154,10 @@ impl<'v> Page<'v> {
         self.status = refusal.status;
         self.blocks.0.insert(
             0,
-            Block::Alert(refusal.sentence(words), words.foreign(&refusal.detail)),
+            Block::Alert(
+                refusal.sentence(words),
+                words.foreign(&words.reason(&refusal.detail)),
+            ),
         );
     }
 

@@ -108,6 +108,21 @@ impl Club {
 }
 
 #[tokio::test]
+async fn an_invitation_names_its_group_and_tells_who_has_a_seat() {
+    let club = Club::open().await;
+    let (mut eve, invitations) = (
+        Browser::of(&club.relay, "Eve").await,
+        club.at("invitations"),
+    );
+    eve.open(&format!("/wallet?back={invitations}"))
+        .await
+        .says(200, "you take part in club");
+    eve.open(&invitations)
+        .await
+        .says(200, "You have a seat in club");
+}
+
+#[tokio::test]
 async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other() {
     let club = Club::open().await;
     let mut bea = Browser::of(&club.relay, "Bea").await;
@@ -144,7 +159,9 @@ async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other(
     club.meanwhile(ben.sign()).await;
     bea.open(&paper)
         .await
-        .says(200, "Your vote was counted in block");
+        .says(200, "Your vote was counted in block")
+        .says(200, "#1 &#60;b&#62;Tent")
+        .says(200, "Your vote</dt>");
     bea.open("/").await.says(200, "Nothing waits for you");
     bea.open(&club.at("proposals/1?table=ballots&format=csv"))
         .await
@@ -341,7 +358,8 @@ async fn a_group_is_founded_once_by_who_may_and_served_after_a_lost_disk() {
     for _ in 0..2 {
         club.meanwhile(eve.open("/found/group").await.send("plan", &confirmed))
             .await
-            .says(200, "Invitations");
+            .says(200, "Invitations")
+            .says(200, " is founded.");
     }
     assert_eq!(club.world.transactions("carrier").await, 1);
 

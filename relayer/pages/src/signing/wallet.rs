@@ -83,6 +83,11 @@ pub(crate) fn choose_wallet(visit: &Visit) -> Reply {
         page.text(visit.link("page-my-words", "/my-words"));
         page.heading("another-wallet");
     }
+    let mut segments = visit.asked("back").split('/');
+    if let Some(group) = segments.find_map(|segment| visit.model.group(segment)) {
+        let name = visit.words.foreign(group.name());
+        page.text(Text::from(say!(visit.words, "wallet-for-group", group = name)).styled("lead"));
+    }
     page.say("wallet-why");
     island(&mut page, "connect", "wallet", json!({ "wallets": [] }));
     let mut form = Form::new(visit, "wallet");

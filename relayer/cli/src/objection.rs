@@ -2,7 +2,9 @@
 
 use clap::{Args, Subcommand};
 use folkmoot_chain::{Client, execute};
+use folkmoot_daemon::relay::next_ballot;
 use folkmoot_group::msg::{ExecuteMsg, ObjectionState, ObjectionView, ProposalId, Resolution};
+use folkmoot_rules::{Choice, Status};
 use serde::Serialize;
 
 use super::args::{ChainArgs, SignArgs};
@@ -10,6 +12,7 @@ use super::output::{Report, bold};
 use super::reader::Reader;
 use super::session::Session;
 use super::transaction::Transaction;
+use super::vote::{CarryArgs, Delivery, Unsigned};
 use super::{CliError, Output, parse, words};
 
 /// Look at what stands in a proposal's way, or take back your own objection
@@ -49,6 +52,8 @@ struct OwnArgs {
     /// The proposal's number
     proposal: ProposalId,
     #[command(flatten)]
+    carry: CarryArgs,
+    #[command(flatten)]
     sign: Box<SignArgs>,
 }
 
@@ -68,7 +73,7 @@ struct Resolved {
     proposal: ProposalId,
     resolution: Resolution,
     #[serde(flatten)]
-    transaction: Transaction,
+    delivery: Delivery,
 }
 
 /// Runs the command.
@@ -100,6 +105,9 @@ async fn resolve(
     resolution: Resolution,
     output: &mut Output,
 ) -> Result<(), CliError> {
+    if args.sign.signer.is_ethereum()? {
+        return output.tell(&by_ballot(&args, resolution).await?);
+    }
     let session = Session::open(&args.sign).await?;
     let reader = Reader::new(&session.client, &args.group);
     let proposal = args.proposal;
@@ -115,7 +123,52 @@ async fn resolve(
         group_name,
         proposal,
         resolution,
-        transaction: Transaction::from(&sent),
+        delivery: Delivery::Sent(Transaction::from(&sent)),
+    })
+}
+
+/// An Ethereum key sends no transaction: a ballot takes the place of its objection.
+async fn by_ballot(args: &OwnArgs, resolution: Resolution) -> Result<Resolved, CliError> {
+    let (client, proposal) = (Client::connect(&args.sign.chain.node).await?, args.proposal);
+    let reader = Reader::new(&client, &args.group);
+    let (group_name, view) = (reader.group().await?.name, reader.proposal(proposal).await?);
+    let wallet = super::keys::address_of(&args.sign.signer.key()?, &args.sign.chain.prefix)?;
+    let seat = reader
+        .seat_held(&wallet, &words::line(&group_name))
+        .await?
+        .seat;
+    let stands = |one: &ObjectionView| one.seat == seat && one.state == ObjectionState::Raised;
+    // any other ballot would be taken as a vote
+    if !matches!(view.status, Status::Resolving { .. })
+        || !reader.objections(proposal).await?.iter().any(stands)
+    {
+        return Err(CliError::refused(format!(
+            "seat {seat} has no objection to proposal {proposal} that is being resolved"
+        )));
+    }
+    let ballot = Unsigned {
+        chain_id: client.chain_id(),
+        group: &args.group,
+        proposal: &view,
+        choice: match resolution {
+            Resolution::Withdrawn => Choice::Abstain,
+            Resolution::Integrated => Choice::Yes,
+        },
+        reason: "",
+        revision: next_ballot(&view, reader.ballot(proposal, seat).await?.as_ref()),
+    };
+    let delivery = match args.sign.dry_run {
+        true => Delivery::DryRun { dry_run: true },
+        false => Delivery::Carried {
+            receipt: ballot.hand_in(&args.sign, &args.carry).await?,
+        },
+    };
+    Ok(Resolved {
+        group: args.group.clone(),
+        group_name,
+        proposal,
+        resolution,
+        delivery,
     })
 }
 
@@ -159,7 +212,7 @@ impl Report for Listed {
 
 impl Report for Resolved {
     fn words(&self) -> String {
-        let did = match (self.transaction.is_dry_run(), self.resolution) {
+        let did = match (self.delivery.is_dry_run(), self.resolution) {
             (true, _) => "would be taken back",
             (false, Resolution::Withdrawn) => "is withdrawn",
             (false, Resolution::Integrated) => "has been answered",
@@ -168,7 +221,7 @@ impl Report for Resolved {
             "Your objection to #{} of {} {did}.\n{}",
             self.proposal,
             words::line(&self.group_name),
-            self.transaction.words()
+            self.delivery.words()
         )
     }
 }

@@ -2,8 +2,6 @@
 
 mod signed;
 
-use std::time::Duration;
-
 use clap::Args;
 use folkmoot_chain::{Client, execute};
 use folkmoot_daemon::relay::{next_ballot, proposal_of};
@@ -14,7 +12,9 @@ use folkmoot_plan::{Ballot, Carries, assess_with};
 use folkmoot_rules::{Choice, Counted, SeatId, Status};
 use serde::Serialize;
 
-use super::api::{self, Api, Receipt};
+pub(crate) use signed::{CarryArgs, Unsigned};
+
+use super::api::Receipt;
 use super::args::SignArgs;
 use super::output::{Report, bold, indent};
 use super::reader::Reader;
@@ -40,17 +40,8 @@ pub struct VoteArgs {
     /// Why, for all to read
     #[arg(long, value_name = "TEXT")]
     reason: Option<String>,
-    /// The relayer that carries an Ethereum key's ballot
-    #[arg(
-        long,
-        env = "FOLKMOOT_RELAYER",
-        value_name = "URL",
-        hide_env_values = true
-    )]
-    relayer: Option<String>,
-    /// How long to wait until the relayer has carried it
-    #[arg(long, value_name = "DURATION", default_value = "60s", value_parser = parse::duration)]
-    wait: Duration,
+    #[command(flatten)]
+    carry: CarryArgs,
     #[command(flatten)]
     sign: SignArgs,
 }
@@ -74,10 +65,28 @@ struct Voted {
 /// How the ballot went.
 #[derive(Debug, Serialize)]
 #[serde(untagged)]
-enum Delivery {
+pub(crate) enum Delivery {
     Sent(Transaction),
     Carried { receipt: Receipt },
     DryRun { dry_run: bool },
+}
+
+impl Delivery {
+    pub(crate) fn is_dry_run(&self) -> bool {
+        match self {
+            Self::Sent(transaction) => transaction.is_dry_run(),
+            Self::Carried { .. } => false,
+            Self::DryRun { .. } => true,
+        }
+    }
+
+    pub(crate) fn words(&self) -> String {
+        match self {
+            Self::Sent(transaction) => transaction.words(),
+            Self::Carried { receipt } => receipt.words(),
+            Self::DryRun { .. } => "Nothing was signed or sent.".to_owned(),
+        }
+    }
 }
 
 /// Runs the command.
@@ -123,32 +132,16 @@ async fn by_ballot(client: &Client, args: VoteArgs) -> Result<Voted, CliError> {
         let delivery = Delivery::DryRun { dry_run: true };
         return report(&reader, &seat, args.choice, would, delivery).await;
     }
-    let relayer = args.relayer.as_deref().ok_or_else(|| {
-        CliError::refused(format!(
-            "key {} is an Ethereum wallet's: name the relayer that carries its ballot with --relayer",
-            key.name
-        ))
-    })?;
     let last = reader.ballot(args.proposal, seat.seat).await?;
-    let revision = next_ballot(&before, last.as_ref());
-    let signer = args.sign.signer.keys.open()?.load_ethereum(&key.name)?;
-    let ballot = signed::Unsigned {
+    let ballot = Unsigned {
         chain_id: client.chain_id(),
         group: &args.group,
         proposal: &before,
         choice: args.choice,
         reason: args.reason.as_deref().unwrap_or_default(),
-        revision,
+        revision: next_ballot(&before, last.as_ref()),
     };
-    let ballot = ballot.sign(&signer)?;
-    let api = Api::at(relayer)?;
-    let path = api::ballots(&args.group, args.proposal);
-    let receipt = api.hand_in(&path, &ballot).await?;
-    let receipt = api.receipt(&receipt, args.wait).await?;
-    if let Some(reason) = receipt.refusal() {
-        let text = format!("the ballot was refused: {reason}");
-        return Err(CliError::refused(text));
-    }
+    let receipt = ballot.hand_in(&args.sign, &args.carry).await?;
     let proposal = reader.proposal(args.proposal).await?;
     report(
         &reader,
@@ -250,13 +243,10 @@ async fn with_ballot(
 
 impl Report for Voted {
     fn words(&self) -> String {
-        let dry = match &self.delivery {
-            Delivery::Sent(transaction) => transaction.is_dry_run(),
-            Delivery::Carried { .. } => false,
-            Delivery::DryRun { .. } => true,
-        };
+        let dry = self.delivery.is_dry_run();
         let did = if dry { "would vote" } else { "voted" };
-        let (name, choice) = (words::line(&self.name), self.choice);
+        let name = words::line(&self.name);
+        let choice = words::here().choice(self.choice, self.proposal.ballot_options);
         let group_name = words::line(&self.group_name);
         let title = bold(&words::proposal_title(&self.proposal));
         let view = &self.proposal;
@@ -270,11 +260,7 @@ impl Report for Voted {
         ];
         let missing = words::here().missing_yes(&view.rule, &view.electorate, &view.tally);
         lines.extend(missing.map(|missing| format!("  {missing}")));
-        lines.push(match &self.delivery {
-            Delivery::Sent(transaction) => transaction.words(),
-            Delivery::Carried { receipt } => receipt.words(),
-            Delivery::DryRun { .. } => "Nothing was signed or sent.".to_owned(),
-        });
+        lines.push(self.delivery.words());
         lines.join("\n")
     }
 }

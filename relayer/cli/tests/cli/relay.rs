@@ -7,6 +7,7 @@ const ETHEREUM: &str = "0x2c7536e3605d9c16a7a3d7b1898e529396a65c23";
 
 on_both_chains! {
     a_ballot_of_an_ethereum_key_is_carried => carrying, 8;
+    an_ethereum_key_takes_its_objection_back => objecting, 8;
     what_a_relayer_remembers_can_be_looked_at_and_set_back => looking_inside, 8;
     whoever_has_no_node_signs_and_hands_in_by_a_relayer => without_a_node, 8;
 }
@@ -42,11 +43,15 @@ fn import(net: &Net, name: &str, secret: &str, more: &[&str]) {
 
 /// A group of Sam and Bob, who has an Ethereum wallet only; the relayer's keys; its configuration.
 pub fn prepared(net: &Net) -> String {
+    prepared_with(net, &[])
+}
+
+fn prepared_with(net: &Net, options: &[&str]) -> String {
     let members = [format!("Sam={}", net.address(1)), format!("Bob={ETHEREUM}")];
     let group = net.found(
         "Swim Buddies",
         &members,
-        &["--group-account", &net.address(7)],
+        &[&["--group-account", &net.address(7)], options].concat(),
     );
     // a block later: a simulation runs at the last block's height, before whose end nobody had a seat
     net.json(1, &["treasury", "contribute", &group, "5ustake"]);
@@ -64,6 +69,38 @@ pub fn prepared(net: &Net) -> String {
     );
     std::fs::write(net.folder.path().join("relayer.toml"), config).unwrap();
     group
+}
+
+fn objecting(net: Net) {
+    let tony = format!("Tony={}", net.address(2));
+    let group = prepared_with(&net, &["--preset", "sociocratic-circle", "--member", &tony]);
+    let (_relay, started) = Daemon::start(command(&net, &["relay", "--json"]));
+    let key = [
+        "--key",
+        "bob",
+        "--relayer",
+        started["api"].as_str().unwrap(),
+    ];
+    let bob = |words: &[&str]| run(&net, &[words, &key].concat());
+    for (number, how, state) in [
+        ("1", "integrated", "integrated"),
+        ("2", "withdraw", "withdrawn"),
+    ] {
+        net.json(1, &["propose", &group, "--title", "BBQ"]);
+        let error = bob(&["objection", how, &group, number]).error();
+        assert!(error.contains("seat 2 has no objection"), "{error}");
+        net.json(2, &["vote", &group, number, "consent"]);
+        let voted = net.words(1, &["vote", &group, number, "consent"]);
+        assert!(voted.contains("voted consent"), "{voted}");
+        bob(&["vote", &group, number, "object", "--reason", "rain"]).words();
+        // refused if the relayer was quicker: it is being resolved either way
+        let moved = net.run(1, &["execute", &group, number, "--move-on"]);
+        let shown = net.words(0, &["group", "show", &group, "--proposal", number]);
+        assert!(shown.contains("can be resolved"), "{shown}{moved:?}");
+        bob(&["objection", how, &group, number]).words();
+        let listed = net.json(0, &["objection", "list", &group, number]);
+        assert_eq!(listed["objections"][0]["state"], state);
+    }
 }
 
 fn carrying(net: Net) {

@@ -18,8 +18,8 @@ pub enum Look {
         /// The group's address
         #[arg(value_parser = parse::address)]
         group: String,
-        /// The seat
-        seat: SeatId,
+        /// The seat; by default each member who has a stake
+        seat: Option<SeatId>,
         #[command(flatten)]
         chain: ChainArgs,
     },
@@ -29,8 +29,8 @@ pub enum Look {
         /// The group's address
         #[arg(value_parser = parse::address)]
         group: String,
-        /// The denomination
-        denom: String,
+        /// The denomination; by default all
+        denom: Option<String>,
         #[command(flatten)]
         chain: ChainArgs,
     },
@@ -87,6 +87,11 @@ struct Stakes {
 }
 
 #[derive(Debug, Serialize)]
+struct AllStakes {
+    seats: Vec<Stakes>,
+}
+
+#[derive(Debug, Serialize)]
 struct Cycles {
     group: String,
     name: String,
@@ -106,13 +111,7 @@ pub async fn run(command: Look, output: &mut Output) -> Result<(), CliError> {
         Look::Stakes { group, seat, chain } => {
             let client = Client::connect(&chain.node).await?;
             let reader = Reader::new(&client, &group);
-            output.tell(&Stakes {
-                name: reader.group().await?.name,
-                stakes: reader.stakes(seat).await?,
-                pay_out: reader.pay_out(seat).await?,
-                group: group.clone(),
-                seat,
-            })
+            stakes(&reader, seat, output).await
         }
         Look::Cycles {
             group,
@@ -123,7 +122,7 @@ pub async fn run(command: Look, output: &mut Output) -> Result<(), CliError> {
             let reader = Reader::new(&client, &group);
             output.tell(&Cycles {
                 name: reader.group().await?.name,
-                cycles: reader.cycles(&denom).await?,
+                cycles: cycles(&reader, denom).await?,
                 group: group.clone(),
             })
         }
@@ -137,6 +136,53 @@ pub async fn run(command: Look, output: &mut Output) -> Result<(), CliError> {
                 claims: reader.claims().await?,
                 group: group.clone(),
             })
+        }
+    }
+}
+
+async fn stakes(
+    reader: &Reader<'_>,
+    seat: Option<SeatId>,
+    output: &mut Output,
+) -> Result<(), CliError> {
+    let name = reader.group().await?.name;
+    let of = |seat, stakes, pay_out| Stakes {
+        group: reader.address().to_owned(),
+        name: name.clone(),
+        seat,
+        stakes,
+        pay_out,
+    };
+    if let Some(seat) = seat {
+        return output.tell(&of(
+            seat,
+            reader.stakes(seat).await?,
+            reader.pay_out(seat).await?,
+        ));
+    }
+    let mut seats = Vec::new();
+    for view in reader.seats(usize::MAX).await? {
+        let stakes = reader.stakes(view.seat).await?;
+        if !stakes.is_empty() {
+            seats.push(of(view.seat, stakes, reader.pay_out(view.seat).await?));
+        }
+    }
+    output.tell(&AllStakes { seats })
+}
+
+async fn cycles(reader: &Reader<'_>, denom: Option<String>) -> Result<Vec<CycleView>, CliError> {
+    if let Some(denom) = denom {
+        return reader.cycles(&denom).await;
+    }
+    let (mut cycles, mut after) = (Vec::new(), None);
+    loop {
+        let (sums, more) = reader.sums(false, after).await?;
+        for sum in &sums {
+            cycles.extend(reader.cycles(&sum.balance.denom).await?);
+        }
+        after = sums.last().map(|sum| sum.balance.denom.clone());
+        if !more || after.is_none() {
+            return Ok(cycles);
         }
     }
 }
@@ -173,6 +219,16 @@ impl Report for Sums {
             &lines,
             "nothing",
         )
+    }
+}
+
+impl Report for AllStakes {
+    fn words(&self) -> String {
+        if self.seats.is_empty() {
+            return "No member has a stake.".to_owned();
+        }
+        let seats: Vec<String> = self.seats.iter().map(Report::words).collect();
+        seats.join("\n")
     }
 }
 

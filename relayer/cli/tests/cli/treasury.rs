@@ -66,6 +66,11 @@ fn from_stake_to_payment(net: Net) {
         "{cycles}"
     );
     let stakes = net.words(0, &["treasury", "stakes", group, "3"]);
+    assert_eq!(net.words(0, &["treasury", "cycles", group]), cycles);
+    assert!(
+        net.words(0, &["treasury", "stakes", group])
+            .contains(&stakes)
+    );
     for part in [
         "30 ustake free, 0 of them pledged for the next cycle",
         "60 ustake in cycle 1 until ",

@@ -86,10 +86,10 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
     match output.is_json() {
         true => output.object(&serde_json::json!({ "step": "pages", "url": pages.url() }))?,
         false => output.line(&format!(
-            "{}\n\n{} {}",
-            open.words(),
+            "\n{} {}\n{}",
             bold("Read it all, and vote yourself:"),
-            pages.url()
+            pages.url(),
+            open.words()
         ))?,
     }
     if let Some(wishes) = wishes {

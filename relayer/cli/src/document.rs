@@ -178,6 +178,13 @@ async fn check(paper: &InFile, chain: &ChainArgs, output: &mut Output) -> Result
             hex::encode(sha256)
         )));
     };
+    if !output.is_json() {
+        output.line(&format!(
+            "{} matches version {}.",
+            paper.file.display(),
+            adopted.version
+        ))?;
+    }
     tell(&reader, vec![adopted], output).await
 }
 

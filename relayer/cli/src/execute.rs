@@ -3,13 +3,13 @@
 use clap::Args;
 use folkmoot_chain::execute;
 use folkmoot_daemon::relay::proposal_of;
-use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalView, SeatId};
 use folkmoot_plan::{Kind, due};
 use folkmoot_rules::{Outcome, Status};
 use serde::Serialize;
 
 use super::args::SignArgs;
+use super::group::Surroundings;
 use super::output::{Report, bad, good, indent, warn};
 use super::reader::Reader;
 use super::session::Session;
@@ -73,7 +73,7 @@ struct Taken {
     /// What somebody should look at: a failed execution, seats that could not be asked.
     attention: Vec<Attention>,
     #[serde(skip)]
-    actions: Vec<Action>,
+    actions: Vec<String>,
     #[serde(skip)]
     now: u64,
 }
@@ -108,14 +108,34 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
             (Step::Execute, ExecuteMsg::Execute { proposal })
         }
     };
+    // in words beforehand, while a seat that is removed still has its name
+    let mut actions = Vec::new();
+    if matches!(step, Step::Execute) {
+        let around = Surroundings::read(&session.client, &args.group, Some(proposal)).await?;
+        let content = reader.content(proposal).await?;
+        actions.extend(
+            content
+                .actions
+                .iter()
+                .map(|one| around.action(&args.group, one)),
+        );
+    }
     let call = execute(&session.address, &args.group, &message, Vec::new())?;
-    let sent = session.send(vec![call]).await?;
+    let sent = match session.send(vec![call]).await {
+        // what was decided early reaches its house only by this very call
+        Err(CliError::Refused(why))
+            if view.status == Status::Open && why.contains("under review by a house") =>
+        {
+            return Err(untold(proposal));
+        }
+        sent => sent?,
+    };
     let taken = Taken {
         step,
         proposal: reader.proposal(proposal).await?,
         transaction: Transaction::from(&sent),
         attention: attention(sent.events(), &args.group),
-        actions: reader.content(proposal).await?.actions,
+        actions,
         now: reader.now().await?,
         group: args.group.clone(),
     };
@@ -136,12 +156,21 @@ impl Taken {
     }
 }
 
+fn untold(proposal: ProposalId) -> CliError {
+    CliError::refused(format!(
+        "proposal {proposal} goes to a house first, which has not been told yet: tell it with --refer"
+    ))
+}
+
 /// Says what stands in the way better than the contract can, which does not know what the caller wants.
 fn check_executable(group: &str, view: &ProposalView, now: u64) -> Result<(), CliError> {
     let number = view.proposal;
     let due = due(group, proposal_of(view, 0, now), now);
     let is_due = |kind| due.iter().any(|duty| duty.kind() == kind);
     let may_resolve = view.consent.is_some_and(|consent| consent.may_resolve);
+    if is_due(Kind::Refer) {
+        return Err(untold(number));
+    }
     // what was decided early is moved on by its execution, which the contract refuses while a stage runs
     if is_due(Kind::Execute) || is_due(Kind::MoveOn) && !may_resolve {
         return Ok(());
@@ -194,16 +223,17 @@ impl Report for Taken {
                 format!("The reviewed group is told that {title} has failed.")
             }
         }];
-        if matches!(self.step, Step::Execute) {
-            lines.extend(self.actions.iter().map(|one| indent(&words::action(one))));
-        }
+        lines.extend(self.actions.iter().map(|one| indent(one)));
         lines.extend(self.attention.iter().map(|attention| {
             let Attention {
                 what,
                 subject,
                 reason,
             } = attention;
-            let (what, reason) = (what.replace('_', " "), words::line(reason));
+            let (what, reason) = (
+                what.replace('_', " "),
+                words::line(&words::here().reason(reason)),
+            );
             warn(&format!("  {what} {subject}: {reason}"))
         }));
         if !dry {

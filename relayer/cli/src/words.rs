@@ -15,12 +15,16 @@ use std::sync::LazyLock;
 use folkmoot_words::{Denomination, TimeZone, Words};
 
 use crate::CliError;
-pub use action::{action, action_in, adopted};
+#[cfg(test)]
+pub use action::action;
+pub use action::{action_in, adopted};
 pub use charter::{charter, procedure};
 pub use figure::{coins, count, instant, sums, treasury, until};
 pub use foreign::{aside, line, shown, text};
 pub use house::house;
-pub use proposal::{carried_up, choices, outcome, proposal_title, status, tally};
+pub use proposal::{
+    carried_up, choices, outcome, proposal_title, proposal_title_in, status, tally,
+};
 pub use seat::{seat, uplink};
 
 /// Denominations that are shown with decimals and a name, with commas between them.

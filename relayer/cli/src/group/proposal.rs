@@ -142,9 +142,9 @@ impl ProposalReport {
 }
 
 /// A proposal in some lines: where it stands, its ballots, what it needs.
-pub fn summary(view: &ProposalView, now: u64) -> String {
+pub fn summary(named: &Words, view: &ProposalView, now: u64) -> String {
     let mut lines = vec![
-        bold(&words::proposal_title(view)),
+        bold(&words::proposal_title_in(named, view)),
         format!("  {}", words::status(view, now)),
         indent(&words::tally(&view.rule, &view.electorate, &view.tally)),
     ];
@@ -197,7 +197,11 @@ fn ballot(named: &Words, view: &ProposalView, ballot: &BallotView) -> String {
 
 impl Report for ProposalReport {
     fn words(&self) -> String {
-        let mut lines = vec![summary(&self.proposal, self.now)];
+        let mut lines = vec![summary(
+            &self.around.words(&self.group),
+            &self.proposal,
+            self.now,
+        )];
         lines.extend(self.you.iter().map(|you| indent(&you.words())));
         match &self.original.as_ref().unwrap_or(&self.content).text {
             TextView::None {} => {}

@@ -72,6 +72,10 @@ struct Proposals {
     group: String,
     now: u64,
     proposals: Vec<Listed>,
+    /// What waits for it as a house.
+    notices: Vec<Notice>,
+    #[serde(skip)]
+    notices_in_words: Vec<String>,
     #[serde(skip)]
     all: bool,
 }
@@ -98,7 +102,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         };
     }
     if args.proposals {
-        return output.tell(&proposals(&reader, &args).await?);
+        return output.tell(&proposals(&client, &reader, &args).await?);
     }
     let most = if args.seats || output.is_json() {
         usize::MAX
@@ -128,7 +132,11 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     })
 }
 
-async fn proposals(reader: &Reader<'_>, args: &ShowArgs) -> Result<Proposals, CliError> {
+async fn proposals(
+    client: &Client,
+    reader: &Reader<'_>,
+    args: &ShowArgs,
+) -> Result<Proposals, CliError> {
     let group = reader.group().await?.name;
     let seat = args.viewer.seat(reader, &args.chain.prefix).await?;
     let mut proposals = Vec::new();
@@ -139,7 +147,23 @@ async fn proposals(reader: &Reader<'_>, args: &ShowArgs) -> Result<Proposals, Cl
         };
         proposals.push(Listed { view, you });
     }
+    let (mut notices, mut notices_in_words) = (Vec::new(), Vec::new());
+    if !reader.reviewed().await?.is_empty() {
+        let around = Surroundings::read(client, reader.address(), None).await?;
+        if let Some(own) = around.0.group(reader.address()) {
+            notices.extend(
+                own.state
+                    .notices
+                    .iter()
+                    .filter(|one| one.is_open())
+                    .cloned(),
+            );
+            notices_in_words.extend(notices.iter().map(|one| around.notice(own, one)));
+        }
+    }
     Ok(Proposals {
+        notices,
+        notices_in_words,
         group,
         now: reader.now().await?,
         proposals,
@@ -243,6 +267,16 @@ impl Report for Shown {
 
 impl Report for Proposals {
     fn words(&self) -> String {
+        let mut lines = vec![self.listed()];
+        if !self.notices.is_empty() {
+            lines.extend([bold("Notices"), indent(&self.notices_in_words.join("\n"))]);
+        }
+        lines.join("\n")
+    }
+}
+
+impl Proposals {
+    fn listed(&self) -> String {
         if self.proposals.is_empty() {
             let more = if self.all {
                 "no proposal yet"
@@ -255,7 +289,7 @@ impl Report for Proposals {
             .proposals
             .iter()
             .map(|listed| {
-                let mut text = proposal::summary(&listed.view, self.now);
+                let mut text = proposal::summary(words::here(), &listed.view, self.now);
                 if let Some(you) = &listed.you {
                     text.push_str(&format!("\n{}", indent(&you.words())));
                 }

@@ -7,6 +7,7 @@ use folkmoot_words::Words;
 use super::{charter, here, indented};
 
 /// What an action does; several lines where it is a whole charter or proposal.
+#[cfg(test)]
 pub fn action(action: &Action) -> String {
     action_in(here(), action)
 }

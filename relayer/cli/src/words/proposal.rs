@@ -4,11 +4,17 @@ use folkmoot_group::msg::{Origin, ProposalView};
 use folkmoot_rules::{
     BallotOptions, Count, Electorate, Measure, Outcome, Phase, Rule, Status, Tally,
 };
+use folkmoot_words::Words;
 
 use super::{count, here, instant, until};
 
 /// Number and title.
 pub fn proposal_title(view: &ProposalView) -> String {
+    proposal_title_in(here(), view)
+}
+
+/// The same where names are known.
+pub fn proposal_title_in(named: &Words, view: &ProposalView) -> String {
     let title = super::line(&view.title);
     match &view.origin {
         Origin::Own { .. } => format!("#{} {title}", view.proposal),
@@ -19,16 +25,18 @@ pub fn proposal_title(view: &ProposalView) -> String {
             group, proposal, ..
         } => {
             format!(
-                "#{} {title} (mirror of #{proposal} of group {group})",
-                view.proposal
+                "#{} {title} (mirror of #{proposal} of group {})",
+                view.proposal,
+                named.address(group)
             )
         }
         Origin::Review {
             group, proposal, ..
         } => {
             format!(
-                "#{} {title} (whether to ratify #{proposal} of group {group})",
-                view.proposal
+                "#{} {title} (whether to ratify #{proposal} of group {})",
+                view.proposal,
+                named.address(group)
             )
         }
     }
@@ -69,7 +77,7 @@ Status::Referred { until: end } if end <= now => "passed; a house's time for it 
             let reason = view.failure.as_deref().unwrap_or("no reason was kept");
             format!(
                 "passed, but its execution failed and moved nothing: {}",
-                super::line(reason)
+                super::line(&here().reason(reason))
             )
         }
         Status::Expired => "passed, but not executed in time".to_owned(),

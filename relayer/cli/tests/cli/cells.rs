@@ -78,6 +78,10 @@ fn documents(net: Net) {
     net.json(1, &["execute", address, "3"]);
     let checked = net.words(0, &check);
     assert!(
+        checked.contains("purpose.txt matches version 1"),
+        "{checked}"
+    );
+    assert!(
         checked.contains("the purpose, version 1: Bread"),
         "{checked}"
     );

@@ -143,7 +143,11 @@ fn a_mirror_shows_its_original_and_a_house_its_notices_concerns_and_vetoes() {
     net.json(0, &["execute", &joint, "1", "--fan-out"]);
     has(
         &net.words(0, &["group", "show", &cell, "--proposal", "2"]),
-        &["| For all of us", "“Joint”", "pay 7 ustake"],
+        &[
+            "| For all of us",
+            "mirror of #1 of group “Joint”",
+            "pay 7 ustake",
+        ],
     );
 
     decide(
@@ -175,7 +179,11 @@ fn a_mirror_shows_its_original_and_a_house_its_notices_concerns_and_vetoes() {
     decide(&net, 0, &cell, "4", &["--amend-charter", "charter.json"]);
     net.json(0, &["propose", &cell, "--title", "T", "--spend", &spend]);
     net.json(0, &["vote", &cell, "5", "yes"]);
+    let error = net.error(0, &["execute", &cell, "5"]);
+    assert!(error.contains("--refer"), "{error}");
     net.json(0, &["execute", &cell, "5", "--refer"]);
+    let waiting = net.words(1, &["group", "show", &house, "--proposals"]);
+    assert!(waiting.contains("Notices"), "{waiting}");
     let about = format!("{cell}:5");
     net.json(
         1,

@@ -1,7 +1,7 @@
 // Stakeholders and a team, from their founding to a stakeholder's exit.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { audit } from './lib/audit.mjs';
+import { audit, auditForms } from './lib/audit.mjs';
 import { Person, othersVote } from './lib/person.mjs';
 import { demo } from './lib/site.mjs';
 import { cosmos, ethereum } from './lib/wallets.mjs';
@@ -119,6 +119,10 @@ test("a house's year in twenty steps", async (t) => {
   await ada.open(`${cell}/propose`);
   const forms = await ada.page.locator('main a').evaluateAll((links) => links.map((link) => link.href));
   const acts = 'withdraw resolve withdraw-concern undelegate nominate object-nomination resign spend-allowance take-stake pay-out keep-pay-out drop-wallet keep-wallet';
+  const played = 'concern delegate pledge add-wallet confirm-wallet leave contribute stake rotate acclaim settle pay-claim';
+  await ada.open(`${cell}/do/rotate`);
+  await ada.signsIn();
+  await auditForms(ada, [...forms, ...`${acts} ${played}`.split(' ').map((act) => `${site}${cell}/do/${act}`)]);
   for (const url of [...forms, ...acts.split(' ').map((act) => `${site}${cell}/do/${act}`)]) {
     const headers = { cookie: `folkmoot-csrf=token; folkmoot-wallet=${ada.wallet.address}` };
     const names = [...(await (await fetch(url, { headers })).text()).matchAll(/ name="([\w-]+)"/g)].map(([, name]) => [name, '\u202e<']);

@@ -5,23 +5,23 @@ import axe from 'axe-core';
 import { browser, watched } from './person.mjs';
 
 const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-/** A theme changes only colours. */
-const OF_COLOUR = ['color-contrast', 'link-in-text-block'];
+const THEMES = { dark: 320, light: 1280 };
 const MAX_BYTES = 60_000;
 const SCREENSHOTS = fileURLToPath(new URL('../../../artifacts/screenshots', import.meta.url));
 
 /** The page as it is open: axe in both themes, and a window of 1280 pixels at 400 %, which has 320. */
-export async function check(page, name, language = 'en') {
+export async function check(page, name, language = 'en', themes = Object.keys(THEMES)) {
   await page.evaluate(() => document.querySelectorAll('details').forEach((one) => (one.open = true)));
   await page.evaluate(axe.source);
-  for (const [colorScheme, runOnly, width] of [['dark', OF_COLOUR, 320], ['light', RULES, 1280]]) {
+  for (const colorScheme of themes) {
+    const width = THEMES[colorScheme];
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height: width * 0.8 });
     const found = await page.evaluate(async (runOnly) => {
       const { violations } = await axe.run({ runOnly, preload: false, resultTypes: ['violations'] });
       const sideways = document.documentElement.scrollWidth > innerWidth ? ['it scrolls sideways'] : [];
       return [...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), ...sideways];
-    }, runOnly);
+    }, RULES);
     assert.deepEqual(found, [], `${name}, ${language}, ${colorScheme}`);
     if ((language === 'en') === (colorScheme === 'light')) await page.screenshot({ path: `${SCREENSHOTS}/${name}-${language}.png`, fullPage: true });
   }
@@ -48,4 +48,15 @@ export async function audit(person, pages) {
     assert.deepEqual(await headings(views.plain), await headings(views.en), `${name} without JavaScript`);
   }
   for (const page of Object.values(views)) await page.context().close();
+}
+
+/** Forms are many, and made of the same fields: each is checked where most can go wrong, in Spanish, dark and narrow. */
+export async function auditForms(person, urls) {
+  const storageState = { cookies: await person.context.cookies(), origins: [] };
+  const page = await watched(await browser.newContext({ storageState, locale: 'es' }), person.site);
+  for (const url of urls) {
+    assert.equal((await page.goto(url)).status(), 200, url);
+    await check(page, url.split('/').slice(-2).join('-'), 'es', ['dark']);
+  }
+  await page.context().close();
 }

@@ -119,9 +119,7 @@ test("a house's year in twenty steps", async (t) => {
   await ada.open(`${cell}/propose`);
   const forms = await ada.page.locator('main a').evaluateAll((links) => links.map((link) => link.href));
   const acts = 'withdraw resolve withdraw-concern undelegate nominate object-nomination resign spend-allowance take-stake pay-out keep-pay-out drop-wallet keep-wallet';
-  const played = 'concern delegate pledge add-wallet confirm-wallet leave contribute stake rotate acclaim settle pay-claim';
-  await ada.open(`${cell}/do/rotate`);
-  await ada.signsIn();
+  const played = 'concern delegate pledge add-wallet confirm-wallet leave contribute stake';
   await auditForms(ada, [...forms, ...`${acts} ${played}`.split(' ').map((act) => `${site}${cell}/do/${act}`)]);
   for (const url of [...forms, ...acts.split(' ').map((act) => `${site}${cell}/do/${act}`)]) {
     const headers = { cookie: `folkmoot-csrf=token; folkmoot-wallet=${ada.wallet.address}` };

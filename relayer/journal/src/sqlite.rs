@@ -1,6 +1,5 @@
 //! The journal in a file of its own, so that it never keeps the relayer's book of work waiting.
 
-use std::collections::HashSet;
 use std::path::Path;
 use std::time::Duration;
 
@@ -12,6 +11,7 @@ use sqlx::{QueryBuilder, Sqlite, SqliteConnection, SqlitePool};
 use crate::error::JournalError;
 use crate::event::{Entry, Event, Hash};
 use crate::store::{Row, Store};
+use crate::store::{chained, hash_at};
 
 /// How long another process may hold the file.
 const BUSY_TIMEOUT: Duration = Duration::from_secs(10);
@@ -176,20 +176,12 @@ async fn append(db: &mut SqliteConnection, events: &[Event]) -> Result<usize, Jo
             .bind(serde_json::to_string(&keys)?)
             .fetch_all(&mut *db)
             .await?;
-    let mut known: HashSet<&str> = known.iter().map(String::as_str).collect();
     let last = sqlx::query_as("SELECT position, hash FROM events ORDER BY position DESC LIMIT 1");
-    let mut last = match last.fetch_optional(&mut *db).await? {
+    let last = match last.fetch_optional(&mut *db).await? {
         Some((position, hash)) => (position, hash_at(position, hash)?),
         None => (0, Hash::default()),
     };
-    let mut new = Vec::new();
-    for event in events {
-        if known.insert(&event.key) {
-            let entry = Entry::behind(last, serde_json::to_string(event)?);
-            last = (entry.position, entry.hash);
-            new.push((event.key.clone(), entry));
-        }
-    }
+    let new = chained(events, &known, last)?;
     let count = new.len();
     if count > 0 {
         let mut insert = QueryBuilder::new("INSERT INTO events (position, key, body, hash) ");
@@ -202,10 +194,4 @@ async fn append(db: &mut SqliteConnection, events: &[Event]) -> Result<usize, Jo
         insert.build().execute(db).await?;
     }
     Ok(count)
-}
-
-fn hash_at(position: u64, bytes: Vec<u8>) -> Result<Hash, JournalError> {
-    bytes
-        .try_into()
-        .map_err(|_| JournalError::Altered { position })
 }

@@ -1,5 +1,7 @@
 //! Where the journal is kept.
 
+use std::collections::HashSet;
+
 use async_trait::async_trait;
 
 use crate::error::JournalError;
@@ -66,4 +68,28 @@ pub async fn verify(store: &dyn Store) -> Result<(u64, Hash), JournalError> {
             }
         }
     }
+}
+
+/// The entries, with their keys, that events not yet known make behind the last one.
+pub(crate) fn chained(
+    events: &[Event],
+    known: &[String],
+    mut last: (u64, Hash),
+) -> Result<Vec<(String, Entry)>, JournalError> {
+    let mut known: HashSet<&str> = known.iter().map(String::as_str).collect();
+    let mut new = Vec::new();
+    for event in events {
+        if known.insert(&event.key) {
+            let entry = Entry::behind(last, serde_json::to_string(event)?);
+            last = (entry.position, entry.hash);
+            new.push((event.key.clone(), entry));
+        }
+    }
+    Ok(new)
+}
+
+pub(crate) fn hash_at(position: u64, bytes: Vec<u8>) -> Result<Hash, JournalError> {
+    bytes
+        .try_into()
+        .map_err(|_| JournalError::Altered { position })
 }

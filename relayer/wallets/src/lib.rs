@@ -7,6 +7,7 @@ mod collect;
 mod curves;
 mod der;
 mod sign;
+mod sign_in;
 #[cfg(test)]
 mod tests;
 
@@ -14,3 +15,4 @@ pub use account::{Account, AccountError, passkey, wallet_of};
 pub use check::{SignatureError, check_signature, signs_typed_data};
 pub use collect::{CollectError, collect, passkeys_of};
 pub use sign::{sign_adr036, sign_eip191, sign_eip712};
+pub use sign_in::SignIn;

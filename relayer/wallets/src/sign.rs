@@ -1,7 +1,7 @@
 //! Signatures of keys that this program keeps, as they are carried.
 
 use folkmoot_chain::keystore::EthereumSigner;
-use folkmoot_chain::{LocalSigner, Signer, SignerError};
+use folkmoot_chain::{Signer, SignerError};
 use folkmoot_group::msg::WalletSignature;
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::adr036_sign_bytes;
@@ -40,7 +40,7 @@ pub fn sign_eip191(key: &EthereumSigner, text: &str) -> Result<WalletSignature, 
 /// # Errors
 /// The key does not sign, or the prefix makes no address.
 pub async fn sign_adr036(
-    key: &LocalSigner,
+    key: &dyn Signer,
     prefix: &str,
     text: &str,
 ) -> Result<WalletSignature, SignerError> {

@@ -1,0 +1,124 @@
+//! Help without a return. All cooperatives read of it.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use uuid::Uuid;
+
+use crate::state::unknown;
+use crate::step::{Step, check_name};
+use crate::{Fact, Money, Refusal, Status, ensure};
+
+/// What a cooperative needs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AidRequest {
+    /// In a line.
+    pub need: String,
+    /// More about it.
+    #[serde(default)]
+    pub description: String,
+}
+
+/// What another one would give.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AidOffer {
+    /// In a line.
+    pub help: String,
+    /// Money, if that is part of it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub amount: Option<Money>,
+}
+
+/// Which offer is taken.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AidAcceptance {
+    /// Who made it.
+    pub cooperative: Uuid,
+}
+
+/// Help without a return.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct MutualAid {
+    /// What is needed.
+    pub request: AidRequest,
+    /// Each cooperative's latest offer.
+    pub offers: BTreeMap<Uuid, AidOffer>,
+    /// Whose offer was taken.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub helper: Option<Uuid>,
+}
+
+impl MutualAid {
+    pub(crate) fn open(step: &mut Step<'_>, request: &AidRequest) -> Result<Self, Refusal> {
+        step.titled("need", &request.need)?;
+        step.between(step.side(), [])?;
+        step.head.public = true;
+        step.becomes(Status::Open);
+        Ok(Self {
+            request: request.clone(),
+            offers: BTreeMap::new(),
+            helper: None,
+        })
+    }
+
+    pub(crate) fn advance(&mut self, step: &mut Step<'_>) -> Result<(), Refusal> {
+        let home = step.head.home;
+        match (&step.command.fact, step.head.status) {
+            (Fact::AidOffered(offer), Status::Open) => {
+                step.state.cooperative(step.side())?;
+                ensure!(
+                    step.side() != home,
+                    OtherSide,
+                    "help is offered by others than {}, which asks for it",
+                    step.name_of(home)
+                );
+                check_name("help", &offer.help)?;
+                offer
+                    .amount
+                    .map(|amount| amount.check("amount", step.currency_of(home)?))
+                    .transpose()?;
+                self.offers.insert(step.side(), offer.clone());
+            }
+            (Fact::AidAccepted(AidAcceptance { cooperative }), Status::Open) => {
+                let offer = self
+                    .offers
+                    .get(cooperative)
+                    .ok_or_else(|| unknown("offer of cooperative", *cooperative))?;
+                step.between(home, [*cooperative])?;
+                step.head.amount = offer.amount;
+                step.propose("aid", serde_json::json!({ "request": self.request, "offer": offer, "helper": cooperative }));
+                self.helper = Some(*cooperative);
+            }
+            (Fact::AidApproved(_), _) => {
+                step.approve(Status::Approved)?;
+                step.head.awaiting = vec![home];
+                step.charge(home, self.helper.zip(step.head.amount));
+            }
+            (Fact::PaymentMade(_), Status::Approved) => step.carry()?,
+            (Fact::AidFulfilled(_), Status::Approved) => {
+                ensure!(
+                    step.head.motion.is_none(),
+                    OutOfTurn,
+                    "the money for {:?} has not been paid yet",
+                    step.head.title
+                );
+                step.confirm()?;
+                step.becomes(Status::Fulfilled);
+            }
+            // the need stays when an offer comes to nothing
+            (Fact::Withdrawn(_) | Fact::Lapsed(_), Status::Proposed) => {
+                let helper = self.helper.take();
+                self.offers.retain(|by, _| Some(*by) != helper);
+                (step.head.participants, step.head.amount) = (vec![home], None);
+                step.becomes(Status::Open);
+            }
+            (Fact::Withdrawn(_), Status::Open) => step.becomes(Status::Withdrawn),
+            _ => return Err(step.out_of_turn()),
+        }
+        Ok(())
+    }
+}

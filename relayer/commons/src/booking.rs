@@ -1,0 +1,373 @@
+//! A resource for a time. Its owner's server writes all its bookings, so they can't overlap.
+
+use chrono::TimeDelta;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use uuid::Uuid;
+
+use crate::state::unknown;
+use crate::step::{Step, distinct};
+use crate::{Access, CostModel, Fact, Money, Period, Refusal, Resource, Rule, Status, ensure};
+
+/// How long a time is held for those who have to confirm.
+const HOLD: TimeDelta = TimeDelta::hours(24);
+/// How long after its end a hand-over can still be confirmed.
+const GRACE: TimeDelta = TimeDelta::days(30);
+const MAX_DAYS_AHEAD: i64 = 731;
+
+/// What a member asks for.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BookingRequest {
+    /// The resource.
+    pub resource_id: Uuid,
+    /// The time.
+    pub period: Period,
+    /// What for.
+    #[serde(default)]
+    pub purpose: String,
+    /// Who bears the cost; the member's cooperative if this is empty. Each of them confirms.
+    #[serde(default)]
+    pub shares: Vec<Share>,
+    /// Whether they meet the resource's requirements.
+    #[serde(default)]
+    pub meets_requirements: bool,
+    /// Only hold the time: they will confirm it themselves.
+    #[serde(default)]
+    pub hold: bool,
+    /// The exchange that allows it and pays for it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub exchange_id: Option<Uuid>,
+    /// What all bookings of its series have in common.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub series_id: Option<Uuid>,
+}
+
+/// A cooperative's part of a cost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Share {
+    /// Whose.
+    pub cooperative: Uuid,
+    /// In proportion to the others'.
+    pub weight: u32,
+}
+
+impl Share {
+    pub(crate) fn check(shares: &[Self]) -> Result<(), Refusal> {
+        ensure!(
+            !shares.is_empty() && shares.iter().all(|share| share.weight > 0),
+            Invalid,
+            "shares needs at least one entry, each with a weight of 1 or more"
+        );
+        ensure!(
+            distinct(shares.iter().map(|share| share.cooperative)).len() == shares.len(),
+            Invalid,
+            "shares names a cooperative twice"
+        );
+        Ok(())
+    }
+
+    /// What each pays of a cost.
+    pub fn of(cost: Money, shares: &[Self]) -> Vec<(Uuid, Money)> {
+        let weights: Vec<u32> = shares.iter().map(|share| share.weight).collect();
+        shares
+            .iter()
+            .map(|share| share.cooperative)
+            .zip(cost.split(&weights))
+            .collect()
+    }
+}
+
+/// In what state something came back.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Return {
+    /// At most the deposit. Both sides must name the same.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub damage: Option<Money>,
+}
+
+/// A resource for a time.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Booking {
+    /// What was asked for, with its shares filled in.
+    pub request: BookingRequest,
+    /// The resource's terms at that time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cost_model: Option<CostModel>,
+    /// Who has to confirm it, besides whoever asked.
+    pub confirmers: Vec<Uuid>,
+    /// What was last named at its return.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub damage: Option<Money>,
+}
+
+impl BookingRequest {
+    fn check(&self, step: &Step<'_>, resource: &Resource) -> Result<(), Refusal> {
+        let (name, period) = (&resource.name, self.period);
+        ensure!(
+            (period.start - step.now).num_days() <= MAX_DAYS_AHEAD,
+            Invalid,
+            "the period {period} is more than {MAX_DAYS_AHEAD} days ahead"
+        );
+        ensure!(
+            period.start + TimeDelta::hours(1) > step.now && period.end > step.now,
+            Invalid,
+            "the period {period} is past, it is {:?}",
+            step.now
+        );
+        ensure!(
+            resource.free(period, []) == [period],
+            Closed,
+            "{name} is not offered all the time {period}"
+        );
+        ensure!(
+            self.meets_requirements || resource.requirements.is_empty(),
+            Invalid,
+            "say that you meet what {name} requires: {}",
+            resource.requirements.join("; ")
+        );
+        Ok(())
+    }
+}
+
+impl Booking {
+    pub(crate) fn open(step: &mut Step<'_>, request: &BookingRequest) -> Result<Self, Refusal> {
+        let (booker, period, mut request) = (step.side(), request.period.check()?, request.clone());
+        let (offer, resource) = step.state.resource(request.resource_id, booker)?;
+        let (name, owner) = (&resource.name, offer.home);
+        request.check(step, resource)?;
+        if request.shares.is_empty() {
+            request.shares.push(Share {
+                cooperative: booker,
+                weight: 1,
+            });
+        }
+        Share::check(&request.shares)?;
+        let sharers = request.shares.iter().map(|share| share.cooperative);
+        step.titled("name", name)?;
+        step.between(owner, sharers.clone().chain([booker]))?;
+        let is_shared = step.head.participants.len() > 1;
+        ensure!(
+            offer.public || !is_shared,
+            Invalid,
+            "{name} is internal, so no other cooperative can share its cost"
+        );
+        let asked = (resource.access_model == Access::OnRequest).then_some(owner);
+        let confirmers = distinct(sharers.chain(asked).filter(|one| *one != booker));
+        let booking = Self {
+            request,
+            cost_model: resource.cost_model,
+            confirmers,
+            damage: None,
+        };
+        match booking.request.exchange_id {
+            Some(exchange) => booking.under_exchange(step, exchange)?,
+            None => {
+                ensure!(
+                    resource.access_model != Access::ByExchange || booker == owner,
+                    Unproven,
+                    "{name} is booked only under an exchange; propose one"
+                );
+                step.head.amount = booking
+                    .cost_model
+                    .map(|cost| cost.price(period).check_size("the price"))
+                    .transpose()?;
+                let most = booking.charges(step, step.head.amount, booking.deposit());
+                step.under_mandate(|id| {
+                    most.iter()
+                        .find(|(payer, _)| *payer == id && id != owner)
+                        .map(|(_, most)| *most)
+                })?;
+            }
+        }
+        if matches!(step.command.fact, Fact::BookingQueued(_)) {
+            step.becomes(Status::Waiting);
+            step.head.lapses_at = Some(period.start);
+        } else {
+            booking.hold(step, booking.request.hold)?;
+        }
+        Ok(booking)
+    }
+
+    fn under_exchange(&self, step: &mut Step<'_>, id: Uuid) -> Result<(), Refusal> {
+        let found = step
+            .state
+            .get(id)
+            .filter(|one| one.head.participants.contains(&step.side()));
+        let (head, exchange) = found
+            .and_then(|one| Some((&one.head, one.exchange()?)))
+            .ok_or_else(|| unknown("exchange", id))?;
+        let BookingRequest {
+            resource_id,
+            period,
+            ..
+        } = self.request;
+        ensure!(
+            head.status == Status::Approved,
+            Unproven,
+            "exchange {id} is {}, and must be approved",
+            head.status
+        );
+        ensure!(
+            exchange.proposal.resource_id == resource_id
+                && head.participants == step.head.participants,
+            Unproven,
+            "exchange {id} is about another resource or between other cooperatives"
+        );
+        ensure!(
+            exchange
+                .proposal
+                .requested_period
+                .is_none_or(|days| days.covers(period)),
+            Unproven,
+            "exchange {id} does not cover the time {period}"
+        );
+        step.head.proofs.clone_from(&head.proofs);
+        Ok(())
+    }
+
+    pub(crate) fn advance(&mut self, step: &mut Step<'_>) -> Result<(), Refusal> {
+        match (&step.command.fact, step.head.status) {
+            (Fact::BookingOffered(_), Status::Waiting) => self.hold(step, true)?,
+            (Fact::BookingConfirmed(_), Status::Held) => {
+                if step.confirm()? {
+                    self.confirmed(step);
+                }
+            }
+            (Fact::BookingHandedOver(_), Status::Confirmed) => {
+                if step.confirm()? {
+                    step.becomes(Status::InUse);
+                    step.head.awaiting = sides(step);
+                }
+            }
+            (Fact::BookingReturned(Return { damage }), Status::InUse) => {
+                self.take_back(step, *damage)?
+            }
+            (Fact::BookingCancelled(_), Status::Waiting | Status::Held) => {
+                step.becomes(Status::Cancelled)
+            }
+            (Fact::BookingCancelled(_), Status::Confirmed) => self.cancel(step)?,
+            (Fact::Lapsed(_), _) => step.becomes(Status::Lapsed),
+            (Fact::PaymentMade(_), Status::Cancelled) => step.carry()?,
+            (Fact::PaymentMade(_), Status::Executed) => {
+                step.carry()?;
+                step.becomes(Status::Settled);
+            }
+            _ => return Err(step.out_of_turn()),
+        }
+        Ok(())
+    }
+
+    fn hold(&self, step: &mut Step<'_>, booker_confirms: bool) -> Result<(), Refusal> {
+        let BookingRequest {
+            resource_id,
+            period,
+            ..
+        } = self.request;
+        if let Some(booked) = step
+            .state
+            .booked(resource_id)
+            .find(|booked| booked.overlaps(period))
+        {
+            return Err(Rule::Taken.because(format!(
+                "{} is booked {booked}; choose another time, or join the waiting list",
+                step.head.title
+            )));
+        }
+        let booker = booker_confirms.then_some(step.head.initiator.cooperative);
+        step.becomes(Status::Held);
+        step.head.awaiting = distinct(self.confirmers.iter().copied().chain(booker));
+        step.head.lapses_at = Some(period.end.min(step.now + HOLD));
+        if step.head.awaiting.is_empty() {
+            self.confirmed(step);
+        }
+        Ok(())
+    }
+
+    fn confirmed(&self, step: &mut Step<'_>) {
+        step.becomes(Status::Confirmed);
+        step.head.awaiting = sides(step);
+        step.head.lapses_at = Some(self.request.period.end + GRACE);
+    }
+
+    /// An owner who cancels charges nothing, unless nobody came.
+    fn cancel(&self, step: &mut Step<'_>) -> Result<(), Refusal> {
+        step.by(&sides(step))?;
+        let Period { start, end } = self.request.period;
+        let is_the_bookers_doing =
+            step.side() == step.head.initiator.cooperative || step.now >= end;
+        let rule = self.cost_model.and_then(|cost| cost.cancellation);
+        let rule = rule.filter(|rule| {
+            is_the_bookers_doing && step.now > start - TimeDelta::hours(rule.notice_hours.into())
+        });
+        step.head.amount = step.head.amount.zip(rule).map(|(price, rule)| {
+            price
+                .currency
+                .cents(price.cents * i64::from(rule.fee_percent) / 100)
+        });
+        step.becomes(Status::Cancelled);
+        step.charge(step.head.home, self.charges(step, step.head.amount, None));
+        Ok(())
+    }
+
+    fn take_back(&mut self, step: &mut Step<'_>, damage: Option<Money>) -> Result<(), Refusal> {
+        let damage = damage.filter(|damage| damage.cents != 0);
+        if let Some(damage) = damage {
+            damage.check("damage", step.currency_of(step.head.home)?)?;
+            let deposit = self.deposit().unwrap_or(damage.currency.cents(0));
+            ensure!(
+                damage.cents <= deposit.cents,
+                Invalid,
+                "damage is {damage}, and the deposit {deposit}; raise a dispute for more"
+            );
+        }
+        if damage != self.damage {
+            // what the other side confirmed was another figure
+            step.head.awaiting = sides(step);
+            self.damage = damage;
+        }
+        if step.confirm()? {
+            let is_owed = step.charge(step.head.home, self.charges(step, step.head.amount, damage));
+            step.head.status = if is_owed {
+                Status::Executed
+            } else {
+                Status::Settled
+            };
+        }
+        Ok(())
+    }
+
+    /// What may be charged for damage.
+    pub fn deposit(&self) -> Option<Money> {
+        self.cost_model?.deposit
+    }
+
+    /// A price is shared. Damage is the booker's alone.
+    fn charges(
+        &self,
+        step: &Step<'_>,
+        price: Option<Money>,
+        damage: Option<Money>,
+    ) -> Vec<(Uuid, Money)> {
+        let booker = step.head.initiator.cooperative;
+        let mut charges = price
+            .map(|price| Share::of(price, &self.request.shares))
+            .unwrap_or_default();
+        match (
+            damage,
+            charges.iter_mut().find(|(payer, _)| *payer == booker),
+        ) {
+            (Some(damage), Some((_, share))) => share.cents += damage.cents,
+            (Some(damage), None) => charges.push((booker, damage)),
+            (None, _) => {}
+        }
+        charges
+    }
+}
+
+/// Owner and booker.
+fn sides(step: &Step<'_>) -> Vec<Uuid> {
+    distinct([step.head.home, step.head.initiator.cooperative])
+}

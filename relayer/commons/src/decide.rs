@@ -1,0 +1,300 @@
+//! From a command to its event.
+
+use chrono::{DateTime, Datelike, Utc};
+
+use crate::state::unknown;
+use crate::step::{Step, check_input};
+use crate::{
+    Aggregate, Body, Booking, Command, Cooperative, Dispute, Event, Exchange, Fact, Head,
+    Investment, MAX_LIST, Member, MutualAid, Permission, Refusal, State, Status, ValueFlows,
+    dispute, ensure,
+};
+
+/// An event, and its aggregate afterwards.
+#[derive(Clone, Debug)]
+pub struct Decided {
+    /// What is appended.
+    pub event: Event,
+    /// What is [put](State::put).
+    pub aggregate: Aggregate,
+}
+
+/// What comes of a command on its aggregate's home server. Whether the actor's roles allow it is for
+/// [`authorize`](crate::authorize) to say, and whether its proofs are the chain's for the caller.
+///
+/// # Errors
+/// The rule that it breaks.
+pub fn decide(state: &State, command: &Command, now: DateTime<Utc>) -> Result<Decided, Refusal> {
+    let decided = evolve(state, command, now)?;
+    // these hang on what only the home server knows, or on the order in which it learnt it
+    if let Fact::BookingRequested(request) = &command.fact {
+        ensure!(
+            state
+                .next_in_line(request.resource_id, request.period)
+                .is_none(),
+            Taken,
+            "somebody is waiting for {} {}",
+            decided.aggregate.head.title,
+            request.period
+        );
+    }
+    if let Fact::BookingQueued(request) = &command.fact {
+        ensure!(
+            state.waiting(request.resource_id).count() < MAX_LIST,
+            Taken,
+            "the waiting list is full: it has {MAX_LIST} places"
+        );
+    }
+    if let Some(dispute) = state
+        .get(command.aggregate_id)
+        .and_then(|one| state.held_by(one))
+    {
+        // a treasury that has paid has paid, and a hold must not outlast its time
+        let goes_on = matches!(
+            command.fact,
+            Fact::PaymentMade(_)
+                | Fact::Corrected(_)
+                | Fact::Annulled(_)
+                | Fact::Lapsed(_)
+                | Fact::BookingOffered(_)
+        );
+        ensure!(
+            goes_on,
+            Disputed,
+            "{:?} waits until dispute {dispute} is resolved",
+            decided.aggregate.head.title
+        );
+    }
+    Ok(decided)
+}
+
+/// Works an event out again that was written before, or by another server.
+///
+/// # Errors
+/// The rules refuse its command, or make another event of it.
+pub fn replay(state: &State, event: &Event) -> Result<Decided, Refusal> {
+    let decided = evolve(state, &event.command(), event.timestamp)?;
+    ensure!(
+        decided.event == *event,
+        Invalid,
+        "the rules give event {} other participants, proofs or another amount",
+        event.event_id
+    );
+    Ok(decided)
+}
+
+fn evolve(state: &State, command: &Command, now: DateTime<Utc>) -> Result<Decided, Refusal> {
+    let Command {
+        aggregate_id: id,
+        actor,
+        fact,
+        ..
+    } = command;
+    check_form(state, command, now)?;
+    let before = state.get(*id);
+    let mut step = Step {
+        state,
+        command,
+        now,
+        head: before.map_or_else(|| blank(command, now), |one| one.head.clone()),
+    };
+    if let Some(expected) = command.expected_version {
+        ensure!(
+            expected == step.head.version,
+            Stale,
+            "{id} has version {}, not {expected}",
+            step.head.version
+        );
+    }
+    let body = match before {
+        None => open(&mut step)?,
+        Some(before) => advance(&mut step, before.body.clone())?,
+    };
+    match fact.permission() {
+        Permission::Conclude => ensure!(
+            actor.member.is_none() && actor.cooperative == step.head.home,
+            Forbidden,
+            "only the server of {} records {}",
+            step.name_of(step.head.home),
+            fact.name()
+        ),
+        _ => ensure!(
+            actor.member.is_some()
+                || matches!(fact, Fact::DisputeRaised(_) | Fact::RolesAssigned(_)),
+            Forbidden,
+            "only a member asks for {}",
+            fact.name()
+        ),
+    }
+    let head = Head {
+        version: step.head.version + 1,
+        ..step.head
+    };
+    let event = event(command, now, &head, before.map(|one| &one.head));
+    // ICN, section 4: any intercooperative event requires governance proof from all affected cooperatives
+    if let Some(lacking) = event.unproven().filter(|_| event.participants.len() > 1) {
+        ensure!(
+            !matches!(event.valueflows, ValueFlows::Commitment | ValueFlows::Event),
+            Unproven,
+            "{} lacks the decision of cooperative {lacking}",
+            fact.name()
+        );
+    }
+    Ok(Decided {
+        event,
+        aggregate: Aggregate { head, body },
+    })
+}
+
+/// What holds for every command, whoever has made it up.
+fn check_form(state: &State, command: &Command, now: DateTime<Utc>) -> Result<(), Refusal> {
+    let Command {
+        event_id,
+        aggregate_id,
+        actor,
+        fact,
+        ..
+    } = command;
+    // before any other refusal could tell of it
+    if state
+        .get(*aggregate_id)
+        .is_some_and(|one| !one.head.public && !one.head.participants.contains(&actor.cooperative))
+    {
+        return Err(unknown("aggregate", *aggregate_id));
+    }
+    let is_own = match fact {
+        // its actor's id is this very one, so it is of a kind that no other id is
+        Fact::CooperativeProposed(_) => event_id.get_version() != Some(uuid::Version::Sha1),
+        _ => *event_id == actor.id_of(command.key_hash),
+    };
+    ensure!(
+        is_own,
+        Invalid,
+        "the id {event_id} does not follow from actor and key"
+    );
+    ensure!(
+        (2000..=9999).contains(&now.year()),
+        Invalid,
+        "the time {now} is not in the years 2000 to 9999"
+    );
+    match (fact, actor.member) {
+        (Fact::ProfileChanged(_), None) => {}
+        (Fact::DisputeRaised(complaint), None) => ensure!(
+            !complaint.evidence.concat().contains('\0'),
+            Invalid,
+            "evidence has a null character"
+        ),
+        _ => check_input(fact)?,
+    }
+    Ok(())
+}
+
+fn event(command: &Command, now: DateTime<Utc>, head: &Head, before: Option<&Head>) -> Event {
+    let owed = before
+        .into_iter()
+        .flat_map(Head::owed)
+        .map(|payment| payment.amount);
+    Event {
+        event_id: command.event_id,
+        key_hash: command.key_hash,
+        aggregate_id: head.id,
+        version: head.version,
+        timestamp: now,
+        fact: command.fact.clone(),
+        valueflows: command.fact.valueflows(),
+        initiator: command.actor,
+        home: head.home,
+        participants: head.participants.clone(),
+        public: head.public,
+        amount: match &command.fact {
+            Fact::Corrected(correction) => correction.amount,
+            Fact::PaymentMade(_) => {
+                owed.reduce(|sum, one| sum.currency.cents(sum.cents + one.cents))
+            }
+            _ => head.amount,
+        },
+        governance_approval: head.proofs.clone(),
+        seal: command.seal.clone(),
+    }
+}
+
+fn blank(command: &Command, now: DateTime<Utc>) -> Head {
+    Head {
+        id: command.aggregate_id,
+        version: 0,
+        title: String::new(),
+        status: Status::Active,
+        initiator: command.actor,
+        created_at: now,
+        home: command.actor.cooperative,
+        participants: vec![command.actor.cooperative],
+        public: false,
+        amount: None,
+        awaiting: Vec::new(),
+        motion: None,
+        lapses_at: None,
+        proofs: Vec::new(),
+        paid: Vec::new(),
+    }
+}
+
+fn open(step: &mut Step<'_>) -> Result<Body, Refusal> {
+    let command = step.command;
+    // nobody chooses an id, which might be one that somebody else will need
+    let id = match &command.fact {
+        Fact::MemberRegistered(enrolment) => Member::id(step.side(), enrolment.seat),
+        _ => command.event_id,
+    };
+    Ok(match &command.fact {
+        _ if id != command.aggregate_id => return Err(unknown("aggregate", command.aggregate_id)),
+        Fact::CooperativeProposed(data) => Body::Cooperative(Cooperative::open(step, data)?),
+        Fact::MemberRegistered(data) => Body::Member(Member::open(step, data)?),
+        Fact::ResourceRegistered(data) => Body::Resource(data.open(step)?),
+        Fact::BookingRequested(data) | Fact::BookingQueued(data) => {
+            Body::Booking(Booking::open(step, data)?)
+        }
+        Fact::ExchangeProposed(data) => Body::Exchange(Exchange::open(step, data)?),
+        Fact::AidRequested(data) => Body::MutualAid(MutualAid::open(step, data)?),
+        Fact::LabourRecorded(data) => Body::Labour(data.open(step)?),
+        Fact::InvestmentProposed(data) => Body::Investment(Investment::open(step, data)?),
+        Fact::DisputeRaised(data) => Body::Dispute(Dispute::open(step, data)?),
+        other => {
+            return Err(crate::Rule::Invalid.because(format!(
+                "{} creates nothing, so it needs an aggregate_id",
+                other.name()
+            )));
+        }
+    })
+}
+
+fn advance(step: &mut Step<'_>, mut body: Body) -> Result<Body, Refusal> {
+    let fact = &step.command.fact;
+    if !matches!(fact, Fact::AidOffered(_)) {
+        step.by(&step.head.participants)?;
+    }
+    let is_over = step.head.lapses_at.is_some_and(|at| at <= step.now);
+    match fact {
+        Fact::Lapsed(_) if !is_over => return Err(step.out_of_turn()),
+        Fact::BookingConfirmed(_) | Fact::BookingOffered(_) => ensure!(
+            !is_over,
+            OutOfTurn,
+            "the hold on {} has lapsed",
+            step.head.title
+        ),
+        _ => {}
+    }
+    match (fact, &mut body) {
+        (Fact::Corrected(correction), body) => correction.record(step, body),
+        (Fact::Annulled(annulment), _) => dispute::annul(step, annulment),
+        (_, Body::Cooperative(one)) => one.advance(step),
+        (_, Body::Member(one)) => one.advance(step),
+        (_, Body::Resource(one)) => one.advance(step),
+        (_, Body::Booking(one)) => one.advance(step),
+        (_, Body::Exchange(one)) => one.advance(step),
+        (_, Body::MutualAid(one)) => one.advance(step),
+        (_, Body::Labour(one)) => one.advance(step),
+        (_, Body::Investment(one)) => one.advance(step),
+        (_, Body::Dispute(one)) => one.advance(step),
+    }?;
+    Ok(body)
+}

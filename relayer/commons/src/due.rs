@@ -1,0 +1,66 @@
+//! What a server records by itself: what follows from time, from confirmations and from decisions.
+
+use chrono::{DateTime, Utc};
+
+use crate::{
+    Actor, Aggregate, Annulment, Body, Command, Fact, Head, Kind, Nothing, Proof, State, Status,
+};
+
+/// Commands that are due without asking a chain. Each is for its actor's server.
+pub fn due(state: &State, now: DateTime<Utc>) -> impl Iterator<Item = Command> {
+    state.pending().filter_map(move |one| {
+        let head = &one.head;
+        let fact = match (&one.body, head.status) {
+            _ if head.lapses_at.is_some_and(|at| at <= now) => Fact::Lapsed,
+            (Body::Booking(booking), Status::Waiting)
+                if state.next_in_line(booking.request.resource_id, booking.request.period)
+                    == Some(head.id) =>
+            {
+                Fact::BookingOffered
+            }
+            _ if !head.awaiting.is_empty()
+                || head.motion.is_some()
+                || state.held_by(one).is_some() =>
+            {
+                return None;
+            }
+            (Body::Exchange(_), Status::Approved) => Fact::ExchangeExecuted,
+            (Body::Exchange(_), Status::Executed) => Fact::ExchangeSettled,
+            (Body::Dispute(dispute), _) => {
+                let subject = state
+                    .get(dispute.complaint.about)
+                    .filter(|subject| dispute.annuls(head, subject))?;
+                return Some(by_server(
+                    &subject.head,
+                    Fact::Annulled(Annulment { dispute: head.id }),
+                ));
+            }
+            _ => return None,
+        };
+        Some(by_server(head, fact(Nothing {})))
+    })
+}
+
+/// The command that records that an aggregate's motion was adopted.
+pub fn carrying(aggregate: &Aggregate, proofs: Vec<Proof>) -> Command {
+    let fact = match (aggregate.kind(), aggregate.head.status) {
+        (Kind::Cooperative, _) => Fact::CooperativeRegistered,
+        (Kind::Dispute, _) => Fact::DisputeResolved,
+        (Kind::Exchange, Status::Proposed) => Fact::ExchangeApproved,
+        (Kind::MutualAid, Status::Proposed) => Fact::AidApproved,
+        (Kind::Investment, Status::Proposed) => Fact::InvestmentApproved,
+        _ => Fact::PaymentMade,
+    };
+    Command {
+        proofs,
+        ..by_server(&aggregate.head, fact(Nothing {}))
+    }
+}
+
+fn by_server(head: &Head, fact: Fact) -> Command {
+    let key = format!("{} {} {}", head.id, head.version, fact.name());
+    Command {
+        expected_version: Some(head.version),
+        ..Command::new(Actor::server(head.home), &key, Some(head.id), fact)
+    }
+}

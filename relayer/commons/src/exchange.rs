@@ -1,0 +1,185 @@
+//! A resource for money, barter or hours, as in appendix A of the ICN document.
+
+use chrono::{NaiveDate, TimeDelta};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use uuid::Uuid;
+
+use crate::step::{Step, check_name};
+use crate::{Fact, Period, Refusal, Status, ensure};
+
+/// What both cooperatives decide on.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ExchangeProposal {
+    /// The resource.
+    pub resource_id: Uuid,
+    /// Who wants it.
+    pub requesting_cooperative: Uuid,
+    /// Who owns it.
+    pub offering_cooperative: Uuid,
+    /// For when. It reserves nothing: times are booked under the exchange.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub requested_period: Option<Days>,
+    /// What is given in return.
+    #[serde(default)]
+    pub exchange_terms: ExchangeTerms,
+    /// What for.
+    #[serde(default)]
+    pub purpose: String,
+    /// Whether it is insured.
+    #[serde(default)]
+    pub insurance_arranged: bool,
+    /// What both sides confirm, in order. Without any, the whole is one step.
+    #[serde(default)]
+    pub steps: Vec<String>,
+}
+
+/// Whole days in UTC.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Days {
+    /// The first.
+    pub start_date: NaiveDate,
+    /// The last.
+    pub end_date: NaiveDate,
+}
+
+impl Days {
+    pub(crate) fn covers(self, period: Period) -> bool {
+        self.start_date <= period.start.date_naive()
+            && (period.end - TimeDelta::seconds(1)).date_naive() <= self.end_date
+    }
+}
+
+/// What the requesting cooperative gives.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[serde(default)]
+pub struct ExchangeTerms {
+    /// In the smallest unit of the offering cooperative's currency.
+    pub cost_sharing_amount: i64,
+    /// Goods or services.
+    pub barter_offered: String,
+    /// Work.
+    pub labor_exchange_hours: u32,
+}
+
+/// Which step is confirmed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct StepDone {
+    /// Its number, from 1.
+    pub step: usize,
+}
+
+/// A resource for money, barter or hours.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Exchange {
+    /// Its terms.
+    pub proposal: ExchangeProposal,
+    /// The steps that both sides have confirmed.
+    pub steps_done: usize,
+}
+
+impl Exchange {
+    pub(crate) fn open(step: &mut Step<'_>, proposal: &ExchangeProposal) -> Result<Self, Refusal> {
+        let (taker, giver) = (
+            proposal.requesting_cooperative,
+            proposal.offering_cooperative,
+        );
+        ensure!(
+            taker != giver,
+            Invalid,
+            "an exchange is between two cooperatives, and {} is on both sides",
+            step.name_of(giver)
+        );
+        step.between(giver, [taker])?;
+        let (offer, resource) = step.state.resource(proposal.resource_id, taker)?;
+        ensure!(
+            offer.home == giver,
+            Invalid,
+            "{} belongs to {}, not to {}",
+            resource.name,
+            step.name_of(offer.home),
+            step.name_of(giver)
+        );
+        if let Some(Days {
+            start_date,
+            end_date,
+        }) = proposal.requested_period
+        {
+            ensure!(
+                start_date <= end_date,
+                Invalid,
+                "end_date {end_date} is before start_date {start_date}"
+            );
+        }
+        proposal
+            .steps
+            .iter()
+            .try_for_each(|one| check_name("a step", one))?;
+        let currency = step.currency_of(giver)?;
+        step.head.amount = Some(
+            currency
+                .cents(proposal.exchange_terms.cost_sharing_amount)
+                .check("cost_sharing_amount", currency)?,
+        );
+        step.titled("name", &resource.name)?;
+        step.propose("exchange", proposal);
+        Ok(Self {
+            proposal: proposal.clone(),
+            steps_done: 0,
+        })
+    }
+
+    pub(crate) fn advance(&mut self, step: &mut Step<'_>) -> Result<(), Refusal> {
+        let (both, terms) = (
+            step.head.participants.clone(),
+            &self.proposal.exchange_terms,
+        );
+        let is_complete = step.head.awaiting.is_empty() && step.head.motion.is_none();
+        match (&step.command.fact, step.head.status) {
+            (Fact::ExchangeApproved(_), _) => {
+                step.approve(Status::Approved)?;
+                step.head.awaiting = both;
+            }
+            (Fact::ExchangeStepConfirmed(done), Status::Approved) => {
+                ensure!(
+                    done.step == self.steps_done + 1,
+                    OutOfTurn,
+                    "the next step is {}, not {}",
+                    self.steps_done + 1,
+                    done.step
+                );
+                if step.confirm()? {
+                    self.steps_done += 1;
+                    if self.steps_done < self.proposal.steps.len() {
+                        step.head.awaiting = both;
+                    }
+                }
+            }
+            (Fact::ExchangeExecuted(_), Status::Approved) if is_complete => {
+                step.becomes(Status::Executed);
+                step.charge(
+                    step.head.home,
+                    step.head
+                        .amount
+                        .map(|price| (self.proposal.requesting_cooperative, price)),
+                );
+                if !terms.barter_offered.is_empty() || terms.labor_exchange_hours > 0 {
+                    step.head.awaiting = both;
+                }
+            }
+            (Fact::ExchangeCompensated(_), Status::Executed) => step.confirm().map(drop)?,
+            (Fact::PaymentMade(_), Status::Executed) => step.carry()?,
+            (Fact::ExchangeSettled(_), Status::Executed) if is_complete => {
+                step.becomes(Status::Settled)
+            }
+            (Fact::Withdrawn(_), Status::Proposed) => step.becomes(Status::Withdrawn),
+            (Fact::Lapsed(_), _) => step.becomes(Status::Lapsed),
+            _ => return Err(step.out_of_turn()),
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,83 @@
+//! Work that a member has done, and somebody else has seen.
+
+use chrono::NaiveDate;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use uuid::Uuid;
+
+use crate::step::Step;
+use crate::{Fact, Refusal, Status, ensure};
+
+const MAX_MINUTES: u32 = 24 * 60;
+
+/// A day's work on one thing.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Labour {
+    /// What was done.
+    pub work: String,
+    /// For which cooperative.
+    pub beneficiary: Uuid,
+    /// On which day.
+    pub date: NaiveDate,
+    /// For how long.
+    pub minutes: u32,
+}
+
+impl Labour {
+    pub(crate) fn open(&self, step: &mut Step<'_>) -> Result<Self, Refusal> {
+        step.titled("work", &self.work)?;
+        step.between(step.side(), [self.beneficiary])?;
+        // in the east it is tomorrow already
+        ensure!(
+            (self.date - step.now.date_naive()).num_days() <= 1,
+            Invalid,
+            "date is {}, which is still to come",
+            self.date
+        );
+        step.under_mandate(|_| None)?;
+        let mut labour = self.clone();
+        labour.takes(step, self.minutes)?;
+        Ok(labour)
+    }
+
+    /// Says how long it took, which is then to be confirmed.
+    pub(crate) fn takes(&mut self, step: &mut Step<'_>, minutes: u32) -> Result<(), Refusal> {
+        ensure!(
+            (1..=MAX_MINUTES).contains(&minutes),
+            Invalid,
+            "minutes is {minutes}, and must be between 1 and {MAX_MINUTES}"
+        );
+        ensure!(
+            step.command.actor == step.head.initiator,
+            Forbidden,
+            "only whoever did the work says how long it took"
+        );
+        self.minutes = minutes;
+        step.becomes(Status::Recorded);
+        step.head.awaiting = vec![self.beneficiary];
+        Ok(())
+    }
+
+    pub(crate) fn advance(&self, step: &mut Step<'_>) -> Result<(), Refusal> {
+        step.only_while(&[Status::Recorded])?;
+        match step.command.fact {
+            Fact::LabourConfirmed(_) => {
+                ensure!(
+                    step.command.actor != step.head.initiator,
+                    OwnLabour,
+                    "{:?} is your own work; somebody else confirms it",
+                    self.work
+                );
+                step.confirm()?;
+                step.becomes(Status::Confirmed);
+            }
+            Fact::Withdrawn(_) => {
+                step.by(&[step.head.home])?;
+                step.becomes(Status::Withdrawn);
+            }
+            _ => return Err(step.out_of_turn()),
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,165 @@
+//! Amounts in the smallest unit of a currency.
+
+use std::cmp::Reverse;
+use std::fmt;
+use std::str::FromStr;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{Refusal, Rule, ensure};
+
+/// Far below 2⁵³, so that JavaScript reads every amount and every sum of a list exactly.
+const MAX_CENTS: i64 = 10_000_000_000_000;
+
+/// A currency of ISO 4217, such as `EUR`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(try_from = "String", into = "&str")]
+#[schema(value_type = String, example = "EUR")]
+pub struct Currency(iso_currency::Currency);
+
+impl Currency {
+    /// Digits behind the decimal point.
+    pub fn decimals(self) -> usize {
+        self.0.exponent().unwrap_or(0).into()
+    }
+
+    /// So many of its smallest unit.
+    pub fn cents(self, cents: i64) -> Money {
+        Money {
+            cents,
+            currency: self,
+        }
+    }
+}
+
+impl FromStr for Currency {
+    type Err = Refusal;
+
+    fn from_str(code: &str) -> Result<Self, Refusal> {
+        iso_currency::Currency::from_code(code)
+            .map(Self)
+            .ok_or_else(|| {
+                Rule::Invalid.because(format!("{code:?} is no currency of ISO 4217, such as EUR"))
+            })
+    }
+}
+
+impl TryFrom<String> for Currency {
+    type Error = Refusal;
+
+    fn try_from(code: String) -> Result<Self, Refusal> {
+        code.parse()
+    }
+}
+
+impl From<Currency> for &str {
+    fn from(currency: Currency) -> Self {
+        currency.0.code()
+    }
+}
+
+impl fmt::Display for Currency {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(self.0.code())
+    }
+}
+
+/// An amount. As text it is `12.50 EUR`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Money {
+    /// In the currency's smallest unit.
+    pub cents: i64,
+    /// The currency.
+    pub currency: Currency,
+}
+
+impl Money {
+    /// Shares by largest remainder, which add up to the whole. Of equal remainders the first gets the cent. Without any
+    /// weight there are no shares.
+    pub fn split(self, weights: &[u32]) -> Vec<Self> {
+        let whole: i128 = weights.iter().copied().map(i128::from).sum();
+        if whole == 0 {
+            return Vec::new();
+        }
+        let exact = |nth: usize| i128::from(self.cents) * i128::from(weights[nth]);
+        let mut shares: Vec<i128> = (0..weights.len())
+            .map(|nth| exact(nth).div_euclid(whole))
+            .collect();
+        let left = i128::from(self.cents) - shares.iter().sum::<i128>();
+        let mut order: Vec<usize> = (0..weights.len()).collect();
+        order.sort_by_key(|nth| Reverse(exact(*nth).rem_euclid(whole)));
+        for (nth, _) in order.into_iter().zip(0..left) {
+            shares[nth] += 1;
+        }
+        // no share is larger than the whole
+        shares
+            .into_iter()
+            .map(|share| self.currency.cents(share as i64))
+            .collect()
+    }
+
+    pub(crate) fn check_size(self, what: &str) -> Result<Self, Refusal> {
+        ensure!(
+            (-MAX_CENTS..=MAX_CENTS).contains(&self.cents),
+            Invalid,
+            "{what} is {self}, at most {} are allowed",
+            self.currency.cents(MAX_CENTS)
+        );
+        Ok(self)
+    }
+
+    /// Checks an amount that is to be paid to somebody who takes this currency.
+    pub(crate) fn check(self, what: &str, taken: Currency) -> Result<Self, Refusal> {
+        ensure!(
+            self.cents >= 0,
+            NegativeAmount,
+            "{what} is {self}; only a correction may be negative"
+        );
+        ensure!(
+            self.currency == taken,
+            OtherCurrency,
+            "{what} is {self}, and must be in {taken}"
+        );
+        self.check_size(what)
+    }
+}
+
+impl fmt::Display for Money {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let decimals = self.currency.decimals();
+        let digits = format!(
+            "{:0width$}",
+            self.cents.unsigned_abs(),
+            width = decimals + 1
+        );
+        let (whole, fraction) = digits.split_at(digits.len() - decimals);
+        let sign = if self.cents < 0 { "-" } else { "" };
+        let point = if decimals > 0 { "." } else { "" };
+        write!(f, "{sign}{whole}{point}{fraction} {}", self.currency)
+    }
+}
+
+impl FromStr for Money {
+    type Err = Refusal;
+
+    fn from_str(text: &str) -> Result<Self, Refusal> {
+        let unreadable =
+            || Rule::Invalid.because(format!("{text:?} is no amount such as 12.50EUR"));
+        let (number, code) = text.split_at(text.find(char::is_alphabetic).ok_or_else(unreadable)?);
+        let (number, currency) = (number.trim(), code.parse::<Currency>()?);
+        let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+        whole.parse::<i64>().map_err(|_| unreadable())?;
+        let decimals = currency.decimals();
+        ensure!(
+            fraction.len() <= decimals,
+            Invalid,
+            "{text:?} has more than the {decimals} decimals of {currency}"
+        );
+        format!("{whole}{fraction:0<decimals$}")
+            .parse()
+            .map(|cents| currency.cents(cents))
+            .map_err(|_| unreadable())
+    }
+}

@@ -1,0 +1,262 @@
+//! What a cooperative offers, when, and at what price.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::schedule::openings;
+use crate::step::{Step, check_name};
+use crate::{Fact, Money, Period, Recurrence, Refusal, Status, ensure};
+
+/// Rules of one schedule: two for each day of the week.
+const MAX_RULES: usize = 14;
+const EARTH_RADIUS_KM: f64 = 6_371.0;
+const MICRO: f64 = 1e6;
+
+crate::words! {
+    /// Who may book a resource. Its owner's members always may.
+    Access {
+        /// Every member of the network.
+        Open = "open",
+        /// The same, if the owner confirms.
+        OnRequest = "on_request",
+        /// Only under an exchange.
+        ByExchange = "by_exchange",
+        /// Nobody else, nor do they learn of it.
+        Internal = "internal",
+    }
+}
+
+crate::words! {
+    /// What a price is for. One that has begun counts whole.
+    Unit {
+        /// An hour.
+        Hour = "hour",
+        /// 24 hours.
+        Day = "day",
+        /// A booking of any length.
+        Booking = "booking",
+    }
+}
+
+/// Something that is shared.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Resource {
+    /// Its name.
+    pub name: String,
+    /// What it is, such as `vehicle` or `kitchen`.
+    pub resource_type: String,
+    /// More about it.
+    #[serde(default)]
+    pub description: String,
+    /// Where it is.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub location: Option<Location>,
+    /// When it can be had; always if this is empty.
+    #[serde(default)]
+    pub availability_schedule: Vec<Recurrence>,
+    /// By whom.
+    pub access_model: Access,
+    /// At what price; free without one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cost_model: Option<CostModel>,
+    /// What whoever books must say that they meet, such as a driving licence.
+    #[serde(default)]
+    pub requirements: Vec<String>,
+    /// The sha-256 of each photo, in hex.
+    #[serde(default)]
+    pub photos: Vec<String>,
+}
+
+/// An angle, kept to a millionth of a degree so that all servers read the same.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(from = "f64", into = "f64")]
+#[schema(value_type = f64)]
+pub struct Degrees(i32);
+
+impl From<f64> for Degrees {
+    fn from(degrees: f64) -> Self {
+        Self(if degrees.is_nan() {
+            i32::MAX
+        } else {
+            (degrees * MICRO).round() as i32
+        })
+    }
+}
+
+impl From<Degrees> for f64 {
+    fn from(Degrees(micro): Degrees) -> Self {
+        Self::from(micro) / MICRO
+    }
+}
+
+/// A place on earth.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Location {
+    /// In words.
+    #[serde(default)]
+    pub address: String,
+    /// North of the equator.
+    pub latitude: Degrees,
+    /// East of Greenwich.
+    pub longitude: Degrees,
+}
+
+impl Location {
+    pub(crate) fn check(&self) -> Result<(), Refusal> {
+        for (what, degrees, most) in [
+            ("latitude", f64::from(self.latitude), 90.0),
+            ("longitude", self.longitude.into(), 180.0),
+        ] {
+            ensure!(
+                degrees.abs() <= most,
+                Invalid,
+                "{what} is {degrees}, and must be between -{most} and {most}"
+            );
+        }
+        Ok(())
+    }
+
+    /// From the middle of the earth, of length 1: distances then take no trigonometry.
+    pub(crate) fn direction(&self) -> [f64; 3] {
+        let [north, east] =
+            [self.latitude, self.longitude].map(|degrees| f64::from(degrees).to_radians());
+        [
+            north.cos() * east.cos(),
+            north.cos() * east.sin(),
+            north.sin(),
+        ]
+    }
+
+    /// The straight line between two directions that are so far apart on the ground.
+    pub(crate) fn chord(km: u32) -> f64 {
+        2.0 * ((f64::from(km) / EARTH_RADIUS_KM).min(std::f64::consts::PI) / 2.0).sin()
+    }
+}
+
+/// What a booking costs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CostModel {
+    /// The price.
+    pub rate: Money,
+    /// What it is for.
+    pub per: Unit,
+    /// What the booking cooperative pledges for damage. It is paid only if both sides find damage.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub deposit: Option<Money>,
+    /// Without it, cancelling is always free.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cancellation: Option<Cancellation>,
+}
+
+/// What it costs to cancel late.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Cancellation {
+    /// It is free until so many hours before the start.
+    pub notice_hours: u16,
+    /// Later it costs so much of the price, rounded down.
+    pub fee_percent: u8,
+}
+
+impl CostModel {
+    /// The price of a period.
+    pub fn price(&self, period: Period) -> Money {
+        let seconds = (period.end - period.start).num_seconds().unsigned_abs();
+        let units = match self.per {
+            Unit::Hour => seconds.div_ceil(3_600),
+            Unit::Day => seconds.div_ceil(86_400),
+            Unit::Booking => 1,
+        };
+        self.rate
+            .currency
+            .cents(self.rate.cents.saturating_mul(units.cast_signed()))
+    }
+}
+
+impl Resource {
+    /// When it is offered within a time and not booked, in order.
+    pub fn free(&self, time: Period, booked: impl IntoIterator<Item = Period>) -> Vec<Period> {
+        booked.into_iter().fold(
+            openings(&self.availability_schedule, time),
+            |free, booked| {
+                let around = |one: Period| {
+                    [
+                        Period {
+                            end: one.end.min(booked.start),
+                            ..one
+                        },
+                        Period {
+                            start: one.start.max(booked.end),
+                            ..one
+                        },
+                    ]
+                };
+                free.into_iter()
+                    .flat_map(around)
+                    .filter(|one| one.start < one.end)
+                    .collect()
+            },
+        )
+    }
+
+    pub(crate) fn open(&self, step: &mut Step<'_>) -> Result<Self, Refusal> {
+        let currency = step.currency_of(step.side())?;
+        step.titled("name", &self.name)?;
+        check_name("resource_type", &self.resource_type)?;
+        self.requirements
+            .iter()
+            .try_for_each(|one| check_name("a requirement", one))?;
+        self.location.iter().try_for_each(Location::check)?;
+        let rules = self.availability_schedule.len();
+        ensure!(
+            rules <= MAX_RULES,
+            Invalid,
+            "availability_schedule has {rules} rules, at most {MAX_RULES} are allowed"
+        );
+        self.availability_schedule
+            .iter()
+            .try_for_each(Recurrence::check)?;
+        for photo in &self.photos {
+            ensure!(
+                hex::decode(photo).is_ok_and(|hash| hash.len() == 32),
+                Invalid,
+                "the photo {photo:?} is no sha-256 of 64 hex digits"
+            );
+        }
+        if let Some(cost) = self.cost_model {
+            cost.rate.check("rate", currency)?;
+            cost.deposit
+                .map(|deposit| deposit.check("deposit", currency))
+                .transpose()?;
+            let percent = cost.cancellation.map_or(0, |rule| rule.fee_percent);
+            ensure!(
+                percent <= 100,
+                Invalid,
+                "fee_percent is {percent}, at most 100 are allowed"
+            );
+        }
+        step.head.public = self.access_model != Access::Internal;
+        Ok(self.clone())
+    }
+
+    pub(crate) fn advance(&mut self, step: &mut Step<'_>) -> Result<(), Refusal> {
+        step.only_while(&[Status::Active])?;
+        match &step.command.fact {
+            Fact::ResourceRevised(revised) => {
+                let (old, new) = (self.access_model, revised.access_model);
+                ensure!(
+                    (old == Access::Internal) == (new == Access::Internal),
+                    Invalid,
+                    "access_model can't go from {old} to {new}; withdraw the resource and register it anew"
+                );
+                *self = revised.open(step)?;
+            }
+            Fact::Withdrawn(_) => step.becomes(Status::Withdrawn),
+            _ => return Err(step.out_of_turn()),
+        }
+        Ok(())
+    }
+}

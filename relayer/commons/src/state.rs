@@ -1,0 +1,225 @@
+//! All aggregates, and the ways to find them.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+use uuid::Uuid;
+
+use crate::search::Listing;
+use crate::{Aggregate, Body, Cooperative, Head, Kind, Period, Refusal, Resource, Rule, Status};
+
+/// All that a server knows. Aggregates keep the order in which it learnt of them.
+#[derive(Debug, Default)]
+pub struct State {
+    all: Vec<Aggregate>,
+    places: HashMap<Uuid, usize>,
+    shelves: HashMap<Shelf, BTreeSet<usize>>,
+    pub(crate) listings: BTreeMap<usize, Listing>,
+}
+
+/// An index.
+#[derive(Debug, PartialEq, Eq, Hash)]
+enum Shelf {
+    Kind(Kind),
+    /// Bookings that hold a time of this resource.
+    Calendar(Uuid),
+    /// Those that wait for one.
+    Waiting(Uuid),
+    /// Disputes about this aggregate.
+    Disputes(Uuid),
+    /// What a server may have to move on by itself.
+    Pending,
+}
+
+fn shelves(one: &Aggregate) -> impl Iterator<Item = Shelf> + use<> {
+    let head = &one.head;
+    let (own, is_pending) = match &one.body {
+        Body::Booking(booking) if head.status == Status::Waiting => {
+            (Some(Shelf::Waiting(booking.request.resource_id)), false)
+        }
+        Body::Booking(booking) if one.slot().is_some() => {
+            (Some(Shelf::Calendar(booking.request.resource_id)), false)
+        }
+        Body::Dispute(dispute) => (
+            Some(Shelf::Disputes(dispute.complaint.about)),
+            head.status == Status::Resolved,
+        ),
+        Body::Exchange(_) => (
+            None,
+            matches!(head.status, Status::Approved | Status::Executed),
+        ),
+        _ => (None, false),
+    };
+    let is_pending = is_pending || head.motion.is_some() || head.lapses_at.is_some();
+    [
+        Some(Shelf::Kind(one.kind())),
+        own,
+        is_pending.then_some(Shelf::Pending),
+    ]
+    .into_iter()
+    .flatten()
+}
+
+/// What takes a [`State::put`] back.
+#[derive(Debug)]
+pub struct Undo(Option<Aggregate>);
+
+impl State {
+    /// Keeps an aggregate in place of its earlier version.
+    pub fn put(&mut self, aggregate: Aggregate) -> Undo {
+        let place = *self
+            .places
+            .entry(aggregate.head.id)
+            .or_insert(self.all.len());
+        self.unshelve(place);
+        for shelf in shelves(&aggregate) {
+            self.shelves.entry(shelf).or_default().insert(place);
+        }
+        self.listings
+            .extend(Listing::of(&aggregate).map(|listing| (place, listing)));
+        match self.all.get_mut(place) {
+            Some(kept) => Undo(Some(std::mem::replace(kept, aggregate))),
+            None => {
+                self.all.push(aggregate);
+                Undo(None)
+            }
+        }
+    }
+
+    /// Takes the latest puts back, which are given in the order in which they were made.
+    pub fn undo(&mut self, puts: Vec<Undo>) {
+        for Undo(before) in puts.into_iter().rev() {
+            match before {
+                Some(before) => drop(self.put(before)),
+                None => {
+                    self.unshelve(self.all.len().saturating_sub(1));
+                    if let Some(last) = self.all.pop() {
+                        self.places.remove(&last.head.id);
+                    }
+                }
+            }
+        }
+    }
+
+    fn unshelve(&mut self, place: usize) {
+        self.listings.remove(&place);
+        for shelf in self.all.get(place).into_iter().flat_map(shelves) {
+            self.shelves.entry(shelf).or_default().remove(&place);
+        }
+    }
+
+    fn on(&self, shelf: Shelf) -> impl DoubleEndedIterator<Item = &Aggregate> {
+        self.shelves
+            .get(&shelf)
+            .into_iter()
+            .flatten()
+            .filter_map(|place| self.all.get(*place))
+    }
+
+    /// All, oldest first.
+    pub fn all(&self) -> &[Aggregate] {
+        &self.all
+    }
+
+    /// All of a kind, oldest first.
+    pub fn of(&self, kind: Kind) -> impl DoubleEndedIterator<Item = &Aggregate> {
+        self.on(Shelf::Kind(kind))
+    }
+
+    /// One by its id.
+    pub fn get(&self, id: Uuid) -> Option<&Aggregate> {
+        self.all.get(self.place(id)?)
+    }
+
+    pub(crate) fn place(&self, id: Uuid) -> Option<usize> {
+        self.places.get(&id).copied()
+    }
+
+    /// Those that have a motion, may lapse, or may be concluded.
+    pub fn pending(&self) -> impl Iterator<Item = &Aggregate> {
+        self.on(Shelf::Pending)
+    }
+
+    /// The cooperatives that have decided to take part.
+    pub fn cooperatives(&self) -> impl Iterator<Item = (Uuid, &Cooperative)> {
+        self.of(Kind::Cooperative)
+            .filter(|one| one.head.status == Status::Active)
+            .filter_map(|one| Some((one.head.id, one.cooperative()?)))
+    }
+
+    /// One of them.
+    ///
+    /// # Errors
+    /// There is none of this id.
+    pub fn cooperative(&self, id: Uuid) -> Result<&Cooperative, Refusal> {
+        let found = self
+            .get(id)
+            .filter(|one| one.head.status == Status::Active)
+            .and_then(Aggregate::cooperative);
+        found.ok_or_else(|| unknown("registered cooperative", id))
+    }
+
+    /// A cooperative's group, even while that is deciding whether to take part.
+    pub fn group_of(&self, cooperative: Uuid) -> Option<&str> {
+        Some(&self.get(cooperative)?.cooperative()?.registration.group)
+    }
+
+    /// A resource that is offered to a cooperative.
+    pub(crate) fn resource(&self, id: Uuid, to: Uuid) -> Result<(&Head, &Resource), Refusal> {
+        let found = self
+            .get(id)
+            .filter(|one| one.head.public || one.head.home == to)
+            .and_then(|one| Some((&one.head, one.resource()?)));
+        let (head, resource) = found.ok_or_else(|| unknown("resource", id))?;
+        crate::ensure!(
+            head.status == Status::Active,
+            Closed,
+            "{} is no longer offered",
+            head.title
+        );
+        Ok((head, resource))
+    }
+
+    /// The times at which a resource is booked. Only its owner's server knows all of them.
+    pub fn booked(&self, resource: Uuid) -> impl Iterator<Item = Period> {
+        self.on(Shelf::Calendar(resource))
+            .filter_map(|one| Some(one.slot()?.1))
+    }
+
+    /// A resource's waiting list, in order.
+    pub(crate) fn waiting(&self, resource: Uuid) -> impl Iterator<Item = (Uuid, Period)> {
+        self.on(Shelf::Waiting(resource))
+            .filter_map(|one| Some((one.head.id, one.booking()?.request.period)))
+    }
+
+    /// The first of them who could have their time now, if it overlaps this one.
+    pub(crate) fn next_in_line(&self, resource: Uuid, time: Period) -> Option<Uuid> {
+        let booked = std::cell::LazyCell::new(|| self.booked(resource).collect::<Vec<_>>());
+        self.waiting(resource)
+            .find(|(_, wanted)| {
+                wanted.overlaps(time) && !booked.iter().any(|booked| booked.overlaps(*wanted))
+            })
+            .map(|(id, _)| id)
+    }
+
+    /// All disputes about an aggregate.
+    pub fn disputes(&self, about: Uuid) -> impl Iterator<Item = &Aggregate> {
+        self.on(Shelf::Disputes(about))
+    }
+
+    /// The dispute that holds a dealing: one that is not over, raised by one of its participants.
+    pub fn held_by(&self, dealing: &Aggregate) -> Option<Uuid> {
+        let holds = |dispute: &&Head| {
+            matches!(dispute.status, Status::Open | Status::Proposed)
+                && dealing.head.participants.contains(&dispute.home)
+        };
+        self.disputes(dealing.head.id)
+            .map(|one| &one.head)
+            .find(holds)
+            .filter(|_| dealing.kind().is_dealing())
+            .map(|dispute| dispute.id)
+    }
+}
+
+pub(crate) fn unknown(what: &str, id: Uuid) -> Refusal {
+    Rule::Unknown.because(format!("there is no {what} {id}"))
+}

@@ -1,0 +1,9 @@
+//! The rules of the commons, by the names on the wire.
+#![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
+
+mod rules {
+    mod bookings;
+    mod dealings;
+    mod properties;
+    mod scene;
+}

@@ -1,0 +1,298 @@
+//! The registry, and bookings.
+
+use folkmoot_commons::{Recurrence, Role, Rule, Search};
+use serde_json::{Value, json};
+
+use super::scene::{IDS, Scene, eur, hours, shares};
+
+fn schedule(start: &str, end: &str, rrule: &str) -> Value {
+    json!({ "start": start, "end": end, "time_zone": "Europe/Madrid", "rrule": rrule })
+}
+
+#[test]
+fn a_series_keeps_its_time_of_day_when_the_clocks_change() {
+    for (start, end, rule, expected) in [
+        (
+            "2027-03-27T09:00:00",
+            "2027-03-27T17:00:00",
+            "FREQ=DAILY;COUNT=2",
+            ["08:00 8", "07:00 8"],
+        ),
+        (
+            "2027-03-27T02:30:00",
+            "2027-03-27T05:30:00",
+            "FREQ=DAILY;COUNT=2",
+            ["01:30 3", "01:30 2"],
+        ),
+        (
+            "2027-10-30T02:30:00",
+            "2027-10-30T05:30:00",
+            "FREQ=DAILY;UNTIL=20271031T003000Z",
+            ["00:30 3", "00:30 4"],
+        ),
+    ] {
+        let all = serde_json::from_value::<Recurrence>(schedule(start, end, rule))
+            .unwrap()
+            .all()
+            .unwrap();
+        assert_eq!(
+            all.iter()
+                .map(|one| format!(
+                    "{} {}",
+                    one.start.format("%H:%M"),
+                    (one.end - one.start).num_hours()
+                ))
+                .collect::<Vec<_>>(),
+            expected
+        );
+    }
+}
+
+#[test]
+fn a_resource_out_of_bounds_is_refused() {
+    let rules = [
+        "FREQ=SECONDLY",
+        "FREQ=DAILY;BYHOUR=1,2",
+        "FREQ=DAILY;INTERVAL=0",
+        "FREQ=YEARLY;BYMONTH=2;BYMONTHDAY=30",
+        "FREQ=WEEKLY;BYDAY=é1",
+        "",
+    ];
+    let rules = rules.map(|rule| json!({ "availability_schedule": [schedule("2027-03-01T09:00:00", "2027-03-01T17:00:00", rule)] }));
+    let others = [
+        json!({ "name": " " }),
+        json!({ "name": "a\nb" }),
+        json!({ "description": "\u{202e}" }),
+        json!({ "description": "x".repeat(4_001) }),
+        json!({ "photos": ["ab"] }),
+        json!({ "location": { "latitude": 91, "longitude": 0 } }),
+    ];
+    for wrong in rules.into_iter().chain(others) {
+        assert_eq!(
+            Scene::new().van(wrong.clone()),
+            Err(Rule::Invalid),
+            "{wrong}"
+        );
+    }
+    for (rate, rule) in [
+        (eur(-1), Rule::NegativeAmount),
+        (eur(i64::MAX), Rule::Invalid),
+        (
+            json!({ "cents": 1, "currency": "USD" }),
+            Rule::OtherCurrency,
+        ),
+    ] {
+        assert_eq!(
+            Scene::new().van(json!({ "cost_model": { "rate": rate, "per": "day" } })),
+            Err(rule)
+        );
+    }
+}
+
+#[test]
+fn a_search_counts_only_what_the_caller_may_see() {
+    let mut scene = Scene::new();
+    let bilbao = scene.van(json!({ "name": "Camión eléctrico", "location": { "latitude": 43.26, "longitude": -2.93 } })).unwrap();
+    let weekdays = [schedule(
+        "2027-03-01T09:00:00",
+        "2027-03-01T17:00:00",
+        "FREQ=WEEKLY;BYDAY=MO,TU,WE,TH,FR",
+    )];
+    let oven = scene.van(json!({ "resource_type": "Oven", "cost_model": null, "availability_schedule": weekdays })).unwrap();
+    let (secret, gone) = (
+        scene.van(json!({ "access_model": "internal" })).unwrap(),
+        scene.van(json!({})).unwrap(),
+    );
+    scene.step(0, "withdrawn", gone).unwrap();
+    scene.book(1, bilbao, hours(9, 10), json!({})).unwrap();
+    assert_eq!(
+        [secret, oven, gone].map(|id| scene.book(1, id, hours(7, 9), json!({}))),
+        [Rule::Unknown, Rule::Closed, Rule::Closed].map(Err)
+    );
+    let free =
+        |from, to| json!({ "free_from": hours(from, to).start, "free_until": hours(from, to).end });
+    // Madrid is 322 km away
+    let madrid = |km: u32| json!({ "latitude": 40.42, "longitude": -3.70, "within_km": km });
+    for (by, search, ids, total) in [
+        (0, json!({ "type": "vehicle" }), vec![bilbao, secret], 2),
+        (1, json!({ "type": "vehicle" }), vec![bilbao], 1),
+        (1, json!({ "q": "ELEC camion" }), vec![bilbao], 1),
+        (1, json!({ "q": "amion" }), vec![], 0),
+        (1, madrid(325), vec![bilbao], 1),
+        (1, madrid(320), vec![], 0),
+        (1, free(8, 16), vec![oven], 1),
+        (1, free(10, 17), vec![bilbao], 1),
+        (1, json!({ "max_cost": "10EUR" }), vec![oven], 1),
+        (1, json!({ "owner": IDS[1] }), vec![], 0),
+        (1, json!({ "limit": 1 }), vec![bilbao], 2),
+        (1, json!({ "after": bilbao }), vec![oven], 2),
+    ] {
+        let found = serde_json::from_value::<Search>(search.clone())
+            .unwrap()
+            .run(&scene.state, &scene.caller(by, Role::Guest))
+            .unwrap();
+        assert_eq!(
+            (
+                found.items.iter().map(|one| one.head.id).collect(),
+                found.total,
+                found.types.values().sum()
+            ),
+            (ids, total, total),
+            "{search}"
+        );
+    }
+}
+
+#[test]
+fn a_booking_rests_on_each_mandate_or_on_an_exchange() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({})).unwrap();
+    // five hours and the deposit are five cents too much
+    assert_eq!(
+        scene.book(1, van, hours(0, 5), json!({})),
+        Err(Rule::Unproven)
+    );
+    assert_eq!(
+        scene.book(3, van, hours(0, 1), json!({})),
+        Err(Rule::Unproven)
+    );
+    let exchange = scene
+        .exchange(
+            3,
+            van,
+            json!({ "requested_period": { "start_date": "2027-03-01", "end_date": "2027-03-01" } }),
+        )
+        .unwrap();
+    let under = json!({ "exchange_id": exchange });
+    assert_eq!(
+        scene.book(3, van, hours(0, 24), under.clone()),
+        Err(Rule::Unproven)
+    );
+    scene.adopt(exchange, &[0, 3]).unwrap();
+    assert_eq!(
+        scene.book(3, van, hours(0, 25), under.clone()),
+        Err(Rule::Unproven)
+    );
+    assert_eq!(
+        scene.book(1, van, hours(0, 24), under.clone()),
+        Err(Rule::Unknown)
+    );
+    scene.book(3, van, hours(0, 24), under).unwrap();
+    scene
+        .tell(
+            1,
+            "cooperative_arrangements_proposed",
+            IDS[1],
+            json!({ "server": "https://b.example", "stewards": [2] }),
+        )
+        .unwrap();
+    scene.book(1, van, hours(24, 28), json!({})).unwrap();
+    scene.adopt(IDS[1], &[1]).unwrap();
+    assert_eq!(
+        scene.book(1, van, hours(28, 29), json!({})),
+        Err(Rule::Unproven)
+    );
+}
+
+#[test]
+fn a_hold_lapses_and_the_waiting_list_moves_up_in_order() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({ "access_model": "on_request" })).unwrap();
+    let held = scene.book(1, van, hours(100, 102), json!({})).unwrap();
+    assert_eq!(
+        scene.book(2, van, hours(101, 103), json!({})),
+        Err(Rule::Taken)
+    );
+    let [second, third] = [2, 1].map(|by| {
+        scene
+            .open(
+                by,
+                "booking_queued",
+                json!({ "resource_id": van, "period": hours(101, 103) }),
+            )
+            .unwrap()
+    });
+    assert_eq!(
+        scene.step(1, "booking_confirmed", held),
+        Err(Rule::OtherSide)
+    );
+    scene.wait(24);
+    assert_eq!(
+        [held, second, third].map(|id| scene.status(id)),
+        ["lapsed", "held", "waiting"]
+    );
+    assert_eq!(
+        [0, 2].map(|by| scene.step(by, "booking_confirmed", second)),
+        [Ok("held"), Ok("confirmed")]
+    );
+    scene.step(2, "booking_cancelled", second).unwrap();
+    assert_eq!((scene.status(third), scene.owed(second)), ("held", vec![]));
+}
+
+#[test]
+fn cancelling_late_costs_the_booker_and_never_pays_an_owner_who_backs_out() {
+    for (by, waited, fee) in [
+        (1, 6, vec![]),
+        (1, 7, vec![500]),
+        (0, 7, vec![]),
+        (0, 31, vec![500]),
+    ] {
+        let mut scene = Scene::new();
+        let id = scene
+            .van(json!({}))
+            .and_then(|van| scene.book(1, van, hours(30, 31), json!({})))
+            .unwrap();
+        scene.wait(waited);
+        assert_eq!(
+            (scene.step(by, "booking_cancelled", id), scene.owed(id)),
+            (Ok("cancelled"), fee)
+        );
+    }
+}
+
+#[test]
+fn both_sides_confirm_hand_over_return_and_the_same_damage() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({})).unwrap();
+    let id = scene
+        .book(
+            1,
+            van,
+            hours(1, 2),
+            json!({ "shares": shares(&[(1, 1), (2, 1)]) }),
+        )
+        .unwrap();
+    assert_eq!(
+        scene.step(1, "booking_handed_over", id),
+        Err(Rule::OutOfTurn)
+    );
+    scene.step(2, "booking_confirmed", id).unwrap();
+    assert_eq!(
+        [1, 1, 2, 0].map(|by| scene.step(by, "booking_handed_over", id)),
+        [
+            Ok("confirmed"),
+            Err(Rule::OtherSide),
+            Err(Rule::OtherSide),
+            Ok("in_use")
+        ]
+    );
+    let returns = [(1, 0), (0, 5_001), (0, 2_000), (1, 2_000)].map(|(by, damage)| {
+        scene.tell(by, "booking_returned", id, json!({ "damage": eur(damage) }))
+    });
+    assert_eq!(
+        (returns, scene.owed(id)),
+        (
+            [
+                Ok("in_use"),
+                Err(Rule::Invalid),
+                Ok("in_use"),
+                Ok("executed")
+            ],
+            vec![2_501, 500]
+        )
+    );
+    assert_eq!(
+        (scene.adopt(id, &[1]), scene.adopt(id, &[1, 2])),
+        (Err(Rule::Unproven), Ok("settled"))
+    );
+}

@@ -1,0 +1,67 @@
+-- What happened. `hash` is the sha-256 of the hash before it and the sha-256 of `body`, so that the chain can be checked
+-- by whoever may not read every body. `readers` are the ids of cooperatives, or * for all.
+CREATE TABLE log (
+    position BIGINT PRIMARY KEY,
+    id TEXT COLLATE "C" NOT NULL UNIQUE,
+    aggregate_id TEXT COLLATE "C" NOT NULL,
+    version BIGINT NOT NULL,
+    event_type TEXT NOT NULL,
+    readers TEXT NOT NULL,
+    body TEXT NOT NULL,
+    hash TEXT NOT NULL,
+    UNIQUE (aggregate_id, version)
+);
+
+-- Each aggregate as of its event at `position`, written with that event: a start replays nothing. `ordinal` is the
+-- position of its first event. The last three are the time that a booking holds, in unix seconds.
+CREATE TABLE snapshots (
+    id TEXT COLLATE "C" PRIMARY KEY,
+    ordinal BIGINT NOT NULL,
+    position BIGINT NOT NULL UNIQUE,
+    readers TEXT NOT NULL,
+    body TEXT NOT NULL,
+    resource_id TEXT COLLATE "C",
+    starts BIGINT,
+    ends BIGINT
+);
+
+-- How far projections, topics and other servers' feeds have come; and the checkpoints that were signed.
+CREATE TABLE bookmarks (
+    id TEXT PRIMARY KEY,
+    body TEXT NOT NULL
+);
+
+-- Deleting a row erases a member: without `secret` nobody reads their profiles in the log.
+CREATE TABLE member_keys (
+    id TEXT PRIMARY KEY,
+    readers TEXT NOT NULL,
+    secret TEXT NOT NULL,
+    email_hash TEXT UNIQUE
+);
+
+-- Accounts of the identity provider, each bound by a signature of its wallet.
+CREATE TABLE identities (
+    id TEXT PRIMARY KEY,
+    readers TEXT NOT NULL,
+    member_id TEXT NOT NULL,
+    wallet TEXT NOT NULL
+);
+
+CREATE TABLE refusals (
+    id TEXT PRIMARY KEY,
+    at BIGINT NOT NULL,
+    readers TEXT NOT NULL,
+    body TEXT NOT NULL
+);
+CREATE INDEX refusals_by_time ON refusals (at);
+
+CREATE FUNCTION log_stays() RETURNS trigger LANGUAGE plpgsql
+AS $$ BEGIN RAISE 'the log is append-only'; END $$;
+
+CREATE TRIGGER log_stays BEFORE UPDATE OR DELETE OR TRUNCATE ON log EXECUTE FUNCTION log_stays();
+
+-- Deferred: one statement may free a time and give it to somebody else.
+CREATE EXTENSION IF NOT EXISTS btree_gist;
+ALTER TABLE snapshots ADD CONSTRAINT bookings_never_overlap
+EXCLUDE USING gist (resource_id WITH =, int8range(starts, ends) WITH &&) WHERE (resource_id IS NOT NULL)
+DEFERRABLE INITIALLY DEFERRED;

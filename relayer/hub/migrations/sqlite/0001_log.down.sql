@@ -1,0 +1,6 @@
+DROP TABLE log;
+DROP TABLE snapshots;
+DROP TABLE bookmarks;
+DROP TABLE member_keys;
+DROP TABLE identities;
+DROP TABLE refusals;

@@ -1,0 +1,257 @@
+//! From what a member asks for to what is on disk, here or on the aggregate's home server.
+
+use folkmoot_commons::wire::{Accepted, Request, Reservation};
+use folkmoot_commons::{
+    Actor, Caller, Command, Event, Fact, MAX_LIST, MAX_NAME, Member, Motion, Permission, Refusal,
+    Registration, Rule, authorize, ensure,
+};
+use uuid::Uuid;
+
+use crate::Hub;
+use crate::book::Item;
+
+/// Commands that are taken together.
+pub(crate) const MAX_BATCH: usize = 1_000;
+
+impl Hub {
+    /// Records a fact. The same key gives the same event again; with other content it is refused.
+    ///
+    /// # Errors
+    /// The rule that it breaks. A refusal does not use the key up.
+    pub async fn submit(
+        &self,
+        caller: &Caller,
+        key: &str,
+        request: impl Into<Request>,
+    ) -> Result<Accepted, Refusal> {
+        self.accepted(
+            self.submit_all(caller, vec![(key.to_owned(), request.into())])
+                .await?,
+        )
+    }
+
+    /// Books a resource once, or for a whole series.
+    ///
+    /// # Errors
+    /// The rule that the first date which can't be had breaks.
+    pub async fn reserve(
+        &self,
+        caller: &Caller,
+        key: &str,
+        resource: Uuid,
+        reservation: &Reservation,
+    ) -> Result<Accepted, Refusal> {
+        // in every date, so that the same key with a longer or shorter series is other content
+        let series = caller
+            .acting()?
+            .event_id(&format!("{key} {}", serde_json::json!(reservation.series)));
+        let keys = (0..).map(|nth| {
+            if nth == 0 {
+                key.to_owned()
+            } else {
+                format!("{series}/{nth}")
+            }
+        });
+        self.accepted(
+            self.submit_all(
+                caller,
+                keys.zip(reservation.requests(resource, series)?).collect(),
+            )
+            .await?,
+        )
+    }
+
+    /// Records several facts, each with its key: all or none.
+    ///
+    /// # Errors
+    /// The first refusal; or they are too many, or for different servers.
+    #[tracing::instrument(name = "command", skip_all, fields(facts = requests.len()))]
+    pub async fn submit_all(
+        &self,
+        caller: &Caller,
+        requests: Vec<(String, Request)>,
+    ) -> Result<Vec<Event>, Refusal> {
+        ensure!(
+            (1..=MAX_BATCH).contains(&requests.len()),
+            Invalid,
+            "a batch has 1 to {MAX_BATCH} commands, not {}",
+            requests.len()
+        );
+        let mut commands = Vec::new();
+        for (key, request) in requests {
+            commands.push(self.command(caller, &key, request).await?);
+        }
+        let mut servers = commands
+            .iter()
+            .map(|command| self.home_server(command))
+            .collect::<Result<Vec<_>, _>>()?;
+        servers.dedup();
+        ensure!(
+            servers.len() == 1,
+            Invalid,
+            "the commands of a batch must be for one server"
+        );
+        match servers.pop().flatten() {
+            None => self.write(commands).await,
+            Some(server) => self.forward(&server, commands).await,
+        }
+    }
+
+    async fn command(
+        &self,
+        caller: &Caller,
+        key: &str,
+        request: Request,
+    ) -> Result<Command, Refusal> {
+        check_key(key)?;
+        let Request {
+            aggregate_id,
+            expected_version,
+            mut fact,
+        } = request;
+        let actor = match (&mut fact, aggregate_id) {
+            (Fact::CooperativeProposed(registration), None) => {
+                return self.application(caller, key, registration.clone()).await;
+            }
+            (Fact::DisputeRaised(complaint), _) => {
+                let about = self.aggregate(caller, complaint.about)?;
+                (complaint.public, complaint.against) =
+                    (about.mutual_aid().is_some(), about.head.participants);
+                caller.acting()?
+            }
+            (Fact::RolesAssigned(_), Some(member))
+                if caller.may_everywhere(Permission::AssignRoles) =>
+            {
+                Actor::server(self.aggregate(caller, member)?.head.home)
+            }
+            _ => caller.acting()?,
+        };
+        let command = Command {
+            expected_version,
+            ..Command::new(actor, key, aggregate_id, fact)
+        };
+        self.read(|state| authorize(state, caller, &command))?;
+        Ok(command)
+    }
+
+    /// There is no cooperative yet: its id will be that of this event.
+    async fn application(
+        &self,
+        caller: &Caller,
+        key: &str,
+        registration: Registration,
+    ) -> Result<Command, Refusal> {
+        caller.needs(Permission::Apply)?;
+        let (group, wallet) = (&registration.group, &caller.wallet);
+        let seat = self.seat_of(group, wallet).ok_or_else(|| {
+            Rule::Forbidden.because(format!(
+                "{wallet} has no seat in group {group}, or this server does not work for it"
+            ))
+        })?;
+        ensure!(
+            self.belongs(group).await?,
+            Forbidden,
+            "group {group} has not taken a seat in the network {}",
+            self.settings.network
+        );
+        ensure!(
+            folkmoot_chain::is_denom(&registration.tender.denom),
+            Invalid,
+            "denom is {:?}, which no coin can have",
+            registration.tender.denom
+        );
+        // a server that can't sign for it could never be heard by the others
+        self.seal(group, "folkmoot trial").await?;
+        let id = Uuid::new_v5(
+            &Uuid::NAMESPACE_URL,
+            format!("folkmoot:{wallet}/{key}").as_bytes(),
+        );
+        let id = uuid::Builder::from_custom_bytes(id.into_bytes()).into_uuid();
+        self.read(|state| registration.check_unique(state, id))?;
+        let actor = Actor {
+            cooperative: id,
+            member: Some(Member::id(id, seat)),
+        };
+        Ok(Command {
+            event_id: id,
+            ..Command::new(
+                actor,
+                key,
+                Some(id),
+                Fact::CooperativeProposed(registration),
+            )
+        })
+    }
+
+    /// None where it is this one.
+    pub(crate) fn home_server(&self, command: &Command) -> Result<Option<String>, Refusal> {
+        self.read(|state| match command.home(state) {
+            home if state.get(home).is_none() || self.serves(state, home) => Ok(None),
+            home => Ok(Some(
+                state
+                    .cooperative(home)?
+                    .registration
+                    .arrangements
+                    .server
+                    .clone(),
+            )),
+        })
+    }
+
+    pub(crate) async fn write(&self, commands: Vec<Command>) -> Result<Vec<Event>, Refusal> {
+        // each unrolls a schedule while all others wait
+        let dear = commands
+            .iter()
+            .filter(|one| matches!(one.fact, Fact::BookingRequested(_) | Fact::BookingQueued(_)))
+            .count();
+        ensure!(
+            dear <= MAX_LIST,
+            Invalid,
+            "a batch has at most {MAX_LIST} bookings, not {dear}"
+        );
+        let now = self.now()?;
+        self.book
+            .write(
+                commands
+                    .into_iter()
+                    .map(|command| Item::Own(command, now))
+                    .collect(),
+            )
+            .await
+    }
+
+    pub(crate) fn accepted(&self, events: Vec<Event>) -> Result<Accepted, Refusal> {
+        let first = events.first().ok_or_else(|| {
+            Rule::Unavailable.because("no event was written; try again with the same key")
+        })?;
+        let document = format!("{}{}", Motion::PREFIX, first.event_id);
+        let head = self.read(|state| state.get(first.aggregate_id).map(|one| one.head.clone()));
+        let moved = head.filter(|head| {
+            head.motion
+                .as_ref()
+                .is_some_and(|motion| motion.document == document)
+        });
+        let to_sign = moved
+            .as_ref()
+            .map(|head| self.to_sign(head))
+            .unwrap_or_default();
+        Ok(Accepted {
+            success: true,
+            event_id: first.event_id,
+            aggregate_id: first.aggregate_id,
+            requires_voting: moved.is_some(),
+            to_sign,
+            events,
+        })
+    }
+}
+
+pub(crate) fn check_key(key: &str) -> Result<(), Refusal> {
+    ensure!(
+        (1..=MAX_NAME).contains(&key.len()),
+        Invalid,
+        "an idempotency key has 1 to {MAX_NAME} bytes, not {}",
+        key.len()
+    );
+    Ok(())
+}

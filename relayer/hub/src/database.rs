@@ -1,0 +1,363 @@
+//! SQLite and PostgreSQL behind the same statements.
+
+use std::time::Duration;
+
+use folkmoot_commons::{Refusal, Rule};
+use folkmoot_journal::Location;
+use prometheus_client::metrics::counter::Counter;
+use secrecy::ExposeSecret;
+use serde_json::Value;
+use sqlx::any::{AnyConnectOptions, AnyPoolOptions};
+use sqlx::pool::PoolConnection;
+use sqlx::{Any, AnyPool, AssertSqlSafe, ConnectOptions};
+use uuid::Uuid;
+
+/// How long a database that is gone or busy is waited for, before whoever asked is told to try again.
+const PATIENCE: Duration = Duration::from_secs(10);
+/// `secure_delete`, so that an erased key does not stay in a free page.
+const PRAGMAS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA cache_size = -32000; PRAGMA wal_autocheckpoint = 10000";
+
+/// Why the commons' database can't be used.
+#[derive(Debug, thiserror::Error)]
+pub enum DatabaseError {
+    /// It is gone, or refuses.
+    #[error("the commons' database: {0}")]
+    Sql(#[from] sqlx::Error),
+    /// Something in it has another form than it was written in.
+    #[error("the commons' database holds something that can't be read: {0}")]
+    Form(#[from] serde_json::Error),
+    /// It was replaced while the server ran.
+    #[error("the commons' log no longer has event {0}; start the server again after a restore")]
+    Shortened(u64),
+}
+
+impl DatabaseError {
+    /// Whether somebody else has written that row first.
+    pub(crate) fn is_conflict(&self) -> bool {
+        matches!(self, Self::Sql(sqlx::Error::Database(error)) if error.is_unique_violation())
+    }
+}
+
+impl From<DatabaseError> for Refusal {
+    fn from(error: DatabaseError) -> Self {
+        tracing::warn!(%error, "the database can't be used");
+        Rule::Unavailable
+            .because("the server's database can't be used just now; try again with the same key")
+    }
+}
+
+/// A part of the server. In PostgreSQL each has a role that may do no more than it needs.
+#[derive(Clone, Copy)]
+pub(crate) enum Service {
+    Events,
+    Projections,
+    Identity,
+    Feeds,
+    Reader,
+}
+
+const ROLES: [&str; 5] = ["events", "projections", "identity", "feeds", "reader"];
+
+#[derive(Clone)]
+pub(crate) struct Database {
+    /// By service.
+    pools: [AnyPool; 5],
+    is_postgres: bool,
+    /// How often it was asked.
+    pub uses: Counter,
+}
+
+/// Brings the schema to a version, up or down; to the latest without one.
+///
+/// # Errors
+/// The database is gone, or has migrations that this program does not know.
+pub async fn migrate(location: &Location, version: Option<i64>) -> Result<(), DatabaseError> {
+    let mut migrator = match location {
+        Location::Sqlite(_) => sqlx::migrate!("./migrations/sqlite"),
+        Location::Postgres(_) => sqlx::migrate!("./migrations/postgres"),
+    };
+    // in PostgreSQL the journal's migrations are in the same database
+    migrator.dangerous_set_table_name("commons_migrations");
+    let (owner, version) = (
+        pool(options(location)?, 1, "SELECT 1".to_owned()),
+        version.unwrap_or(i64::MAX),
+    );
+    migrator
+        .undo(&owner, version)
+        .await
+        .map_err(sqlx::Error::from)?;
+    migrator
+        .run_to(version, &owner)
+        .await
+        .map_err(sqlx::Error::from)?;
+    owner.close().await;
+    Ok(())
+}
+
+fn options(location: &Location) -> Result<AnyConnectOptions, sqlx::Error> {
+    sqlx::any::install_default_drivers();
+    let options: AnyConnectOptions = match location {
+        Location::Postgres(url) => url.expose_secret().parse()?,
+        Location::Sqlite(path) => {
+            let mut file = std::fs::OpenOptions::new();
+            #[cfg(unix)]
+            std::os::unix::fs::OpenOptionsExt::mode(&mut file, 0o600);
+            // only a new file: closing an open one would drop this process's locks on it
+            if !path.exists() {
+                file.create(true).append(true).open(path)?;
+            }
+            let path = std::path::absolute(path)?
+                .to_string_lossy()
+                .replace('%', "%25");
+            format!("sqlite://{}", path.replace('?', "%3F").replace('#', "%23")).parse()?
+        }
+    };
+    Ok(options.disable_statement_logging())
+}
+
+fn pool(options: AnyConnectOptions, size: u32, setup: String) -> AnyPool {
+    let pool = AnyPoolOptions::new()
+        .max_connections(size)
+        .acquire_timeout(PATIENCE);
+    pool.after_connect(move |db, _| {
+        let setup = sqlx::Executor::execute(db, sqlx::raw_sql(AssertSqlSafe(setup.clone())));
+        Box::pin(async move { setup.await.map(drop) })
+    })
+    .connect_lazy_with(options)
+}
+
+impl Database {
+    /// Connections are made when they are needed, and again when they are lost.
+    pub fn at(location: &Location) -> Result<Self, DatabaseError> {
+        let (options, is_postgres) = (
+            options(location)?,
+            matches!(location, Location::Postgres(_)),
+        );
+        let pools = if is_postgres {
+            // a plan that is made while the log is empty would go on reading all of it
+            let setup = |role| {
+                format!(
+                    "SET ROLE folkmoot_{role}; SET folkmoot.scope = 'server'; SET enable_seqscan = off; SET jit = off"
+                )
+            };
+            ROLES.map(|role| pool(options.clone(), 2, setup(role)))
+        } else {
+            // writers take turns at one connection, rather than poll for the file's lock
+            let [writing, reading] =
+                [1, 4].map(|size| pool(options.clone(), size, PRAGMAS.to_owned()));
+            [
+                writing.clone(),
+                writing.clone(),
+                writing,
+                reading.clone(),
+                reading,
+            ]
+        };
+        Ok(Self {
+            pools,
+            is_postgres,
+            uses: Counter::default(),
+        })
+    }
+
+    pub fn of(&self, service: Service) -> &AnyPool {
+        self.uses.inc();
+        &self.pools[service as usize]
+    }
+
+    /// Behind a text column: that it is in the JSON array of the first parameter.
+    pub fn among(&self) -> &'static str {
+        match self.is_postgres {
+            true => "= ANY (ARRAY(SELECT json_array_elements_text($1::json)))",
+            false => "IN (SELECT value FROM json_each($1))",
+        }
+    }
+
+    /// In SQLite it holds the write lock from its start.
+    pub async fn write(&self, service: Service) -> Result<Transaction, DatabaseError> {
+        self.begin(
+            service,
+            if self.is_postgres {
+                "BEGIN"
+            } else {
+                "BEGIN IMMEDIATE"
+            }
+            .to_owned(),
+        )
+        .await
+    }
+
+    /// For a cooperative: PostgreSQL then shows none of the others' rows, whatever is asked. Else for the whole server.
+    pub async fn read(&self, cooperative: Option<Uuid>) -> Result<Transaction, DatabaseError> {
+        match cooperative.filter(|_| self.is_postgres) {
+            Some(id) => {
+                self.begin(
+                    Service::Reader,
+                    format!("BEGIN; SET LOCAL folkmoot.scope = '{id}'"),
+                )
+                .await
+            }
+            None => self.begin(Service::Feeds, "BEGIN".to_owned()).await,
+        }
+    }
+
+    async fn begin(
+        &self,
+        service: Service,
+        statement: String,
+    ) -> Result<Transaction, DatabaseError> {
+        let mut begun = Transaction {
+            db: self.of(service).acquire().await?,
+            is_postgres: self.is_postgres,
+            is_over: false,
+        };
+        sqlx::Executor::execute(&mut *begun.db, sqlx::raw_sql(AssertSqlSafe(statement))).await?;
+        Ok(begun)
+    }
+
+    /// Keeps rows in place of those with the same ids.
+    pub async fn keep(
+        &self,
+        service: Service,
+        table: &'static str,
+        rows: &[Value],
+    ) -> Result<(), DatabaseError> {
+        let mut writing = self.write(service).await?;
+        writing.upsert(table, rows).await?;
+        writing.commit().await
+    }
+
+    pub async fn bookmark<T: serde::de::DeserializeOwned + Default>(
+        &self,
+        id: &str,
+    ) -> Result<T, DatabaseError> {
+        let found: Option<String> = sqlx::query_scalar("SELECT body FROM bookmarks WHERE id = $1")
+            .bind(id)
+            .fetch_optional(self.of(Service::Projections))
+            .await?;
+        Ok(found
+            .as_deref()
+            .map(serde_json::from_str)
+            .transpose()?
+            .unwrap_or_default())
+    }
+
+    pub async fn set_bookmark(
+        &self,
+        id: &str,
+        value: impl serde::Serialize,
+    ) -> Result<(), DatabaseError> {
+        let row = serde_json::json!({ "id": id, "body": serde_json::to_string(&value)? });
+        self.keep(Service::Projections, "bookmarks", &[row]).await
+    }
+}
+
+/// One that is not committed takes its connection along, so that nothing of it can reach the next.
+pub(crate) struct Transaction {
+    pub db: PoolConnection<Any>,
+    is_postgres: bool,
+    is_over: bool,
+}
+
+impl Transaction {
+    /// Rows are objects whose keys, written in this crate, are the columns. All go in one statement.
+    pub async fn insert(
+        &mut self,
+        table: &'static str,
+        rows: &[Value],
+    ) -> Result<(), DatabaseError> {
+        self.put(table, rows, "").await
+    }
+
+    /// The same, in place of rows with the same ids. Those keep their `ordinal`.
+    pub async fn upsert(
+        &mut self,
+        table: &'static str,
+        rows: &[Value],
+    ) -> Result<(), DatabaseError> {
+        let changed = columns(rows).filter(|name| !["id", "ordinal"].contains(name));
+        let changed: Vec<_> = changed
+            .map(|name| format!("{name} = excluded.{name}"))
+            .collect();
+        self.put(
+            table,
+            rows,
+            &format!("ON CONFLICT (id) DO UPDATE SET {}", changed.join(", ")),
+        )
+        .await
+    }
+
+    async fn put(
+        &mut self,
+        table: &str,
+        rows: &[Value],
+        conflict: &str,
+    ) -> Result<(), DatabaseError> {
+        if rows.is_empty() {
+            return Ok(());
+        }
+        let names = columns(rows).collect::<Vec<_>>().join(", ");
+        let source = match self.is_postgres {
+            true => format!("{names} FROM json_populate_recordset(NULL::{table}, $1::json)"),
+            false => {
+                columns(rows)
+                    .map(|name| format!("value ->> '{name}'"))
+                    .collect::<Vec<_>>()
+                    .join(", ")
+                    + " FROM json_each($1) WHERE true"
+            }
+        };
+        let statement = format!("INSERT INTO {table} ({names}) SELECT {source} {conflict}");
+        sqlx::query(AssertSqlSafe(statement))
+            .bind(serde_json::to_string(rows)?)
+            .execute(&mut *self.db)
+            .await?;
+        Ok(())
+    }
+
+    /// Deletes a row of a read model.
+    pub async fn delete(&mut self, table: &'static str, id: Uuid) -> Result<(), DatabaseError> {
+        let cast = if self.is_postgres { "::uuid" } else { "" };
+        sqlx::query(AssertSqlSafe(format!(
+            "DELETE FROM {table} WHERE id = $1{cast}"
+        )))
+        .bind(id.to_string())
+        .execute(&mut *self.db)
+        .await?;
+        Ok(())
+    }
+
+    pub async fn commit(mut self) -> Result<(), DatabaseError> {
+        sqlx::query("COMMIT").execute(&mut *self.db).await?;
+        self.is_over = true;
+        Ok(())
+    }
+}
+
+impl Drop for Transaction {
+    fn drop(&mut self) {
+        if !self.is_over {
+            self.db.close_on_drop();
+        }
+    }
+}
+
+fn columns(rows: &[Value]) -> impl Iterator<Item = &str> {
+    rows.first()
+        .and_then(Value::as_object)
+        .into_iter()
+        .flatten()
+        .map(|(name, _)| name.as_str())
+}
+
+/// The column that says who may read a row.
+pub(crate) fn readers(is_public: bool, participants: &[Uuid]) -> String {
+    match is_public {
+        true => "*".to_owned(),
+        false => participants
+            .iter()
+            .map(Uuid::to_string)
+            .collect::<Vec<_>>()
+            .join(" "),
+    }
+}

@@ -1,0 +1,35 @@
+//! A server of the commons, for one cooperative or many. [`Hub`] is its one door: pages, REST, GraphQL and gRPC all go through it.
+//!
+//! ```text
+//! members ─► commands ─┐                ┌─► feeds ─► other servers
+//! the chain ─► clerk ──┼─► book ─► log ─┼─► projections
+//! other servers ───────┘                └─► topics
+//! ```
+
+mod audit;
+mod book;
+mod chain;
+mod checkpoint;
+mod clerk;
+mod commands;
+mod database;
+mod federation;
+mod governance;
+mod hub;
+mod identity;
+mod log;
+mod members;
+mod metrics;
+mod projections;
+mod queries;
+
+pub use audit::Refused;
+pub use checkpoint::{Checkpoint, Verified, VerifyError, verify};
+pub use database::{DatabaseError, migrate};
+pub use federation::{Feed, FeedEntry, FeedRequest, is_loopback};
+pub use folkmoot_journal::Location;
+pub use governance::proposal_id;
+pub use hub::{Hub, OpenError, Relayer, Settings};
+pub use identity::Provider;
+pub use log::Entry;
+pub use metrics::Metrics;

@@ -1,0 +1,245 @@
+//! The chain of hashed events, and the snapshots that are written with it.
+
+use std::collections::BTreeMap;
+
+use folkmoot_commons::wire::{EventQuery, Logged};
+use folkmoot_commons::{Aggregate, Decided, Event};
+use futures::TryStreamExt;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use sha2::{Digest, Sha256};
+use sqlx::any::AnyRow;
+use sqlx::{AssertSqlSafe, FromRow};
+use uuid::Uuid;
+
+use crate::database::{Database, DatabaseError, Service, readers};
+
+/// Entries that are read at once.
+pub(crate) const PAGE: usize = 1_000;
+const SELECT: &str = "SELECT position, id, event_type, body, hash FROM log";
+
+/// An event as it is kept.
+#[derive(Clone, Debug)]
+pub struct Entry {
+    /// Its number in this server's log, from 1 and without gaps.
+    pub position: u64,
+    /// The event's id.
+    pub id: String,
+    /// Its type.
+    pub event_type: String,
+    /// The [`Event`] as JSON: the very bytes that were hashed.
+    pub body: String,
+    /// The log's hash up to it, in hex.
+    pub hash: String,
+}
+
+impl FromRow<'_, AnyRow> for Entry {
+    fn from_row(row: &AnyRow) -> Result<Self, sqlx::Error> {
+        let (position, id, event_type, body, hash) = FromRow::from_row(row)?;
+        Ok(Self {
+            position: i64::cast_unsigned(position),
+            id,
+            event_type,
+            body,
+            hash,
+        })
+    }
+}
+
+impl Entry {
+    /// What it says.
+    ///
+    /// # Errors
+    /// It is no event.
+    pub fn event(&self) -> Result<Event, DatabaseError> {
+        Ok(serde_json::from_str(&self.body)?)
+    }
+
+    pub(crate) fn logged(self) -> Result<Logged, DatabaseError> {
+        Ok(Logged {
+            event: self.event()?,
+            position: self.position,
+            hash: self.hash,
+        })
+    }
+
+    pub(crate) fn tip(&self) -> Tip {
+        Tip {
+            position: self.position,
+            hash: self.hash.clone(),
+        }
+    }
+}
+
+/// The end of a log, or of a part of it. Before the first event the hash is empty.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Tip {
+    pub position: u64,
+    pub hash: String,
+}
+
+impl Tip {
+    /// Behind one more event, of which it needs only the digest.
+    pub fn then(&self, digest_of_body: &str) -> Self {
+        Self {
+            position: self.position + 1,
+            hash: digest(&[&self.hash, digest_of_body].concat()),
+        }
+    }
+}
+
+/// A sha-256, in hex.
+pub(crate) fn digest(text: &str) -> String {
+    hex::encode(Sha256::digest(text))
+}
+
+impl Database {
+    /// Appends behind a tip, all or nothing. Where somebody else was faster, that is a conflict.
+    pub async fn append(&self, mut tip: Tip, all: &[Decided]) -> Result<Tip, DatabaseError> {
+        let (mut events, mut latest) = (Vec::new(), BTreeMap::new());
+        for Decided { event, aggregate } in all {
+            let body = serde_json::to_string(event)?;
+            tip = tip.then(&digest(&body));
+            events.push(json!({
+                "position": tip.position,
+                "id": event.event_id,
+                "aggregate_id": event.aggregate_id,
+                "version": event.version,
+                "event_type": event.fact.name(),
+                "readers": readers(event.public, &event.participants),
+                "body": body,
+                "hash": tip.hash,
+            }));
+            let ordinal = latest
+                .get(&event.aggregate_id)
+                .map_or(tip.position, |(first, _, _)| *first);
+            latest.insert(event.aggregate_id, (ordinal, tip.position, aggregate));
+        }
+        let mut snapshots = Vec::new();
+        for (id, (ordinal, position, aggregate)) in latest {
+            let (resource, period) = aggregate.slot().unzip();
+            snapshots.push(json!({
+                "id": id,
+                "ordinal": ordinal,
+                "position": position,
+                "readers": readers(aggregate.head.public, &aggregate.head.participants),
+                "body": serde_json::to_string(aggregate)?,
+                "resource_id": resource,
+                "starts": period.map(|period| period.start.timestamp()),
+                "ends": period.map(|period| period.end.timestamp()),
+            }));
+        }
+        let mut writing = self.write(Service::Events).await?;
+        writing.insert("log", &events).await?;
+        writing.upsert("snapshots", &snapshots).await?;
+        writing.commit().await?;
+        Ok(tip)
+    }
+
+    /// The aggregates that changed behind a position, oldest first, and the tip that they are of.
+    pub async fn snapshots(
+        &self,
+        mut position: u64,
+    ) -> Result<(Vec<Aggregate>, Tip), DatabaseError> {
+        let mut all = Vec::new();
+        let query = sqlx::query_as::<_, (i64, String)>(
+            "SELECT position, body FROM snapshots WHERE position > $1 ORDER BY ordinal",
+        );
+        let mut rows = query
+            .bind(position.cast_signed())
+            .fetch(self.of(Service::Events));
+        while let Some((at, body)) = rows.try_next().await? {
+            position = position.max(at.cast_unsigned());
+            all.push(serde_json::from_str(&body)?);
+        }
+        Ok((all, self.tip_at(position).await?))
+    }
+
+    /// The tip at a position, or the last if the log is shorter.
+    pub async fn tip_at(&self, position: u64) -> Result<Tip, DatabaseError> {
+        let query = sqlx::query_as(AssertSqlSafe(format!(
+            "{SELECT} WHERE position <= $1 ORDER BY position DESC LIMIT 1"
+        )));
+        let found = query
+            .bind(signed(position))
+            .fetch_optional(self.of(Service::Feeds))
+            .await?;
+        Ok(found.as_ref().map(Entry::tip).unwrap_or_default())
+    }
+
+    /// The events of these ids that there are, with the one at a position and the one behind it.
+    pub async fn known(&self, ids: &[Uuid], position: u64) -> Result<Vec<Entry>, DatabaseError> {
+        let statement = format!(
+            "{SELECT} WHERE id {} UNION ALL {SELECT} WHERE position BETWEEN $2 AND $2 + 1",
+            self.among()
+        );
+        Ok(sqlx::query_as(AssertSqlSafe(statement))
+            .bind(json!(ids).to_string())
+            .bind(signed(position))
+            .fetch_all(self.of(Service::Events))
+            .await?)
+    }
+
+    /// A stream's event of a version.
+    pub async fn version(
+        &self,
+        aggregate: Uuid,
+        version: u32,
+    ) -> Result<Option<Entry>, DatabaseError> {
+        let query = sqlx::query_as(AssertSqlSafe(format!(
+            "{SELECT} WHERE aggregate_id = $1 AND version = $2"
+        )));
+        Ok(query
+            .bind(aggregate.to_string())
+            .bind(i64::from(version))
+            .fetch_optional(self.of(Service::Feeds))
+            .await?)
+    }
+
+    /// The next page of the whole log.
+    pub async fn page(&self, after: u64) -> Result<Vec<Entry>, DatabaseError> {
+        self.entries(
+            None,
+            &EventQuery {
+                after: Some(after),
+                ..EventQuery::default()
+            },
+            &[],
+            PAGE,
+        )
+        .await
+    }
+
+    /// What a cooperative may read, or all; of some aggregates, or of any.
+    pub async fn entries(
+        &self,
+        reader: Option<Uuid>,
+        query: &EventQuery,
+        aggregates: &[Uuid],
+        limit: usize,
+    ) -> Result<Vec<Entry>, DatabaseError> {
+        // a statement of its own for each, so that each uses its index
+        let about = match aggregates {
+            [] => "$1 = '[]'".to_owned(),
+            _ => format!("aggregate_id {}", self.among()),
+        };
+        let statement = format!(
+            "{SELECT} WHERE {about} AND position > $2 AND $3 IN ('', event_type) AND (readers = '*' OR readers LIKE $4) ORDER BY position LIMIT $5"
+        );
+        let mut reading = self.read(reader).await?;
+        let found = sqlx::query_as(AssertSqlSafe(statement))
+            .bind(json!(aggregates).to_string())
+            .bind(signed(query.after.unwrap_or(0)))
+            .bind(query.event_type.as_deref().unwrap_or_default())
+            .bind(reader.map_or_else(|| "%".to_owned(), |id| format!("%{id}%")))
+            .bind(signed(limit as u64))
+            .fetch_all(&mut *reading.db)
+            .await?;
+        reading.commit().await?;
+        Ok(found)
+    }
+}
+
+fn signed(number: u64) -> i64 {
+    number.try_into().unwrap_or(i64::MAX)
+}

@@ -1,0 +1,68 @@
+//! The figures of the commons.
+
+use prometheus_client::metrics::counter::Counter;
+use prometheus_client::metrics::family::Family;
+use prometheus_client::metrics::gauge::Gauge;
+use prometheus_client::registry::{Metric, Registry};
+
+type By<M> = Family<[(&'static str, String); 1], M>;
+
+/// What `/metrics` tells under `folkmoot_commons_`.
+pub struct Metrics {
+    /// How often the database was asked.
+    pub database_uses: Counter,
+    /// Events that a broker has not acknowledged.
+    pub topic_lag: Gauge,
+    /// HTTP answers, by `status`.
+    pub responses: By<Counter>,
+    pub(crate) events: Gauge,
+    pub(crate) projection_lag: Gauge,
+    pub(crate) disputes_open: Gauge,
+    pub(crate) oldest_motion: Gauge,
+    pub(crate) peer_up: By<Gauge>,
+    pub(crate) refusals: By<Counter>,
+    registry: Registry,
+}
+
+impl Metrics {
+    pub(crate) fn new(database_uses: Counter) -> Self {
+        fn add<M: Metric + Clone + Default>(to: &mut Registry, name: &str, help: &str) -> M {
+            let metric = M::default();
+            to.register(name, help, metric.clone());
+            metric
+        }
+        let mut registry = Registry::with_prefix("folkmoot_commons");
+        let to = &mut registry;
+        to.register(
+            "database_uses",
+            "How often the database was asked",
+            database_uses.clone(),
+        );
+        Self {
+            database_uses,
+            topic_lag: add(to, "topic_lag", "Events that a broker has not acknowledged"),
+            responses: add(to, "responses", "HTTP answers"),
+            events: add(to, "events", "Events in the log"),
+            projection_lag: add(to, "projection_lag", "Events that the read models lack"),
+            disputes_open: add(to, "disputes_open", "Disputes that are not over"),
+            oldest_motion: add(
+                to,
+                "oldest_motion_seconds",
+                "How long a proposal has waited for its decisions",
+            ),
+            peer_up: add(to, "peer_up", "Whether a server's feed was read to its end"),
+            refusals: add(to, "refusals", "Refusals"),
+            registry,
+        }
+    }
+
+    /// In the OpenMetrics text format, without the line that ends it.
+    ///
+    /// # Errors
+    /// A figure can't be written.
+    pub fn text(&self) -> Result<String, std::fmt::Error> {
+        let mut text = String::new();
+        prometheus_client::encoding::text::encode_registry(&mut text, &self.registry)?;
+        Ok(text)
+    }
+}

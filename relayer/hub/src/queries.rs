@@ -1,0 +1,246 @@
+//! What a caller may read.
+
+use std::sync::Arc;
+
+use folkmoot_commons::wire::{AggregateQuery, Aggregates, EventQuery, Events, Logged, page_size};
+use folkmoot_commons::{
+    Aggregate, Caller, Fact, Period, Permission, Refusal, Report, Rule, ensure,
+};
+use futures::Stream;
+use uuid::Uuid;
+
+use crate::Hub;
+use crate::log::{Entry, PAGE};
+
+/// Events of the trails that are asked for at once.
+const MAX_TRAILS: usize = 10_000;
+
+/// The cooperative in which a caller has a permission; none where they have it in all.
+pub(crate) fn scope(caller: &Caller, permission: Permission) -> Result<Option<Uuid>, Refusal> {
+    caller.needs(permission)?;
+    match caller.may_everywhere(permission) {
+        true => Ok(None),
+        false => Ok(Some(caller.acting()?.cooperative)),
+    }
+}
+
+impl Hub {
+    /// One aggregate.
+    ///
+    /// # Errors
+    /// There is none that the caller may read.
+    pub fn aggregate(&self, caller: &Caller, id: Uuid) -> Result<Aggregate, Refusal> {
+        self.read(|state| caller.find(state, id).cloned())
+    }
+
+    /// A page of aggregates.
+    ///
+    /// # Errors
+    /// The caller may not read.
+    pub fn aggregates(
+        &self,
+        caller: &Caller,
+        query: &AggregateQuery,
+    ) -> Result<Aggregates, Refusal> {
+        caller.needs(Permission::Read)?;
+        self.read(|state| {
+            let mut all = state.of(query.kind).filter(|one| caller.sees(one));
+            if let Some(after) = query.after {
+                ensure!(
+                    all.any(|one| one.head.id == after),
+                    Unknown,
+                    "there is no {} {after}",
+                    query.kind
+                );
+            }
+            Ok(Aggregates::page(
+                all.filter(|one| query.status.is_none_or(|status| status == one.head.status)),
+                query.limit,
+            ))
+        })
+    }
+
+    /// When a resource is free within a time, as far as this server knows.
+    ///
+    /// # Errors
+    /// There is no such resource, or the time is out of bounds.
+    pub fn availability(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+        time: Period,
+    ) -> Result<Vec<Period>, Refusal> {
+        let (found, booked) = (
+            self.aggregate(caller, id)?,
+            self.read(|state| state.booked(id).collect::<Vec<_>>()),
+        );
+        Ok(found
+            .resource()
+            .ok_or_else(|| Rule::Unknown.because(format!("there is no resource {id}")))?
+            .free(time.check()?, booked))
+    }
+
+    async fn entries(
+        &self,
+        caller: &Caller,
+        query: &EventQuery,
+        limit: usize,
+    ) -> Result<Vec<Entry>, Refusal> {
+        if let Some(name) = &query.event_type {
+            ensure!(
+                Fact::NAMES.contains(&name.as_str()),
+                Invalid,
+                "type is {name:?}, and must be one of {}",
+                Fact::NAMES.join(", ")
+            );
+        }
+        Ok(self
+            .database
+            .entries(
+                scope(caller, Permission::Read)?,
+                query,
+                query.aggregate_id.as_slice(),
+                limit,
+            )
+            .await?)
+    }
+
+    /// A page of events.
+    ///
+    /// # Errors
+    /// The caller may not read, or there is no such type.
+    pub async fn events(&self, caller: &Caller, query: &EventQuery) -> Result<Events, Refusal> {
+        let limit = page_size(query.limit);
+        let mut found = self.entries(caller, query, limit + 1).await?.into_iter();
+        let items: Vec<Logged> = found
+            .by_ref()
+            .take(limit)
+            .map(Entry::logged)
+            .collect::<Result<_, _>>()?;
+        Ok(Events {
+            next: found.next().and(items.last()).map(|last| last.position),
+            items,
+        })
+    }
+
+    /// All events of some aggregates, in one question to the database.
+    ///
+    /// # Errors
+    /// The caller may not read, or they are too many.
+    pub async fn trails(
+        &self,
+        caller: &Caller,
+        aggregates: &[Uuid],
+    ) -> Result<Vec<Logged>, Refusal> {
+        if aggregates.is_empty() {
+            return Ok(Vec::new());
+        }
+        let found = self
+            .database
+            .entries(
+                scope(caller, Permission::Read)?,
+                &EventQuery::default(),
+                aggregates,
+                MAX_TRAILS + 1,
+            )
+            .await?;
+        ensure!(
+            found.len() <= MAX_TRAILS,
+            Invalid,
+            "the trails have more than {MAX_TRAILS} events; ask for them page by page"
+        );
+        Ok(found
+            .into_iter()
+            .map(Entry::logged)
+            .collect::<Result<_, _>>()?)
+    }
+
+    /// Events, a page at a time; if it `follows`, those to come as well. The token is checked anew for each page, so the stream
+    /// ends with it.
+    pub fn stream(
+        self: Arc<Self>,
+        token: String,
+        query: EventQuery,
+        follows: bool,
+    ) -> impl Stream<Item = Result<Vec<Entry>, Refusal>> {
+        futures::stream::try_unfold(
+            (self, token, query),
+            move |(hub, token, mut query)| async move {
+                loop {
+                    let seen = hub.position();
+                    let page = hub
+                        .entries(&hub.authenticate(&token).await?, &query, PAGE)
+                        .await?;
+                    if let Some(last) = page.last() {
+                        query.after = Some(last.position);
+                        return Ok(Some((page, (hub, token, query))));
+                    }
+                    query.after = query.after.max(Some(seen));
+                    if !follows
+                        || hub
+                            .book
+                            .tip
+                            .clone()
+                            .wait_for(|tip| tip.position > seen)
+                            .await
+                            .is_err()
+                    {
+                        return Ok(None);
+                    }
+                }
+            },
+        )
+    }
+
+    /// The totals of all events that the caller may read.
+    ///
+    /// # Errors
+    /// The caller may not read.
+    pub async fn report(&self, caller: &Caller) -> Result<Report, Refusal> {
+        let (mut report, mut query) = (Report::default(), EventQuery::default());
+        loop {
+            let page = self.entries(caller, &query, PAGE).await?;
+            for entry in &page {
+                report.add(&entry.event()?);
+                query.after = Some(entry.position);
+            }
+            if page.len() < PAGE {
+                return Ok(report);
+            }
+        }
+    }
+
+    /// The number of events in the log.
+    pub fn position(&self) -> u64 {
+        self.book.tip.borrow().position
+    }
+
+    /// The same for the journal.
+    pub fn journal_position(&self) -> u64 {
+        self.model().position
+    }
+
+    /// The next page of the whole log, for a part of the server that works for all cooperatives.
+    ///
+    /// # Errors
+    /// The database is gone.
+    pub async fn log_after(&self, position: u64) -> Result<Vec<Entry>, Refusal> {
+        Ok(self.database.page(position).await?)
+    }
+
+    /// How far such a part has come.
+    ///
+    /// # Errors
+    /// The database is gone.
+    pub async fn bookmark(&self, name: &str) -> Result<u64, Refusal> {
+        Ok(self.database.bookmark(name).await?)
+    }
+
+    /// Notes that.
+    ///
+    /// # Errors
+    /// The database is gone.
+    pub async fn set_bookmark(&self, name: &str, position: u64) -> Result<(), Refusal> {
+        Ok(self.database.set_bookmark(name, position).await?)
+    }
+}

@@ -1,0 +1,15 @@
+//! Makes the gRPC services out of `schema/icn/icn.proto`, without `protoc`.
+
+use protox::prost::Message;
+
+const FOLDER: &str = "../../schema/icn";
+
+fn main() -> Result<(), Box<dyn std::error::Error>> {
+    println!("cargo::rerun-if-changed={FOLDER}/icn.proto");
+    let files = protox::compile(["icn.proto"], [FOLDER])?;
+    std::fs::write(
+        std::env::var("OUT_DIR")? + "/icn.bin",
+        files.encode_to_vec(),
+    )?;
+    Ok(tonic_prost_build::configure().compile_fds(files)?)
+}

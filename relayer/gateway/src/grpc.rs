@@ -1,0 +1,289 @@
+//! gRPC, with reflection and health.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use folkmoot_commons::wire::{self, Results};
+use folkmoot_commons::{Caller, Event, Refusal, Rule};
+use folkmoot_hub::{DatabaseError, Entry, Hub};
+use futures::stream::{self, BoxStream};
+use futures::{StreamExt, TryStreamExt};
+use serde_json::value::RawValue;
+use serde_json::{Value, json};
+use tokio::net::TcpListener;
+use tokio_util::sync::CancellationToken;
+use tonic::transport::server::TcpIncoming;
+use tonic::transport::{Identity, Server, ServerTlsConfig};
+use tonic::{Code, Request, Response, Status};
+
+use self::icn::event_store_server::{EventStore, EventStoreServer};
+use self::icn::governance_server::{Governance, GovernanceServer};
+use self::icn::{
+    BatchResult, EconomicEvent, EventBatch, EventQuery, EventResult, GovernanceResult, ProposalRef,
+    VotingRequest, VotingSession,
+};
+use crate::rest::{bearer, parse};
+
+/// Messages, servers and clients of `schema/icn/icn.proto`.
+#[allow(unused_qualifications, clippy::unwrap_used, reason = "generated")]
+pub mod icn {
+    tonic::include_proto!("icn");
+}
+
+const PATIENCE: Duration = Duration::from_secs(30);
+
+/// Serves until it is told to stop; by TLS if it is given a certificate and its key, as PEM.
+///
+/// # Errors
+/// They can't be used.
+pub async fn serve(
+    hub: Arc<Hub>,
+    listener: TcpListener,
+    tls: Option<(Vec<u8>, Vec<u8>)>,
+    stop: CancellationToken,
+) -> Result<(), Box<dyn std::error::Error + Send + Sync>> {
+    let (reporter, health) = tonic_health::server::health_reporter();
+    reporter.set_serving::<EventStoreServer<Services>>().await;
+    reporter.set_serving::<GovernanceServer<Services>>().await;
+    let reflection = || {
+        tonic_reflection::server::Builder::configure()
+            .register_encoded_file_descriptor_set(tonic::include_file_descriptor_set!("icn"))
+            .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
+    };
+    let mut server = Server::builder().timeout(PATIENCE);
+    if let Some((certificate, key)) = tls {
+        server = server.tls_config(
+            ServerTlsConfig::new()
+                .identity(Identity::from_pem(certificate, key))
+                .timeout(PATIENCE),
+        )?;
+    }
+    let serving = server
+        .add_service(health)
+        .add_service(reflection().build_v1()?)
+        .add_service(reflection().build_v1alpha()?)
+        .add_service(EventStoreServer::new(Services(Arc::clone(&hub))))
+        .add_service(GovernanceServer::new(Services(hub)))
+        .serve_with_incoming_shutdown(
+            TcpIncoming::from(listener).with_nodelay(Some(true)),
+            stop.cancelled(),
+        );
+    // a stream that follows never ends by itself, so none is waited for
+    Ok(stop.run_until_cancelled(serving).await.unwrap_or(Ok(()))?)
+}
+
+struct Services(Arc<Hub>);
+
+type Answer<T> = Result<Response<T>, Status>;
+
+impl Services {
+    /// Does something for whoever asks, and notes a refusal.
+    async fn call<M, T, F: Future<Output = Result<T, Refusal>>>(
+        &self,
+        name: &str,
+        request: Request<M>,
+        work: impl FnOnce(Caller, M) -> F,
+    ) -> Answer<T> {
+        let (metadata, _, message) = request.into_parts();
+        let caller = self.0.authenticate(bearer(metadata.as_ref())).await;
+        let done = async { work(caller.clone()?, message).await }.await;
+        if let Some(refusal) = done.as_ref().err().cloned() {
+            self.0.note(caller.as_ref().ok(), name, &refusal).await;
+        }
+        done.map(Response::new).map_err(status)
+    }
+
+    async fn append(
+        &self,
+        caller: Caller,
+        events: Vec<EconomicEvent>,
+    ) -> Result<BatchResult, Refusal> {
+        let request = |one: EconomicEvent| {
+            let data: Value = serde_json::from_slice(&one.event_data).map_err(|error| {
+                Rule::Invalid.because(format!("event_data is no JSON: {error}"))
+            })?;
+            let fact = parse(
+                "the event",
+                Value::from_iter([("event_type", one.event_type.into()), ("data", data)]),
+            )?;
+            Ok((
+                one.event_id,
+                wire::Request {
+                    aggregate_id: id(one.aggregate_id)?,
+                    expected_version: one.expected_version,
+                    fact,
+                },
+            ))
+        };
+        let written = self
+            .0
+            .submit_all(
+                &caller,
+                events
+                    .into_iter()
+                    .map(request)
+                    .collect::<Result<_, Refusal>>()?,
+            )
+            .await?;
+        let result = |event: &Event| EventResult {
+            ok: true,
+            id: event.event_id.to_string(),
+            aggregate_id: event.aggregate_id.to_string(),
+        };
+        Ok(BatchResult {
+            results: written.iter().map(result).collect(),
+        })
+    }
+}
+
+#[tonic::async_trait]
+impl EventStore for Services {
+    type StreamEventsStream = BoxStream<'static, Result<EconomicEvent, Status>>;
+
+    async fn append_event(&self, request: Request<EconomicEvent>) -> Answer<EventResult> {
+        let answer = self
+            .call("AppendEvent", request, |caller, event| {
+                self.append(caller, vec![event])
+            })
+            .await?;
+        Ok(answer.map(|mut batch| batch.results.pop().unwrap_or_default()))
+    }
+
+    async fn append_events(&self, request: Request<EventBatch>) -> Answer<BatchResult> {
+        self.call("AppendEvents", request, |caller, batch| {
+            self.append(caller, batch.events)
+        })
+        .await
+    }
+
+    async fn stream_events(
+        &self,
+        request: Request<EventQuery>,
+    ) -> Answer<Self::StreamEventsStream> {
+        let token = bearer(request.metadata().as_ref()).to_owned();
+        let open = |_, asked: EventQuery| async move {
+            let query = wire::EventQuery {
+                event_type: given(asked.event_type),
+                aggregate_id: id(asked.aggregate_id)?,
+                after: Some(asked.after),
+                limit: None,
+            };
+            let pages = Arc::clone(&self.0).stream(token, query, asked.follow);
+            Ok(pages
+                .map_ok(|page| stream::iter(page).map(told))
+                .try_flatten()
+                .map_err(status)
+                .boxed())
+        };
+        self.call("StreamEvents", request, open).await
+    }
+}
+
+#[tonic::async_trait]
+impl Governance for Services {
+    async fn initiate_voting(&self, request: Request<VotingRequest>) -> Answer<VotingSession> {
+        let initiate = |caller, asked: VotingRequest| async move {
+            let signed = given(asked.signature).map(|signature| wire::Signature {
+                signature: signature.into(),
+                expires: asked.expires,
+            });
+            let new = wire::NewProposal {
+                aggregate_id: id(asked.aggregate_id)?,
+                title: given(asked.title),
+                description: given(asked.description),
+                signed,
+            };
+            let wire::Signing {
+                text,
+                expires,
+                receipt,
+                ..
+            } = self.0.propose(&caller, new).await?;
+            Ok(VotingSession {
+                text,
+                expires,
+                receipt: receipt.unwrap_or_default(),
+            })
+        };
+        self.call("InitiateVoting", request, initiate).await
+    }
+
+    async fn tally(&self, request: Request<ProposalRef>) -> Answer<GovernanceResult> {
+        let tally = |caller, asked: ProposalRef| async move {
+            let id = id(asked.id)?
+                .unwrap_or_else(|| folkmoot_hub::proposal_id(&asked.group, asked.proposal));
+            let Results {
+                status,
+                outcome,
+                electorate,
+                votes,
+                ..
+            } = self.0.results(&caller, id)?;
+            let mut result = GovernanceResult {
+                id: id.to_string(),
+                status,
+                outcome,
+                electorate,
+                weights: [].into(),
+            };
+            for vote in votes {
+                *result.weights.entry(vote.vote_type).or_default() += vote.vote_weight;
+            }
+            Ok(result)
+        };
+        self.call("Tally", request, tally).await
+    }
+}
+
+fn given(text: String) -> Option<String> {
+    Some(text).filter(|text| !text.is_empty())
+}
+
+fn id(text: String) -> Result<Option<uuid::Uuid>, Refusal> {
+    parse("an id", json!(given(text)))
+}
+
+fn told(entry: Entry) -> Result<EconomicEvent, Refusal> {
+    #[derive(serde::Deserialize)]
+    struct Parts<'a> {
+        event_id: String,
+        aggregate_id: String,
+        timestamp: String,
+        #[serde(borrow)]
+        data: &'a RawValue,
+    }
+    let Parts {
+        event_id,
+        aggregate_id,
+        timestamp,
+        data,
+    } = serde_json::from_str(&entry.body).map_err(DatabaseError::from)?;
+    Ok(EconomicEvent {
+        event_id,
+        event_type: entry.event_type,
+        aggregate_id,
+        timestamp,
+        event_data: data.get().into(),
+        position: entry.position,
+        record: entry.body.into(),
+        expected_version: None,
+    })
+}
+
+fn status(Refusal { rule, detail }: Refusal) -> Status {
+    let code = match rule.status() {
+        401 => Code::Unauthenticated,
+        403 => Code::PermissionDenied,
+        404 => Code::NotFound,
+        409 => Code::FailedPrecondition,
+        412 => Code::Aborted,
+        503 => Code::Unavailable,
+        _ => Code::InvalidArgument,
+    };
+    let mut status = Status::new(code, format!("{detail:.1000}"));
+    status.metadata_mut().insert(
+        "folkmoot-rule",
+        tonic::metadata::MetadataValue::from_static(rule.as_str()),
+    );
+    status
+}

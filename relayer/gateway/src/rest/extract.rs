@@ -1,0 +1,182 @@
+//! The parts of a request. Whatever is wrong with one is a problem that names it.
+
+use axum::body::Bytes;
+use axum::extract::{FromRequest, FromRequestParts, Path, Request};
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use folkmoot_commons::wire::Problem;
+use folkmoot_commons::{Caller, Refusal, Rule};
+use serde::de::DeserializeOwned;
+use serde::{Deserializer, Serialize};
+use utoipa::IntoParams;
+use uuid::Uuid;
+
+pub(crate) struct Failure(Refusal);
+
+pub(crate) type Reply<T = Response> = Result<T, Failure>;
+
+impl From<Refusal> for Failure {
+    fn from(refusal: Refusal) -> Self {
+        Self(refusal)
+    }
+}
+
+impl IntoResponse for Failure {
+    fn into_response(self) -> Response {
+        let Self(refusal) = self;
+        let status = StatusCode::from_u16(refusal.rule.status())
+            .unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+        let advice = match refusal.rule {
+            Rule::SignedOut => Some([(header::WWW_AUTHENTICATE, "Bearer")]),
+            Rule::Unavailable => Some([(header::RETRY_AFTER, "5")]),
+            _ => None,
+        };
+        (
+            status,
+            [(header::CONTENT_TYPE, "application/problem+json")],
+            advice,
+            axum::Extension(refusal.clone()),
+            Json(Problem::from(refusal)),
+        )
+            .into_response()
+    }
+}
+
+/// Reads a value, and says at which field it fails.
+pub(crate) fn parse<'de, T: DeserializeOwned>(
+    what: &str,
+    from: impl Deserializer<'de>,
+) -> Result<T, Refusal> {
+    serde_path_to_error::deserialize(from)
+        .map_err(|error| Rule::Invalid.because(format!("{what} can't be read: {error}")))
+}
+
+/// The access token; empty without one.
+pub(crate) fn bearer(headers: &HeaderMap) -> &str {
+    let given = headers
+        .get(header::AUTHORIZATION)
+        .and_then(|value| value.to_str().ok()?.split_once(' '));
+    given
+        .filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer"))
+        .map_or("", |(_, token)| token.trim())
+}
+
+/// A body.
+pub(crate) struct Json<T>(pub T);
+
+impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Json<T> {
+    type Rejection = Failure;
+
+    async fn from_request(request: Request, state: &S) -> Reply<Self> {
+        let bytes = Bytes::from_request(request, state)
+            .await
+            .map_err(|error| Rule::Invalid.because(error))?;
+        let value: serde_json::Value = serde_json::from_slice(&bytes)
+            .map_err(|error| Rule::Invalid.because(format!("the body is no JSON: {error}")))?;
+        Ok(Self(parse("the body", value)?))
+    }
+}
+
+impl<T: Serialize> IntoResponse for Json<T> {
+    fn into_response(self) -> Response {
+        axum::Json(self.0).into_response()
+    }
+}
+
+/// A query.
+pub(crate) struct Asked<T>(pub T);
+
+impl<T: DeserializeOwned, S: Sync> FromRequestParts<S> for Asked<T> {
+    type Rejection = Failure;
+
+    async fn from_request_parts(head: &mut Parts, _: &S) -> Reply<Self> {
+        Ok(Self(
+            axum::extract::Query::try_from_uri(&head.uri)
+                .map_err(|error| Rule::Invalid.because(error.body_text()))?
+                .0,
+        ))
+    }
+}
+
+/// Somebody who has signed in.
+pub(crate) struct Who(pub Caller);
+
+impl<S: Sync> FromRequestParts<S> for Who {
+    type Rejection = Failure;
+
+    async fn from_request_parts(head: &mut Parts, _: &S) -> Reply<Self> {
+        let found = head.extensions.remove::<Result<Caller, Refusal>>();
+        Ok(Self(found.unwrap_or_else(|| {
+            Err(Rule::SignedOut.because("sign in first"))
+        })?))
+    }
+}
+
+#[derive(IntoParams)]
+#[into_params(names("id"), parameter_in = Path)]
+pub(crate) struct Id(
+    /// Its id.
+    pub Uuid,
+);
+
+impl<S: Send + Sync> FromRequestParts<S> for Id {
+    type Rejection = Failure;
+
+    async fn from_request_parts(head: &mut Parts, state: &S) -> Reply<Self> {
+        let id = Path::from_request_parts(head, state).await;
+        Ok(Self(
+            id.map_err(|_| {
+                Rule::Unknown.because(format!(
+                    "there is nothing at {}: ids are UUIDs",
+                    head.uri.path()
+                ))
+            })?
+            .0,
+        ))
+    }
+}
+
+#[derive(IntoParams)]
+#[into_params(names("Idempotency-Key"), parameter_in = Header)]
+pub(crate) struct Key(
+    /// Any text of the caller's choice. The same key gives the same event again; with other content it is refused.
+    #[param(min_length = 1, max_length = 200)]
+    pub String,
+);
+
+impl<S: Sync> FromRequestParts<S> for Key {
+    type Rejection = Failure;
+
+    async fn from_request_parts(head: &mut Parts, _: &S) -> Reply<Self> {
+        let key = head
+            .headers
+            .get("idempotency-key")
+            .and_then(|key| key.to_str().ok());
+        Ok(Self(
+            key.ok_or_else(|| {
+                Rule::Invalid.because("the header Idempotency-Key is missing, or is not in ASCII")
+            })?
+            .to_owned(),
+        ))
+    }
+}
+
+/// The number in a header, such as the version in `If-Match`.
+pub(crate) fn number<T: std::str::FromStr>(
+    headers: &HeaderMap,
+    name: &str,
+) -> Result<Option<T>, Refusal> {
+    let read = |value: &header::HeaderValue| {
+        let number = value
+            .to_str()
+            .ok()
+            .and_then(|text| text.trim_matches('"').parse().ok());
+        number.ok_or_else(|| {
+            Rule::Invalid.because(format!(
+                "the header {name} is {value:?}, and must be a number"
+            ))
+        })
+    };
+    headers.get(name).map(read).transpose()
+}

@@ -1,0 +1,69 @@
+//! Signing in, members and their personal data.
+
+use axum::extract::State;
+use axum::http::StatusCode;
+use folkmoot_commons::Caller;
+use folkmoot_commons::wire::{Accepted, Challenge, Claimant, Grant, Personal, Tokens};
+use folkmoot_hub::Refused;
+
+use super::extract::{Id, Json, Key, Reply, Who};
+use super::{Shared, created};
+
+/// Get what a wallet signs to sign in
+#[utoipa::path(post, path = "/api/v1/auth/challenge", security(()), request_body = Claimant, responses((status = OK, body = Challenge)))]
+pub(super) async fn challenge(
+    State(hub): Shared,
+    Json(claimant): Json<Claimant>,
+) -> Reply<Json<Challenge>> {
+    Ok(Json(hub.challenge(&claimant.wallet)?))
+}
+
+/// Get tokens
+#[utoipa::path(post, path = "/api/v1/auth/token", security(()), request_body = Grant, responses((status = OK, body = Tokens)))]
+pub(super) async fn token(State(hub): Shared, Json(grant): Json<Grant>) -> Reply<Json<Tokens>> {
+    Ok(Json(hub.grant(grant).await?))
+}
+
+/// Show the caller's cooperative and roles
+#[utoipa::path(get, path = "/api/v1/me", responses((status = OK, body = Caller)))]
+pub(super) async fn me(Who(caller): Who) -> Json<Caller> {
+    Json(caller)
+}
+
+/// Register the caller as a member, or change their profile
+#[utoipa::path(post, path = "/api/v1/members", params(Key), request_body = Personal, responses((status = CREATED, body = Accepted)))]
+pub(super) async fn register_member(
+    State(hub): Shared,
+    Who(caller): Who,
+    Key(key): Key,
+    Json(personal): Json<Personal>,
+) -> Reply {
+    Ok(created(hub.enrol(&caller, &key, &personal).await?))
+}
+
+/// Show a member's email address and skills
+#[utoipa::path(get, path = "/api/v1/members/{id}/profile", params(Id), responses((status = OK, body = Personal)))]
+pub(super) async fn profile(
+    State(hub): Shared,
+    Who(caller): Who,
+    Id(id): Id,
+) -> Reply<Json<Personal>> {
+    Ok(Json(hub.personal(&caller, id).await?))
+}
+
+/// Erase them for good
+#[utoipa::path(delete, path = "/api/v1/members/{id}/profile", params(Id), responses((status = NO_CONTENT)))]
+pub(super) async fn erase_profile(
+    State(hub): Shared,
+    Who(caller): Who,
+    Id(id): Id,
+) -> Reply<StatusCode> {
+    hub.erase(&caller, id).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// List the latest 200 refusals
+#[utoipa::path(get, path = "/api/v1/refusals", responses((status = OK, body = Vec<Refused>)))]
+pub(super) async fn refusals(State(hub): Shared, Who(caller): Who) -> Reply<Json<Vec<Refused>>> {
+    Ok(Json(hub.refusals(&caller).await?))
+}

@@ -1,0 +1,98 @@
+//! What others rely on, made from the code that serves it.
+
+use axum::http::StatusCode;
+use folkmoot_commons::wire::Problem;
+use folkmoot_commons::{Kind, Permission};
+use serde_json::{Value, json};
+use utoipa::PartialSchema;
+
+use crate::topics::TOPICS;
+
+const VERSION: &str = env!("CARGO_PKG_VERSION");
+
+/// The files of `schema/icn` that are generated, by name.
+pub fn schemas() -> [(&'static str, String); 4] {
+    let permissions: Value = Permission::ALL
+        .iter()
+        .map(|one| (one.as_str(), json!(one.roles())))
+        .collect();
+    [
+        ("openapi.json", format!("{:#}\n", openapi())),
+        ("asyncapi.json", format!("{:#}\n", asyncapi())),
+        ("permissions.json", format!("{permissions:#}\n")),
+        ("schema.graphql", crate::graphql::SCHEMA.sdl()),
+    ]
+}
+
+pub(crate) fn openapi() -> Value {
+    let mut api = json!(crate::rest::described().into_openapi());
+    api["info"] = json!({ "title": "ICN API", "version": VERSION, "license": { "name": "Apache-2.0", "identifier": "Apache-2.0" } });
+    api["servers"] = json!([{ "url": "/" }]);
+    api["security"] = json!([{ "bearer": [] }]);
+    let components = &mut api["components"];
+    components["securitySchemes"] =
+        json!({ "bearer": { "type": "http", "scheme": "bearer", "bearerFormat": "JWT" } });
+    components["schemas"]["Problem"] = json!(Problem::schema());
+    components["schemas"]["Kind"] = json!(Kind::schema());
+    components["responses"]["Problem"] = json!({
+        "description": "A refusal. After 429 and 503, try again with the same key.",
+        "content": { "application/problem+json": { "schema": { "$ref": "#/components/schemas/Problem" } } },
+    });
+    for (_, operation) in fields(&mut api["paths"]).flat_map(|(_, path)| fields(path)) {
+        for (status, response) in fields(&mut operation["responses"]) {
+            response["description"] = json!(
+                status
+                    .parse::<StatusCode>()
+                    .ok()
+                    .and_then(|status| status.canonical_reason())
+            );
+        }
+        for status in ["4XX", "503"] {
+            operation["responses"][status] = json!({ "$ref": "#/components/responses/Problem" });
+        }
+    }
+    api
+}
+
+fn fields(object: &mut Value) -> impl Iterator<Item = (&String, &mut Value)> {
+    object.as_object_mut().into_iter().flatten()
+}
+
+fn asyncapi() -> Value {
+    let channel = |(name, about)| {
+        (
+            name,
+            json!({ "address": name, "description": about, "messages": { "EconomicEvent": { "$ref": "#/components/messages/EconomicEvent" } } }),
+        )
+    };
+    let operation = |(name, _)| {
+        (
+            format!("send.{name}"),
+            json!({ "action": "send", "channel": { "$ref": format!("#/channels/{name}") } }),
+        )
+    };
+    json!({
+        "asyncapi": "3.0.0",
+        "info": { "title": "ICN Event Topics", "version": VERSION },
+        "defaultContentType": "application/json",
+        "channels": Value::from_iter(TOPICS.map(channel)),
+        "operations": Value::from_iter(TOPICS.map(operation)),
+        "components": {
+            "messages": { "EconomicEvent": { "name": "EconomicEvent", "payload": { "$ref": "#/components/schemas/EconomicEvent" } } },
+            "schemas": {
+                "EconomicEvent": {
+                    "description": "It may come twice. On an economic topic it also has the other fields of OpenAPI's Event.",
+                    "type": "object",
+                    "required": ["event_id", "event_type", "aggregate_id", "timestamp", "event_data"],
+                    "properties": {
+                        "event_id": { "type": "string", "format": "uuid" },
+                        "event_type": { "type": "string" },
+                        "aggregate_id": { "type": "string", "format": "uuid" },
+                        "timestamp": { "type": "string", "format": "date-time" },
+                        "event_data": { "type": "object" },
+                    },
+                },
+            },
+        },
+    })
+}

@@ -20,7 +20,7 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   await joe.signsIn();
   for (const [name, members] of [['Enthusiasts', fifty], ['Swim Buddies', [joe.wallet, bob.wallet, sam.wallet, tony]]]) {
     await joe.press('Found a new group for it');
-    await joe.founds(name, 'association', members);
+    await joe.plans(name, 'association', members);
   }
   await joe.fill({ name: 'Barbecue Committee' });
   await joe.press('Show the plan', 'Found it');

@@ -111,7 +111,7 @@ test('a joint venture of three new groups is founded and decides within ten minu
   await pia.signsIn();
   for (const [nth, name] of groups.entries()) {
     await pia.press('Found a new group for it');
-    await pia.founds(name, 'worker-cooperative', [people[nth].wallet, second]);
+    await pia.plans(name, 'worker-cooperative', [people[nth].wallet, second]);
   }
   const wizard = pia.path;
   await pia.fill({ name: 'Bread Chain', period: '5' });

@@ -1,5 +1,6 @@
 // Stakeholders and a team, from their founding to a stakeholder's exit.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { audit, auditForms } from './lib/audit.mjs';
 import { Person, othersVote } from './lib/person.mjs';
@@ -119,8 +120,6 @@ test("a house's year in twenty steps", async (t) => {
   await ada.open(`${cell}/propose`);
   const forms = await ada.page.locator('main a').evaluateAll((links) => links.map((link) => link.href));
   const acts = 'withdraw resolve withdraw-concern undelegate nominate object-nomination resign spend-allowance take-stake pay-out keep-pay-out drop-wallet keep-wallet';
-  const played = 'concern delegate pledge add-wallet confirm-wallet leave contribute stake';
-  await auditForms(ada, [...forms, ...`${acts} ${played}`.split(' ').map((act) => `${site}${cell}/do/${act}`)]);
   for (const url of [...forms, ...acts.split(' ').map((act) => `${site}${cell}/do/${act}`)]) {
     const headers = { cookie: `folkmoot-csrf=token; folkmoot-wallet=${ada.wallet.address}` };
     const names = [...(await (await fetch(url, { headers })).text()).matchAll(/ name="([\w-]+)"/g)].map(([, name]) => [name, '\u202e<']);
@@ -128,4 +127,13 @@ test("a house's year in twenty steps", async (t) => {
     const answer = await fetch(url, { method: 'POST', headers: { ...headers, 'accept-language': 'es' }, body });
     assert.equal(answer.status, /undelegate|keep-pay-out/.test(url) ? 200 : 422, url);
   }
+
+  // No page lists all that a seat can do, so the kinds are read from their table.
+  const table = readFileSync(new URL('../../relayer/pages/src/acts/own.rs', import.meta.url), 'utf8');
+  const kinds = [...table.matchAll(/^ {4}\("([\w-]+)", /gm)].map(([, kind]) => kind);
+  assert.ok(acts.split(' ').every((act) => kinds.includes(act)));
+  const others = ['propose/reword?amends=1', ...[...kinds, 'contribute', 'stake'].map((kind) => `do/${kind}`)];
+  await ada.open(`${cell}/talk`);
+  await ada.signsIn();
+  await t.test('every form passes axe', () => auditForms(ada, [...forms, ...others.map((path) => `${site}${cell}/${path}`)]));
 });

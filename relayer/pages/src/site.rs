@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use folkmoot_api::wallet::Wallet;
+use folkmoot_founding::Founding;
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
 use folkmoot_words::Denomination;
@@ -14,8 +15,7 @@ use crate::intake::Intake;
 use crate::locker::Locker;
 use crate::signing::Paper;
 use crate::talk::{Talk, TalkError};
-use crate::told::Mail;
-use crate::told::Places;
+use crate::told::{Mail, Streams};
 
 /// How long somebody stays signed in.
 pub(crate) const SESSION: Seconds = Seconds::hours(1);
@@ -76,8 +76,10 @@ pub(crate) struct Site {
     pub(crate) papers: Locker<Paper>,
     /// Wallets that have signed in.
     pub(crate) sessions: Locker<String>,
+    /// Groups that wait to be founded together with a joint venture.
+    pub(crate) planned: Locker<Arc<Founding>>,
     pub(crate) talk: Talk,
-    pub(crate) streams: Places,
+    pub(crate) streams: Streams,
     /// With the address of its chain, for wallets that don't know it.
     pub(crate) playground: OnceLock<(mpsc::Sender<Asked>, String)>,
 }
@@ -94,12 +96,13 @@ impl Pages {
     ) -> Result<Self, TalkError> {
         Ok(Self(Arc::new(Site {
             talk: Talk::open(&settings.talk).await?,
-            streams: Places::new(settings.max_streams),
+            streams: Streams::new(settings.max_streams),
             settings,
             model,
             intake: Box::new(intake),
             papers: Locker::new(PAPER),
             sessions: Locker::new(SESSION),
+            planned: Locker::new(PAPER),
             playground: OnceLock::new(),
         })))
     }

@@ -5,23 +5,23 @@ import axe from 'axe-core';
 import { browser, watched } from './person.mjs';
 
 const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-const THEMES = { dark: 320, light: 1280 };
+/** A theme changes only colours. */
+const OF_COLOUR = ['color-contrast', 'link-in-text-block'];
 const MAX_BYTES = 60_000;
 const SCREENSHOTS = fileURLToPath(new URL('../../../artifacts/screenshots', import.meta.url));
 
 /** The page as it is open: axe in both themes, and a window of 1280 pixels at 400 %, which has 320. */
-export async function check(page, name, language = 'en', themes = Object.keys(THEMES)) {
+export async function check(page, name, language = 'en') {
   await page.evaluate(() => document.querySelectorAll('details').forEach((one) => (one.open = true)));
   await page.evaluate(axe.source);
-  for (const colorScheme of themes) {
-    const width = THEMES[colorScheme];
+  for (const [colorScheme, runOnly, width] of [['dark', OF_COLOUR, 320], ['light', RULES, 1280]]) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height: width * 0.8 });
     const found = await page.evaluate(async (runOnly) => {
       const { violations } = await axe.run({ runOnly, preload: false, resultTypes: ['violations'] });
       const sideways = document.documentElement.scrollWidth > innerWidth ? ['it scrolls sideways'] : [];
       return [...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), ...sideways];
-    }, RULES);
+    }, runOnly);
     assert.deepEqual(found, [], `${name}, ${language}, ${colorScheme}`);
     if ((language === 'en') === (colorScheme === 'light')) await page.screenshot({ path: `${SCREENSHOTS}/${name}-${language}.png`, fullPage: true });
   }
@@ -50,13 +50,17 @@ export async function audit(person, pages) {
   for (const page of Object.values(views)) await page.context().close();
 }
 
-/** Forms are many, and made of the same fields: each is checked where most can go wrong, in Spanish, dark and narrow. */
+/** Forms by their addresses, in both languages and themes. */
 export async function auditForms(person, urls) {
   const storageState = { cookies: await person.context.cookies(), origins: [] };
-  const page = await watched(await browser.newContext({ storageState, locale: 'es' }), person.site);
-  for (const url of urls) {
-    assert.equal((await page.goto(url)).status(), 200, url);
-    await check(page, url.split('/').slice(-2).join('-'), 'es', ['dark']);
-  }
-  await page.context().close();
+  const inLanguage = async (locale) => {
+    const page = await watched(await browser.newContext({ storageState, locale }), person.site);
+    for (const url of urls) {
+      await page.goto(url);
+      assert.ok(await page.locator(`html[lang=${locale}] main [name=form]:is([value=review], [value=call])`).count(), `${url} has no form`);
+      await check(page, new URL(url).pathname.split('/').slice(-2).join('-'), locale);
+    }
+    await page.context().close();
+  };
+  await Promise.all(['en', 'es'].map(inLanguage));
 }

@@ -171,8 +171,18 @@ export class Person {
   }
 
   /** On the form for a group of people. */
-  async founds(name, preset, members) {
+  async describes(name, preset, members) {
     await this.fill({ name, preset, members: members.map((one) => `${one.name}\t${one.address}`).join('\n') });
+  }
+
+  /** A new group, to be founded together with a joint venture. */
+  async plans(...group) {
+    await this.describes(...group);
+    await this.press('Add it to the plan');
+  }
+
+  async founds(name, preset, members) {
+    await this.describes(name, preset, members);
     await this.press('Show the plan');
     await this.sees('pays the fees', members.at(-1).address);
     await this.press('Found it');

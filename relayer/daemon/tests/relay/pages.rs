@@ -1,5 +1,8 @@
 //! The pages without JavaScript, and under attack. `tests/browser` has them in a real browser.
 
+mod charters;
+mod founding;
+
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
@@ -26,7 +29,15 @@ impl Club {
     /// Ann with an account, Eve and Fay with wallets, and a board of which Bea and Ben must sign; a payment is proposed.
     async fn open() -> Self {
         let (world, mailbox) = (
-            World::with(&["founder", "carrier", "club's relayer", "Ann"]).await,
+            World::with(&[
+                "founder",
+                "carrier",
+                "club's relayer",
+                "cell's relayer",
+                "house's relayer",
+                "Ann",
+            ])
+            .await,
             Mailbox::open(),
         );
         let wallets = ["Bea", "Ben"]
@@ -108,21 +119,6 @@ impl Club {
 }
 
 #[tokio::test]
-async fn an_invitation_names_its_group_and_tells_who_has_a_seat() {
-    let club = Club::open().await;
-    let (mut eve, invitations) = (
-        Browser::of(&club.relay, "Eve").await,
-        club.at("invitations"),
-    );
-    eve.open(&format!("/wallet?back={invitations}"))
-        .await
-        .says(200, "you take part in club");
-    eve.open(&invitations)
-        .await
-        .says(200, "You have a seat in club");
-}
-
-#[tokio::test]
 async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other() {
     let club = Club::open().await;
     let mut bea = Browser::of(&club.relay, "Bea").await;
@@ -131,7 +127,8 @@ async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other(
         .await;
     bea.says(200, "pay 12.50 EUR to “Ann”")
         .says(200, "87.50 EUR would be left")
-        .says(200, "the yes of 2 more seats");
+        .says(200, "the yes of 2 more seats")
+        .says(200, "0; it takes 2");
     bea.send("vote1", &[("choice", "yes"), ("reason", "dry\u{202e}")])
         .await
         .says(422, "Character 4");
@@ -160,8 +157,8 @@ async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other(
     bea.open(&paper)
         .await
         .says(200, "Your vote was counted in block")
-        .says(200, "#1 &#60;b&#62;Tent")
-        .says(200, "Your vote</dt>");
+        .says(200, "Tent")
+        .says(200, "<dt>Vote</dt>");
     bea.open("/").await.says(200, "Nothing waits for you");
     bea.open(&club.at("proposals/1?table=ballots&format=csv"))
         .await
@@ -320,61 +317,6 @@ async fn each_speaks_once_and_only_authors_delete_their_words_which_leave_the_di
 }
 
 #[tokio::test]
-async fn a_group_is_founded_once_by_who_may_and_served_after_a_lost_disk() {
-    let mut club = Club::open().await;
-    Browser::of(&club.relay, "Fay")
-        .await
-        .sign_in("/found/group")
-        .await
-        .says(403, "not open to you");
-    let (mut eve, wallet) = (
-        Browser::of(&club.relay, "Eve").await,
-        ethereum("Eve").address(),
-    );
-    let pasted =
-        format!("Eve\t{wallet}\r\nJo\t0x7225d4d2712858B8730850318afb2b78a1c97a99\nEva; {wallet}");
-    let answers = |members| {
-        [
-            ("name", "Elm House"),
-            ("preset", "housing-cooperative"),
-            ("quorum", "60"),
-            ("members", members),
-        ]
-    };
-    eve.sign_in("/found/group")
-        .await
-        .send("plan", &answers(&pasted))
-        .await;
-    eve.says(422, "Row 2, “Jo")
-        .says(422, "checksum")
-        .says(422, "The same wallet is in row 1");
-    let answers = answers(pasted.lines().next().unwrap());
-    eve.send("plan", &answers)
-        .await
-        .says(200, "at least 60 % of all weight")
-        .says(200, "pays the fees");
-    assert_eq!(club.world.transactions("carrier").await, 0);
-    let confirmed = [&answers[..], &[("button", "found")]].concat();
-    for _ in 0..2 {
-        club.meanwhile(eve.open("/found/group").await.send("plan", &confirmed))
-            .await
-            .says(200, "Invitations")
-            .says(200, " is founded.");
-    }
-    assert_eq!(club.world.transactions("carrier").await, 1);
-
-    club.config.database.set_file_name("new disk.db");
-    club.relay = club.world.relay_by(&club.config, &[]).await;
-    let is_served = async || {
-        Browser::of(&club.relay, "Eve")
-            .await
-            .html
-            .contains("Elm House")
-    };
-    club.world.until("it is served again", is_served).await;
-}
-
-#[tokio::test]
 async fn mail_goes_once_to_who_has_confirmed_and_reminds_only_who_has_not_voted() {
     let club = Club::open().await;
     let mut tokens = Vec::new();
@@ -522,4 +464,21 @@ async fn feeds_calendars_and_streams_tell_and_a_calendar_can_be_revoked() {
         second.starts_with(b"data: ") && second != first,
         "{second:?}"
     );
+}
+
+#[tokio::test]
+async fn one_address_leaves_streams_for_others() {
+    let club = Club::open().await;
+    let url = format!("{}{}", club.relay.api_url(), club.at("events"));
+    let mut open = Vec::new();
+    for (last, status) in [(1, 200); 16].into_iter().chain([(1, 204), (2, 200)]) {
+        let request = club
+            .world
+            .http
+            .get(&url)
+            .header("x-forwarded-for", format!("203.0.113.{last}"));
+        let stream = request.send().await.unwrap();
+        assert_eq!(stream.status().as_u16(), status);
+        open.push(stream);
+    }
 }

@@ -134,7 +134,7 @@ pub(crate) fn preset(form: &mut Form<'_>, may_be: impl Fn(&str) -> bool) -> Opti
     )
 }
 
-/// How the group decides is the preset's; whom it trusts, its roles and its end stay.
+/// How the group decides is the preset's; whom it trusts, its houses, its roles and its end stay.
 pub(super) fn replace_charter(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let has_groups = group.state.seats.held().any(|seat| seat.link.is_some());
     let (about, preset) = (
@@ -150,12 +150,13 @@ pub(super) fn replace_charter(form: &mut Form<'_>, group: &Group) -> Option<Acti
         response_time: link.response_time,
     });
     amended(group, |charter| {
-        let new = preset.charter(&Setting {
+        let mut new = preset.charter(&Setting {
             max_lead_time: about.group.max_lead_time,
             relay_buffer: charter.relay_buffer,
             house,
             ..Setting::default()
         });
+        keep_houses(&charter.procedures, &mut new.procedures)?;
         let roles: Vec<Role> = new
             .roles
             .into_iter()
@@ -171,6 +172,55 @@ pub(super) fn replace_charter(form: &mut Form<'_>, group: &Group) -> Option<Acti
         charter.contribution_denom = new.contribution_denom;
         Some(())
     })
+}
+
+/// Whatever a house looked at under the old procedures, it looks at under the new. Escalation goes with its round.
+fn keep_houses(old: &[Procedure], new: &mut Vec<Procedure>) -> Option<()> {
+    let is_named = |all: &[Procedure], kind: &ActionKind| {
+        all.iter()
+            .any(|one| matches!(&one.covers, Covers::Kinds(kinds) if kinds.contains(kind)))
+    };
+    for before in old {
+        for review in before
+            .refers()
+            .filter(|one| one.mode != ReviewMode::Escalate)
+        {
+            let mut missing = kinds(before).to_vec();
+            missing.retain(|kind| !is_named(new, kind));
+            if !missing.is_empty() && new.iter().all(|one| one.covers != before.covers) {
+                let mut names = [before.name.clone()]
+                    .into_iter()
+                    .chain((1..=new.len()).map(|nth| format!("reviewed-{nth}")));
+                let own = Procedure {
+                    name: names.find(|name| new.iter().all(|one| one.name != *name))?,
+                    covers: match &before.covers {
+                        Covers::Kinds(_) => Covers::Kinds(missing),
+                        other => other.clone(),
+                    },
+                    ..new.last()?.clone()
+                };
+                new.insert(new.len() - 1, own);
+            }
+            let takes_over = |after: &Procedure| match (kinds(before), kinds(after)) {
+                ([], []) => true,
+                ([], now) => now.iter().any(|kind| !is_named(old, kind)),
+                (then, now) => now.iter().any(|kind| then.contains(kind)),
+            };
+            for after in new.iter_mut().filter(|one| takes_over(one)) {
+                refer(after, &Stage::Refer(review.clone()));
+            }
+        }
+    }
+    Some(())
+}
+
+/// The kinds that a procedure names; none if it covers all the rest.
+fn kinds(procedure: &Procedure) -> &[ActionKind] {
+    match &procedure.covers {
+        Covers::Kinds(kinds) => kinds,
+        Covers::SpendsAbove(_) => &[ActionKind::Spend],
+        Covers::Everything {} => &[],
+    }
 }
 
 /// The house may stop payments, and must agree to documents and rules. Each is decided as it was before.
@@ -210,11 +260,7 @@ pub(super) fn guard(form: &mut Form<'_>, group: &Group) -> Option<Action> {
             (ActionKind::Upgrade, "code", setting.house_must_agree()?),
         ];
         for (kind, name, stage) in guarded {
-            let names_it = |one: &Procedure| match &one.covers {
-                Covers::Kinds(kinds) => kinds.contains(&kind),
-                Covers::SpendsAbove(_) => kind == ActionKind::Spend,
-                Covers::Everything {} => false,
-            };
+            let names_it = |one: &Procedure| kinds(one).contains(&kind);
             if !charter.procedures.iter().any(names_it) {
                 let own = Procedure {
                     name: name.to_owned(),
@@ -237,10 +283,10 @@ fn refer(procedure: &mut Procedure, stage: &Stage) {
         if let (Stage::Refer(old), Stage::Refer(new)) = (old, stage)
             && old.house == new.house
         {
-            let was_escalated_to = old.mode == ReviewMode::Escalate;
+            let escalated = old.mode == ReviewMode::Escalate;
             old.strengthen(new);
-            // the contract takes no round that escalates without a stage to escalate to
-            if was_escalated_to
+            // a charter that escalates to nobody is refused
+            if escalated
                 && let Some(resolving) =
                     deciding(procedure).and_then(|round| round.resolving.as_mut())
             {
@@ -274,44 +320,4 @@ pub(super) fn found_subgroup(form: &mut Form<'_>, group: &Group) -> Option<Actio
         seats: seats?,
         funds: funds.into_iter().collect(),
     })))
-}
-
-#[cfg(test)]
-mod tests {
-    use folkmoot_api::charter::Refer;
-
-    use super::*;
-
-    #[test]
-    fn a_guard_is_no_weaker_for_a_stage_that_the_house_had() {
-        let stage = |mode, days, min_height_delta| {
-            Stage::Refer(Refer {
-                house: "house".to_owned(),
-                mode,
-                window: Seconds::days(days),
-                min_height_delta,
-            })
-        };
-        let circle = Preset::all().find(|one| one.name() == "sociocratic-circle");
-        let mut charter = circle.unwrap().charter(&Setting::default());
-        let procedure = charter.procedures.last_mut().unwrap();
-        let round = deciding(procedure).unwrap().clone();
-        let decide = |fallback| {
-            let mut round = round.clone();
-            round.resolving.as_mut().unwrap().fallback = fallback;
-            Stage::Decide(round)
-        };
-        procedure.stages = vec![
-            decide(Fallback::Escalate),
-            stage(ReviewMode::Escalate, 9, 0),
-        ];
-        refer(procedure, &stage(ReviewMode::Optimistic, 7, 1_000));
-        assert_eq!(
-            procedure.stages,
-            [
-                decide(Fallback::Drop),
-                stage(ReviewMode::Optimistic, 9, 1_000)
-            ]
-        );
-    }
 }

@@ -5,7 +5,6 @@ use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 use serde_json::Value;
 
-use super::paper::Deed;
 use crate::intake::Refusal;
 use crate::paths;
 use crate::respond::Reply;
@@ -49,13 +48,14 @@ pub(crate) async fn receipt(visit: &Visit) -> Reply {
             _ => {
                 page.add(Block::Alert(
                     say!(words, "receipt-refused"),
-                    words.foreign(&words.reason(said("reason"))),
+                    words.foreign(said("reason")),
                 ));
                 if let Some(paper) = visit.site.papers.get(visit.asked("paper"), visit.clock()) {
                     page.form(paper.filled.again(visit, "change"));
                 }
             }
         }
+        page.facts(vote(visit, &model, &receipt).into_iter().flatten());
         let proposal = proposal(&model, &receipt).map(|path| visit.link("to-the-proposal", path));
         page.buttons(
             proposal
@@ -69,31 +69,39 @@ pub(crate) async fn receipt(visit: &Visit) -> Reply {
     let seat = seat
         .map(|(seat, group)| visit.seat_link(group, seat))
         .unwrap_or_default();
-    let (voted_on, vote) = vote(visit, &receipt).unwrap_or_default();
     page.facts([
         ("group", visit.group_link(said("group"))),
         ("member", seat),
-        ("proposal", voted_on),
-        ("your-vote", vote),
         ("receipt", Text::code(id)),
     ]);
     page.done()
 }
 
-/// The proposal of a ballot, and its choice for as long as the paper that led to this receipt is kept.
-fn vote(visit: &Visit, receipt: &Value) -> Option<(Text, Text)> {
-    let group = visit.model.group(receipt["group"].as_str()?)?;
-    let proposal = group.proposal(ProposalId(receipt["proposal"].as_u64()?))?;
-    let paper = visit.site.papers.get(visit.asked("paper"), visit.clock());
-    let own = paper.filter(|paper| paper.receipt.as_deref() == Some(visit.segment("id")));
-    let choice = match own.map(|paper| paper.deed) {
-        Some(Deed::Ballot(_, choice)) => visit
-            .words
-            .choice(choice, proposal.view.ballot_options)
-            .into(),
-        _ => Text::default(),
+/// What was voted on; and how, while this ballot is the seat's last.
+fn vote(visit: &Visit, model: &Model, receipt: &Value) -> Option<Vec<(&'static str, Text)>> {
+    let group = model.group(receipt["group"].as_str()?)?;
+    let id = ProposalId(receipt["proposal"].as_u64()?);
+    let proposal = group.proposal(id)?;
+    let cast = || {
+        let seat = serde_json::from_value(receipt["seat"].clone()).ok()?;
+        let ballot = proposal.ballot(seat)?;
+        let (_, last) = group
+            .history
+            .timelines
+            .get(&id)?
+            .ballots
+            .get(&seat)?
+            .last()?;
+        let said = visit.words.cast(&ballot.cast, proposal.view.ballot_options);
+        (receipt["state"] == "carried" && *last == receipt["tx"].as_str()?.parse().ok()?)
+            .then(|| ("vote", said.into()))
     };
-    Some((visit.proposal_link(group, proposal), choice))
+    Some(
+        [("proposal", visit.proposal_link(group, proposal))]
+            .into_iter()
+            .chain(cast())
+            .collect(),
+    )
 }
 
 /// The one that was voted on; or the one that an order's transaction opened, if it opened just one.

@@ -56,6 +56,18 @@ pub(crate) fn island(page: &mut Page<'_>, task: &str, form: &str, mut setup: Val
 
 pub(crate) fn choose_wallet(visit: &Visit) -> Reply {
     let mut page = Page::named(visit, "wallet");
+    let invited = visit
+        .model
+        .groups
+        .values()
+        .find(|group| visit.asked("back") == paths::below(group.address(), "invitations"));
+    if let Some(group) = invited {
+        page.text(say!(
+            visit.words,
+            "invited-to",
+            group = visit.words.quoted(group.name())
+        ));
+    }
     let switch = |wallet: String| {
         visit
             .site
@@ -82,11 +94,6 @@ pub(crate) fn choose_wallet(visit: &Visit) -> Reply {
         page.form(forget);
         page.text(visit.link("page-my-words", "/my-words"));
         page.heading("another-wallet");
-    }
-    let mut segments = visit.asked("back").split('/');
-    if let Some(group) = segments.find_map(|segment| visit.model.group(segment)) {
-        let name = visit.words.foreign(group.name());
-        page.text(Text::from(say!(visit.words, "wallet-for-group", group = name)).styled("lead"));
     }
     page.say("wallet-why");
     island(&mut page, "connect", "wallet", json!({ "wallets": [] }));

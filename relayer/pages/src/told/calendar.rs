@@ -24,14 +24,17 @@ pub(crate) fn of_group(visit: &Visit) -> Reply {
 }
 
 pub(crate) async fn of_member(visit: &Visit) -> Reply {
-    let wallet = sqlx::query_scalar("SELECT wallet FROM calendars WHERE token = ?")
+    let kept = sqlx::query_as("SELECT wallet, groups FROM calendars WHERE token = ?")
         .bind(visit.segment("member"));
-    let wallet: String = wallet
+    let (wallet, groups): (String, String) = kept
         .fetch_optional(&visit.site.talk.0)
         .await?
         .ok_or_else(|| Refusal::missing("no-such-path"))?;
     let mut all = Vec::new();
     for (group, _) in super::seats(&visit.model, &wallet).collect::<Vec<_>>() {
+        if !super::is_among(&groups, group) {
+            continue;
+        }
         all.extend(dates(visit, group));
         for one in talk::meetings(visit, group).await? {
             let summary = visit

@@ -104,6 +104,8 @@ pub(super) struct Subscription {
     pub(super) zone: String,
     pub(super) is_digest: bool,
     pub(super) since: Option<u64>,
+    /// See [`groups_of`](super::groups_of).
+    pub(super) groups: String,
 }
 
 impl Subscription {
@@ -117,18 +119,23 @@ impl Subscription {
     }
 
     /// Of each thing that it may be told now: its key, a sentence and a path.
-    fn due(&self, model: &Model, is_new: impl Fn(&str) -> bool) -> Vec<(String, (String, String))> {
-        let (words, now) = (self.words(), model.now.at);
+    fn due(
+        &self,
+        words: &Words,
+        model: &Model,
+        is_new: impl Fn(&str) -> bool,
+    ) -> Vec<(String, (String, String))> {
+        let now = model.now.at;
         if self.is_digest {
             let key = format!("digest/{}", now / DAY);
             let lines = model
                 .needs(&self.wallet)
                 .into_iter()
-                .filter(|_| is_new(&key))
+                .filter(|need| is_new(&key) && super::is_among(&self.groups, need.group))
                 .map(|need| {
                     let (what, about) = (
                         words.term("need", need.matter.as_str()),
-                        subject(&words, &need),
+                        subject(words, &need),
                     );
                     let said = say!(
                         words,
@@ -152,8 +159,8 @@ impl Subscription {
                 )
         });
         fresh
-            .filter(|one| is_new(&one.key()))
-            .map(|one| (one.key(), super::headline(&words, &one)))
+            .filter(|one| is_new(&one.key()) && super::is_among(&self.groups, one.group))
+            .map(|one| (one.key(), super::headline(words, &one)))
             .collect()
     }
 }
@@ -176,20 +183,18 @@ impl Site {
                 .fetch_all(db)
                 .await?;
         for to in all {
+            let words = to.words();
             let sent: Vec<String> = sqlx::query_scalar("SELECT what FROM mailed WHERE wallet = ?")
                 .bind(&to.wallet)
                 .fetch_all(db)
                 .await?;
             let sent: HashSet<String> = sent.into_iter().collect();
             let (keys, lines): (Vec<_>, Vec<_>) = to
-                .due(&model, |key| !sent.contains(key))
+                .due(&words, &model, |key| !sent.contains(key))
                 .into_iter()
                 .unzip();
-            if lines.is_empty() {
-                continue;
-            }
-            let words = to.words();
             let subject = match lines.as_slice() {
+                [] => continue,
                 _ if to.is_digest => say!(words, "table-needs"),
                 [(only, _)] => only.clone(),
                 several => say!(words, "mail-several", count = several.len()),
@@ -197,7 +202,7 @@ impl Site {
             // noted first: a database that can't be written must not have the same mail sent every minute
             self.note(&to.wallet, &keys).await?;
             if self
-                .send(&to, subject, &lines)
+                .send(&to, &words, subject, &lines)
                 .await
                 .is_err_and(|refusal| refusal.status.is_server_error())
             {
@@ -248,7 +253,7 @@ impl Site {
             nth += 1;
         }
         let keep = sqlx::query(
-            "REPLACE INTO subscriptions (token, wallet, address, language, zone, is_digest) VALUES (?, ?, ?, ?, ?, ?)",
+            "REPLACE INTO subscriptions (token, wallet, address, language, zone, is_digest, groups) VALUES (?, ?, ?, ?, ?, ?, ?)",
         );
         keep.bind(&new.token)
             .bind(&new.wallet)
@@ -256,13 +261,15 @@ impl Site {
             .bind(&new.language)
             .bind(&new.zone)
             .bind(new.is_digest)
+            .bind(&new.groups)
             .execute(&self.talk.0)
             .await?;
+        let words = new.words();
         let line = (
-            say!(new.words(), "mail-please-confirm"),
+            say!(words, "mail-please-confirm"),
             format!("/mail/{}/confirm", new.token),
         );
-        self.send(new, say!(new.words(), "submit-confirm-mail"), &[line])
+        self.send(new, &words, say!(words, "submit-confirm-mail"), &[line])
             .await
     }
 
@@ -278,6 +285,7 @@ impl Site {
     async fn send(
         &self,
         to: &Subscription,
+        words: &Words,
         subject: String,
         lines: &[(String, String)],
     ) -> Result<(), Refusal> {
@@ -290,7 +298,7 @@ impl Site {
             self.settings.mail.clone().ok_or_else(never)?,
         );
         let stop = (
-            say!(to.words(), "submit-stop-mail"),
+            say!(words, "submit-stop-mail"),
             format!("/mail/{}/stop", to.token),
         );
         let header = |name, value| HeaderValue::new(HeaderName::new_from_ascii_str(name), value);

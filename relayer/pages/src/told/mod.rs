@@ -13,7 +13,7 @@ use folkmoot_words::{Words, say};
 pub(crate) use calendar::{of_group as group_calendar, of_member as member_calendar};
 pub(crate) use feed::{of_group as group_feed, of_member as member_feed};
 pub use mail::{Mail, MailError};
-pub(crate) use stream::{Places, stream};
+pub(crate) use stream::{Streams, stream};
 pub(crate) use subscriptions::{confirm, settings, stop, stop_at_one_click};
 
 use crate::paths;
@@ -23,6 +23,19 @@ fn seats<'a>(model: &'a Model, wallet: &str) -> impl Iterator<Item = (&'a Group,
     model
         .seats_of(wallet)
         .filter(|(_, seat)| seat.left_at.is_none())
+}
+
+/// The groups in which a wallet sits, as they are stored. Mail and calendars keep to those that their owner had when
+/// asking, since a founder can seat a stranger.
+fn groups_of(model: &Model, wallet: &str) -> String {
+    let all: Vec<&str> = seats(model, wallet)
+        .map(|(group, _)| group.address())
+        .collect();
+    all.join(" ")
+}
+
+fn is_among(groups: &str, group: &Group) -> bool {
+    groups.split(' ').any(|one| one == group.address())
 }
 
 fn news_for<'a>(model: &'a Model, wallet: &str) -> Vec<News<'a>> {

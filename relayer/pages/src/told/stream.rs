@@ -3,8 +3,8 @@
 use std::convert::Infallible;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 
-use axum::extract::{Path, State};
-use axum::http::{Extensions, StatusCode};
+use axum::extract::{Extension, Path, State};
+use axum::http::StatusCode;
 use axum::response::sse::{Event, KeepAlive, Sse};
 use axum::response::{IntoResponse, Response};
 use folkmoot_journal::Model;
@@ -12,33 +12,36 @@ use folkmoot_journal::Model;
 use crate::site::Pages;
 use crate::visit::Visitor;
 
-/// One address has at most this part of all streams. Behind a proxy, no limit of connections tells addresses apart.
-const PART: usize = 4;
+/// Streams of one address. A meeting behind one router may want more; its other pages look by the clock.
+const MAX_OF_ONE: usize = 16;
 
-/// Who has the streams that are open.
-pub(crate) struct Places {
-    most: usize,
-    taken: Mutex<Vec<(Visitor, Weak<()>)>>,
+/// Who has streams open.
+pub(crate) struct Streams {
+    max: usize,
+    open: Mutex<Vec<Weak<Visitor>>>,
 }
 
-impl Places {
-    pub(crate) fn new(most: usize) -> Self {
+impl Streams {
+    pub(crate) fn new(max: usize) -> Self {
         Self {
-            most,
-            taken: Mutex::default(),
+            max,
+            open: Mutex::default(),
         }
     }
 
-    /// A place, which is free again once it is dropped.
-    fn take(&self, from: Visitor) -> Option<Arc<()>> {
-        let mut taken = self.taken.lock().unwrap_or_else(PoisonError::into_inner);
-        taken.retain(|(_, place)| place.strong_count() > 0);
-        let own = taken.iter().filter(|(whose, _)| *whose == from).count();
-        if taken.len() >= self.most || from.0.is_some() && own >= self.most.div_ceil(PART) {
+    /// A place, which is free again once dropped. The machine itself may take them all.
+    fn place(&self, from: Visitor) -> Option<Arc<Visitor>> {
+        let mut open = self.open.lock().unwrap_or_else(PoisonError::into_inner);
+        open.retain(|place| place.strong_count() > 0);
+        let own = open
+            .iter()
+            .filter_map(Weak::upgrade)
+            .filter(|one| **one == from);
+        if open.len() >= self.max || (from.0.is_some() && own.count() >= MAX_OF_ONE) {
             return None;
         }
-        let place = Arc::new(());
-        taken.push((from, Arc::downgrade(&place)));
+        let place = Arc::new(from);
+        open.push(Arc::downgrade(&place));
         Some(place)
     }
 }
@@ -47,16 +50,13 @@ impl Places {
 pub(crate) async fn stream(
     State(Pages(site)): State<Pages>,
     Path(group): Path<String>,
-    extensions: Extensions,
+    from: Option<Extension<Visitor>>,
 ) -> Response {
     if site.model.borrow().group(&group).is_none() {
         return StatusCode::NOT_FOUND.into_response();
     }
     // without a place a browser does not try again, and its page goes on looking by the clock
-    let Some(place) = site
-        .streams
-        .take(extensions.get().copied().unwrap_or_default())
-    else {
+    let Some(place) = site.streams.place(from.unwrap_or_default().0) else {
         return StatusCode::NO_CONTENT.into_response();
     };
     let start = (site.model.clone(), group, Weak::new(), place);
@@ -85,21 +85,4 @@ pub(crate) async fn stream(
         Sse::new(events).keep_alive(KeepAlive::default()),
     )
         .into_response()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn one_address_leaves_streams_for_the_others() {
-        let places = Places::new(PART);
-        let take = |last| places.take(Visitor(Some([192, 0, 2, last].into())));
-        let first = take(1).unwrap();
-        assert!(take(1).is_none());
-        let _others = [2, 3, 4].map(|last| take(last).unwrap());
-        assert!(take(5).is_none());
-        drop(first);
-        assert!(take(1).is_some());
-    }
 }

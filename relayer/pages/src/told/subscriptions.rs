@@ -39,6 +39,7 @@ pub(crate) async fn settings(visit: &Visit) -> Reply {
     if super::seats(&visit.model, wallet).next().is_none() {
         return Err(Refusal::forbidden("not-a-member"));
     }
+    later_groups(&mut page, wallet).await?;
     calendar(&mut page, wallet).await?;
     page.heading("by-mail");
     match visit.site.settings.mail {
@@ -48,6 +49,38 @@ pub(crate) async fn settings(visit: &Visit) -> Reply {
     page.done()
 }
 
+/// Groups that mail or calendar leave out, each with a button that takes it in.
+async fn later_groups(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
+    let (visit, db) = (page.visit, &page.visit.site.talk.0);
+    let kept = sqlx::query_scalar(
+        "SELECT groups FROM subscriptions WHERE wallet = ?1 UNION SELECT groups FROM calendars WHERE wallet = ?1",
+    );
+    let kept: Vec<String> = kept.bind(wallet).fetch_all(db).await?;
+    page.say("told-of-groups");
+    for (group, _) in super::seats(&visit.model, wallet).collect::<Vec<_>>() {
+        if kept.iter().all(|groups| super::is_among(groups, group)) {
+            continue;
+        }
+        let form = Form::about(visit, "tell-too", group.address());
+        if form.is_sent() {
+            for add in [
+                "UPDATE subscriptions SET groups = groups || ' ' || ? WHERE wallet = ?",
+                "UPDATE calendars SET groups = groups || ' ' || ? WHERE wallet = ?",
+            ] {
+                sqlx::query(add)
+                    .bind(group.address())
+                    .bind(wallet)
+                    .execute(db)
+                    .await?;
+            }
+            page.attempt(Ok(Answer::at(visit.here())));
+        }
+        page.text(visit.group_link(group.address()));
+        page.form(form);
+    }
+    Ok(())
+}
+
 async fn calendar(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
     let (visit, db, form) = (
         page.visit,
@@ -55,9 +88,10 @@ async fn calendar(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
         Form::new(page.visit, "calendar"),
     );
     if form.is_sent() {
-        sqlx::query("REPLACE INTO calendars (token, wallet) VALUES (?, ?)")
+        sqlx::query("REPLACE INTO calendars (token, wallet, groups) VALUES (?, ?, ?)")
             .bind(token())
             .bind(wallet)
+            .bind(super::groups_of(&visit.model, wallet))
             .execute(db)
             .await?;
         page.attempt(Ok(Answer::at(visit.here())));
@@ -120,6 +154,7 @@ async fn by_mail(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
             zone: words.zone.iana_name().unwrap_or("UTC").to_owned(),
             is_digest: often == "digest",
             since: None,
+            groups: super::groups_of(&visit.model, wallet),
         };
         page.attempt(
             visit

@@ -15,16 +15,13 @@ use crate::visit::Visit;
 pub(crate) fn invitations(visit: &Visit) -> Reply {
     let (group, origin) = (visit.group()?, &visit.site.settings.origin);
     let mut page = Page::named(visit, "invitations");
-    let name = visit.words.foreign(group.name());
-    let about = &group.state.about.group;
-    if about.founded_at.is_some() && about.proposals == 0 {
-        page.text(
-            Text::from(say!(visit.words, "group-is-founded", group = name.clone()))
-                .styled("success"),
+    if !visit.asked("founded").is_empty() {
+        let said = say!(
+            visit.words,
+            "is-founded",
+            group = visit.words.quoted(group.name())
         );
-    }
-    if visit.seat_in(group).is_some() {
-        page.text(Text::from(say!(visit.words, "seat-is-yours", group = name)).styled("success"));
+        page.text(Text::from(said).styled("success"));
     }
     if let Some(wallet) = visit.wallet.as_ref().filter(|_| {
         visit.seat_in(group).is_none() && group.state.seats.held().any(|seat| seat.link.is_none())

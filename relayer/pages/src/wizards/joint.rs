@@ -1,17 +1,18 @@
 //! A joint venture: a group whose seats are groups.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
-use folkmoot_journal::Group;
+use folkmoot_founding::Founding;
 use folkmoot_presets::{Setting, deciding};
 use folkmoot_rules::{Seconds, check_period};
 use folkmoot_words::say;
 
 use crate::acts::preset;
-use crate::respond::Reply;
+use crate::respond::{Answer, Reply};
 use crate::ui::{Form, Page, Text};
 use crate::visit::Visit;
 
@@ -23,25 +24,91 @@ pub(crate) const PRESETS: [&str; 4] = [
     "federation",
 ];
 const DAY: u64 = Seconds::days(1).0;
+/// The keys of the partners follow, with dots between.
+pub(super) const PATH: &str = "/found/joint?with=";
+
+/// A group that exists, or is founded together with the venture.
+struct Partner<'v> {
+    /// Its address, or the token of its plan.
+    key: &'v str,
+    address: String,
+    name: String,
+    /// In whole days, as people agree on it.
+    lead_time: Seconds,
+    planned: Option<Arc<Founding>>,
+}
+
+impl<'v> Partner<'v> {
+    fn of(visit: &Visit, key: &'v str) -> Option<Self> {
+        let planned = visit.site.planned.get(key, visit.clock());
+        let (address, name, lead) = match &planned {
+            Some(new) => (
+                new.address().ok()?,
+                new.group.name.clone(),
+                new.group.charter.lead_time(),
+            ),
+            None => {
+                let group = visit.model.group(key)?;
+                (
+                    key.to_owned(),
+                    group.name().to_owned(),
+                    group.state.about.group.lead_time,
+                )
+            }
+        };
+        Some(Self {
+            key,
+            address,
+            name,
+            lead_time: Seconds(lead.0.next_multiple_of(DAY)),
+            planned,
+        })
+    }
+
+    fn shown(&self, visit: &Visit) -> Text {
+        match self.planned {
+            Some(_) => Text::from(visit.words.foreign(&self.name))
+                .noted(say!(visit.words, "founded-with-it")),
+            None => visit.group_link(&self.address),
+        }
+    }
+}
+
+/// Keeps a new partner for the whole plan, and founds nothing.
+pub(super) async fn add(visit: &Visit, wallet: &str, group: InstantiateMsg) -> Reply {
+    let new = super::founding(visit, wallet, group).await?;
+    // the salt spells out the whole group
+    let bytes = 2 * new.salt.len();
+    let key = visit
+        .site
+        .planned
+        .put(Arc::new(new), bytes, visit.from, visit.clock());
+    Ok(Answer::at(format!("{}{key}", visit.asked("back"))))
+}
 
 pub(crate) async fn joint(visit: &Visit) -> Reply {
     let (words, mut page) = (&visit.words, Page::named(visit, "found-joint"));
     let Some(wallet) = super::founder(&mut page)? else {
         return page.done();
     };
-    let chosen: BTreeSet<&str> = visit.asked("with").split('.').collect();
-    let partners: Vec<&Group> = chosen
-        .into_iter()
-        .filter_map(|address| visit.model.group(address))
+    let chosen: BTreeSet<&str> = visit.asked("with").split_terminator('.').collect();
+    let mut partners: Vec<_> = chosen
+        .iter()
+        .filter_map(|key| Partner::of(visit, key))
         .collect();
+    let is_whole = partners.len() == chosen.len();
+    if !is_whole {
+        page.warning(say!(words, "partner-gone"));
+    }
+    // tokens are random, and the order of seats goes into the venture's address
+    partners.sort_by(|one, other| one.address.cmp(&other.address));
+    partners.dedup_by(|one, other| one.address == other.address);
     let without = |other: &str| {
         let kept = partners
             .iter()
-            .map(|group| group.address())
+            .map(|group| group.key)
             .filter(|address| *address != other);
-        kept.fold("/found/joint?with=".to_owned(), |path, address| {
-            format!("{path}{address}.")
-        })
+        kept.fold(PATH.to_owned(), |path, address| format!("{path}{address}."))
     };
     page.table(
         "partners",
@@ -49,14 +116,14 @@ pub(crate) async fn joint(visit: &Visit) -> Reply {
         &partners,
         |group| {
             [
-                visit.group_link(group.address()),
-                words.time(lead_time(group)).into(),
-                visit.link("take-out", without(group.address())),
+                group.shown(visit),
+                words.time(group.lead_time).into(),
+                visit.link("take-out", without(group.key)),
             ]
         },
     );
     super::choose_or_found(&mut page, "", &without(""));
-    if partners.len() < 2 {
+    if !is_whole || partners.len() < 2 {
         return page.done();
     }
     page.heading("the-joint-venture");
@@ -64,24 +131,23 @@ pub(crate) async fn joint(visit: &Visit) -> Reply {
     form.is_checked_live = true;
     let (group, verdict) = read(&mut form, &partners);
     if let Some(group) = form.taken(group) {
-        page.attempt(super::plan(visit, wallet, group).await);
+        let new: Vec<_> = partners
+            .iter()
+            .filter_map(|one| one.planned.as_deref())
+            .collect();
+        page.attempt(super::plan(visit, wallet, group, &new).await);
     }
     page.form(form);
     page.live(None, |page| page.text(verdict));
     page.done()
 }
 
-/// In whole days, as people agree on it.
-fn lead_time(group: &Group) -> Seconds {
-    Seconds(group.state.about.group.lead_time.0.next_multiple_of(DAY))
-}
-
 /// With whether its times fit.
-fn read(form: &mut Form<'_>, partners: &[&Group]) -> (Option<InstantiateMsg>, Text) {
+fn read(form: &mut Form<'_>, partners: &[Partner<'_>]) -> (Option<InstantiateMsg>, Text) {
     let (words, usual) = (&form.visit.words, Setting::default().relay_buffer);
     let lead = partners
         .iter()
-        .map(|group| lead_time(group))
+        .map(|group| group.lead_time)
         .max()
         .unwrap_or(Seconds::ZERO);
     form.preset("preset", PRESETS[0]);
@@ -94,7 +160,9 @@ fn read(form: &mut Form<'_>, partners: &[&Group]) -> (Option<InstantiateMsg>, Te
     let heir = form.optional(|form| {
         form.address(
             "heir",
-            partners.iter().map(|group| (group.address(), group.name())),
+            partners
+                .iter()
+                .map(|group| (group.address.as_str(), group.name.as_str())),
         )
     });
     let Some((period, buffer)) = form.days("period").zip(form.days("buffer")) else {
@@ -114,10 +182,10 @@ fn read(form: &mut Form<'_>, partners: &[&Group]) -> (Option<InstantiateMsg>, Te
         form.fault("period", verdict.clone());
     }
     let seats = partners.iter().map(|group| SeatSpec {
-        name: group.name().to_owned(),
+        name: group.name.clone(),
         holder: Holder::Group {
-            address: group.address().to_owned(),
-            lead_time: lead_time(group),
+            address: group.address.clone(),
+            lead_time: group.lead_time,
         },
         standing: Standing::Core,
         weight: None,

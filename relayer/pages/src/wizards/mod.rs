@@ -21,7 +21,7 @@ use crate::intake::Refusal;
 use crate::paths;
 use crate::respond::{Answer, Reply};
 use crate::signing::require_sign_in;
-use crate::ui::{Filled, Form, Page};
+use crate::ui::{Block, Filled, Form, Page};
 use crate::views::group::explain;
 use crate::visit::Visit;
 
@@ -51,43 +51,73 @@ fn founder<'v>(page: &mut Page<'v>) -> Result<Option<&'v str>, Refusal> {
     }
 }
 
-/// Shows all that would be done; does it once that is confirmed. The same wish has the same address, so nothing is founded twice.
-async fn plan(visit: &Visit, wallet: &str, mut group: InstantiateMsg) -> Reply {
+/// The same wish has the same address, so nothing is founded twice.
+async fn founding(
+    visit: &Visit,
+    wallet: &str,
+    mut group: InstantiateMsg,
+) -> Result<Founding, Refusal> {
     let (founder, code) = visit.site.intake.founder().await?;
     group.charter.group_accounts = vec![founder.clone()];
-    let founding = Founding {
+    Ok(Founding {
         salt: serde_json::json!([wallet, group]).to_string(),
         group,
         founder,
         code,
         deposit: Vec::new(),
-    };
-    let address = founding
+    })
+}
+
+fn address(founding: &Founding) -> Result<String, Refusal> {
+    founding
         .address()
-        .map_err(|error| Refusal::new(StatusCode::CONFLICT, "refused").because(error))?;
+        .map_err(|error| Refusal::new(StatusCode::CONFLICT, "refused").because(error))
+}
+
+/// Shows all that would be done, for a group and its new partners; does it once that is confirmed.
+async fn plan(visit: &Visit, wallet: &str, group: InstantiateMsg, partners: &[&Founding]) -> Reply {
+    let last = founding(visit, wallet, group).await?;
+    let all = [partners, &[&last]].concat();
+    // the contract's heir by default is the account that founds, so the founder must say that they want that
+    let button = match all.iter().all(|one| one.group.charter.heir.is_some()) {
+        true => "found",
+        false => "found-for-site",
+    };
     let mut page = Page::named(visit, "plan");
-    if visit.sent("button") == "found" {
+    if visit.sent("button") == button {
+        let address = address(&last)?;
         let next = match visit.asked("back") {
-            "" => paths::below(&address, "invitations"),
+            "" => paths::below(&address, "invitations?founded=yes"),
             back => format!("{back}{address}"),
         };
-        match visit.site.intake.found(&founding).await {
-            Ok(()) => {
-                visit.site.model_with(&address).await;
-                return Ok(Answer::at(next));
-            }
+        match found(visit, &all).await {
+            Ok(()) => return Ok(Answer::at(next)),
             Err(refusal) => page.refusal(&refusal),
         }
     }
-    page.list(founding.in_words(&visit.words));
-    page.say("who-pays");
-    if founding.group.charter.heir.is_none() {
-        page.warning(say!(visit.words, "no-heir"));
+    for one in &all {
+        page.list(one.in_words(&visit.words));
+        if one.group.charter.heir.is_none() {
+            page.warning(say!(visit.words, "no-heir"));
+        }
     }
-    page.form(Filled::of(visit).confirmed(visit, "found"));
+    page.say("who-pays");
+    page.form(Filled::of(visit).confirmed(visit, button));
     page.form(Filled::of(visit).again(visit, "change"));
-    explain(&mut page, &founding.group.charter, None);
+    for one in all {
+        page.add(Block::Heading(visit.words.quoted(&one.group.name).into()));
+        page.cards([one], |page, one| explain(page, &one.group.charter, None));
+    }
     page.done()
+}
+
+/// In order, since a group must exist before it is seated.
+async fn found(visit: &Visit, all: &[&Founding]) -> Result<(), Refusal> {
+    for one in all {
+        visit.site.intake.found(one).await?;
+        visit.site.model_with(&address(one)?).await;
+    }
+    Ok(())
 }
 
 /// A group of this site, or a new one: either way the visitor comes back with its address behind `back`.

@@ -1,0 +1,172 @@
+//! Founding by the pages, and what a founder can't do to others.
+
+use super::{Browser, Club, DAY, between, ethereum};
+
+#[tokio::test]
+async fn a_group_is_founded_once_by_who_may_and_served_after_a_lost_disk() {
+    let mut club = Club::open().await;
+    Browser::of(&club.relay, "Fay")
+        .await
+        .sign_in("/found/group")
+        .await
+        .says(403, "not open to you");
+    let (mut eve, wallet) = (
+        Browser::of(&club.relay, "Eve").await,
+        ethereum("Eve").address(),
+    );
+    let pasted =
+        format!("Eve\t{wallet}\r\nJo\t0x7225d4d2712858B8730850318afb2b78a1c97a99\nEva; {wallet}");
+    let answers = |members| {
+        [
+            ("name", "Elm House"),
+            ("preset", "housing-cooperative"),
+            ("quorum", "60"),
+            ("members", members),
+        ]
+    };
+    eve.sign_in("/found/group")
+        .await
+        .send("plan", &answers(&pasted))
+        .await;
+    eve.says(422, "Row 2, “Jo")
+        .says(422, "checksum")
+        .says(422, "The same wallet is in row 1");
+    let answers = answers(pasted.lines().next().unwrap());
+    eve.send("plan", &answers)
+        .await
+        .says(200, "at least 60 % of all weight")
+        .says(200, "pays the fees");
+    assert_eq!(club.world.transactions("carrier").await, 0);
+    let confirmed = [&answers[..], &[("button", "found-for-site")]].concat();
+    for _ in 0..2 {
+        club.meanwhile(eve.open("/found/group").await.send("plan", &confirmed))
+            .await
+            .says(200, "is founded.");
+    }
+    assert_eq!(club.world.transactions("carrier").await, 1);
+
+    club.config.database.set_file_name("new disk.db");
+    club.relay = club.world.relay_by(&club.config, &[]).await;
+    let is_served = async || {
+        Browser::of(&club.relay, "Eve")
+            .await
+            .html
+            .contains("Elm House")
+    };
+    club.world.until("it is served again", is_served).await;
+}
+
+#[tokio::test]
+async fn a_venture_and_its_new_groups_have_one_plan_and_no_heir_unasked() {
+    let club = Club::open().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    let members = format!("Eve;{}", ethereum("Eve").address());
+    let mut back = "/found/joint?with=".to_owned();
+    eve.sign_in(&back).await;
+    for name in ["Mill", "Farm"] {
+        eve.open(&format!("/found/group?back={back}"))
+            .await
+            .send(
+                "add-partner",
+                &[
+                    ("name", name),
+                    ("preset", "association"),
+                    ("members", &members),
+                ],
+            )
+            .await
+            .says(200, "founded together");
+        back = format!("{}.", eve.path);
+    }
+    let answers = |button| {
+        [
+            ("name", "Bread"),
+            ("preset", "equal-partnership"),
+            ("period", "30"),
+            ("buffer", "2"),
+            ("button", button),
+        ]
+    };
+    eve.open(&format!("{back}expired"))
+        .await
+        .send("plan", &answers("found-for-site"))
+        .await
+        .says(200, "no longer here");
+    eve.open(&back)
+        .await
+        .send("plan", &answers("found"))
+        .await
+        .says(200, "with this site as heir");
+    assert_eq!(eve.html.matches("is founded at").count(), 3);
+    assert_eq!(club.world.transactions("carrier").await, 0);
+    club.meanwhile(eve.send("plan", &answers("found-for-site")))
+        .await
+        .says(200, "Invitation for Mill");
+    assert_eq!(club.world.transactions("carrier").await, 3);
+    eve.open(&format!("/wallet?back={}", club.at("invitations")))
+        .await
+        .says(200, "invited to “club”");
+}
+
+#[tokio::test]
+async fn a_group_that_seats_a_stranger_reaches_neither_mail_nor_calendar_unasked() {
+    for often in ["each", "digest"] {
+        let club = Club::open().await;
+        let mut fay = Browser::of(&club.relay, "Fay").await;
+        fay.sign_in("/notifications")
+            .await
+            .send("calendar", &[])
+            .await
+            .send(
+                "subscribe",
+                &[("mail", "fay@example.org"), ("often", often)],
+            )
+            .await;
+        let calendar = between(
+            fay.html.split_once("<h2>Calendar").unwrap().1,
+            "/members/",
+            "?",
+        );
+        let calendar = format!("/members/{calendar}");
+        let token = between(&club.mailbox.new_mail()[0], "/mail/", ">").to_owned();
+        fay.open(&format!("/mail/{token}/confirm"))
+            .await
+            .send("confirm-mail", &[])
+            .await;
+
+        let mut eve = Browser::of(&club.relay, "Eve").await;
+        let members = format!(
+            "Fay;{}\nAnn;{}",
+            ethereum("Fay").address(),
+            club.world.address("Ann")
+        );
+        let answers = [
+            ("name", "Spam"),
+            ("preset", "association"),
+            ("members", &members),
+            ("heir", &club.group),
+            ("button", "found"),
+        ];
+        club.meanwhile(eve.sign_in("/found/group").await.send("plan", &answers))
+            .await;
+        let group = between(&eve.path, "/groups/", "/");
+        club.world.advance(60).await;
+        club.world.propose("Ann", group, "Buy", vec![]).await;
+        assert!(!club.mail().await.concat().contains("Spam"));
+        assert!(
+            !fay.open(&calendar)
+                .await
+                .says(200, "Tent")
+                .html
+                .contains("Spam")
+        );
+
+        fay.open("/notifications")
+            .await
+            .send(&format!("tell-too{group}"), &[])
+            .await;
+        club.world.advance(DAY).await;
+        assert!(club.mail().await.concat().contains("Spam"));
+        fay.open(&calendar).await.says(200, "Spam");
+    }
+}

@@ -33,6 +33,15 @@ pub struct Args {
     /// Then play what else could have happened in the joint venture, one variation after the other
     #[arg(long)]
     pub variations: bool,
+    /// For the commons: an empty PostgreSQL database to keep them in
+    #[arg(long, value_name = "URL")]
+    postgres: Option<String>,
+    /// For the commons: NATS or Kafka to publish to
+    #[arg(long, value_name = "URL")]
+    broker: Option<String>,
+    /// For the commons: an identity provider whose tokens are taken
+    #[arg(long, value_name = "URL")]
+    oidc_issuer: Option<String>,
     #[command(flatten, next_help_heading = "On another chain")]
     place: place::PlaceArgs,
 }
@@ -61,6 +70,12 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
     }
     let place = args.place.open(args.story).await?;
     let host = host(place.clone()).await.map_err(failed)?;
+    host.use_services(folkmoot_stories::Services {
+        postgres: args.postgres.clone(),
+        broker: args.broker.clone(),
+        oidc_issuer: args.oidc_issuer.clone(),
+    })
+    .await;
     let open = Open {
         step: "started",
         rpc: host.node_url().to_owned(),

@@ -17,6 +17,9 @@ use super::parse::ParseError;
 /// An error of a command. Its text says what to do about it where that isn't plain.
 #[derive(Debug, Error)]
 pub enum CliError {
+    /// A server of the commons refuses.
+    #[error(transparent)]
+    Commons(#[from] folkmoot_commons::Refusal),
     /// A founding.
     #[error(transparent)]
     Founding(#[from] folkmoot_founding::FoundingError),

@@ -7,7 +7,7 @@ use clap::{Args, Subcommand};
 use folkmoot_chain::Client;
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_daemon::config::Config;
-use folkmoot_journal::{Checked, Difference, Event, Follower, JournalError, SqliteStore, Store};
+use folkmoot_journal::{Checked, Difference, Event, Follower, JournalError, Location, Store};
 use serde::Serialize;
 
 use crate::output::{Report, bad, good};
@@ -27,6 +27,17 @@ enum Command {
     /// Check the chain of hashes, and every row against the contracts; what differs is noted as an event and read anew
     #[command(after_help = "Example:\n  folkmoot journal check")]
     Check(ConfigArgs),
+    /// Check hashes, rules and signed checkpoints, without a node
+    #[command(
+        after_help = "Example:\n  folkmoot journal verify --json > kept.json\n  folkmoot journal verify --against kept.json"
+    )]
+    Verify {
+        /// What an earlier run printed with --json: all that was signed then must still be there
+        #[arg(long, value_name = "FILE")]
+        against: Option<std::path::PathBuf>,
+        #[command(flatten)]
+        config: ConfigArgs,
+    },
     /// Make all read models anew, out of the events and the contracts
     #[command(after_help = "Example:\n  folkmoot journal rebuild")]
     Rebuild(ConfigArgs),
@@ -59,6 +70,9 @@ pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError>
                     "not all is as the chain has it; check again to see what stays".to_owned(),
                 )),
             }
+        }
+        Command::Verify { against, config } => {
+            output.tell(&verify(&config.read()?, against.as_deref()).await?)
         }
         Command::Rebuild(config) => {
             let mut follower = follower(&config.read()?).await?;
@@ -96,19 +110,21 @@ pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError>
     }
 }
 
-async fn store(config: &Config) -> Result<SqliteStore, CliError> {
-    let path = config.journal();
-    if !path.exists() {
+async fn store(config: &Config) -> Result<Arc<dyn Store>, CliError> {
+    let location = config.journal()?;
+    if let Location::Sqlite(path) = &location
+        && !path.exists()
+    {
         return Err(CliError::refused(format!(
             "there is no journal {}: a relayer keeps one once its configuration says `pages = true`",
             path.display()
         )));
     }
-    Ok(SqliteStore::open(&path).await?)
+    Ok(location.open().await?)
 }
 
 async fn follower(config: &Config) -> Result<Follower, CliError> {
-    let store = Arc::new(store(config).await?);
+    let store = store(config).await?;
     let client = Client::connect_within(
         &config.nodes,
         config.requests_per_second,
@@ -194,5 +210,71 @@ impl Report for Listed {
             self.position,
             words::instant(*at)
         ))
+    }
+}
+
+/// What `verify` found to be sound.
+#[derive(Serialize, serde::Deserialize)]
+struct Sound {
+    events: u64,
+    hash: String,
+    commons: Option<folkmoot_hub::Verified>,
+}
+
+async fn verify(config: &Config, against: Option<&std::path::Path>) -> Result<Sound, CliError> {
+    let journal = store(config).await?;
+    let (events, hash) = folkmoot_journal::verify(&*journal).await?;
+    let mut sound = Sound {
+        events,
+        hash: hex::encode(hash),
+        commons: None,
+    };
+    let earlier = against
+        .map(|path| crate::commons::read_json::<Sound>(path, "answer of journal verify"))
+        .transpose()?;
+    let kept = earlier
+        .and_then(|earlier| earlier.commons)
+        .map(|commons| commons.checkpoints)
+        .unwrap_or_default();
+    if let Some(path) = against.filter(|_| kept.is_empty()) {
+        return Err(CliError::refused(format!(
+            "{} has no checkpoint: a server of the commons signs one each minute",
+            path.display()
+        )));
+    }
+    if config.commons.is_some() || against.is_some() {
+        let verified = folkmoot_hub::verify(&config.commons_database()?, &*journal, kept).await;
+        sound.commons = Some(verified.map_err(|error| CliError::Failed(error.to_string()))?);
+    }
+    Ok(sound)
+}
+
+impl Report for Sound {
+    fn words(&self) -> String {
+        let mut lines = vec![format!(
+            "The journal holds: {}, up to the hash {}.",
+            words::count(self.events, "event"),
+            self.hash
+        )];
+        if let Some(commons) = &self.commons {
+            lines.push(format!(
+                "The commons hold, and keep the rules: {}, up to the hash {}.",
+                words::count(commons.events, "event"),
+                commons.hash
+            ));
+            lines.push(match commons.checkpoints.len() {
+                0 => "Nothing is signed yet.".to_owned(),
+                all => format!("All {all} checkpoints fit:"),
+            });
+            for one in &commons.checkpoints {
+                lines.extend(one.seals.iter().map(|seal| {
+                    words::line(&format!(
+                        "{} has signed the {} up to event {}, for {}.",
+                        seal.account, one.log, one.position, seal.group
+                    ))
+                }));
+            }
+        }
+        lines.join("\n")
     }
 }

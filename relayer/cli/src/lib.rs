@@ -8,6 +8,7 @@ mod api;
 mod args;
 mod charter;
 mod code;
+mod commons;
 mod completions;
 mod concern;
 mod delegate;
@@ -34,6 +35,7 @@ mod relay;
 mod role;
 mod seat;
 mod session;
+mod simulate;
 mod transaction;
 mod treasury;
 mod vote;
@@ -115,6 +117,9 @@ enum Command {
     Delegate(delegate::DelegateArgs),
     /// Look at a treasury, or give to it
     Treasury(treasury::TreasuryArgs),
+    Simulate(Box<simulate::SimulateArgs>),
+    #[command(flatten)]
+    Commons(Box<commons::Commons>),
     /// Run the relayer, or look inside it
     Relay(relay::RelayArgs),
     /// Check, rebuild and list a relayer's journal
@@ -217,6 +222,8 @@ async fn ask(command: Command, output: &mut Output) -> Result<(), CliError> {
         Command::Role(args) => role::run(args, output).await,
         Command::Delegate(args) => delegate::run(args, output).await,
         Command::Treasury(args) => treasury::run(args, output).await,
+        Command::Simulate(args) => simulate::run(*args, output).await,
+        Command::Commons(command) => commons::run(*command, output).await,
         Command::Journal(args) => journal::run(args, output).await,
         Command::Inbox(args) => inbox::run(args, output).await,
         Command::Doctor(args) => doctor::run(args, output).await,

@@ -8,6 +8,7 @@ mod cli {
     mod alone;
     mod cells;
     mod charters;
+    mod commons;
     mod counting;
     mod deciding;
     mod demo;

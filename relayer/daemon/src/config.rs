@@ -4,6 +4,7 @@
 //! to start and names key and value. Nothing is ever replaced by a default because it was wrong.
 
 mod check;
+mod commons;
 mod example;
 mod fees;
 mod home;
@@ -22,10 +23,12 @@ use std::time::Duration;
 use figment::Figment;
 use figment::providers::{Env, Format, Toml};
 use folkmoot_chain::keystore::KeyName;
+use folkmoot_journal::Location;
 use thiserror::Error;
 
 use crate::log::LogFormat;
 use crate::peers::PeerAddresses;
+pub use commons::{Commons, Secret, Tls};
 pub use example::{Known, example};
 pub use fees::Fees;
 pub use home::{HOME_VARIABLE, Home, HomeError};
@@ -89,6 +92,12 @@ pub struct Config {
     pub database: PathBuf,
     /// Its pages, if it has any, and so a journal.
     pub pages: Option<Site>,
+    /// Its part in the commons, which needs pages.
+    pub commons: Option<Commons>,
+    /// Where journal and commons are kept, if not in files beside the database.
+    pub postgres: Option<Secret>,
+    /// Certificates.
+    pub tls: Tls,
     /// Where members are served.
     pub listen: SocketAddr,
     /// Where the operator is served.
@@ -129,9 +138,27 @@ pub struct GroupAccount {
 }
 
 impl Config {
-    /// The journal's file.
-    pub fn journal(&self) -> PathBuf {
-        self.database.with_extension("journal.sqlite")
+    /// Where the chain's events are kept.
+    ///
+    /// # Errors
+    /// The file with PostgreSQL's URL can't be read.
+    pub fn journal(&self) -> Result<Location, ConfigError> {
+        self.location("journal.sqlite")
+    }
+
+    /// Where the commons are kept.
+    ///
+    /// # Errors
+    /// As [`Config::journal`].
+    pub fn commons_database(&self) -> Result<Location, ConfigError> {
+        self.location("commons.sqlite")
+    }
+
+    fn location(&self, extension: &str) -> Result<Location, ConfigError> {
+        match &self.postgres {
+            Some(url) => url.reveal().map(Location::Postgres),
+            None => Ok(Location::Sqlite(self.database.with_extension(extension))),
+        }
     }
 
     /// Requests that the journal has under way at once: where the node takes few, duties must get their turn.
@@ -163,6 +190,15 @@ impl Config {
         config.database = place("database", &config.database)?;
         if let Some(file) = &config.passphrase_file {
             config.passphrase_file = Some(place("passphrase_file", file)?);
+        }
+        for file in config
+            .tls
+            .identity
+            .iter_mut()
+            .flatten()
+            .chain(&mut config.tls.authorities)
+        {
+            *file = home.place(file)?;
         }
         Ok(config)
     }

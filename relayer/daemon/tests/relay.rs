@@ -14,6 +14,7 @@ mod relay {
     mod ballots;
     mod blind;
     mod browser;
+    mod commons;
     mod decisions;
     mod disk;
     mod docs;

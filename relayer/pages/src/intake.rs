@@ -103,3 +103,23 @@ impl Refusal {
         words.term("problem", slug)
     }
 }
+
+impl From<folkmoot_commons::Refusal> for Refusal {
+    fn from(folkmoot_commons::Refusal { rule, detail }: folkmoot_commons::Refusal) -> Self {
+        let status = StatusCode::from_u16(rule.status()).unwrap_or(StatusCode::SERVICE_UNAVAILABLE);
+        Self::new(status, &format!("commons-{rule}")).because(detail)
+    }
+}
+
+impl From<Refusal> for folkmoot_commons::Refusal {
+    fn from(refusal: Refusal) -> Self {
+        let kind = refusal.slug.trim_start_matches("commons-").to_owned();
+        folkmoot_commons::wire::Problem {
+            kind,
+            title: String::new(),
+            status: refusal.status.as_u16(),
+            detail: refusal.detail,
+        }
+        .into()
+    }
+}

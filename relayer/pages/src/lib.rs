@@ -6,6 +6,7 @@
 
 mod acts;
 mod assets;
+mod commons;
 mod intake;
 mod locker;
 mod paths;

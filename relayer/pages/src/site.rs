@@ -72,6 +72,8 @@ pub struct Pages(pub(crate) Arc<Site>);
 pub(crate) struct Site {
     pub(crate) settings: Settings,
     pub(crate) model: watch::Receiver<Arc<Model>>,
+    /// The commons, if this relayer serves them.
+    pub(crate) hub: Option<Arc<folkmoot_hub::Hub>>,
     pub(crate) intake: Box<dyn Intake>,
     pub(crate) papers: Locker<Paper>,
     /// Wallets that have signed in.
@@ -92,6 +94,7 @@ impl Pages {
     pub async fn open(
         settings: Settings,
         model: watch::Receiver<Arc<Model>>,
+        hub: Option<Arc<folkmoot_hub::Hub>>,
         intake: impl Intake + 'static,
     ) -> Result<Self, TalkError> {
         Ok(Self(Arc::new(Site {
@@ -99,6 +102,7 @@ impl Pages {
             streams: Streams::new(settings.max_streams),
             settings,
             model,
+            hub,
             intake: Box::new(intake),
             papers: Locker::new(PAPER),
             sessions: Locker::new(SESSION),

@@ -9,6 +9,9 @@ use super::host::HostError;
 /// A story came out otherwise than it is written, or could not be played at all.
 #[derive(Debug, Error)]
 pub enum StoryError {
+    /// The commons refuse something.
+    #[error("the commons refuse: {0}")]
+    Commons(#[from] folkmoot_commons::Refusal),
     /// Something is not as the story has it.
     #[error("{what}: the story says {expected}, it is {found}")]
     Differs {

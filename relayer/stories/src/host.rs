@@ -165,6 +165,16 @@ pub trait Host {
     /// Waits until the relayer has done all that is ripe; without one nothing is done.
     async fn settle(&self) -> Result<(), HostError>;
 
+    /// Has its relayer serve the commons of a network, if it has a real one.
+    async fn commons(
+        &self,
+        _network: &str,
+    ) -> Result<std::sync::Arc<folkmoot_hub::Hub>, HostError> {
+        Err(HostError::Broken(
+            "the commons need a host with a relayer".to_owned(),
+        ))
+    }
+
     /// Has signed ballots carried: by the relayer, or while it is stopped by anybody.
     async fn carry(
         &self,

@@ -11,6 +11,7 @@
 
 mod cast;
 mod charters;
+pub mod commons;
 mod deeds;
 mod error;
 pub mod fellowship;
@@ -40,6 +41,7 @@ pub use host::{Carried, Host, HostError, Message, Outcome, Setting};
 pub use in_process::InProcess;
 pub use people::{Account, Person};
 pub use place::Place;
+pub use relayer::Services;
 pub use rpc::Rpc;
 pub use step::{Percent, Recorder, Signed, Step, Teller, Treasuries};
 pub use tale::{Tale, UnknownTale};

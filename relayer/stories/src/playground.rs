@@ -2,7 +2,7 @@
 
 use folkmoot_group::charter::Delegating;
 use folkmoot_group::msg::{ProposalSpec, SeatSpec, Standing, Text};
-use folkmoot_group::wallet::{Holder, Wallet};
+use folkmoot_group::wallet::Holder;
 use folkmoot_pages::{Wish, Wishes};
 use folkmoot_rules::{Choice, Ratio, Rule};
 
@@ -22,8 +22,17 @@ pub async fn serve(host: &Rpc, mut wishes: Wishes) {
         let granting = async {
             match wish {
                 Wish::Seat(name, wallet) => {
+                    let visitor = SeatSpec {
+                        name,
+                        holder: Holder::person(vec![wallet]),
+                        standing: Standing::Core,
+                        weight: None,
+                    };
+                    if let Some(hub) = host.hub().await {
+                        return crate::commons::welcome(host, &hub, visitor).await;
+                    }
                     gardens += 1;
-                    garden(host, &format!("Garden {gardens}"), name, wallet).await?;
+                    garden(host, &format!("Garden {gardens}"), visitor).await?;
                 }
                 Wish::Mine(blocks) => host.mine(blocks).await.doing("making blocks")?,
                 Wish::Coins(to) => drop(
@@ -47,7 +56,7 @@ pub async fn serve(host: &Rpc, mut wishes: Wishes) {
 }
 
 /// A group of three in which the visitor's vote decides.
-async fn garden(host: &dyn Host, garden: &str, name: String, wallet: Wallet) -> StoryResult<()> {
+async fn garden(host: &dyn Host, garden: &str, visitor: SeatSpec) -> StoryResult<()> {
     let [ana, ben] =
         ["Ana", "Ben"].map(|name| Person::cosmos(name, host.setting()).doing("making keys"));
     let (ana, ben) = (ana?, ben?);
@@ -59,12 +68,6 @@ async fn garden(host: &dyn Host, garden: &str, name: String, wallet: Wallet) -> 
     }
     let mut charter = simple(rule, INTERNAL);
     charter.delegation = Delegating::InVotes;
-    let visitor = SeatSpec {
-        name,
-        holder: Holder::person(vec![wallet]),
-        standing: Standing::Core,
-        weight: None,
-    };
     let group = Group::found(host, garden, charter, vec![ana.seat(), ben.seat(), visitor]).await?;
     group.receives(host.purse(), 500).await?;
     let proposal = ProposalSpec {

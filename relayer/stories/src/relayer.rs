@@ -7,7 +7,7 @@ use std::time::Duration;
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::keystore::{KeyKind, KeyName, KeySource, Keystore};
 use folkmoot_chain::{LocalSigner, Signer, http};
-use folkmoot_daemon::config::{Config, Fees, Site};
+use folkmoot_daemon::config::{Commons, Config, Fees, Secret, Site};
 use folkmoot_daemon::relay::{self, Relay, Signers};
 use folkmoot_group::msg::SignedBallot;
 use folkmoot_pages::{ANYBODY, Pages};
@@ -42,6 +42,7 @@ pub(super) struct Relayer {
     carrier: Option<LocalSigner>,
     groups: Vec<(String, KeyName)>,
     edition: String,
+    pub(super) services: Services,
     _folder: TempDir,
 }
 
@@ -64,6 +65,17 @@ struct Problem {
     title: String,
     #[serde(default)]
     detail: String,
+}
+
+/// The URLs of what the commons run on. Without any they are in SQLite.
+#[derive(Clone, Default)]
+pub struct Services {
+    /// An empty database.
+    pub postgres: Option<String>,
+    /// NATS or Kafka.
+    pub broker: Option<String>,
+    /// An identity provider.
+    pub oidc_issuer: Option<String>,
 }
 
 impl Relayer {
@@ -98,6 +110,7 @@ impl Relayer {
             carrier: None,
             groups: vec![],
             edition: setting.edition.clone(),
+            services: Services::default(),
             _folder: folder,
         };
         relayer.resume().await?;
@@ -176,27 +189,63 @@ impl Relayer {
         carrier: Option<LocalSigner>,
         code_id: u64,
     ) -> Result<Pages, HostError> {
-        let listen = self
-            .api_url()
-            .and_then(|url| url.trim_start_matches("http://").parse().ok());
-        self.pause().await?;
-        self.config.listen = listen.unwrap_or(self.config.listen);
-        self.config.pages = Some(match carrier {
-            Some(_) => Site {
-                code_id: Some(code_id),
-                founders: vec![ANYBODY.to_owned()],
-                ..Site::default()
-            },
-            None => Site::default(),
-        });
+        let site = self.config.pages.get_or_insert_default();
+        if carrier.is_some() {
+            (site.code_id, site.founders) = (Some(code_id), vec![ANYBODY.to_owned()]);
+        }
         self.carrier = carrier;
-        self.resume().await?;
-        self.settle().await?;
+        self.restart().await?;
         self.running
             .as_ref()
             .and_then(Relay::pages)
             .cloned()
             .ok_or_else(|| broken("the relayer has no pages"))
+    }
+
+    /// Starts it again with the commons of a network, where a coin is a cent.
+    pub(super) async fn open_commons(
+        &mut self,
+        network: &str,
+        denom: &str,
+    ) -> Result<Arc<folkmoot_hub::Hub>, HostError> {
+        let Services {
+            postgres,
+            broker,
+            oidc_issuer,
+        } = self.services.clone();
+        let provider = oidc_issuer.map(|issuer| folkmoot_hub::Provider {
+            issuer,
+            audience: "folkmoot".to_owned(),
+        });
+        self.config.pages = Some(Site {
+            denominations: vec![format!("{denom}:2:EUR").parse().map_err(broken)?],
+            ..Site::default()
+        });
+        self.config.postgres = postgres.map(Secret);
+        self.config.commons = Some(Commons {
+            network: network.to_owned(),
+            provider,
+            broker: broker.map(Secret),
+            ..Commons::default()
+        });
+        self.restart().await?;
+        self.hub()
+            .ok_or_else(|| broken("the relayer has no commons"))
+    }
+
+    pub(super) fn hub(&self) -> Option<Arc<folkmoot_hub::Hub>> {
+        Some(Arc::clone(&self.running.as_ref()?.commons()?.hub))
+    }
+
+    /// At the same address, with its configuration as it is now.
+    async fn restart(&mut self) -> Result<(), HostError> {
+        let listen = self
+            .api_url()
+            .and_then(|url| url.trim_start_matches("http://").parse().ok());
+        self.pause().await?;
+        self.config.listen = listen.unwrap_or(self.config.listen);
+        self.resume().await?;
+        self.settle().await
     }
 
     fn load(&self, name: &KeyName) -> Result<LocalSigner, HostError> {

@@ -104,6 +104,16 @@ impl Rpc {
         self.relayer.lock().await.api_url()
     }
 
+    /// Says what the commons run on, before a story opens them.
+    pub async fn use_services(&self, services: crate::relayer::Services) {
+        self.relayer.lock().await.services = services;
+    }
+
+    /// The commons, once a story has opened them.
+    pub async fn hub(&self) -> Option<Arc<folkmoot_hub::Hub>> {
+        self.relayer.lock().await.hub()
+    }
+
     /// Gives the relayer pages, which show all that has happened so far.
     ///
     /// # Errors
@@ -244,6 +254,14 @@ impl Host for Rpc {
 
     async fn relay_for(&self, group: &str, account: &Account) -> Result<(), HostError> {
         self.relayer.lock().await.operate(group, account).await
+    }
+
+    async fn commons(&self, network: &str) -> Result<Arc<folkmoot_hub::Hub>, HostError> {
+        self.relayer
+            .lock()
+            .await
+            .open_commons(network, &self.setting.denom)
+            .await
     }
 
     async fn set_relaying(&self, relaying: bool) -> Result<(), HostError> {

@@ -32,7 +32,12 @@ pub struct Tale {
 }
 
 /// The table, in the order in which they are offered; the first is told unless another is asked for.
-static TALES: [&Tale; 3] = [&joint_venture::TALE, &two_houses::TALE, &fellowship::TALE];
+static TALES: [&Tale; 4] = [
+    &joint_venture::TALE,
+    &two_houses::TALE,
+    &fellowship::TALE,
+    &crate::commons::TALE,
+];
 
 /// A word that is no story.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]

@@ -8,6 +8,7 @@
 
 mod ballots;
 mod common;
+mod commons;
 mod crowd;
 mod pages;
 mod process;
@@ -38,10 +39,12 @@ async fn main() -> Result<(), Failure> {
         ["town"] => relayer::measure_town().await,
         ["journal"] => pages::measure_journal().await,
         ["pages"] => pages::measure_pages().await,
+["commons"] => commons::measure(1_000_000).await,
+["commons", events] => commons::measure(events.parse()?).await,
         ["small"] => relayer::measure_small().await,
         ["ballots"] => ballots::measure_many().await,
         ["crowd"] => crowd::measure(STORM).await,
         ["crowd", seconds] => crowd::measure(Duration::from_secs(seconds.parse()?)).await,
-        _ => Err("say nothing, or: town, small, journal, pages, ballots, crowd [SECONDS]".into()),
+        _ => Err("say nothing, or: town, small, journal, pages, commons [EVENTS], ballots, crowd [SECONDS]".into()),
     }
 }

@@ -23,6 +23,23 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("folkmoot-wasmd", &[]),
     ("faults", &[]),
     ("folkmoot-chain", &[]),
+    ("folkmoot-commons", &["folkmoot-rules"]),
+    ("folkmoot-client", &["folkmoot-commons"]),
+    (
+        "folkmoot-hub",
+        &[
+            "folkmoot-api",
+            "folkmoot-chain",
+            "folkmoot-commons",
+            "folkmoot-journal",
+            "folkmoot-rules",
+            "folkmoot-wallets",
+        ],
+    ),
+    (
+        "folkmoot-gateway",
+        &["folkmoot-commons", "folkmoot-hub", "folkmoot-journal"],
+    ),
     ("folkmoot-words", &["folkmoot-api", "folkmoot-rules"]),
     (
         "folkmoot-founding",
@@ -40,6 +57,8 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-pages",
         &[
+            "folkmoot-commons",
+            "folkmoot-hub",
             "folkmoot-api",
             "folkmoot-founding",
             "folkmoot-journal",
@@ -61,6 +80,9 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-daemon",
         &[
+            "folkmoot-commons",
+            "folkmoot-gateway",
+            "folkmoot-hub",
             "folkmoot-founding",
             "folkmoot-journal",
             "folkmoot-pages",
@@ -76,6 +98,8 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-stories",
         &[
+            "folkmoot-commons",
+            "folkmoot-hub",
             "folkmoot-pages",
             "folkmoot-chain",
             "folkmoot-daemon",
@@ -91,6 +115,9 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot",
         &[
+            "folkmoot-client",
+            "folkmoot-commons",
+            "folkmoot-hub",
             "folkmoot-founding",
             "folkmoot-journal",
             "folkmoot-words",
@@ -153,6 +180,12 @@ const KEPT_OUT: &[(&str, &[&str])] = &[
         ],
     ),
     ("folkmoot-words", &["tokio", "sqlx", "axum", "reqwest"]),
+    (
+        "folkmoot-commons",
+        &["tokio", "sqlx", "axum", "rand", "tracing", "reqwest"],
+    ),
+    ("folkmoot-hub", &["axum", "tonic"]),
+    ("folkmoot-gateway", &["sqlx"]),
     ("folkmoot-journal", &["axum", "reqwest"]),
     ("folkmoot-store", &["cosmwasm-std", "axum", "reqwest"]),
     ("folkmoot-localnet", &["sqlx", "reqwest"]),
@@ -273,6 +306,7 @@ fn pure_crates_have_no_storage_clock_or_network() {
         "contracts/api/src",
         "contracts/group/src",
         "relayer/plan/src",
+        "relayer/commons/src",
         "relayer/presets/src",
     ] {
         for file in sources(&root().join(folder)) {

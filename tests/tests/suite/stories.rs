@@ -93,7 +93,27 @@ stories! {
 /// joint venture once more.
 #[test]
 fn the_demo_plays_every_variation() {
-    assert_eq!(all().count() + 1 + Tale::all().count(), STORIES.len());
+    // the first row is no variation, and the commons are not among these stories: they need a relayer
+    assert_eq!(all().count() + 1 + Tale::all().count() - 1, STORIES.len());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn five_cooperatives_reach_the_totals_of_a_pilot() {
+    let (host, told) = (
+        Rpc::embedded().await.unwrap(),
+        folkmoot_stories::Recorder::default(),
+    );
+    folkmoot_stories::commons::play(&host, &told).await.unwrap();
+    let sums = told.into_steps().pop().unwrap().sums;
+    for (what, least) in [
+        ("decisions", 25),
+        ("events", 50),
+        ("bookings", 10),
+        ("models", 5),
+        ("members", 160),
+    ] {
+        assert!(sums[what] >= least, "{sums:?}");
+    }
 }
 
 /// What the relayer does is told on stderr, where `FOLKMOOT_LOG` says how much of it.

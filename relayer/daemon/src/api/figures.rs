@@ -10,7 +10,11 @@ use crate::metrics::Metrics;
 /// The figures.
 pub(super) async fn show(State(shared): State<Shared>) -> Response {
     shared.context.metrics.requested(&shared.context.client);
-    match shared.context.metrics.text() {
+    let commons = shared
+        .hub
+        .as_ref()
+        .map_or_else(|| Ok(String::new()), |hub| hub.metrics.text());
+    match commons.and_then(|commons| Ok(commons + &shared.context.metrics.text()?)) {
         Ok(text) => ([(header::CONTENT_TYPE, Metrics::MEDIA_TYPE)], text).into_response(),
         Err(error) => {
             tracing::warn!(%error, "the figures can't be written");

@@ -27,6 +27,7 @@ use axum::routing::{any, get};
 use folkmoot_pages::Pages;
 use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
+use tokio_rustls::TlsAcceptor;
 use tokio_util::sync::CancellationToken;
 use tower_http::cors::{Any, CorsLayer};
 use tower_http::trace::TraceLayer;
@@ -34,7 +35,7 @@ use tower_http::trace::TraceLayer;
 use crate::duty::Context;
 use crate::relay::Porter;
 pub(crate) use ballots::Keeper;
-pub(crate) use door::Door;
+pub(crate) use door::{Door, acceptor};
 pub(crate) use pages::Counter;
 pub use problem::Problem;
 pub(crate) use recent::Recent;
@@ -50,6 +51,7 @@ pub(crate) struct Shared {
     pub keeper: Keeper,
     pub recent: Recent,
     pub porter: Porter,
+    pub hub: Option<Arc<folkmoot_hub::Hub>>,
     /// As many signatures are checked at once as there are processors.
     pub checkers: Arc<Semaphore>,
 }
@@ -57,12 +59,14 @@ pub(crate) struct Shared {
 /// Serves members until it is told to stop.
 pub(crate) async fn serve(
     listener: TcpListener,
+    tls: Option<TlsAcceptor>,
     shared: Shared,
     pages: Option<Pages>,
     stop: CancellationToken,
 ) -> std::io::Result<()> {
     let door = shared.door.clone();
-    door.serve(listener, for_members(shared, pages), stop).await
+    door.serve(listener, tls, for_members(shared, pages), stop)
+        .await
 }
 
 /// Serves the operator until it is told to stop.
@@ -72,25 +76,44 @@ pub(crate) async fn serve_operator(
     stop: CancellationToken,
 ) -> std::io::Result<()> {
     let door = shared.door.clone();
-    door.serve(listener, for_the_operator(shared), stop).await
+    door.serve(listener, None, for_the_operator(shared), stop)
+        .await
 }
 
 /// What the world may see.
 fn for_members(shared: Shared, pages: Option<Pages>) -> Router {
     let cors = CorsLayer::new()
         .allow_origin(Any)
-        .allow_methods([Method::GET, Method::POST])
-        .allow_headers([header::CONTENT_TYPE]);
+        .allow_methods([Method::GET, Method::POST, Method::DELETE])
+        .allow_headers([
+            header::CONTENT_TYPE,
+            header::AUTHORIZATION,
+            header::IF_MATCH,
+            header::IF_NONE_MATCH,
+            header::HeaderName::from_static("idempotency-key"),
+            header::HeaderName::from_static("last-event-id"),
+        ])
+        .expose_headers([header::ETAG, header::LOCATION, header::RETRY_AFTER]);
     let door = shared.door.clone();
-    let guarded = |routes: Router| {
+    let limited = |routes: Router, bytes: usize| {
         routes
             .layer(from_fn_with_state(door.clone(), door::admit))
-            .layer(DefaultBodyLimit::max(MAX_BODY))
+            .layer(DefaultBodyLimit::max(bytes))
     };
+    let guarded = |routes| limited(routes, MAX_BODY);
+    let commons = shared.hub.as_ref().map(|hub| {
+        folkmoot_gateway::routes(hub, |routes, bytes| {
+            limited(
+                routes.method_not_allowed_fallback(problem::no_such_method),
+                bytes.unwrap_or(MAX_BODY),
+            )
+        })
+    });
     let api = endpoints()
         .route("/api/{*rest}", any(problem::no_such_path))
         .method_not_allowed_fallback(problem::no_such_method);
     let api = guarded(api.with_state(shared))
+        .merge(commons.unwrap_or_default())
         .layer(cors)
         .layer(TraceLayer::new_for_http());
     // pages are for no other site, and their addresses for no log

@@ -197,6 +197,17 @@ impl Intake for Counter {
     }
 }
 
+#[async_trait]
+impl folkmoot_hub::Relayer for Counter {
+    fn signer(&self, group: &str) -> Option<Arc<dyn folkmoot_chain::Signer>> {
+        self.shared.context.accounts.signer(group)
+    }
+
+    async fn post(&self, path: &str, body: Value) -> Result<Value, folkmoot_commons::Refusal> {
+        Ok(self.ask(path, Some(body)).await?)
+    }
+}
+
 fn unwritten(error: WriteError) -> Problem {
     match error.refusal() {
         Some(refusal) => transactions::refused(&refusal.log),

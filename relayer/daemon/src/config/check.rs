@@ -12,8 +12,8 @@ use folkmoot_plan::Key;
 use crate::peers::PeerAddresses;
 
 use super::{
-    Config, ConfigError, Fees, GroupAccount, Limits, MAX_GROUPS, Site, UncheckedConfig,
-    UncheckedGroup,
+    Commons, Config, ConfigError, Fees, GroupAccount, Limits, MAX_GROUPS, Secret, Site, Tls,
+    UncheckedConfig, UncheckedGroup,
 };
 
 /// The shortest and longest time between two looks for a block, in milliseconds.
@@ -54,14 +54,10 @@ impl UncheckedConfig {
             return Err(wrong("admin_listen", admin_listen, expected));
         }
         let pages = Site::of(&self)?;
+        let (commons, tls) = (Commons::of(&self)?, Tls::of(&self)?);
+        let postgres = Secret::of("postgres", self.postgres.as_ref(), &["postgres"])?;
         let limits = Limits::of(&self)?;
-        if !(POLL_RANGE.0..=POLL_RANGE.1).contains(&self.poll_interval_ms) {
-            let expected = format!("{} to {}", POLL_RANGE.0, POLL_RANGE.1);
-            return Err(wrong("poll_interval_ms", self.poll_interval_ms, expected));
-        }
-        if self.start_height == Some(0) {
-            return Err(wrong("start_height", 0, "1 or more: there is no block 0"));
-        }
+        check_reading(&self)?;
         let peers = check_peers(self.peers, self.public_url)?;
         let groups = check_groups(self.groups, &self.prefix)?;
         let carrier = self
@@ -89,6 +85,9 @@ impl UncheckedConfig {
             passphrase_file: self.passphrase_file,
             database: self.database,
             pages,
+            commons,
+            postgres,
+            tls,
             listen,
             admin_listen,
             limits,
@@ -106,7 +105,18 @@ impl UncheckedConfig {
     }
 }
 
-fn check_listen(key: &str, text: &str) -> Result<SocketAddr, ConfigError> {
+fn check_reading(config: &UncheckedConfig) -> Result<(), ConfigError> {
+    if !(POLL_RANGE.0..=POLL_RANGE.1).contains(&config.poll_interval_ms) {
+        let expected = format!("{} to {}", POLL_RANGE.0, POLL_RANGE.1);
+        return Err(wrong("poll_interval_ms", config.poll_interval_ms, expected));
+    }
+    if config.start_height == Some(0) {
+        return Err(wrong("start_height", 0, "1 or more: there is no block 0"));
+    }
+    Ok(())
+}
+
+pub(super) fn check_listen(key: &str, text: &str) -> Result<SocketAddr, ConfigError> {
     let expected = "an address and port such as 127.0.0.1:8080";
     text.parse().map_err(|_| wrong(key, text, expected))
 }

@@ -22,6 +22,7 @@ pub struct Site {
 impl Site {
     /// None where there are no pages.
     pub(super) fn of(config: &UncheckedConfig) -> Result<Option<Self>, ConfigError> {
+        let has_pages = config.pages || config.commons.is_some();
         let denominations = config
             .denominations
             .iter()
@@ -58,7 +59,7 @@ impl Site {
         if let Some(url) = config
             .public_url
             .as_ref()
-            .filter(|url| config.pages && url.trim_end_matches('/').matches('/').count() > 2)
+            .filter(|url| has_pages && url.trim_end_matches('/').matches('/').count() > 2)
         {
             return Err(wrong(
                 "public_url",
@@ -80,6 +81,6 @@ impl Site {
             founders: founders.collect::<Result<_, _>>()?,
             mail: mail.transpose()?,
         };
-        Ok(config.pages.then_some(site))
+        Ok(has_pages.then_some(site))
     }
 }

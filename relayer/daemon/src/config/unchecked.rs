@@ -100,6 +100,31 @@ settings! {
     mail_server: Option<String>, Nothing "smtps://USER:PASSWORD@mail.example.org";
     /// The sender of that mail.
     mail_from: Option<String>, Nothing "Folkmoot <folkmoot@example.org>";
+    /// The group in which the cooperatives of a network have their seats. With it this relayer serves pages and the commons
+    /// for its groups (docs/commons.md). Only one of a group's relayers may have it.
+    commons: Option<String>, Nothing "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3";
+    /// The network's other servers, each by its public_url.
+    federation: Vec<String>, Default [];
+    /// Wallets that read all of this server's commons and give roles.
+    network_admins: Vec<String>, Default [];
+    /// Wallets that only read all of them.
+    auditors: Vec<String>, Default [];
+    /// An OpenID Connect provider whose tokens are taken.
+    oidc_issuer: Option<String>, Nothing "https://id.example.org/realms/icn";
+    /// The audience of those tokens.
+    oidc_audience: String, Default "folkmoot";
+    /// Where gRPC is served. It has no rate limits: keep it to your own services.
+    grpc_listen: Option<String>, Nothing "127.0.0.1:50051";
+    /// Where events are published: nats://, tls:// or kafka://, or file: and the file that has the URL.
+    broker: Option<String>, Nothing "nats://127.0.0.1:4222";
+    /// Keeps journal and commons in PostgreSQL instead of SQLite: a URL, or file: and the file that has it.
+    postgres: Option<String>, Nothing "postgres://USER:PASSWORD@localhost/folkmoot";
+    /// Serves members and gRPC by TLS, with this chain of certificates (PEM).
+    tls_certificate: Option<PathBuf>, Nothing "fullchain.pem";
+    /// Its key (PEM).
+    tls_key: Option<PathBuf>, Nothing "key.pem";
+    /// What other servers' and the provider's certificates may be signed by, besides what the system trusts (PEM).
+    tls_authorities: Option<PathBuf>, Nothing "ca.pem";
     /// Where members' wallets are served: `/api/v1/…`, and the pages if there are any.
     listen: String, Default "127.0.0.1:8080";
     /// Where the operator is served: `/healthz`, `/readyz` and `/metrics`, which tell balances and nodes.

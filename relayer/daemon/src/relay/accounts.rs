@@ -100,6 +100,8 @@ struct Writers {
     of_groups: BTreeMap<String, Writer>,
     carrier: Option<Writer>,
     by_address: BTreeMap<String, Writer>,
+    /// The same accounts' keys.
+    signers: BTreeMap<String, Arc<dyn Signer>>,
 }
 
 impl fmt::Debug for Accounts {
@@ -225,14 +227,25 @@ impl Accounts {
         config.fee_granter = self.granter_of(&address).map(str::to_owned);
         self.payers
             .add(config.fee_granter.as_ref().unwrap_or(&address));
-        let writer = Writer::spawn(client, signer, clock, config)?;
+        let writer = Writer::spawn(client, Arc::clone(&signer), clock, config)?;
         self.change(|writers| {
+            writers.signers.insert(address.clone(), signer);
             writers.by_address.insert(address, writer.clone());
         });
         Ok(writer)
     }
 
     // a map is whole after each step, also where a panic has poisoned its lock
+    /// The key of a group's account, for texts. Transactions are signed by its writer alone.
+    pub(crate) fn signer(&self, group: &str) -> Option<Arc<dyn Signer>> {
+        self.read(|writers| {
+            writers
+                .signers
+                .get(writers.of_groups.get(group)?.address())
+                .cloned()
+        })
+    }
+
     fn read<R>(&self, read: impl FnOnce(&Writers) -> R) -> R {
         read(&self.writers.read().unwrap_or_else(PoisonError::into_inner))
     }

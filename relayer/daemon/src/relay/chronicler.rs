@@ -1,12 +1,13 @@
 //! Keeps the journal up with what the relayer has read. No duty ever waits for it.
 
+use std::collections::BTreeSet;
 use std::convert::Infallible;
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
-use folkmoot_journal::{Follower, JournalError, Model, SqliteStore};
+use folkmoot_group::msg::LinkState;
+use folkmoot_journal::{Follower, JournalError, Location, Model};
 use tokio::sync::{Mutex, watch};
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
@@ -25,19 +26,25 @@ const WAITS: (Duration, Duration) = (Duration::from_millis(500), Duration::from_
 #[derive(Clone)]
 pub(crate) struct Chronicler {
     context: Context,
-    path: PathBuf,
+    location: Location,
     at_once: usize,
+    /// The group of the commons, if they are served.
+    network: Option<String>,
     /// Opened at the first round: a long journal takes its time.
     follower: Arc<Mutex<Option<Follower>>>,
     model: watch::Sender<Arc<Model>>,
 }
 
 impl Chronicler {
-    pub(super) fn new(config: &Config, context: Context) -> Self {
+    pub(super) fn new(config: &Config, location: Location, context: Context) -> Self {
         Self {
             context,
-            path: config.journal(),
+            location,
             at_once: config.journal_reads(),
+            network: config
+                .commons
+                .as_ref()
+                .map(|commons| commons.network.clone()),
             follower: Arc::default(),
             model: watch::Sender::default(),
         }
@@ -48,13 +55,31 @@ impl Chronicler {
         self.model.subscribe()
     }
 
+    /// The relayer's groups; and for the commons all of the network, whose decisions and payments are waited for.
+    fn wanted(&self, model: &Model) -> BTreeSet<String> {
+        let seats = self
+            .network
+            .iter()
+            .filter_map(|network| model.group(network))
+            .flat_map(|network| network.state.seats.all());
+        let others = seats
+            .filter(|seat| seat.link == Some(LinkState::Linked))
+            .flat_map(|seat| seat.holder.keys());
+        let own = self.context.pulse.now().followed;
+        own.iter()
+            .chain(&self.network)
+            .cloned()
+            .chain(others.map(str::to_owned))
+            .collect()
+    }
+
     /// Reads what is new, and shows as much as could be read.
     pub(crate) async fn catch_up(&self) -> Result<(), JournalError> {
         let mut kept = self.follower.lock().await;
         let follower = match &mut *kept {
             Some(follower) => follower,
             None => {
-                let store = Arc::new(SqliteStore::open(&self.path).await?);
+                let store = self.location.open().await?;
                 let follower = kept.insert(
                     Follower::open(store, self.context.client.clone(), self.at_once).await?,
                 );
@@ -62,7 +87,14 @@ impl Chronicler {
                 follower
             }
         };
-        let caught_up = follower.catch_up(&self.context.pulse.now().followed).await;
+        let wanted = self.wanted(&self.model.borrow());
+        let mut caught_up = follower.catch_up(&wanted).await;
+        if self.network.is_some()
+            && let more = self.wanted(&follower.model())
+            && more != wanted
+        {
+            caught_up = follower.catch_up(&more).await;
+        }
         let model = follower.model();
         self.context
             .metrics

@@ -39,6 +39,12 @@ pub enum RelayError {
     /// The pages' own file.
     #[error(transparent)]
     Pages(#[from] folkmoot_pages::TalkError),
+    /// The commons can't be opened.
+    #[error(transparent)]
+    Commons(#[from] Box<folkmoot_hub::OpenError>),
+    /// A file that the configuration names.
+    #[error(transparent)]
+    Config(#[from] crate::config::ConfigError),
     /// The API's address.
     #[error("the API can't listen at {address}: {source}")]
     Listen {

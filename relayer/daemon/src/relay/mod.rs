@@ -11,6 +11,7 @@ mod balances;
 mod blind;
 mod book;
 mod chronicler;
+mod commons;
 mod contract;
 mod error;
 mod handover;
@@ -56,6 +57,7 @@ use crate::duty::{Context, Faults, NoFaults};
 use crate::metrics::Metrics;
 pub use accounts::{Accounts, Signers};
 pub(crate) use chronicler::Chronicler;
+pub use commons::Serving;
 pub use contract::Contract;
 pub use error::RelayError;
 pub(crate) use look::seat_of;
@@ -74,12 +76,13 @@ const QUEUE: usize = 256;
 
 /// A running relayer. Dropping it ends it on the spot, as losing power would.
 pub struct Relay {
-    api: SocketAddr,
+    api: String,
     admin: SocketAddr,
     context: Context,
     bell: Bell,
     porter: Porter,
     site: Option<(Pages, Chronicler)>,
+    commons: Option<Serving>,
     stop: CancellationToken,
     tasks: AbortOnDropHandle<Result<(), String>>,
     /// Keeps a second relayer off the database.
@@ -123,7 +126,7 @@ pub async fn start_with(
 impl Relay {
     /// Where members are served, such as `http://127.0.0.1:8080`.
     pub fn api_url(&self) -> String {
-        format!("http://{}", self.api)
+        self.api.clone()
     }
 
     /// Where the operator is served, such as `http://127.0.0.1:8081`.
@@ -134,6 +137,11 @@ impl Relay {
     /// Its pages, if it has any.
     pub fn pages(&self) -> Option<&Pages> {
         self.site.as_ref().map(|(pages, _)| pages)
+    }
+
+    /// Its part in the commons, if it has one.
+    pub fn commons(&self) -> Option<&Serving> {
+        self.commons.as_ref()
     }
 
     /// Returns when its pages show all that the chain has now.

@@ -20,8 +20,8 @@ use super::tasks::Tasks;
 use super::wishes::Wishes;
 use super::worker::Worker;
 use super::{
-    Bell, Chronicler, Porter, Pulse, QUEUE, Relay, RelayError, Rolls, balances, handover, hosting,
-    strays, upkeep,
+    Bell, Chronicler, Porter, Pulse, QUEUE, Relay, RelayError, Rolls, balances, commons, handover,
+    hosting, strays, upkeep,
 };
 use crate::api;
 use crate::config::{Config, Limits};
@@ -30,7 +30,8 @@ use crate::metrics::Metrics;
 use crate::peers::Peers;
 
 /// The first and the longest wait for a node or a database.
-const WAITS: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(30));
+pub(super) const WAITS: (Duration, Duration) =
+    (Duration::from_millis(200), Duration::from_secs(30));
 /// The most gas that duties of one account get together: a roll-up takes about a fiftieth of that.
 const JOINED_GAS: u64 = 8_000_000;
 /// A writer looks for its transaction at least this often.
@@ -49,9 +50,9 @@ pub(super) struct Prepared {
 }
 
 /// A place where requests come in.
-struct Listening {
-    listener: TcpListener,
-    address: SocketAddr,
+pub(super) struct Listening {
+    pub listener: TcpListener,
+    pub address: SocketAddr,
 }
 
 /// Connects, opens, listens.
@@ -139,7 +140,8 @@ impl Prepared {
         let (keeper, keeping) = api::Keeper::new(context.clone(), door.clone(), bell.clone());
         let porter = Porter::default();
         let processors = std::thread::available_parallelism().map_or(1, NonZero::get);
-        let state = api::Shared {
+        let mut state = api::Shared {
+            hub: None,
             context: context.clone(),
             door,
             keeper,
@@ -148,25 +150,14 @@ impl Prepared {
             checkers: Arc::new(Semaphore::new(processors)),
         };
         let mut tasks = Tasks::new(stop.clone());
-        let site = site(config, &state, &bell, members.address).await?;
-        if let Some((pages, chronicler)) = site.clone() {
-            tasks.spawn("journal", chronicler.watch(stop.clone()));
-            tasks.spawn("mail", hosting::mail(context.clone(), pages, stop.clone()));
-        }
-        if config
-            .pages
-            .as_ref()
-            .is_some_and(|site| site.code_id.is_some())
-        {
-            tasks.spawn(
-                "hosting",
-                hosting::watch(context.clone(), bell.clone(), stop.clone()),
-            );
-        }
+        let site = site(config, &mut state, &bell, members.address).await?;
+        let commons = commons::launch(config, state.hub.clone(), &mut tasks, &stop).await?;
+        tend(config, site.clone(), &context, &bell, &mut tasks, &stop);
         let pages = site.as_ref().map(|(pages, _)| pages.clone());
         tasks.spawn("worker", worker.run(stop.clone()));
         let (api, admin) = (members.address, operator.address);
-        let serving = api::serve(members.listener, state.clone(), pages, stop.clone());
+        let tls = api::acceptor(&config.tls)?;
+        let serving = api::serve(members.listener, tls, state.clone(), pages, stop.clone());
         tasks.spawn("api", serving);
         let serving = api::serve_operator(operator.listener, state, stop.clone());
         tasks.spawn("admin", serving);
@@ -175,13 +166,10 @@ impl Prepared {
             porter.clone().watch(context.clone(), stop.clone()),
         );
         tasks.spawn("keeper", keeping.run(stop.clone()));
-        tasks.spawn("balances", balances::watch(context.clone(), stop.clone()));
-        tasks.spawn("strays", strays::watch(context.clone(), stop.clone()));
-        tasks.spawn("handover", handover::watch(context.clone(), stop.clone()));
-        tasks.spawn("upkeep", upkeep::watch(context.clone(), stop.clone()));
         Ok(Relay {
             site,
-            api,
+            commons,
+            api: format!("{}://{api}", scheme(config)),
             admin,
             context,
             bell,
@@ -193,10 +181,47 @@ impl Prepared {
     }
 }
 
-/// The pages and what keeps them up to date, if the configuration asks for them.
+/// Starts the tasks that only look after things from time to time.
+fn tend(
+    config: &Config,
+    site: Option<(Pages, Chronicler)>,
+    context: &Context,
+    bell: &Bell,
+    tasks: &mut Tasks,
+    stop: &CancellationToken,
+) {
+    if let Some((pages, chronicler)) = site {
+        tasks.spawn("journal", chronicler.watch(stop.clone()));
+        tasks.spawn("mail", hosting::mail(context.clone(), pages, stop.clone()));
+    }
+    if config
+        .pages
+        .as_ref()
+        .is_some_and(|site| site.code_id.is_some())
+    {
+        tasks.spawn(
+            "hosting",
+            hosting::watch(context.clone(), bell.clone(), stop.clone()),
+        );
+    }
+    tasks.spawn("balances", balances::watch(context.clone(), stop.clone()));
+    tasks.spawn("strays", strays::watch(context.clone(), stop.clone()));
+    tasks.spawn("handover", handover::watch(context.clone(), stop.clone()));
+    tasks.spawn("upkeep", upkeep::watch(context.clone(), stop.clone()));
+}
+
+fn scheme(config: &Config) -> &'static str {
+    if config.tls.identity.is_some() {
+        "https"
+    } else {
+        "http"
+    }
+}
+
+/// The pages, the commons and what keeps them up to date, if the configuration asks for them.
 async fn site(
     config: &Config,
-    state: &api::Shared,
+    state: &mut api::Shared,
     bell: &Bell,
     address: SocketAddr,
 ) -> Result<Option<(Pages, Chronicler)>, RelayError> {
@@ -204,11 +229,11 @@ async fn site(
         return Ok(None);
     };
     let context = &state.context;
-    let chronicler = Chronicler::new(config, context.clone());
+    let chronicler = Chronicler::new(config, config.journal()?, context.clone());
     let settings = Settings {
         origin: match config.peers.own.as_str() {
             // by name: a passkey can't belong to a number
-            "" => format!("http://localhost:{}", address.port()),
+            "" => format!("{}://localhost:{}", scheme(config), address.port()),
             own => own.to_owned(),
         },
         chain_id: context.client.chain_id().to_owned(),
@@ -221,9 +246,12 @@ async fn site(
         max_streams: config.limits.max_connections / 2,
         talk: config.database.with_extension("pages.sqlite"),
     };
+    let counter = api::Counter::new(state.clone(), bell.clone(), None);
+    state.hub = commons::open(config, context, &settings.origin, &chronicler, counter).await?;
     let pages = Pages::open(
         settings,
         chronicler.model(),
+        state.hub.clone(),
         api::Counter::new(state.clone(), bell.clone(), site.code_id),
     )
     .await?;
@@ -314,7 +342,7 @@ async fn cursor(config: &Config, head: &Status, store: &SqliteStore) -> Result<u
     Ok(next.unwrap_or(start))
 }
 
-async fn listen(address: SocketAddr) -> Result<Listening, RelayError> {
+pub(super) async fn listen(address: SocketAddr) -> Result<Listening, RelayError> {
     let failed = |source| RelayError::Listen { address, source };
     let listener = TcpListener::bind(address).await.map_err(failed)?;
     let address = listener.local_addr().map_err(failed)?;

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use crate::intake::Refusal;
 use crate::locker::token;
 use crate::respond::{Answer, Reply};
-use crate::ui::{Filled, rfc3339};
+use crate::ui::Filled;
 use crate::visit::Visit;
 
 /// How long a text for signing in may be signed.
@@ -118,24 +118,15 @@ pub(crate) async fn order(
 pub(super) fn sign_in(visit: &Visit, wallet: &Wallet) -> Answer {
     let (settings, now) = (&visit.site.settings, visit.clock());
     let (origin, expires) = (&settings.origin, SIGN_IN.after(now));
-    let (kind, account, chain) = match wallet {
-        // wallets want some Ethereum network named, and the checksum
-        Wallet::Ethereum(address) => (
-            "Ethereum",
-            ethers_core::utils::to_checksum(&address.parse().unwrap_or_default(), None),
-            "1",
-        ),
-        Wallet::Cosmos(address) => ("Cosmos", address.clone(), settings.chain_id.as_str()),
-        Wallet::Passkey(key) => ("passkey", key.clone(), settings.chain_id.as_str()),
-    };
-    let text = format!(
-        "{} wants you to sign in with your {kind} account:\n{account}\n\nSign in to Folkmoot. This casts no vote and moves no \
-         money.\n\nURI: {origin}\nVersion: 1\nChain ID: {chain}\nNonce: {}\nIssued At: {}\nExpiration Time: {}",
-        origin.split('/').nth(2).unwrap_or_default(),
-        token(),
-        rfc3339(now),
-        rfc3339(expires)
-    );
+    let text = folkmoot_wallets::SignIn {
+        wallet,
+        origin,
+        chain_id: &settings.chain_id,
+        nonce: &token(),
+        issued: now,
+        expires,
+    }
+    .to_string();
     let deed = Deed::SignIn {
         expires,
         back: visit.here().to_owned(),

@@ -12,11 +12,13 @@ use crate::{paths, talk};
 /// Bytes of a line, without the space that begins a folded one.
 const MAX_LINE: usize = 74;
 
-struct Date {
-    key: String,
-    at: u64,
-    summary: String,
-    url: String,
+pub(crate) struct Date {
+    pub key: String,
+    pub at: u64,
+    pub summary: String,
+    pub url: String,
+    /// When it ends, if it lasts.
+    pub until: Option<u64>,
 }
 
 pub(crate) fn of_group(visit: &Visit) -> Reply {
@@ -41,6 +43,7 @@ pub(crate) async fn of_member(visit: &Visit) -> Reply {
                 .words
                 .foreign(&format!("{}: {}", group.name(), one.title));
             all.push(Date {
+                until: None,
                 key: format!("{}/meeting/{}", group.address(), one.id),
                 at: one.at,
                 summary,
@@ -58,12 +61,9 @@ fn dates(visit: &Visit, group: &Group) -> Vec<Date> {
         Vec::new(),
     );
     let mut add = |key: String, at, what: String, page: &str| {
-        let url = format!(
-            "{}{}",
-            visit.site.settings.origin,
-            paths::below(address, page)
-        );
+        let url = visit.site.settings.origin.clone() + &paths::below(address, page);
         all.push(Date {
+            until: None,
             key: format!("{address}/{key}"),
             at,
             summary: format!("{}: {what}", words.foreign(group.name())),
@@ -122,7 +122,7 @@ fn dates(visit: &Visit, group: &Group) -> Vec<Date> {
     all
 }
 
-fn calendar(visit: &Visit, dates: Vec<Date>) -> Answer {
+pub(crate) fn calendar(visit: &Visit, dates: Vec<Date>) -> Answer {
     let time = |at| rfc3339(at).replace(['-', ':'], "");
     let text = |text: &str| {
         text.replace('\\', "\\\\")
@@ -131,6 +131,7 @@ fn calendar(visit: &Visit, dates: Vec<Date>) -> Answer {
     };
     let events = dates.iter().flat_map(
         |Date {
+             until,
              key,
              at,
              summary,
@@ -141,6 +142,9 @@ fn calendar(visit: &Visit, dates: Vec<Date>) -> Answer {
                 format!("UID:{}", text(key)),
                 format!("DTSTAMP:{}", time(visit.now())),
                 format!("DTSTART:{}", time(*at)),
+                until
+                    .map(|until| format!("DTEND:{}", time(until)))
+                    .unwrap_or_default(),
                 format!("SUMMARY:{}", text(summary)),
                 format!("DESCRIPTION:{}", text(url)),
                 format!("URL:{url}"),
@@ -156,7 +160,7 @@ fn calendar(visit: &Visit, dates: Vec<Date>) -> Answer {
     .map(str::to_owned);
     let lines = head
         .into_iter()
-        .chain(events)
+        .chain(events.filter(|line| !line.is_empty()))
         .chain(["END:VCALENDAR".to_owned()]);
     Answer::Document(
         "text/calendar; charset=utf-8",

@@ -10,7 +10,9 @@ use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, Happening, Model, News};
 use folkmoot_words::{Words, say};
 
-pub(crate) use calendar::{of_group as group_calendar, of_member as member_calendar};
+pub(crate) use calendar::{
+    Date, calendar as calendar_of, of_group as group_calendar, of_member as member_calendar,
+};
 pub(crate) use feed::{of_group as group_feed, of_member as member_feed};
 pub use mail::{Mail, MailError};
 pub(crate) use stream::{Streams, stream};

@@ -8,6 +8,8 @@ use crate::visit::{Values, Visit, value};
 
 /// The field that says which of a page's forms was sent.
 const WHICH: &str = "form";
+/// The field with a form's idempotency key.
+pub(crate) const KEY: &str = "key";
 /// The field of a form that is to be shown again as it was filled in, and not acted on.
 const AGAIN: &str = "again";
 /// Options up to which all are shown at once.
@@ -264,6 +266,27 @@ impl<'v> Form<'v> {
             .iter()
             .filter_map(|field| Some((field.name, shown(field)?)))
             .collect()
+    }
+}
+
+impl Form<'_> {
+    /// With a key of its own, so that sending it twice does it once.
+    pub(crate) fn keyed(mut self) -> Self {
+        self.carried(KEY, crate::locker::token());
+        self
+    }
+
+    /// Carries a value along unseen. Gives the one that was sent.
+    pub(crate) fn carried(&mut self, name: &str, value: impl ToString) -> &str {
+        self.hidden.insert(name.to_owned(), value.to_string());
+        self.raw(name)
+    }
+
+    /// Says in the last field's label what it is counted in.
+    pub(crate) fn in_unit(&mut self, unit: impl std::fmt::Display) {
+        if let Some(field) = self.fields.last_mut() {
+            field.label = format!("{}, {unit}", field.label);
+        }
     }
 }
 

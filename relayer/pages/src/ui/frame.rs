@@ -35,6 +35,11 @@ impl<'a> Frame<'a> {
         let site = [
             visit
                 .site
+                .hub
+                .as_ref()
+                .map(|_| visit.link("page-commons", "/commons")),
+            visit
+                .site
                 .playground
                 .get()
                 .map(|_| visit.link("page-playground", "/playground")),
@@ -58,7 +63,8 @@ impl<'a> Frame<'a> {
             site: site.into_iter().flatten().collect(),
             group: page
                 .group
-                .map(|group| (words.foreign(group.name()), pages_of(visit, group))),
+                .map(|group| (words.foreign(group.name()), pages_of(visit, group)))
+                .or_else(|| page.sections.clone()),
             as_of: say!(
                 words,
                 "as-of",

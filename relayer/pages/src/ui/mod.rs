@@ -10,6 +10,6 @@ mod table;
 mod text;
 
 pub(crate) use figure::Figure;
-pub(crate) use form::{Control, Filled, Form};
+pub(crate) use form::{Control, Filled, Form, KEY};
 pub(crate) use page::{Block, Island, Page};
 pub(crate) use text::{Text, rfc3339};

@@ -59,6 +59,8 @@ pub(crate) struct Page<'v> {
     pub(super) title: String,
     /// Whose navigation it has.
     pub(super) group: Option<&'v Group>,
+    /// Outside of a group: the name and the links of the part of the site that it is in.
+    pub(crate) sections: Option<(String, Vec<Text>)>,
     pub(super) blocks: Blocks<'v>,
     pub(super) is_live: bool,
     /// Whether its tables have all their rows, however many.
@@ -75,6 +77,7 @@ impl<'v> Page<'v> {
             visit,
             title,
             group,
+            sections: None,
             blocks: Blocks::default(),
             is_live: false,
             is_whole: false,

@@ -209,8 +209,6 @@ fn read(form: &mut Form<'_>, partners: &[Partner<'_>]) -> (Option<InstantiateMsg
             founded: false,
         }
     });
-    (
-        group,
-        Text::from(verdict).styled(if fits { "success" } else { "warning" }),
-    )
+    let style = if fits { "success" } else { "warning" };
+    (group, Text::from(verdict).styled(style))
 }

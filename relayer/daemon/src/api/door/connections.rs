@@ -13,9 +13,11 @@ use hyper::server::conn::http1;
 use hyper::service::{Service, service_fn};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::service::TowerToHyperService;
+use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
+use tokio_rustls::TlsAcceptor;
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, warn};
 
@@ -40,6 +42,7 @@ pub(super) struct Origin(pub IpAddr);
 /// Serves until it is told to stop. What is under way then may end for a moment.
 pub(super) async fn serve(
     listener: TcpListener,
+    tls: Option<TlsAcceptor>,
     routes: Router,
     door: &Door,
     stop: CancellationToken,
@@ -68,8 +71,18 @@ pub(super) async fn serve(
             continue;
         };
         let (routes, patience, stop) = (routes.clone(), limits.client_timeout, stop.clone());
+        // an answer is one write, which waits for no other
+        drop(stream.set_nodelay(true));
+        let tls = tls.clone();
         connections.spawn(async move {
-            talk(stream, Origin(from), routes, patience, stop).await;
+            match tls {
+                None => talk(stream, Origin(from), routes, patience, stop).await,
+                Some(tls) => {
+                    if let Ok(Ok(stream)) = timeout(patience, tls.accept(stream)).await {
+                        talk(stream, Origin(from), routes, patience, stop).await;
+                    }
+                }
+            }
             drop(place);
         });
     }
@@ -92,14 +105,12 @@ async fn accept(listener: &TcpListener) -> (TcpStream, IpAddr) {
 
 /// Answers the requests of a connection.
 async fn talk(
-    stream: TcpStream,
+    stream: impl AsyncRead + AsyncWrite + Unpin,
     from: Origin,
     routes: Router,
     patience: Duration,
     stop: CancellationToken,
 ) {
-    // an answer is one write, which waits for no other
-    drop(stream.set_nodelay(true));
     let routes = TowerToHyperService::new(routes);
     let service = service_fn(move |mut request: Request<Incoming>| {
         request.extensions_mut().insert(from);

@@ -6,6 +6,7 @@
 mod client;
 mod connections;
 mod meter;
+mod tls;
 
 use std::net::IpAddr;
 use std::num::NonZeroU32;
@@ -23,8 +24,10 @@ use folkmoot_rules::SeatId;
 use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
+use tokio_rustls::TlsAcceptor;
 use tokio_util::sync::CancellationToken;
 
+pub(crate) use self::tls::acceptor;
 use super::{MAX_BODY, Problem};
 use crate::config::Limits;
 use crate::metrics::Metrics;
@@ -78,10 +81,11 @@ impl Door {
     pub(super) async fn serve(
         &self,
         listener: TcpListener,
+        tls: Option<TlsAcceptor>,
         routes: Router,
         stop: CancellationToken,
     ) -> std::io::Result<()> {
-        connections::serve(listener, routes, self, stop).await;
+        connections::serve(listener, tls, routes, self, stop).await;
         Ok(())
     }
 

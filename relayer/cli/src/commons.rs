@@ -1,0 +1,63 @@
+//! The commons on the command line: `coop`, `resource`, `booking`, `exchange`, `aid`, `labour` and `event`.
+
+mod coop;
+mod dealings;
+mod event;
+mod resource;
+mod told;
+mod visit;
+
+use clap::{Args, Subcommand};
+
+use self::visit::ServerArgs;
+pub(crate) use self::visit::read_json;
+use crate::{CliError, Output};
+
+/// The commands of the commons.
+#[derive(Debug, Subcommand)]
+pub enum Commons {
+    /// Cooperatives of the commons, and their members
+    #[command(after_help = "Example:\n  folkmoot coop list")]
+    Coop(Topic<coop::Command>),
+    /// Offer and find what cooperatives share
+    #[command(after_help = "Example:\n  folkmoot resource search van")]
+    Resource(Topic<resource::Command>),
+    /// Book a resource, take it over and give it back
+    #[command(after_help = "Example:\n  folkmoot booking list")]
+    Booking(Topic<dealings::Booking>),
+    /// Exchange with another cooperative
+    #[command(after_help = "Example:\n  folkmoot exchange list")]
+    Exchange(Topic<dealings::Exchange>),
+    /// Ask for help, and offer it
+    #[command(after_help = "Example:\n  folkmoot aid list")]
+    Aid(Topic<dealings::Aid>),
+    /// Record work, and confirm that of others
+    #[command(after_help = "Example:\n  folkmoot labour list")]
+    Labour(Topic<dealings::Labour>),
+    /// The log of the commons
+    #[command(after_help = "Example:\n  folkmoot event report")]
+    Event(Topic<event::Command>),
+}
+
+/// Commands that go to a server.
+#[derive(Debug, Args)]
+#[command(mut_args = |arg: clap::Arg| arg.global(true))]
+pub struct Topic<C: Subcommand> {
+    #[command(subcommand)]
+    command: C,
+    #[command(flatten)]
+    server: ServerArgs,
+}
+
+/// Signs in, and does it.
+pub async fn run(command: Commons, output: &mut Output) -> Result<(), CliError> {
+    match command {
+        Commons::Coop(topic) => topic.command.run(topic.server.visit(output).await?).await,
+        Commons::Resource(topic) => topic.command.run(topic.server.visit(output).await?).await,
+        Commons::Booking(topic) => topic.command.run(topic.server.visit(output).await?).await,
+        Commons::Exchange(topic) => topic.command.run(topic.server.visit(output).await?).await,
+        Commons::Aid(topic) => topic.command.run(topic.server.visit(output).await?).await,
+        Commons::Labour(topic) => topic.command.run(topic.server.visit(output).await?).await,
+        Commons::Event(topic) => topic.command.run(topic.server.visit(output).await?).await,
+    }
+}

@@ -1,0 +1,60 @@
+//! `folkmoot event`.
+
+use std::path::PathBuf;
+
+use clap::Subcommand;
+use folkmoot_commons::Uuid;
+use folkmoot_commons::wire::{EventQuery, Request};
+
+use super::visit::{Visit, read_json};
+use crate::CliError;
+
+/// What can be done with the log.
+#[derive(Debug, Subcommand)]
+pub enum Command {
+    /// List events
+    #[command(after_help = "Example:\n  folkmoot event list --type dispute_raised")]
+    List {
+        /// Of this type
+        #[arg(long = "type", value_name = "TYPE")]
+        event_type: Option<String>,
+        /// About this
+        #[arg(long, value_name = "ID")]
+        about: Option<Uuid>,
+        /// Behind this position
+        #[arg(long, value_name = "POSITION")]
+        after: Option<u64>,
+    },
+    /// Record any fact, such as an investment, a correction or a dispute's resolution
+    #[command(after_help = "Example:\n  folkmoot event append investment.json")]
+    Append {
+        /// The body of POST /api/v1/events
+        file: PathBuf,
+    },
+    /// Add up all that you may read
+    #[command(after_help = "Example:\n  folkmoot event report")]
+    Report,
+}
+
+impl Command {
+    pub(super) async fn run(self, visit: Visit<'_>) -> Result<(), CliError> {
+        match self {
+            Self::List {
+                event_type,
+                about,
+                after,
+            } => {
+                visit
+                    .events(EventQuery {
+                        event_type,
+                        aggregate_id: about,
+                        after,
+                        limit: Some(u32::MAX),
+                    })
+                    .await
+            }
+            Self::Append { file } => visit.submit(read_json::<Request>(&file, "event")?).await,
+            Self::Report => visit.output.tell(&visit.client.report().await?),
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! `folkmoot resource`.
+
+use std::path::PathBuf;
+
+use chrono::{DateTime, Utc};
+use clap::Subcommand;
+use folkmoot_commons::wire::Request;
+use folkmoot_commons::{Fact, Kind, Search, Uuid};
+
+use super::visit::{Any, Visit, read_json, time};
+use crate::CliError;
+
+/// What can be done with resources.
+#[derive(Debug, Subcommand)]
+pub enum Command {
+    /// Offer one, or revise it
+    #[command(after_help = "Example:\n  folkmoot resource offer docs/examples/van.json")]
+    Offer {
+        /// The resource, as JSON
+        file: PathBuf,
+        /// The one that it revises
+        #[arg(long, value_name = "ID")]
+        revises: Option<Uuid>,
+    },
+    /// Find some
+    #[command(
+        after_help = "Example:\n  folkmoot resource search van --from 2027-01-04T09:00 --until 2027-01-04T12:00"
+    )]
+    Search {
+        /// Beginnings of words
+        words: Vec<String>,
+        /// Of this type
+        #[arg(long = "type", value_name = "TYPE")]
+        resource_type: Option<String>,
+        /// Free from this time
+        #[arg(long, value_parser = time, requires = "until")]
+        from: Option<DateTime<Utc>>,
+        /// And up to this one
+        #[arg(long, value_parser = time, requires = "from")]
+        until: Option<DateTime<Utc>>,
+        /// Near this place
+        #[arg(long, num_args = 2, value_names = ["LAT", "LON"], allow_negative_numbers = true)]
+        near: Vec<f64>,
+        /// At most so far from it
+        #[arg(long, default_value_t = 25)]
+        km: u32,
+        /// At most so dear, such as 50EUR
+        #[arg(long, value_name = "AMOUNT")]
+        max_cost: Option<String>,
+    },
+    #[command(flatten)]
+    Any(Any),
+}
+
+impl Command {
+    pub(super) async fn run(self, mut visit: Visit<'_>) -> Result<(), CliError> {
+        match self {
+            Self::Offer {
+                file,
+                revises: None,
+            } => {
+                visit
+                    .submit(Fact::ResourceRegistered(read_json(&file, "resource")?))
+                    .await
+            }
+            Self::Offer {
+                file,
+                revises: Some(id),
+            } => {
+                visit
+                    .submit(Request::about(
+                        id,
+                        Fact::ResourceRevised(read_json(&file, "resource")?),
+                    ))
+                    .await
+            }
+            Self::Search {
+                words,
+                resource_type,
+                from,
+                until,
+                near,
+                km,
+                max_cost,
+            } => {
+                let (latitude, longitude) = (near.first().copied(), near.get(1).copied());
+                let mut search = Search {
+                    q: Some(words.join(" ")),
+                    resource_type,
+                    free_from: from,
+                    free_until: until,
+                    latitude,
+                    longitude,
+                    within_km: latitude.and(Some(km)),
+                    max_cost,
+                    ..Search::default()
+                };
+                loop {
+                    let found = visit.client.search(&search).await?;
+                    visit.show(&found.items, false).await?;
+                    search.after = found.next;
+                    if search.after.is_none() {
+                        return Ok(());
+                    }
+                }
+            }
+            Self::Any(command) => visit.any(Kind::Resource, command).await,
+        }
+    }
+}

@@ -1,0 +1,152 @@
+//! The commons in words.
+
+use folkmoot_commons::wire::{Accepted, Logged};
+use folkmoot_commons::{Aggregate, Body, Status, Uuid};
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use crate::output::{Report, bold, good, indent};
+use crate::words;
+
+/// An answer, and a sentence for it.
+#[derive(Serialize)]
+#[serde(transparent)]
+pub(super) struct Said(pub Value, #[serde(skip)] pub String);
+
+impl Report for Said {
+    fn words(&self) -> String {
+        self.1.clone()
+    }
+}
+
+fn when(at: chrono::DateTime<chrono::Utc>) -> String {
+    words::instant(at.timestamp().cast_unsigned())
+}
+
+impl Report for Accepted {
+    fn words(&self) -> String {
+        let mut lines: Vec<_> = self
+            .events
+            .iter()
+            .map(|event| format!("{} {}", good(event.fact.name()), event.aggregate_id))
+            .collect();
+        if self.requires_voting {
+            lines.push(format!(
+                "It waits for {}. Open your group's: folkmoot coop put-to-vote {}",
+                words::count(self.to_sign.len() as u64, "decision"),
+                self.aggregate_id
+            ));
+        }
+        lines.join("\n")
+    }
+}
+
+impl Report for Logged {
+    fn words(&self) -> String {
+        let event = &self.event;
+        let amount = event
+            .amount
+            .map(|amount| format!(", {amount}"))
+            .unwrap_or_default();
+        format!(
+            "{} {} {} {}{amount}",
+            self.position,
+            when(event.timestamp),
+            event.fact.name(),
+            event.aggregate_id
+        )
+    }
+}
+
+impl Report for folkmoot_commons::Report {
+    fn words(&self) -> String {
+        let Self {
+            cooperatives,
+            members,
+            decisions,
+            events,
+            intercooperative_events: between,
+            bookings,
+            ..
+        } = self;
+        format!(
+            "cooperatives {cooperatives}, members {members}, decisions {decisions}, bookings {bookings}, events {events} ({between} between cooperatives)"
+        )
+    }
+}
+
+#[derive(Serialize)]
+#[serde(transparent)]
+pub(super) struct Shown<'a> {
+    pub one: &'a Aggregate,
+    #[serde(skip)]
+    pub cooperatives: &'a [Aggregate],
+    #[serde(skip)]
+    pub is_whole: bool,
+}
+
+impl Report for Shown<'_> {
+    fn words(&self) -> String {
+        let head = &self.one.head;
+        let name = |id: &Uuid| {
+            self.cooperatives
+                .iter()
+                .find(|one| one.head.id == *id)
+                .map_or_else(|| id.to_string(), |one| words::line(&one.head.title))
+        };
+        let names = |ids: &[Uuid]| ids.iter().map(name).collect::<Vec<_>>().join(", ");
+        let mut facts = vec![head.status.to_string(), names(&head.participants)];
+        facts.extend(head.amount.map(|amount| amount.to_string()));
+        facts.extend(match &self.one.body {
+            Body::Cooperative(one) => Some(one.registration.domain.clone()),
+            Body::Resource(one) => one
+                .cost_model
+                .map(|cost| format!("{} per {}", cost.rate, cost.per)),
+            Body::Booking(one) => Some(format!(
+                "{} to {}",
+                when(one.request.period.start),
+                when(one.request.period.end)
+            )),
+            Body::Labour(one) => Some(words::count(one.minutes, "minute")),
+            _ => None,
+        });
+        let next = match head.status {
+            Status::Confirmed => "hand-over ",
+            Status::InUse => "return ",
+            _ => "",
+        };
+        let mut lines = vec![facts.join(" · ")];
+        lines.extend(
+            head.awaiting
+                .first()
+                .map(|_| format!("{next}to be confirmed by {}", names(&head.awaiting))),
+        );
+        lines.extend(
+            head.motion
+                .iter()
+                .map(|motion| format!("to be decided by {}", names(&motion.deciders))),
+        );
+        lines.extend(
+            head.owed()
+                .iter()
+                .map(|one| format!("{} owes {} {}", name(&one.from), name(&one.to), one.amount)),
+        );
+        if self.is_whole {
+            lines.extend(head.proofs.iter().map(|proof| {
+                format!(
+                    "{} decided by proposal {} of {}",
+                    name(&proof.cooperative),
+                    proof.proposal,
+                    proof.group
+                )
+            }));
+            lines.push(format!("{:#}", json!(self.one.body)["details"]));
+        }
+        format!(
+            "{} {}\n{}",
+            bold(&words::line(&head.title)),
+            head.id,
+            indent(&lines.join("\n"))
+        )
+    }
+}

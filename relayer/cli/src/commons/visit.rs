@@ -1,0 +1,345 @@
+//! One sign-in to a server of the commons, and what can be done with any kind of aggregate.
+
+use std::path::Path;
+use std::time::Duration;
+
+use chrono::{DateTime, Utc};
+use clap::{Args, Subcommand};
+use folkmoot_chain::keystore::EthereumSigner;
+use folkmoot_chain::{LocalSigner, Signer};
+use folkmoot_client::Client;
+use folkmoot_commons::wire::{
+    Accepted, AggregateQuery, EventQuery, Grant, NewProposal, Request, Signature,
+};
+use folkmoot_commons::{Aggregate, Complaint, Fact, Kind, Nothing, Status, Uuid};
+use serde_json::{Value, json};
+
+use super::told::{Said, Shown};
+use crate::args::SignerArgs;
+use crate::{CliError, Output, words};
+
+#[derive(Debug, Args)]
+pub(super) struct ServerArgs {
+    /// Your cooperative's server
+    #[arg(
+        long,
+        env = "FOLKMOOT_RELAYER",
+        value_name = "URL",
+        default_value = "http://127.0.0.1:8080",
+        hide_env_values = true
+    )]
+    relayer: String,
+    /// For which cooperative you act, if you have seats in several
+    #[arg(long = "as", value_name = "ID")]
+    acting_for: Option<Uuid>,
+    /// With the same key, a command that is sent again is done only once
+    #[arg(long, value_name = "TEXT")]
+    idempotency_key: Option<String>,
+    #[arg(long, env = "FOLKMOOT_PREFIX", default_value = "wasm", hide = true)]
+    prefix: String,
+    #[command(flatten)]
+    signer: SignerArgs,
+}
+
+enum Wallet {
+    Cosmos(LocalSigner, String),
+    Ethereum(EthereumSigner),
+}
+
+impl Wallet {
+    fn address(&self) -> Result<String, CliError> {
+        Ok(match self {
+            Self::Cosmos(key, prefix) => key.address(prefix)?,
+            Self::Ethereum(key) => key.address(),
+        })
+    }
+
+    async fn sign(&self, text: &str) -> Result<Value, CliError> {
+        let signed = match self {
+            Self::Cosmos(key, prefix) => folkmoot_wallets::sign_adr036(key, prefix, text).await?,
+            Self::Ethereum(key) => folkmoot_wallets::sign_eip191(key, text)?,
+        };
+        Ok(json!(signed.signature))
+    }
+}
+
+pub(super) struct Visit<'o> {
+    pub client: Client,
+    pub output: &'o mut Output,
+    pub origin: String,
+    /// The idempotency key.
+    pub key: String,
+    wallet: Wallet,
+}
+
+impl ServerArgs {
+    pub async fn visit(self, output: &mut Output) -> Result<Visit<'_>, CliError> {
+        let wallet = match self.signer.is_ethereum()? {
+            true => Wallet::Ethereum(
+                self.signer
+                    .keys
+                    .open()?
+                    .load_ethereum(&self.signer.key()?.name)?,
+            ),
+            false => Wallet::Cosmos(self.signer.signer()?, self.prefix),
+        };
+        let http = folkmoot_chain::http(Duration::from_secs(60))
+            .map_err(|error| CliError::other("no connection can be made", error))?;
+        let key = self
+            .idempotency_key
+            .unwrap_or_else(|| Uuid::new_v4().to_string());
+        let mut visit = Visit {
+            client: Client::new(http, &self.relayer),
+            output,
+            origin: self.relayer,
+            key,
+            wallet,
+        };
+        let token = visit.sign_in(self.acting_for, None).await?;
+        visit.client = visit.client.with_token(&token);
+        Ok(visit)
+    }
+}
+
+/// What can be done with any kind.
+#[derive(Debug, Subcommand)]
+pub enum Any {
+    /// List them
+    #[command(after_help = "Example:\n  folkmoot exchange list --status proposed")]
+    List {
+        /// Only those with this status
+        #[arg(long)]
+        status: Option<Status>,
+    },
+    /// Show one, with its audit trail
+    #[command(after_help = "Example:\n  folkmoot exchange show ID")]
+    Show(Which),
+    /// Open the proposal in your group by which it approves or pays
+    #[command(after_help = "Example:\n  folkmoot exchange put-to-vote ID")]
+    PutToVote(Which),
+    /// Take back what binds nobody yet
+    #[command(after_help = "Example:\n  folkmoot exchange withdraw ID")]
+    Withdraw(Which),
+    /// Raise a dispute, which holds it until all have decided
+    #[command(after_help = "Example:\n  folkmoot exchange dispute ID \"The van never came\"")]
+    Dispute {
+        /// Its id
+        id: Uuid,
+        /// Why
+        reason: String,
+    },
+}
+
+/// One aggregate.
+#[derive(Debug, Args)]
+pub struct Which {
+    /// Its id
+    pub id: Uuid,
+}
+
+impl Visit<'_> {
+    /// Gives an access token.
+    pub async fn sign_in(
+        &self,
+        cooperative: Option<Uuid>,
+        bind: Option<String>,
+    ) -> Result<String, CliError> {
+        let text = self.client.challenge(&self.wallet.address()?).await?;
+        let grant = Grant::Wallet {
+            signature: self.wallet.sign(&text).await?,
+            text,
+            cooperative,
+            bind,
+        };
+        Ok(self.client.token(&grant).await?.access_token)
+    }
+
+    pub async fn submit(self, request: impl Into<Request>) -> Result<(), CliError> {
+        let accepted = self.client.submit(&self.key, request).await;
+        self.tell(accepted).await
+    }
+
+    /// Records a step that needs no data.
+    pub async fn step(
+        self,
+        Which { id }: Which,
+        fact: fn(Nothing) -> Fact,
+    ) -> Result<(), CliError> {
+        self.submit(Request::about(id, fact(Nothing {}))).await
+    }
+
+    pub async fn tell(
+        mut self,
+        answer: Result<Accepted, folkmoot_commons::Refusal>,
+    ) -> Result<(), CliError> {
+        match answer {
+            Err(refusal) if refusal.rule == folkmoot_commons::Rule::Unavailable => Err(
+                CliError::Failed(format!("{refusal} (--idempotency-key {})", self.key)),
+            ),
+            Err(refusal) => Err(refusal.into()),
+            Ok(accepted) => {
+                self.output.tell(&accepted)?;
+                // it is done, even if it can't be shown
+                match self.client.aggregate(accepted.aggregate_id).await {
+                    Ok(now) if !self.output.is_json() => self.show(&[now], false).await.or(Ok(())),
+                    _ => Ok(()),
+                }
+            }
+        }
+    }
+
+    pub async fn all(
+        &self,
+        kind: Kind,
+        status: Option<Status>,
+    ) -> Result<Vec<Aggregate>, CliError> {
+        let (mut all, mut query) = (
+            Vec::new(),
+            AggregateQuery {
+                kind,
+                status,
+                after: None,
+                limit: Some(u32::MAX),
+            },
+        );
+        loop {
+            let page = self.client.aggregates(&query).await?;
+            all.extend(page.items);
+            query.after = page.next;
+            if query.after.is_none() {
+                return Ok(all);
+            }
+        }
+    }
+
+    /// A cooperative by its domain or its id; the caller's own without either.
+    pub async fn cooperative(&self, named: Option<&str>) -> Result<Uuid, CliError> {
+        let Some(named) = named else {
+            return Ok(self.client.me().await?.acting()?.cooperative);
+        };
+        let is_it = |one: &Aggregate| {
+            one.head.id.to_string() == named
+                || one
+                    .cooperative()
+                    .is_some_and(|one| one.registration.domain == named)
+        };
+        let found = self
+            .all(Kind::Cooperative, Some(Status::Active))
+            .await?
+            .into_iter()
+            .find(is_it);
+        found.map(|one| one.head.id).ok_or_else(|| {
+            CliError::refused(format!(
+                "no cooperative has the domain or id {named}: `folkmoot coop list` shows them"
+            ))
+        })
+    }
+
+    pub async fn show(&mut self, all: &[Aggregate], is_whole: bool) -> Result<(), CliError> {
+        let cooperatives = self.all(Kind::Cooperative, None).await?;
+        if all.is_empty() && !self.output.is_json() {
+            self.output.line("There are none.")?;
+        }
+        all.iter().try_for_each(|one| {
+            self.output.tell(&Shown {
+                one,
+                cooperatives: &cooperatives,
+                is_whole,
+            })
+        })
+    }
+
+    pub async fn events(self, mut query: EventQuery) -> Result<(), CliError> {
+        loop {
+            let page = self.client.events(&query).await?;
+            page.items
+                .iter()
+                .try_for_each(|one| self.output.tell(one))?;
+            query.after = page.next;
+            if query.after.is_none() {
+                return Ok(());
+            }
+        }
+    }
+
+    pub async fn any(mut self, kind: Kind, command: Any) -> Result<(), CliError> {
+        match command {
+            Any::List { status } => self.show(&self.all(kind, status).await?, false).await,
+            Any::Show(Which { id }) => {
+                self.show(&[self.client.aggregate(id).await?], true).await?;
+                // whoever only has to vote on a registration reads no log yet
+                match self.client.me().await?.is_among(true, &[]) {
+                    true => {
+                        self.events(EventQuery {
+                            aggregate_id: Some(id),
+                            ..EventQuery::default()
+                        })
+                        .await
+                    }
+                    false => Ok(()),
+                }
+            }
+            Any::PutToVote(Which { id }) => self.put_to_vote(id).await,
+            Any::Withdraw(which) => self.step(which, Fact::Withdrawn).await,
+            Any::Dispute { id, reason } => {
+                self.submit(Fact::DisputeRaised(Complaint {
+                    about: id,
+                    reason,
+                    ..Complaint::default()
+                }))
+                .await
+            }
+        }
+    }
+
+    async fn put_to_vote(self, id: Uuid) -> Result<(), CliError> {
+        let mut new = NewProposal {
+            aggregate_id: Some(id),
+            title: None,
+            description: None,
+            signed: None,
+        };
+        let signing = self.client.propose(&new).await?;
+        // a key signs unseen, so a server must not get a ballot or another order out of it
+        if !signing
+            .text
+            .starts_with("Folkmoot order\nDo: open a proposal\n")
+        {
+            return Err(CliError::refused(format!(
+                "{} asks for a signature that opens no proposal",
+                self.origin
+            )));
+        }
+        new.signed = Some(Signature {
+            signature: self.wallet.sign(&signing.text).await?,
+            expires: signing.expires,
+        });
+        let receipt = self.client.propose(&new).await?.receipt;
+        self.output.tell(&Said(
+            json!({ "receipt": receipt }),
+            "The proposal is on its way to your group: `folkmoot inbox` shows it.".to_owned(),
+        ))
+    }
+}
+
+/// A time in RFC 3339, or a local one.
+pub(super) fn time(text: &str) -> Result<DateTime<Utc>, &'static str> {
+    let local = || DateTime::from_timestamp(words::here().read_date(text)?.cast_signed(), 0);
+    text.parse()
+        .ok()
+        .or_else(local)
+        .ok_or("expected a time such as 2027-01-04T09:00")
+}
+
+/// A file of JSON.
+pub fn read_json<T: serde::de::DeserializeOwned>(
+    path: &Path,
+    what: &'static str,
+) -> Result<T, CliError> {
+    let text = folkmoot_chain::read_text(path).map_err(CliError::file(path))?;
+    serde_json::from_str(&text).map_err(|error| CliError::Content {
+        path: path.to_owned(),
+        what,
+        reason: error.to_string(),
+    })
+}

@@ -1,0 +1,144 @@
+//! The commons and the simulation, as people type them.
+
+use std::io::{BufRead, BufReader};
+use std::process::{Child, Stdio};
+
+use serde_json::Value;
+use sha2::{Digest, Sha256};
+
+use super::program::program;
+
+struct Demo(Child);
+
+impl Drop for Demo {
+    fn drop(&mut self) {
+        drop(self.0.kill().and_then(|()| self.0.wait()));
+    }
+}
+
+#[test]
+fn a_steward_offers_books_proposes_and_reads_the_log() {
+    let folder = tempfile::tempdir().unwrap();
+    let home = folder.path();
+    let mut demo = Demo(
+        program(home)
+            .env("TMPDIR", home)
+            .args(["demo", "--story", "commons", "--json"])
+            .stdout(Stdio::piped())
+            .spawn()
+            .unwrap(),
+    );
+    let mut told = BufReader::new(demo.0.stdout.take().unwrap())
+        .lines()
+        .map(|line| serde_json::from_str::<Value>(&line.unwrap()).unwrap());
+    let [node, site] = ["rpc", "url"].map(|key| {
+        told.find_map(|step| step[key].as_str().map(str::to_owned))
+            .unwrap()
+    });
+    let keys = folkmoot_chain::keystore::Keystore::open(&home.join("keys"), "sesame".into())
+        .unwrap()
+        .with_work_factor(2);
+    let secret = folkmoot_chain::keystore::KeySource::Hex(
+        hex::encode(Sha256::digest("folkmoot story , key of Bakery 1")).into(),
+    );
+    keys.import(
+        &"baker".parse().unwrap(),
+        folkmoot_chain::keystore::KeyKind::Cosmos,
+        secret,
+    )
+    .unwrap();
+    std::fs::write(
+        home.join("van.json"),
+        include_str!("../../../../docs/examples/van.json"),
+    )
+    .unwrap();
+    // gives the word behind what it must say
+    let says = |line: &str, expected: &str| {
+        let done = program(home)
+            .envs([
+                ("FOLKMOOT_PASSPHRASE", "sesame"),
+                ("FOLKMOOT_RELAYER", &site),
+                ("FOLKMOOT_NODE", &node),
+            ])
+            .args(line.split(' '))
+            .output()
+            .unwrap();
+        let said = String::from_utf8([done.stdout, done.stderr].concat()).unwrap();
+        said.split_once(expected)
+            .unwrap_or_else(|| panic!("{line}:\n{said}"))
+            .1
+            .split_whitespace()
+            .next()
+            .unwrap_or_default()
+            .to_owned()
+    };
+    let van = says("resource offer van.json --key baker", "resource_registered");
+    assert_eq!(
+        says("resource search cargo --near 43 -2.5", "Cargo van"),
+        van
+    );
+    let book = format!("booking request {van} 2026-07-06T09:00 2026-07-06T11:00");
+    says(&book, "requires: A driving licence");
+    let [booking, again] = [(); 2].map(|()| {
+        says(
+            &format!(
+                "{book} --meets-requirements --share-with farm.example --idempotency-key once"
+            ),
+            "booking_requested",
+        )
+    });
+    assert_eq!(booking, again);
+    says(
+        &format!("booking show {booking}"),
+        "to be confirmed by Farm",
+    );
+    says(&format!("booking cancel {booking}"), "booking_cancelled");
+    let press = says("resource list", "Fruit press");
+    says(
+        &format!("exchange propose {press} --pay 5USD"),
+        "Workshop takes EUR",
+    );
+    let exchange = says(
+        &format!("exchange propose {press} --pay 5EUR --hours 2"),
+        "put-to-vote",
+    );
+    says(&format!("exchange put-to-vote {exchange}"), "on its way");
+    let labour = says(
+        "labour record Sweeping 2026-06-01 30",
+        "labor_contribution_recorded",
+    );
+    says(&format!("labour confirm {labour}"), "is your own work");
+    let need = says("aid request Flour", "mutual_aid_requested");
+    says("event list --type mutual_aid_requested", &need);
+    says("event report", "bookings 11");
+    let grocery = says(
+        &format!("coop show {}", says("coop list", "Grocery")),
+        "decided by proposal 2 of",
+    );
+    says(
+        &format!("simulate --preset majority --runs 100 --like {grocery}"),
+        "With turnout like last year's (4 votes)",
+    );
+}
+
+#[test]
+fn a_simulation_comes_close_to_the_exact_odds() {
+    let folder = tempfile::tempdir().unwrap();
+    let done = program(folder.path()).args("simulate --preset majority --seats 10 --turnout 60 --spread 0 --support 100 --runs 10000 --json".split(' ')).output().unwrap();
+    let told: Value = serde_json::from_slice(&done.stdout).unwrap();
+    // fewer than five of ten, each with a chance of 0.6: 0.1662
+    assert!(
+        told["outcomes"]["no_quorum"]
+            .as_u64()
+            .unwrap()
+            .abs_diff(1_662)
+            < 120,
+        "{told}"
+    );
+    assert!(
+        told["sentence"]
+            .as_str()
+            .unwrap()
+            .contains("one in 6 decisions would miss the quorum")
+    );
+}

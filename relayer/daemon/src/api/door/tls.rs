@@ -1,0 +1,38 @@
+//! HTTPS without a proxy.
+
+use std::sync::Arc;
+
+use tokio_rustls::TlsAcceptor;
+use tokio_rustls::rustls::ServerConfig;
+use tokio_rustls::rustls::pki_types::pem::PemObject;
+use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
+
+use crate::config::{ConfigError, Tls};
+
+/// None without a certificate.
+pub(crate) fn acceptor(tls: &Tls) -> Result<Option<TlsAcceptor>, ConfigError> {
+    let Some((certificates, key)) = tls.read_identity()? else {
+        return Ok(None);
+    };
+    let unusable = |key: &str, expected: &str| ConfigError::Value {
+        key: key.to_owned(),
+        value: "unusable".to_owned(),
+        expected: expected.to_owned(),
+    };
+    let chain = CertificateDer::pem_slice_iter(&certificates)
+        .collect::<Result<_, _>>()
+        .map_err(|_| unusable("tls_certificate", "certificates as PEM"))?;
+    let key = PrivateKeyDer::from_pem_slice(&key)
+        .map_err(|_| unusable("tls_key", "a private key as PEM"))?;
+    let config = ServerConfig::builder()
+        .with_no_client_auth()
+        .with_single_cert(chain, key);
+    Ok(Some(
+        Arc::new(
+            config.map_err(|error| {
+                unusable("tls_certificate", &format!("that of tls_key ({error})"))
+            })?,
+        )
+        .into(),
+    ))
+}

@@ -1,0 +1,204 @@
+//! What is said about the commons, PostgreSQL and TLS.
+
+use std::fmt;
+use std::net::SocketAddr;
+use std::path::{Path, PathBuf};
+
+use folkmoot_hub::{Provider, is_loopback};
+use secrecy::SecretString;
+
+use super::check::{check_address, check_listen, wrong};
+use super::{ConfigError, UncheckedConfig};
+
+/// A relayer's part in the commons.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Commons {
+    /// The group in which each cooperative has a seat.
+    pub network: String,
+    /// The origins of the network's other servers.
+    pub federation: Vec<String>,
+    /// Wallets with the role `network_admin`.
+    pub admins: Vec<String>,
+    /// Wallets with the role `auditor`.
+    pub auditors: Vec<String>,
+    /// Whose tokens are taken.
+    pub provider: Option<Provider>,
+    /// Where gRPC is served.
+    pub grpc_listen: Option<SocketAddr>,
+    /// Where events are published.
+    pub broker: Option<Secret>,
+}
+
+/// PEM files.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Tls {
+    /// The chain of certificates and the key that members and gRPC are served with.
+    pub identity: Option<[PathBuf; 2]>,
+    /// What is trusted besides the system's certificates.
+    pub authorities: Option<PathBuf>,
+}
+
+/// A URL that may hold a password, or `file:` and the file that has it. It is never printed.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Secret(pub String);
+
+impl fmt::Debug for Secret {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("[redacted]")
+    }
+}
+
+impl Secret {
+    /// The URL. The name of a file begins at systemd's credentials, if there are any.
+    ///
+    /// # Errors
+    /// The file can't be read.
+    pub fn reveal(&self) -> Result<SecretString, ConfigError> {
+        let Some(name) = self.0.strip_prefix("file:") else {
+            return Ok(self.0.as_str().into());
+        };
+        let path =
+            PathBuf::from(std::env::var_os("CREDENTIALS_DIRECTORY").unwrap_or_default()).join(name);
+        Ok(read(&path)?.trim().into())
+    }
+
+    pub(super) fn of(
+        key: &str,
+        text: Option<&String>,
+        schemes: &[&str],
+    ) -> Result<Option<Self>, ConfigError> {
+        match text {
+            Some(text)
+                if !schemes
+                    .iter()
+                    .chain(&["file:"])
+                    .any(|scheme| text.starts_with(scheme)) =>
+            {
+                Err(wrong(
+                    key,
+                    "unreadable",
+                    format!("it to start with {} or file:", schemes.join(", ")),
+                ))
+            }
+            text => Ok(text.cloned().map(Self)),
+        }
+    }
+}
+
+fn read(path: &Path) -> Result<String, ConfigError> {
+    folkmoot_chain::read_text(path).map_err(|source| ConfigError::File {
+        path: path.to_owned(),
+        source,
+    })
+}
+
+/// A chain of certificates and its key.
+pub(crate) type Pem = (Vec<u8>, Vec<u8>);
+
+impl Tls {
+    pub(super) fn of(config: &UncheckedConfig) -> Result<Self, ConfigError> {
+        let identity = match (config.tls_certificate.clone(), config.tls_key.clone()) {
+            (None, Some(_)) => {
+                return Err(wrong(
+                    "tls_certificate",
+                    "missing",
+                    "it together with tls_key",
+                ));
+            }
+            (Some(_), None) => {
+                return Err(wrong(
+                    "tls_key",
+                    "missing",
+                    "it together with tls_certificate",
+                ));
+            }
+            (certificate, key) => certificate.zip(key).map(Into::into),
+        };
+        Ok(Self {
+            identity,
+            authorities: config.tls_authorities.clone(),
+        })
+    }
+
+    pub(crate) fn read_identity(&self) -> Result<Option<Pem>, ConfigError> {
+        self.identity
+            .as_ref()
+            .map(|[certificate, key]| Ok((read(certificate)?.into(), read(key)?.into())))
+            .transpose()
+    }
+
+    pub(crate) fn read_authorities(&self) -> Result<Vec<u8>, ConfigError> {
+        Ok(self
+            .authorities
+            .as_deref()
+            .map(read)
+            .transpose()?
+            .unwrap_or_default()
+            .into())
+    }
+}
+
+impl Commons {
+    /// None without a network.
+    pub(super) fn of(config: &UncheckedConfig) -> Result<Option<Self>, ConfigError> {
+        let Some(network) = config.commons.clone() else {
+            let is_meant = config.grpc_listen.is_some()
+                || config.broker.is_some()
+                || config.oidc_issuer.is_some()
+                || !config.federation.is_empty();
+            return if is_meant {
+                Err(wrong(
+                    "commons",
+                    "missing",
+                    "it where grpc_listen, broker, oidc_issuer or federation is set",
+                ))
+            } else {
+                Ok(None)
+            };
+        };
+        check_address("commons", &network, &config.prefix)?;
+        let secure = |key: &str, url: &String| match url.starts_with("https://") || is_loopback(url)
+        {
+            true => Ok(url.trim_end_matches('/').to_owned()),
+            false => Err(wrong(key, url, "an address that starts with https://")),
+        };
+        let wallets = |key: &str, all: &[String]| -> Result<Vec<String>, ConfigError> {
+            all.iter()
+                .map(|text| {
+                    folkmoot_wallets::wallet_of(text)
+                        .map(|wallet| wallet.key().to_owned())
+                        .map_err(|_| wrong(key, text, "a wallet"))
+                })
+                .collect()
+        };
+        let issuer = config
+            .oidc_issuer
+            .as_ref()
+            .map(|url| secure("oidc_issuer", url))
+            .transpose()?;
+        Ok(Some(Self {
+            network,
+            federation: config
+                .federation
+                .iter()
+                .map(|url| secure("federation", url))
+                .collect::<Result<_, _>>()?,
+            admins: wallets("network_admins", &config.network_admins)?,
+            auditors: wallets("auditors", &config.auditors)?,
+            provider: issuer.map(|issuer| Provider {
+                issuer,
+                audience: config.oidc_audience.clone(),
+            }),
+            grpc_listen: config
+                .grpc_listen
+                .as_ref()
+                .map(|text| check_listen("grpc_listen", text))
+                .transpose()?,
+            broker: Secret::of(
+                "broker",
+                config.broker.as_ref(),
+                &["nats://", "tls://", "kafka://"],
+            )?,
+        }))
+    }
+}

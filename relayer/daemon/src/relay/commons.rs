@@ -1,0 +1,128 @@
+//! The commons inside a relayer.
+
+use std::convert::Infallible;
+use std::net::SocketAddr;
+use std::sync::Arc;
+
+use folkmoot_chain::clock::Backoff;
+use folkmoot_gateway::topics::Publisher;
+use folkmoot_hub::{Hub, Location, Settings};
+use tokio_util::sync::CancellationToken;
+use tracing::{info, warn};
+
+use super::prepare::{WAITS, listen};
+use super::tasks::Tasks;
+use super::{Chronicler, RelayError};
+use crate::api::Counter;
+use crate::config::{Config, ConfigError};
+use crate::duty::Context;
+
+/// A relayer's part in the commons, at work.
+pub struct Serving {
+    /// The server.
+    pub hub: Arc<Hub>,
+    /// Where gRPC is served, if it is.
+    pub grpc: Option<SocketAddr>,
+    /// What publishes its events, if anything.
+    pub publisher: Option<Arc<Publisher>>,
+}
+
+/// None without a network. PostgreSQL is waited for.
+pub(super) async fn open(
+    config: &Config,
+    context: &Context,
+    origin: &str,
+    chronicler: &Chronicler,
+    counter: Counter,
+) -> Result<Option<Arc<Hub>>, RelayError> {
+    let Some(commons) = config.commons.clone() else {
+        return Ok(None);
+    };
+    let settings = Settings {
+        network: commons.network,
+        origin: origin.to_owned(),
+        prefix: config.prefix.clone(),
+        database: config.commons_database()?,
+        journal: config.journal()?,
+        peers: commons.federation,
+        admins: commons.admins,
+        auditors: commons.auditors,
+        provider: commons.provider,
+        authorities: config.tls.read_authorities()?,
+    };
+    let (counter, mut waits) = (Arc::new(counter), Backoff::new(WAITS.0, WAITS.1));
+    loop {
+        match Hub::open(
+            settings.clone(),
+            context.client.clone(),
+            chronicler.model(),
+            counter.clone(),
+            Arc::clone(&context.clock),
+        )
+        .await
+        {
+            Err(error)
+                if error.is_retry() && matches!(settings.database, Location::Postgres(_)) =>
+            {
+                warn!(%error, "waiting for PostgreSQL");
+                context.clock.sleep(waits.step()).await;
+            }
+            opened => return Ok(Some(opened.map_err(Box::new)?)),
+        }
+    }
+}
+
+/// Sets its tasks going.
+pub(super) async fn launch(
+    config: &Config,
+    hub: Option<Arc<Hub>>,
+    tasks: &mut Tasks,
+    stop: &CancellationToken,
+) -> Result<Option<Serving>, RelayError> {
+    let Some((hub, commons)) = hub.zip(config.commons.as_ref()) else {
+        return Ok(None);
+    };
+    let mut serving = Serving {
+        hub: Arc::clone(&hub),
+        grpc: None,
+        publisher: None,
+    };
+    if let Some(address) = commons.grpc_listen {
+        let listening = listen(address).await?;
+        info!(grpc = %listening.address, "serving gRPC");
+        serving.grpc = Some(listening.address);
+        tasks.spawn(
+            "grpc",
+            folkmoot_gateway::grpc::serve(
+                Arc::clone(&hub),
+                listening.listener,
+                config.tls.read_identity()?,
+                stop.clone(),
+            ),
+        );
+    }
+    if let Some(url) = &commons.broker {
+        let unknown = ConfigError::Value {
+            key: "broker".to_owned(),
+            value: "unreadable".to_owned(),
+            expected: "nats://, tls:// or kafka:// in its file".to_owned(),
+        };
+        let (publisher, stop) = (
+            Arc::new(Publisher::new(Arc::clone(&hub), url.reveal()?).ok_or(unknown)?),
+            stop.clone(),
+        );
+        serving.publisher = Some(Arc::clone(&publisher));
+        tasks.spawn("topics", async move {
+            stop.run_until_cancelled(publisher.run()).await;
+            Ok::<_, Infallible>(())
+        });
+    }
+    let stop = stop.clone();
+    tasks.spawn("commons", async move {
+        match stop.run_until_cancelled(hub.run()).await {
+            Some(()) => Err("its writer has died".to_owned()),
+            None => hub.keep_refusals().await.map_err(|refusal| refusal.detail),
+        }
+    });
+    Ok(Some(serving))
+}

@@ -1,0 +1,353 @@
+//! Servers that are cut off, forget, and lie. They talk by HTTPS.
+
+use folkmoot_commons::{
+    Actor, Command, Event, Fact, Kind, Proof, Rule, Seal, Uuid, carrying, decide,
+};
+use folkmoot_hub::{FeedEntry, FeedRequest};
+use serde_json::json;
+use sha2::{Digest, Sha256};
+
+use super::valley::{NAMES, Valley, request, run};
+use crate::relay::people::account;
+use crate::relay::world::GENESIS;
+
+impl Valley {
+    /// Each side works while it reaches none of the other.
+    async fn apart(&self, side: &[usize]) {
+        for (nth, server) in self.servers.iter().enumerate() {
+            server.line.send_replace(None);
+            side.contains(&nth).then(|| self.mend(nth));
+        }
+        self.settle_among(side).await;
+    }
+
+    /// Its operator changes its database.
+    pub async fn tamper(&self, server: usize, statements: &str) {
+        let unlock = match self.servers[server].config.postgres {
+            Some(_) => "DROP TRIGGER IF EXISTS log_stays ON log",
+            None => "DROP TRIGGER IF EXISTS log_stays; DROP TRIGGER IF EXISTS log_stays_the_same",
+        };
+        run(
+            &mut self.database(server).await,
+            &format!("{unlock}; {statements}"),
+        )
+        .await
+        .unwrap();
+    }
+
+    /// Appends to its log, with the right hash.
+    async fn forge(&self, server: usize, event: &Event) {
+        let (last, body) = (
+            self.hub(server).log_after(0).await.unwrap().pop().unwrap(),
+            serde_json::to_string(event).unwrap(),
+        );
+        let hash = hex::encode(Sha256::digest(
+            last.hash + &hex::encode(Sha256::digest(&body)),
+        ));
+        let Event {
+            event_id,
+            aggregate_id,
+            version,
+            ..
+        } = event;
+        self.tamper(server, &format!("INSERT INTO log VALUES ({}, '{event_id}', '{aggregate_id}', {version}, '', '*', '{body}', '{hash}')", last.position + 1)).await;
+    }
+
+    async fn seal(&self, group: usize, by: &str, text: &str) -> Seal {
+        let signed = folkmoot_wallets::sign_adr036(&account(by), "wasm", text)
+            .await
+            .unwrap();
+        Seal {
+            group: self.groups[group].clone(),
+            charter_version: 1,
+            account: self.world.address(by),
+            signature: signed.signature.to_base64(),
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn five_servers_heal_a_partition_with_nothing_lost_and_each_difference_named() {
+    let mut valley = Valley::of(5, 5, |_| {}).await;
+    let (van, tractor, across) = (
+        valley.offer(1, "Van", "open").await,
+        valley.offer(2, "Tractor", "open").await,
+        valley.exchange(0, 4).await,
+    );
+    valley.settle().await;
+    let backed_up = valley.hub(2).position();
+    let forgotten = valley.book(0, tractor, 0).await.unwrap();
+
+    valley.apart(&[0, 1]).await;
+    let mut written = vec![
+        van,
+        across,
+        valley.book(0, van, 0).await.unwrap(),
+        valley.offer(0, "Oven", "open").await,
+    ];
+    assert_eq!(
+        valley.book(1, tractor, 5).await.unwrap_err().rule,
+        Rule::Unavailable
+    );
+    valley.adopt(0, across).await;
+    valley.adopt(4, across).await;
+    // on the other side the farm goes back to its backup, and gives the same hour away again
+    valley.stop(2).await;
+    valley.tamper(2, &format!("DELETE FROM log WHERE position > {backed_up}; DELETE FROM snapshots WHERE position > {backed_up}")).await;
+    valley.start(2).await;
+    valley.apart(&[2, 3, 4]).await;
+    written.extend([
+        valley.book(3, tractor, 0).await.unwrap(),
+        valley
+            .record(4, "mutual_aid_requested", None, json!({ "need": "A roof" }))
+            .await
+            .unwrap(),
+    ]);
+    assert_eq!(
+        [0, 4].map(|nth| valley.status(nth, across)),
+        ["proposed", "approved"]
+    );
+    assert!((0..5).all(|nth| valley.disputes(nth).is_empty()));
+
+    valley.apart(&[0, 1, 2, 3, 4]).await;
+    assert_eq!(valley.status(0, across), "approved");
+    let disputes = valley.disputes(2);
+    for id in written
+        .into_iter()
+        .chain(disputes.iter().map(|one| one.head.id))
+    {
+        let any = (0..5).find_map(|nth| valley.get(nth, id)).unwrap();
+        for (nth, name) in NAMES.iter().enumerate() {
+            let is_theirs = any.head.public || any.head.participants.contains(&valley.ids[nth]);
+            assert_eq!(
+                valley.get(nth, id),
+                is_theirs.then(|| any.clone()),
+                "{name}"
+            );
+        }
+    }
+    let about = |id| {
+        disputes
+            .iter()
+            .filter_map(|one| one.dispute())
+            .find(|one| one.complaint.about == id)
+            .unwrap()
+            .complaint
+            .clone()
+    };
+    assert!(
+        about(valley.ids[2])
+            .reason
+            .ends_with("is not the one that it signed")
+    );
+    assert_eq!(
+        serde_json::from_str::<Event>(&about(forgotten).evidence[0])
+            .unwrap()
+            .event_id,
+        forgotten
+    );
+    assert_eq!(
+        [0, 1, 2, 3, 4].map(|nth| valley.disputes(nth).len()),
+        [2, 0, 2, 0, 0]
+    );
+    for nth in 0..5 {
+        let hub = valley.hub(nth);
+        assert_eq!(
+            hub.read(|state| state.of(Kind::Member).count()),
+            1,
+            "members stay at home"
+        );
+        folkmoot_hub::verify(&hub.settings.database, &*hub.journal, Vec::new())
+            .await
+            .unwrap();
+    }
+}
+
+#[tokio::test]
+async fn a_server_that_lies_is_noticed_and_not_believed() {
+    let valley = Valley::of(2, 2, |_| {}).await;
+    let (id, van) = (
+        valley.exchange(0, 1).await,
+        valley.offer(1, "Van", "open").await,
+    );
+    valley.settle().await;
+    let (booking, dear) = (
+        valley.book(0, van, 1).await.unwrap(),
+        valley.book(0, van, 0).await.unwrap(),
+    );
+    let (hub, proposed) = (valley.hub(1), valley.get(1, id).unwrap());
+    let motion = proposed.head.motion.clone().unwrap();
+    let proof = |id: &Uuid| Proof {
+        document: motion.document.clone(),
+        sha256: motion.sha256.clone(),
+        ..valley.get(1, *id).unwrap().head.proofs[0].clone()
+    };
+    let made = |command: Command| {
+        hub.read(|state| decide(state, &command, hub.now().unwrap()))
+            .unwrap()
+            .event
+    };
+    let by = |side: usize, about, fact: Fact| {
+        made(Command::new(
+            valley.caller(side, NAMES[side]).actor.unwrap(),
+            "lie",
+            Some(about),
+            fact,
+        ))
+    };
+    let handed_over = request("booking_handed_over", None, json!({})).fact;
+    let lies = [
+        (
+            made(carrying(&proposed, valley.ids.iter().map(proof).collect())),
+            "the chain does not bear out",
+        ),
+        (by(0, booking, handed_over.clone()), "has not sealed it"),
+        (
+            Event {
+                amount: "999EUR".parse().ok(),
+                ..by(1, dear, handed_over)
+            },
+            "another amount",
+        ),
+    ];
+    for (lie, noticed) in lies {
+        valley.forge(1, &lie).await;
+        valley.hub(0).settle().await.unwrap();
+        let title = valley.disputes(0).pop().unwrap().head.title;
+        assert!(title.contains(noticed), "{title}");
+        assert_eq!(valley.get(0, lie.aggregate_id).unwrap().head.version, 1);
+    }
+}
+
+#[tokio::test]
+async fn a_feed_and_a_forwarded_command_need_the_seal_of_the_right_account() {
+    let valley = Valley::shared().await;
+    let (hub, id) = (valley.hub(0), valley.exchange(0, 1).await);
+    let ask = async |group, by, server: &str, at| {
+        let mut request = FeedRequest {
+            server: server.to_owned(),
+            after: 0,
+            at,
+            seals: Vec::new(),
+        };
+        request
+            .seals
+            .push(valley.seal(group, by, &request.statement()).await);
+        let feed = hub.feed(&request).await.map_err(|refusal| refusal.rule)?;
+        Ok(feed
+            .entries
+            .iter()
+            .any(|entry| matches!(entry, FeedEntry::Event(body) if body.contains(&id.to_string()))))
+    };
+    let here = &hub.settings.origin;
+    assert_eq!(ask(0, "bakery's relayer", here, GENESIS).await, Ok(true));
+    assert_eq!(ask(2, "farm's relayer", here, GENESIS).await, Ok(false));
+    assert_eq!(
+        ask(0, "farm's relayer", here, GENESIS).await,
+        Err(Rule::Forbidden)
+    );
+    assert_eq!(
+        ask(0, "bakery's relayer", "https://other.example", GENESIS).await,
+        Err(Rule::Forbidden)
+    );
+    assert_eq!(
+        ask(0, "bakery's relayer", here, GENESIS - 301).await,
+        Err(Rule::Forbidden)
+    );
+    let baker = valley.caller(0, "bakery").actor.unwrap();
+    for (actor, group, is_taken) in [
+        (baker, 2, false),
+        (Actor::server(valley.ids[0]), 0, false),
+        (baker, 0, true),
+    ] {
+        let mut command = Command::new(
+            actor,
+            "key",
+            Some(id),
+            request("withdrawn", None, json!({})).fact,
+        );
+        command.seal = Some(
+            valley
+                .seal(
+                    group,
+                    &format!("{}'s relayer", NAMES[group]),
+                    &command.statement(),
+                )
+                .await,
+        );
+        assert_eq!(hub.take_forwarded(vec![command]).await.is_ok(), is_taken);
+    }
+}
+
+#[tokio::test]
+async fn three_servers_agree_on_who_has_paid_and_on_aid_that_two_annul() {
+    let valley = Valley::of(3, 3, |_| {}).await;
+    let adopt = async |id, deciders: &[usize]| {
+        valley.settle().await;
+        futures::future::join_all(deciders.iter().map(|by| valley.adopt(*by, id))).await;
+        valley.settle().await;
+    };
+    let shares = [1, 2].map(|nth| json!({ "cooperative": valley.ids[nth], "weight": 1 }));
+    let terms = json!({ "title": "A roof", "recipient": valley.ids[0], "shares": shares, "tranches": [{ "cents": 101, "currency": "EUR" }] });
+    let roof = valley
+        .record(1, "infrastructure_investment_proposed", None, terms)
+        .await
+        .unwrap();
+    let aid = valley
+        .record(0, "mutual_aid_requested", None, json!({ "need": "A pump" }))
+        .await
+        .unwrap();
+    adopt(roof, &[0, 1, 2]).await;
+    valley
+        .record(0, "infrastructure_tranche_called", Some(roof), json!({}))
+        .await
+        .unwrap();
+    adopt(roof, &[1]).await;
+    assert_eq!(valley.proposal(1, roof).unwrap_err().rule, Rule::Duplicate);
+    adopt(roof, &[2]).await;
+    valley
+        .record(
+            1,
+            "mutual_aid_offered",
+            Some(aid),
+            json!({ "help": "Ours" }),
+        )
+        .await
+        .unwrap();
+    valley
+        .record(
+            0,
+            "mutual_aid_accepted",
+            Some(aid),
+            json!({ "cooperative": valley.ids[1] }),
+        )
+        .await
+        .unwrap();
+    let dispute = valley
+        .record(
+            0,
+            "dispute_raised",
+            None,
+            json!({ "about": aid, "reason": "It is broken" }),
+        )
+        .await
+        .unwrap();
+    valley
+        .record(
+            0,
+            "dispute_resolution_proposed",
+            Some(dispute),
+            json!({ "agreement": "Off", "annul": true }),
+        )
+        .await
+        .unwrap();
+    adopt(dispute, &[0, 1]).await;
+    assert_eq!(
+        [0, 1, 2].map(|nth| (
+            valley.status(nth, roof),
+            valley.status(nth, aid),
+            valley.disputes(nth).len()
+        )),
+        [("settled", "annulled", 1); 3]
+    );
+}

@@ -1,0 +1,240 @@
+//! Who is let in, and what stays of them.
+
+use std::time::Duration;
+
+use folkmoot_commons::wire::{EventQuery, Grant, NewVote, Personal, Signature};
+use folkmoot_commons::{Member, Role, Rule};
+use folkmoot_group::action::Action;
+use serde_json::json;
+
+use super::valley::{Valley, count, request, sign};
+
+#[tokio::test]
+async fn a_challenge_and_a_refresh_token_are_good_once_and_an_access_token_ten_minutes() {
+    let valley = Valley::shared().await;
+    let door = valley.stranger();
+    let refused = async |grant: Grant| door.token(&grant).await.err().map(|refusal| refusal.rule);
+    let is_good = async |token: &str| door.clone().with_token(token).me().await.is_ok();
+    let refresh = |token: &String| Grant::RefreshToken {
+        refresh_token: token.clone(),
+    };
+    let text = door.challenge(&valley.wallet("bakery")).await.unwrap();
+    assert_eq!(
+        refused(Grant::Wallet {
+            signature: sign("farm", &text).await,
+            text,
+            cooperative: None,
+            bind: None
+        })
+        .await,
+        Some(Rule::SignedOut)
+    );
+    assert_eq!(
+        refused(valley.grant("nobody", None).await).await,
+        Some(Rule::Forbidden)
+    );
+    let grant = valley.grant("bakery", None).await;
+    let first = door.token(&grant).await.unwrap();
+    assert_eq!(refused(grant).await, Some(Rule::SignedOut));
+    assert_eq!(
+        refused(refresh(&first.access_token)).await,
+        Some(Rule::SignedOut)
+    );
+    assert!(is_good(&first.access_token).await && !is_good(&first.refresh_token).await);
+    let slow = valley.grant("bakery", None).await;
+    valley.world.clock.advance(Duration::from_secs(600));
+    assert_eq!(
+        (is_good(&first.access_token).await, refused(slow).await),
+        (false, Some(Rule::SignedOut))
+    );
+    let second = door.token(&refresh(&first.refresh_token)).await.unwrap();
+    assert!(is_good(&second.access_token).await);
+    for token in [&first.refresh_token, &second.refresh_token] {
+        assert_eq!(refused(refresh(token)).await, Some(Rule::SignedOut));
+    }
+    assert!(!is_good(&second.access_token).await);
+}
+
+#[tokio::test]
+async fn roles_hold_in_their_cooperative_and_each_refusal_is_kept() {
+    let valley = Valley::shared().await;
+    let (hand, farmer, auditor) = (
+        valley.client("bakery's hand").await,
+        valley.client("farm").await,
+        valley.client("auditor").await,
+    );
+    let (id, exchange) = (Member::id(valley.ids[0], 2), valley.exchange(0, 1).await);
+    let offer = || {
+        request(
+            "resource_registered",
+            None,
+            json!({ "name": "Oven", "resource_type": "tool", "access_model": "open" }),
+        )
+    };
+    let promote = || {
+        request(
+            "member_roles_assigned",
+            Some(id),
+            json!({ "roles": ["coordinator"] }),
+        )
+    };
+    assert_eq!(
+        hand.submit("1", offer()).await.unwrap_err().rule,
+        Rule::Forbidden
+    );
+    for (who, rule) in [
+        (&hand, Rule::Forbidden),
+        (&farmer, Rule::Unknown),
+        (&auditor, Rule::Forbidden),
+    ] {
+        assert_eq!(who.submit("2", promote()).await.unwrap_err().rule, rule);
+    }
+    valley
+        .client("admin")
+        .await
+        .submit("2", promote())
+        .await
+        .unwrap();
+    assert!(hand.me().await.unwrap().roles.contains(&Role::Coordinator));
+    hand.submit("1", offer()).await.unwrap();
+    let about = EventQuery {
+        aggregate_id: Some(exchange),
+        ..EventQuery::default()
+    };
+    for (who, sees) in [(&hand, 1), (&farmer, 0), (&auditor, 1)] {
+        assert_eq!(
+            (
+                who.events(&about).await.unwrap().items.len(),
+                who.aggregate(exchange).await.iter().len()
+            ),
+            (sees, sees)
+        );
+    }
+    for (who, kept) in [("bakery", 2), ("couriers", 0), ("auditor", 5)] {
+        assert_eq!(
+            valley
+                .hub(0)
+                .refusals(&valley.caller(0, who))
+                .await
+                .unwrap()
+                .len(),
+            kept,
+            "{who}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_token_alone_never_votes() {
+    let valley = Valley::shared().await;
+    let (baker, id) = (valley.client("bakery").await, valley.exchange(0, 1).await);
+    let mut new = folkmoot_commons::wire::NewProposal {
+        aggregate_id: Some(id),
+        title: None,
+        description: None,
+        signed: None,
+    };
+    let form = baker.propose(&new).await.unwrap();
+    valley.world.advance(60).await;
+    valley.settle().await;
+    new.signed = Some(Signature {
+        signature: sign("bakery", &form.text).await,
+        expires: form.expires,
+    });
+    assert!(baker.propose(&new).await.unwrap().receipt.is_some());
+    valley.settle().await;
+    assert_eq!(baker.propose(&new).await.unwrap_err().rule, Rule::Duplicate);
+    let proposal = baker.proposals(2).await.unwrap().pop().unwrap();
+    assert_eq!(proposal.related_event_id, Some(id));
+    let mut vote = NewVote {
+        vote_type: "yes".to_owned(),
+        reasoning: "We need it".to_owned(),
+        signed: None,
+    };
+    let form = baker.vote(proposal.id, &vote).await.unwrap();
+    for (signer, votes, status) in [("farm", 0, "open"), ("bakery", 1, "executed")] {
+        vote.signed = Some(Signature {
+            signature: sign(signer, &form.text).await,
+            expires: form.expires,
+        });
+        assert_eq!(baker.vote(proposal.id, &vote).await.iter().len(), votes);
+        valley.settle().await;
+        let results = baker.results(proposal.id).await.unwrap();
+        assert_eq!(
+            (results.votes.len(), results.status.as_str()),
+            (votes, status)
+        );
+    }
+}
+
+#[tokio::test]
+async fn personal_data_is_erased_on_request_or_after_leaving_and_the_hashes_hold() {
+    let valley = Valley::shared().await;
+    let (hub, hand, steward) = (
+        valley.hub(0),
+        valley.client("bakery's hand").await,
+        valley.client("bakery").await,
+    );
+    let (id, personal) = (
+        Member::id(valley.ids[0], 2),
+        Personal {
+            email: Some("ana@bakery.example".to_owned()),
+            skills: vec!["sourdough".to_owned()],
+        },
+    );
+    let kept = async || {
+        valley.settle().await;
+        let mut db = valley.database(0).await;
+        assert_eq!(
+            count(
+                &mut db,
+                "log WHERE body LIKE '%ana@%' OR body LIKE '%sourdough%'"
+            )
+            .await,
+            0
+        );
+        (
+            count(&mut db, "members WHERE email LIKE 'ana@%'").await,
+            count(&mut db, &format!("member_keys WHERE id = '{id}'")).await,
+        )
+    };
+    assert_eq!(
+        hand.enrol("1", &personal).await.unwrap(),
+        hand.enrol("1", &personal).await.unwrap()
+    );
+    assert_eq!(
+        steward.enrol("1", &personal).await.unwrap_err().rule,
+        Rule::Duplicate
+    );
+    assert_eq!(
+        (steward.personal(id).await.unwrap(), kept().await),
+        (personal.clone(), (1, 1))
+    );
+    for other in ["farm", "auditor"] {
+        let other = valley.client(other).await;
+        assert!(other.personal(id).await.is_err() && other.erase(id).await.is_err());
+    }
+    hand.erase(id).await.unwrap();
+    assert_eq!(
+        (steward.personal(id).await.unwrap(), kept().await),
+        (Personal::default(), (0, 0))
+    );
+    hand.enrol("2", &personal).await.unwrap();
+    valley
+        .decide(
+            0,
+            vec![Action::RemoveSeat {
+                seat: folkmoot_rules::SeatId(2),
+            }],
+        )
+        .await;
+    assert_eq!(
+        (kept().await, hand.me().await.unwrap_err().rule),
+        ((1, 1), Rule::Forbidden)
+    );
+    valley.world.advance(90 * 86_400).await;
+    assert_eq!(kept().await, (0, 0));
+    folkmoot_hub::verify(&hub.settings.database, &*hub.journal, Vec::new())
+        .await
+        .unwrap();
+}

@@ -1,0 +1,8 @@
+//! The commons, on a real chain behind real sockets. In SQLite, or in the PostgreSQL that `scripts/commons-tests` names.
+
+mod federation;
+mod identity;
+mod interfaces;
+mod proofs;
+mod storage;
+mod valley;

@@ -1,0 +1,181 @@
+//! Only the right decision of each cooperative counts.
+
+use folkmoot_commons::Rule;
+use folkmoot_group::action::Action;
+use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, Text};
+use folkmoot_rules::{Choice, ProposalId, SeatId};
+use serde_json::json;
+
+use super::valley::{NAMES, Valley};
+use crate::relay::people::spend;
+
+#[tokio::test]
+async fn an_exchange_takes_the_exact_decision_of_each_and_the_exact_payment() {
+    let valley = Valley::shared().await;
+    let (id, other) = (valley.exchange(0, 1).await, valley.exchange(0, 1).await);
+    let stays = async |by, actions, status| {
+        valley.decide(by, actions).await;
+        valley.settle().await;
+        assert_eq!(valley.status(0, id), status);
+    };
+    let (right, other) = (valley.motion(0, id), valley.motion(1, other));
+    let mut other_hash = right.clone();
+    if let [Action::AdoptDocument(document)] = &mut other_hash[..] {
+        document.sha256 = [7; 32].into();
+    }
+    assert_eq!(
+        valley
+            .record(1, "resource_exchange_approved", Some(id), json!({}))
+            .await
+            .unwrap_err()
+            .rule,
+        Rule::Forbidden
+    );
+    stays(0, right.clone(), "proposed").await;
+    stays(2, right.clone(), "proposed").await;
+    stays(1, other_hash, "proposed").await;
+    stays(1, other.clone(), "proposed").await;
+    stays(1, [right.clone(), other].concat(), "proposed").await;
+    stays(1, right, "approved").await;
+    for side in [0, 1] {
+        valley
+            .record(
+                side,
+                "resource_exchange_step_confirmed",
+                Some(id),
+                json!({ "step": 1 }),
+            )
+            .await
+            .unwrap();
+    }
+    valley.settle().await;
+    let invoice = valley.proposal(0, id).unwrap();
+    stays(0, invoice.actions.clone(), "executed").await;
+    for (payee, amount, status) in [
+        (1, 29_999, "executed"),
+        (2, 30_000, "executed"),
+        (1, 30_000, "settled"),
+    ] {
+        valley
+            .carry(
+                0,
+                ProposalSpec {
+                    actions: vec![spend(&valley.groups[payee], amount)],
+                    ..invoice.clone()
+                },
+            )
+            .await;
+        valley.settle().await;
+        assert_eq!(valley.status(0, id), status);
+    }
+}
+
+#[tokio::test]
+async fn the_network_binds_only_the_parties_that_it_asked() {
+    let valley = Valley::shared().await;
+    let world = &valley.world;
+    for (number, parties, voters, status) in [
+        (1, &[][..], [0, 2], "proposed"),
+        (2, &[1, 3], [0, 2], "proposed"),
+        (3, &[1, 2], [0, 1], "approved"),
+    ] {
+        let id = valley.exchange(0, 1).await;
+        let proposal = ProposalSpec {
+            title: "Terms".to_owned(),
+            text: Text::None,
+            actions: valley.motion(0, id),
+            parties: parties.iter().copied().map(SeatId).collect(),
+        };
+        world
+            .call(
+                NAMES[0],
+                &valley.groups[0],
+                &ExecuteMsg::ProposeUpstream {
+                    group: valley.network.clone(),
+                    proposal,
+                },
+            )
+            .await
+            .unwrap();
+        valley.settle().await;
+        for voter in voters {
+            let mirror = ProposalId(
+                world
+                    .contract(&valley.groups[voter])
+                    .group()
+                    .await
+                    .unwrap()
+                    .proposals,
+            );
+            world
+                .vote(NAMES[voter], &valley.groups[voter], mirror, Choice::Yes)
+                .await;
+        }
+        valley.settle().await;
+        assert_eq!(
+            (
+                world
+                    .proposal(&valley.network, ProposalId(number))
+                    .await
+                    .status
+                    .as_str(),
+                valley.status(0, id)
+            ),
+            ("executed", status)
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_proof_that_the_chain_has_lost_makes_a_dispute_which_a_decision_resolves() {
+    let mut valley = Valley::shared().await;
+    let id = valley.exchange(0, 1).await;
+    valley.adopt(0, id).await;
+    let before = valley.world.snapshot().await;
+    valley.adopt(1, id).await;
+    valley.settle().await;
+    assert_eq!(
+        (valley.status(0, id), valley.disputes(0).len()),
+        ("approved", 0)
+    );
+    valley.stop(0).await;
+    valley.world.set_back(before).await;
+    for _ in 0..5 {
+        valley.world.advance(1).await;
+    }
+    valley.start(0).await;
+    valley.settle().await;
+    let [dispute] = &valley.disputes(0)[..] else {
+        panic!("{:?}", valley.disputes(0))
+    };
+    assert!(
+        dispute.head.title.ends_with(&valley.groups[1]),
+        "{dispute:?}"
+    );
+    let refused = valley
+        .record(
+            0,
+            "resource_exchange_step_confirmed",
+            Some(id),
+            json!({ "step": 1 }),
+        )
+        .await;
+    assert_eq!(refused.unwrap_err().rule, Rule::Disputed);
+    valley
+        .record(
+            1,
+            "dispute_resolution_proposed",
+            Some(dispute.head.id),
+            json!({ "agreement": "It is off", "annul": true }),
+        )
+        .await
+        .unwrap();
+    for side in [0, 1] {
+        valley.adopt(side, dispute.head.id).await;
+    }
+    valley.settle().await;
+    assert_eq!(
+        (valley.status(0, id), valley.disputes(0).len()),
+        ("annulled", 1)
+    );
+}

@@ -1,0 +1,297 @@
+//! What the databases hold, and hold to.
+
+use folkmoot_commons::wire::{Reservation, Series};
+use folkmoot_commons::{Kind, Rule};
+use folkmoot_hub::{migrate, verify};
+use futures::future::join_all;
+use serde_json::json;
+
+use super::valley::{Valley, count, hour, request, run};
+
+const TABLES: [&str; 6] = [
+    "cooperatives",
+    "members",
+    "economic_events",
+    "proposals",
+    "votes",
+    "shared_resources",
+];
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn of_two_hundred_after_the_same_hour_in_two_processes_one_gets_it() {
+    let valley = Valley::shared().await;
+    let van = valley.offer(1, "Van", "open").await;
+    // another book of work, and the same commons beside it
+    let mut config = valley.servers[0].config.clone();
+    config.database.set_extension("second");
+    let second = valley
+        .world
+        .relay_by(
+            &config,
+            &[
+                ("bakery", &valley.groups[0]),
+                ("couriers", &valley.groups[1]),
+            ],
+        )
+        .await;
+    second.settle().await.unwrap();
+    second.refresh_pages().await.unwrap();
+    let (hubs, baker) = (
+        [valley.hub(0), &second.commons().unwrap().hub],
+        &valley.caller(0, "bakery's hand"),
+    );
+    let answers = join_all((0..200).map(|nth| async move {
+        hubs[nth % 2]
+            .reserve(baker, &nth.to_string(), van, &Reservation::of(hour(0)))
+            .await
+    }))
+    .await;
+    assert_eq!(
+        answers
+            .into_iter()
+            .filter_map(Result::err)
+            .map(|refusal| refusal.rule)
+            .collect::<Vec<_>>(),
+        [Rule::Taken; 199]
+    );
+    assert_eq!(
+        count(
+            &mut valley.database(0).await,
+            "snapshots WHERE resource_id IS NOT NULL"
+        )
+        .await,
+        1
+    );
+}
+
+#[tokio::test]
+async fn a_key_gives_the_same_answer_after_a_restart_and_a_series_is_whole_or_not_at_all() {
+    let mut valley = Valley::shared().await;
+    let (van, baker) = (
+        valley.offer(1, "Van", "open").await,
+        valley.caller(0, "bakery's hand"),
+    );
+    let daily = |days| Reservation {
+        series: Some(Series {
+            rrule: format!("FREQ=DAILY;COUNT={days}"),
+            time_zone: "UTC".to_owned(),
+        }),
+        ..Reservation::of(hour(0))
+    };
+    valley.book(2, van, 72).await.unwrap();
+    assert_eq!(
+        valley
+            .hub(0)
+            .reserve(&baker, "key", van, &daily(4))
+            .await
+            .unwrap_err()
+            .rule,
+        Rule::Taken
+    );
+    assert_eq!(
+        valley.hub(0).read(|state| state.of(Kind::Booking).count()),
+        1
+    );
+    let first = valley
+        .hub(0)
+        .reserve(&baker, "key", van, &daily(3))
+        .await
+        .unwrap();
+    let before = valley.hub(0).read(|state| state.all().to_vec());
+    valley.stop(0).await;
+    valley.start(0).await;
+    let hub = valley.hub(0);
+    assert_eq!(hub.reserve(&baker, "key", van, &daily(3)).await, Ok(first));
+    assert_eq!(
+        hub.reserve(&baker, "key", van, &daily(2))
+            .await
+            .unwrap_err()
+            .rule,
+        Rule::KeyReused
+    );
+    assert_eq!(hub.read(|state| state.all().to_vec()), before);
+    hub.submit(
+        &valley.caller(0, "farm"),
+        "key",
+        request("mutual_aid_requested", None, json!({ "need": "Rain" })),
+    )
+    .await
+    .unwrap();
+}
+
+#[tokio::test]
+async fn migrations_go_down_and_up_with_data_and_the_tables_fill_again() {
+    let mut valley = Valley::shared().await;
+    valley.exchange(0, 1).await;
+    let location = valley.hub(0).settings.database.clone();
+    for (version, expected) in [
+        (2, [3, 3, 1, 6, 6, 1]),
+        (1, [3, 3, 1, 6, 6, 1]),
+        (0, [0, 0, 0, 6, 6, 0]),
+    ] {
+        valley.settle().await;
+        valley.stop(0).await;
+        migrate(&location, Some(version)).await.unwrap();
+        assert_eq!(
+            run(
+                &mut valley.database(0).await,
+                "SELECT id FROM votes WHERE false"
+            )
+            .await
+            .is_ok(),
+            version > 1
+        );
+        valley.start(0).await;
+        valley.settle().await;
+        let mut db = valley.database(0).await;
+        for (table, rows) in TABLES.into_iter().zip(expected) {
+            assert_eq!(
+                count(&mut db, table).await,
+                rows,
+                "{table} after version {version}"
+            );
+        }
+    }
+}
+
+#[tokio::test]
+async fn what_is_changed_or_cut_off_is_found_offline() {
+    let valley = Valley::shared().await;
+    valley.offer(1, "Van", "open").await;
+    valley.settle().await;
+    let (hub, last) = (valley.hub(0), valley.hub(0).position());
+    let check = async |kept| {
+        verify(&hub.settings.database, &*hub.journal, kept)
+            .await
+            .map_err(|error| error.to_string())
+    };
+    let kept = check(Vec::new()).await.unwrap().checkpoints;
+    assert_eq!(
+        (kept.len(), kept[0].position, kept[0].seals.len()),
+        (2, last, 3)
+    );
+    for statement in ["UPDATE log SET body = ''", "DELETE FROM log"] {
+        assert!(
+            run(&mut valley.database(0).await, statement)
+                .await
+                .unwrap_err()
+                .contains("append-only")
+        );
+    }
+    for (change, found) in [
+        (
+            "UPDATE snapshots SET body = replace(body, '\"Van', '\"Car')",
+            "is not what its events make",
+        ),
+        (
+            "UPDATE log SET body = replace(body, '\"Van', '\"Car')",
+            "is not the one that was written",
+        ),
+        (
+            &format!(
+                "DELETE FROM log WHERE position = {last}; DELETE FROM snapshots WHERE position = {last}; DELETE FROM bookmarks"
+            ),
+            "is not what was signed",
+        ),
+    ] {
+        valley.tamper(0, change).await;
+        assert!(
+            check(kept.clone()).await.unwrap_err().ends_with(found),
+            "{change}"
+        );
+    }
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: scripts/commons-tests"]
+async fn no_role_reads_the_rows_of_another_cooperative() {
+    let valley = Valley::shared().await;
+    let tractor = valley.offer(2, "Tractor", "internal").await;
+    valley.book(2, tractor, 0).await.unwrap();
+    valley
+        .client("farm")
+        .await
+        .aggregate(folkmoot_commons::Uuid::nil())
+        .await
+        .unwrap_err();
+    valley.settle().await;
+    let (mut db, farm) = (valley.database(0).await, valley.ids[2].to_string());
+    let all = "log snapshots member_keys refusals members economic_events shared_resources";
+    let grants = [
+        ("NONE", all),
+        ("folkmoot_events", "log snapshots"),
+        ("folkmoot_feeds", "log"),
+        ("folkmoot_identity", "member_keys refusals"),
+        (
+            "folkmoot_projections",
+            "members economic_events shared_resources",
+        ),
+        (
+            "folkmoot_reader",
+            "log members economic_events shared_resources",
+        ),
+    ];
+    for (role, granted) in grants {
+        for table in all.split(' ') {
+            run(&mut db, &format!("SET ROLE {role}")).await.unwrap();
+            if !granted.split(' ').any(|one| one == table) {
+                assert!(
+                    run(&mut db, &format!("SELECT 1 FROM {table}"))
+                        .await
+                        .unwrap_err()
+                        .contains("permission denied"),
+                    "{role} {table}"
+                );
+                continue;
+            }
+            for (scope, sees) in [
+                (&*farm, true),
+                (&valley.ids[0].to_string(), false),
+                ("", false),
+                ("server", role != "folkmoot_reader"),
+            ] {
+                run(&mut db, &format!("SET folkmoot.scope = '{scope}'"))
+                    .await
+                    .unwrap();
+                assert_eq!(
+                    count(&mut db, &format!("{table} WHERE readers = '{farm}'")).await > 0,
+                    sees,
+                    "{role} {table} {scope}"
+                );
+            }
+        }
+    }
+    let twice = "SET ROLE NONE; INSERT INTO snapshots SELECT 'x', 0, 0, readers, body, resource_id, starts + 1, ends FROM snapshots WHERE starts > 0";
+    assert!(
+        run(&mut db, twice)
+            .await
+            .unwrap_err()
+            .contains("bookings_never_overlap")
+    );
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: scripts/commons-tests"]
+async fn a_database_that_was_gone_is_used_again() {
+    let (port, line) = super::valley::line().await;
+    let real =
+        crate::relay::browser::between(&super::valley::service("POSTGRES").unwrap(), "@", "/")
+            .to_owned();
+    line.send_replace(real.parse().ok());
+    let valley = Valley::of(2, 1, |config| {
+        config
+            .postgres
+            .iter_mut()
+            .for_each(|url| url.0 = url.0.replace(&real, &format!("127.0.0.1:{port}")))
+    })
+    .await;
+    let van = valley.offer(1, "Van", "open").await;
+    line.send_replace(None);
+    assert_eq!(
+        valley.book(0, van, 0).await.unwrap_err().rule,
+        Rule::Unavailable
+    );
+    line.send_replace(real.parse().ok());
+    valley.book(0, van, 0).await.unwrap();
+    valley.settle().await;
+}

@@ -1,0 +1,117 @@
+//! Fields that only the commons have.
+
+use std::str::FromStr;
+
+use chrono::{DateTime, Utc};
+use folkmoot_commons::{Currency, MAX_TEXT, Money, Uuid};
+use folkmoot_words::say;
+
+use crate::ui::{Control, Form};
+
+impl Form<'_> {
+    /// Something that reads itself; its hint says how.
+    pub(super) fn parsed<T: FromStr>(&mut self, name: &'static str, control: Control) -> Option<T> {
+        self.read_by(name, control, |text| text.parse().ok())
+    }
+
+    pub(super) fn read_by<T>(
+        &mut self,
+        name: &'static str,
+        control: Control,
+        read: impl FnOnce(&str) -> Option<T>,
+    ) -> Option<T> {
+        let fault = say!(self.visit.words, "fault-unreadable");
+        self.field(name, control, |text| read(text).ok_or(fault))
+    }
+
+    pub(super) fn money(
+        &mut self,
+        name: &'static str,
+        currency: Option<Currency>,
+    ) -> Option<Money> {
+        let fault = say!(
+            self.visit.words,
+            "fault-amount",
+            decimals = currency.map_or(2, Currency::decimals)
+        );
+        let read = self.field(name, Control::Number, |text| {
+            amount(text, currency).ok_or(fault)
+        });
+        if let Some(currency) = currency {
+            self.in_unit(currency);
+        }
+        read
+    }
+
+    /// In the visitor's zone.
+    pub(super) fn minute(&mut self, name: &'static str) -> Option<DateTime<Utc>> {
+        let words = &self.visit.words;
+        self.read_by(name, Control::Minute, |text| {
+            DateTime::from_timestamp(words.read_date(text)?.cast_signed(), 0)
+        })
+    }
+
+    /// A text that may be left out.
+    pub(super) fn remark(&mut self, name: &'static str) -> String {
+        self.optional(|form| form.lines(name, MAX_TEXT))
+            .unwrap_or_default()
+    }
+
+    /// One entry a line.
+    pub(super) fn entries(&mut self, name: &'static str) -> Vec<String> {
+        self.remark(name)
+            .lines()
+            .map(str::trim)
+            .filter(|line| !line.is_empty())
+            .map(str::to_owned)
+            .collect()
+    }
+
+    pub(super) fn whether(&mut self, name: &'static str) -> bool {
+        self.preset(name, "no");
+        let words = &self.visit.words;
+        self.choice(
+            name,
+            [(false, "no"), (true, "yes")]
+                .map(|(is_so, word)| (is_so, word.to_owned(), words.term("whether", word))),
+        ) == Some(true)
+    }
+
+    pub(super) fn cooperative(
+        &mut self,
+        name: &'static str,
+        may_be: impl Fn(Uuid) -> bool,
+    ) -> Option<Uuid> {
+        let visit = self.visit;
+        let all: Vec<Uuid> =
+            visit.in_commons(|state| Some(state.cooperatives().map(|(id, _)| id).collect()))?;
+        self.choice(
+            name,
+            all.into_iter()
+                .filter(|id| may_be(*id))
+                .map(|id| (id, id.to_string(), visit.aggregate_link(id).text)),
+        )
+    }
+}
+
+/// With a point or a comma.
+pub(super) fn amount(text: &str, currency: Option<Currency>) -> Option<Money> {
+    format!("{} {}", text.trim().replace(',', "."), currency?)
+        .parse()
+        .ok()
+}
+
+/// As it is typed.
+pub(super) fn figure(amount: Option<Money>) -> String {
+    amount
+        .map(|amount| {
+            amount
+                .to_string()
+                .replace(|sign: char| sign == ' ' || sign.is_alphabetic(), "")
+        })
+        .unwrap_or_default()
+}
+
+pub(super) fn line() -> Control {
+    Control::Line(Vec::new())
+}

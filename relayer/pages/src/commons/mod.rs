@@ -1,0 +1,143 @@
+//! The commons, for members who have signed in. A page only reads, and says what its form wishes; that is done here.
+
+mod desk;
+mod fields;
+mod lists;
+mod network;
+mod one;
+mod resources;
+mod steps;
+mod terms;
+
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_commons::{Kind, Uuid};
+
+use self::desk::{Desk, Wish, path};
+use crate::intake::Refusal;
+use crate::respond::{Answer, Reply};
+use crate::signing::{self, require_sign_in};
+use crate::ui::Page;
+use crate::visit::Visit;
+
+/// Any page below `/commons`.
+pub(crate) async fn show(visit: &Visit) -> Reply {
+    let hub = visit
+        .site
+        .hub
+        .as_deref()
+        .ok_or_else(|| Refusal::missing("no-such-path"))?;
+    let mut page = Page::named(visit, "commons");
+    let Some(wallet) = require_sign_in(&mut page) else {
+        return page.done();
+    };
+    // a choice of cooperative may have outlived its seat
+    let caller = hub
+        .caller(wallet, visit.cookie("cooperative").parse().ok())
+        .or_else(|_| hub.caller(wallet, None))?;
+    let mut desk = Desk {
+        visit,
+        hub,
+        caller,
+        page,
+        wish: None,
+    };
+    let written = write(&mut desk).await;
+    let granted = match desk.wish.take() {
+        Some(wish) => Some(grant(&desk, wish).await),
+        None => None,
+    };
+    if let Some(refusal) = written
+        .as_ref()
+        .err()
+        .or(granted.as_ref().and_then(|reply| reply.as_ref().err()))
+    {
+        hub.note(
+            Some(&desk.caller),
+            visit.uri.path(),
+            &refusal.clone().into(),
+        )
+        .await;
+    }
+    if let Some(reply) = written.err().map(Err).or(granted) {
+        desk.page.attempt(reply);
+    }
+    desk.page.done()
+}
+
+async fn write(desk: &mut Desk<'_>) -> Result<(), Refusal> {
+    match (desk.visit.segment("id"), desk.visit.segment("part")) {
+        ("", _) => lists::overview(desk),
+        ("find", "") => resources::find(desk)?,
+        ("offer", "") => resources::offer(desk, None)?,
+        ("bookings", "") => lists::of_kind(desk, "bookings", Kind::Booking),
+        ("bookings.ics", "") => lists::calendar(desk),
+        ("exchanges", "") => lists::of_kind(desk, "exchanges", Kind::Exchange),
+        ("aid", "") => lists::of_kind(desk, "aid", Kind::MutualAid),
+        ("labour", "") => lists::of_kind(desk, "labour", Kind::Labour),
+        ("investments", "") => lists::of_kind(desk, "investments", Kind::Investment),
+        ("disputes", "") => lists::of_kind(desk, "disputes", Kind::Dispute),
+        ("costs", "") => lists::costs(desk),
+        ("network", "") => network::show(desk).await?,
+        ("profile", "") => network::profile(desk).await?,
+        (_, part) => {
+            let found = desk.hub.aggregate(&desk.caller, desk.visit.id::<Uuid>()?)?;
+            match part {
+                "" => one::show(desk, &found).await?,
+                "revise" => resources::offer(desk, Some(&found))?,
+                "exchange" => resources::exchange(desk, &found),
+                "trail.json" => {
+                    let trail = desk.hub.trails(&desk.caller, &[found.head.id]).await?;
+                    desk.page.attempt(Ok(Answer::File(
+                        part.to_owned(),
+                        serde_json::json!(trail).to_string().into(),
+                    )));
+                }
+                _ => return Err(Refusal::missing("no-such-path")),
+            }
+        }
+    }
+    Ok(())
+}
+
+async fn grant(
+    Desk {
+        visit, hub, caller, ..
+    }: &Desk<'_>,
+    wish: Wish,
+) -> Reply {
+    let key = visit.sent(crate::ui::KEY);
+    let next = match wish {
+        Wish::Record(request) => path(hub.submit(caller, key, *request).await?.aggregate_id),
+        Wish::Reserve(resource, reservation) => path(
+            hub.reserve(caller, key, resource, &reservation)
+                .await?
+                .aggregate_id,
+        ),
+        Wish::Enrol(personal) => hub
+            .enrol(caller, key, &personal)
+            .await
+            .map(|_| "/commons".to_owned())?,
+        Wish::Erase(member) => hub
+            .erase(caller, member)
+            .await
+            .map(|()| visit.uri.path().to_owned())?,
+        Wish::Propose(group, proposal) => {
+            let wallet = visit
+                .wallet
+                .as_ref()
+                .ok_or_else(|| Refusal::forbidden("signed-out"))?;
+            return signing::order(
+                visit,
+                visit.group_at(&group)?,
+                wallet,
+                ExecuteMsg::Propose { proposal },
+                "page-propose".to_owned(),
+                Vec::new(),
+            )
+            .await;
+        }
+    };
+    // so that the next page shows what follows from it; if that fails, it follows a moment later
+    drop(hub.conclude().await);
+    Ok(Answer::at(format!("{next}?recorded=yes")))
+}

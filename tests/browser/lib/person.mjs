@@ -97,6 +97,11 @@ export class Person {
         assert.notEqual(wanted, -1, `${name} has no ${value}`);
         for (let moved = 0; moved < Math.abs(wanted - at); moved += 1) await keyboard.press(wanted > at ? 'ArrowDown' : 'ArrowUp');
         if (type === 'radio') await keyboard.press('Space');
+      } else if (type === 'datetime-local') {
+        const [year, month, day, hour, minute] = value.split(/\D/);
+        await keyboard.type(month + day + year);
+        await keyboard.press('ArrowRight');
+        await keyboard.type(`${String(hour % 12 || 12).padStart(2, '0')}${minute}${hour < 12 ? 'A' : 'P'}`);
       } else if (type === 'date') {
         await keyboard.type(value.replace(/(\d+)-(\d+)-(\d+)/, '$2$3$1'));
       } else {

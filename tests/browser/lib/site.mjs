@@ -26,7 +26,7 @@ async function start(key, ...args) {
 }
 
 /** The address of a demo's pages. */
-export const demo = async (story) => (await start('url', 'demo', '--story', story)).url;
+export const demo = async (story, ...more) => (await start('url', 'demo', '--story', story, ...more)).url;
 
 /** A relayer on whose pages anybody may found, on wasmd if a network is named. */
 export async function relayer() {

@@ -1,0 +1,104 @@
+// The story on PostgreSQL with Keycloak and NATS, seen from outside. scripts/commons-tests starts them.
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { test } from 'node:test';
+import { promisify } from 'node:util';
+import { Parser } from '@asyncapi/parser';
+import { Validator } from '@seriousme/openapi-schema-validator';
+import formats from 'ajv-formats';
+import Ajv from 'ajv/dist/2020.js';
+import { Wallet } from 'ethers';
+import * as graphql from 'graphql';
+import { bookAny } from '../../relayer/client/typescript/dist/example.js';
+import { connect, ok, signIn } from '../../relayer/client/typescript/dist/index.js';
+import { demo, folkmoot, home } from '../browser/lib/site.mjs';
+import { addUser, issuer, logIn, tokens } from './keycloak.mjs';
+
+const { TEST_POSTGRES, TEST_NATS, SERVICES, SCHEMATHESIS } = process.env;
+const site = await demo('commons', '--postgres', TEST_POSTGRES, '--broker', TEST_NATS, '--oidc-issuer', issuer);
+const schema = (name) => readFileSync(`../../schema/icn/${name}`, 'utf8');
+const run = (program, ...args) => promisify(execFile)(program, args, { cwd: home }).then(({ stdout }) => stdout, (error) => assert.fail(error.stdout + error.stderr));
+const key = (name) => createHash('sha256').update(`folkmoot story , key of ${name}`).digest('hex');
+const wallet = (name, signer = new Wallet(key(name))) => ({ address: signer.address, sign: (text) => signer.signMessage(text) });
+const baker = async () => connect(site, (await signIn(site, wallet('Bakery 4'))).access_token);
+const me = (token) => ok(connect(site, token).GET('/api/v1/me'));
+
+test('OpenAPI, AsyncAPI and GraphQL are sound', async () => {
+  assert.deepEqual(await new Validator().validate(JSON.parse(schema('openapi.json'))), { valid: true });
+  assert.deepEqual((await new Parser().validate(schema('asyncapi.json'))).filter(({ severity }) => severity === 0), []);
+  assert.deepEqual(graphql.validateSchema(graphql.buildSchema(schema('schema.graphql'))), []);
+  const { data, errors } = await ok((await baker()).POST('/api/v1/graphql', { body: { query: graphql.getIntrospectionQuery() } }));
+  assert.equal(errors, undefined);
+  assert.ok(graphql.buildClientSchema(data).getType('Aggregate'));
+});
+
+test('each event and aggregate fits its schema, and an exchange that of appendix A', async () => {
+  const ajv = formats(new Ajv({ strict: false })).addSchema(JSON.parse(schema('openapi.json')), 'api').addSchema(JSON.parse(schema('resource_exchange_proposed.json')));
+  const [client, fits] = [await baker(), (name, value) => assert.ok(ajv.validate(name, value), ajv.errorsText())];
+  const events = (await ok(client.GET('/api/v1/events', { params: { query: { limit: 200 } } }))).items.map(({ event }) => event);
+  assert.ok(events.length > 80);
+  for (const event of events) {
+    fits('api#/components/schemas/Event', event);
+    fits('api#/components/schemas/Aggregate', await ok(client.GET('/api/v1/aggregates/{id}', { params: { path: { id: event.aggregate_id } } })));
+  }
+  fits('icn.events.resource_exchange_proposed', events.find(({ event_type }) => event_type === 'resource_exchange_proposed'));
+});
+
+test("the SDK's example books the van once", async () => {
+  const [client, period] = [await baker(), { start: '2026-08-01T10:00:00Z', end: '2026-08-01T12:00:00Z' }];
+  assert.deepEqual((await bookAny(client, 'van', period)).events[0].amount, { cents: 2500, currency: 'EUR' });
+  assert.equal(await bookAny(client, 'van', period), undefined);
+});
+
+test('an account at Keycloak counts once a wallet of its own cooperative has bound it', async () => {
+  await addUser('icn', 'ana', { attributes: { cooperative: ['bakery.example'] }, realmRoles: ['coordinator'] });
+  const { access_token, refresh_token } = await logIn('bakery.example', 'ana');
+  await assert.rejects(me(access_token), /bound to no seat/);
+  await assert.rejects(signIn(site, wallet('Farm 4'), access_token), /the seat is in farm.example/);
+  await signIn(site, wallet('Bakery 4'), access_token);
+  assert.deepEqual((await me(access_token)).roles, ['guest', 'member', 'coordinator']);
+  await assert.rejects(me(`${access_token.slice(0, -8)}AAAAAAAA`), /not good/);
+  const refresh = () => tokens({ grant_type: 'refresh_token', client_id: 'bakery.example', refresh_token });
+  assert.deepEqual([(await refresh()).expires_in <= 600, (await refresh()).error], [true, 'invalid_grant']);
+});
+
+test('SAML comes in by the broker', async () => {
+  await addUser('farm', 'dora');
+  const { access_token } = await logIn('farm.example', 'dora', { kc_idp_hint: 'farm' });
+  await signIn(site, wallet('Farm 5'), access_token);
+  assert.equal((await me(access_token)).wallet, wallet('Farm 5').address.toLowerCase());
+});
+
+test('after the loss of the database, a backup brings back log, roles and accounts', async () => {
+  const services = (what, ...more) => run(resolve('../../scripts/services'), what, SERVICES, ...more);
+  const { details } = (await ok((await baker()).GET('/api/v1/aggregates', { params: { query: { kind: 'cooperative' } } }))).items[0];
+  writeFileSync(`${home}/relay.toml`, `nodes = ["http://127.0.0.1:1"]\ncommons = "${details.registration.group}"\npostgres = "file:url"\n`);
+  writeFileSync(`${home}/url`, TEST_POSTGRES);
+  const verified = () => JSON.parse(folkmoot('journal', 'verify', '--json')).commons.hash;
+  const before = verified();
+  await services('save', 'backup');
+  await services('down', 'keycloak', 'postgres');
+  rmSync(`${SERVICES}/postgres`, { recursive: true });
+  await services('up', 'postgres');
+  await services('restore', 'backup');
+  await services('up', 'keycloak');
+  assert.equal(verified(), before);
+  assert.ok((await me((await logIn('bakery.example', 'ana')).access_token)).actor);
+});
+
+test('the schema in PostgreSQL is that of its snapshot', async () => {
+  const columns = await run('psql', '-At', '-F', ' ', TEST_POSTGRES, '-c', `SELECT table_name, column_name, udt_name, is_nullable FROM information_schema.columns
+    WHERE table_schema = 'public' AND table_name NOT LIKE '%migrations' ORDER BY 1, ordinal_position`);
+  if (process.env.INSTA_UPDATE) writeFileSync('../../schema/icn/columns.txt', columns);
+  assert.equal(columns, schema('columns.txt'));
+});
+
+test('schemathesis finds nothing', async () => {
+  const { access_token } = await logIn('bakery.example', 'ana');
+  // a stream has no end; and what fits the schema may still break a rule
+  const without = ['--exclude-path', '/api/v1/events/stream', '--exclude-checks', 'positive_data_acceptance'];
+  await run(`${SCHEMATHESIS}/bin/schemathesis`, 'run', `${site}/api/v1/openapi.json`, '-H', `Authorization: Bearer ${access_token}`, '--phases', 'examples,fuzzing', '--max-examples', '15', '--generation-deterministic', '--suppress-health-check', 'all', ...without);
+});

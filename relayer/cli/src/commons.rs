@@ -10,7 +10,6 @@ mod visit;
 use clap::{Args, Subcommand};
 
 use self::visit::ServerArgs;
-pub(crate) use self::visit::read_json;
 use crate::{CliError, Output};
 
 /// The commands of the commons.

@@ -6,8 +6,9 @@ use clap::Subcommand;
 use folkmoot_commons::Uuid;
 use folkmoot_commons::wire::{EventQuery, Request};
 
-use super::visit::{Visit, read_json};
+use super::visit::Visit;
 use crate::CliError;
+use crate::group::read_json;
 
 /// What can be done with the log.
 #[derive(Debug, Subcommand)]

@@ -7,8 +7,9 @@ use clap::Subcommand;
 use folkmoot_commons::wire::Request;
 use folkmoot_commons::{Fact, Kind, Search, Uuid};
 
-use super::visit::{Any, Visit, read_json, time};
+use super::visit::{Any, Visit, time};
 use crate::CliError;
+use crate::group::read_json;
 
 /// What can be done with resources.
 #[derive(Debug, Subcommand)]

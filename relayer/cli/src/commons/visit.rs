@@ -1,6 +1,5 @@
 //! One sign-in to a server of the commons, and what can be done with any kind of aggregate.
 
-use std::path::Path;
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
@@ -329,17 +328,4 @@ pub(super) fn time(text: &str) -> Result<DateTime<Utc>, &'static str> {
         .ok()
         .or_else(local)
         .ok_or("expected a time such as 2027-01-04T09:00")
-}
-
-/// A file of JSON.
-pub fn read_json<T: serde::de::DeserializeOwned>(
-    path: &Path,
-    what: &'static str,
-) -> Result<T, CliError> {
-    let text = folkmoot_chain::read_text(path).map_err(CliError::file(path))?;
-    serde_json::from_str(&text).map_err(|error| CliError::Content {
-        path: path.to_owned(),
-        what,
-        reason: error.to_string(),
-    })
 }

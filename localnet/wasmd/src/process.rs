@@ -104,16 +104,17 @@ fn end_process(node: &NodeDescription, pid: u32, signal: Signal) -> Result<(), E
         Err(error) => Err(failed(error)),
     };
     send(signal)?;
-    if !gone(node) {
+    if !gone(node, pid) {
         send(Signal::KILL)?;
-        gone(node);
+        gone(node, pid);
     }
     Ok(())
 }
 
-fn gone(node: &NodeDescription) -> bool {
+/// Not by [`running`]: a process that ends loses its arguments before it lets go of its ports and files.
+fn gone(node: &NodeDescription, pid: u32) -> bool {
     let from = Instant::now();
-    while running(node).is_some() {
+    while started(pid) == node.started {
         if from.elapsed() > PATIENCE {
             return false;
         }

@@ -130,7 +130,8 @@ impl State {
         self.all.get(self.place(id)?)
     }
 
-    pub(crate) fn place(&self, id: Uuid) -> Option<usize> {
+    /// Its index in [`State::all`].
+    pub fn place(&self, id: Uuid) -> Option<usize> {
         self.places.get(&id).copied()
     }
 

@@ -7,7 +7,7 @@ use folkmoot_commons::wire::{self, Results};
 use folkmoot_commons::{Caller, Event, Refusal, Rule};
 use folkmoot_hub::{DatabaseError, Entry, Hub};
 use futures::stream::{self, BoxStream};
-use futures::{StreamExt, TryStreamExt};
+use futures::{FutureExt, Stream, StreamExt, TryStreamExt};
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
@@ -169,7 +169,7 @@ impl EventStore for Services {
                 limit: None,
             };
             let pages = Arc::clone(&self.0).stream(token, query, asked.follow);
-            Ok(pages
+            Ok(ahead(pages)
                 .map_ok(|page| stream::iter(page).map(told))
                 .try_flatten()
                 .map_err(status)
@@ -233,6 +233,17 @@ impl Governance for Services {
         };
         self.call("Tally", request, tally).await
     }
+}
+
+/// Reads the next item while the last is being sent.
+fn ahead<T: Send + 'static>(
+    items: impl Stream<Item = T> + Send + 'static,
+) -> impl Stream<Item = T> {
+    let (sender, receiver) = futures::channel::mpsc::channel(1);
+    let (reading, wanted) = items.map(Ok).forward(sender).remote_handle();
+    tokio::spawn(reading);
+    // the reading ends when the handle is dropped
+    receiver.chain(wanted.into_stream().flat_map(|_| stream::empty()))
 }
 
 fn given(text: String) -> Option<String> {

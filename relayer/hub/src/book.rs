@@ -107,6 +107,7 @@ impl Writer {
                 state,
                 known,
                 new: Vec::new(),
+                added: HashMap::new(),
                 puts: Vec::new(),
             };
             let outcomes = jobs
@@ -119,7 +120,7 @@ impl Writer {
         if !new.is_empty() {
             let tip = self.tip.borrow().clone();
             let tip = self.database.append(tip, &new).await?;
-            self.publish(new.into_iter().map(|one| one.aggregate), tip);
+            self.publish(new.into_iter().map(|(_, one)| one.aggregate), tip);
         }
         Ok(outcomes)
     }
@@ -178,7 +179,10 @@ impl Item {
 struct Draft<'s> {
     state: &'s mut State,
     known: HashMap<Uuid, Event>,
-    new: Vec<Decided>,
+    /// Each with its aggregate's place.
+    new: Vec<(usize, Decided)>,
+    /// Where in `new` an event is.
+    added: HashMap<Uuid, usize>,
     puts: Vec<Undo>,
 }
 
@@ -188,15 +192,19 @@ impl Draft<'_> {
         let outcome: Outcome = items.iter().map(|item| self.add(item)).collect();
         if outcome.is_err() {
             self.state.undo(self.puts.split_off(before));
-            for undone in self.new.drain(before..) {
-                self.known.remove(&undone.event.event_id);
+            for (_, undone) in self.new.drain(before..) {
+                self.added.remove(&undone.event.event_id);
             }
         }
         outcome
     }
 
     fn add(&mut self, item: &Item) -> Result<Event, Refusal> {
-        if let Some(known) = self.known.get(&item.id()) {
+        let added = self
+            .added
+            .get(&item.id())
+            .map(|nth| &self.new[*nth].1.event);
+        if let Some(known) = added.or_else(|| self.known.get(&item.id())) {
             let is_the_same = match item {
                 Item::Own(command, _) => command.statement() == known.command().statement(),
                 Item::Copy(event) => event == known,
@@ -214,9 +222,13 @@ impl Draft<'_> {
             Item::Copy(event) => replay(self.state, event)?,
         };
         let event = decided.event.clone();
+        let place = self
+            .state
+            .place(event.aggregate_id)
+            .unwrap_or(self.state.all().len());
         self.puts.push(self.state.put(decided.aggregate.clone()));
-        self.known.insert(event.event_id, event.clone());
-        self.new.push(decided);
+        self.added.insert(event.event_id, self.new.len());
+        self.new.push((place, decided));
         Ok(event)
     }
 }

@@ -6,14 +6,17 @@ use folkmoot_commons::{Refusal, Rule};
 use folkmoot_journal::Location;
 use prometheus_client::metrics::counter::Counter;
 use secrecy::ExposeSecret;
-use serde_json::Value;
-use sqlx::any::{AnyConnectOptions, AnyPoolOptions};
+use serde_json::{Map, Value};
+use sqlx::any::{AnyArguments, AnyConnectOptions, AnyPoolOptions};
 use sqlx::pool::PoolConnection;
+use sqlx::query::Query;
 use sqlx::{Any, AnyPool, AssertSqlSafe, ConnectOptions};
 use uuid::Uuid;
 
 /// How long a database that is gone or busy is waited for, before whoever asked is told to try again.
 const PATIENCE: Duration = Duration::from_secs(10);
+/// Rows in one statement of SQLite.
+const ROWS: usize = 256;
 /// `secure_delete`, so that an erased key does not stay in a free page.
 const PRAGMAS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA cache_size = -32000; PRAGMA wal_autocheckpoint = 10000";
 
@@ -119,6 +122,8 @@ fn pool(options: AnyConnectOptions, size: u32, setup: String) -> AnyPool {
     let pool = AnyPoolOptions::new()
         .max_connections(size)
         .acquire_timeout(PATIENCE);
+    // a file does not go away as a server does
+    let pool = pool.test_before_acquire(options.database_url.scheme() != "sqlite");
     pool.after_connect(move |db, _| {
         let setup = sqlx::Executor::execute(db, sqlx::raw_sql(AssertSqlSafe(setup.clone())));
         Box::pin(async move { setup.await.map(drop) })
@@ -260,7 +265,7 @@ pub(crate) struct Transaction {
 }
 
 impl Transaction {
-    /// Rows are objects whose keys, written in this crate, are the columns. All go in one statement.
+    /// Rows are objects whose keys, written in this crate, are the columns.
     pub async fn insert(
         &mut self,
         table: &'static str,
@@ -269,49 +274,53 @@ impl Transaction {
         self.put(table, rows, "").await
     }
 
-    /// The same, in place of rows with the same ids. Those keep their `ordinal`.
+    /// The same, in place of rows with the same ids.
     pub async fn upsert(
         &mut self,
         table: &'static str,
         rows: &[Value],
     ) -> Result<(), DatabaseError> {
-        let changed = columns(rows).filter(|name| !["id", "ordinal"].contains(name));
+        let changed = columns(rows).filter(|name| *name != "id");
         let changed: Vec<_> = changed
             .map(|name| format!("{name} = excluded.{name}"))
             .collect();
-        self.put(
-            table,
-            rows,
-            &format!("ON CONFLICT (id) DO UPDATE SET {}", changed.join(", ")),
-        )
-        .await
+        let conflict = format!("ON CONFLICT (id) DO UPDATE SET {}", changed.join(", "));
+        self.put(table, rows, &conflict).await
     }
 
     async fn put(
         &mut self,
         table: &str,
-        rows: &[Value],
+        mut rows: &[Value],
         conflict: &str,
     ) -> Result<(), DatabaseError> {
-        if rows.is_empty() {
-            return Ok(());
-        }
         let names = columns(rows).collect::<Vec<_>>().join(", ");
-        let source = match self.is_postgres {
-            true => format!("{names} FROM json_populate_recordset(NULL::{table}, $1::json)"),
-            false => {
-                columns(rows)
-                    .map(|name| format!("value ->> '{name}'"))
-                    .collect::<Vec<_>>()
-                    .join(", ")
-                    + " FROM json_each($1) WHERE true"
-            }
-        };
-        let statement = format!("INSERT INTO {table} ({names}) SELECT {source} {conflict}");
-        sqlx::query(AssertSqlSafe(statement))
-            .bind(serde_json::to_string(rows)?)
-            .execute(&mut *self.db)
-            .await?;
+        while !rows.is_empty() {
+            let query = if self.is_postgres {
+                // by way of JSON each value gets its column's type
+                let source = format!("json_populate_recordset(NULL::{table}, $1::json)");
+                let statement = format!(
+                    "INSERT INTO {table} ({names}) SELECT {names} FROM {source} {conflict}"
+                );
+                sqlx::query(AssertSqlSafe(statement))
+                    .bind(serde_json::to_string(std::mem::take(&mut rows))?)
+            } else {
+                // a power of two, so that a few prepared statements do for all
+                let some;
+                (some, rows) = rows.split_at(1 << rows.len().min(ROWS).ilog2());
+                let row = vec!["?"; columns(some).count()].join(",");
+                let values = vec![row.as_str(); some.len()].join("),(");
+                // OR FAIL spares the statement a journal of its own: an error ends the whole transaction
+                let statement =
+                    format!("INSERT OR FAIL INTO {table} ({names}) VALUES ({values}) {conflict}");
+                let cells = some
+                    .iter()
+                    .filter_map(Value::as_object)
+                    .flat_map(Map::values);
+                cells.fold(sqlx::query(AssertSqlSafe(statement)), bind)
+            };
+            query.execute(&mut *self.db).await?;
+        }
         Ok(())
     }
 
@@ -339,6 +348,15 @@ impl Drop for Transaction {
         if !self.is_over {
             self.db.close_on_drop();
         }
+    }
+}
+
+/// Lists and objects are kept as JSON.
+fn bind<'q>(query: Query<'q, Any, AnyArguments>, cell: &Value) -> Query<'q, Any, AnyArguments> {
+    match cell {
+        Value::String(text) => query.bind(text.as_str()),
+        _ if cell.is_null() || cell.is_i64() => query.bind(cell.as_i64()),
+        _ => query.bind(cell.to_string()),
     }
 }
 

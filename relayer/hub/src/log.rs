@@ -90,14 +90,19 @@ impl Tip {
 
 /// A sha-256, in hex.
 pub(crate) fn digest(text: &str) -> String {
-    hex::encode(Sha256::digest(text))
+    format!("{:x}", Sha256::digest(text))
 }
 
 impl Database {
-    /// Appends behind a tip, all or nothing. Where somebody else was faster, that is a conflict.
-    pub async fn append(&self, mut tip: Tip, all: &[Decided]) -> Result<Tip, DatabaseError> {
+    /// Appends behind a tip, all or nothing; each with its aggregate's place in the state.
+    /// Where somebody else was faster, that is a conflict.
+    pub async fn append(
+        &self,
+        mut tip: Tip,
+        all: &[(usize, Decided)],
+    ) -> Result<Tip, DatabaseError> {
         let (mut events, mut latest) = (Vec::new(), BTreeMap::new());
-        for Decided { event, aggregate } in all {
+        for (place, Decided { event, aggregate }) in all {
             let body = serde_json::to_string(event)?;
             tip = tip.then(&digest(&body));
             events.push(json!({
@@ -110,17 +115,13 @@ impl Database {
                 "body": body,
                 "hash": tip.hash,
             }));
-            let ordinal = latest
-                .get(&event.aggregate_id)
-                .map_or(tip.position, |(first, _, _)| *first);
-            latest.insert(event.aggregate_id, (ordinal, tip.position, aggregate));
+            latest.insert(place, (tip.position, aggregate));
         }
         let mut snapshots = Vec::new();
-        for (id, (ordinal, position, aggregate)) in latest {
+        for (place, (position, aggregate)) in latest {
             let (resource, period) = aggregate.slot().unzip();
             snapshots.push(json!({
-                "id": id,
-                "ordinal": ordinal,
+                "id": place,
                 "position": position,
                 "readers": readers(aggregate.head.public, &aggregate.head.participants),
                 "body": serde_json::to_string(aggregate)?,
@@ -143,7 +144,7 @@ impl Database {
     ) -> Result<(Vec<Aggregate>, Tip), DatabaseError> {
         let mut all = Vec::new();
         let query = sqlx::query_as::<_, (i64, String)>(
-            "SELECT position, body FROM snapshots WHERE position > $1 ORDER BY ordinal",
+            "SELECT position, body FROM snapshots WHERE position > $1 ORDER BY id",
         );
         let mut rows = query
             .bind(position.cast_signed())
@@ -187,7 +188,8 @@ impl Database {
         version: u32,
     ) -> Result<Option<Entry>, DatabaseError> {
         let query = sqlx::query_as(AssertSqlSafe(format!(
-            "{SELECT} WHERE aggregate_id = $1 AND version = $2"
+            "{SELECT} WHERE {} AND version = $2",
+            of_streams("= $1")
         )));
         Ok(query
             .bind(aggregate.to_string())
@@ -221,7 +223,7 @@ impl Database {
         // a statement of its own for each, so that each uses its index
         let about = match aggregates {
             [] => "$1 = '[]'".to_owned(),
-            _ => format!("aggregate_id {}", self.among()),
+            _ => of_streams(self.among()),
         };
         let statement = format!(
             "{SELECT} WHERE {about} AND position > $2 AND $3 IN ('', event_type) AND (readers = '*' OR readers LIKE $4) ORDER BY position LIMIT $5"
@@ -238,6 +240,11 @@ impl Database {
         reading.commit().await?;
         Ok(found)
     }
+}
+
+/// A test of `aggregate_id`, put so that the indexes are used.
+fn of_streams(test: &str) -> String {
+    format!("(aggregate_id = id AND id {test} OR aggregate_id <> id AND aggregate_id {test})")
 }
 
 fn signed(number: u64) -> i64 {

@@ -8,15 +8,15 @@ CREATE TABLE log (
     event_type TEXT NOT NULL,
     readers TEXT NOT NULL,
     body TEXT NOT NULL,
-    hash TEXT NOT NULL,
-    UNIQUE (aggregate_id, version)
+    hash TEXT NOT NULL
 );
+-- A stream is named after its first event, which so needs no second entry at a random place of an index.
+CREATE UNIQUE INDEX log_by_stream ON log (aggregate_id, version) WHERE aggregate_id <> id;
 
--- Each aggregate as of its event at `position`, written with that event: a start replays nothing. `ordinal` is the
--- position of its first event. The last three are the time that a booking holds, in unix seconds.
+-- Each aggregate as of its event at `position`, written with that event: a start replays nothing. `id` numbers them in
+-- the order of their first events. The last three are the time that a booking holds, in unix seconds.
 CREATE TABLE snapshots (
-    id TEXT COLLATE "C" PRIMARY KEY,
-    ordinal BIGINT NOT NULL,
+    id BIGINT PRIMARY KEY,
     position BIGINT NOT NULL UNIQUE,
     readers TEXT NOT NULL,
     body TEXT NOT NULL,

@@ -261,7 +261,7 @@ async fn no_role_reads_the_rows_of_another_cooperative() {
             }
         }
     }
-    let twice = "SET ROLE NONE; INSERT INTO snapshots SELECT 'x', 0, 0, readers, body, resource_id, starts + 1, ends FROM snapshots WHERE starts > 0";
+    let twice = "SET ROLE NONE; INSERT INTO snapshots SELECT -1, 0, readers, body, resource_id, starts + 1, ends FROM snapshots WHERE starts > 0";
     assert!(
         run(&mut db, twice)
             .await

@@ -1,0 +1,4 @@
+DROP TABLE read_models;
+DROP TABLE cursor;
+DROP TABLE events;
+DROP FUNCTION events_stay;

@@ -1,0 +1,3 @@
+DROP TABLE read_models;
+DROP TABLE cursor;
+DROP TABLE events;

@@ -12,7 +12,7 @@ setup:
 # Migrates a new database, seeds it with the story of the commons, and serves it.
 dev: setup
 	source .env && psql -q "$$TEST_POSTGRES" -c 'DROP DATABASE IF EXISTS demo' -c 'CREATE DATABASE demo' && \
-	cargo run -- demo --story commons --postgres "$${TEST_POSTGRES%/*}/demo" --broker "$$TEST_NATS" --oidc-issuer "$$TEST_KEYCLOAK/realms/icn"
+	cargo run -- demo --story commons --admin-listen 127.0.0.1:8081 --postgres "$${TEST_POSTGRES%/*}/demo" --broker "$$TEST_NATS" --oidc-issuer "$$TEST_KEYCLOAK/realms/icn"
 
 test:
 	cargo test --workspace

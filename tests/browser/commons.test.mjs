@@ -1,14 +1,15 @@
-// The three flows of the ICN document, by keyboard. In PostgreSQL where one is named.
+// The three flows of the ICN document, by keyboard. In PostgreSQL and with Keycloak where scripts/commons-tests names them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { connect, ok, signIn } from '../../relayer/client/typescript/dist/index.js';
-import { audit } from './lib/audit.mjs';
-import { Person, othersVote } from './lib/person.mjs';
+import { addUser, issuer, password } from '../commons/keycloak.mjs';
+import { audit, auditSent } from './lib/audit.mjs';
+import { Person, browser, othersVote } from './lib/person.mjs';
 import { demo } from './lib/site.mjs';
 import { cosmos, ethereum } from './lib/wallets.mjs';
 
 const postgres = process.env.TEST_POSTGRES;
-const site = await demo('commons', ...(postgres ? ['--postgres', postgres] : []));
+const site = await demo('commons', ...(postgres ? ['--postgres', postgres, '--oidc-issuer', issuer] : []));
 const HOSTILE = '<script>alert(1)</script> 🍞';
 const pages = { 'commons-home': '/commons' };
 
@@ -62,13 +63,17 @@ test('a resource is offered, found, booked once, handed over and returned', asyn
   const lathe = await does(joiner, '/commons/offer', 'Offer it', { name: 'Lathe', 'resource-type': 'machine', description: HOSTILE, access: 'on_request', rate: '4', 'open-on': 'weekdays' });
   await baker.open('/commons/find?sought=lath');
   await baker.press('Lathe');
-  const time = { begins: '2026-06-15T10:00', ends: '2026-06-15T12:00' };
-  const booking = await does(baker, lathe, 'Book', time);
+  await baker.press('09:00–17:00');
+  const begins = await baker.page.inputValue('[name=begins]');
+  const time = { begins, ends: begins.replace('T09', 'T11') };
+  const booking = await does(baker, baker.path, 'Book', { ends: time.ends });
   await baker.sees('held', '8.00 EUR');
   await does(joiner, lathe, 'Book', time);
-  await joiner.sees('That time is taken');
+  await joiner.sees('That time is taken', '11:00–17:00');
+  assert.match(await auditSent(joiner, 'commons-taken'), /Lathe.*09:00:00 CEST.*lista de espera/);
   await does(joiner, booking, 'Confirm the booking');
-  assert.match(await (await baker.context.request.get('/commons/bookings.ics')).text(), /DTSTART:20260615T080000Z\r\nDTEND:20260615T100000Z\r\nSUMMARY:Lathe/);
+  assert.match(await (await baker.context.request.get('/commons/bookings.ics')).text(), /DTSTART:\d+T070000Z\r\nDTEND:\d+T090000Z\r\nSUMMARY:Lathe/);
+  await baker.forward(3);
   for (const button of ['Confirm the hand-over', 'Confirm the return']) await both((person) => does(person, booking, button));
   await baker.press('Costs');
   await baker.sees(/Still to pay.*Lathe.*8\.00 EUR/s);
@@ -83,6 +88,52 @@ test('help is asked for, offered, decided and received', async () => {
   await does(joiner, path, 'The help has arrived');
   await joiner.sees('fulfilled', HOSTILE);
   pages['commons-help'] = path;
+});
+
+test('labour is recorded, disputed and confirmed, an investment proposed, and a profile erased', async () => {
+  const work = await does(baker, '/commons/labour', 'Record my work', { work: 'Sanding', beneficiary: 'Workshop', day: '2026-06-01', minutes: '90' });
+  const aside = async (person, fold, button, values = {}) => {
+    await person.push(fold);
+    await person.fill(values);
+    await person.press(button);
+  };
+  await joiner.open(work);
+  await aside(joiner, 'We disagree', 'Raise a dispute', { wrong: HOSTILE });
+  pages['commons-dispute'] = here(joiner);
+  await aside(joiner, 'It is no longer wanted', 'Withdraw it');
+  await does(joiner, work, 'Confirm this work');
+  await joiner.sees(/Status\s*confirmed/);
+  await does(baker, '/commons/investments', 'Propose the investment', { name: 'A mill', tranches: '100\n50.50' });
+  await baker.sees('150.50 EUR', 'to be decided');
+  await does(baker, '/commons/profile', 'Save', { skills: 'Sourdough' });
+  await baker.finds('/commons/profile', 'Sourdough');
+  await aside(baker, 'Erase email address', 'Erase for good');
+  assert.doesNotMatch(await baker.page.content(), /Sourdough/);
+});
+
+test('an account at Keycloak signs in to the commons once a wallet has linked it', { skip: !postgres && 'it needs Keycloak' }, async () => {
+  await addUser('icn', 'bea', { attributes: { cooperative: ['bakery.example'] } });
+  // in tabs that are not watched: they leave the site
+  const [linker, other] = [await baker.context.newPage(), await browser.newPage({ baseURL: site })];
+  const offer = async (page, path) => page.goto(path).then(() => page.getByRole('link', { name: /My account at.*Bakery/ }).getAttribute('href'));
+  const logIn = async (page, url) => {
+    await page.context().clearCookies({ name: /^(?!folkmoot)/ });
+    await page.goto(url);
+    await page.fill('#username', 'bea');
+    await page.fill('#password', password);
+    await Promise.all([page.waitForURL(`${site}/**`), page.press('#password', 'Enter')]);
+    return page.innerText('main');
+  };
+  other.setDefaultTimeout(90_000);
+  // a link that was made for another browser links nothing
+  await logIn(linker, await offer(other, '/commons'));
+  assert.match(await logIn(other, await offer(other, '/commons')), /linked to no seat/);
+  await logIn(linker, await offer(linker, '/commons/profile'));
+  await logIn(other, await offer(other, '/commons'));
+  await other.goto('/commons/costs');
+  assert.match(await other.innerText('main'), /Lathe/);
+  await other.goto('/my-words');
+  assert.equal(await other.locator('[name=form][value=sign-in]').count(), 1);
 });
 
 test('every page is for everybody', { skip: Boolean(postgres) && 'they are the same as on SQLite' }, async () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { audit, check } from './lib/audit.mjs';
+import { audit, auditSent } from './lib/audit.mjs';
 import { Person, othersVote } from './lib/person.mjs';
 import { folkmoot, home, relayer } from './lib/site.mjs';
 import { cosmos, ethereum, passkey } from './lib/wallets.mjs';
@@ -49,7 +49,7 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   await joe.open(small);
   await joe.fill({ choice: 'yes' });
   await joe.press('Vote by transaction');
-  await check(joe.page, 'transaction');
+  await auditSent(joe, 'transaction');
   await joe.signs();
   await othersVote(site, small, [tony]);
   await bob.finds(`${committee}/proposals/1`, 'counted on');

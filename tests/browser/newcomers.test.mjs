@@ -1,7 +1,7 @@
 // The demo as somebody meets it who has nothing but a browser.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { audit, check } from './lib/audit.mjs';
+import { audit, auditSent } from './lib/audit.mjs';
 import { Person, othersVote } from './lib/person.mjs';
 import { demo } from './lib/site.mjs';
 import { cosmos, ethereum, passkey } from './lib/wallets.mjs';
@@ -91,7 +91,7 @@ test('what members write is shown as text, and forges nothing', async () => {
   await mal.fill({ title: 'Pay\u202e01', text: 'kept' });
   await mal.press('Check and sign');
   await mal.sees('Character 4', 'kept');
-  await check(mal.page, 'faults');
+  await auditSent(mal, 'faults');
   const path = await mal.proposes({ title: `</title>${markup}${'W'.repeat(120)}`, text: `</textarea><script>alert(1)</script>\n\nIf it passes\n${'x'.repeat(1_000)}` });
   await mal.votes('yes', { reason: `${markup}\nAna (1) yes` });
   for (const page of ['/', `${mal.site}${path}`.replace(/\/\d+$/, ''), path]) {
@@ -119,7 +119,7 @@ test('a joint venture of three new groups is founded and decides within ten minu
   await pia.fill({ period: '8' });
   await pia.sees('The times fit');
   await pia.press('Show the plan');
-  await check(pia.page, 'plan');
+  await auditSent(pia, 'plan');
   await pia.press('Found it');
   const { path: invitations, group: joint } = pia;
   await audit(pia, { found: '/found', 'found-group': '/found/group', 'found-joint': wizard, invitations, notifications: '/notifications' });
@@ -165,4 +165,28 @@ test('an office goes round, and a round is shared', async () => {
   await ann.sees(/Ann \(1\)\s*Has spoken\s*Ben \(2\)\s*Next in turn/);
   assert.equal(await ann.control('Say it').count(), 0);
   await audit(ann, { roles: `${group}/roles`, talk: `${group}/talk`, round: ann.path, 'my-words': '/my-words' });
+
+  await ann.open(`${group}/propose`);
+  await ann.press('Pay an invoice');
+  await ann.fill({ to: ann.wallet.address, amount: '5', 'payee-name': 'The card shop' });
+  await ann.press('Share as a draft');
+  await ann.sees('Payee: The card shop', 'Invoice number');
+  await audit(ann, { draft: ann.path, 'mail-confirm': '/mail/any/confirm', 'mail-stop': '/mail/any/stop' });
+});
+
+test('a subgroup that is founded by a decision has pages, and decides', async () => {
+  const kim = await Person.with(ethereum('Kim'), site);
+  await kim.open('/found/group');
+  await kim.signsIn();
+  await kim.founds('Allotments', 'worker-cooperative', [kim.wallet]);
+  await kim.open(`${kim.group}/propose/subgroup`);
+  const path = await kim.proposes({ title: 'A team', name: 'Composters', preset: 'worker-cooperative', members: `Kim\t${kim.wallet.address}` });
+  await kim.votes('yes');
+  await audit(kim, { thread: `${path}/talk` });
+  await kim.finds('/', 'Composters');
+  await kim.press('Composters');
+  await kim.sees(/Allotments\s*It founded us/);
+  await kim.open(`${kim.group}/propose/statement`);
+  await kim.proposes({ title: 'Turn the heap' });
+  await kim.votes('yes');
 });

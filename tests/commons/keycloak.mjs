@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 
 const { TEST_KEYCLOAK: keycloak, SERVICES } = process.env;
 const redirect_uri = 'http://127.0.0.1/callback';
-const password = randomBytes(16).toString('hex');
+export const password = randomBytes(16).toString('hex');
 export const issuer = `${keycloak}/realms/icn`;
 
 export const tokens = async (fields, realm = issuer) => (await fetch(`${realm}/protocol/openid-connect/token`, { method: 'POST', body: new URLSearchParams(fields) })).json();

@@ -5,6 +5,7 @@ use folkmoot_chain::execute;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{ProposalId, SeatId};
+use folkmoot_words::Words;
 use serde::Serialize;
 
 use super::args::SignArgs;
@@ -13,6 +14,7 @@ use super::reader::Reader;
 use super::session::Session;
 use super::transaction::Transaction;
 use super::{CliError, Output, parse, propose};
+use crate::group::Surroundings;
 
 /// Raise a concern about what a group decided that your group is the house of
 #[derive(Args, Debug)]
@@ -87,7 +89,7 @@ struct About {
     about: (String, ProposalId),
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Concerned {
     house: String,
     group: String,
@@ -98,6 +100,8 @@ struct Concerned {
     until: Option<u64>,
     #[serde(flatten)]
     transaction: Transaction,
+    #[serde(skip)]
+    named: Words,
 }
 
 /// Runs the command.
@@ -129,6 +133,7 @@ pub async fn run(args: ConcernArgs, output: &mut Output) -> Result<(), CliError>
     let sent = session.send(vec![call]).await?;
     let notice = reader.notice(&group, proposal).await?;
     output.tell(&Concerned {
+        named: Surroundings::names(&session.client, &house).await,
         house,
         group,
         proposal,
@@ -169,7 +174,7 @@ impl Report for Concerned {
             "The concern about #{} {} of group {} {did}.",
             self.proposal,
             super::words::line(&self.title),
-            self.group
+            self.named.address(&self.group)
         )];
         if let Some(until) = self.until {
             let end = super::words::instant(until);

@@ -4,6 +4,7 @@ use clap::{Args, Subcommand};
 use folkmoot_chain::{Client, execute};
 use folkmoot_group::msg::{DelegationView, ExecuteMsg, SeatId};
 use folkmoot_rules::Seconds;
+use folkmoot_words::Words;
 use serde::Serialize;
 
 use super::args::{ChainArgs, SignArgs};
@@ -12,6 +13,7 @@ use super::reader::Reader;
 use super::session::Session;
 use super::transaction::Transaction;
 use super::{CliError, Output, parse, words};
+use crate::group::Surroundings;
 
 /// Let another seat carry your weight, or look at who does
 #[derive(Args, Debug)]
@@ -63,16 +65,18 @@ enum Command {
     },
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Listed {
     group: String,
     group_name: String,
     delegations: Vec<DelegationView>,
     #[serde(skip)]
     now: u64,
+    #[serde(skip)]
+    named: Words,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Told {
     group: String,
     group_name: String,
@@ -80,6 +84,8 @@ struct Told {
     to: Option<SeatId>,
     #[serde(flatten)]
     transaction: Transaction,
+    #[serde(skip)]
+    named: Words,
 }
 
 /// Runs the command.
@@ -120,6 +126,7 @@ async fn tell(
     let sent = session.send(vec![call]).await?;
     let group_name = reader.group().await?.name;
     output.tell(&Told {
+        named: Surroundings::names(&session.client, &group).await,
         group: group.clone(),
         group_name,
         to,
@@ -131,6 +138,7 @@ async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(
     let client = Client::connect(&chain.node).await?;
     let reader = Reader::new(&client, &group);
     let listed = Listed {
+        named: Surroundings::names(&client, &group).await,
         group_name: reader.group().await?.name,
         delegations: reader.delegations().await?,
         now: reader.now().await?,
@@ -139,13 +147,14 @@ async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(
     output.tell(&listed)
 }
 
-fn described(given: &DelegationView, now: u64) -> String {
+fn described(named: &Words, given: &DelegationView, now: u64) -> String {
     let DelegationView {
         seat,
         to,
         procedures,
         until,
     } = given;
+    let [seat, to] = [seat, to].map(|seat| named.seat(*seat));
     let scope = match procedures.as_slice() {
         [] => "in all procedures but upstream".to_owned(),
         some => format!("in {}", words::line(&some.join(", "))),
@@ -168,7 +177,7 @@ impl Report for Listed {
         }
         let mut lines = vec![format!("Whose weight in {name} is carried by whom")];
         let given = self.delegations.iter();
-        lines.extend(given.map(|one| described(one, self.now)));
+        lines.extend(given.map(|one| described(&self.named, one, self.now)));
         lines.join("\n")
     }
 }
@@ -177,7 +186,7 @@ impl Report for Told {
     fn words(&self) -> String {
         let would = self.transaction.tense("would carry", "carries");
         let did = match self.to {
-            Some(seat) => format!("seat {seat} {would} your weight"),
+            Some(seat) => format!("seat {} {would} your weight", self.named.seat(seat)),
             None => "you speak for yourself".to_owned(),
         };
         format!(
@@ -200,7 +209,7 @@ mod tests {
             procedures: vec![],
             until: 200,
         };
-        let told = described(&given, 100);
+        let told = described(words::here(), &given, 100);
         assert!(
             told.contains("seat 3 by seat 1, in all procedures but upstream, until"),
             "{told}"
@@ -209,7 +218,7 @@ mod tests {
             procedures: vec!["budget".to_owned(), "upstream".to_owned()],
             ..given
         };
-        let told = described(&named, 200);
+        let told = described(words::here(), &named, 200);
         assert!(told.contains("in budget, upstream, over since"), "{told}");
     }
 }

@@ -42,6 +42,9 @@ pub struct Args {
     /// For the commons: an identity provider whose tokens are taken
     #[arg(long, value_name = "URL")]
     oidc_issuer: Option<String>,
+    /// For the commons: where to serve metrics
+    #[arg(long, value_name = "ADDRESS")]
+    admin_listen: Option<std::net::SocketAddr>,
     #[command(flatten, next_help_heading = "On another chain")]
     place: place::PlaceArgs,
 }
@@ -74,6 +77,7 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
         postgres: args.postgres.clone(),
         broker: args.broker.clone(),
         oidc_issuer: args.oidc_issuer.clone(),
+        admin_listen: args.admin_listen,
     })
     .await;
     let open = Open {

@@ -62,8 +62,10 @@ enum Step {
     CountAbsent,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Taken {
+    #[serde(skip)]
+    named: folkmoot_words::Words,
     group: String,
     step: Step,
     /// As it is afterwards; in a dry run as it is now.
@@ -109,9 +111,9 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
         }
     };
     // in words beforehand, while a seat that is removed still has its name
+    let around = Surroundings::read(&session.client, &args.group, Some(proposal)).await?;
     let mut actions = Vec::new();
     if matches!(step, Step::Execute) {
-        let around = Surroundings::read(&session.client, &args.group, Some(proposal)).await?;
         let content = reader.content(proposal).await?;
         actions.extend(
             content
@@ -131,6 +133,7 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
         sent => sent?,
     };
     let taken = Taken {
+        named: around.words(&args.group),
         step,
         proposal: reader.proposal(proposal).await?,
         transaction: Transaction::from(&sent),
@@ -199,7 +202,7 @@ fn check_executable(group: &str, view: &ProposalView, now: u64) -> Result<(), Cl
 impl Report for Taken {
     fn words(&self) -> String {
         let dry = self.transaction.is_dry_run();
-        let title = words::proposal_title(&self.proposal);
+        let title = words::proposal_title_in(&self.named, &self.proposal);
         let mut lines = vec![match (self.step, dry) {
             (Step::Execute, _) if self.failed() => {
                 bad(&format!("{title} could not be executed. It was to:"))
@@ -238,7 +241,7 @@ impl Report for Taken {
         }));
         if !dry {
             lines.push(format!("  {}", words::status(&self.proposal, self.now)));
-            let up = words::carried_up(&self.proposal, self.now);
+            let up = words::carried_up(&self.named, &self.proposal, self.now);
             lines.extend(up.map(|up| format!("  {up}")));
         }
         if !(dry && self.failed()) {

@@ -5,6 +5,7 @@ use folkmoot_chain::{Client, execute};
 use folkmoot_daemon::relay::next_ballot;
 use folkmoot_group::msg::{ExecuteMsg, ObjectionState, ObjectionView, ProposalId, Resolution};
 use folkmoot_rules::{Choice, Status};
+use folkmoot_words::Words;
 use serde::Serialize;
 
 use super::args::{ChainArgs, SignArgs};
@@ -14,6 +15,7 @@ use super::session::Session;
 use super::transaction::Transaction;
 use super::vote::{CarryArgs, Delivery, Unsigned};
 use super::{CliError, Output, parse, words};
+use crate::group::Surroundings;
 
 /// Look at what stands in a proposal's way, or take back your own objection
 #[derive(Args, Debug)]
@@ -57,13 +59,15 @@ struct OwnArgs {
     sign: Box<SignArgs>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Listed {
     group: String,
     group_name: String,
     proposal: ProposalId,
     title: String,
     objections: Vec<ObjectionView>,
+    #[serde(skip)]
+    named: Words,
 }
 
 #[derive(Debug, Serialize)]
@@ -87,6 +91,7 @@ pub async fn run(args: ObjectionArgs, output: &mut Output) -> Result<(), CliErro
             let client = Client::connect(&chain.node).await?;
             let reader = Reader::new(&client, &group);
             let listed = Listed {
+                named: Surroundings::names(&client, &group).await,
                 group_name: reader.group().await?.name,
                 title: reader.proposal(proposal).await?.title,
                 objections: reader.objections(proposal).await?,
@@ -172,7 +177,7 @@ async fn by_ballot(args: &OwnArgs, resolution: Resolution) -> Result<Resolved, C
     })
 }
 
-fn objection(view: &ObjectionView) -> String {
+fn objection(named: &Words, view: &ObjectionView) -> String {
     let state = match view.state {
         ObjectionState::Raised => "stands",
         ObjectionState::Withdrawn => "withdrawn",
@@ -186,7 +191,7 @@ fn objection(view: &ObjectionView) -> String {
     };
     format!(
         "  seat {} to version {}, {}: {why} ({state})",
-        view.seat,
+        named.seat(view.seat),
         view.version,
         words::instant(view.raised_at)
     )
@@ -205,7 +210,11 @@ impl Report for Listed {
             "Objections in {} to {title}",
             words::line(&self.group_name)
         )];
-        lines.extend(self.objections.iter().map(objection));
+        lines.extend(
+            self.objections
+                .iter()
+                .map(|one| objection(&self.named, one)),
+        );
         lines.join("\n")
     }
 }

@@ -73,8 +73,24 @@ pub fn coins(text: &str) -> Result<Vec<Coin>, ParseError> {
     }
 }
 
-/// One coin as `500ustake`, above 0.
+/// One coin as `500ustake`, or as `12.50EUR` where the environment names that; above 0.
 pub fn coin(text: &str) -> Result<Coin, ParseError> {
+    let words = crate::words::here();
+    let (figure, name) = text.split_at(
+        text.find(|sign| !matches!(sign, '0'..='9' | '.'))
+            .unwrap_or(0),
+    );
+    // what is written with the chain's own denomination is always in its smallest unit
+    if let Some(denom) = words.denom_called(name).filter(|denom| *denom != name) {
+        let expected = format!(
+            "write more than 0, with at most {} decimals",
+            words.decimals(denom)
+        );
+        return words
+            .read_coin(figure, denom)
+            .filter(|coin| !coin.amount.is_zero())
+            .ok_or_else(|| wrong("amount", text, expected));
+    }
     let expected = "write a whole number and a denomination, such as 500ustake";
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
     let (amount, denom) = text
@@ -274,9 +290,11 @@ pub fn proposal_of(text: &str) -> Result<(String, ProposalId), ParseError> {
 
 /// One coin as `500ustake`; 0 is an amount too.
 pub fn coin_or_none(text: &str) -> Result<Coin, ParseError> {
-    match text.strip_prefix('0').filter(|denom| is_denom(denom)) {
-        Some(denom) => Ok(Coin::new(0_u128, denom)),
-        None => coin(text),
+    let name = text.trim_start_matches(['0', '.']);
+    let denom = crate::words::here().denom_called(name).unwrap_or(name);
+    match text.starts_with('0') && is_denom(denom) {
+        true => Ok(Coin::new(0_u128, denom)),
+        false => coin(text),
     }
 }
 

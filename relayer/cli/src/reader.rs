@@ -25,6 +25,11 @@ impl<'a> Reader<'a> {
         Self { client, group }
     }
 
+    /// What it asks through.
+    pub fn client(&self) -> &'a Client {
+        self.client
+    }
+
     /// Another group on the same chain.
     pub fn of<'b>(&self, group: &'b str) -> Reader<'b>
     where

@@ -5,6 +5,7 @@ use folkmoot_chain::{Client, execute};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::Filling;
 use folkmoot_group::msg::{ExecuteMsg, NominationView, RoleView, SeatId};
+use folkmoot_words::Words;
 use serde::Serialize;
 
 use super::args::{ChainArgs, SignArgs};
@@ -13,6 +14,7 @@ use super::reader::Reader;
 use super::session::Session;
 use super::transaction::Transaction;
 use super::{CliError, Output, parse, propose, words};
+use crate::group::Surroundings;
 
 /// Look at a group's roles, take one, or propose who has one
 #[derive(Args, Debug)]
@@ -106,16 +108,18 @@ struct SeatArgs {
     sign: Box<SignArgs>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Listed {
     group: String,
     group_name: String,
     roles: Vec<RoleView>,
     #[serde(skip)]
     now: u64,
+    #[serde(skip)]
+    named: Words,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Told {
     group: String,
     /// The role afterwards; in a dry run as it is now.
@@ -124,6 +128,8 @@ struct Told {
     transaction: Transaction,
     #[serde(skip)]
     now: u64,
+    #[serde(skip)]
+    named: Words,
 }
 
 /// Runs the command.
@@ -205,6 +211,7 @@ pub async fn run(args: RoleArgs, output: &mut Output) -> Result<(), CliError> {
     let reader = Reader::new(&session.client, &group);
     let roles = reader.roles().await?;
     output.tell(&Told {
+        named: Surroundings::names(&session.client, &group).await,
         role: roles.into_iter().find(|one| one.role.name == name),
         transaction: Transaction::from(&sent),
         now: reader.now().await?,
@@ -243,6 +250,7 @@ async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(
     let client = Client::connect(&chain.node).await?;
     let reader = Reader::new(&client, &group);
     let listed = Listed {
+        named: Surroundings::names(&client, &group).await,
         group_name: reader.group().await?.name,
         roles: reader.roles().await?,
         now: reader.now().await?,
@@ -252,7 +260,7 @@ async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(
 }
 
 /// A role in some lines.
-fn described(view: &RoleView, now: u64) -> String {
+fn described(named: &Words, view: &RoleView, now: u64) -> String {
     let view = &words::shown(view);
     let mut lines = vec![bold(&view.role.name)];
     if !view.role.duties.is_empty() {
@@ -263,7 +271,10 @@ fn described(view: &RoleView, now: u64) -> String {
             || "without end".to_owned(),
             |end| format!("until {}", words::until(end, now)),
         );
-        lines.push(format!("  held by seat {} {until}", holder.seat));
+        lines.push(format!(
+            "  held by seat {} {until}",
+            named.seat(holder.seat)
+        ));
     }
     if view.vacancies > 0 {
         let by = match view.role.filling {
@@ -274,10 +285,17 @@ fn described(view: &RoleView, now: u64) -> String {
         let places = words::count(view.vacancies, "vacant place");
         lines.push(format!("  {places}, filled by {by}"));
     }
-    lines.extend(view.next.map(|seat| format!("  next in turn: seat {seat}")));
+    lines.extend(
+        view.next
+            .map(|seat| format!("  next in turn: seat {}", named.seat(seat))),
+    );
     let learning = view.apprentices.iter();
-    lines.extend(learning.map(|seat| format!("  learned by seat {seat}")));
-    lines.extend(view.nominations.iter().map(|one| nominated(one, now)));
+    lines.extend(learning.map(|seat| format!("  learned by seat {}", named.seat(*seat))));
+    lines.extend(
+        view.nominations
+            .iter()
+            .map(|one| nominated(named, one, now)),
+    );
     if let Some(allowance) = &view.allowance {
         let left = words::coins(std::slice::from_ref(&allowance.left));
         let until = allowance
@@ -289,7 +307,7 @@ fn described(view: &RoleView, now: u64) -> String {
     lines.join("\n")
 }
 
-fn nominated(one: &NominationView, now: u64) -> String {
+fn nominated(named: &Words, one: &NominationView, now: u64) -> String {
     let NominationView {
         seat,
         by,
@@ -298,10 +316,15 @@ fn nominated(one: &NominationView, now: u64) -> String {
         ..
     } = one;
     let stands = match objection {
-        Some(objection) => format!("seat {} objected: {}", objection.seat, objection.reason),
+        Some(objection) => format!(
+            "seat {} objected: {}",
+            named.seat(objection.seat),
+            objection.reason
+        ),
         None if now < *until => format!("objections until {}", words::until(*until, now)),
         None => "nobody objected: it can be acclaimed".to_owned(),
     };
+    let [seat, by] = [seat, by].map(|seat| named.seat(*seat));
     format!("  seat {seat} is nominated by seat {by}; {stands}")
 }
 
@@ -312,14 +335,17 @@ impl Report for Listed {
             lines.push("  There are none.".to_owned());
         }
         let roles = self.roles.iter();
-        lines.extend(roles.map(|role| indent(&described(role, self.now))));
+        lines.extend(roles.map(|role| indent(&described(&self.named, role, self.now))));
         lines.join("\n")
     }
 }
 
 impl Report for Told {
     fn words(&self) -> String {
-        let role = self.role.as_ref().map(|role| described(role, self.now));
+        let role = self
+            .role
+            .as_ref()
+            .map(|role| described(&self.named, role, self.now));
         let mut lines: Vec<String> = role.into_iter().collect();
         lines.push(self.transaction.words());
         lines.join("\n")
@@ -372,7 +398,7 @@ mod tests {
             nominations: vec![nomination(Some(stopped)), nomination(None)],
             allowance: None,
         };
-        let told = described(&view, 250);
+        let told = described(words::here(), &view, 250);
         for line in [
             "held by seat 1 without end",
             "2 vacant places, filled by rotation",

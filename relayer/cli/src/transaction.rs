@@ -162,27 +162,7 @@ pub fn refusals(events: &[Event], group: &str, event: &str) -> BTreeMap<usize, S
 
 /// The chain's no in the contract's own words, without what the chain wraps around them.
 pub fn plain(refusal: &Refusal) -> String {
-    let mut text = refusal.log.as_str();
-    for start in [
-        "rpc error: code = Unknown desc = ",
-        "failed to execute message; ",
-    ] {
-        text = text.strip_prefix(start).unwrap_or(text);
-    }
-    if let Some(rest) = text.strip_prefix("message index: ") {
-        text = rest.split_once(": ").map_or(text, |(_, rest)| rest);
-    }
-    for end in [
-        ": execute wasm contract failed",
-        ": instantiate wasm contract failed",
-        ": query wasm contract failed",
-        ": migrate wasm contract failed",
-    ] {
-        // the chain appends more behind its own words, such as gas figures
-        text = text.split_once(end).map_or(text, |(own, _)| own);
-    }
-    let text = text.strip_prefix("dispatch: submessages: ").unwrap_or(text);
-    crate::words::here().reason(text)
+    crate::words::here().reason(&refusal.log)
 }
 
 /// A write that failed, its refusal in the contract's own words.

@@ -47,8 +47,10 @@ pub struct VoteArgs {
 }
 
 /// A ballot that was cast, or would be.
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Voted {
+    #[serde(skip)]
+    named: folkmoot_words::Words,
     group: String,
     group_name: String,
     seat: SeatId,
@@ -161,6 +163,10 @@ async fn report(
     delivery: Delivery,
 ) -> Result<Voted, CliError> {
     Ok(Voted {
+        named: match proposal.origin.is_mirror() {
+            true => crate::group::Surroundings::names(reader.client(), reader.address()).await,
+            false => words::here().clone(),
+        },
         group: reader.address().to_owned(),
         group_name: reader.group().await?.name,
         seat: seat.seat,
@@ -248,7 +254,7 @@ impl Report for Voted {
         let name = words::line(&self.name);
         let choice = words::here().choice(self.choice, self.proposal.ballot_options);
         let group_name = words::line(&self.group_name);
-        let title = bold(&words::proposal_title(&self.proposal));
+        let title = bold(&words::proposal_title_in(&self.named, &self.proposal));
         let view = &self.proposal;
         let mut lines = vec![
             format!(

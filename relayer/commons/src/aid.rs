@@ -98,7 +98,7 @@ impl MutualAid {
                 step.head.awaiting = vec![home];
                 step.charge(home, self.helper.zip(step.head.amount));
             }
-            (Fact::PaymentMade(_), Status::Approved) => step.carry()?,
+            (Fact::PaymentMade(_), Status::Approved) => step.pay().map(drop)?,
             (Fact::AidFulfilled(_), Status::Approved) => {
                 ensure!(
                     step.head.motion.is_none(),

@@ -13,6 +13,8 @@ use crate::{Access, CostModel, Fact, Money, Period, Refusal, Resource, Rule, Sta
 const HOLD: TimeDelta = TimeDelta::hours(24);
 /// How long after its end a hand-over can still be confirmed.
 const GRACE: TimeDelta = TimeDelta::days(30);
+/// How long before its start it can.
+const EARLY: TimeDelta = TimeDelta::hours(24);
 const MAX_DAYS_AHEAD: i64 = 731;
 
 /// What a member asks for.
@@ -156,7 +158,7 @@ impl Booking {
         );
         let asked = (resource.access_model == Access::OnRequest).then_some(owner);
         let confirmers = distinct(sharers.chain(asked).filter(|one| *one != booker));
-        let booking = Self {
+        let mut booking = Self {
             request,
             cost_model: resource.cost_model,
             confirmers,
@@ -191,7 +193,7 @@ impl Booking {
         Ok(booking)
     }
 
-    fn under_exchange(&self, step: &mut Step<'_>, id: Uuid) -> Result<(), Refusal> {
+    fn under_exchange(&mut self, step: &mut Step<'_>, id: Uuid) -> Result<(), Refusal> {
         let found = step
             .state
             .get(id)
@@ -224,6 +226,9 @@ impl Booking {
             Unproven,
             "exchange {id} does not cover the time {period}"
         );
+        if let Some(cost) = &mut self.cost_model {
+            cost.deposit = exchange.deposit;
+        }
         step.head.proofs.clone_from(&head.proofs);
         Ok(())
     }
@@ -232,16 +237,13 @@ impl Booking {
         match (&step.command.fact, step.head.status) {
             (Fact::BookingOffered(_), Status::Waiting) => self.hold(step, true)?,
             (Fact::BookingConfirmed(_), Status::Held) => {
+                step.state
+                    .resource(self.request.resource_id, step.head.home)?;
                 if step.confirm()? {
                     self.confirmed(step);
                 }
             }
-            (Fact::BookingHandedOver(_), Status::Confirmed) => {
-                if step.confirm()? {
-                    step.becomes(Status::InUse);
-                    step.head.awaiting = sides(step);
-                }
-            }
+            (Fact::BookingHandedOver(_), Status::Confirmed) => self.hand_over(step)?,
             (Fact::BookingReturned(Return { damage }), Status::InUse) => {
                 self.take_back(step, *damage)?
             }
@@ -250,10 +252,11 @@ impl Booking {
             }
             (Fact::BookingCancelled(_), Status::Confirmed) => self.cancel(step)?,
             (Fact::Lapsed(_), _) => step.becomes(Status::Lapsed),
-            (Fact::PaymentMade(_), Status::Cancelled) => step.carry()?,
+            (Fact::PaymentMade(_), Status::Cancelled) => step.pay().map(drop)?,
             (Fact::PaymentMade(_), Status::Executed) => {
-                step.carry()?;
-                step.becomes(Status::Settled);
+                if step.pay()? {
+                    step.becomes(Status::Settled);
+                }
             }
             _ => return Err(step.out_of_turn()),
         }
@@ -292,9 +295,45 @@ impl Booking {
         step.head.lapses_at = Some(self.request.period.end + GRACE);
     }
 
+    fn hand_over(&self, step: &mut Step<'_>) -> Result<(), Refusal> {
+        let period = self.request.period;
+        // the owner's word alone must not cut the time for a free cancellation short
+        let is_alone = step.side() == step.head.home && step.head.awaiting.len() > 1;
+        let rule = self
+            .cost_model
+            .and_then(|cost| cost.cancellation)
+            .filter(|_| is_alone);
+        let early = rule.map_or(EARLY, |rule| {
+            EARLY.min(TimeDelta::hours(rule.notice_hours.into()))
+        });
+        ensure!(
+            period.start - step.now <= early,
+            OutOfTurn,
+            "{} is booked {period}, and is handed over at most {} hours before",
+            step.head.title,
+            early.num_hours()
+        );
+        if step.confirm()? {
+            step.becomes(Status::InUse);
+            step.head.awaiting = sides(step);
+        } else if step.side() == step.head.home {
+            // a booker who has it must not get it for nothing by keeping silent
+            step.head.lapses_at = None;
+        }
+        Ok(())
+    }
+
     /// An owner who cancels charges nothing, unless nobody came.
     fn cancel(&self, step: &mut Step<'_>) -> Result<(), Refusal> {
         step.by(&sides(step))?;
+        let owner = step.head.home;
+        ensure!(
+            step.side() == owner || step.head.awaiting.contains(&owner),
+            OutOfTurn,
+            "{} says that it has handed {} over; confirm that, or raise a dispute",
+            step.name_of(owner),
+            step.head.title
+        );
         let Period { start, end } = self.request.period;
         let is_the_bookers_doing =
             step.side() == step.head.initiator.cooperative || step.now >= end;

@@ -6,7 +6,7 @@ use crate::state::unknown;
 use crate::step::{Step, check_input};
 use crate::{
     Aggregate, Body, Booking, Command, Cooperative, Dispute, Event, Exchange, Fact, Head,
-    Investment, MAX_LIST, Member, MutualAid, Permission, Refusal, State, Status, ValueFlows,
+    Investment, MAX_LIST, Member, MutualAid, Permission, Refusal, Rule, State, Status, ValueFlows,
     dispute, ensure,
 };
 
@@ -45,27 +45,57 @@ pub fn decide(state: &State, command: &Command, now: DateTime<Utc>) -> Result<De
             "the waiting list is full: it has {MAX_LIST} places"
         );
     }
-    if let Some(dispute) = state
-        .get(command.aggregate_id)
-        .and_then(|one| state.held_by(one))
-    {
+    check_disputes(state, command, &decided.aggregate, now)?;
+    Ok(decided)
+}
+
+/// A dispute holds its dealing, and the bookings under an exchange that have not begun.
+fn check_disputes(
+    state: &State,
+    command: &Command,
+    after: &Aggregate,
+    now: DateTime<Utc>,
+) -> Result<(), Refusal> {
+    let (head, request) = (&after.head, after.booking().map(|booking| &booking.request));
+    let exchange = match command.fact {
         // a treasury that has paid has paid, and a hold must not outlast its time
-        let goes_on = matches!(
-            command.fact,
-            Fact::PaymentMade(_)
-                | Fact::Corrected(_)
-                | Fact::Annulled(_)
-                | Fact::Lapsed(_)
-                | Fact::BookingOffered(_)
-        );
+        Fact::PaymentMade(_)
+        | Fact::Corrected(_)
+        | Fact::Annulled(_)
+        | Fact::Lapsed(_)
+        | Fact::BookingOffered(_) => return Ok(()),
+        // nobody keeps an owner from their own resource by disputing; it costs the booker nothing
+        Fact::BookingCancelled(_)
+            if command.actor.cooperative == head.home
+                && head.owed().is_empty()
+                && request.is_some_and(|request| now < request.period.end) =>
+        {
+            return Ok(());
+        }
+        Fact::BookingCancelled(_) | Fact::BookingReturned(_) => None,
+        // what has changed hands must be able to come back
+        Fact::BookingHandedOver(_)
+            if head.status == Status::InUse && command.actor.cooperative != head.home =>
+        {
+            None
+        }
+        _ => request.and_then(|request| state.get(request.exchange_id?)),
+    };
+    if let Some(Head { id, status, .. }) = exchange.map(|one| &one.head) {
         ensure!(
-            goes_on,
-            Disputed,
-            "{:?} waits until dispute {dispute} is resolved",
-            decided.aggregate.head.title
+            *status != Status::Annulled,
+            Unproven,
+            "exchange {id} is {status}, and must be approved"
         );
     }
-    Ok(decided)
+    let mut concerned = state.get(head.id).into_iter().chain(exchange);
+    match concerned.find_map(|one| state.held_by(one)) {
+        Some(dispute) => Err(Rule::Disputed.because(format!(
+            "{:?} waits until dispute {dispute} is resolved",
+            head.title
+        ))),
+        None => Ok(()),
+    }
 }
 
 /// Works an event out again that was written before, or by another server.
@@ -130,7 +160,7 @@ fn evolve(state: &State, command: &Command, now: DateTime<Utc>) -> Result<Decide
         version: step.head.version + 1,
         ..step.head
     };
-    let event = event(command, now, &head, before.map(|one| &one.head));
+    let event = event(command, now, &head);
     // ICN, section 4: any intercooperative event requires governance proof from all affected cooperatives
     if let Some(lacking) = event.unproven().filter(|_| event.participants.len() > 1) {
         ensure!(
@@ -189,11 +219,7 @@ fn check_form(state: &State, command: &Command, now: DateTime<Utc>) -> Result<()
     Ok(())
 }
 
-fn event(command: &Command, now: DateTime<Utc>, head: &Head, before: Option<&Head>) -> Event {
-    let owed = before
-        .into_iter()
-        .flat_map(Head::owed)
-        .map(|payment| payment.amount);
+fn event(command: &Command, now: DateTime<Utc>, head: &Head) -> Event {
     Event {
         event_id: command.event_id,
         key_hash: command.key_hash,
@@ -208,9 +234,7 @@ fn event(command: &Command, now: DateTime<Utc>, head: &Head, before: Option<&Hea
         public: head.public,
         amount: match &command.fact {
             Fact::Corrected(correction) => correction.amount,
-            Fact::PaymentMade(_) => {
-                owed.reduce(|sum, one| sum.currency.cents(sum.cents + one.cents))
-            }
+            Fact::PaymentMade(_) => head.paid.last().map(|payment| payment.amount),
             _ => head.amount,
         },
         governance_approval: head.proofs.clone(),
@@ -259,7 +283,7 @@ fn open(step: &mut Step<'_>) -> Result<Body, Refusal> {
         Fact::InvestmentProposed(data) => Body::Investment(Investment::open(step, data)?),
         Fact::DisputeRaised(data) => Body::Dispute(Dispute::open(step, data)?),
         other => {
-            return Err(crate::Rule::Invalid.because(format!(
+            return Err(Rule::Invalid.because(format!(
                 "{} creates nothing, so it needs an aggregate_id",
                 other.name()
             )));

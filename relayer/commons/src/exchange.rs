@@ -2,11 +2,12 @@
 
 use chrono::{NaiveDate, TimeDelta};
 use serde::{Deserialize, Serialize};
+use serde_json::json;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::step::{Step, check_name};
-use crate::{Fact, Period, Refusal, Status, ensure};
+use crate::{Fact, Money, Period, Refusal, Status, ensure};
 
 /// What both cooperatives decide on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -78,6 +79,9 @@ pub struct StepDone {
 pub struct Exchange {
     /// Its terms.
     pub proposal: ExchangeProposal,
+    /// The resource's deposit when it was proposed, which holds for each booking under it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub deposit: Option<Money>,
     /// The steps that both sides have confirmed.
     pub steps_done: usize,
 }
@@ -126,9 +130,13 @@ impl Exchange {
                 .check("cost_sharing_amount", currency)?,
         );
         step.titled("name", &resource.name)?;
-        step.propose("exchange", proposal);
+        let deposit = resource.cost_model.and_then(|cost| cost.deposit);
+        let mut terms = json!(proposal);
+        terms["deposit"] = json!(deposit);
+        step.propose("exchange", terms);
         Ok(Self {
             proposal: proposal.clone(),
+            deposit,
             steps_done: 0,
         })
     }
@@ -172,7 +180,7 @@ impl Exchange {
                 }
             }
             (Fact::ExchangeCompensated(_), Status::Executed) => step.confirm().map(drop)?,
-            (Fact::PaymentMade(_), Status::Executed) => step.carry()?,
+            (Fact::PaymentMade(_), Status::Executed) => step.pay().map(drop)?,
             (Fact::ExchangeSettled(_), Status::Executed) if is_complete => {
                 step.becomes(Status::Settled)
             }

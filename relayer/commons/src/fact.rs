@@ -134,7 +134,7 @@ facts! {
     InvestmentApproved(Nothing) = "infrastructure_investment_approved", Commitment, Conclude;
     /// Its recipient asks for the next tranche.
     TrancheCalled(Nothing) = "infrastructure_tranche_called", Commitment, Represent;
-    /// Each treasury has paid what it owed.
+    /// A treasury has paid what it owed.
     PaymentMade(Nothing) = "payment_made", Event, Conclude;
     /// What binds nobody yet is taken back.
     Withdrawn(Nothing) = "withdrawn", Intent, Represent;

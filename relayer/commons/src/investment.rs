@@ -80,8 +80,7 @@ impl Investment {
                 }
             }
             (Fact::PaymentMade(_), Status::Approved, _) => {
-                step.carry()?;
-                self.tranches_paid += 1;
+                self.tranches_paid += usize::from(step.pay()?);
             }
             (Fact::Withdrawn(_), Status::Proposed, _) => step.becomes(Status::Withdrawn),
             (Fact::Lapsed(_), ..) => step.becomes(Status::Lapsed),

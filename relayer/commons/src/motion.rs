@@ -1,5 +1,6 @@
 //! What cooperatives are asked to decide, and the proof that they did.
 
+use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
@@ -17,9 +18,11 @@ pub struct Motion {
     pub text: String,
     /// Of the text, in hex.
     pub sha256: String,
+    /// Since when it waits.
+    pub moved_at: DateTime<Utc>,
     /// Who must adopt it.
     pub deciders: Vec<Uuid>,
-    /// What each must pay. A payment adopts it by having it as its text.
+    /// What each has still to pay. A payment adopts it by having it as its text.
     pub payments: Vec<Payment>,
 }
 
@@ -63,25 +66,43 @@ impl Motion {
 
     /// One proof for each decider.
     pub(crate) fn proven_by(&self, proofs: &[Proof]) -> Result<Vec<Proof>, Refusal> {
-        let of = |decider: &Uuid| {
-            let proof = proofs
-                .iter()
-                .find(|proof| proof.cooperative == *decider && proof.document == self.document);
-            let proof = proof.ok_or_else(|| {
-                Rule::Unproven.because(format!(
-                    "cooperative {decider} has not adopted {}",
-                    self.document
-                ))
-            })?;
-            ensure!(
-                proof.sha256 == self.sha256,
-                Unproven,
-                "cooperative {decider} adopted the hash {}, and the terms have {}",
-                proof.sha256,
-                self.sha256
-            );
-            Ok(proof.clone())
-        };
-        self.deciders.iter().map(of).collect()
+        self.deciders
+            .iter()
+            .map(|decider| self.proof_of(*decider, proofs))
+            .collect()
+    }
+
+    /// Strikes off the first payment that has a proof.
+    pub(crate) fn take_payment(&mut self, proofs: &[Proof]) -> Result<(Payment, Proof), Refusal> {
+        let mut proven = self
+            .payments
+            .iter()
+            .filter_map(|one| Some((*one, self.proof_of(one.from, proofs).ok()?)));
+        let (paid, proof) = proven.next().ok_or_else(|| {
+            Rule::Unproven.because(format!("no treasury has paid for {}", self.document))
+        })?;
+        self.payments.retain(|one| one.from != paid.from);
+        self.deciders.retain(|one| *one != paid.from);
+        Ok((paid, proof))
+    }
+
+    fn proof_of(&self, decider: Uuid, proofs: &[Proof]) -> Result<Proof, Refusal> {
+        let proof = proofs
+            .iter()
+            .find(|proof| proof.cooperative == decider && proof.document == self.document);
+        let proof = proof.ok_or_else(|| {
+            Rule::Unproven.because(format!(
+                "cooperative {decider} has not adopted {}",
+                self.document
+            ))
+        })?;
+        ensure!(
+            proof.sha256 == self.sha256,
+            Unproven,
+            "cooperative {decider} adopted the hash {}, and the terms have {}",
+            proof.sha256,
+            self.sha256
+        );
+        Ok(proof.clone())
     }
 }

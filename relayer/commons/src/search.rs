@@ -128,7 +128,7 @@ impl Search {
     ///
     /// # Errors
     /// The caller may not read, or a filter is incomplete or out of bounds.
-    pub fn run(&self, state: &State, caller: &Caller) -> Result<Found, Refusal> {
+    pub fn run(&self, state: &State, caller: &Caller, departed: &[Uuid]) -> Result<Found, Refusal> {
         caller.needs(Permission::Read)?;
         let time = self.time()?;
         let fits = self.filter(time)?;
@@ -143,7 +143,9 @@ impl Search {
             (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
         let (limit, mut items) = (page_size(self.limit), Vec::new());
         for (place, listing) in state.listings.iter().filter(|(_, one)| {
-            fits(one) && caller.is_among(one.access != Access::Internal, &[one.owner])
+            fits(one)
+                && !departed.contains(&one.owner)
+                && caller.is_among(one.access != Access::Internal, &[one.owner])
         }) {
             let aggregate = &state.all()[*place];
             if let Some(time) = time

@@ -174,6 +174,7 @@ impl Step<'_> {
             title,
             sha256: hex::encode(Sha256::digest(&text)),
             text,
+            moved_at: self.now,
             deciders,
             payments,
         }));
@@ -185,11 +186,20 @@ impl Step<'_> {
         self.head
             .proofs
             .extend(motion.proven_by(&self.command.proofs)?);
-        self.head.paid.extend(motion.payments);
         Ok(())
     }
 
-    /// The same for what is proposed, which then has this status.
+    /// Takes the proof that one treasury has paid. Says whether it was the last.
+    pub fn pay(&mut self) -> Result<bool, Refusal> {
+        let mut motion = self.head.motion.take().ok_or_else(|| self.out_of_turn())?;
+        let (payment, proof) = motion.take_payment(&self.command.proofs)?;
+        self.head.proofs.push(proof);
+        self.head.paid.push(payment);
+        self.head.motion = Some(motion).filter(|rest| !rest.payments.is_empty());
+        Ok(self.head.motion.is_none())
+    }
+
+    /// Carries what is proposed, which then has this status.
     pub fn approve(&mut self, status: Status) -> Result<(), Refusal> {
         self.only_while(&[Status::Proposed])?;
         self.carry()?;

@@ -7,7 +7,7 @@ use serde_json::Value;
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
-pub use governance::{NewProposal, NewVote, Results, Signature, Signing, Vote};
+pub use governance::{GovernanceRules, NewProposal, NewVote, Results, Signature, Signing, Vote};
 
 use crate::step::check_name;
 use crate::{

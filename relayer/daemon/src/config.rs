@@ -41,6 +41,8 @@ use unchecked::{defaults, keys};
 pub const PREFIX: &str = "FOLKMOOT_";
 /// The most groups one relayer signs for; each has a task and a key in memory.
 pub const MAX_GROUPS: usize = 1_000;
+/// The groups beyond which it takes on none by itself.
+pub(crate) const MAX_HOSTED: usize = 200;
 
 /// An error of the configuration.
 #[derive(Debug, Error)]

@@ -119,11 +119,7 @@ impl Query {
             limit: first,
             ..search
         };
-        Ok(listed(
-            hub.read(|state| search.run(state, caller))
-                .map_err(refused)?
-                .items,
-        ))
+        Ok(listed(hub.search(caller, &search).map_err(refused)?.items))
     }
 
     /// Events behind a position, oldest first.

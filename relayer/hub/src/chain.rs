@@ -1,5 +1,8 @@
 //! What only the chain can say: who belongs, who may sign, and what was decided.
 
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+
 use cosmwasm_std::{Binary, Coin, HexBinary};
 use folkmoot_api::action::Action;
 use folkmoot_api::document::{DocumentKind, DocumentSpec};
@@ -11,7 +14,7 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::ChainError;
 use folkmoot_commons::wire::ToSign;
 use folkmoot_commons::{Head, Motion, Proof, Refusal, Rule, Seal, State, ensure};
-use folkmoot_journal::Proposal;
+use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Outcome, ProposalId, Status};
 use serde::de::DeserializeOwned;
 use uuid::Uuid;
@@ -207,15 +210,19 @@ impl Hub {
 
     /// The proposal or mirror in a cooperative's group that does what a motion asks, as the journal has it: the one that
     /// was executed, else one that still may be, else the latest.
-    pub fn deciding(&self, motion: &Motion, cooperative: Uuid) -> Option<std::sync::Arc<Proposal>> {
+    pub fn deciding(&self, motion: &Motion, cooperative: Uuid) -> Option<Arc<Proposal>> {
         let model = self.model();
         let group = model.group(&self.group_of(cooperative).ok()?)?;
         let fits = |one: &Proposal| {
-            let original = model
-                .original(group, one)
-                .filter(|_| motion.payments.is_empty() || one.mirrors().is_none());
-            original
-                .is_some_and(|(_, original)| self.fulfils(motion, cooperative, &original.content))
+            model.original(group, one).is_some_and(|(above, original)| {
+                // a mirror is executed whatever it said, so it counts only while its original may bind the cooperative
+                let may_bind = motion.payments.is_empty()
+                    && above.address() == self.settings.network
+                    && !original.view.parties.is_empty()
+                    && is_alive(original);
+                (one.mirrors().is_none() || may_bind)
+                    && self.fulfils(motion, cooperative, &original.content)
+            })
         };
         group
             .state
@@ -226,7 +233,7 @@ impl Hub {
             .cloned()
     }
 
-    /// The same for all who have not put it to their vote yet.
+    /// The proposals of all who have not put a motion to their vote yet.
     pub fn to_sign(&self, head: &Head) -> Vec<ToSign> {
         let deciders = head
             .motion
@@ -271,10 +278,9 @@ impl Hub {
                 .map(|(proof, _)| proof));
         }
         for group in [own, self.settings.network.clone()] {
-            if self.may_have_adopted(&group, motion)
-                && let Some((proof, content)) = self
-                    .adoption(cooperative, &group, &motion.document, None)
-                    .await?
+            if let Some((proof, content)) = self
+                .adoption(cooperative, &group, &motion.document, None)
+                .await?
                 && self.fulfils(motion, cooperative, &content)
             {
                 return Ok(Some(proof));
@@ -283,20 +289,27 @@ impl Hub {
         Ok(None)
     }
 
-    /// A hint that spares the node: the journal knows what the network's groups have decided.
-    pub(crate) fn may_have_adopted(&self, group: &str, motion: &Motion) -> bool {
-        let hash = HexBinary::from_hex(&motion.sha256).unwrap_or_default();
-        self.model().group(group).is_none_or(|group| {
-            group
-                .state
-                .about
-                .documents
-                .iter()
-                .any(|one| one.sha256 == hash)
-                || group.proposals().any(|one| {
-                    one.view.status == Status::Executed && linked(&one.content) == Some(&hash)
-                })
-        })
+    /// A hint that spares the node: the hashes that the network's groups have decided on, as far as the journal follows them.
+    pub(crate) fn adopted(&self) -> HashMap<String, HashSet<String>> {
+        let hashes = |group: &Group| {
+            let executed = group
+                .proposals()
+                .filter(|one| one.view.status == Status::Executed);
+            let documents = group.state.about.documents.iter().map(|one| &one.sha256);
+            executed
+                .filter_map(|one| linked(&one.content))
+                .chain(documents)
+                .map(HexBinary::to_hex)
+                .collect()
+        };
+        let model = self.model();
+        let groups = model
+            .groups
+            .values()
+            .filter(|group| self.is_of_the_network(group.address()));
+        groups
+            .map(|group| (group.address().to_owned(), hashes(group)))
+            .collect()
     }
 
     /// Whether the chain has a proof's decision just as the proof says; and, given a motion, whether it does all that is asked.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use folkmoot_commons::{
-    Actor, Aggregate, Command, Complaint, DECIDING, Fact, Kind, MAX_NAME, Proof, Refusal, Rule,
+    Actor, Aggregate, Command, Complaint, Fact, Kind, MAX_NAME, Motion, Proof, Refusal, Rule,
     Status, carrying, due,
 };
 use folkmoot_rules::ProposalId;
@@ -22,10 +22,8 @@ impl Hub {
         self.book.write(Vec::new()).await?;
         self.measure()?;
         // decisions first, so that nothing lapses that was decided while the server was away
-        for one in self.ripe() {
-            if let Some(proofs) = self.proofs_of(&one).await? {
-                self.attempt(carrying(&one, proofs)).await?;
-            }
+        for id in self.ripe() {
+            while self.carry(id).await? {}
         }
         let (now, mut has_moved) = (self.now()?, true);
         while std::mem::take(&mut has_moved) {
@@ -41,37 +39,56 @@ impl Hub {
         Ok(())
     }
 
-    /// Those of its own whose motion all deciders seem to have adopted.
-    fn ripe(&self) -> Vec<Aggregate> {
+    /// Those of its own whose motion a decider seems to have adopted.
+    fn ripe(&self) -> Vec<Uuid> {
+        let adopted = self.adopted();
         self.read(|state| {
-            let is_ripe = |one: &&Aggregate| {
-                one.head.motion.as_ref().is_some_and(|motion| {
-                    let mut groups = motion.deciders.iter().filter_map(|id| state.group_of(*id));
-                    self.may_have_adopted(&self.settings.network, motion)
-                        || groups.all(|group| self.may_have_adopted(group, motion))
-                })
+            let is_ripe = |motion: &Motion| {
+                let has = |group: &str| {
+                    adopted
+                        .get(group)
+                        .is_none_or(|hashes| hashes.contains(&motion.sha256))
+                };
+                let mut groups = motion.deciders.iter().filter_map(|id| state.group_of(*id));
+                match motion.payments.is_empty() {
+                    true => has(&self.settings.network) || groups.all(has),
+                    false => groups.any(has),
+                }
             };
-            state
-                .pending()
-                .filter(is_ripe)
-                .filter(|one| self.serves(state, one.head.home))
-                .cloned()
+            let heads = state.pending().map(|one| &one.head);
+            heads
+                .filter(|head| {
+                    head.motion.as_deref().is_some_and(is_ripe) && self.serves(state, head.home)
+                })
+                .map(|head| head.id)
                 .collect()
         })
     }
 
-    async fn proofs_of(&self, one: &Aggregate) -> Result<Option<Vec<Proof>>, Refusal> {
-        let Some(motion) = &one.head.motion else {
-            return Ok(None);
+    /// Records that all have adopted an aggregate's motion, or that one has paid. Says whether it did.
+    async fn carry(&self, id: Uuid) -> Result<bool, Refusal> {
+        let one = self.read(|state| state.get(id).cloned());
+        let Some((one, motion)) = one
+            .as_ref()
+            .and_then(|one| Some((one, one.head.motion.as_ref()?)))
+        else {
+            return Ok(false);
         };
         let found = motion
             .deciders
             .iter()
             .map(|decider| self.find_proof(motion, *decider));
-        Ok(futures::future::try_join_all(found)
-            .await?
-            .into_iter()
-            .collect())
+        let proofs = futures::future::try_join_all(found).await?;
+        // whether they are enough is for the rules to say
+        let is_carried = self
+            .attempt(carrying(one, proofs.into_iter().flatten().collect()))
+            .await?;
+        if is_carried {
+            self.metrics
+                .deciding
+                .observe((self.now()? - motion.moved_at).as_seconds_f64());
+        }
+        Ok(is_carried)
     }
 
     /// Says whether it was written. Somebody may have been faster, or a dispute holds it.
@@ -93,12 +110,11 @@ impl Hub {
             self.metrics.disputes_open.set(open.count() as i64);
             let first = state
                 .pending()
-                .filter(|one| one.head.motion.is_some())
-                .filter_map(|one| one.head.lapses_at)
+                .filter_map(|one| Some(one.head.motion.as_ref()?.moved_at))
                 .min();
             self.metrics
                 .oldest_motion
-                .set(first.map_or(0, |lapses| (DECIDING - (lapses - now)).num_seconds()));
+                .set(first.map_or(0, |first| (now - first).num_seconds()));
         });
         Ok(())
     }

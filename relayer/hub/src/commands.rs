@@ -2,8 +2,8 @@
 
 use folkmoot_commons::wire::{Accepted, Request, Reservation};
 use folkmoot_commons::{
-    Actor, Caller, Command, Event, Fact, MAX_LIST, MAX_NAME, Member, Motion, Permission, Refusal,
-    Registration, Rule, authorize, ensure,
+    Actor, Caller, Command, Event, Fact, Head, MAX_LIST, MAX_NAME, Member, Motion, Permission,
+    Refusal, Registration, Rule, State, authorize, ensure,
 };
 use uuid::Uuid;
 
@@ -81,6 +81,7 @@ impl Hub {
         for (key, request) in requests {
             commands.push(self.command(caller, &key, request).await?);
         }
+        self.read(|state| self.check_homes(state, &commands))?;
         let mut servers = commands
             .iter()
             .map(|command| self.home_server(command))
@@ -95,6 +96,44 @@ impl Hub {
             None => self.write(commands).await,
             Some(server) => self.forward(&server, commands).await,
         }
+    }
+
+    /// Nothing new is begun with a cooperative that has left the network. What is under way can be ended.
+    fn check_homes(&self, state: &State, commands: &[Command]) -> Result<(), Refusal> {
+        let departed = self.departed(state);
+        for command in commands
+            .iter()
+            .filter(|one| one.aggregate_id == one.event_id)
+        {
+            let home = command.home(state);
+            ensure!(
+                !departed.contains(&home),
+                Closed,
+                "{} has left the network",
+                state.cooperative(home)?.registration.legal_name
+            );
+        }
+        Ok(())
+    }
+
+    /// One wallet may have seats in two cooperatives, and is one person all the same.
+    fn check_witness(&self, caller: &Caller, labour: Uuid) -> Result<(), Refusal> {
+        let Head {
+            home,
+            initiator,
+            title,
+            ..
+        } = self.aggregate(caller, labour)?.head;
+        let model = self.model();
+        let seat = model
+            .group(&self.group_of(home)?)
+            .and_then(|group| group.state.seats.last_of(&caller.wallet));
+        ensure!(
+            seat.is_none_or(|seat| initiator.member != Some(Member::id(home, seat.seat.0))),
+            OwnLabour,
+            "{title:?} is your own work; somebody else confirms it"
+        );
+        Ok(())
     }
 
     async fn command(
@@ -117,6 +156,10 @@ impl Hub {
                 let about = self.aggregate(caller, complaint.about)?;
                 (complaint.public, complaint.against) =
                     (about.mutual_aid().is_some(), about.head.participants);
+                caller.acting()?
+            }
+            (Fact::LabourConfirmed(_), Some(labour)) => {
+                self.check_witness(caller, labour)?;
                 caller.acting()?
             }
             (Fact::RolesAssigned(_), Some(member))

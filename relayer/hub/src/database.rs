@@ -15,10 +15,11 @@ use uuid::Uuid;
 
 /// How long a database that is gone or busy is waited for, before whoever asked is told to try again.
 const PATIENCE: Duration = Duration::from_secs(10);
-/// Rows in one statement of SQLite.
-const ROWS: usize = 256;
-/// `secure_delete`, so that an erased key does not stay in a free page.
-const PRAGMAS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA cache_size = -32000; PRAGMA wal_autocheckpoint = 10000";
+/// Rows in one statement of SQLite: many, or else up to a few. A connection keeps a hundred statements prepared.
+const MANY: usize = 256;
+const FEW: usize = 32;
+/// `secure_delete`, so that an erased key does not stay in a free page. A small cache, since a commit may walk all of it.
+const PRAGMAS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA cache_size = -8000; PRAGMA wal_autocheckpoint = 10000";
 
 /// Why the commons' database can't be used.
 #[derive(Debug, thiserror::Error)]
@@ -305,9 +306,12 @@ impl Transaction {
                 sqlx::query(AssertSqlSafe(statement))
                     .bind(serde_json::to_string(std::mem::take(&mut rows))?)
             } else {
-                // a power of two, so that a few prepared statements do for all
                 let some;
-                (some, rows) = rows.split_at(1 << rows.len().min(ROWS).ilog2());
+                (some, rows) = rows.split_at(if rows.len() >= MANY {
+                    MANY
+                } else {
+                    rows.len().min(FEW)
+                });
                 let row = vec!["?"; columns(some).count()].join(",");
                 let values = vec![row.as_str(); some.len()].join("),(");
                 // OR FAIL spares the statement a journal of its own: an error ends the whole transaction

@@ -1,10 +1,17 @@
 //! Proposals and votes under the names of the ICN. They stay on chain: each needs a signature of the member's wallet.
 
-use folkmoot_api::msg::{BallotView, Cast, ExecuteMsg, Origin, ProposalSpec, Text, TextView};
-use folkmoot_commons::wire::{NewProposal, NewVote, Results, Signature, Signing, Vote};
-use folkmoot_commons::{Caller, Member, Motion, Permission, Refusal, Rule, ensure};
+use folkmoot_api::charter::Delegating;
+use folkmoot_api::msg::{
+    BallotView, Cast, ExecuteMsg, Origin, ProposalSpec, ProposalView, Text, TextView,
+};
+use folkmoot_commons::wire::{
+    GovernanceRules, NewProposal, NewVote, Results, Signature, Signing, Vote,
+};
+use folkmoot_commons::{
+    Caller, GovernanceModel, Member, Motion, Permission, Refusal, Rule, ensure,
+};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{ProposalId, SeatId};
+use folkmoot_rules::{ProposalId, Ratio, SeatId, Silence};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
@@ -87,7 +94,7 @@ impl Hub {
                     .parse()
                     .ok()
             }),
-            voting_rules: json!(view.rule),
+            voting_rules: rules_of(group, view),
             status: view.status.as_str().to_owned(),
             outcome: view.outcome.as_str().to_owned(),
             created_at: instant(view.opened_at),
@@ -265,5 +272,39 @@ impl Hub {
                 .map(str::to_owned);
         }
         Ok(signing)
+    }
+}
+
+fn rules_of(group: &Group, view: &ProposalView) -> GovernanceRules {
+    let share = |ratio: Ratio| ratio.numerator() as f64 / ratio.denominator() as f64;
+    let (model, quorum, approval) = match view.rule {
+        folkmoot_rules::Rule::Threshold(rule) => {
+            let model = if share(rule.threshold) > 0.5 {
+                GovernanceModel::Supermajority
+            } else {
+                GovernanceModel::Majority
+            };
+            (model, Some(rule.quorum), Some(rule.threshold))
+        }
+        folkmoot_rules::Rule::Consent(rule) => {
+            let model = match (rule.max_objections, rule.silence) {
+                (1.., _) => GovernanceModel::ConsensusMinusOne,
+                (0, Silence::Lazy) => GovernanceModel::SociocraticCircles,
+                (0, _) => GovernanceModel::Consensus,
+            };
+            (model, rule.quorum, None)
+        }
+    };
+    GovernanceRules {
+        model,
+        quorum_threshold: quorum.map_or(0.0, share).into(),
+        approval_threshold: approval.map(share).into(),
+        voting_period_hours: view.deadline.saturating_sub(view.opened_at).div_ceil(3_600),
+        delegate_voting_allowed: match group.state.about.charter.charter.delegation {
+            Delegating::Nowhere => false,
+            Delegating::InVotes => approval.is_some(),
+            Delegating::Everywhere => true,
+        },
+        rule: json!(view.rule),
     }
 }

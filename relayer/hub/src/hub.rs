@@ -183,10 +183,26 @@ impl Hub {
     }
 
     /// Whether it writes for a cooperative.
-    pub(crate) fn serves(&self, state: &State, cooperative: Uuid) -> bool {
+    pub fn serves(&self, state: &State, cooperative: Uuid) -> bool {
         state
             .group_of(cooperative)
             .is_some_and(|group| self.relayer.signer(group).is_some())
+    }
+
+    /// The registered cooperatives whose groups no longer have a seat in the network.
+    pub(crate) fn departed(&self, state: &State) -> Vec<Uuid> {
+        let model = self.model();
+        let network = model.group(&self.settings.network);
+        let has_left = |group| {
+            network
+                .and_then(|network| network.state.seats.last_of(group))
+                .is_some_and(|seat| seat.left_at.is_some())
+        };
+        state
+            .cooperatives()
+            .filter(|(_, one)| has_left(&one.registration.group))
+            .map(|(id, _)| id)
+            .collect()
     }
 
     /// Does its own work. It returns only if its writer has died.

@@ -30,6 +30,6 @@ pub use federation::{Feed, FeedEntry, FeedRequest, is_loopback};
 pub use folkmoot_journal::Location;
 pub use governance::proposal_id;
 pub use hub::{Hub, OpenError, Relayer, Settings};
-pub use identity::Provider;
+pub use identity::{Claims, Provider};
 pub use log::Entry;
 pub use metrics::Metrics;

@@ -47,6 +47,18 @@ impl FromRow<'_, AnyRow> for Entry {
 }
 
 impl Entry {
+    fn of_line(line: &str) -> Result<Self, DatabaseError> {
+        let mut words = line.splitn(5, ' ');
+        let mut next = || words.next().unwrap_or_default().to_owned();
+        Ok(Self {
+            position: serde_json::from_str(&next())?,
+            id: next(),
+            event_type: next(),
+            hash: next(),
+            body: next(),
+        })
+    }
+
     /// What it says.
     ///
     /// # Errors
@@ -228,16 +240,25 @@ impl Database {
         let statement = format!(
             "{SELECT} WHERE {about} AND position > $2 AND $3 IN ('', event_type) AND (readers = '*' OR readers LIKE $4) ORDER BY position LIMIT $5"
         );
+        // as one text, a line each: a row costs the driver more than all else that is done with it
+        let statement = format!(
+            "SELECT coalesce(string_agg(concat_ws(' ', position, id, event_type, hash, body), '\n'), '') FROM ({statement}) AS page"
+        );
         let mut reading = self.read(reader).await?;
-        let found = sqlx::query_as(AssertSqlSafe(statement))
+        let lines: String = sqlx::query_scalar(AssertSqlSafe(statement))
             .bind(json!(aggregates).to_string())
             .bind(signed(query.after.unwrap_or(0)))
             .bind(query.event_type.as_deref().unwrap_or_default())
             .bind(reader.map_or_else(|| "%".to_owned(), |id| format!("%{id}%")))
             .bind(signed(limit as u64))
-            .fetch_all(&mut *reading.db)
+            .fetch_one(&mut *reading.db)
             .await?;
         reading.commit().await?;
+        let mut found: Vec<_> = lines
+            .lines()
+            .map(Entry::of_line)
+            .collect::<Result<_, _>>()?;
+        found.sort_by_key(|entry| entry.position);
         Ok(found)
     }
 }

@@ -3,6 +3,7 @@
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
+use prometheus_client::metrics::histogram::{Histogram, exponential_buckets};
 use prometheus_client::registry::{Metric, Registry};
 
 type By<M> = Family<[(&'static str, String); 1], M>;
@@ -15,6 +16,9 @@ pub struct Metrics {
     pub topic_lag: Gauge,
     /// HTTP answers, by `status`.
     pub responses: By<Counter>,
+    /// How long HTTP answers took, in seconds.
+    pub answering: Histogram,
+    pub(crate) deciding: Histogram,
     pub(crate) events: Gauge,
     pub(crate) projection_lag: Gauge,
     pub(crate) disputes_open: Gauge,
@@ -38,7 +42,18 @@ impl Metrics {
             "How often the database was asked",
             database_uses.clone(),
         );
+        let mut times = |name, help, shortest| {
+            let histogram = Histogram::new(exponential_buckets(shortest, 3.0, 9));
+            to.register(name, help, histogram.clone());
+            histogram
+        };
         Self {
+            answering: times("answering_seconds", "How long HTTP answers took", 0.002),
+            deciding: times(
+                "deciding_seconds",
+                "From a motion to the decisions that carry it",
+                1_200.0,
+            ),
             database_uses,
             topic_lag: add(to, "topic_lag", "Events that a broker has not acknowledged"),
             responses: add(to, "responses", "HTTP answers"),
@@ -48,7 +63,7 @@ impl Metrics {
             oldest_motion: add(
                 to,
                 "oldest_motion_seconds",
-                "How long a proposal has waited for its decisions",
+                "How long terms or a payment have waited for their decisions",
             ),
             peer_up: add(to, "peer_up", "Whether a server's feed was read to its end"),
             refusals: add(to, "refusals", "Refusals"),

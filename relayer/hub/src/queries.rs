@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use folkmoot_commons::wire::{AggregateQuery, Aggregates, EventQuery, Events, Logged, page_size};
 use folkmoot_commons::{
-    Aggregate, Caller, Fact, Period, Permission, Refusal, Report, Rule, ensure,
+    Aggregate, Caller, Fact, Found, Period, Permission, Refusal, Report, Rule, Search, ensure,
 };
 use futures::Stream;
 use uuid::Uuid;
@@ -58,6 +58,14 @@ impl Hub {
                 query.limit,
             ))
         })
+    }
+
+    /// Finds resources among those of the cooperatives that are in the network.
+    ///
+    /// # Errors
+    /// The caller may not read, or the search is out of bounds.
+    pub fn search(&self, caller: &Caller, search: &Search) -> Result<Found, Refusal> {
+        self.read(|state| search.run(state, caller, &self.departed(state)))
     }
 
     /// When a resource is free within a time, as far as this server knows.

@@ -7,6 +7,7 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use axum::routing::{MethodFilter, get, on};
 
+use crate::commons::account;
 use crate::intake::Refusal;
 use crate::respond::Answer;
 use crate::site::Pages;
@@ -72,6 +73,7 @@ impl Pages {
             .route("/mail/{token}", get(to_stop).post(told::stop_at_one_click))
             .route("/mail/{token}/confirm", page!(told::confirm, await))
             .route("/mail/{token}/stop", page!(told::stop, await))
+            .route(account::CALLBACK, page!(account::callback, await))
             .route("/commons", page!(crate::commons::show, await))
             .route("/commons/{id}", page!(crate::commons::show, await))
             .route("/commons/{id}/{part}", page!(crate::commons::show, await))

@@ -78,6 +78,8 @@ pub(crate) struct Site {
     pub(crate) papers: Locker<Paper>,
     /// Wallets that have signed in.
     pub(crate) sessions: Locker<String>,
+    /// The sessions of those who signed in at the identity provider.
+    pub(crate) accounts: Locker<folkmoot_hub::Claims>,
     /// Groups that wait to be founded together with a joint venture.
     pub(crate) planned: Locker<Arc<Founding>>,
     pub(crate) talk: Talk,
@@ -106,6 +108,7 @@ impl Pages {
             intake: Box::new(intake),
             papers: Locker::new(PAPER),
             sessions: Locker::new(SESSION),
+            accounts: Locker::new(SESSION),
             planned: Locker::new(PAPER),
             playground: OnceLock::new(),
         })))

@@ -76,6 +76,8 @@ pub struct Services {
     pub broker: Option<String>,
     /// An identity provider.
     pub oidc_issuer: Option<String>,
+    /// Where Prometheus looks for the metrics.
+    pub admin_listen: Option<std::net::SocketAddr>,
 }
 
 impl Relayer {
@@ -212,7 +214,9 @@ impl Relayer {
             postgres,
             broker,
             oidc_issuer,
+            admin_listen,
         } = self.services.clone();
+        self.config.admin_listen = admin_listen.unwrap_or(self.config.admin_listen);
         let provider = oidc_issuer.map(|issuer| folkmoot_hub::Provider {
             issuer,
             audience: "folkmoot".to_owned(),

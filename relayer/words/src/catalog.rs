@@ -16,6 +16,8 @@ macro_rules! catalog {
             include_str!(concat!("../locales/", $code, "/pages.ftl")),
             include_str!(concat!("../locales/", $code, "/forms.ftl")),
             include_str!(concat!("../locales/", $code, "/commons.ftl")),
+            include_str!(concat!("../locales/", $code, "/reasons.ftl")),
+            include_str!(concat!("../locales/", $code, "/commons-reasons.ftl")),
         )
     };
 }
@@ -53,7 +55,7 @@ impl Language {
         })
     }
 
-    const fn source(self) -> &'static str {
+    pub(crate) const fn source(self) -> &'static str {
         match self {
             Self::English => catalog!("en"),
             Self::Spanish => catalog!("es"),

@@ -61,6 +61,12 @@ impl Words {
         self.foreign(self.known(denom).map_or(denom, |known| &known.name))
     }
 
+    /// The denomination that people call so.
+    pub fn denom_called(&self, name: &str) -> Option<&str> {
+        let known = self.denominations.iter().find(|known| known.name == name)?;
+        Some(&known.denom)
+    }
+
     /// So many of its smallest units, without its name: `12.50`.
     pub fn amount(&self, amount: impl Into<Uint256>, denom: &str) -> String {
         self.decimal(&amount.into().to_string(), self.decimals(denom), 2)

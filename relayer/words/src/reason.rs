@@ -1,20 +1,147 @@
-//! The contract's reasons. It knows neither calendar nor zone, and tells times in seconds.
+//! Reasons for a refusal. They come from the chain as English text, with times in seconds. The catalogs have that text
+//! under `why-…`, by which it is recognised and said in another language.
 
-use crate::Words;
+use std::cmp::Reverse;
+use std::sync::LazyLock;
 
+use crate::catalog::Argument;
+use crate::{Language, Words};
+
+/// Reasons within reasons.
+const MAX_DEPTH: usize = 5;
 /// Stands behind one of the times in a reason.
 const MARK: &str = " (unix seconds)";
 /// What stands before its other times.
 const LEADS: [&str; 3] = ["it is ", "after ", "not at "];
 
-impl Words {
-    /// A reason of the contract with dates for its times, and without what its libraries put into it.
-    #[must_use]
-    pub fn reason(&self, text: &str) -> String {
-        dated(&text.replace("kind: Other, error: ", ""), |at| {
-            self.instant(at)
+/// Those with the most words of their own first.
+static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| {
+    let mut all: Vec<_> = Language::English
+        .source()
+        .lines()
+        .filter_map(Template::of)
+        .collect();
+    all.sort_by_cached_key(|one| Reverse(one.words.concat().len()));
+    all
+});
+
+/// An English reason: its variables, and the words before, between and behind them.
+struct Template {
+    key: &'static str,
+    words: Vec<&'static str>,
+    variables: Vec<&'static str>,
+}
+
+impl Template {
+    fn of(line: &'static str) -> Option<Self> {
+        let (key, text) = line
+            .split_once(" = ")
+            .filter(|(key, _)| key.starts_with("why-"))?;
+        let mut parts = text.split("{ $");
+        let first = parts.next()?;
+        let (variables, mut words): (_, Vec<_>) =
+            parts.filter_map(|part| part.split_once(" }")).unzip();
+        words.insert(0, first);
+        Some(Self {
+            key,
+            words,
+            variables,
         })
     }
+
+    /// What a text has in place of the variables, if it is this reason.
+    fn values<'t>(&self, text: &'t str) -> Option<Vec<&'t str>> {
+        let [first, between @ .., last] = &self.words[..] else {
+            return (self.words == [text]).then(Vec::new);
+        };
+        let (mut values, mut rest) = (Vec::new(), text.strip_prefix(first)?.strip_suffix(last)?);
+        for words in between {
+            let (value, behind) = rest.split_once(words)?;
+            values.push(value);
+            rest = behind;
+        }
+        values.push(rest);
+        Some(values)
+    }
+}
+
+impl Words {
+    /// A reason in English, with dates for its times, and without what chain and libraries wrap around it.
+    #[must_use]
+    pub fn reason(&self, text: &str) -> String {
+        dated(&self.in_local_time(&unwrapped(text)), |at| self.instant(at))
+    }
+
+    /// The same in the reader's language, if that is another and the catalogs know the reason.
+    pub fn translated_reason(&self, text: &str) -> Option<String> {
+        (self.language != Language::English)
+            .then(|| self.translate(&self.in_local_time(&unwrapped(text)), MAX_DEPTH))?
+    }
+
+    /// The commons tell their times in UTC.
+    fn in_local_time(&self, text: &str) -> String {
+        let local = |word: &str| {
+            let time = word.trim_end_matches([' ', ',', ';']);
+            let at = time.parse::<jiff::Timestamp>().ok()?.as_second();
+            Some(self.instant(at.try_into().ok()?) + &word[time.len()..])
+        };
+        text.split_inclusive(' ')
+            .map(|word| local(word).unwrap_or_else(|| word.to_owned()))
+            .collect()
+    }
+
+    fn translate(&self, text: &str, depth: usize) -> Option<String> {
+        let depth = depth.checked_sub(1)?;
+        let (template, values) = TEMPLATES
+            .iter()
+            .find_map(|one| Some((one, one.values(text)?)))?;
+        let values = values
+            .into_iter()
+            .zip(&template.variables)
+            .zip(&template.words);
+        let said: Vec<_> = values
+            .map(|((value, name), before)| {
+                let said = match *name {
+                    // what a member has chosen stays as it is
+                    "name" | "title" => None,
+                    _ if before.ends_with('\'') => None,
+                    _ if name.ends_with("_at") => value.parse().ok().map(|at| self.instant(at)),
+                    _ => self.translate(value, depth),
+                };
+                (*name, said.unwrap_or_else(|| value.to_owned()))
+            })
+            .collect();
+        let arguments: Vec<_> = said
+            .iter()
+            .map(|(name, value)| (*name, value as &dyn Argument))
+            .collect();
+        Some(self.message(&template.key, &arguments))
+    }
+}
+
+fn unwrapped(text: &str) -> String {
+    let mut text = text.to_owned();
+    for wrapping in [
+        "rpc error: code = Unknown desc = ",
+        "failed to execute message; ",
+        "dispatch: submessages: ",
+        "kind: Other, error: ",
+    ] {
+        text = text.replace(wrapping, "");
+    }
+    if let Some((before, index)) = text.split_once("message index: ")
+        && let Some((_, behind)) = index.split_once(": ")
+    {
+        text = [before, behind].concat();
+    }
+    for call in ["execute", "instantiate", "query", "migrate"] {
+        // the chain appends more behind its own words, such as gas figures
+        text.truncate(
+            text.find(&format!(": {call} wasm contract failed"))
+                .unwrap_or(text.len()),
+        );
+    }
+    text
 }
 
 fn dated(text: &str, date: impl Fn(u64) -> String) -> String {
@@ -39,7 +166,88 @@ fn dated(text: &str, date: impl Fn(u64) -> String) -> String {
 
 #[cfg(test)]
 mod tests {
+    use std::path::Path;
+
+    use regex::Regex;
+
     use super::*;
+
+    fn sources(path: &Path) -> String {
+        match std::fs::read_dir(path) {
+            Ok(all) => all.map(|one| sources(&one.unwrap().path())).collect(),
+            Err(_) => std::fs::read_to_string(path).unwrap(),
+        }
+    }
+
+    #[test]
+    fn the_catalogs_have_each_refusal_of_the_contract_and_of_the_commons() {
+        let known: Vec<_> = TEMPLATES.iter().map(|one| one.words.join("{}")).collect();
+        let [said, continued, placeholder] = [
+            r#"(?s)(?:#\[error\(|because\((?:format!\()?|ensure!\([^;]*?,\s*[A-Z]\w+,)\s*"((?:[^"\\]|\\.)*)""#,
+            r"\\\n\s*|\\",
+            r"\{[^}]*\}",
+        ].map(|pattern| Regex::new(pattern).unwrap());
+        let source = [
+            "../../contracts/api/src",
+            "../../contracts/rules/src",
+            "../commons/src",
+        ]
+        .map(|path| sources(path.as_ref()))
+        .concat();
+        let mut texts: Vec<_> = said
+            .captures_iter(&source)
+            .map(|found| {
+                placeholder
+                    .replace_all(&continued.replace_all(&found[1], ""), "{}")
+                    .into_owned()
+            })
+            .collect();
+        assert!(texts.len() > 300);
+        // one that has hardly a word would fit anything
+        texts.retain(|text| !known.contains(text) && text.matches(char::is_alphabetic).count() > 3);
+        assert_eq!(
+            texts, [""; 0],
+            "these are missing in locales/*/*reasons.ftl"
+        );
+    }
+
+    #[test]
+    fn each_reason_is_recognised_within_what_a_chain_says() {
+        let spanish = Words {
+            language: Language::Spanish,
+            ..Words::default()
+        };
+        for one in TEMPLATES.iter() {
+            let log = format!(
+                "failed to execute message; message index: 0: {}: execute wasm contract failed",
+                one.words.join("7")
+            );
+            let (time, number) = (spanish.instant(7), "7".to_owned());
+            let value = |name: &str| -> &dyn Argument {
+                if name.ends_with("_at") {
+                    &time
+                } else {
+                    &number
+                }
+            };
+            let arguments: Vec<_> = one
+                .variables
+                .iter()
+                .map(|name| (*name, value(name)))
+                .collect();
+            assert_eq!(
+                spanish.translated_reason(&log),
+                Some(spanish.message(&one.key, &arguments))
+            );
+        }
+        assert_eq!(spanish.translated_reason("out of gas"), None);
+        assert_eq!(
+            spanish
+                .translated_reason("open has left the network")
+                .unwrap(),
+            "open ha dejado la red"
+        );
+    }
 
     #[test]
     fn times_become_dates_and_other_numbers_stay() {

@@ -21,6 +21,7 @@ const THINGS: [&str; 8] = [
 ];
 const TRAITS: [&str; 5] = ["electric", "large", "mobile", "old", "quiet"];
 
+#[derive(Clone)]
 struct Bench {
     hub: Arc<Hub>,
     store: EventStoreClient<Channel>,
@@ -129,7 +130,15 @@ pub async fn measure(events: usize) -> Result<(), Failure> {
     };
     bench.lag().await?;
     let begun = Instant::now();
-    try_join_all((0..32).map(|_| bench.one_by_one(1_000))).await?;
+    let client = async |bench: Bench| {
+        bench
+            .one_by_one(1_000)
+            .await
+            .map_err(|error| error.to_string())
+    };
+    for done in try_join_all((0..32).map(|_| tokio::spawn(client(bench.clone())))).await? {
+        done?;
+    }
     rate("gRPC append, 32 clients", 32_000, begun);
     bench.batches("batches of 1,000", 50_000, need).await?;
     bench

@@ -5,26 +5,41 @@ import axe from 'axe-core';
 import { browser, watched } from './person.mjs';
 
 const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-/** A theme changes only colours. */
+/** A theme changes only colours: all rules are run once in each theme and each language, and these in the other two pairs. */
 const OF_COLOUR = ['color-contrast', 'link-in-text-block'];
 const MAX_BYTES = 60_000;
 const SCREENSHOTS = fileURLToPath(new URL('../../../artifacts/screenshots', import.meta.url));
 
 /** The page as it is open: axe in both themes, and a window of 1280 pixels at 400 %, which has 320. */
-export async function check(page, name, language = 'en') {
+async function check(page, name, language) {
   await page.evaluate(() => document.querySelectorAll('details').forEach((one) => (one.open = true)));
   await page.evaluate(axe.source);
-  for (const [colorScheme, runOnly, width] of [['dark', OF_COLOUR, 320], ['light', RULES, 1280]]) {
+  for (const [colorScheme, width] of [['dark', 320], ['light', 1280]]) {
+    const isWhole = (language === 'en') === (colorScheme === 'light');
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height: width * 0.8 });
     const found = await page.evaluate(async (runOnly) => {
       const { violations } = await axe.run({ runOnly, preload: false, resultTypes: ['violations'] });
       const sideways = document.documentElement.scrollWidth > innerWidth ? ['it scrolls sideways'] : [];
       return [...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), ...sideways];
-    }, runOnly);
+    }, isWhole ? RULES : OF_COLOUR);
     assert.deepEqual(found, [], `${name}, ${language}, ${colorScheme}`);
-    if ((language === 'en') === (colorScheme === 'light')) await page.screenshot({ path: `${SCREENSHOTS}/${name}-${language}.png`, fullPage: true });
+    if (isWhole) await page.screenshot({ path: `${SCREENSHOTS}/${name}-${language}.png`, fullPage: true });
   }
+}
+
+/** A page that answers a form, which is sent again for each language. Gives its Spanish text. */
+export async function auditSent(person, name) {
+  const texts = [];
+  for (const language of ['es', 'en']) {
+    await person.context.addCookies([{ name: 'folkmoot-language', value: language, url: person.site }]);
+    await person.page.reload();
+    assert.equal(await person.page.getAttribute('html', 'lang'), language);
+    await check(person.page, name, language);
+    texts.push(await person.text());
+  }
+  await person.context.clearCookies({ name: 'folkmoot-language' });
+  return texts[0];
 }
 
 /** Pages by their names, as a person gets them: in both languages, by their weight, and without JavaScript. */

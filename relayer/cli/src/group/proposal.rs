@@ -154,7 +154,7 @@ pub fn summary(named: &Words, view: &ProposalView, now: u64) -> String {
         let procedure = words::line(&view.procedure);
         lines.push(format!("  {} ({procedure})", view.rule.describe()));
     }
-    lines.extend(words::carried_up(view, now).map(|up| format!("  {up}")));
+    lines.extend(words::carried_up(named, view, now).map(|up| format!("  {up}")));
     lines.join("\n")
 }
 

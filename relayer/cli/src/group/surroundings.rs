@@ -44,7 +44,8 @@ impl Surroundings {
             .iter()
             .chain(&about.reviewed)
             .map(|link| &link.group)
-            .chain(about.uplinks.iter().map(|link| &link.group));
+            .chain(about.uplinks.iter().map(|link| &link.group))
+            .chain([&about.group.founder]);
         for other in linked {
             // one that can't be read stays without a name
             if model.group(other).is_none()
@@ -55,6 +56,12 @@ impl Surroundings {
             }
         }
         Ok(Self(Arc::new(model)))
+    }
+
+    /// Words with the names of a group and its neighbours. No command fails for want of them.
+    pub async fn names(client: &Client, group: &str) -> Words {
+        let around = Self::read(client, group, None).await;
+        around.map_or_else(|_| words::here().clone(), |around| around.words(group))
     }
 
     /// Words with the names of a group.

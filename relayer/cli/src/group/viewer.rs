@@ -12,13 +12,15 @@ use crate::output::{good, warn};
 use crate::reader::Reader;
 use crate::{CliError, words};
 
+const KEY: &str = "FOLKMOOT_KEY";
+
 /// Whose view it is.
 #[derive(Args, Debug)]
 pub struct ViewerArgs {
     /// Say what is needed from this key or wallet; not needed if the keystore holds one key
     #[arg(
         long = "as",
-        env = "FOLKMOOT_KEY",
+        env = KEY,
         value_name = "KEY|WALLET",
         hide_env_values = true
     )]
@@ -39,10 +41,13 @@ impl ViewerArgs {
         };
         let seat = reader.seat_of(&wallet).await?;
         match (seat, &self.viewer) {
-            (None, Some(_)) => Err(CliError::refused(format!(
-                "{wallet} holds no seat of group {}",
-                reader.address()
-            ))),
+            // the key of the environment is for all commands, also for those about other groups
+            (None, Some(viewer)) if std::env::var(KEY).ok().as_ref() != Some(viewer) => {
+                Err(CliError::refused(format!(
+                    "{wallet} holds no seat of group {}",
+                    reader.address()
+                )))
+            }
             (seat, _) => Ok(seat),
         }
     }

@@ -3,9 +3,11 @@
 use clap::{Args, Subcommand};
 use folkmoot_chain::Client;
 use folkmoot_group::msg::{ClaimView, CycleView, PayOutView, SeatId, StakeView, TreasurySum};
+use folkmoot_words::Words;
 use serde::Serialize;
 
 use crate::args::ChainArgs;
+use crate::group::Surroundings;
 use crate::output::{Report, bold, indent};
 use crate::reader::Reader;
 use crate::{CliError, Output, parse, words};
@@ -77,16 +79,18 @@ struct Sums {
     more: bool,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Stakes {
     group: String,
     name: String,
     seat: SeatId,
     stakes: Vec<StakeView>,
     pay_out: PayOutView,
+    #[serde(skip)]
+    named: Words,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct AllStakes {
     seats: Vec<Stakes>,
 }
@@ -111,7 +115,13 @@ pub async fn run(command: Look, output: &mut Output) -> Result<(), CliError> {
         Look::Stakes { group, seat, chain } => {
             let client = Client::connect(&chain.node).await?;
             let reader = Reader::new(&client, &group);
-            stakes(&reader, seat, output).await
+            stakes(
+                &Surroundings::names(&client, &group).await,
+                &reader,
+                seat,
+                output,
+            )
+            .await
         }
         Look::Cycles {
             group,
@@ -141,12 +151,14 @@ pub async fn run(command: Look, output: &mut Output) -> Result<(), CliError> {
 }
 
 async fn stakes(
+    named: &Words,
     reader: &Reader<'_>,
     seat: Option<SeatId>,
     output: &mut Output,
 ) -> Result<(), CliError> {
     let name = reader.group().await?.name;
     let of = |seat, stakes, pay_out| Stakes {
+        named: named.clone(),
         group: reader.address().to_owned(),
         name: name.clone(),
         seat,
@@ -246,7 +258,11 @@ impl Report for Stakes {
             lines.push(format!("paid to {next} from {} on", words::instant(from)));
         }
         listed(
-            &format!("Seat {} of {}", self.seat, words::line(&self.name)),
+            &format!(
+                "Seat {} of {}",
+                self.named.seat(self.seat),
+                words::line(&self.name)
+            ),
             &lines,
             "",
         )
@@ -254,18 +270,20 @@ impl Report for Stakes {
 }
 
 fn stake(stake: &StakeView) -> String {
-    let denom = words::line(&stake.denom);
+    let denom = words::here().denomination(&stake.denom);
+    let amount = |amount| words::here().amount(amount, &stake.denom);
     let mut line = format!(
         "{} {denom} free, {} of them pledged for the next cycle",
-        stake.free, stake.pledged
+        amount(stake.free),
+        amount(stake.pledged)
     );
     if let Some(part) = &stake.committed {
         line.push_str(&format!(
             "; {} {denom} in cycle {} until {}, whose share is now {}",
-            part.pledge,
+            amount(part.pledge),
             part.cycle,
             words::instant(part.ends_at),
-            part.share
+            amount(part.share)
         ));
     }
     line
@@ -279,12 +297,11 @@ impl Report for Cycles {
                 false => "runs until",
             };
             format!(
-                "{} {ends} {}: {} of {} {} are left",
+                "{} {ends} {}: {} of {} are left",
                 cycle.cycle,
                 words::instant(cycle.ends_at),
-                cycle.pool.amount,
-                cycle.pledges.amount,
-                words::line(&cycle.pledges.denom)
+                words::here().amount(cycle.pool.amount, &cycle.pool.denom),
+                words::here().coin(&cycle.pledges)
             )
         };
         let lines: Vec<String> = self.cycles.iter().map(line).collect();

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use clap::Args;
 use folkmoot_chain::Client;
 use folkmoot_journal::{Follower, Movement, SqliteStore};
-use folkmoot_words::{Words, csv};
+use folkmoot_words::csv;
 use serde::Serialize;
 
 use crate::args::ChainArgs;
@@ -54,6 +54,7 @@ struct Movements<'a> {
 pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&args.chain.node).await?;
     let address = Reader::new(&client, &args.group).group().await?.address;
+    let words = crate::group::Surroundings::names(&client, &address).await;
     let folder =
         tempfile::tempdir().map_err(|error| CliError::other("no temporary folder", error))?;
     let mut follower = Follower::open(
@@ -65,14 +66,10 @@ pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliErro
     follower
         .catch_up(&BTreeSet::from([address.clone()]))
         .await?;
-    let model = Arc::new(follower.model());
+    let model = follower.model();
     let group = model
         .group(&address)
         .ok_or_else(|| CliError::Failed(model.unread.values().cloned().collect()))?;
-    let words = Words {
-        names: Some(model.clone()),
-        ..words::here().within(&address)
-    };
     let rows = group.history.movements.iter().map(|one| {
         let amount = |amount: Option<_>| {
             amount

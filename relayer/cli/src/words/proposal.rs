@@ -199,7 +199,7 @@ fn measure(measure: &Measure, all: u128, figure: impl Fn(u128) -> String, of: &s
 }
 
 /// What became of a mirror above; nothing for another proposal.
-pub fn carried_up(view: &ProposalView, now: u64) -> Option<String> {
+pub fn carried_up(named: &Words, view: &ProposalView, now: u64) -> Option<String> {
     let (Origin::Mirror {
         group,
         proposal,
@@ -228,7 +228,8 @@ pub fn carried_up(view: &ProposalView, now: u64) -> Option<String> {
             }
         ),
         None => format!(
-            "its result is to be carried to #{proposal} of group {group} before {}",
+            "its result is to be carried to #{proposal} of group {} before {}",
+            named.address(group),
             until(*deadline, now)
         ),
     })

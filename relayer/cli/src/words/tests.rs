@@ -352,7 +352,7 @@ fn a_mirror_on_its_way() {
     let words = [
         proposal_title(&view),
         status(&view, now),
-        carried_up(&view, now).unwrap(),
+        carried_up(here(), &view, now).unwrap(),
     ];
     insta::assert_snapshot!(words.join("\n"));
 }

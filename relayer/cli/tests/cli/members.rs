@@ -389,10 +389,13 @@ fn delegating(net: Net) {
         .collect();
     let address = net.found("Choir", &members, &["--delegation", "in-votes"]);
     let words = net.words(2, &["delegate", "to", &address, "1", "--for", "90d"]);
-    assert!(words.contains("seat 1 carries your weight"), "{words}");
+    assert!(
+        words.contains("seat 1 (Joe) carries your weight"),
+        "{words}"
+    );
     let listed = net.words(0, &["delegate", "list", &address]);
     assert!(
-        listed.contains("seat 3 by seat 1, in all procedures but upstream, until"),
+        listed.contains("seat 3 (Tony) by seat 1 (Joe), in all procedures but upstream, until"),
         "{listed}"
     );
     net.json(0, &["propose", &address, "--title", "Sing louder"]);

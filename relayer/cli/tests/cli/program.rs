@@ -16,6 +16,8 @@ pub fn program(folder: &Path) -> Command {
     command
         .current_dir(folder)
         .env_clear()
+        // for scripts/coverage
+        .envs(std::env::vars_os().filter(|(name, _)| name == "LLVM_PROFILE_FILE"))
         .env("TZ", "UTC")
         .env("FOLKMOOT_HOME", folder)
         .stdin(Stdio::null());

@@ -61,17 +61,14 @@ fn club(net: Net) {
         .words()
     };
     net.json(0, &["treasury", "contribute", &group, "10000ustake"]);
-    net.json(
-        0,
-        &[
-            "propose",
-            &group,
-            "--title",
-            "Lamp",
-            "--spend",
-            &format!("{ann}:1250ustake"),
-        ],
-    );
+    local(&[
+        "propose",
+        &group,
+        "--title",
+        "Lamp",
+        "--spend",
+        &format!("{ann}:12.5EUR"),
+    ]);
     net.json(0, &["vote", &group, "1", "yes"]);
     has(
         &local(&["inbox", "--as", &ann]),

@@ -73,8 +73,8 @@ pub struct Results {
     pub initiator_id: Option<Uuid>,
     /// The event whose motion it adopts.
     pub related_event_id: Option<Uuid>,
-    /// The rule, as the contract has it.
-    pub voting_rules: Value,
+    /// By what it is decided.
+    pub voting_rules: GovernanceRules,
     /// Such as `open` or `executed`.
     pub status: String,
     /// `undecided`, `passed`, `rejected`, `no_quorum` or `blocked`.
@@ -104,4 +104,23 @@ pub struct Vote {
     pub vote_weight: u64,
     /// When.
     pub cast_at: DateTime<Utc>,
+}
+
+/// A proposal's rule in the terms of the ICN document.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct GovernanceRules {
+    /// The model that comes nearest.
+    pub model: crate::GovernanceModel,
+    /// The share that must take part, from 0 to 1.
+    #[schema(value_type = f64)]
+    pub quorum_threshold: Value,
+    /// The share that must agree; null where it is decided by consent.
+    #[schema(value_type = Option<f64>)]
+    pub approval_threshold: Value,
+    /// From its opening to its deadline, rounded up.
+    pub voting_period_hours: u64,
+    /// Whether the charter lets a seat vote for another.
+    pub delegate_voting_allowed: bool,
+    /// The exact rule, as the contract has it.
+    pub rule: Value,
 }

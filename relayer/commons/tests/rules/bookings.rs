@@ -1,6 +1,6 @@
 //! The registry, and bookings.
 
-use folkmoot_commons::{Recurrence, Role, Rule, Search};
+use folkmoot_commons::{Recurrence, Role, Rule, Search, Uuid};
 use serde_json::{Value, json};
 
 use super::scene::{IDS, Scene, eur, hours, shares};
@@ -129,7 +129,7 @@ fn a_search_counts_only_what_the_caller_may_see() {
     ] {
         let found = serde_json::from_value::<Search>(search.clone())
             .unwrap()
-            .run(&scene.state, &scene.caller(by, Role::Guest))
+            .run(&scene.state, &scene.caller(by, Role::Guest), &[])
             .unwrap();
         assert_eq!(
             (
@@ -292,7 +292,137 @@ fn both_sides_confirm_hand_over_return_and_the_same_damage() {
         )
     );
     assert_eq!(
-        (scene.adopt(id, &[1]), scene.adopt(id, &[1, 2])),
-        (Err(Rule::Unproven), Ok("settled"))
+        [2, 2, 1].map(|by| (scene.adopt(id, &[by]), scene.owed(id))),
+        [
+            (Ok("executed"), vec![2_501]),
+            (Err(Rule::Unproven), vec![2_501]),
+            (Ok("settled"), vec![])
+        ]
+    );
+}
+
+fn dispute(scene: &mut Scene, about: Uuid) -> Uuid {
+    let complaint = json!({ "about": about, "reason": "No", "against": [IDS[0]] });
+    scene.open(1, "dispute_raised", complaint).unwrap()
+}
+
+#[test]
+fn what_the_owner_has_handed_over_is_not_free_by_cancelling_or_by_silence() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({})).unwrap();
+    let id = scene.book(1, van, hours(25, 26), json!({})).unwrap();
+    assert_eq!(
+        scene.step(0, "booking_handed_over", id),
+        Err(Rule::OutOfTurn)
+    );
+    scene.wait(1);
+    scene.step(0, "booking_handed_over", id).unwrap();
+    assert_eq!(scene.step(1, "booking_cancelled", id), Err(Rule::OutOfTurn));
+    scene.wait(1_000);
+    assert_eq!(scene.status(id), "confirmed");
+}
+
+#[test]
+fn bookings_have_the_deposit_of_their_exchange_and_share_its_fate() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({})).unwrap();
+    let exchange = scene.exchange(1, van, json!({})).unwrap();
+    assert!(
+        scene
+            .head(exchange)
+            .motion
+            .as_ref()
+            .unwrap()
+            .text
+            .contains(r#""deposit":{"cents":5000"#)
+    );
+    scene.adopt(exchange, &[0, 1]).unwrap();
+    let mut dearer = json!(scene.state.get(van).unwrap().resource());
+    dearer["cost_model"]["deposit"] = eur(900_000);
+    assert_eq!(
+        [1, 0].map(|by| scene.tell(by, "resource_revised", van, dearer.clone())),
+        [Err(Rule::OtherSide), Ok("active")]
+    );
+    let book = |scene: &mut Scene, hour| {
+        scene.book(
+            1,
+            van,
+            hours(hour, hour + 1),
+            json!({ "exchange_id": exchange }),
+        )
+    };
+    let [id, taken] = [1, 0].map(|hour| book(&mut scene, hour).unwrap());
+    scene.step(0, "booking_handed_over", taken).unwrap();
+    assert_eq!(
+        json!(scene.state.get(id).unwrap().booking().unwrap().deposit()),
+        eur(5_000)
+    );
+
+    let refusals = |scene: &mut Scene| {
+        [
+            book(scene, 2).unwrap_err(),
+            scene.step(0, "booking_handed_over", id).unwrap_err(),
+        ]
+    };
+    let dispute = dispute(&mut scene, exchange);
+    assert_eq!(refusals(&mut scene), [Rule::Disputed; 2]);
+    scene
+        .tell(
+            0,
+            "dispute_resolution_proposed",
+            dispute,
+            json!({ "agreement": "Off", "annul": true }),
+        )
+        .unwrap();
+    scene.adopt(dispute, &[0, 1]).unwrap();
+    assert_eq!(refusals(&mut scene), [Rule::Unproven; 2]);
+    assert_eq!(scene.step(1, "booking_handed_over", taken), Ok("in_use"));
+    assert_eq!(scene.step(1, "booking_cancelled", id), Ok("cancelled"));
+}
+
+#[test]
+fn a_dispute_does_not_keep_a_resource_from_its_owner() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({ "cost_model": null })).unwrap();
+    let id = scene.book(1, van, hours(1, 8_000), json!({})).unwrap();
+    dispute(&mut scene, id);
+    assert_eq!(
+        [1, 0].map(|by| scene.step(by, "booking_cancelled", id)),
+        [Err(Rule::Disputed), Ok("cancelled")]
+    );
+}
+
+#[test]
+fn nobody_gets_a_resource_that_was_withdrawn() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({})).unwrap();
+    let held = scene
+        .book(1, van, hours(50, 51), json!({ "hold": true }))
+        .unwrap();
+    let waiting = scene
+        .open(
+            2,
+            "booking_queued",
+            json!({ "resource_id": van, "period": hours(50, 51) }),
+        )
+        .unwrap();
+    scene.step(0, "withdrawn", van).unwrap();
+    assert_eq!(scene.step(1, "booking_confirmed", held), Err(Rule::Closed));
+    scene.wait(24);
+    assert_eq!(
+        [held, waiting].map(|id| scene.status(id)),
+        ["lapsed", "waiting"]
+    );
+}
+
+#[test]
+fn an_owner_does_not_cut_a_free_cancellation_short() {
+    let mut scene = Scene::new();
+    let cost = json!({ "rate": eur(1), "per": "hour", "cancellation": { "notice_hours": 2, "fee_percent": 100 } });
+    let van = scene.van(json!({ "cost_model": cost })).unwrap();
+    let id = scene.book(1, van, hours(3, 4), json!({})).unwrap();
+    assert_eq!(
+        [0, 1, 0].map(|by| scene.step(by, "booking_handed_over", id)),
+        [Err(Rule::OutOfTurn), Ok("confirmed"), Ok("in_use")]
     );
 }

@@ -176,7 +176,7 @@ fn an_investment_is_paid_in_tranches_and_waits_while_it_is_disputed() {
         .unwrap();
     assert_eq!(
         (
-            scene.adopt(id, &[1, 2]),
+            scene.adopt(id, &[1]).and(scene.adopt(id, &[2])),
             scene.step(0, call, id),
             scene.step(0, "withdrawn", dispute)
         ),
@@ -195,7 +195,7 @@ fn an_investment_is_paid_in_tranches_and_waits_while_it_is_disputed() {
         (
             scene.adopt(dispute, &[0, 2]),
             scene.step(0, call, id),
-            scene.adopt(id, &[1, 2])
+            scene.adopt(id, &[1]).and(scene.adopt(id, &[2]))
         ),
         (Ok("resolved"), Ok("approved"), Ok("settled"))
     );

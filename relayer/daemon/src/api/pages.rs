@@ -19,14 +19,12 @@ use serde_json::{Value, json};
 
 use super::door::Client;
 use super::{Problem, Shared, promise, transactions};
+use crate::config::MAX_HOSTED;
 use crate::duty::{CARRY_ORDERS, Context};
 use crate::relay::Bell;
 
 /// All foundings together have the daily budget of one group, under this name.
 const FOUNDINGS: &str = "foundings";
-
-/// No group is founded while the relayer works for so many: each has a daily budget of its own.
-const MAX_GROUPS: usize = 200;
 
 /// What pages are given.
 pub(crate) struct Counter {
@@ -139,9 +137,9 @@ impl Intake for Counter {
     async fn founder(&self) -> Result<(String, CodeInfo), Refusal> {
         self.shared.door.count_founding()?;
         let groups = self.shared.context.accounts.operated().len();
-        if groups >= MAX_GROUPS {
+        if groups >= MAX_HOSTED {
             let why = format!(
-                "this relayer works for {groups} groups, and founds none beyond {MAX_GROUPS}"
+                "this relayer works for {groups} groups, and founds none beyond {MAX_HOSTED}"
             );
             return Err(transactions::refused(&why).into());
         }

@@ -1,18 +1,25 @@
 //! Groups that were founded on this relayer's pages. The chain knows which they are: its carrier created them.
 
 use std::convert::Infallible;
+use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
+use folkmoot_group::action::Action;
+use folkmoot_journal::{Group, Model};
 use folkmoot_pages::Pages;
+use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
 
 use super::{Bell, RelayError};
+use crate::config::MAX_HOSTED;
 use crate::duty::Context;
 
 /// From one look to the next: a founding may get into a block after its page has given up.
 const PAUSE: Duration = Duration::from_secs(600);
+/// Below one group, so that none takes the room of all others.
+const MAX_SUBGROUPS: usize = 20;
 /// From one round of mail to the next.
 const MAIL: Duration = Duration::from_secs(60);
 
@@ -49,6 +56,59 @@ async fn host_all(context: &Context, bell: &Bell) -> Result<(), RelayError> {
         }
     }
     Ok(())
+}
+
+/// Works for the subgroups that they found by decision as well, while there is room.
+pub(super) async fn watch_subgroups(
+    context: Context,
+    bell: Bell,
+    mut model: watch::Receiver<Arc<Model>>,
+    stop: CancellationToken,
+) -> Result<(), Infallible> {
+    let watching = async {
+        while model.changed().await.is_ok()
+            && let Some(carrier) = context.accounts.carrier()
+        {
+            let (model, carrier) = (Arc::clone(&model.borrow_and_update()), carrier.address());
+            let roots = model
+                .groups
+                .values()
+                .filter(|group| group.state.about.group.founder == carrier);
+            let all: Vec<_> = roots
+                .flat_map(|root| descendants(&model, root, carrier))
+                .collect();
+            for group in all {
+                if context.accounts.own(group).is_none()
+                    && context.accounts.operated().len() < MAX_HOSTED
+                {
+                    // it fails only when the relayer stops
+                    drop(bell.host(&context, group).await);
+                }
+            }
+        }
+        std::future::pending::<()>().await;
+    };
+    stop.run_until_cancelled(watching).await;
+    Ok(())
+}
+
+/// The first subgroups of a group, at any depth, that were founded with the carrier as their account.
+fn descendants<'m>(model: &'m Model, root: &'m Group, carrier: &str) -> Vec<&'m str> {
+    let (mut found, mut parents) = (Vec::new(), vec![root]);
+    while let Some(parent) = parents.pop() {
+        for one in &parent.state.about.subgroups {
+            let asks = |action: &Action| matches!(action, Action::FoundSubgroup(spec) if spec.name == one.name && spec.charter.group_accounts.iter().any(|account| account == carrier));
+            if parent
+                .proposal(one.proposal)
+                .is_some_and(|founding| founding.content.actions.iter().any(asks))
+            {
+                found.push(one.group.as_str());
+                parents.extend(model.group(&one.group));
+            }
+        }
+    }
+    found.truncate(MAX_SUBGROUPS);
+    found
 }
 
 /// Has the pages' mail sent, until it is told to stop.

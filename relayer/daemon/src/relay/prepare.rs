@@ -191,18 +191,27 @@ fn tend(
     stop: &CancellationToken,
 ) {
     if let Some((pages, chronicler)) = site {
+        if config
+            .pages
+            .as_ref()
+            .is_some_and(|site| site.code_id.is_some())
+        {
+            tasks.spawn(
+                "hosting",
+                hosting::watch(context.clone(), bell.clone(), stop.clone()),
+            );
+            tasks.spawn(
+                "subgroups",
+                hosting::watch_subgroups(
+                    context.clone(),
+                    bell.clone(),
+                    chronicler.model(),
+                    stop.clone(),
+                ),
+            );
+        }
         tasks.spawn("journal", chronicler.watch(stop.clone()));
         tasks.spawn("mail", hosting::mail(context.clone(), pages, stop.clone()));
-    }
-    if config
-        .pages
-        .as_ref()
-        .is_some_and(|site| site.code_id.is_some())
-    {
-        tasks.spawn(
-            "hosting",
-            hosting::watch(context.clone(), bell.clone(), stop.clone()),
-        );
     }
     tasks.spawn("balances", balances::watch(context.clone(), stop.clone()));
     tasks.spawn("strays", strays::watch(context.clone(), stop.clone()));

@@ -12,7 +12,7 @@ use super::people::spend;
 use super::restarts::events;
 use super::venture::Venture;
 
-fn backup(what: &str, file: &Path, home: &Path) -> Result<(), String> {
+pub fn backup(what: &str, file: &Path, home: &Path) -> Result<(), String> {
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scripts/relay-backup");
     let mut command = Command::new(script);
     let output = command

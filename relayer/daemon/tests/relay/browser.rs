@@ -1,6 +1,6 @@
 //! A browser without JavaScript, and a server that takes mail.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -27,6 +27,8 @@ impl Browser {
     pub async fn of(relay: &Relay, name: &'static str) -> Self {
         let http = reqwest::Client::builder()
             .redirect(Policy::none())
+            // the certificate is one that the test has made up
+            .danger_accept_invalid_certs(true)
             .build()
             .unwrap();
         let mut browser = Self {
@@ -67,19 +69,52 @@ impl Browser {
         .await
     }
 
+    /// Opens each page below a path that links lead to, in Spanish, and sends its forms empty. Says how many there are.
+    pub async fn crawl(&mut self, below: &str) -> usize {
+        self.cookies
+            .insert("folkmoot-language".to_owned(), "es".to_owned());
+        let (mut seen, mut next) = (BTreeSet::new(), vec![below.to_owned()]);
+        while let Some(link) = next.pop() {
+            let path = link.split(['?', '#']).next().unwrap();
+            if !path.starts_with(below) || !seen.insert(path.to_owned()) {
+                continue;
+            }
+            let html = self.open(&link).await.says(200, "").html.clone();
+            let all = |start| {
+                html.split(start)
+                    .skip(1)
+                    .map(|rest| between(rest, "", "\""))
+            };
+            next.extend(all("<a href=\"").map(|link| link.replace("&#38;", "&")));
+            for form in all("name=\"form\" value=\"") {
+                self.path.clone_from(&link);
+                assert!(self.send(form, &[]).await.status < 500, "{form} at {link}");
+            }
+        }
+        seen.len()
+    }
+
     async fn follow(&mut self, mut request: reqwest::RequestBuilder) -> &mut Self {
+        let prefix = if self.origin.starts_with("https") {
+            "__Host-"
+        } else {
+            ""
+        };
         loop {
             let cookies: String = self
                 .cookies
                 .iter()
-                .map(|(name, value)| format!("{name}={value}; "))
+                .map(|(name, value)| format!("{prefix}{name}={value}; "))
                 .collect();
             let answer = request.header("cookie", cookies).send().await.unwrap();
             for cookie in answer.headers().get_all("set-cookie") {
                 let (name, value) = between(cookie.to_str().unwrap(), "", ";")
                     .split_once('=')
                     .unwrap();
-                self.cookies.insert(name.to_owned(), value.to_owned());
+                self.cookies.insert(
+                    name.trim_start_matches("__Host-").to_owned(),
+                    value.to_owned(),
+                );
             }
             let Some(next) = answer.headers().get("location") else {
                 self.status = answer.status().as_u16();

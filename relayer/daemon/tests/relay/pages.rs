@@ -482,3 +482,15 @@ async fn one_address_leaves_streams_for_others() {
         open.push(stream);
     }
 }
+
+#[tokio::test]
+async fn each_link_of_a_group_leads_to_a_page_and_no_empty_form_breaks_one() {
+    let club = Club::open().await;
+    let (mut eve, group) = (
+        Browser::of(&club.relay, "Eve").await,
+        format!("/groups/{}", club.group),
+    );
+    eve.sign_in(&format!("{group}/talk")).await;
+    let pages = club.meanwhile(eve.crawl(&group)).await;
+    assert!(pages > 50, "{pages}");
+}

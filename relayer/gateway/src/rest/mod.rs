@@ -94,7 +94,9 @@ async fn around(State(hub): Shared, mut request: Request, next: Next) -> Respons
         request.headers().get(header::IF_NONE_MATCH).cloned(),
     );
     request.extensions_mut().insert(caller.clone());
+    let begun = std::time::Instant::now();
     let mut response = next.run(request).await;
+    hub.metrics.answering.observe(begun.elapsed().as_secs_f64());
     if let Some(refusal) = response.extensions_mut().remove::<Refusal>() {
         hub.note(
             caller.as_ref().ok(),

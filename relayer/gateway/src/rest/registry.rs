@@ -56,7 +56,7 @@ pub(super) async fn search_resources(
     Who(caller): Who,
     Asked(search): Asked<Search>,
 ) -> Reply<Json<Found>> {
-    Ok(Json(hub.read(|state| search.run(state, &caller))?))
+    Ok(Json(hub.search(&caller, &search)?))
 }
 
 /// Book a resource

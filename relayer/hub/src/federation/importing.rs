@@ -21,20 +21,25 @@ const PARTS: usize = 100;
 /// Bytes of an event.
 const MAX_EVENT: usize = 1 << 20;
 /// Seconds by which an event may be ahead of this server's node.
-const AHEAD: i64 = 600;
+const AHEAD: u64 = 600;
 
 impl Hub {
     /// Reads every other server's feed to its end. One that is gone is passed over.
     pub(crate) async fn federate(&self) -> Result<(), Refusal> {
-        let mut servers: BTreeSet<String> = self.read(|state| {
+        let mut servers = BTreeSet::from_iter(self.settings.peers.iter().cloned());
+        self.read(|state| {
+            let departed = self.departed(state);
             let others = state
                 .cooperatives()
                 .filter(|(id, _)| !self.serves(state, *id));
-            others
-                .map(|(_, one)| one.registration.arrangements.server.clone())
-                .collect()
+            for (id, one) in others {
+                let server = one.registration.arrangements.server.clone();
+                match departed.contains(&id) {
+                    true => self.metrics.peer_up.remove(&[("server", server)]),
+                    false => servers.insert(server),
+                };
+            }
         });
-        servers.extend(self.settings.peers.iter().cloned());
         servers.remove(&self.settings.origin);
         let pulled =
             futures::future::join_all(servers.iter().map(|server| self.pull(server))).await;
@@ -235,17 +240,45 @@ impl Hub {
         })
     }
 
-    async fn admit(&self, groups: &[String], event: &Event) -> Result<(), Refusal> {
-        let ahead = event
-            .timestamp
-            .timestamp()
-            .saturating_sub(self.now()?.timestamp());
-        ensure!(
-            ahead <= AHEAD,
-            Unavailable,
-            "event {} is {ahead} s ahead of the chain",
-            event.event_id
+    /// What is ahead of this server's node is waited for, unless no wait can make it true: then a lie would hold up the feed.
+    async fn check_time(&self, event: &Event) -> Result<(), Refusal> {
+        let (id, at) = (
+            event.event_id,
+            event.timestamp.timestamp().max(0).cast_unsigned(),
         );
+        let height = event
+            .governance_approval
+            .iter()
+            .map(|proof| proof.height)
+            .max()
+            .unwrap_or(0);
+        let read = self.model().now;
+        if at <= read.at + AHEAD && height <= read.height.0 {
+            return Ok(());
+        }
+        let node = self.client.status().await.map_err(node_gone)?;
+        let early = at.saturating_sub(node.time.max(self.clock.now()));
+        ensure!(
+            early <= AHEAD,
+            Invalid,
+            "its time is {early} s in the future"
+        );
+        ensure!(
+            height <= node.height || node.time <= at + AHEAD,
+            Unproven,
+            "the chain had no block {height} at its time"
+        );
+        ensure!(
+            height <= node.height && at <= node.time + AHEAD,
+            Unavailable,
+            "event {id} is ahead of the node, which is at block {}",
+            node.height
+        );
+        Ok(())
+    }
+
+    async fn admit(&self, groups: &[String], event: &Event) -> Result<(), Refusal> {
+        self.check_time(event).await?;
         let before = self.read(|state| {
             replay(state, event).map(|_| state.get(event.aggregate_id).map(|one| one.head.clone()))
         })?;
@@ -276,13 +309,6 @@ impl Hub {
                 .iter()
                 .filter(|proof| proof.document == motion.document)
             {
-                let height = self.client.status().await.map_err(node_gone)?.height;
-                ensure!(
-                    proof.height <= height,
-                    Unavailable,
-                    "a proof is of block {}, and the node has {height}",
-                    proof.height
-                );
                 ensure!(
                     self.holds(proof, Some(&motion)).await?,
                     Unproven,

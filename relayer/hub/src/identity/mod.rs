@@ -10,7 +10,7 @@ use folkmoot_wallets::SignIn;
 use uuid::Uuid;
 
 pub(crate) use provider::Keyring;
-pub use provider::Provider;
+pub use provider::{Claims, Provider};
 pub(crate) use sessions::Sessions;
 
 use crate::Hub;
@@ -120,8 +120,8 @@ impl Hub {
             SignedOut,
             "sign in first, and send the access token as `Authorization: Bearer …`"
         );
-        if let Some(key) = provider::key_of(token) {
-            return self.federated(token, &key).await;
+        if provider::key_of(token).is_some() {
+            return self.federated(&self.claims(token).await?).await;
         }
         let (wallet, cooperative) = self.sessions.holder(token, self.clock.now())?;
         self.caller(&wallet, cooperative)
@@ -196,7 +196,7 @@ impl Hub {
                     self.sessions
                         .begin(nonce, wallet.key(), cooperative, self.clock.now())?;
                 if let Some(token) = bind {
-                    self.bind(&caller, &token).await?;
+                    self.bind(&caller, &self.claims(&token).await?).await?;
                 }
                 Ok(tokens)
             }

@@ -4,12 +4,15 @@ use folkmoot_commons::{Caller, Refusal, Role, Rule, ensure};
 use jsonwebtoken::{Algorithm, DecodingKey, Validation};
 use serde::Deserialize;
 use serde_json::{Value, json};
+use tokio::sync::MutexGuard;
 
 use super::sessions::ACCESS;
 use crate::Hub;
 use crate::database::{DatabaseError, Service};
 use crate::log::digest;
 
+/// How long it may take to answer: the page on which one signs in by wallet waits for it too.
+const PATIENCE: std::time::Duration = std::time::Duration::from_secs(5);
 /// Seconds before its keys are asked for again: for a key that is unknown, and in any case.
 const ASK_AGAIN: (u64, u64) = (10, 600);
 
@@ -25,12 +28,14 @@ pub struct Provider {
 /// Its keys, and when they were last asked for.
 #[derive(Default)]
 pub(crate) struct Keyring {
+    discovery: Value,
     keys: Vec<Value>,
     asked: u64,
 }
 
-#[derive(Deserialize)]
-struct Claims {
+/// What a token of the provider has said of its holder.
+#[derive(Clone, Deserialize)]
+pub struct Claims {
     iss: String,
     sub: String,
     iat: u64,
@@ -53,8 +58,53 @@ pub(super) fn key_of(token: &str) -> Option<String> {
 }
 
 impl Hub {
-    pub(super) async fn federated(&self, token: &str, key: &str) -> Result<Caller, Refusal> {
-        let claims = self.claims(token, key).await?;
+    /// Where a browser signs in at the provider, as of the last time that it answered.
+    pub async fn authorization_endpoint(&self) -> Option<String> {
+        let ring = self
+            .keyring(self.settings.provider.as_ref()?, |ring| {
+                !ring.discovery.is_null()
+            })
+            .await
+            .ok()?;
+        ring.discovery["authorization_endpoint"]
+            .as_str()
+            .map(str::to_owned)
+    }
+
+    /// Ends an authorization code flow with PKCE (RFC 7636).
+    ///
+    /// # Errors
+    /// The provider is gone, or gives no good token for the code.
+    pub async fn redeem(
+        &self,
+        client: &str,
+        redirect_uri: &str,
+        code: &str,
+        verifier: &str,
+    ) -> Result<Claims, Refusal> {
+        let url = self.keyring.lock().await.discovery["token_endpoint"].clone();
+        let fields = [
+            ("grant_type", "authorization_code"),
+            ("client_id", client),
+            ("redirect_uri", redirect_uri),
+            ("code", code),
+            ("code_verifier", verifier),
+        ];
+        let tokens = fetch(
+            self.http
+                .post(url.as_str().unwrap_or_default())
+                .form(&fields),
+        )
+        .await?;
+        self.claims(tokens["access_token"].as_str().unwrap_or_default())
+            .await
+    }
+
+    /// Whose an account is.
+    ///
+    /// # Errors
+    /// No wallet has bound it, or that has lost its seat.
+    pub async fn federated(&self, claims: &Claims) -> Result<Caller, Refusal> {
         let found = sqlx::query_as("SELECT wallet, readers FROM identities WHERE id = $1")
             .bind(claims.account());
         let found: Option<(String, String)> = found
@@ -63,7 +113,7 @@ impl Hub {
             .map_err(DatabaseError::from)?;
         let (wallet, cooperative) = found.ok_or_else(|| Rule::Forbidden.because("this account is bound to no seat; sign in once by wallet, with this token as `bind`"))?;
         let mut caller = self.caller(&wallet, cooperative.parse().ok())?;
-        self.check_home(&caller, &claims)?;
+        self.check_home(&caller, claims)?;
         // a provider gives no more than a steward could, and its accounts reach no further than their cooperative
         let given = claims.roles.iter().filter_map(|role| role.parse().ok());
         caller
@@ -73,13 +123,13 @@ impl Hub {
         Ok(caller)
     }
 
-    pub(super) async fn bind(&self, caller: &Caller, token: &str) -> Result<(), Refusal> {
-        let (claims, actor) = (
-            self.claims(token, &key_of(token).unwrap_or_default())
-                .await?,
-            caller.acting()?,
-        );
-        self.check_home(caller, &claims)?;
+    /// Binds an account to the seat of a caller who has signed in by wallet.
+    ///
+    /// # Errors
+    /// It is of another cooperative.
+    pub async fn bind(&self, caller: &Caller, claims: &Claims) -> Result<(), Refusal> {
+        let actor = caller.acting()?;
+        self.check_home(caller, claims)?;
         let row = json!({ "id": claims.account(), "readers": actor.cooperative, "member_id": actor.member, "wallet": caller.wallet });
         Ok(self
             .database
@@ -103,7 +153,7 @@ impl Hub {
         })
     }
 
-    async fn claims(&self, token: &str, key: &str) -> Result<Claims, Refusal> {
+    pub(super) async fn claims(&self, token: &str) -> Result<Claims, Refusal> {
         let provider = self
             .settings
             .provider
@@ -114,8 +164,13 @@ impl Hub {
         validation.set_audience(&[&provider.audience]);
         validation.set_required_spec_claims(&["exp", "iss", "aud"]);
         validation.leeway = 0;
-        let read =
-            jsonwebtoken::decode::<Claims>(token, &self.key(provider, key).await?, &validation);
+        let read = jsonwebtoken::decode::<Claims>(
+            token,
+            &self
+                .key(provider, &key_of(token).unwrap_or_default())
+                .await?,
+            &validation,
+        );
         let claims = read
             .map_err(|error| {
                 Rule::SignedOut.because(format!(
@@ -133,43 +188,62 @@ impl Hub {
         Ok(claims)
     }
 
-    async fn key(
-        &self,
-        Provider { issuer, .. }: &Provider,
-        id: &str,
-    ) -> Result<DecodingKey, Refusal> {
+    async fn key(&self, provider: &Provider, id: &str) -> Result<DecodingKey, Refusal> {
         let find = |keys: &[Value]| {
             let key = keys.iter().find(|key| key["kid"] == id)?;
             DecodingKey::from_rsa_components(key["n"].as_str()?, key["e"].as_str()?).ok()
         };
-        let (mut ring, now) = (self.keyring.lock().await, self.clock.now());
-        if now >= ring.asked + find(&ring.keys).map_or(ASK_AGAIN.0, |_| ASK_AGAIN.1) {
-            ring.asked = now;
-            let discovery = self
-                .fetch(&format!("{issuer}/.well-known/openid-configuration"))
-                .await?;
-            let set = self
-                .fetch(discovery["jwks_uri"].as_str().unwrap_or_default())
-                .await?;
-            ring.keys = set["keys"].as_array().cloned().unwrap_or_default();
-        }
+        let ring = self
+            .keyring(provider, |ring| find(&ring.keys).is_some())
+            .await?;
         find(&ring.keys).ok_or_else(|| {
-            Rule::SignedOut.because(format!("the token is not signed by a key of {issuer}"))
+            Rule::SignedOut.because(format!(
+                "the token is not signed by a key of {}",
+                provider.issuer
+            ))
         })
     }
 
-    async fn fetch(&self, url: &str) -> Result<Value, Refusal> {
-        let fetching = async {
-            self.http
-                .get(url)
-                .send()
-                .await?
-                .error_for_status()?
-                .json()
-                .await
+    async fn keyring(
+        &self,
+        Provider { issuer, .. }: &Provider,
+        will_do: impl FnOnce(&Keyring) -> bool,
+    ) -> Result<MutexGuard<'_, Keyring>, Refusal> {
+        let (mut ring, now) = (self.keyring.lock().await, self.clock.now());
+        let pause = if will_do(&ring) {
+            ASK_AGAIN.1
+        } else {
+            ASK_AGAIN.0
         };
-        fetching.await.map_err(|error| {
-            Rule::Unavailable.because(format!("the identity provider can't be asked: {error}"))
-        })
+        if now >= ring.asked + pause {
+            ring.asked = now;
+            ring.discovery = fetch(
+                self.http
+                    .get(format!("{issuer}/.well-known/openid-configuration")),
+            )
+            .await?;
+            let set = fetch(
+                self.http
+                    .get(ring.discovery["jwks_uri"].as_str().unwrap_or_default()),
+            )
+            .await?;
+            ring.keys = set["keys"].as_array().cloned().unwrap_or_default();
+        }
+        Ok(ring)
     }
+}
+
+async fn fetch(request: reqwest::RequestBuilder) -> Result<Value, Refusal> {
+    let fetching = async {
+        request
+            .timeout(PATIENCE)
+            .send()
+            .await?
+            .error_for_status()?
+            .json()
+            .await
+    };
+    fetching.await.map_err(|error| {
+        Rule::Unavailable.because(format!("the identity provider can't be asked: {error}"))
+    })
 }

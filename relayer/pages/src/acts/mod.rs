@@ -22,6 +22,13 @@ use crate::{paths, signing, talk};
 
 /// Bytes of a text: escaped for a form it must still fit into a request.
 const MAX_TEXT: usize = 16_000;
+/// Proposals that most groups make, each with its kind of form.
+const TEMPLATES: [(&str, &str); 4] = [
+    ("invoice", "spend"),
+    ("expenses", "spend"),
+    ("newcomer", "admit"),
+    ("minutes", "document"),
+];
 
 impl Visit {
     /// A link to the form for a proposal, with some fields filled in.
@@ -70,6 +77,17 @@ pub(crate) fn menu(visit: &Visit) -> Reply {
         ),
     );
     page.buttons(amends.map(|amends| visit.proposing(group, "reword", &[amends])));
+    if amends.is_none() {
+        page.heading("topic-templates");
+        page.buttons(TEMPLATES.map(|(name, kind)| {
+            let [title, text] = ["template", "outline"].map(|part| visit.words.term(part, name));
+            let form = visit.proposing(group, kind, &[("title", &title), ("text", &text)]);
+            Text {
+                text: title,
+                ..form
+            }
+        }));
+    }
     for (topic, kinds) in actions::KINDS {
         page.heading(topic);
         page.buttons(
@@ -204,8 +222,15 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
     {
         form.fault("amount", say!(form.visit.words, "fault-zero"));
     }
-    let text = form
-        .optional(|form| form.lines("text", MAX_TEXT))
+    // the chain knows no names for outsiders; in the text the name is part of what is voted on
+    let payee = (kind == "spend")
+        .then(|| form.optional(|form| form.line("payee-name", MAX_TITLE)))
+        .flatten()
+        .map(|name| say!(form.visit.words, "payee-is", name = name));
+    let text = payee
+        .into_iter()
+        .chain(form.optional(|form| form.lines("text", MAX_TEXT)))
+        .reduce(|payee, text| format!("{payee}\n\n{text}"))
         .map_or(Written::None, Written::Stored);
     Ok(title.zip(actions).map(|(title, actions)| ProposalSpec {
         title,

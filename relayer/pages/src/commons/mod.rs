@@ -1,5 +1,7 @@
 //! The commons, for members who have signed in. A page only reads, and says what its form wishes; that is done here.
 
+pub(crate) mod account;
+mod calendar;
 mod desk;
 mod fields;
 mod lists;
@@ -21,19 +23,12 @@ use crate::visit::Visit;
 
 /// Any page below `/commons`.
 pub(crate) async fn show(visit: &Visit) -> Reply {
-    let hub = visit
-        .site
-        .hub
-        .as_deref()
-        .ok_or_else(|| Refusal::missing("no-such-path"))?;
-    let mut page = Page::named(visit, "commons");
-    let Some(wallet) = require_sign_in(&mut page) else {
+    let (hub, mut page) = (hub(visit)?, Page::named(visit, "commons"));
+    let Some(caller) = account::caller(visit, hub).await? else {
+        require_sign_in(&mut page);
+        account::offer(&mut page, hub, "commons-accounts", None).await;
         return page.done();
     };
-    // a choice of cooperative may have outlived its seat
-    let caller = hub
-        .caller(wallet, visit.cookie("cooperative").parse().ok())
-        .or_else(|_| hub.caller(wallet, None))?;
     let mut desk = Desk {
         visit,
         hub,
@@ -62,6 +57,14 @@ pub(crate) async fn show(visit: &Visit) -> Reply {
         desk.page.attempt(reply);
     }
     desk.page.done()
+}
+
+fn hub(visit: &Visit) -> Result<&folkmoot_hub::Hub, Refusal> {
+    visit
+        .site
+        .hub
+        .as_deref()
+        .ok_or_else(|| Refusal::missing("no-such-path"))
 }
 
 async fn write(desk: &mut Desk<'_>) -> Result<(), Refusal> {

@@ -162,6 +162,16 @@ pub(super) async fn profile(desk: &mut Desk<'_>) -> Result<(), Refusal> {
     if let Some(member) = member {
         desk.ask_aside("erase", |_| Some(Wish::Erase(member)));
     }
+    if visit.signed_in().is_none() {
+        return Ok(());
+    }
+    super::account::offer(
+        &mut desk.page,
+        hub,
+        "commons-link-account",
+        Some(actor.cooperative),
+    )
+    .await;
     if hub.groups_of(&desk.caller.wallet).len() > 1 {
         let mut form = Form::new(visit, "act-for");
         let chosen = form.cooperative("act-for", |id| {

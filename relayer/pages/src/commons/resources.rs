@@ -22,7 +22,6 @@ const OPEN_ON: [(&str, &str); 3] = [
     ("weekdays", "FREQ=WEEKLY;BYDAY=MO,TU,WE,TH,FR"),
     ("weekends", "FREQ=WEEKLY;BYDAY=SA,SU"),
 ];
-const FORTNIGHT: TimeDelta = TimeDelta::days(14);
 
 fn zone(visit: &Visit) -> String {
     visit.words.zone.iana_name().unwrap_or("UTC").to_owned()
@@ -75,7 +74,7 @@ pub(super) fn find(desk: &mut Desk<'_>) -> Result<(), Refusal> {
     if desk.caller.may(Permission::Offer) {
         desk.page.buttons([visit.link("page-offer", path("offer"))]);
     }
-    let found = desk.hub.read(|state| search.run(state, &desk.caller))?;
+    let found = desk.hub.search(&desk.caller, &search)?;
     let with = |name: &str, value: &str| {
         let kept = visit
             .query
@@ -259,24 +258,7 @@ pub(super) fn book(
     resource: &Resource,
 ) -> Result<(), Refusal> {
     let (visit, id) = (desk.visit, one.head.id);
-    let ahead: u8 = visit.asked("ahead").parse().unwrap_or(0);
-    let start = desk.hub.now()? + FORTNIGHT * ahead.into();
-    let free = desk.hub.availability(
-        &desk.caller,
-        id,
-        Period {
-            start,
-            end: start + FORTNIGHT,
-        },
-    )?;
-    desk.page
-        .table("free-times", ["begins", "until"], free, |time| {
-            [visit.time(time.start), visit.time(time.end)]
-        });
-    desk.page.text(visit.link(
-        "commons-later",
-        format!("{}?ahead={}", path(id), ahead.saturating_add(1)),
-    ));
+    super::calendar::show(desk, id)?;
     let Some(own) = desk
         .caller
         .cooperative()
@@ -327,6 +309,9 @@ fn reservation(
     own: Uuid,
     exchanges: &[Aggregate],
 ) -> Option<Reservation> {
+    for name in ["begins", "ends"] {
+        form.preset(name, form.visit.asked(name));
+    }
     let (visit, start, end, purpose) = (
         form.visit,
         form.minute("begins"),

@@ -157,6 +157,7 @@ fn of_exchange(
     visit: &Visit,
     Exchange {
         proposal,
+        deposit,
         steps_done,
     }: &Exchange,
 ) -> Facts {
@@ -178,6 +179,7 @@ fn of_exchange(
         ("purpose", Text::quote(&proposal.purpose)),
         ("barter", Text::quote(&terms.barter_offered)),
         ("hours", Text::of(terms.labor_exchange_hours)),
+        ("pledge", visit.money(*deposit)),
         ("insured", whether(visit, proposal.insurance_arranged)),
         ("steps", ticked(proposal.steps.clone(), *steps_done)),
     ]

@@ -46,9 +46,10 @@ pub(crate) async fn receipt(visit: &Visit) -> Reply {
             }
             ("carried", None) => page.text(visit.say("receipt-carried").styled("success")),
             _ => {
-                page.add(Block::Alert(
+                page.add(Block::alert(
+                    words,
                     say!(words, "receipt-refused"),
-                    words.foreign(said("reason")),
+                    said("reason"),
                 ));
                 if let Some(paper) = visit.site.papers.get(visit.asked("paper"), visit.clock()) {
                     page.form(paper.filled.again(visit, "change"));

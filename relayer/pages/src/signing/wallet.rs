@@ -69,10 +69,9 @@ pub(crate) fn choose_wallet(visit: &Visit) -> Reply {
         ));
     }
     let switch = |wallet: String| {
-        visit
-            .site
-            .sessions
-            .take(visit.cookie("session"), visit.clock());
+        let (session, now) = (visit.cookie("session"), visit.clock());
+        visit.site.sessions.take(session, now);
+        visit.site.accounts.take(session, now);
         Answer::Elsewhere(
             visit.asked("back").to_owned(),
             vec![

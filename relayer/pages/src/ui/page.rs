@@ -5,7 +5,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_journal::Group;
-use folkmoot_words::say;
+use folkmoot_words::{Language, Words, say};
 
 use super::form::Form;
 use super::frame::Frame;
@@ -26,7 +26,9 @@ pub(crate) enum Block<'v> {
     /// Links that lead to doing something.
     Buttons(Vec<Text>),
     /// A sentence, and details in English.
-    Alert(String, String),
+    Alert(String, String, Language),
+    /// Days in a row, each with what it has.
+    Days(Vec<(String, Vec<Text>)>),
     /// To be copied as it stands.
     Verbatim(String),
     Table(Table),
@@ -50,6 +52,19 @@ pub(crate) struct Island {
 #[derive(Default, Template)]
 #[template(path = "blocks.html")]
 pub(crate) struct Blocks<'v>(Vec<Block<'v>>);
+
+impl Block<'_> {
+    pub(crate) fn alert(words: &Words, sentence: String, reason: &str) -> Self {
+        match words.translated_reason(reason) {
+            Some(reason) => Self::Alert(sentence, words.foreign(&reason), words.language),
+            None => Self::Alert(
+                sentence,
+                words.foreign(&words.reason(reason)),
+                Language::English,
+            ),
+        }
+    }
+}
 
 impl askama::filters::HtmlSafe for Blocks<'_> {}
 
@@ -157,10 +172,7 @@ impl<'v> Page<'v> {
         self.status = refusal.status;
         self.blocks.0.insert(
             0,
-            Block::Alert(
-                refusal.sentence(words),
-                words.foreign(&words.reason(&refusal.detail)),
-            ),
+            Block::alert(words, refusal.sentence(words), &refusal.detail),
         );
     }
 

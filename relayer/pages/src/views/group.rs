@@ -185,6 +185,12 @@ fn links(page: &mut Page<'_>, group: &Group) {
             .subgroups
             .iter()
             .map(|one| ("founded", one.group.as_str(), LinkState::Linked)),
+    )
+    .chain(
+        visit
+            .model
+            .group(&about.group.founder)
+            .map(|parent| ("founder", parent.address(), LinkState::Linked)),
     );
     page.table(
         "links",

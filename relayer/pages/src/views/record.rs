@@ -30,6 +30,8 @@ pub(crate) fn show(visit: &Visit) -> Reply {
             "outcome",
             Text::from(visit.words.term("status", receipt.outcome.as_str())).styled("lead"),
         ),
+        // a veto or a failed payment may have come after the count
+        ("status", visit.status(decided.view.status)),
         ("decided", visit.instant(receipt.decided_at)),
         ("version", Text::of(receipt.version)),
         ("hash", Text::code(&receipt.content_hash)),

@@ -26,9 +26,10 @@ pub(super) fn standing(page: &mut Page<'_>, proposal: &Proposal) {
         .as_ref()
         .filter(|_| view.status != Status::Executed)
     {
-        page.add(Block::Alert(
+        page.add(Block::alert(
+            words,
             say!(words, "execution-failed"),
-            words.foreign(failure),
+            failure,
         ));
     }
     let seats = &view.tally.seats;

@@ -68,7 +68,7 @@ pub async fn play(host: &dyn Host, teller: &dyn Teller) -> StoryResult<()> {
         report.intercooperative_events,
         report.bookings,
     ];
-    expect("the totals", &totals, &[5, 5, 160, 26, 76, 10])?;
+    expect("the totals", &totals, &[5, 5, 160, 26, 84, 10])?;
     let [cooperatives, models, members, decisions, events, bookings] = totals;
     let step = Step {
         step: "done",

@@ -59,7 +59,7 @@ pub(super) async fn offering(told: &Network<'_>) -> StoryResult<[Uuid; 2]> {
     );
     expect(
         "the vehicles that a baker finds",
-        &told.hub.read(|state| search.run(state, &baker))?.total,
+        &told.hub.search(&baker, &search)?.total,
         &1,
     )?;
     told.tell("offered", "The Couriers offer their van at 12.50 EUR an hour, the Workshop a fruit press. A baker who looks for a vehicle \

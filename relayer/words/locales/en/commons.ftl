@@ -311,3 +311,25 @@ problem-commons-closed = It is not offered at that time.
 problem-commons-unproven = This needs a vote of each cooperative that it binds. Propose an exchange.
 problem-commons-disputed = It waits until its dispute is resolved.
 problem-commons-unavailable = A server does not answer. In a moment, look whether it was recorded before you send it again.
+
+## A resource's calendar
+
+commons-fortnight = Calendar
+commons-choose-time = Free times from { $first } on, in { $zone }. Choose one to put it into the form, where you can shorten it.
+commons-not-free = not free
+commons-earlier = The two weeks before
+commons-as-table = The same as a table
+weekday-1 = Mon
+weekday-2 = Tue
+weekday-3 = Wed
+weekday-4 = Thu
+weekday-5 = Fri
+weekday-6 = Sat
+weekday-7 = Sun
+
+## Accounts at an identity provider
+
+commons-accounts = Or sign in with the account that you have linked on your profile:
+commons-account = My account at { $name }
+commons-link-account = Link an account, and you can sign in without your wallet. Votes and proposals still take the wallet.
+problem-account-unlinked = This account is linked to no seat here. Sign in with your wallet once, and link it on your profile in the commons.

@@ -328,3 +328,18 @@ field-mail = Your mail address
 field-often = What to send
 often-each = Each opening, reminder and decision
 often-digest = Once a day, what needs me
+
+## Proposals that most groups make
+
+topic-templates = Start from a template
+template-invoice = Pay an invoice
+outline-invoice = Invoice number … of …, for …, due on …
+template-expenses = Repay expenses
+outline-expenses = Spent on … for … The receipts are with …
+template-newcomer = Welcome a newcomer
+outline-newcomer = They have taken part since …, and would like to …
+template-minutes = Approve the minutes
+outline-minutes = The meeting was on … The minutes were taken by …
+field-payee-name = The payee's name
+hint-payee-name = For somebody outside the group. It goes into the text, as your word.
+payee-is = Payee: { $name }

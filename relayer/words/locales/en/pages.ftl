@@ -201,6 +201,7 @@ relation-above = We have a seat in it
 relation-below = It has a seat here
 relation-house = It reviews our decisions
 relation-reviewed = We review its decisions
+relation-founder = It founded us
 relation-founded = We founded it
 link-linked = agreed
 link-offered = offered, not yet accepted

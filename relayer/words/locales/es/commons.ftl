@@ -311,3 +311,25 @@ problem-commons-closed = No se ofrece a esa hora.
 problem-commons-unproven = Esto requiere el voto de cada cooperativa a la que obliga. Propón un intercambio.
 problem-commons-disputed = Queda en espera hasta que se resuelva su disputa.
 problem-commons-unavailable = Un servidor no responde. En un momento, mira si quedó registrado antes de reenviarlo.
+
+## A resource's calendar
+
+commons-fortnight = Calendario
+commons-choose-time = Horas libres a partir del { $first }, en { $zone }. Elige una para pasarla al formulario, donde puedes acortarla.
+commons-not-free = no está libre
+commons-earlier = Las dos semanas anteriores
+commons-as-table = Lo mismo en una tabla
+weekday-1 = lun.
+weekday-2 = mar.
+weekday-3 = mié.
+weekday-4 = jue.
+weekday-5 = vie.
+weekday-6 = sáb.
+weekday-7 = dom.
+
+## Accounts at an identity provider
+
+commons-accounts = O entra con la cuenta que has vinculado en tu perfil:
+commons-account = Mi cuenta de { $name }
+commons-link-account = Vincula una cuenta y podrás entrar sin tu cartera. Para votar y proponer sigue haciendo falta la cartera.
+problem-account-unlinked = Esta cuenta no está vinculada a ningún puesto. Entra una vez con tu cartera y vincúlala en tu perfil.

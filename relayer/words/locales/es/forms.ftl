@@ -328,3 +328,18 @@ field-mail = Tu dirección de correo
 field-often = Qué enviar
 often-each = Cada apertura, recordatorio y decisión
 often-digest = Una vez al día, lo que me necesita
+
+## Proposals that most groups make
+
+topic-templates = Empezar con una plantilla
+template-invoice = Pagar una factura
+outline-invoice = Factura número … del …, por …, con vencimiento el …
+template-expenses = Reembolsar gastos
+outline-expenses = Gastado el … en … Los recibos los tiene …
+template-newcomer = Acoger a una persona nueva
+outline-newcomer = Participa desde … y le gustaría …
+template-minutes = Aprobar el acta
+outline-minutes = La reunión fue el … El acta la redactó …
+field-payee-name = Nombre de quien cobra
+hint-payee-name = Para alguien de fuera del grupo. Se añade al texto, bajo tu palabra.
+payee-is = Cobra: { $name }

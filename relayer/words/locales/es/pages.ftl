@@ -201,6 +201,7 @@ relation-above = Tenemos un puesto en él
 relation-below = Tiene un puesto aquí
 relation-house = Revisa nuestras decisiones
 relation-reviewed = Revisamos sus decisiones
+relation-founder = Nos fundó
 relation-founded = Lo fundamos nosotros
 link-linked = acordado
 link-offered = ofrecido, aún sin aceptar

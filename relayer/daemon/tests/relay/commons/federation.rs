@@ -171,7 +171,9 @@ async fn a_server_that_lies_is_noticed_and_not_believed() {
         valley.offer(1, "Van", "open").await,
     );
     valley.settle().await;
-    let (booking, dear) = (
+    let (late, high, booking, dear) = (
+        valley.book(0, van, 3).await.unwrap(),
+        valley.book(0, van, 2).await.unwrap(),
         valley.book(0, van, 1).await.unwrap(),
         valley.book(0, van, 0).await.unwrap(),
     );
@@ -190,22 +192,42 @@ async fn a_server_that_lies_is_noticed_and_not_believed() {
     let by = |side: usize, about, fact: Fact| {
         made(Command::new(
             valley.caller(side, NAMES[side]).actor.unwrap(),
-            "lie",
+            &format!("lie {about}"),
             Some(about),
             fact,
         ))
     };
-    let handed_over = request("booking_handed_over", None, json!({})).fact;
+    let cancelled = request("booking_cancelled", None, json!({})).fact;
+    let of_no_block = |id| Proof {
+        height: u64::MAX,
+        ..proof(id)
+    };
+    let (now, day) = (hub.now().unwrap(), chrono::TimeDelta::days(1));
     let lies = [
+        (
+            Event {
+                timestamp: now + day,
+                ..by(1, late, cancelled.clone())
+            },
+            "in the future",
+        ),
+        (
+            Event {
+                timestamp: now - day,
+                governance_approval: valley.ids.iter().map(of_no_block).collect(),
+                ..by(1, high, cancelled.clone())
+            },
+            "had no block",
+        ),
         (
             made(carrying(&proposed, valley.ids.iter().map(proof).collect())),
             "the chain does not bear out",
         ),
-        (by(0, booking, handed_over.clone()), "has not sealed it"),
+        (by(0, booking, cancelled.clone()), "has not sealed it"),
         (
             Event {
                 amount: "999EUR".parse().ok(),
-                ..by(1, dear, handed_over)
+                ..by(1, dear, cancelled)
             },
             "another amount",
         ),
@@ -303,7 +325,8 @@ async fn three_servers_agree_on_who_has_paid_and_on_aid_that_two_annul() {
         .await
         .unwrap();
     adopt(roof, &[1]).await;
-    assert_eq!(valley.proposal(1, roof).unwrap_err().rule, Rule::Duplicate);
+    assert_eq!(valley.proposal(1, roof).unwrap_err().rule, Rule::OutOfTurn);
+    assert_eq!(valley.get(2, roof).unwrap().head.paid.len(), 1);
     adopt(roof, &[2]).await;
     valley
         .record(

@@ -160,6 +160,17 @@ async fn a_token_alone_never_votes() {
         assert_eq!(baker.vote(proposal.id, &vote).await.iter().len(), votes);
         valley.settle().await;
         let results = baker.results(proposal.id).await.unwrap();
+        let rules = &results.voting_rules;
+        assert_eq!(
+            json!([
+                rules.model,
+                rules.quorum_threshold,
+                rules.approval_threshold,
+                rules.voting_period_hours,
+                rules.delegate_voting_allowed
+            ]),
+            json!(["majority", 0.5, 0.5, 72, false])
+        );
         assert_eq!(
             (results.votes.len(), results.status.as_str()),
             (votes, status)
@@ -237,4 +248,27 @@ async fn personal_data_is_erased_on_request_or_after_leaving_and_the_hashes_hold
     folkmoot_hub::verify(&hub.settings.database, &*hub.journal, Vec::new())
         .await
         .unwrap();
+}
+
+#[tokio::test]
+async fn a_second_seat_does_not_confirm_the_labour_of_the_first() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let seat = crate::relay::people::member("bakery");
+    valley.decide(1, vec![Action::AdmitSeat { seat }]).await;
+    valley.settle().await;
+    let work = json!({ "work": "Sweeping", "beneficiary": valley.ids[1], "date": "2020-01-01", "minutes": 60 });
+    let id = valley
+        .record(0, "labor_contribution_recorded", None, work)
+        .await
+        .unwrap();
+    let (hub, name) = (valley.hub(0), "labor_contribution_confirmed");
+    let mut twin = hub
+        .caller(&valley.wallet("bakery"), Some(valley.ids[1]))
+        .unwrap();
+    twin.roles.insert(Role::Coordinator);
+    let refused = hub
+        .submit(&twin, "key", request(name, Some(id), json!({})))
+        .await;
+    assert_eq!(refused.unwrap_err().rule, Rule::OwnLabour);
+    valley.record(1, name, Some(id), json!({})).await.unwrap();
 }

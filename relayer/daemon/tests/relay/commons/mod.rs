@@ -3,6 +3,8 @@
 mod federation;
 mod identity;
 mod interfaces;
+mod operating;
+mod pages;
 mod proofs;
 mod storage;
 mod valley;

@@ -3,7 +3,8 @@
 use folkmoot_commons::Rule;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, Text};
-use folkmoot_rules::{Choice, ProposalId, SeatId};
+use folkmoot_rules::Choice::{No, Yes};
+use folkmoot_rules::{ProposalId, SeatId};
 use serde_json::json;
 
 use super::valley::{NAMES, Valley};
@@ -74,12 +75,42 @@ async fn an_exchange_takes_the_exact_decision_of_each_and_the_exact_payment() {
 async fn the_network_binds_only_the_parties_that_it_asked() {
     let valley = Valley::shared().await;
     let world = &valley.world;
-    for (number, parties, voters, status) in [
-        (1, &[][..], [0, 2], "proposed"),
-        (2, &[1, 3], [0, 2], "proposed"),
-        (3, &[1, 2], [0, 1], "approved"),
+    let (first, second, third) = (
+        valley.exchange(0, 1).await,
+        valley.exchange(0, 1).await,
+        valley.exchange(0, 1).await,
+    );
+    // what has failed can be put to the vote again
+    for (number, id, parties, votes, statuses) in [
+        (
+            1,
+            first,
+            &[][..],
+            [(0, Yes), (2, Yes)],
+            ("executed", "proposed"),
+        ),
+        (
+            2,
+            second,
+            &[1, 3],
+            [(0, Yes), (2, Yes)],
+            ("executed", "proposed"),
+        ),
+        (
+            3,
+            third,
+            &[1, 2],
+            [(0, Yes), (1, No)],
+            ("rejected", "proposed"),
+        ),
+        (
+            4,
+            third,
+            &[1, 2],
+            [(0, Yes), (1, Yes)],
+            ("executed", "approved"),
+        ),
     ] {
-        let id = valley.exchange(0, 1).await;
         let proposal = ProposalSpec {
             title: "Terms".to_owned(),
             text: Text::None,
@@ -98,7 +129,8 @@ async fn the_network_binds_only_the_parties_that_it_asked() {
             .await
             .unwrap();
         valley.settle().await;
-        for voter in voters {
+        assert_eq!(valley.proposal(0, id).is_ok(), parties.is_empty());
+        for (voter, choice) in votes {
             let mirror = ProposalId(
                 world
                     .contract(&valley.groups[voter])
@@ -108,9 +140,11 @@ async fn the_network_binds_only_the_parties_that_it_asked() {
                     .proposals,
             );
             world
-                .vote(NAMES[voter], &valley.groups[voter], mirror, Choice::Yes)
+                .vote(NAMES[voter], &valley.groups[voter], mirror, choice)
                 .await;
         }
+        valley.settle().await;
+        world.advance(7 * crate::relay::world::DAY).await;
         valley.settle().await;
         assert_eq!(
             (
@@ -121,7 +155,7 @@ async fn the_network_binds_only_the_parties_that_it_asked() {
                     .as_str(),
                 valley.status(0, id)
             ),
-            ("executed", status)
+            statuses
         );
     }
 }
@@ -178,4 +212,36 @@ async fn a_proof_that_the_chain_has_lost_makes_a_dispute_which_a_decision_resolv
         (valley.status(0, id), valley.disputes(0).len()),
         ("annulled", 1)
     );
+}
+
+#[tokio::test]
+async fn a_cooperative_that_has_left_the_network_is_not_found_or_booked() {
+    let valley = Valley::shared().await;
+    let van = valley.offer(1, "Van", "open").await;
+    let booking = valley.book(0, van, 0).await.unwrap();
+    let found = || {
+        valley
+            .hub(0)
+            .search(&valley.caller(0, "bakery"), &Default::default())
+            .unwrap()
+            .total
+    };
+    assert_eq!(found(), 1);
+    valley
+        .decide(
+            1,
+            vec![Action::Leave {
+                group: valley.network.clone(),
+            }],
+        )
+        .await;
+    valley.settle().await;
+    assert_eq!(
+        (found(), valley.book(0, van, 1).await.unwrap_err().rule),
+        (0, Rule::Closed)
+    );
+    valley
+        .record(0, "booking_cancelled", Some(booking), json!({}))
+        .await
+        .unwrap();
 }

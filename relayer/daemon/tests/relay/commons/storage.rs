@@ -3,10 +3,12 @@
 use folkmoot_commons::wire::{Reservation, Series};
 use folkmoot_commons::{Kind, Rule};
 use folkmoot_hub::{migrate, verify};
+use folkmoot_journal::Location;
 use futures::future::join_all;
 use serde_json::json;
 
-use super::valley::{Valley, count, hour, request, run};
+use super::valley::{Valley, connect, count, hour, request, run};
+use crate::relay::backup::backup;
 
 const TABLES: [&str; 6] = [
     "cooperatives",
@@ -216,12 +218,20 @@ async fn no_role_reads_the_rows_of_another_cooperative() {
         .unwrap_err();
     valley.settle().await;
     let (mut db, farm) = (valley.database(0).await, valley.ids[2].to_string());
-    let all = "log snapshots member_keys refusals members economic_events shared_resources";
+    run(
+        &mut db,
+        &format!("INSERT INTO identities VALUES ('account', '{farm}', 'member', 'wallet')"),
+    )
+    .await
+    .unwrap();
+    // cooperatives, proposals and votes are for all to read
+    let all =
+        "log snapshots member_keys identities refusals members economic_events shared_resources";
     let grants = [
         ("NONE", all),
         ("folkmoot_events", "log snapshots"),
         ("folkmoot_feeds", "log"),
-        ("folkmoot_identity", "member_keys refusals"),
+        ("folkmoot_identity", "member_keys identities refusals"),
         (
             "folkmoot_projections",
             "members economic_events shared_resources",
@@ -294,4 +304,52 @@ async fn a_database_that_was_gone_is_used_again() {
     line.send_replace(real.parse().ok());
     valley.book(0, van, 0).await.unwrap();
     valley.settle().await;
+}
+
+#[tokio::test]
+#[ignore = "needs sqlite3: scripts/commons-tests"]
+async fn a_backup_brings_the_commons_in_sqlite_back() {
+    let mut valley = Valley::of(2, 1, |config| {
+        config.postgres = None;
+        config.database.set_file_name("folkmoot.sqlite");
+    })
+    .await;
+    let van = valley.offer(1, "Van", "open").await;
+    valley.book(0, van, 0).await.unwrap();
+    valley.settle().await;
+    let old = valley.world.folder.path();
+    let (file, new) = (old.join("relay.tar"), old.join("new"));
+    backup("save", &file, old).unwrap();
+    valley.stop(0).await;
+    backup("restore", &file, &new).unwrap();
+    valley.servers[0].config.database = new.join("folkmoot.sqlite");
+    valley.start(0).await;
+    assert_eq!(valley.book(1, van, 0).await.unwrap_err().rule, Rule::Taken);
+    let hub = valley.hub(0);
+    verify(&hub.settings.database, &*hub.journal, Vec::new())
+        .await
+        .unwrap();
+}
+
+#[tokio::test]
+async fn the_journal_goes_down_and_up_and_is_read_from_the_chain_again() {
+    let mut valley = Valley::of(2, 1, |_| {}).await;
+    let (mut db, migrator) = match &valley.hub(0).settings.journal {
+        Location::Postgres(_) => (
+            valley.database(0).await,
+            sqlx::migrate!("../journal/migrations/postgres"),
+        ),
+        Location::Sqlite(path) => (
+            connect(&format!("sqlite://{}", path.display())).await,
+            sqlx::migrate!("../journal/migrations/sqlite"),
+        ),
+    };
+    let votes = "events WHERE body LIKE '%vote_cast%'";
+    assert_eq!(count(&mut db, votes).await, 4);
+    valley.stop(0).await;
+    migrator.undo(&mut db, 0).await.unwrap();
+    run(&mut db, "SELECT 1 FROM events").await.unwrap_err();
+    valley.start(0).await;
+    valley.settle().await;
+    assert_eq!(count(&mut db, votes).await, 4);
 }

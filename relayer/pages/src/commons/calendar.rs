@@ -1,0 +1,116 @@
+//! Two weeks of a resource, day by day in the reader's zone.
+
+use chrono::{DateTime, Utc};
+use folkmoot_commons::{Period, Uuid};
+use folkmoot_words::say;
+use jiff::{Timestamp, ToSpan, ZonedDateTime};
+
+use super::desk::{Desk, path};
+use crate::ui::{Block, Text};
+use crate::visit::Visit;
+use crate::{Refusal, paths};
+
+const DAYS: usize = 14;
+
+/// Each free time is a link that puts it into the form for a booking.
+pub(super) fn show(desk: &mut Desk<'_>, resource: Uuid) -> Result<(), Refusal> {
+    let (visit, now) = (desk.visit, desk.hub.now()?);
+    let ahead: u8 = visit.asked("ahead").parse().unwrap_or(0);
+    let days = days(visit, now, ahead);
+    let (start, end) = days
+        .first()
+        .zip(days.last())
+        .map_or((now, now), |(first, last)| (first.start.max(now), last.end));
+    let free = desk
+        .hub
+        .availability(&desk.caller, resource, Period { start, end })?;
+    let here = |ahead: u8, more: &[(&str, &str)]| {
+        paths::with(
+            &path(resource),
+            &[&[("ahead", &*ahead.to_string())], more].concat(),
+        )
+    };
+    let written = |at, format| local(visit, at).strftime(format).to_string();
+    let link = |day: Period, free: &Period| {
+        let (start, end) = (free.start.max(day.start), free.end.min(day.end));
+        let [begins, ends] = [start, end].map(|at| written(at, "%FT%R"));
+        let until = if end == day.end {
+            "24:00".to_owned()
+        } else {
+            written(end, "%R")
+        };
+        Text::link(
+            format!("{}–{until}", written(start, "%R")),
+            here(ahead, &[("begins", &begins), ("ends", &ends)]),
+        )
+    };
+    let day = |day: Period| {
+        let weekday = visit.words.term("weekday", &written(day.start, "%u"));
+        let mut times: Vec<_> = free
+            .iter()
+            .filter(|free| free.overlaps(day))
+            .map(|free| link(day, free))
+            .collect();
+        if times.is_empty() && day.end > now {
+            times.push(visit.say("commons-not-free"));
+        }
+        (format!("{weekday} {}", written(day.start, "%-d")), times)
+    };
+    desk.page.heading("commons-fortnight");
+    desk.page.text(say!(
+        visit.words,
+        "commons-choose-time",
+        first = written(start, "%F"),
+        zone = written(start, "%Z")
+    ));
+    desk.page
+        .add(Block::Days(days.into_iter().map(day).collect()));
+    let others = [
+        ("commons-earlier", ahead.checked_sub(1)),
+        ("commons-later", ahead.checked_add(1)),
+    ];
+    desk.page.buttons(
+        others
+            .into_iter()
+            .filter_map(|(key, ahead)| Some(visit.link(key, here(ahead?, &[])))),
+    );
+    desk.page.fold("commons-as-table", |page| {
+        page.table("free-times", ["begins", "until"], free, |time| {
+            [visit.time(time.start), visit.time(time.end)]
+        });
+    });
+    Ok(())
+}
+
+fn local(visit: &Visit, at: DateTime<Utc>) -> ZonedDateTime {
+    Timestamp::from_second(at.timestamp())
+        .unwrap_or_default()
+        .to_zoned_datetime(visit.words.zone.clone())
+}
+
+/// From a Monday on. Where the clocks change, a day has 23 or 25 hours.
+fn days(visit: &Visit, now: DateTime<Utc>, ahead: u8) -> Vec<Period> {
+    let today = local(visit, now).date();
+    let monday = today.saturating_sub(today.weekday().to_monday_zero_offset().days());
+    let midnight = |date: jiff::civil::Date| {
+        DateTime::from_timestamp(
+            date.to_zoned_datetime(visit.words.zone.clone())
+                .ok()?
+                .timestamp()
+                .as_second(),
+            0,
+        )
+    };
+    let dates = monday
+        .series(1.day())
+        .skip(DAYS * usize::from(ahead))
+        .take(DAYS);
+    dates
+        .filter_map(|date| {
+            Some(Period {
+                start: midnight(date)?,
+                end: midnight(date.tomorrow().ok()?)?,
+            })
+        })
+        .collect()
+}

@@ -1,0 +1,283 @@
+## relayer/commons/src/access.rs
+
+why-commons-only-server-records-this-once = only a server records this, once the decisions or confirmations are there
+why-commons-guest-become-member-on-page = { $wallet } is a guest; become a member on the page Profile, or by `folkmoot coop enrol`
+why-commons-permission-needs-one-of-roles = the permission { $permission } needs one of the roles { $roles }, and { $wallet } has none of them
+why-commons-has-no-seat-in-registered = { $wallet } has no seat in a registered cooperative of this server
+
+## relayer/commons/src/aid.rs
+
+why-commons-help-offered-by-others-than = help is offered by others than { $cooperative }, which asks for it
+why-commons-no-offer-of-cooperative = there is no offer of cooperative { $id }
+why-commons-money-for-has-not-been = the money for { $title } has not been paid yet
+
+## relayer/commons/src/booking.rs
+
+why-commons-shares-needs-at-least-one = shares needs at least one entry, each with a weight of 1 or more
+why-commons-shares-names-cooperative-twice = shares names a cooperative twice
+why-commons-period-more-than-days-ahead = the period { $period } is more than { $max_days_ahead } days ahead
+why-commons-period-past = the period { $period } is past, it is { $now }
+why-commons-not-offered-all-time = { $name } is not offered all the time { $period }
+why-commons-say-that-you-meet-what = say that you meet what { $name } requires: { $requirements }
+why-commons-internal-so-no-other-cooperative = { $name } is internal, so no other cooperative can share its cost
+why-commons-booked-only-under-exchange-propose = { $name } is booked only under an exchange; propose one
+why-commons-price = the price
+why-commons-exchange-must-be-approved = exchange { $id } is { $status }, and must be approved
+why-commons-exchange-about-another-resource-or = exchange { $id } is about another resource or between other cooperatives
+why-commons-exchange-does-not-cover-time = exchange { $id } does not cover the time { $period }
+why-commons-booked-choose-another-time-or = { $title } is booked { $booked }; choose another time, or join the waiting list
+why-commons-damage-deposit-raise-dispute-for = damage is { $damage }, and the deposit { $deposit }; raise a dispute for more
+
+## relayer/commons/src/cooperative.rs
+
+why-commons-server-must-be-origin-such = server is { $server }, and must be an origin such as https://commons.example.coop
+why-commons-stewards-empty-needs-at-least = stewards is empty, and needs at least one seat
+why-commons-domain-must-be-in-lower = domain is { $domain }, and must be in lower case like bakery.coop
+why-commons-units-per-cent-0-must = units_per_cent is 0, and must be 1 or more
+why-commons-group-takes-part-already-as = group { $group } takes part already, as { $name }
+why-commons-domain-that-of = the domain { $domain } is that of { $name }
+why-commons-no-such-decision-of-cooperative = there is no such decision of cooperative { $id }
+
+## relayer/commons/src/decide.rs
+
+why-commons-somebody-waiting-for = somebody is waiting for { $title } { $period }
+why-commons-somebody-waiting-for-from-to = somebody is waiting for { $title } from { $start } to { $end }
+why-commons-waiting-list-full-has-places = the waiting list is full: it has { $max_list } places
+why-commons-waits-until-dispute-resolved = { $title } waits until dispute { $dispute } is resolved
+why-commons-rules-give-event-other-participants = the rules give event { $event } other participants, proofs or another amount
+why-commons-has-version-not = { $id } has version { $version }, not { $expected }
+why-commons-only-server-of-records = only the server of { $cooperative } records { $fact }
+why-commons-only-member-asks-for = only a member asks for { $fact }
+why-commons-lacks-decision-of-cooperative = { $fact } lacks the decision of cooperative { $lacking }
+why-commons-id-does-not-follow-from = the id { $event_id } does not follow from actor and key
+why-commons-time-not-in-years-2000 = the time { $now } is not in the years 2000 to 9999
+why-commons-evidence-has-null-character = evidence has a null character
+why-commons-creates-nothing-so-needs-aggregate = { $fact } creates nothing, so it needs an aggregate_id
+why-commons-hold-on-has-lapsed = the hold on { $title } has lapsed
+
+## relayer/commons/src/dispute.rs
+
+why-commons-agreement-empty = agreement is empty
+why-commons-difference-that-server-has-found = a difference that a server has found ends only by a decision
+why-commons-no-resolved-dispute = there is no resolved dispute { $id }
+why-commons-dispute-does-not-annul = dispute { $dispute } does not annul { $id }
+why-commons-version-events-are-1-to = version is { $version }, and the events are 1 to { $last }
+why-commons-only-labour-has-minutes = only labour has minutes
+
+## relayer/commons/src/exchange.rs
+
+why-commons-exchange-between-two-cooperatives-on = an exchange is between two cooperatives, and { $cooperative } is on both sides
+why-commons-belongs-to-not-to = { $resource } belongs to { $owner }, not to { $giver }
+why-commons-end-date-before-start-date = end_date { $end_date } is before start_date { $start_date }
+why-commons-step = a step
+why-commons-next-step-not = the next step is { $next }, not { $step }
+
+## relayer/commons/src/investment.rs
+
+why-commons-tranche = a tranche
+why-commons-sum-of-tranches = the sum of the tranches
+why-commons-tranches-add-up-to-nothing = the tranches add up to nothing
+
+## relayer/commons/src/labour.rs
+
+why-commons-date-which-still-to-come = date is { $date }, which is still to come
+why-commons-minutes-must-be-between-1 = minutes is { $minutes }, and must be between 1 and { $max_minutes }
+why-commons-only-whoever-did-work-says = only whoever did the work says how long it took
+why-commons-your-own-work-somebody-else = { $title } is your own work; somebody else confirms it
+
+## relayer/commons/src/lib.rs
+
+why-commons-none-of = { $word } is none of { $known }
+
+## relayer/commons/src/member.rs
+
+why-commons-role-cant-be-given-only = the role { $role } can't be given, only member and coordinator
+
+## relayer/commons/src/money.rs
+
+why-commons-no-currency-of-iso-4217 = { $code } is no currency of ISO 4217, such as EUR
+why-commons-at-most-are-allowed = { $what } is { $amount }, at most { $most } are allowed
+why-commons-only-correction-may-be-negative = { $what } is { $amount }; only a correction may be negative
+why-commons-must-be-in = { $what } is { $amount }, and must be in { $taken }
+why-commons-no-amount-such-as-12 = { $text } is no amount such as 12.50EUR
+why-commons-has-more-than-decimals-of = { $text } has more than the { $decimals } decimals of { $currency }
+
+## relayer/commons/src/motion.rs
+
+why-commons-cooperative-has-not-adopted = cooperative { $decider } has not adopted { $document }
+why-commons-cooperative-adopted-hash-terms-have = cooperative { $decider } adopted the hash { $adopted }, and the terms have { $expected }
+
+## relayer/commons/src/resource.rs
+
+why-commons-must-be-between = { $what } is { $degrees }, and must be between -{ $most } and { $most }
+why-commons-requirement = a requirement
+why-commons-availability-schedule-has-rules-at = availability_schedule has { $rules } rules, at most { $max_rules } are allowed
+why-commons-photo-no-sha-256-of = the photo { $photo } is no sha-256 of 64 hex digits
+why-commons-fee-percent-at-most-100 = fee_percent is { $percent }, at most 100 are allowed
+why-commons-access-model-cant-go-from = access_model can't go from { $old } to { $new }; withdraw the resource and register it anew
+why-commons-word-on-request = on_request
+why-commons-word-by-exchange = by_exchange
+why-commons-word-internal = internal
+
+## relayer/commons/src/schedule.rs
+
+why-commons-period-does-not-end-after = the period { $period } does not end after its start
+why-commons-period-does-not-start-in = the period { $period } does not start in the years { $first } to { $last }
+why-commons-period-longer-than-days = the period { $period } is longer than { $max_days } days
+why-commons-period-not-in-whole-seconds = the period { $period } is not in whole seconds
+why-commons-from-to = from { $start } to { $end }
+why-commons-series-has-more-than-dates = the series { $rule } has more than { $max_list } dates; end it with COUNT or UNTIL
+why-commons-rule-has-no-date = the rule { $rule } has no date
+why-commons-rule-cant-be-used = the rule { $rule } can't be used: { $error }
+why-commons-rule-not-in-ascii = the rule { $rule } is not in ASCII
+why-commons-rule-finer-than-day-give = the rule { $rule } is finer than a day; give one rule for each time of day
+why-commons-no-time-zone-such-as = { $name } is no time zone such as Europe/Madrid
+
+## relayer/commons/src/search.rs
+
+why-commons-free-from-free-until-go = free_from and free_until go together
+why-commons-latitude-longitude-within-km-go = latitude, longitude and within_km go together
+why-commons-q-has-bytes-at-most = q has { $bytes } bytes, at most { $max_name } are allowed
+
+## relayer/commons/src/state.rs
+
+why-commons-no-longer-offered = { $title } is no longer offered
+why-commons-no = there is no { $what } { $id }
+why-commons-no-registered-cooperative = there is no registered cooperative { $id }
+why-commons-no-aggregate = there is no aggregate { $id }
+why-commons-no-exchange = there is no exchange { $id }
+
+## relayer/commons/src/step.rs
+
+why-commons-for-to-say-not-for = { $fact } is for { $sides } to say, not for { $cooperative }
+why-commons-for-or-to-say-not = { $fact } is for { $first } or { $second } to say, not for { $cooperative }
+why-commons-not-its-next-step = { $title } is { $status }, and { $fact } is not its next step
+why-commons-decides-each-dealing-by-vote = { $name } decides each dealing by a vote; propose an exchange
+why-commons-may-cost-its-members-may = it may cost { $name } { $most }, and its members may commit { $mandate } without a vote; propose an exchange
+why-commons-empty = { $what } is empty
+why-commons-has-bytes-at-most-are = { $what } has { $bytes } bytes, at most { $limit } are allowed
+why-commons-not-one-line-of-visible = { $what } is not one line of visible text
+why-commons-texts-have-bytes-together-at = the texts have { $bytes } bytes together, at most { $max_fact } are allowed
+why-commons-has-control-character-or-direction = { $what } has a control character or a direction mark
+why-commons-has-entries-at-most-are = { $what } has { $entries } entries, at most { $max_list } are allowed
+
+## relayer/commons/src/wire.rs
+
+why-commons-email-no-address-such-as = email is no address such as ana@bakery.coop
+why-commons-skill = a skill
+
+## relayer/commons/src/aggregate.rs
+
+why-commons-word-active = active
+why-commons-word-proposed = proposed
+why-commons-word-approved = approved
+why-commons-word-waiting = waiting
+why-commons-word-held = held
+why-commons-word-recorded = recorded
+why-commons-word-confirmed = confirmed
+why-commons-word-in-use = in_use
+why-commons-word-settled = settled
+why-commons-word-fulfilled = fulfilled
+why-commons-word-resolved = resolved
+why-commons-word-cancelled = cancelled
+why-commons-word-annulled = annulled
+
+## relayer/hub/src/book.rs
+
+why-commons-servers-writer-has-stopped = the server's writer has stopped
+why-commons-this-idempotency-key-made-event = this idempotency key made event { $event }, which says something else
+
+## relayer/hub/src/chain.rs
+
+why-commons-servers-node-does-not-answer = the server's node does not answer; try again soon
+why-commons-seal-of-group-broken = the seal of group { $group } is broken: { $error }
+why-commons-this-server-has-no-account = this server has no account of group { $group }
+why-commons-charter-of-group-does-not = the charter of group { $group } does not name this server's account { $account }
+why-commons-no-account-of-group = { $account } is no account of group { $group }
+why-commons-waits-for-no-decision-of = { $title } waits for no decision of cooperative { $cooperative }
+why-commons-proposal-about-this-already = proposal { $proposal } is about this already, and is { $status }
+why-commons-no-cooperative = there is no cooperative { $cooperative }
+
+## relayer/hub/src/commands.rs
+
+why-commons-batch-has-1-to-commands = a batch has 1 to { $max_batch } commands, not { $found }
+why-commons-commands-of-batch-must-be = the commands of a batch must be for one server
+why-commons-has-no-seat-in-group = { $wallet } has no seat in group { $group }, or this server does not work for it
+why-commons-group-has-not-taken-seat = group { $group } has not taken a seat in the network { $network }
+why-commons-denom-which-no-coin-can = denom is { $denom }, which no coin can have
+why-commons-batch-has-at-most-bookings = a batch has at most { $max_list } bookings, not { $dear }
+why-commons-no-event-was-written-try = no event was written; try again with the same key
+why-commons-idempotency-key-has-1-to = an idempotency key has 1 to { $limit } bytes, not { $bytes }
+
+## relayer/hub/src/database.rs
+
+why-commons-servers-database-cant-be-used = the server's database can't be used just now; try again with the same key
+
+## relayer/hub/src/federation/mod.rs
+
+why-commons-has-taken-but-its-feed = { $server } has taken it, but its feed does not show it yet; try again with the same key
+why-commons-server-cant-be-reached-just = the server { $server } can't be reached just now ({ $error }); try again with the same key
+why-commons-server-not-reached-by-https = the server { $server } is not reached by HTTPS on another machine
+why-commons-server-answers-with-more-than = the server { $server } answers with more than { $max_answer } bytes
+why-commons-no-group-of-network-has = no group of the network { $network } has sealed this
+
+## relayer/hub/src/federation/serving.rs
+
+why-commons-request-for-this = the request is for { $server }, and this is { $origin }
+why-commons-requests-time-s-off-at = the request's time is { $skew } s off, at most { $max_skew } are allowed
+why-commons-command-not-of-member-of = command { $id } is not of a member of the cooperative that sealed it, or that is not known here yet
+why-commons-what-command-about-not-written = what command { $id } is about is not written by this server
+
+## relayer/hub/src/governance.rs
+
+why-commons-payment-has-its-terms-as = a payment has its terms as its text, and takes no description
+why-commons-proposal-needs-title-or-aggregate = a proposal needs a title or an aggregate_id
+
+## relayer/hub/src/hub.rs
+
+why-commons-server-still-reading-chain-try = the server is still reading the chain; try again soon
+
+## relayer/hub/src/identity/mod.rs
+
+why-commons-has-no-seat-in-cooperative = { $wallet } has no seat in cooperative { $cooperative }
+why-commons-has-no-seat-in-group-of = { $wallet } has no seat in a group of the network that this server works for
+why-commons-sign-in-first-send-access = sign in first, and send the access token as `Authorization: Bearer …`
+why-commons-challenge-not-this-servers-or = the challenge is not this server's, or is older than { $seconds } s
+
+## relayer/hub/src/identity/provider.rs
+
+why-commons-this-account-bound-to-no = this account is bound to no seat; sign in once by wallet, with this token as `bind`
+why-commons-token-for-seat-in = the token is for { $cooperative }, and the seat is in { $domain }
+why-commons-this-server-has-no-identity = this server has no identity provider
+why-commons-token-of-not-good = the token of { $issuer } is not good: { $error }
+why-commons-token-good-for-s-at = the token is good for { $life } s, at most { $limit } are allowed
+why-commons-token-not-signed-by-key = the token is not signed by a key of { $issuer }
+why-commons-identity-provider-cant-be-asked = the identity provider can't be asked: { $error }
+
+## relayer/hub/src/identity/sessions.rs
+
+why-commons-token-has-expired-or-not = the token has expired, or is not this server's; sign in again
+why-commons-this-challenge-was-used-before = this challenge was used before
+why-commons-has-signed-in-times-within = { $wallet } has signed in { $max_sessions } times within an hour
+why-commons-refresh-token-was-used-twice = a refresh token was used twice, so its session has ended; sign in again
+
+## relayer/hub/src/members.rs
+
+why-commons-seat-has-ended = the seat has ended
+why-commons-another-member-has-this-email = another member has this email address
+why-commons-profile-cant-be-encrypted = the profile can't be encrypted
+why-commons-no-member = there is no member { $id }
+why-commons-member-of-another-cooperative = member { $id } is of another cooperative
+
+## relayer/hub/src/queries.rs
+
+why-commons-no-resource = there is no resource { $id }
+why-commons-type-must-be-one-of = type is { $name }, and must be one of { $known }
+why-commons-trails-have-more-than-events = the trails have more than { $max_trails } events; ask for them page by page
+
+## Hand-over, payments, departures and accounts
+
+why-commons-too-early = { $title } is booked { $period }, and is handed over at most { $hours } hours before
+why-commons-handed-over = { $name } says that it has handed { $title } over; confirm that, or raise a dispute
+why-commons-nobody-paid = no treasury has paid for { $document }
+why-commons-departed = { $name } has left the network

@@ -1,0 +1,735 @@
+## contracts/api/src/action/error.rs
+
+why-too-many = a proposal has at most { $limit } actions, not { $found }
+why-coin-count = an amount names 1 to { $limit } coins, not { $found }
+why-zero-amount = the amount of { $denom } must be above 0
+why-doubled-denom = { $denom } appears twice in one amount
+why-overflow = the amounts of { $denom } add up to more than { $max }
+why-too-long = the actions of a proposal have at most { $limit } bytes, not { $bytes }
+why-mixed-procedures = the actions belong to two procedures, '{ $first }' and '{ $second }': open a proposal for each
+why-rescind-alone = a rescission must be the only action of its proposal: its target's procedure decides it
+why-veto-alone = a veto must be the only action of its proposal: once opened it holds the decision that it is about
+why-call-target = a call may not address { $contract }, { $why }
+why-call-message = the message of a call is no JSON of whole numbers, which contracts take
+why-code = code { $code_id } { $why }
+why-outdated = written on { $what } { $written }, but { $current } is in force: write it again
+why-written-on-charter-version-but = written on charter version { $written }, but { $current } is in force: write it again
+why-word-revision = revision
+why-not-rescindable = proposal { $proposal } is { $status }: only a passed one can be rescinded
+
+## contracts/api/src/charter/check.rs
+
+why-relay-buffer = relay buffer
+why-execution-window = execution window
+why-key-notice = key notice
+why-weight-notice = weight notice
+why-group-accounts = group accounts
+why-trusted-code = trusted code
+why-documents-of-admission = documents of the admission
+why-longest-lead-time-of-admission = the longest lead time of the admission
+why-admissions-note = admission's note
+why-procedures-name = procedure's name
+why-kinds-of-procedure = kinds of a procedure
+why-denominations-of-bar = denominations of a bar
+why-word-procedures = procedures
+why-word-stages = stages
+why-word-denomination = denomination
+
+## contracts/api/src/charter/error.rs
+
+why-no-procedure = a charter needs at least one procedure
+why-last-must-cover-everything = the last procedure, '{ $name }', must cover everything
+why-duplicate-procedure = procedure '{ $name }' appears twice in the charter
+why-unreachable = procedure '{ $name }' comes after one that covers everything and would never be used
+why-procedure-name = a procedure's name has 1 to { $limit } bytes, not { $bytes }
+why-covers-nothing = procedure '{ $name }' covers no action
+why-bar = procedure '{ $name }': the amounts above which it covers spends must name at least one denomination, and each only once
+why-first-stage = procedure '{ $name }': a path begins with its one decide stage; reviews by houses and delays follow it
+why-escalation = { $name }: the fallback 'escalate' and a review of the mode 'escalate' right behind the round go together, and upstream has neither
+why-no-period = { $name }: the period must be above 0 seconds
+why-charter-too-long = { $name }: { $value } is longer than { $limit }
+why-early-with-revoting = { $name }: where ballots may change, nothing is decided early; set early_finish or revoting, not both
+why-charter-too-many = at most { $limit } { $what }, not { $found }
+why-checksum = trusted code '{ $checksum }' is not a checksum of 32 bytes
+why-cap = the cap of a seat's weight lies between 1 and { $limit }, not { $cap }
+why-no-contribution-denom = where seats weigh by contribution, the charter names the denomination that counts
+why-contribution-denom = the contribution denomination has 1 to { $limit } bytes, not { $bytes }
+why-group-account = group account '{ $account }' is malformed: { $reason }
+why-lead-time = lead time { $own } is longer than the { $promised } promised to a group above
+why-no-house = procedure '{ $name }': { $house } has not agreed to review this group
+why-house-twice = procedure '{ $name }': { $house } reviews a decision only once
+why-window = procedure '{ $name }': a window of { $window } is shorter than the house needs: { $least }
+why-response-time = { $what } takes { $own }, longer than the response time of { $promised } promised as a house
+why-veto-referred = procedure '{ $name }' decides vetoes: no other house reviews them
+why-no-concerns = concerns_to_extend must be above 0
+why-concerns = concerns_to_extend is at most { $limit }, not { $found }
+why-blocks = procedure '{ $name }': a window waits for at most { $limit } blocks, not { $blocks }
+why-coin = { $name }: a denomination has 1 to { $limit } bytes, and an amount is at most { $max }
+why-unknown-version = there is no charter version { $version }
+why-sunset = the sunset { $sunset_at } (unix seconds) must lie in the future, it is { $now_at }
+why-no-heir = a charter with a sunset names an heir, who gets what is left
+why-own-heir = a group can't be its own heir
+why-heir = heir '{ $heir }' is malformed: { $reason }
+why-note = the note of the admission has at most { $limit } bytes, not { $bytes }
+why-role-text = a role's { $what } has at most { $limit } bytes, not { $bytes }, and its name at least 1
+why-places = role '{ $role }' has 1 to { $limit } places, not { $places }
+why-role = role '{ $role }' { $why }
+why-unknown-role = procedure '{ $procedure }' names the role '{ $role }', which the charter does not have
+why-office-decides = procedure '{ $name }' covers { $what }, which no office may decide: it may have no holder, and then nobody could fill it
+why-spends-on-silence = procedure '{ $name }' covers { $what }, and its role is filled by acclamation: coins never move because nobody spoke
+why-deposit = procedure '{ $name }': a deposit must be above 0
+why-core-limit = a core limit must be above 0
+
+## contracts/api/src/charter/mod.rs
+
+why-time-to-sunset = the time to the sunset
+
+## contracts/api/src/charter/review.rs
+
+why-veto = a veto
+why-ratification = a ratification
+
+## contracts/api/src/charter/roles.rs
+
+why-appears-twice-in-charter = appears twice in the charter
+why-roles-name = role's name
+why-roles-duties = role's duties
+why-roles-commitment = role's commitment
+why-takes-turns-so-needs-term = takes turns, so it needs a term
+why-has-allowance-of-nothing = has an allowance of nothing
+why-has-allowance-so-not-filled = has an allowance, so it is not filled by acclamation: coins never move because nobody spoke
+why-word-roles = roles
+why-word-everything = everything
+why-word-spends = spends
+why-word-name = name
+why-word-duties = duties
+why-word-commitment = commitment
+why-word-decision = decision
+why-word-acclamation = acclamation
+why-word-rotation = rotation
+
+## contracts/api/src/document.rs
+
+why-documents-name = document's name
+why-documents-title = document's title
+why-documents-link = document's link
+why-word-requirement = requirement
+why-word-agreement = agreement
+
+## contracts/api/src/error/cells.rs
+
+why-length = a { $what } has 1 to { $limit } bytes, not { $bytes }
+why-hash = a document's sha-256 has 32 bytes, not { $bytes }
+why-too-many-answers = a cell state answers at most { $limit } requirements, not { $found }
+why-answers-nothing = only a cell state answers requirements, document '{ $kind }' does not
+why-unknown = there is no document '{ $kind }'{ $version }
+why-no-document = there is no document '{ $kind }'
+why-no-document-of-version = there is no document '{ $kind }' of version { $version }
+why-owner = document '{ $kind }' belongs to { $owner }, and this proposal is between { $parties }: give it another name
+why-count = a proposal is between 2 and { $limit } parties, not { $found }
+why-twice = seat { $seat } appears twice among the parties
+why-no-party = seat { $seat } can't be a party: only the seat of a linked group with a vote is
+why-acts = a proposal between parties does nothing but adopt documents of theirs: what belongs to all is decided by all
+why-rescind = proposal { $proposal } was decided between { $parties }: only they can take it back
+why-no-seat = subgroup '{ $name }' would have no core seat
+why-alive = the group goes on: { $seats } seats vote, and { $ending }
+why-waits = the group goes on: { $seats } seats vote, and nobody has been able to decide in it so far: it can be wound up from { $until_at } (unix seconds) on
+why-undone = proposal { $proposal } may still be carried out: execute it first, or wait until it has ended
+why-cells-too-many = a winding-up names at most { $limit } denominations, not { $found }
+why-nothing-left = nothing is left for the heir
+why-its-sunset-at-unix-seconds = its sunset is at { $sunset_at } (unix seconds)
+why-has-no-sunset = it has no sunset
+why-seats = seats { $seats }
+why-word-all = all
+
+## contracts/api/src/error/deciding.rs
+
+why-deciding-unknown = there is no proposal { $proposal }
+why-empty-electorate = nobody could vote: no seat had a vote at the start of block { $height }
+why-empty-office = nobody could vote: { $office } had no holder at the start of block { $height }
+why-no-deposit = proposal { $proposal } has no deposit to give back
+why-deposit-held = proposal { $proposal } is { $status }: its deposit comes back when it has ended
+why-not-open = proposal { $proposal } is { $status }, not open
+why-not-executable = proposal { $proposal } is { $status }: only a passed one is executed
+why-resting = proposal { $proposal } rests until { $until_at } (unix seconds), it is { $now_at }
+why-undecided = proposal { $proposal } is undecided until { $until_at } (unix seconds), it is { $now_at }
+why-not-resolving = proposal { $proposal } is { $status }: a new version can replace only a blocked one, while it is resolving
+why-last-version = proposal { $proposal } is version { $limit }, and a proposal has at most { $limit } versions
+why-other-parties = the new version of proposal { $proposal } would be between other seats: open another proposal
+why-other-procedure = the new version would be decided by procedure '{ $new }', the proposal by '{ $old }': open another proposal
+why-other-cycle = proposal { $proposal } did not open a cycle of { $denom } until now: open another proposal
+why-decided = proposal { $proposal } is decided: { $outcome }
+why-never-decided = proposal { $proposal } is { $status }: nothing was decided
+why-mirror = proposal { $proposal } is a mirror, which can only be rolled up
+why-not-a-mirror = proposal { $proposal } is not a mirror, there is nothing to roll up
+why-deciding-too-long = a { $what } has at most { $limit } bytes, not { $bytes }
+why-no-title = a proposal needs a title
+why-deciding-hash = a sha-256 has 32 bytes, not { $bytes }
+why-asking-over = the first half of the relay buffer ended at { $until_at } (unix seconds), it is { $now_at }: group seats can't be asked any more
+why-nobody-to-ask = proposal { $proposal } has no group seat left to ask
+why-too-many-in-a-call = a call names at most { $limit } { $what }, not { $found }
+why-not-absent = seat { $seat } can't be counted as absent: { $why }
+why-not-in-electorate = seat { $seat } is not in the electorate of proposal { $proposal }
+why-already-voted = seat { $seat } has voted on proposal { $proposal }, where ballots can't change
+why-reason = a reason has at most { $limit } bytes, not { $bytes }
+why-choice = { $choice } is not a choice here: the rule allows { $known }
+why-no-reason = a block or objection needs a reason
+why-no-objection = seat { $seat } has no open objection to proposal { $proposal }
+why-while-resolving = while resolving, seat { $seat } may turn its block into yes or abstain, not into { $choice }
+why-batch = a batch has 1 to { $limit } ballots, not { $found }
+why-expired = the ballot expired at { $expires_at } (unix seconds), it is { $now_at }
+why-revision = the ballot is revision { $revision } of seat { $seat }, the next is { $next }
+why-unsigned = the { $what } carries no signature
+why-signatures = seat { $seat } needs { $needed } signatures, the { $what } carries { $found }
+why-signed-twice = wallet { $wallet } appears twice on the { $what }
+why-not-its-wallet = wallet { $wallet } does not belong to the seat of this { $what }
+why-proof = wallet { $wallet }: { $why }
+why-word-ballot = ballot
+why-word-order = order
+why-word-title = title
+why-word-link = link
+why-word-text = text
+why-word-reason = reason
+why-word-concern = concern
+why-word-role = role
+why-word-seats = seats
+
+## contracts/api/src/error/delegation.rs
+
+why-not-allowed = the charter in force lets no seat carry another's weight
+why-delegate = seat { $seat } can't carry the weight of seat { $of }: { $why }
+why-procedure = the charter in force has no procedure '{ $name }', and what a group above asks is 'upstream'
+why-until = a delegation ends after { $now_at } and by { $latest_at } (unix seconds), not at { $until_at }
+why-no-vote = seat { $seat } has no vote that another one could carry
+why-full = seat { $seat } carries the weight of { $limit } seats, which is as many as it may
+why-nobody = seat { $seat } has no delegate
+
+## contracts/api/src/error/founding.rs
+
+why-not-founded = group '{ $name }' is not founded yet
+why-already-founded = group '{ $name }' was founded already; seats are admitted by a decision now
+why-unsealed = the group is unsealed: its contract's admin is { $admin }, and must be the group itself or nobody
+why-over = group '{ $name }' ended at { $sunset_at } (unix seconds), it is { $now_at }
+why-too-many-seats = a founding message has at most { $limit } seats, not { $found }
+why-migration = can't migrate { $stored } to { $code }
+
+## contracts/api/src/error/houses.rs
+
+why-houses-response-time = a response time lies between 1 s and { $limit }, not { $response_time }
+why-still-sits = a house lets a group go by its own decision, or when nobody in it has a vote: { $seats } seats have one
+why-unguarded = { $house } guards the rules and the code, and has not reviewed proposal { $proposal } as the guard in force asks: open it again
+why-not-reached = { $house } did not answer about proposal { $proposal }; when a contract asks, that counts for nothing: refer it from an account
+why-not-referred = proposal { $proposal } is { $status }: it is not waiting for a house
+why-referred = proposal { $proposal } is under review by a house until { $until_at } (unix seconds), it is { $now_at }
+why-window-over = proposal { $proposal } of { $group } can't be stopped any more: its window has ended
+why-no-notice = there is no notice of proposal { $proposal } of { $group }
+why-ratified = proposal { $proposal } of { $group } needs the yes of this group: there is nothing to veto
+why-veto-open = veto { $veto } about proposal { $proposal } is open: only one can be open at a time
+why-no-veto = proposal { $proposal } is not a veto
+why-not-failed = veto { $proposal } is { $status }: there is no failure to report
+why-veto-stands = proposal { $proposal } is a veto, which can't be withdrawn or amended
+why-text = a concern or its answer has 1 to { $limit } bytes, not { $bytes }
+why-already-raised = seat { $seat } has raised a concern about proposal { $proposal }
+why-too-many-concerns = at most { $limit } concerns are raised about a proposal
+why-no-concern = seat { $seat } has no concern about proposal { $proposal }
+
+## contracts/api/src/error/mod.rs
+
+why-not-a-member = { $sender } holds no seat in this group
+why-not-core = seat { $seat } has standing { $standing }, only core seats may do this
+why-word-contributor = contributor
+why-word-observer = observer
+why-word-core = core
+why-not-linked = the group in seat { $seat } has not joined yet
+why-needs-signatures = seat { $seat } needs { $needed } signatures, a transaction carries 1: send signed ballots and orders
+why-group-seat = seat { $seat } is a group seat: it votes by the roll-up of its mirror, and leaves by its group's decision
+why-not-representative = seat { $seat } is not a representative
+why-not-founder = only the founder { $founder } may do this, not { $sender }
+why-not-itself = only the group itself may do this, in an execution; not { $sender }
+why-not-proposer = only the proposer, seat { $proposer }, may do this, not seat { $seat }
+why-not-outside-proposer = only the proposer may do this, not { $sender }
+why-may-not-propose = seat { $seat } may not propose by procedure '{ $procedure }': only { $only } may
+why-api-deposit = proposing takes a deposit of exactly { $deposit }, but { $sent } was sent
+why-word-nothing = nothing
+why-not-in-role = seat { $seat } does not hold role '{ $role }'
+why-unasked-coins = this message takes no coins, { $coins } were sent: use contribute or stake
+why-no-coins = { $message } needs coins, none were sent
+why-api-unknown = there is no seat { $seat }
+why-gone = seat { $seat } was given up or removed
+why-taken = { $holder } already holds seat { $seat }
+why-api-group-account = { $account } is a group account, which can't hold a seat
+why-not-a-group = seat { $seat } is not a group seat
+why-weight = a seat's weight lies between 1 and { $limit }, not { $weight }
+why-total-weight = the weights of all seats add up to more than { $max }
+why-api-too-many = a group has at most { $limit } { $what }
+why-word-houses = houses
+why-word-representatives = representatives
+why-too-many-to-weigh = the weighting can't change: { $seats } seats would be weighed anew, at most { $limit } fit one decision
+why-change = seat { $seat }: { $why }
+why-api-not-its-wallet = { $wallet } is not a wallet of seat { $seat }
+why-not-offered = seat { $seat } has not offered { $wallet } a place: one of its wallets must add it first
+why-last-wallet = seat { $seat } needs { $needed } wallets, it would have { $left }: add one first
+why-not-a-contract = { $address } is not a contract on this chain
+why-api-code = { $address } runs code { $checksum }, which the charter does not trust
+why-api-unsealed = { $address } is unsealed: its admin is { $admin }, and must be the contract itself or nobody
+why-itself = a group can't sit in itself
+why-own-house = a group can't be its own house
+why-exists = there is already a link with { $group }
+why-none = there is no link with { $group }
+why-api-decided = this group decided to open proposal { $proposal } in { $group }: only a decision withdraws it, and no representative
+why-offered = the link with { $group } is only offered: the other side has not decided on it
+why-nothing-to-end = there is nothing to let go of: { $group } has heard of every ended link, and until this group itself has ended, links end by decision
+why-uncarried = mirror { $mirror } has a vote for that group: roll it up first
+why-figures = { $group } decided on a { $what } of { $theirs }, this group on { $ours }
+why-api-lead-time = a lead time of { $lead_time } is shorter than this group needs: { $needed }
+why-lead-time-bound = a lead time lies between 1 s and { $limit }, not { $lead_time }
+why-origin = the joint proposal opened in block { $origin }, but the link covers only blocks after { $since } and up to { $now }
+why-depth = a joint proposal is handed down at most { $limit } levels, this is level { $depth }
+why-deadline = the mirror would end at { $mirror_at } (unix seconds), the joint proposal ends at { $joint_at }
+why-answer = { $group } did not answer as a group does
+
+## contracts/api/src/error/orders.rs
+
+why-orders-batch = a batch has 1 to { $limit } orders, not { $found }
+why-not-an-act = an order can't carry this message: votes go by cast_ballots, stakes by stake_for, and what anybody may send needs no order
+why-orders-expired = the order expired at { $expires_at } (unix seconds), it is { $now_at }
+why-orders-too-long = an order expires by { $latest_at } (unix seconds), not at { $expires_at }
+why-other-seat = the order is for seat { $seat }, but its signers act for seat { $signers }
+why-carried = order { $number } of seat { $seat } was carried already
+why-no-content = the order names no content hash of proposal { $proposal }
+why-other-version = the order is for another version of proposal { $proposal }, which is now version { $version }
+why-unasked-content = the order names a content hash, but its act is not about an open proposal of this group
+
+## contracts/api/src/error/roles.rs
+
+why-roles-unknown = the charter in force has no role '{ $role }'
+why-roles-full = role '{ $role }' has no free place: { $places } of { $places } are taken
+why-filling = role '{ $role }' is filled by { $filling }, not by { $wanted }
+why-apprentices = role '{ $role }' has at most { $limit } apprentices
+why-not-held = seat { $seat } neither holds { $office } nor is nominated for it
+why-roles-group-seat = seat { $seat } is a group seat, and only a person can hold an office
+why-nominated = seat { $seat } has been nominated for role '{ $role }' already; it can be again from { $from_at } (unix seconds) on, it is { $now_at }
+why-too-many-nominations = role '{ $role }' has at most { $limit } nominations at a time
+why-not-nominated = seat { $seat } is not nominated for role '{ $role }'
+why-roles-window-over = objections were taken until { $until_at } (unix seconds), it is { $now_at }
+why-window-open = objections are taken until { $until_at } (unix seconds), it is { $now_at }
+why-objected = seat { $by } objected to seat { $seat } in role '{ $role }'
+why-roles-reason = a reason has 1 to { $limit } bytes, not { $bytes }
+why-nobody-in-turn = no core seat is free to take a turn in role '{ $role }'
+why-no-allowance = role '{ $role }' has no allowance
+why-allowance = role '{ $role }' may spend { $left } until { $until_at } (unix seconds), not { $amount }
+why-roles-core-limit = the charter limits the core seats to { $limit }, this would be number { $count }
+
+## contracts/api/src/error/treasury.rs
+
+why-too-little = { $fund } has { $there } { $denom }, { $asked } are asked for
+why-too-much = { $amount } { $denom } is more than the books can hold, which is { $max }
+why-too-many-denoms = a seat stakes at most { $limit } denominations
+why-cycle-runs = cycle { $cycle } of { $denom } runs until { $ends_at } (unix seconds): only one can run at a time
+why-cycle-ended = cycle { $cycle } of { $denom } ended at { $ends_at } (unix seconds)
+why-no-cycle = there is no cycle { $cycle } of { $denom }
+why-cycle-end = a cycle ends after { $now_at } and by { $latest_at } (unix seconds), not at { $ends_at }
+why-no-pledges = nobody has pledged { $denom } for the next cycle
+why-nothing-to-settle = seat { $seat } has no share of an ended cycle of { $denom }
+why-no-claim = nothing in { $denom } is due to { $claimant }
+why-no-pay-out = seat { $seat } has no cosmos wallet that it could be paid to: its claims wait until it names a pay-out address
+why-pays-itself = a group can't pay itself
+why-treasury-no-notice = seat { $seat } has announced no new pay-out address
+why-reserved = { $reserved } { $denom } belong to stakes, pools, claims and deposits, only { $balance } would be left: nothing is paid
+why-books = the books of { $denom } don't add up
+
+## contracts/api/src/msg/treasury.rs
+
+why-seat = seat { $seat }
+
+## contracts/api/src/wallet.rs
+
+why-passkey-compressed-point-of-p = a passkey is a compressed point of P-256: 66 hex digits that begin with 02 or 03
+why-malformed = wallet '{ $wallet }' is malformed: { $reason }
+why-not-an-account = wallet '{ $wallet }' has { $bytes } bytes, an account has 20: a contract can't be a wallet
+why-wallet-count = a seat of keys has 1 to { $limit } wallets, not { $found }
+why-wallet-twice = wallet '{ $wallet }' appears twice in one seat
+why-wallet-signatures = { $needed } signatures can't be asked of { $wallets } wallets
+
+## contracts/rules/src/absence.rs
+
+why-still-seat = it is still a seat
+why-its-ballot-counted = its ballot is counted
+why-was-not-asked = it was not asked
+why-had-no-vote = it had no vote
+
+## contracts/rules/src/address.rs
+
+why-address-malformed = an ethereum address is 0x and 40 hex digits
+why-address-checksum = the case of its letters is not its checksum (EIP-55): it would be written { $checked }
+why-zero = nobody has the key of the zero address
+
+## contracts/rules/src/ballot.rs
+
+why-public-key = public key of { $length } bytes is not an uncompressed one of 65 bytes that start with 0x04
+
+## contracts/rules/src/canonical.rs
+
+why-integer = integer { $integer } is beyond 2^53, write it as a decimal string
+why-duplicate-key = object key '{ $key }' appears twice
+why-value = value has no canonical JSON: { $reason }
+
+## contracts/rules/src/decimal.rs
+
+why-not-plain-decimal-number = { $text } is not a plain decimal number
+why-not-number-below-2-128 = { $text } is not a number below 2^128
+
+## contracts/rules/src/lead_time.rs
+
+why-no-buffer = relay buffer is 0 s, it must be above 0
+why-too-short = joint period { $period } < internal { $max_lead_time } + relay buffer { $buffer }
+
+## contracts/rules/src/numbers.rs
+
+why-number-error = '{ $text }' is no number of a { $what }: it takes a whole number up to { $most }
+why-word-seat = seat
+why-word-proposal = proposal
+
+## contracts/rules/src/ratio.rs
+
+why-ratio-zero = ratio { $numerator }/{ $denominator } is zero, it must be above 0
+why-above-one = ratio { $numerator }/{ $denominator } is above 1
+why-zero-denominator = ratio { $numerator }/0 has no meaning
+why-denominator-too-large = denominator { $denominator } of the ratio is above the limit of { $max_denominator }
+
+## contracts/rules/src/rule.rs
+
+why-strict-all = a strict threshold must be below 1, this one is { $threshold }: more than all can't say yes
+why-needs-resolving = a rule that passes over { $blocks } blocks needs a resolving round first
+why-nothing-to-resolve = only a consent rule has a resolving round
+why-fallback-by-consent = a fallback decides by a threshold, not by consent
+why-preset-error = preset { $preset } is not one of majority, equal_partners, supermajority, two_thirds, double_majority, three_quarters, consensus, consensus_minus_one, sociocratic_circles
+
+## contracts/rules/src/shares.rs
+
+why-of-nothing = the shares are of nothing
+why-too-large = the shares are of { $of }, the limit is { $max_of }
+why-sum = the shares do not add up to the { $of } they are of
+
+## contracts/rules/src/tally.rs
+
+why-tally-overflow = the tally of { $part } has no room for { $amount } more
+why-not-counted = { $amount } can't be taken from the { $counted } counted as { $part }
+
+## contracts/rules/src/text.rs
+
+why-blank = has no visible character
+why-edge = begins or ends with a space
+why-unseen = has U+{ $sign } as character { $place }, which is invisible, can't be printed, reverses the text around it, or is stacked on it
+why-has-no-visible-character = the { $what } has no visible character
+why-begins-or-ends-with-space = the { $what } begins or ends with a space
+why-has-u-as-character-which = the { $what } has U+{ $sign } as character { $place }, which is invisible, can't be printed, reverses the text around it, or is stacked on it
+
+## contracts/rules/src/upstream.rs
+
+why-upstream-undecided = the mirror is undecided, nothing can be rolled up yet
+
+## contracts/rules/src/vocabulary.rs
+
+why-choice-error = choice { $choice } is not one of yes, no, abstain, stand_aside, block
+why-yes-no-abstain = yes, no, abstain
+why-yes-abstain-stand-aside-block = yes, abstain, stand_aside, block
+why-yes-block = yes, block
+why-word-yes = yes
+why-word-no = no
+why-word-abstain = abstain
+why-word-stand-aside = stand_aside
+why-word-block = block
+why-word-not-cast = not_cast
+
+## contracts/rules/src/status.rs
+
+why-word-open = open
+why-word-undecided = undecided
+why-word-resolving = resolving
+why-word-delayed = delayed
+why-word-referred = referred
+why-word-passed = passed
+why-word-executed = executed
+why-word-execution-failed = execution_failed
+why-word-expired = expired
+why-word-rejected = rejected
+why-word-no-quorum = no_quorum
+why-word-blocked = blocked
+why-word-vetoed = vetoed
+why-word-lapsed = lapsed
+why-word-withdrawn = withdrawn
+why-word-superseded = superseded
+why-word-rescinded = rescinded
+
+## contracts/rules/src/wallet_formats/proof.rs
+
+why-ethereum = a signature of an ethereum wallet has 65 bytes, not { $bytes }, or 66 with 0x19 in front if it signed the text; a smart account's (ERC-1271, ERC-6492) can't be checked here: sign with a key
+why-cosmos = a signature of a cosmos wallet has 97 bytes, the compressed key and r and s, not { $bytes }
+why-passkey = a passkey's signature is r and s, the authenticator data and the client data, { $limit } bytes at most; this has { $bytes } and another form
+why-high-s = the signature is in its high-S form, which is not accepted
+why-does-not-fit = the signature does not match: was it made by this wallet, for this chain, group, content and act?
+why-not-verified = the passkey did not verify its user: ask for userVerification 'required'
+why-foreign-frame = the passkey was used in a page embedded in another page
+
+## relayer/wallets/src/account.rs
+
+why-has-bytes-account-has = it has { $bytes } bytes, an account has { $expected }
+why-passkeys-compressed-key-66-hexadecimal = a passkey's compressed key is 66 hexadecimal digits that begin with 02 or 03
+why-not-point-of-p-256 = it is not a point of P-256, so it can't be a passkey's key
+
+## relayer/wallets/src/collect.rs
+
+why-bytes = { $part } is neither hexadecimal nor base64
+why-missing = the wallet's answer has no { $part }
+why-other-key = its key is of the kind { $kind }, which signs by another hash: use another wallet
+why-der = the passkey's signature has { $bytes } bytes and is neither DER nor r and s
+why-other-challenge = the passkey signed the challenge { $found }, it must be { $expected }: the sha-256 of the text
+
+## relayer/founding/src/lib.rs
+
+why-groups-address-cant-be-computed = the group's address can't be computed: { $reason }
+why-you-have-founded-already-at = you have founded { $name } already, at { $address }: name a --salt to found another of that name
+why-founding-of-at-was-begun = the founding of { $name } at { $address } was begun with { $found } in seat { $seat }, not { $wanted }: found it with the same members, or another one with a --salt
+why-founding-of-at-has-seats = the founding of { $name } at { $address } has { $seats } seats already, more than the { $named } named now
+
+## contracts/group/src/cells/descent.rs
+
+why-groups-name = group's name
+why-seats-name = seat's name
+
+## contracts/group/src/charter/agreed.rs
+
+why-charter-version = charter version
+
+## contracts/group/src/contract.rs
+
+why-group-below = the group below
+why-house = the house
+
+## contracts/group/src/joint/links.rs
+
+why-groups-above = groups above
+why-lead-time-plain = lead time
+
+## contracts/group/src/joint/trust.rs
+
+why-which-this-group = which is this group
+why-which-linked-with-this-group = which is linked with this group
+why-in-words-that-only-groups = in words that only a group's own code says
+
+## contracts/group/src/proposals/content.rs
+
+why-list-of-actions = list of actions
+
+## contracts/group/src/proposals/content_hash.rs
+
+why-content-hash-has-32-bytes = a content hash has 32 bytes
+
+## contracts/group/src/proposals/decision.rs
+
+why-past-its-deadline = past its deadline
+why-word-ended = ended
+why-word-decided = decided
+
+## contracts/group/src/proposals/foresight.rs
+
+why-pool-of-cycle = the pool of cycle { $number }
+why-common-fund = the common fund
+why-this-groups-already = is this group's already
+why-cant-be-this-groups-which = can't be this group's, which nobody can change
+why-not-on-this-chain = is not on this chain
+
+## contracts/group/src/proposals/foresight/seats.rs
+
+why-group-joins-leaves-by-its = a group joins and leaves by its link: remove the seat and admit another
+
+## contracts/group/src/proposals/proposer.rs
+
+why-seats-from-on = seats from { $standing } on
+why-holders-of-role = holders of role '{ $name }'
+why-role-plain = role '{ $name }'
+why-representatives-office = the representatives' office
+
+## contracts/group/src/reviews/linking.rs
+
+why-reviewed-groups = reviewed groups
+why-response-time-plain = response time
+
+## contracts/group/src/reviews/notices.rs
+
+why-same-was-vetoed-not-before = the same was vetoed: not before { $until_at } (unix seconds)
+why-notices-are-open = { $max_open_notices } notices are open
+why-window-shorter-than = the window is shorter than { $response_time }
+
+## contracts/group/src/seats/delegating.rs
+
+why-groups-vote-its-own-decision = a group's vote is its own decision
+why-same = it is the same
+
+## contracts/group/src/seats/live.rs
+
+why-decision-about-seat-that-none = a decision is about a seat that is none any more
+
+## contracts/group/src/seats/membership.rs
+
+why-group-seats = group seats
+
+## contracts/group/src/seats/seat.rs
+
+why-only-seat-of-keys-has = only a seat of keys has wallets and a pay-out address
+
+## contracts/group/src/seats/wallets.rs
+
+why-its-removal-has-not-been = its removal has not been announced
+why-has-stakes-or-claims-nowhere = it has stakes or claims and nowhere to be paid: name a pay-out address first
+
+## contracts/group/src/treasury/stakes.rs
+
+why-free-stake-of-seat = the free stake of seat { $seat }
+
+## relayer/daemon/src/api/ballots/body.rs
+
+why-body-not-json = the body is not JSON: { $error }
+why-body-not-batch-of-ballots = the body is not a batch of ballots: { $error }
+why-ballot-cant-be-read = the ballot can't be read: { $reason }
+why-signature-not-hexadecimal = the signature is not hexadecimal
+
+## relayer/daemon/src/api/ballots/booth.rs
+
+why-seat-needs-signatures-ballot-has = seat { $seat } needs { $needed } signatures, the ballot has { $found }
+why-reason-has-bytes-limit = the reason has { $bytes } bytes, the limit is { $max_reason }
+why-wallet-signed-ballot-twice = wallet { $wallet } signed the ballot twice
+why-ballot-expired-at-chains-time = the ballot expired at { $expires_at }, the chain's time is { $now_at }
+why-proposal-takes-no-ballots = proposal { $proposal } takes no ballots, it is { $status }
+why-wallet-does-not-belong-to = wallet { $wallet } does not belong to the seat of this ballot
+why-ballot-has-no-signature = the ballot has no signature
+why-seat-not-persons-votes-by = seat { $seat } is not a person's: it votes by itself
+why-seat-has-no-vote-in = seat { $seat } has no vote in proposal { $proposal }
+
+## relayer/daemon/src/api/ballots/form.rs
+
+why-body-cant-be-read = the body can't be read: { $error }
+
+## relayer/daemon/src/api/ballots/keep.rs
+
+why-seat-replaced-by-later-ballot = the seat replaced it by a later ballot before it was carried, receipt { $receipt }
+why-seat-has-voted-on-proposal = seat { $seat } has voted on proposal { $proposal }
+why-next-ballot-of-seat-has = the next ballot of seat { $seat } has revision { $next }, not { $revision }
+
+## relayer/daemon/src/api/door/mod.rs
+
+why-may-make-requests-minute = { $address } may make { $most } requests a minute
+why-this-relayer-takes-ballots-orders = this relayer takes { $most } ballots and orders a day of seat { $seat }; others may carry more
+why-body-has-more-than-bytes = the body has more than { $max_body } bytes
+why-body-was-not-after-s = the body was not there after { $patience } s
+why-this-relayer-has-too-much = this relayer has too much to do just now; try again soon, the same ballot has the same receipt
+
+## relayer/daemon/src/api/lookup.rs
+
+why-this-relayer-does-not-follow = this relayer does not follow a group { $group }
+why-group-has-no-proposal = group { $group } has no proposal { $proposal }
+
+## relayer/daemon/src/api/orders/desk.rs
+
+why-order-names-content-hash-what = the order names the content hash { $found }, and what it is about has { $current }
+why-act = the act: { $error }
+why-no-notice-of-proposal-of = no notice of proposal { $proposal } of group { $group } was taken
+why-order-expired-at-chains-time = the order expired at { $expires_at }, the chain's time is { $now_at }
+why-order-expires-by-not-at = an order expires by { $latest_at }, not at { $expires_at }
+why-order-carries-what-seat-does = an order carries what a seat does by transaction without coins, except voting
+
+## relayer/daemon/src/api/orders/submit.rs
+
+why-orders-not-list = orders is not a list
+why-order-cant-be-read = the order can't be read: { $reason }
+why-wallet-signed-order-twice = wallet { $wallet } signed the order twice
+why-order-has-no-signature = the order has no signature
+why-seat-needs-signatures-order-has = seat { $seat } needs { $needed } signatures, the order has { $found }
+why-wallet-does-not-belong-to-seat = wallet { $wallet } does not belong to the seat of this order
+
+## relayer/daemon/src/api/pages.rs
+
+why-this-relayer-works-for-groups = this relayer works for { $groups } groups, and founds none beyond { $max_groups }
+why-this-relayers-code-id-no = this relayer's code_id is { $id }, and there is no such code
+
+## relayer/daemon/src/api/problem.rs
+
+why-relayers-database-does-not-answer = the relayer's database does not answer; try again soon, the same ballot has the same receipt
+why-relayer-still-reading-its-groups = the relayer is still reading its groups; try again soon
+why-this-relayer-cant-read-group = this relayer can't read group { $group } now, and looks again; so a ballot might not be carried
+why-relayers-node-does-not-answer = the relayer's node does not answer; try again soon
+why-nothing-at = there is nothing at { $path }
+why-does-not-take = { $path } does not take { $method }
+
+## relayer/daemon/src/api/promise.rs
+
+why-this-relayer-follows-group-carries = this relayer follows group { $group } and carries nothing for it: hand it in to the group's own relayer
+why-account-has-no-fee-grant = account { $address } has no fee grant from { $granter }
+why-account-which-pays-for-group = account { $address }, which pays for group { $group }, has { $balance } and needs { $needed }
+why-relayer-has-seen-no-block = the relayer has seen no block for { $idle } seconds: by now it may be too late
+why-seconds-are-left-until-takes = { $left } seconds are left until { $until_at }, and it takes up to { $needed } to carry it: it might come too late
+
+## relayer/daemon/src/api/receipts.rs
+
+why-no-receipt-of-this-number = there is no receipt of this number here
+
+## relayer/daemon/src/api/transactions.rs
+
+why-has-never-had-any-coins = { $account } has never had any coins
+why-wallets-answer = the wallet's answer: { $error }
+why-transaction = transaction { $hash }
+
+## relayer/daemon/src/duty/carry_ballots.rs
+
+why-ballot-kept-for-proposal-cant = a ballot kept for proposal { $proposal } can't be read
+
+## relayer/daemon/src/duty/error.rs
+
+why-no-account = no account signs for group { $group }: configure one for it, or a carrier
+why-duty-answer = the contract's answer in transaction { $hash } can't be read: { $reason }
+
+## relayer/daemon/src/duty/note.rs
+
+why-were-spent-for-group-today = { $spent } were spent for group { $group } today, and { $fee } more are above its budget of { $budget } a day, of which { $kept } % are kept for what is more urgent
+
+## relayer/daemon/src/relay/porter/carrying.rs
+
+why-order-expired-at-this-relayer = the order expired at { $expires_at } and this relayer has not seen it carried; it is { $now_at } now. Somebody else may have carried it: look at the group before you sign it again
+why-order-kept-for-group-cant = an order kept for group { $group } can't be read: { $error }
+why-group-refuses-all-orders = group { $group } refuses all orders
+
+## relayer/pages/src/talk/mod.rs
+
+why-draft-may-take-bytes-this = a draft may take { $max_draft } bytes; this one takes { $bytes }
+
+## relayer/pages/src/talk/store.rs
+
+why-seat-may-post-times-day = a seat may post { $max_a_day } times a day
+
+## relayer/pages/src/told/mail.rs
+
+why-confirmations-day = { $nth } confirmations a day
+
+## relayer/plan/src/duty.rs
+
+why-ballot-expired-at-before-could = the ballot expired at { $expires_at } before it could be carried; it is { $now_at } now
+why-proposal-takes-no-ballots-any = the proposal takes no ballots any more, it is { $status }; the ballot could not be carried before
+
+## relayer/chain/src/writer/error.rs
+
+why-simulated = the chain would refuse it: { $reason }
+why-foreseen = it would be paid for in vain: { $reason }
+why-refused = the chain refused transaction { $hash }: { $refusal }
+why-failed = transaction { $hash } failed at height { $height }: { $refusal }
+why-too-much-gas = it takes { $gas } gas, more than max_gas, which is { $max }
+why-unfunded = account { $address } can't pay: { $reason }; send it some { $denom }
+why-timed-out = transaction { $hash } did not get into any block up to { $timeout_height }
+why-contended = account { $address } was used by somebody else { $attempts } times in a row
+why-writer-unknown = transaction { $hash } may still get into a block up to { $timeout_height }: the chain did not move for { $seconds } s
+why-unannounced = the transaction was not sent: { $reason }
+why-stopped = the account's writer has stopped
+
+## relayer/chain/src/writer/prices.rs
+
+why-too-dear = a unit of gas costs { $price }, and max_gas_price is { $most }: raise it, or wait

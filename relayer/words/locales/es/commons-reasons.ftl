@@ -1,0 +1,283 @@
+## relayer/commons/src/access.rs
+
+why-commons-only-server-records-this-once = esto solo lo registra un servidor, cuando ya están las decisiones o confirmaciones
+why-commons-guest-become-member-on-page = { $wallet } es visitante; hazte miembro en la página Perfil, o con `folkmoot coop enrol`
+why-commons-permission-needs-one-of-roles = el permiso { $permission } requiere una de estas funciones: { $roles }; { $wallet } no tiene ninguna
+why-commons-has-no-seat-in-registered = { $wallet } no tiene puesto en ninguna cooperativa registrada en este servidor
+
+## relayer/commons/src/aid.rs
+
+why-commons-help-offered-by-others-than = la ayuda la ofrecen las demás, no { $cooperative }, que es quien la pide
+why-commons-no-offer-of-cooperative = no hay ninguna oferta de la cooperativa { $id }
+why-commons-money-for-has-not-been = el dinero para { $title } aún no se ha pagado
+
+## relayer/commons/src/booking.rs
+
+why-commons-shares-needs-at-least-one = el reparto necesita al menos una entrada, y cada una un peso de 1 o más
+why-commons-shares-names-cooperative-twice = el reparto nombra dos veces a una cooperativa
+why-commons-period-more-than-days-ahead = faltan más de { $max_days_ahead } días para el periodo { $period }
+why-commons-period-past = el periodo { $period } ya ha pasado; ahora es { $now }
+why-commons-not-offered-all-time = { $name } no se ofrece durante todo el periodo { $period }
+why-commons-say-that-you-meet-what = confirma que cumples los requisitos de { $name }: { $requirements }
+why-commons-internal-so-no-other-cooperative = { $name } es de uso interno, así que ninguna otra cooperativa puede compartir su coste
+why-commons-booked-only-under-exchange-propose = { $name } solo se reserva con un intercambio; propón uno
+why-commons-price = el precio
+why-commons-exchange-must-be-approved = el intercambio { $id } figura como «{ $status }», y debe estar aprobado
+why-commons-exchange-about-another-resource-or = el intercambio { $id } trata de otro recurso o es entre otras cooperativas
+why-commons-exchange-does-not-cover-time = el intercambio { $id } no cubre el periodo { $period }
+why-commons-booked-choose-another-time-or = { $title } ya tiene una reserva { $booked }; elige otra hora o entra en la lista de espera
+why-commons-damage-deposit-raise-dispute-for = los daños son de { $damage }, y la fianza de { $deposit }; para pedir más, abre una disputa
+
+## relayer/commons/src/cooperative.rs
+
+why-commons-server-must-be-origin-such = el servidor es { $server }, y debe ser un origen como https://commons.example.coop
+why-commons-stewards-empty-needs-at-least = no hay responsables: hace falta al menos un puesto
+why-commons-domain-must-be-in-lower = el dominio es { $domain }, y debe ir en minúsculas, como bakery.coop
+why-commons-units-per-cent-0-must = las unidades por céntimo son 0, y deben ser 1 o más
+why-commons-group-takes-part-already-as = el grupo { $group } ya participa, como { $name }
+why-commons-domain-that-of = el dominio { $domain } es el de { $name }
+why-commons-no-such-decision-of-cooperative = no existe esa decisión de la cooperativa { $id }
+
+## relayer/commons/src/decide.rs
+
+why-commons-somebody-waiting-for = alguien está esperando { $title } { $period }
+why-commons-somebody-waiting-for-from-to = alguien está esperando { $title } del { $start } al { $end }
+why-commons-waiting-list-full-has-places = la lista de espera está llena: tiene { $max_list } plazas
+why-commons-waits-until-dispute-resolved = { $title } queda en espera hasta que se resuelva la disputa { $dispute }
+why-commons-rules-give-event-other-participants = según las reglas, el evento { $event } tiene otros participantes, otras pruebas u otro importe
+why-commons-has-version-not = { $id } va por la versión { $version }, no por la { $expected }
+why-commons-only-server-of-records = solo el servidor de { $cooperative } registra «{ $fact }»
+why-commons-only-member-asks-for = solo un miembro puede pedir «{ $fact }»
+why-commons-lacks-decision-of-cooperative = a «{ $fact }» le falta la decisión de la cooperativa { $lacking }
+why-commons-id-does-not-follow-from = el identificador { $event_id } no se deriva de quien actúa y de la clave
+why-commons-time-not-in-years-2000 = la fecha { $now } no está entre los años 2000 y 9999
+why-commons-evidence-has-null-character = la prueba contiene un carácter nulo
+why-commons-creates-nothing-so-needs-aggregate = «{ $fact }» no crea nada, así que necesita un aggregate_id
+why-commons-hold-on-has-lapsed = la retención de { $title } ha caducado
+
+## relayer/commons/src/dispute.rs
+
+why-commons-agreement-empty = el acuerdo está vacío
+why-commons-difference-that-server-has-found = una diferencia detectada por un servidor solo se cierra con una decisión
+why-commons-no-resolved-dispute = no existe la disputa resuelta { $id }
+why-commons-dispute-does-not-annul = la disputa { $dispute } no anula { $id }
+why-commons-version-events-are-1-to = el número de la entrada es { $version }, y los eventos van del 1 al { $last }
+why-commons-only-labour-has-minutes = solo el trabajo tiene minutos
+
+## relayer/commons/src/exchange.rs
+
+why-commons-exchange-between-two-cooperatives-on = un intercambio es entre dos cooperativas, y { $cooperative } está en ambos lados
+why-commons-belongs-to-not-to = { $resource } pertenece a { $owner }, no a { $giver }
+why-commons-end-date-before-start-date = el último día, { $end_date }, es anterior al primero, { $start_date }
+why-commons-step = un paso
+why-commons-next-step-not = el siguiente paso es el { $next }, no el { $step }
+
+## relayer/commons/src/investment.rs
+
+why-commons-tranche = un tramo
+why-commons-sum-of-tranches = la suma de los tramos
+why-commons-tranches-add-up-to-nothing = los tramos suman cero
+
+## relayer/commons/src/labour.rs
+
+why-commons-date-which-still-to-come = el día { $date } aún no ha llegado
+why-commons-minutes-must-be-between-1 = los minutos son { $minutes }, y deben estar entre 1 y { $max_minutes }
+why-commons-only-whoever-did-work-says = solo quien hizo el trabajo dice cuánto duró
+why-commons-your-own-work-somebody-else = { $title } es tu propio trabajo; debe confirmarlo otra persona
+
+## relayer/commons/src/lib.rs
+
+why-commons-none-of = { $word } no es ninguna de estas opciones: { $known }
+
+## relayer/commons/src/member.rs
+
+why-commons-role-cant-be-given-only = no se puede asignar la función { $role }, solo las de miembro y coordinación
+
+## relayer/commons/src/money.rs
+
+why-commons-no-currency-of-iso-4217 = { $code } no es una moneda de ISO 4217, como EUR
+why-commons-at-most-are-allowed = { $what } es { $amount }, y el máximo es { $most }
+why-commons-only-correction-may-be-negative = { $what } es { $amount }; solo una corrección puede ser negativa
+why-commons-must-be-in = { $what } es { $amount }, y debe estar en { $taken }
+why-commons-no-amount-such-as-12 = { $text } no es un importe como 12.50EUR
+why-commons-has-more-than-decimals-of = { $text } tiene más de los { $decimals } decimales de { $currency }
+
+## relayer/commons/src/motion.rs
+
+why-commons-cooperative-has-not-adopted = la cooperativa { $decider } no ha adoptado { $document }
+why-commons-cooperative-adopted-hash-terms-have = la cooperativa { $decider } adoptó la huella { $adopted }, y las condiciones tienen { $expected }
+
+## relayer/commons/src/resource.rs
+
+why-commons-must-be-between = { $what } es { $degrees }, y debe estar entre -{ $most } y { $most }
+why-commons-requirement = un requisito
+why-commons-availability-schedule-has-rules-at = el horario tiene { $rules } reglas, y el máximo es { $max_rules }
+why-commons-photo-no-sha-256-of = la foto { $photo } no es un sha-256 de 64 dígitos hexadecimales
+why-commons-fee-percent-at-most-100 = el porcentaje por cancelar es { $percent }, y el máximo es 100
+why-commons-access-model-cant-go-from = el acceso no puede pasar de «{ $old }» a «{ $new }»; retira el recurso y ofrécelo de nuevo
+why-commons-word-on-request = previa solicitud
+why-commons-word-by-exchange = con un intercambio
+why-commons-word-internal = solo sus miembros
+
+## relayer/commons/src/schedule.rs
+
+why-commons-period-does-not-end-after = el periodo { $period } no termina después de empezar
+why-commons-period-does-not-start-in = el periodo { $period } no empieza entre los años { $first } y { $last }
+why-commons-period-longer-than-days = el periodo { $period } dura más de { $max_days } días
+why-commons-period-not-in-whole-seconds = el periodo { $period } no está en segundos enteros
+why-commons-from-to = del { $start } al { $end }
+why-commons-series-has-more-than-dates = la serie { $rule } tiene más de { $max_list } fechas; ponle fin con COUNT o UNTIL
+why-commons-rule-has-no-date = la regla { $rule } no tiene ninguna fecha
+why-commons-rule-cant-be-used = no se puede usar la regla { $rule }: { $error }
+why-commons-rule-not-in-ascii = la regla { $rule } no está en ASCII
+why-commons-rule-finer-than-day-give = la regla { $rule } se repite más de una vez al día; indica una regla para cada hora del día
+why-commons-no-time-zone-such-as = { $name } no es una zona horaria como Europe/Madrid
+
+## relayer/commons/src/search.rs
+
+why-commons-free-from-free-until-go = «Desde» y «Hasta» deben indicarse juntos
+why-commons-latitude-longitude-within-km-go = la latitud, la longitud y los kilómetros deben indicarse juntos
+why-commons-q-has-bytes-at-most = la búsqueda ocupa { $bytes } bytes, y el máximo es { $max_name }
+
+## relayer/commons/src/state.rs
+
+why-commons-no-longer-offered = { $title } ya no se ofrece
+why-commons-no = no existe { $what } { $id }
+why-commons-no-registered-cooperative = la cooperativa { $id } no está registrada
+why-commons-no-aggregate = no existe el registro { $id }
+why-commons-no-exchange = no existe el intercambio { $id }
+
+## relayer/commons/src/step.rs
+
+why-commons-for-to-say-not-for = «{ $fact }» le corresponde a { $sides }, no a { $cooperative }
+why-commons-for-or-to-say-not = «{ $fact }» le corresponde a { $first } o a { $second }, no a { $cooperative }
+why-commons-not-its-next-step = { $title } figura como «{ $status }», y «{ $fact }» no es su siguiente paso
+why-commons-decides-each-dealing-by-vote = { $name } decide cada trato por votación; propón un intercambio
+why-commons-may-cost-its-members-may = puede costarle a { $name } { $most }, y sus miembros pueden comprometer { $mandate } sin votación; propón un intercambio
+why-commons-empty = { $what } está en blanco
+why-commons-has-bytes-at-most-are = { $what } ocupa { $bytes } bytes, y el máximo es { $limit }
+why-commons-not-one-line-of-visible = { $what } no es una sola línea de texto visible
+why-commons-texts-have-bytes-together-at = los textos ocupan { $bytes } bytes en total, y el máximo es { $max_fact }
+why-commons-has-control-character-or-direction = { $what } contiene un carácter de control o una marca de dirección
+why-commons-has-entries-at-most-are = { $what } tiene { $entries } entradas, y el máximo es { $max_list }
+
+## relayer/commons/src/wire.rs
+
+why-commons-email-no-address-such-as = el correo no es una dirección como ana@bakery.coop
+why-commons-skill = una habilidad
+
+## relayer/commons/src/aggregate.rs
+
+why-commons-word-active = en activo
+why-commons-word-proposed = por decidir
+why-commons-word-approved = aprobado
+why-commons-word-waiting = en lista de espera
+why-commons-word-held = retenida
+why-commons-word-recorded = por confirmar
+why-commons-word-confirmed = confirmado
+why-commons-word-in-use = en uso
+why-commons-word-settled = saldado
+why-commons-word-fulfilled = atendida
+why-commons-word-resolved = resuelta
+why-commons-word-cancelled = cancelada
+why-commons-word-annulled = anulado
+
+## relayer/hub/src/book.rs
+
+why-commons-servers-writer-has-stopped = el proceso de escritura del servidor se ha detenido
+why-commons-this-idempotency-key-made-event = esta clave de idempotencia creó el evento { $event }, que dice otra cosa
+
+## relayer/hub/src/chain.rs
+
+why-commons-servers-node-does-not-answer = el nodo del servidor no responde; vuelve a intentarlo en un momento
+why-commons-seal-of-group-broken = el sello del grupo { $group } no es válido: { $error }
+why-commons-this-server-has-no-account = este servidor no tiene ninguna cuenta del grupo { $group }
+why-commons-charter-of-group-does-not = los estatutos del grupo { $group } no nombran la cuenta { $account } de este servidor
+why-commons-no-account-of-group = { $account } no es una cuenta del grupo { $group }
+why-commons-waits-for-no-decision-of = { $title } no espera ninguna decisión de la cooperativa { $cooperative }
+why-commons-proposal-about-this-already = la propuesta { $proposal } ya trata de esto, y figura como «{ $status }»
+why-commons-no-cooperative = no existe la cooperativa { $cooperative }
+
+## relayer/hub/src/commands.rs
+
+why-commons-batch-has-1-to-commands = un lote tiene de 1 a { $max_batch } órdenes, no { $found }
+why-commons-commands-of-batch-must-be = las órdenes de un lote deben ser para un mismo servidor
+why-commons-has-no-seat-in-group = { $wallet } no tiene puesto en el grupo { $group }, o este servidor no trabaja para ese grupo
+why-commons-group-has-not-taken-seat = el grupo { $group } no ha ocupado un puesto en la red { $network }
+why-commons-denom-which-no-coin-can = ningún token puede llamarse { $denom }
+why-commons-batch-has-at-most-bookings = un lote tiene como máximo { $max_list } reservas, no { $dear }
+why-commons-no-event-was-written-try = no se registró ningún evento; vuelve a intentarlo con la misma clave
+why-commons-idempotency-key-has-1-to = una clave de idempotencia debe ocupar de 1 a { $limit } bytes, no { $bytes }
+
+## relayer/hub/src/database.rs
+
+why-commons-servers-database-cant-be-used = la base de datos del servidor no está disponible ahora mismo; vuelve a intentarlo con la misma clave
+
+## relayer/hub/src/federation/mod.rs
+
+why-commons-has-taken-but-its-feed = { $server } lo ha aceptado, pero aún no lo muestra en su registro; vuelve a intentarlo con la misma clave
+why-commons-server-cant-be-reached-just = ahora mismo no se puede contactar con el servidor { $server } ({ $error }); vuelve a intentarlo con la misma clave
+why-commons-server-not-reached-by-https = al servidor { $server } no se llega por HTTPS en otra máquina
+why-commons-server-answers-with-more-than = el servidor { $server } responde con más de { $max_answer } bytes
+why-commons-no-group-of-network-has = ningún grupo de la red { $network } ha sellado esto
+
+## relayer/hub/src/federation/serving.rs
+
+why-commons-request-for-this = la petición es para { $server }, y este servidor es { $origin }
+why-commons-requests-time-s-off-at = la hora de la petición se desvía { $skew } s, y el máximo es { $max_skew }
+why-commons-command-not-of-member-of = la orden { $id } no es de un miembro de la cooperativa que la selló, o aquí aún no consta
+why-commons-what-command-about-not-written = este servidor no lleva el registro al que se refiere la orden { $id }
+
+## relayer/hub/src/governance.rs
+
+why-commons-payment-has-its-terms-as = el texto de un pago son sus condiciones, y no admite descripción
+why-commons-proposal-needs-title-or-aggregate = una propuesta necesita un título o un aggregate_id
+
+## relayer/hub/src/hub.rs
+
+why-commons-server-still-reading-chain-try = el servidor aún está leyendo la cadena; vuelve a intentarlo en un momento
+
+## relayer/hub/src/identity/mod.rs
+
+why-commons-has-no-seat-in-cooperative = { $wallet } no tiene puesto en la cooperativa { $cooperative }
+why-commons-has-no-seat-in-group-of = { $wallet } no tiene puesto en ningún grupo de la red para el que trabaje este servidor
+why-commons-sign-in-first-send-access = inicia sesión primero, y envía el token de acceso como `Authorization: Bearer …`
+why-commons-challenge-not-this-servers-or = el desafío no es de este servidor, o tiene más de { $seconds } s
+
+## relayer/hub/src/identity/provider.rs
+
+why-commons-this-account-bound-to-no = esta cuenta no está vinculada a ningún puesto; inicia sesión una vez con tu cartera, con este token como `bind`
+why-commons-token-for-seat-in = el token es para { $cooperative }, y el puesto está en { $domain }
+why-commons-this-server-has-no-identity = este servidor no tiene proveedor de identidad
+why-commons-token-of-not-good = el token de { $issuer } no es válido: { $error }
+why-commons-token-good-for-s-at = el token vale { $life } s, y el máximo es { $limit }
+why-commons-token-not-signed-by-key = el token no está firmado con una clave de { $issuer }
+why-commons-identity-provider-cant-be-asked = no se puede consultar al proveedor de identidad: { $error }
+
+## relayer/hub/src/identity/sessions.rs
+
+why-commons-token-has-expired-or-not = el token ha caducado o no es de este servidor; vuelve a iniciar sesión
+why-commons-this-challenge-was-used-before = este desafío ya se usó
+why-commons-has-signed-in-times-within = { $wallet } ha iniciado sesión { $max_sessions } veces en una hora
+why-commons-refresh-token-was-used-twice = un token de renovación se usó dos veces, así que su sesión ha terminado; vuelve a iniciar sesión
+
+## relayer/hub/src/members.rs
+
+why-commons-seat-has-ended = el puesto ya no existe
+why-commons-another-member-has-this-email = otro miembro tiene esta dirección de correo
+why-commons-profile-cant-be-encrypted = no se puede cifrar el perfil
+why-commons-no-member = no existe el miembro { $id }
+why-commons-member-of-another-cooperative = el miembro { $id } es de otra cooperativa
+
+## relayer/hub/src/queries.rs
+
+why-commons-no-resource = no existe el recurso { $id }
+why-commons-type-must-be-one-of = el tipo es { $name }, y debe ser uno de estos: { $known }
+why-commons-trails-have-more-than-events = los historiales tienen más de { $max_trails } eventos; pídelos página a página
+
+## Hand-over, payments, departures and accounts
+
+why-commons-too-early = { $title } tiene reserva { $period }, y se entrega como mucho { $hours } horas antes
+why-commons-handed-over = { $name } dice que ha entregado { $title }; confírmalo o abre una disputa
+why-commons-nobody-paid = ninguna tesorería ha pagado por { $document }
+why-commons-departed = { $name } ha dejado la red

@@ -1,0 +1,735 @@
+## contracts/api/src/action/error.rs
+
+why-too-many = una propuesta tiene como máximo { $limit } acciones, no { $found }
+why-coin-count = un importe indica de 1 a { $limit } monedas, no { $found }
+why-zero-amount = el importe en { $denom } debe ser mayor que 0
+why-doubled-denom = { $denom } aparece dos veces en un mismo importe
+why-overflow = los importes en { $denom } suman más de { $max }
+why-too-long = las acciones de una propuesta ocupan como máximo { $limit } bytes, no { $bytes }
+why-mixed-procedures = las acciones corresponden a dos procedimientos, «{ $first }» y «{ $second }»: abre una propuesta para cada uno
+why-rescind-alone = una revocación debe ser la única acción de su propuesta: se decide por el procedimiento de lo que revoca
+why-veto-alone = un veto debe ser la única acción de su propuesta: una vez abierto, suspende la decisión a la que se refiere
+why-call-target = una llamada no puede dirigirse a { $contract }, { $why }
+why-call-message = el mensaje de una llamada no es un JSON con números enteros, que es lo que aceptan los contratos
+why-code = el código { $code_id } { $why }
+why-outdated = se redactó sobre { $what } { $written }, pero está en vigor la { $current }: redáctalo de nuevo
+why-written-on-charter-version-but = se redactó sobre la versión { $written } de los estatutos, pero está en vigor la { $current }: redáctalo de nuevo
+why-word-revision = la revisión
+why-not-rescindable = la propuesta { $proposal } figura como «{ $status }»: solo se puede revocar una aprobada
+
+## contracts/api/src/charter/check.rs
+
+why-relay-buffer = el margen de retransmisión
+why-execution-window = el plazo de ejecución
+why-key-notice = el preaviso para quitar una cartera
+why-weight-notice = el preaviso para subir un peso
+why-group-accounts = cuentas del grupo
+why-trusted-code = códigos de confianza
+why-documents-of-admission = documentos para la admisión
+why-longest-lead-time-of-admission = el plazo de decisión máximo para la admisión
+why-admissions-note = la nota de admisión
+why-procedures-name = el nombre del procedimiento
+why-kinds-of-procedure = tipos de asunto por procedimiento
+why-denominations-of-bar = monedas por umbral
+why-word-procedures = procedimientos
+why-word-stages = etapas
+why-word-denomination = la moneda
+
+## contracts/api/src/charter/error.rs
+
+why-no-procedure = los estatutos necesitan al menos un procedimiento
+why-last-must-cover-everything = el último procedimiento, «{ $name }», debe abarcarlo todo
+why-duplicate-procedure = el procedimiento «{ $name }» aparece dos veces en los estatutos
+why-unreachable = el procedimiento «{ $name }» va después de uno que lo abarca todo y nunca se usaría
+why-procedure-name = el nombre de un procedimiento debe ocupar de 1 a { $limit } bytes, no { $bytes }
+why-covers-nothing = el procedimiento «{ $name }» no abarca ninguna acción
+why-bar = procedimiento «{ $name }»: los importes por encima de los cuales decide los pagos deben indicar al menos una moneda, y cada una solo una vez
+why-first-stage = procedimiento «{ $name }»: se empieza por una única etapa de decisión; después vienen las revisiones de las cámaras y las esperas
+why-escalation = { $name }: la salida «escalate» (elevar) y una revisión en modo «escalate» justo después de la ronda van juntas, y las consultas de grupos superiores no admiten ninguna de las dos
+why-no-period = { $name }: el plazo debe ser mayor que 0 segundos
+why-charter-too-long = { $name }: { $value } supera el máximo de { $limit }
+why-early-with-revoting = { $name }: si se puede cambiar el voto, nada se decide antes de tiempo; elige terminar antes (early_finish) o cambiar el voto (revoting), no ambas cosas
+why-charter-too-many = como máximo { $limit } { $what }, no { $found }
+why-checksum = el código de confianza «{ $checksum }» no es una suma de control de 32 bytes
+why-cap = el tope del peso de un puesto debe estar entre 1 y { $limit }, y es { $cap }
+why-no-contribution-denom = si los puestos pesan según su aportación, los estatutos deben indicar qué moneda cuenta
+why-contribution-denom = la moneda de las aportaciones debe ocupar de 1 a { $limit } bytes, no { $bytes }
+why-group-account = la cuenta del grupo «{ $account }» está mal escrita: { $reason }
+why-lead-time = el plazo de decisión de { $own } supera el de { $promised } prometido a un grupo superior
+why-no-house = procedimiento «{ $name }»: { $house } no ha aceptado ser cámara de este grupo
+why-house-twice = procedimiento «{ $name }»: { $house } revisa cada decisión una sola vez
+why-window = procedimiento «{ $name }»: un plazo de { $window } es menos de lo que necesita la cámara: { $least }
+why-response-time = { $what } tarda { $own }, más que el plazo de respuesta de { $promised } prometido como cámara
+why-veto-referred = el procedimiento «{ $name }» decide vetos: ninguna otra cámara los revisa
+why-no-concerns = el número de inquietudes que alargan el plazo debe ser mayor que 0
+why-concerns = el número de inquietudes que alargan el plazo es como máximo { $limit }, no { $found }
+why-blocks = procedimiento «{ $name }»: un plazo espera como máximo { $limit } bloques, no { $blocks }
+why-coin = { $name }: una moneda ocupa de 1 a { $limit } bytes, y un importe es como máximo { $max }
+why-unknown-version = no existe la versión { $version } de los estatutos
+why-sunset = la fecha de fin, el { $sunset_at }, debe estar en el futuro; ahora es { $now_at }
+why-no-heir = unos estatutos con fecha de fin deben nombrar un heredero, que recibe lo que quede
+why-own-heir = un grupo no puede ser su propio heredero
+why-heir = la dirección del heredero «{ $heir }» está mal escrita: { $reason }
+why-note = la nota de admisión puede ocupar como máximo { $limit } bytes, no { $bytes }
+why-role-text = en un cargo, { $what } puede ocupar como máximo { $limit } bytes, no { $bytes }, y el nombre al menos 1
+why-places = el cargo «{ $role }» debe tener de 1 a { $limit } plazas, no { $places }
+why-role = el cargo «{ $role }» { $why }
+why-unknown-role = el procedimiento «{ $procedure }» nombra el cargo «{ $role }», que no está en los estatutos
+why-office-decides = el procedimiento «{ $name }» abarca { $what }, y eso no puede decidirlo un cargo: podría quedar vacante, y entonces nadie podría cubrirlo
+why-spends-on-silence = el procedimiento «{ $name }» abarca { $what }, y su cargo se cubre por aclamación: el silencio nunca mueve dinero
+why-deposit = procedimiento «{ $name }»: la fianza debe ser mayor que 0
+why-core-limit = el límite de puestos de pleno derecho debe ser mayor que 0
+
+## contracts/api/src/charter/mod.rs
+
+why-time-to-sunset = el tiempo hasta la fecha de fin
+
+## contracts/api/src/charter/review.rs
+
+why-veto = un veto
+why-ratification = una ratificación
+
+## contracts/api/src/charter/roles.rs
+
+why-appears-twice-in-charter = aparece dos veces en los estatutos
+why-roles-name = el nombre del cargo
+why-roles-duties = la descripción de las tareas del cargo
+why-roles-commitment = la dedicación del cargo
+why-takes-turns-so-needs-term = va por turnos, así que necesita una duración de mandato
+why-has-allowance-of-nothing = tiene una asignación vacía
+why-has-allowance-so-not-filled = tiene una asignación, así que no se cubre por aclamación: el silencio nunca mueve dinero
+why-word-roles = cargos
+why-word-everything = todo
+why-word-spends = pagos
+why-word-name = el nombre
+why-word-duties = la descripción de las tareas
+why-word-commitment = la dedicación
+why-word-decision = decisión
+why-word-acclamation = aclamación
+why-word-rotation = turnos
+
+## contracts/api/src/document.rs
+
+why-documents-name = el nombre del documento
+why-documents-title = el título del documento
+why-documents-link = el enlace del documento
+why-word-requirement = el requisito
+why-word-agreement = el acuerdo
+
+## contracts/api/src/error/cells.rs
+
+why-length = { $what } debe ocupar de 1 a { $limit } bytes, no { $bytes }
+why-hash = el sha-256 de un documento tiene 32 bytes, no { $bytes }
+why-too-many-answers = el estado de una célula responde como máximo a { $limit } requisitos, no a { $found }
+why-answers-nothing = solo el estado de una célula responde a requisitos; el documento «{ $kind }», no
+why-unknown = no existe el documento «{ $kind }»{ $version }
+why-no-document = no existe el documento «{ $kind }»
+why-no-document-of-version = no existe la versión { $version } del documento «{ $kind }»
+why-owner = el documento «{ $kind }» pertenece a { $owner }, y esta propuesta es entre { $parties }: ponle otro nombre
+why-count = una propuesta tiene entre 2 y { $limit } partes, no { $found }
+why-twice = el puesto { $seat } aparece dos veces entre las partes
+why-no-party = el puesto { $seat } no puede ser parte: solo puede serlo el de un grupo vinculado y con voto
+why-acts = una propuesta entre partes solo adopta documentos suyos: lo que es de todos lo deciden todos
+why-rescind = la propuesta { $proposal } se decidió entre { $parties }: nadie más puede revocarla
+why-no-seat = el subgrupo «{ $name }» no tendría ningún puesto de pleno derecho
+why-alive = el grupo continúa: votan { $seats } puestos, y { $ending }
+why-waits = el grupo continúa: votan { $seats } puestos, y hasta ahora nadie ha podido decidir en él: se puede disolver a partir del { $until_at }
+why-undone = la propuesta { $proposal } aún puede ejecutarse: ejecútala primero o espera a que termine
+why-cells-too-many = una disolución indica como máximo { $limit } monedas, no { $found }
+why-nothing-left = no queda nada para el heredero
+why-its-sunset-at-unix-seconds = termina el { $sunset_at }
+why-has-no-sunset = no tiene fecha de fin
+why-seats = los puestos { $seats }
+why-word-all = todos
+
+## contracts/api/src/error/deciding.rs
+
+why-deciding-unknown = no existe la propuesta { $proposal }
+why-empty-electorate = nadie podría votar: ningún puesto tenía voto al empezar el bloque { $height }
+why-empty-office = nadie podría votar: { $office } no tenía titular al empezar el bloque { $height }
+why-no-deposit = la propuesta { $proposal } no tiene fianza que devolver
+why-deposit-held = la propuesta { $proposal } figura como «{ $status }»: su fianza se devuelve cuando termine
+why-not-open = la propuesta { $proposal } figura como «{ $status }», no está abierta
+why-not-executable = la propuesta { $proposal } figura como «{ $status }»: solo se ejecuta una aprobada
+why-resting = la propuesta { $proposal } reposa hasta el { $until_at }; ahora es { $now_at }
+why-undecided = la propuesta { $proposal } sigue sin decidir hasta el { $until_at }; ahora es { $now_at }
+why-not-resolving = la propuesta { $proposal } figura como «{ $status }»: una nueva versión solo puede sustituir a una bloqueada, mientras se resuelven las objeciones
+why-last-version = la propuesta { $proposal } va por la versión { $limit }, y una propuesta tiene como máximo { $limit } versiones
+why-other-parties = la nueva versión de la propuesta { $proposal } sería entre otros puestos: abre otra propuesta
+why-other-procedure = la nueva versión se decidiría por el procedimiento «{ $new }», y la propuesta por «{ $old }»: abre otra propuesta
+why-other-cycle = hasta ahora la propuesta { $proposal } no abría un ciclo en { $denom }: abre otra propuesta
+why-decided = la propuesta { $proposal } ya está decidida: { $outcome }
+why-never-decided = la propuesta { $proposal } figura como «{ $status }»: no se decidió nada
+why-mirror = la propuesta { $proposal } es una consulta de un grupo superior: solo se puede elevar su resultado
+why-not-a-mirror = la propuesta { $proposal } no es una consulta de un grupo superior: no hay nada que elevar
+why-deciding-too-long = { $what } puede ocupar como máximo { $limit } bytes, no { $bytes }
+why-no-title = una propuesta necesita un título
+why-deciding-hash = un sha-256 tiene 32 bytes, no { $bytes }
+why-asking-over = la primera mitad del margen de retransmisión terminó el { $until_at }; ahora es { $now_at }: ya no se puede consultar a los grupos
+why-nobody-to-ask = en la propuesta { $proposal } no queda ningún grupo por consultar
+why-too-many-in-a-call = una llamada indica como máximo { $limit } { $what }, no { $found }
+why-not-absent = el puesto { $seat } no puede contarse como ausente: { $why }
+why-not-in-electorate = el puesto { $seat } no está entre quienes deciden la propuesta { $proposal }
+why-already-voted = el puesto { $seat } ya ha votado en la propuesta { $proposal }, donde no se puede cambiar el voto
+why-reason = un motivo puede ocupar como máximo { $limit } bytes, no { $bytes }
+why-choice = «{ $choice }» no es una opción aquí; la regla permite: { $known }
+why-no-reason = un bloqueo o una objeción necesita un motivo
+why-no-objection = el puesto { $seat } no tiene ninguna objeción pendiente a la propuesta { $proposal }
+why-while-resolving = mientras se resuelven las objeciones, el puesto { $seat } puede cambiar su bloqueo por un sí o una abstención, no por «{ $choice }»
+why-batch = un lote tiene de 1 a { $limit } votos, no { $found }
+why-expired = el voto caducó el { $expires_at }; ahora es { $now_at }
+why-revision = el voto es la revisión { $revision } del puesto { $seat }, y la siguiente es la { $next }
+why-unsigned = { $what } no lleva firma
+why-signatures = el puesto { $seat } necesita { $needed } firmas, y { $what } lleva { $found }
+why-signed-twice = la cartera { $wallet } aparece dos veces en { $what }
+why-not-its-wallet = la cartera { $wallet } no pertenece al puesto que emite { $what }
+why-proof = cartera { $wallet }: { $why }
+why-word-ballot = el voto
+why-word-order = la orden
+why-word-title = el título
+why-word-link = el enlace
+why-word-text = el texto
+why-word-reason = el motivo
+why-word-concern = la inquietud
+why-word-role = el cargo
+why-word-seats = puestos
+
+## contracts/api/src/error/delegation.rs
+
+why-not-allowed = los estatutos en vigor no permiten delegar el peso de un puesto en otro
+why-delegate = el puesto { $seat } no puede llevar el peso del puesto { $of }: { $why }
+why-procedure = los estatutos en vigor no tienen el procedimiento «{ $name }», y las consultas de un grupo superior se llaman «upstream»
+why-until = una delegación debe terminar después del { $now_at } y como muy tarde el { $latest_at }, no el { $until_at }
+why-no-vote = el puesto { $seat } no tiene voto que delegar
+why-full = el puesto { $seat } ya lleva el peso de { $limit } puestos, que es el máximo
+why-nobody = el puesto { $seat } no tiene delegado
+
+## contracts/api/src/error/founding.rs
+
+why-not-founded = el grupo «{ $name }» aún no está fundado
+why-already-founded = el grupo «{ $name }» ya está fundado; ahora los puestos se admiten por decisión
+why-unsealed = el grupo no está sellado: su contrato lo administra { $admin }, y debe hacerlo el propio grupo o nadie
+why-over = el grupo «{ $name }» terminó el { $sunset_at }; ahora es { $now_at }
+why-too-many-seats = un mensaje de fundación tiene como máximo { $limit } puestos, no { $found }
+why-migration = no se puede migrar de { $stored } a { $code }
+
+## contracts/api/src/error/houses.rs
+
+why-houses-response-time = el plazo de respuesta debe estar entre 1 s y { $limit }, y es de { $response_time }
+why-still-sits = una cámara deja ir a un grupo por decisión propia, o cuando nadie en ella tiene voto: lo tienen { $seats } puestos
+why-unguarded = { $house } vela por las reglas y el código, y no ha revisado la propuesta { $proposal } como se exige ahora: ábrela de nuevo
+why-not-reached = { $house } no respondió sobre la propuesta { $proposal }; si pregunta un contrato, eso no cuenta: remítela desde una cuenta
+why-not-referred = la propuesta { $proposal } figura como «{ $status }»: no espera a ninguna cámara
+why-referred = una cámara revisa la propuesta { $proposal } hasta el { $until_at }; ahora es { $now_at }
+why-window-over = la propuesta { $proposal } de { $group } ya no se puede detener: el plazo ha terminado
+why-no-notice = no hay aviso de la propuesta { $proposal } de { $group }
+why-ratified = la propuesta { $proposal } de { $group } necesita el sí de este grupo: no hay nada que vetar
+why-veto-open = el veto { $veto } sobre la propuesta { $proposal } está abierto: solo puede haber uno a la vez
+why-no-veto = la propuesta { $proposal } no es un veto
+why-not-failed = la propuesta de veto { $proposal } figura como «{ $status }»: no hay que comunicar que haya fracasado
+why-veto-stands = la propuesta { $proposal } es un veto, que no se puede retirar ni cambiar
+why-text = una inquietud o su respuesta debe ocupar de 1 a { $limit } bytes, no { $bytes }
+why-already-raised = el puesto { $seat } ya ha planteado una inquietud sobre la propuesta { $proposal }
+why-too-many-concerns = sobre una propuesta se plantean como máximo { $limit } inquietudes
+why-no-concern = el puesto { $seat } no tiene ninguna inquietud sobre la propuesta { $proposal }
+
+## contracts/api/src/error/mod.rs
+
+why-not-a-member = { $sender } no tiene puesto en este grupo
+why-not-core = el puesto { $seat } tiene la condición de { $standing }, y esto solo pueden hacerlo los de pleno derecho
+why-word-contributor = colaborador
+why-word-observer = observador
+why-word-core = miembro de pleno derecho
+why-not-linked = el grupo del puesto { $seat } aún no se ha unido
+why-needs-signatures = el puesto { $seat } necesita { $needed } firmas, y una transacción lleva 1: envía órdenes y votos firmados
+why-group-seat = el puesto { $seat } es de un grupo: vota elevando el resultado de su consulta, y se va por decisión de ese grupo
+why-not-representative = el puesto { $seat } no es representante
+why-not-founder = esto solo puede hacerlo quien funda el grupo, { $founder }, no { $sender }
+why-not-itself = esto solo puede hacerlo el propio grupo al ejecutar una decisión, no { $sender }
+why-not-proposer = esto solo puede hacerlo quien hizo la propuesta, el puesto { $proposer }, no el puesto { $seat }
+why-not-outside-proposer = esto solo puede hacerlo quien hizo la propuesta, no { $sender }
+why-may-not-propose = el puesto { $seat } no puede proponer por el procedimiento «{ $procedure }»: está reservado a { $only }
+why-api-deposit = para proponer hace falta una fianza de exactamente { $deposit }; lo enviado: { $sent }
+why-word-nothing = nada
+why-not-in-role = el puesto { $seat } no tiene el cargo «{ $role }»
+why-unasked-coins = este mensaje no admite dinero, y se enviaron { $coins }: haz una donación o una aportación
+why-no-coins = { $message } necesita dinero, y no se envió nada
+why-api-unknown = no existe el puesto { $seat }
+why-gone = el puesto { $seat } se dejó o se suprimió
+why-taken = { $holder } ya ocupa el puesto { $seat }
+why-api-group-account = { $account } es una cuenta del grupo, y no puede ocupar un puesto
+why-not-a-group = el puesto { $seat } no es de un grupo
+why-weight = el peso de un puesto debe estar entre 1 y { $limit }, y es { $weight }
+why-total-weight = los pesos de todos los puestos suman más de { $max }
+why-api-too-many = un grupo tiene como máximo { $limit } { $what }
+why-word-houses = cámaras
+why-word-representatives = representantes
+why-too-many-to-weigh = no se puede cambiar cómo pesan los puestos: habría que recalcular { $seats }, y en una decisión caben como máximo { $limit }
+why-change = puesto { $seat }: { $why }
+why-api-not-its-wallet = { $wallet } no es una cartera del puesto { $seat }
+why-not-offered = el puesto { $seat } no ha invitado a { $wallet }: antes debe añadirla una de sus carteras
+why-last-wallet = el puesto { $seat } necesita { $needed } carteras, y se quedaría con { $left }: añade una primero
+why-not-a-contract = { $address } no es un contrato de esta cadena
+why-api-code = { $address } usa el código { $checksum }, en el que los estatutos no confían
+why-api-unsealed = el contrato { $address } no está sellado: lo administra { $admin }, y debe hacerlo el propio contrato o nadie
+why-itself = un grupo no puede formar parte de sí mismo
+why-own-house = un grupo no puede ser su propia cámara
+why-exists = ya hay un vínculo con { $group }
+why-none = no hay ningún vínculo con { $group }
+why-api-decided = este grupo decidió abrir la propuesta { $proposal } en { $group }: solo la retira una decisión, no un representante
+why-offered = el vínculo con { $group } solo está ofrecido: la otra parte aún no lo ha decidido
+why-nothing-to-end = no hay nada que desvincular: { $group } ya sabe de todos los vínculos terminados y, mientras este grupo exista, los vínculos terminan por decisión
+why-uncarried = la consulta { $mirror } tiene un voto para ese grupo: elévalo primero
+why-figures = { $group } fijó { $what } en { $theirs }, y este grupo en { $ours }
+why-api-lead-time = un plazo de decisión de { $lead_time } es menos de lo que necesita este grupo: { $needed }
+why-lead-time-bound = el plazo de decisión debe estar entre 1 s y { $limit }, y es de { $lead_time }
+why-origin = la propuesta conjunta se abrió en el bloque { $origin }, pero el vínculo solo abarca los posteriores al { $since } y hasta el { $now }
+why-depth = una propuesta conjunta baja como máximo { $limit } niveles, y este es el nivel { $depth }
+why-deadline = la consulta terminaría el { $mirror_at }, y la propuesta conjunta termina el { $joint_at }
+why-answer = { $group } no respondió como lo hace un grupo
+
+## contracts/api/src/error/orders.rs
+
+why-orders-batch = un lote tiene de 1 a { $limit } órdenes, no { $found }
+why-not-an-act = una orden no puede llevar este mensaje: los votos van por cast_ballots, las aportaciones por stake_for, y lo que cualquiera puede enviar no necesita orden
+why-orders-expired = la orden caducó el { $expires_at }; ahora es { $now_at }
+why-orders-too-long = una orden debe caducar como muy tarde el { $latest_at }, no el { $expires_at }
+why-other-seat = la orden es para el puesto { $seat }, pero quienes la firman actúan por el puesto { $signers }
+why-carried = la orden { $number } del puesto { $seat } ya se entregó
+why-no-content = la orden no indica la huella del contenido de la propuesta { $proposal }
+why-other-version = la orden es para otra versión de la propuesta { $proposal }, que ahora va por la versión { $version }
+why-unasked-content = la orden indica una huella de contenido, pero no se refiere a una propuesta abierta de este grupo
+
+## contracts/api/src/error/roles.rs
+
+why-roles-unknown = los estatutos en vigor no tienen el cargo «{ $role }»
+why-roles-full = el cargo «{ $role }» no tiene plazas libres (ocupadas: { $places } de { $places })
+why-filling = el cargo «{ $role }» se cubre por { $filling }, no por { $wanted }
+why-apprentices = el cargo «{ $role }» tiene como máximo { $limit } aprendices
+why-not-held = el puesto { $seat } no ocupa { $office } ni tiene candidatura para ello
+why-roles-group-seat = el puesto { $seat } es de un grupo, y solo una persona puede tener un cargo
+why-nominated = el puesto { $seat } ya fue propuesto para el cargo «{ $role }»; puede volver a serlo a partir del { $from_at }; ahora es { $now_at }
+why-too-many-nominations = el cargo «{ $role }» tiene como máximo { $limit } candidaturas a la vez
+why-not-nominated = el puesto { $seat } no tiene candidatura al cargo «{ $role }»
+why-roles-window-over = se podía objetar hasta el { $until_at }; ahora es { $now_at }
+why-window-open = se puede objetar hasta el { $until_at }; ahora es { $now_at }
+why-objected = el puesto { $by } objetó la candidatura del puesto { $seat } al cargo «{ $role }»
+why-roles-reason = un motivo debe ocupar de 1 a { $limit } bytes, no { $bytes }
+why-nobody-in-turn = ningún puesto de pleno derecho está libre para tomar el turno en el cargo «{ $role }»
+why-no-allowance = el cargo «{ $role }» no tiene asignación
+why-allowance = el cargo «{ $role }» puede gastar { $left } hasta el { $until_at }, no { $amount }
+why-roles-core-limit = los estatutos limitan a { $limit } los puestos de pleno derecho, y este sería el número { $count }
+
+## contracts/api/src/error/treasury.rs
+
+why-too-little = { $fund } tiene { $there } { $denom }, y se piden { $asked }
+why-too-much = { $amount } { $denom } es más de lo que cabe en las cuentas, que es { $max }
+why-too-many-denoms = un puesto hace aportaciones en { $limit } monedas como máximo
+why-cycle-runs = el ciclo { $cycle } en { $denom } dura hasta el { $ends_at }: solo puede haber uno a la vez
+why-cycle-ended = el ciclo { $cycle } en { $denom } terminó el { $ends_at }
+why-no-cycle = no existe el ciclo { $cycle } en { $denom }
+why-cycle-end = un ciclo debe terminar después del { $now_at } y como muy tarde el { $latest_at }, no el { $ends_at }
+why-no-pledges = nadie ha comprometido { $denom } para el próximo ciclo
+why-nothing-to-settle = el puesto { $seat } no tiene parte en ningún ciclo terminado en { $denom }
+why-no-claim = { $claimant } no tiene nada que cobrar en { $denom }
+why-no-pay-out = el puesto { $seat } no tiene una cartera de Cosmos en la que cobrar: lo que se le debe espera hasta que indique una dirección de cobro
+why-pays-itself = un grupo no puede pagarse a sí mismo
+why-treasury-no-notice = el puesto { $seat } no ha anunciado una nueva dirección de cobro
+why-reserved = { $reserved } { $denom } corresponden a aportaciones, bolsas, cobros pendientes y fianzas, y solo quedarían { $balance }: no se paga nada
+why-books = las cuentas en { $denom } no cuadran
+
+## contracts/api/src/msg/treasury.rs
+
+why-seat = el puesto { $seat }
+
+## contracts/api/src/wallet.rs
+
+why-passkey-compressed-point-of-p = una llave de acceso es un punto comprimido de P-256: 66 dígitos hexadecimales que empiezan por 02 o 03
+why-malformed = la cartera «{ $wallet }» está mal escrita: { $reason }
+why-not-an-account = la cartera «{ $wallet }» tiene { $bytes } bytes, y una cuenta tiene 20: un contrato no puede ser una cartera
+why-wallet-count = el puesto de una persona tiene de 1 a { $limit } carteras, no { $found }
+why-wallet-twice = la cartera «{ $wallet }» aparece dos veces en un mismo puesto
+why-wallet-signatures = no se pueden pedir { $needed } firmas a { $wallets } carteras
+
+## contracts/rules/src/absence.rs
+
+why-still-seat = sigue siendo un puesto
+why-its-ballot-counted = su voto está contado
+why-was-not-asked = no se le consultó
+why-had-no-vote = no tenía voto
+
+## contracts/rules/src/address.rs
+
+why-address-malformed = una dirección de Ethereum es 0x y 40 dígitos hexadecimales
+why-address-checksum = sus mayúsculas y minúsculas no cuadran con su suma de control (EIP-55): se escribiría { $checked }
+why-zero = nadie tiene la clave de la dirección cero
+
+## contracts/rules/src/ballot.rs
+
+why-public-key = la clave pública de { $length } bytes no es una sin comprimir, de 65 bytes y que empiece por 0x04
+
+## contracts/rules/src/canonical.rs
+
+why-integer = el entero { $integer } supera 2^53; escríbelo como texto decimal
+why-duplicate-key = la clave «{ $key }» aparece dos veces en el objeto
+why-value = el valor no tiene un JSON canónico: { $reason }
+
+## contracts/rules/src/decimal.rs
+
+why-not-plain-decimal-number = { $text } no es un número decimal simple
+why-not-number-below-2-128 = { $text } no es un número menor que 2^128
+
+## contracts/rules/src/lead_time.rs
+
+why-no-buffer = el margen de retransmisión es de 0 s, y debe ser mayor que 0
+why-too-short = el plazo conjunto de { $period } es menor que el interno de { $max_lead_time } más el margen de retransmisión de { $buffer }
+
+## contracts/rules/src/numbers.rs
+
+why-number-error = «{ $text }» no es un número de { $what }: debe ser un entero no mayor que { $most }
+why-word-seat = puesto
+why-word-proposal = propuesta
+
+## contracts/rules/src/ratio.rs
+
+why-ratio-zero = la proporción { $numerator }/{ $denominator } es cero, y debe ser mayor que 0
+why-above-one = la proporción { $numerator }/{ $denominator } es mayor que 1
+why-zero-denominator = la proporción { $numerator }/0 no tiene sentido
+why-denominator-too-large = el denominador { $denominator } de la proporción supera el límite de { $max_denominator }
+
+## contracts/rules/src/rule.rs
+
+why-strict-all = un umbral estricto debe ser menor que 1, y este es { $threshold }: no pueden decir que sí más que todos
+why-needs-resolving = una regla que aprueba pese a { $blocks } bloqueos necesita antes una ronda para resolverlos
+why-nothing-to-resolve = solo una regla de consentimiento tiene una ronda para resolver objeciones
+why-fallback-by-consent = la votación que sigue a un bloqueo se decide por umbral, no por consentimiento
+why-preset-error = el modelo { $preset } no es ninguno de estos: majority, equal_partners, supermajority, two_thirds, double_majority, three_quarters, consensus, consensus_minus_one, sociocratic_circles
+
+## contracts/rules/src/shares.rs
+
+why-of-nothing = el total de las partes es cero
+why-too-large = el total de las partes es { $of }, y el límite es { $max_of }
+why-sum = las partes no suman su total de { $of }
+
+## contracts/rules/src/tally.rs
+
+why-tally-overflow = en el recuento de «{ $part }» no caben { $amount } más
+why-not-counted = no se pueden restar { $amount } de los { $counted } contados como «{ $part }»
+
+## contracts/rules/src/text.rs
+
+why-blank = no tiene ningún carácter visible
+why-edge = empieza o termina con un espacio
+why-unseen = tiene en la posición { $place } el carácter U+{ $sign }, que es invisible, no se puede imprimir, invierte el texto que lo rodea o se superpone a él
+why-has-no-visible-character = { $what } no tiene ningún carácter visible
+why-begins-or-ends-with-space = { $what } empieza o termina con un espacio
+why-has-u-as-character-which = { $what } tiene en la posición { $place } el carácter U+{ $sign }, que es invisible, no se puede imprimir, invierte el texto que lo rodea o se superpone a él
+
+## contracts/rules/src/upstream.rs
+
+why-upstream-undecided = la consulta está sin decidir: aún no hay nada que elevar
+
+## contracts/rules/src/vocabulary.rs
+
+why-choice-error = la opción { $choice } no es ninguna de estas: yes, no, abstain, stand_aside, block
+why-yes-no-abstain = sí, no, abstención
+why-yes-abstain-stand-aside-block = sí, abstención, me aparto, bloqueo
+why-yes-block = sí, bloqueo
+why-word-yes = sí
+why-word-no = no
+why-word-abstain = abstención
+why-word-stand-aside = me aparto
+why-word-block = bloqueo
+why-word-not-cast = no emitido
+
+## contracts/rules/src/status.rs
+
+why-word-open = abierta
+why-word-undecided = sin decidir
+why-word-resolving = resolviendo objeciones
+why-word-delayed = aprobada, en espera
+why-word-referred = ante una cámara
+why-word-passed = aprobada
+why-word-executed = ejecutada
+why-word-execution-failed = no se pudo ejecutar
+why-word-expired = vencida
+why-word-rejected = rechazada
+why-word-no-quorum = sin cuórum
+why-word-blocked = bloqueada
+why-word-vetoed = vetada
+why-word-lapsed = caducada
+why-word-withdrawn = retirada
+why-word-superseded = sustituida
+why-word-rescinded = revocada
+
+## contracts/rules/src/wallet_formats/proof.rs
+
+why-ethereum = la firma de una cartera de Ethereum tiene 65 bytes, no { $bytes }, o 66 con 0x19 delante si firmó el texto; la de una cuenta inteligente (ERC-1271, ERC-6492) no se puede comprobar aquí: firma con una clave
+why-cosmos = la firma de una cartera de Cosmos tiene 97 bytes (la clave comprimida, r y s), no { $bytes }
+why-passkey = la firma de una llave de acceso consta de r y s, los datos del autenticador y los del cliente, con { $limit } bytes como máximo; esta tiene { $bytes } y otra forma
+why-high-s = la firma está en su forma de S alta, que no se acepta
+why-does-not-fit = la firma no coincide: ¿se hizo con esta cartera, y para esta cadena, este grupo, este contenido y este acto?
+why-not-verified = la llave de acceso no verificó a quien la usa: pide userVerification «required»
+why-foreign-frame = la llave de acceso se usó en una página incrustada en otra
+
+## relayer/wallets/src/account.rs
+
+why-has-bytes-account-has = tiene { $bytes } bytes, y una cuenta tiene { $expected }
+why-passkeys-compressed-key-66-hexadecimal = la clave comprimida de una llave de acceso tiene 66 dígitos hexadecimales y empieza por 02 o 03
+why-not-point-of-p-256 = no es un punto de P-256, así que no puede ser la clave de una llave de acceso
+
+## relayer/wallets/src/collect.rs
+
+why-bytes = { $part } no está en hexadecimal ni en base64
+why-missing = en la respuesta de la cartera falta { $part }
+why-other-key = su clave es del tipo { $kind }, que firma con otro hash: usa otra cartera
+why-der = la firma de la llave de acceso tiene { $bytes } bytes y no es ni DER ni r y s
+why-other-challenge = la llave de acceso firmó el desafío { $found }, y debe ser { $expected }: el sha-256 del texto
+
+## relayer/founding/src/lib.rs
+
+why-groups-address-cant-be-computed = no se puede calcular la dirección del grupo: { $reason }
+why-you-have-founded-already-at = ya has fundado { $name }, en { $address }: indica un --salt para fundar otro con ese nombre
+why-founding-of-at-was-begun = la fundación de { $name } en { $address } se empezó con { $found } en el puesto { $seat }, no con { $wanted }: fúndalo con los mismos miembros, o funda otro con un --salt
+why-founding-of-at-has-seats = la fundación de { $name } en { $address } ya tiene { $seats } puestos, más que los { $named } indicados ahora
+
+## contracts/group/src/cells/descent.rs
+
+why-groups-name = el nombre del grupo
+why-seats-name = el nombre del puesto
+
+## contracts/group/src/charter/agreed.rs
+
+why-charter-version = la versión de los estatutos
+
+## contracts/group/src/contract.rs
+
+why-group-below = el grupo inferior
+why-house = la cámara
+
+## contracts/group/src/joint/links.rs
+
+why-groups-above = grupos superiores
+why-lead-time-plain = el plazo de decisión
+
+## contracts/group/src/joint/trust.rs
+
+why-which-this-group = que es este grupo
+why-which-linked-with-this-group = que está vinculado con este grupo
+why-in-words-that-only-groups = con un mensaje que solo envía el propio código de un grupo
+
+## contracts/group/src/proposals/content.rs
+
+why-list-of-actions = la lista de acciones
+
+## contracts/group/src/proposals/content_hash.rs
+
+why-content-hash-has-32-bytes = una huella de contenido tiene 32 bytes
+
+## contracts/group/src/proposals/decision.rs
+
+why-past-its-deadline = fuera de plazo
+why-word-ended = terminada
+why-word-decided = decidida
+
+## contracts/group/src/proposals/foresight.rs
+
+why-pool-of-cycle = la bolsa del ciclo { $number }
+why-common-fund = el fondo común
+why-this-groups-already = ya es el de este grupo
+why-cant-be-this-groups-which = no puede ser el de este grupo, que nadie puede cambiar
+why-not-on-this-chain = no está en esta cadena
+
+## contracts/group/src/proposals/foresight/seats.rs
+
+why-group-joins-leaves-by-its = un grupo entra y sale por su vínculo: suprime el puesto y admite otro
+
+## contracts/group/src/proposals/proposer.rs
+
+why-seats-from-on = puestos con la condición de { $standing } o superior
+why-holders-of-role = titulares del cargo «{ $name }»
+why-role-plain = el cargo «{ $name }»
+why-representatives-office = el cargo de representante
+
+## contracts/group/src/reviews/linking.rs
+
+why-reviewed-groups = grupos de los que es cámara
+why-response-time-plain = el plazo de respuesta
+
+## contracts/group/src/reviews/notices.rs
+
+why-same-was-vetoed-not-before = ya se vetó lo mismo: no antes del { $until_at }
+why-notices-are-open = hay { $max_open_notices } avisos abiertos
+why-window-shorter-than = el plazo es menor que { $response_time }
+
+## contracts/group/src/seats/delegating.rs
+
+why-groups-vote-its-own-decision = el voto de un grupo es su propia decisión
+why-same = es el mismo
+
+## contracts/group/src/seats/live.rs
+
+why-decision-about-seat-that-none = una decisión se refiere a un puesto que ya no existe
+
+## contracts/group/src/seats/membership.rs
+
+why-group-seats = puestos de grupos
+
+## contracts/group/src/seats/seat.rs
+
+why-only-seat-of-keys-has = solo el puesto de una persona tiene carteras y dirección de cobro
+
+## contracts/group/src/seats/wallets.rs
+
+why-its-removal-has-not-been = no se ha anunciado su retirada
+why-has-stakes-or-claims-nowhere = tiene aportaciones o cobros pendientes y no tiene dónde cobrar: indica primero una dirección de cobro
+
+## contracts/group/src/treasury/stakes.rs
+
+why-free-stake-of-seat = la aportación libre del puesto { $seat }
+
+## relayer/daemon/src/api/ballots/body.rs
+
+why-body-not-json = el contenido de la petición no es JSON: { $error }
+why-body-not-batch-of-ballots = el contenido de la petición no es un lote de votos: { $error }
+why-ballot-cant-be-read = no se puede leer el voto: { $reason }
+why-signature-not-hexadecimal = la firma no está en hexadecimal
+
+## relayer/daemon/src/api/ballots/booth.rs
+
+why-seat-needs-signatures-ballot-has = el puesto { $seat } necesita { $needed } firmas, y el voto tiene { $found }
+why-reason-has-bytes-limit = el motivo ocupa { $bytes } bytes, y el límite es { $max_reason }
+why-wallet-signed-ballot-twice = la cartera { $wallet } firmó el voto dos veces
+why-ballot-expired-at-chains-time = el voto caducó el { $expires_at }; en la cadena ahora es { $now_at }
+why-proposal-takes-no-ballots = la propuesta { $proposal } no admite votos: figura como «{ $status }»
+why-wallet-does-not-belong-to = la cartera { $wallet } no pertenece al puesto de este voto
+why-ballot-has-no-signature = el voto no tiene firma
+why-seat-not-persons-votes-by = el puesto { $seat } no es de una persona: vota por su cuenta
+why-seat-has-no-vote-in = el puesto { $seat } no tiene voto en la propuesta { $proposal }
+
+## relayer/daemon/src/api/ballots/form.rs
+
+why-body-cant-be-read = no se puede leer el contenido de la petición: { $error }
+
+## relayer/daemon/src/api/ballots/keep.rs
+
+why-seat-replaced-by-later-ballot = el puesto lo sustituyó por un voto posterior antes de que se entregara; recibo { $receipt }
+why-seat-has-voted-on-proposal = el puesto { $seat } ya ha votado en la propuesta { $proposal }
+why-next-ballot-of-seat-has = el siguiente voto del puesto { $seat } lleva la revisión { $next }, no la { $revision }
+
+## relayer/daemon/src/api/door/mod.rs
+
+why-may-make-requests-minute = { $address } puede hacer { $most } peticiones por minuto
+why-this-relayer-takes-ballots-orders = este retransmisor acepta al día { $most } votos y órdenes del puesto { $seat }; otros pueden entregar más
+why-body-has-more-than-bytes = la petición ocupa más de { $max_body } bytes
+why-body-was-not-after-s = el contenido de la petición no había llegado tras { $patience } s
+why-this-relayer-has-too-much = este retransmisor tiene demasiado trabajo ahora mismo; vuelve a intentarlo en un momento: el mismo voto tiene el mismo recibo
+
+## relayer/daemon/src/api/lookup.rs
+
+why-this-relayer-does-not-follow = este retransmisor no sigue al grupo { $group }
+why-group-has-no-proposal = el grupo { $group } no tiene la propuesta { $proposal }
+
+## relayer/daemon/src/api/orders/desk.rs
+
+why-order-names-content-hash-what = la orden indica la huella de contenido { $found }, y aquello a lo que se refiere tiene { $current }
+why-act = el acto: { $error }
+why-no-notice-of-proposal-of = no se recibió aviso de la propuesta { $proposal } del grupo { $group }
+why-order-expired-at-chains-time = la orden caducó el { $expires_at }; en la cadena ahora es { $now_at }
+why-order-expires-by-not-at = una orden debe caducar como muy tarde el { $latest_at }, no el { $expires_at }
+why-order-carries-what-seat-does = una orden sirve para lo que un puesto hace por transacción sin dinero, salvo votar
+
+## relayer/daemon/src/api/orders/submit.rs
+
+why-orders-not-list = «orders» no es una lista
+why-order-cant-be-read = no se puede leer la orden: { $reason }
+why-wallet-signed-order-twice = la cartera { $wallet } firmó la orden dos veces
+why-order-has-no-signature = la orden no tiene firma
+why-seat-needs-signatures-order-has = el puesto { $seat } necesita { $needed } firmas, y la orden tiene { $found }
+why-wallet-does-not-belong-to-seat = la cartera { $wallet } no pertenece al puesto de esta orden
+
+## relayer/daemon/src/api/pages.rs
+
+why-this-relayer-works-for-groups = este retransmisor trabaja para { $groups } grupos, y no funda más a partir de { $max_groups }
+why-this-relayers-code-id-no = el code_id de este retransmisor es { $id }, y ese código no existe
+
+## relayer/daemon/src/api/problem.rs
+
+why-relayers-database-does-not-answer = la base de datos del retransmisor no responde; vuelve a intentarlo en un momento: el mismo voto tiene el mismo recibo
+why-relayer-still-reading-its-groups = el retransmisor aún está leyendo sus grupos; vuelve a intentarlo en un momento
+why-this-relayer-cant-read-group = este retransmisor no puede leer ahora el grupo { $group }, y sigue intentándolo; un voto podría quedar sin entregar
+why-relayers-node-does-not-answer = el nodo del retransmisor no responde; vuelve a intentarlo en un momento
+why-nothing-at = no hay nada en { $path }
+why-does-not-take = { $path } no admite { $method }
+
+## relayer/daemon/src/api/promise.rs
+
+why-this-relayer-follows-group-carries = este retransmisor sigue al grupo { $group }, pero no entrega nada por él: envíalo al retransmisor del propio grupo
+why-account-has-no-fee-grant = la cuenta { $address } no tiene autorización de { $granter } para cargarle las comisiones
+why-account-which-pays-for-group = la cuenta { $address }, que paga por el grupo { $group }, tiene { $balance } y necesita { $needed }
+why-relayer-has-seen-no-block = el retransmisor lleva { $idle } segundos sin ver un bloque: puede que ya sea tarde
+why-seconds-are-left-until-takes = quedan { $left } segundos hasta el { $until_at }, y la entrega tarda hasta { $needed }: podría llegar tarde
+
+## relayer/daemon/src/api/receipts.rs
+
+why-no-receipt-of-this-number = aquí no hay ningún recibo con ese número
+
+## relayer/daemon/src/api/transactions.rs
+
+why-has-never-had-any-coins = { $account } nunca ha tenido dinero
+why-wallets-answer = la respuesta de la cartera: { $error }
+why-transaction = transacción { $hash }
+
+## relayer/daemon/src/duty/carry_ballots.rs
+
+why-ballot-kept-for-proposal-cant = no se puede leer un voto guardado para la propuesta { $proposal }
+
+## relayer/daemon/src/duty/error.rs
+
+why-no-account = ninguna cuenta firma por el grupo { $group }: configura una para él, o una que haga las entregas
+why-duty-answer = no se puede leer la respuesta del contrato en la transacción { $hash }: { $reason }
+
+## relayer/daemon/src/duty/note.rs
+
+why-were-spent-for-group-today = hoy se han gastado { $spent } para el grupo { $group }, y { $fee } más superan su presupuesto de { $budget } al día, del que un { $kept } % se reserva para lo más urgente
+
+## relayer/daemon/src/relay/porter/carrying.rs
+
+why-order-expired-at-this-relayer = la orden caducó el { $expires_at } y a este retransmisor no le consta su entrega; ahora es { $now_at }. Puede que la haya entregado alguien más: mira el grupo antes de volver a firmarla
+why-order-kept-for-group-cant = no se puede leer una orden guardada para el grupo { $group }: { $error }
+why-group-refuses-all-orders = el grupo { $group } rechaza todas las órdenes
+
+## relayer/pages/src/talk/mod.rs
+
+why-draft-may-take-bytes-this = un borrador puede ocupar { $max_draft } bytes; este ocupa { $bytes }
+
+## relayer/pages/src/talk/store.rs
+
+why-seat-may-post-times-day = un puesto puede publicar { $max_a_day } veces al día
+
+## relayer/pages/src/told/mail.rs
+
+why-confirmations-day = { $nth } confirmaciones al día
+
+## relayer/plan/src/duty.rs
+
+why-ballot-expired-at-before-could = el voto caducó el { $expires_at }, antes de poder entregarse; ahora es { $now_at }
+why-proposal-takes-no-ballots-any = la propuesta ya no admite votos: figura como «{ $status }»; el voto no se pudo entregar antes
+
+## relayer/chain/src/writer/error.rs
+
+why-simulated = la cadena lo rechazaría: { $reason }
+why-foreseen = se pagaría en vano: { $reason }
+why-refused = la cadena rechazó la transacción { $hash }: { $refusal }
+why-failed = la transacción { $hash } falló en el bloque { $height }: { $refusal }
+why-too-much-gas = necesita { $gas } de gas, más que max_gas, que es { $max }
+why-unfunded = la cuenta { $address } no puede pagar: { $reason }; envíale algo de { $denom }
+why-timed-out = la transacción { $hash } no entró en ningún bloque hasta el { $timeout_height }
+why-contended = alguien más usó la cuenta { $address } { $attempts } veces seguidas
+why-writer-unknown = la transacción { $hash } aún puede entrar en un bloque hasta el { $timeout_height }: la cadena no avanzó durante { $seconds } s
+why-unannounced = la transacción no se envió: { $reason }
+why-stopped = el proceso que envía las transacciones de la cuenta se ha detenido
+
+## relayer/chain/src/writer/prices.rs
+
+why-too-dear = una unidad de gas cuesta { $price }, y max_gas_price es { $most }: hay que subirlo o esperar

@@ -90,6 +90,7 @@ pub(crate) fn choose_wallet(visit: &Visit) -> Reply {
             return Ok(switch(String::new()));
         }
         page.facts([("wallet", Text::code(wallet))]);
+        page.buttons(invited.map(|_| visit.link("keep-wallet", visit.asked("back"))));
         page.form(forget);
         page.text(visit.link("page-my-words", "/my-words"));
         page.heading("another-wallet");

@@ -22,6 +22,13 @@ pub(crate) fn invitations(visit: &Visit) -> Reply {
             group = visit.words.quoted(group.name())
         );
         page.text(Text::from(said).styled("success"));
+    } else if let Some(seat) = visit.seat_in(group) {
+        page.text(say!(
+            visit.words,
+            "is-seated",
+            name = visit.words.foreign(&seat.name)
+        ));
+        page.buttons([visit.link("to-what-needs-me", "/")]);
     }
     if let Some(wallet) = visit.wallet.as_ref().filter(|_| {
         visit.seat_in(group).is_none() && group.state.seats.held().any(|seat| seat.link.is_none())

@@ -289,18 +289,7 @@ async fn published(broker: &str, read: impl AsyncFn(&str) -> Vec<Value>) {
     let id = valley.exchange(0, 1).await;
     futures::join!(valley.adopt(0, id), valley.adopt(1, id));
     valley.settle().await;
-    for side in [0, 1] {
-        valley
-            .record(
-                side,
-                "resource_exchange_step_confirmed",
-                Some(id),
-                json!({ "step": 1 }),
-            )
-            .await
-            .unwrap();
-    }
-    valley.settle().await;
+    valley.execute(id).await;
     for is_back in [false, true] {
         let sent = valley
             .relay(0)

@@ -42,18 +42,7 @@ async fn board_and_alerts_ask_for_what_is_measured_and_see_an_unpaid_debt() {
         valley.adopt(side, id).await;
     }
     valley.settle().await;
-    for side in [0, 1] {
-        valley
-            .record(
-                side,
-                "resource_exchange_step_confirmed",
-                Some(id),
-                json!({ "step": 1 }),
-            )
-            .await
-            .unwrap();
-    }
-    valley.settle().await;
+    valley.execute(id).await;
     valley
         .record(
             0,

@@ -38,18 +38,7 @@ async fn an_exchange_takes_the_exact_decision_of_each_and_the_exact_payment() {
     stays(1, other.clone(), "proposed").await;
     stays(1, [right.clone(), other].concat(), "proposed").await;
     stays(1, right, "approved").await;
-    for side in [0, 1] {
-        valley
-            .record(
-                side,
-                "resource_exchange_step_confirmed",
-                Some(id),
-                json!({ "step": 1 }),
-            )
-            .await
-            .unwrap();
-    }
-    valley.settle().await;
+    valley.execute(id).await;
     let invoice = valley.proposal(0, id).unwrap();
     stays(0, invoice.actions.clone(), "executed").await;
     for (payee, amount, status) in [

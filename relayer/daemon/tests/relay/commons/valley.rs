@@ -472,6 +472,21 @@ impl Valley {
             .unwrap()
     }
 
+    /// The first two cooperatives confirm the one step of their approved exchange.
+    pub async fn execute(&self, id: Uuid) {
+        for side in [0, 1] {
+            self.record(
+                side,
+                "resource_exchange_step_confirmed",
+                Some(id),
+                json!({ "step": 1 }),
+            )
+            .await
+            .unwrap();
+        }
+        self.settle().await;
+    }
+
     pub fn get(&self, cooperative: usize, id: Uuid) -> Option<Aggregate> {
         self.hub(cooperative).read(|state| state.get(id).cloned())
     }

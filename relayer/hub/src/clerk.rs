@@ -41,7 +41,7 @@ impl Hub {
 
     /// Those of its own whose motion a decider seems to have adopted.
     fn ripe(&self) -> Vec<Uuid> {
-        let adopted = self.adopted();
+        let adopted = std::cell::LazyCell::new(|| self.adopted());
         self.read(|state| {
             let is_ripe = |motion: &Motion| {
                 let has = |group: &str| {

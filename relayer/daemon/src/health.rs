@@ -1,6 +1,7 @@
 //! Whether the relayer can do its work.
 
 use folkmoot_chain::{Node, Status};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::duty::Context;
@@ -14,7 +15,7 @@ const TOLD_FOR: u64 = 60;
 const MAX_NAMED: usize = 3;
 
 /// How the relayer is.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Health {
     /// Whether all of it is well.
     pub ready: bool,
@@ -31,7 +32,8 @@ pub struct Health {
 }
 
 /// One thing that it depends on.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "HealthPart")]
 pub struct Part {
     /// Whether it is well.
     pub ready: bool,

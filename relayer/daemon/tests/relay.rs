@@ -25,6 +25,7 @@ mod relay {
     mod journal;
     mod members;
     mod money;
+    mod openapi;
     mod orders;
     mod pages;
     mod peers;

@@ -66,6 +66,7 @@ fn files(root: &Path) -> Result<BTreeMap<String, String>> {
     let events: BTreeMap<_, _> = events::all().into_iter().collect();
     put("group/events.json", &to_value(events)?)?;
     put("vectors/orders.json", &crate::vectors::orders()?)?;
+    put("relayer/openapi.json", &folkmoot_daemon::api::openapi())?;
     files.extend(folkmoot_gateway::schemas().map(|(name, text)| (format!("icn/{name}"), text)));
     Ok(files)
 }

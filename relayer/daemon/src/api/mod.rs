@@ -1,4 +1,4 @@
-//! The relayer's HTTP interface. One endpoint a file; a folder has its own routes.
+//! The relayer's HTTP interface. One endpoint a file; a folder lists its own.
 //!
 //! Members hand signed ballots and orders in at one address and learn what became of them; at another one the operator sees
 //! how the relayer is. It decides nothing: what it accepts was checked with the rules that the contract checks with, and
@@ -6,6 +6,7 @@
 
 mod ballots;
 mod door;
+mod endpoint;
 mod figures;
 mod lookup;
 mod orders;
@@ -17,14 +18,15 @@ mod receipts;
 mod recent;
 mod transactions;
 
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
-use axum::http::{Method, header};
+use axum::http::{Method, StatusCode, header};
 use axum::middleware::from_fn_with_state;
-use axum::routing::{any, get};
+use axum::routing::any;
 use folkmoot_pages::Pages;
+use serde_json::Value;
 use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
 use tokio_rustls::TlsAcceptor;
@@ -33,9 +35,11 @@ use tower_http::cors::{Any, CorsLayer};
 use tower_http::trace::TraceLayer;
 
 use crate::duty::Context;
+use crate::health::Health;
 use crate::relay::Porter;
 pub(crate) use ballots::Keeper;
 pub(crate) use door::{Door, acceptor};
+use endpoint::Endpoint;
 pub(crate) use pages::Counter;
 pub use problem::Problem;
 pub(crate) use recent::Recent;
@@ -124,18 +128,50 @@ fn for_members(shared: Shared, pages: Option<Pages>) -> Router {
 }
 
 fn endpoints() -> Router<Shared> {
-    Router::new()
-        .merge(ballots::routes())
-        .merge(orders::routes())
-        .route("/api/v1/receipts/{id}", get(receipts::show))
+    endpoint::router(of_members())
+}
+
+fn of_members() -> Vec<Endpoint> {
+    let own = [
+        Endpoint::get("/api/v1/receipts/{receipt}", receipts::show)
+            .named("receipt", "What became of a ballot or an order")
+            .answers::<receipts::Receipt>(StatusCode::OK),
+        Endpoint::get("/api/v1/relayer/openapi.json", description)
+            .named("openapi", "This document")
+            .answers::<serde_json::Map<String, Value>>(StatusCode::OK),
+    ];
+    let below = ballots::endpoints().into_iter().chain(orders::endpoints());
+    below.chain(own).collect()
+}
+
+fn of_the_operator() -> Vec<Endpoint> {
+    vec![
+        Endpoint::get("/healthz", probes::alive)
+            .named("alive", "Whether the process lives")
+            .answers::<probes::Alive>(StatusCode::OK),
+        Endpoint::get("/readyz", probes::ready)
+            .named("ready", "Whether the relayer can do its work")
+            .answers::<Health>(StatusCode::OK)
+            .answers::<Health>(StatusCode::SERVICE_UNAVAILABLE),
+        Endpoint::get("/metrics", figures::show)
+            .named("metrics", "The relayer's figures")
+            .answers_text("application/openmetrics-text"),
+    ]
+}
+
+/// The OpenAPI document of the relayer's own endpoints. The commons have another.
+pub fn openapi() -> Value {
+    endpoint::document(&of_members(), &of_the_operator())
+}
+
+async fn description() -> impl axum::response::IntoResponse {
+    static TEXT: LazyLock<String> = LazyLock::new(|| openapi().to_string());
+    ([(header::CONTENT_TYPE, "application/json")], TEXT.as_str())
 }
 
 /// What tells balances, nodes and troubles.
 fn for_the_operator(shared: Shared) -> Router {
-    Router::new()
-        .route("/healthz", get(probes::alive))
-        .route("/readyz", get(probes::ready))
-        .route("/metrics", get(figures::show))
+    endpoint::router(of_the_operator())
         .fallback(problem::no_such_path)
         .method_not_allowed_fallback(problem::no_such_method)
         .with_state(shared)

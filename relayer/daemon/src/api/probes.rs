@@ -3,14 +3,22 @@
 use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
-use serde_json::{Value, json};
+use schemars::JsonSchema;
+use serde::Serialize;
 
 use super::Shared;
 use crate::health::{Health, examine};
 
+/// A sign of life.
+#[derive(Serialize, JsonSchema)]
+pub(super) struct Alive {
+    /// Always true.
+    alive: bool,
+}
+
 /// The process lives.
-pub(super) async fn alive() -> Json<Value> {
-    Json(json!({ "alive": true }))
+pub(super) async fn alive() -> Json<Alive> {
+    Json(Alive { alive: true })
 }
 
 /// Whether node and database answer and all blocks are read.

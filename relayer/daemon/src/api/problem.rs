@@ -7,17 +7,19 @@ use axum::http::{HeaderValue, Method, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use folkmoot_chain::ChainError;
 use folkmoot_store::StoreError;
+use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::{Map, Value};
 
 /// The media type of a problem.
-const MEDIA_TYPE: &str = "application/problem+json";
+pub(super) const MEDIA_TYPE: &str = "application/problem+json";
 /// The member that says in how many seconds to try again, as the header of this name does.
 const RETRY_AFTER: &str = "retry_after";
 
 /// What is wrong with a request, or why it can't be answered. Its type is stable; the detail is for people.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Problem {
+    /// `/problems/` and a word that never changes.
     #[serde(rename = "type")]
     kind: String,
     title: &'static str,

@@ -6,16 +6,18 @@ use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::{Ballot, BallotState, ReceiptId, SignedOrder};
+use schemars::JsonSchema;
 use serde::Serialize;
-use serde_json::json;
 
 use super::{Problem, Shared};
 use crate::duty::Said;
 
 /// A receipt.
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
 pub(super) struct Receipt {
+    #[schemars(with = "String")]
     receipt: ReceiptId,
+    #[schemars(schema_with = "states")]
     state: BallotState,
     group: String,
     /// None for an order.
@@ -28,8 +30,44 @@ pub(super) struct Receipt {
     height: Option<u64>,
     /// Why it does not count.
     reason: Option<String>,
+    /// Unix seconds.
     received_at: u64,
+    /// Unix seconds.
     updated_at: u64,
+}
+
+fn states(_: &mut schemars::r#gen::SchemaGenerator) -> schemars::schema::Schema {
+    let all = [
+        BallotState::Received,
+        BallotState::Carried,
+        BallotState::Refused,
+    ];
+    let schema = schemars::schema::SchemaObject {
+        instance_type: Some(schemars::schema::InstanceType::String.into()),
+        enum_values: Some(all.map(|state| serde_json::json!(state)).into()),
+        ..Default::default()
+    };
+    schema.into()
+}
+
+/// What is answered to whoever handed something in.
+#[derive(Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Accepted {
+    /// Of one.
+    Receipt(String),
+    /// Of a batch, in its order.
+    Results(Vec<Taken>),
+}
+
+/// What became of one of a batch.
+#[derive(Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Taken {
+    /// It will be carried.
+    Receipt(String),
+    /// It won't.
+    Problem(Problem),
 }
 
 /// Answers whoever handed something in: 202 with a receipt, or with a result for each of a batch.
@@ -40,17 +78,17 @@ pub(super) fn answer(
     if is_one && let Some(result) = results.first() {
         let receipt = result.clone()?;
         let location = [(header::LOCATION, format!("/api/v1/receipts/{receipt}"))];
-        let body = Json(json!({ "receipt": receipt }));
+        let body = Json(Accepted::Receipt(receipt.into()));
         return Ok((StatusCode::ACCEPTED, location, body).into_response());
     }
     let results: Vec<_> = results
         .into_iter()
         .map(|result| match result {
-            Ok(receipt) => json!({ "receipt": receipt }),
-            Err(problem) => json!({ "problem": problem }),
+            Ok(receipt) => Taken::Receipt(receipt.into()),
+            Err(problem) => Taken::Problem(problem),
         })
         .collect();
-    Ok((StatusCode::ACCEPTED, Json(json!({ "results": results }))).into_response())
+    Ok((StatusCode::ACCEPTED, Json(Accepted::Results(results))).into_response())
 }
 
 /// Answers with the receipt.

@@ -1,10 +1,11 @@
-//! The examples of docs/api.md, played as they stand there.
+//! The examples of docs/api.md, played as they stand there, and held against the OpenAPI document.
 
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_group::msg::SeatSpec;
 use folkmoot_group::wallet::{Holder, Wallet};
 use serde_json::{Value, json};
 
+use super::openapi::Described;
 use super::people::{charter, member, signer};
 use super::world::World;
 
@@ -98,7 +99,7 @@ async fn the_examples_of_the_api_work_as_they_stand() {
     let relay = world.relay(&[("Grill Club", &group)]).await;
     relay.settle().await.unwrap();
     let (mut form, mut receipt) = (Value::Null, String::new());
-    let examples = examples();
+    let (examples, described) = (examples(), Described::by(&world, &relay).await);
     assert!(examples.len() >= 6, "{}", examples.len());
     for Example {
         method,
@@ -108,19 +109,21 @@ async fn the_examples_of_the_api_work_as_they_stand() {
     } in examples
     {
         let path = path.replace("GROUP", &group).replace("RECEIPT", &receipt);
-        let found = match body {
+        let (status, found) = match body {
             Some(mut body) => {
                 fill(&mut body, &form);
-                world.post(&relay, &path, &body).await.1
+                described.takes(&path, &body).unwrap();
+                world.post(&relay, &path, &body).await
             }
             None => loop {
-                let (_, found) = world.get(&relay, &path).await;
+                let (status, found) = world.get(&relay, &path).await;
                 if found["state"] != "received" {
-                    break found;
+                    break (status, found);
                 }
             },
         };
         assert!(fits(&told, &found), "{method} {path}:\n{told:#}\n{found:#}");
+        described.answers(&path, status, &found).unwrap();
         if let Some(number) = found["receipt"].as_str() {
             receipt = number.to_owned();
         }

@@ -6,6 +6,7 @@ use folkmoot_group::msg::{SignedBallot, WalletSignature};
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{Choice, ethereum_account};
 use folkmoot_wallets::passkey;
+use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -16,24 +17,27 @@ use axum::http::StatusCode;
 const PASSKEY_DIGITS: usize = 66;
 
 /// One ballot as handed in: of one wallet, or with several signatures as the contract takes it.
-#[derive(Deserialize)]
+#[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct Written {
+#[schemars(rename = "Ballot")]
+pub(super) struct Written {
     choice: Choice,
     #[serde(default)]
     reason: String,
     revision: u32,
     expires: u64,
     wallet: Option<WrittenWallet>,
+    /// What `wallet` answered, in hexadecimal.
     signature: Option<String>,
+    /// Instead of `wallet` and `signature`.
     #[serde(default)]
     signatures: Vec<WalletSignature>,
 }
 
 /// A wallet as its address alone, or with its kind as the contract has it.
-#[derive(Deserialize)]
+#[derive(Deserialize, JsonSchema)]
 #[serde(untagged)]
-enum WrittenWallet {
+pub(in crate::api) enum WrittenWallet {
     Address(String),
     Kind(Wallet),
 }
@@ -43,6 +47,24 @@ enum WrittenWallet {
 struct Batch {
     ballots: Vec<Value>,
 }
+
+/// One ballot, or a batch.
+#[derive(JsonSchema)]
+#[serde(untagged)]
+#[expect(
+    dead_code,
+    reason = "it describes a body whose ballots are read one by one, each with a problem of its own"
+)]
+pub(super) enum Ballots {
+    One(Written),
+    Several {
+        #[schemars(length(min = 1, max = "MOST"))]
+        ballots: Vec<Written>,
+    },
+}
+
+/// As schemas count.
+const MOST: u32 = MAX_BATCH as u32;
 
 /// What was handed in.
 pub(super) enum Handed {

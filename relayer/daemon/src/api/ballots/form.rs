@@ -10,6 +10,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use folkmoot_group::msg::SignedBallot;
 use folkmoot_rules::{Choice, ProposalId, SeatId};
 use folkmoot_store::Ballot;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
@@ -23,9 +24,10 @@ use super::keep::next_revision;
 const SPARE: u64 = 60;
 
 /// What is to be signed.
-#[derive(Deserialize)]
+#[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct Wanted {
+#[schemars(rename = "BallotWanted")]
+pub(super) struct Wanted {
     choice: Choice,
     wallet: String,
     #[serde(default)]
@@ -35,7 +37,8 @@ struct Wanted {
 }
 
 /// The request for the wallet, and what goes with the signature when it is handed in.
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
+#[schemars(rename = "BallotForm")]
 pub(super) struct Form {
     /// For `eth_signTypedData_v4`.
     typed_data: Value,

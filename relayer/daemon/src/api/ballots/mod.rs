@@ -7,22 +7,29 @@ mod keep;
 mod keeper;
 mod submit;
 
-use axum::Router;
-use axum::routing::post;
+use axum::http::StatusCode;
 
-use super::Shared;
-pub(super) use body::wallet_of;
+use super::Endpoint;
+use super::receipts::Accepted;
+pub(super) use body::{WrittenWallet, wallet_of};
 pub(crate) use keeper::Keeper;
 
 /// The paths below a proposal.
-pub(super) fn routes() -> Router<Shared> {
-    Router::new()
-        .route(
-            "/api/v1/groups/{address}/proposals/{id}/ballots",
-            post(submit::submit),
+pub(super) fn endpoints() -> [Endpoint; 2] {
+    [
+        Endpoint::post(
+            "/api/v1/groups/{group}/proposals/{proposal}/ballot-form",
+            form::form,
         )
-        .route(
-            "/api/v1/groups/{address}/proposals/{id}/ballot-form",
-            post(form::form),
+        .named("ballotForm", "What a wallet signs for a ballot")
+        .takes::<form::Wanted>()
+        .answers::<form::Form>(StatusCode::OK),
+        Endpoint::post(
+            "/api/v1/groups/{group}/proposals/{proposal}/ballots",
+            submit::submit,
         )
+        .named("handInBallots", "Hands signed ballots in, to be carried")
+        .takes::<body::Ballots>()
+        .answers::<Accepted>(StatusCode::ACCEPTED),
+    ]
 }

@@ -9,6 +9,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use cosmwasm_std::HexBinary;
 use folkmoot_group::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_rules::SeatId;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
@@ -23,9 +24,10 @@ const GOOD_FOR: u64 = 7 * 86_400;
 const BITS: u32 = 53;
 
 /// What is to be signed.
-#[derive(Deserialize)]
+#[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct Wanted {
+#[schemars(rename = "OrderWanted")]
+pub(super) struct Wanted {
     wallet: String,
     act: Box<ExecuteMsg>,
     /// In a week unless it is named.
@@ -36,7 +38,8 @@ struct Wanted {
 }
 
 /// The request for the wallet, and what goes with the signature when it is handed in.
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
+#[schemars(rename = "OrderForm")]
 pub(super) struct Form {
     /// For `eth_signTypedData_v4`.
     typed_data: Value,
@@ -58,7 +61,8 @@ pub(super) struct Form {
 }
 
 /// An order without signatures.
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
+#[schemars(rename = "UnsignedOrder")]
 struct Unsigned {
     seat: SeatId,
     act: Box<ExecuteMsg>,

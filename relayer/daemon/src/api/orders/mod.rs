@@ -4,14 +4,21 @@ mod desk;
 mod form;
 mod submit;
 
-use axum::Router;
-use axum::routing::post;
+use axum::http::StatusCode;
 
-use super::Shared;
+use super::Endpoint;
+use super::receipts::Accepted;
 
 /// The paths below a group.
-pub(super) fn routes() -> Router<Shared> {
-    Router::new()
-        .route("/api/v1/groups/{address}/orders", post(submit::submit))
-        .route("/api/v1/groups/{address}/order-form", post(form::form))
+pub(super) fn endpoints() -> [Endpoint; 2] {
+    [
+        Endpoint::post("/api/v1/groups/{group}/order-form", form::form)
+            .named("orderForm", "What a wallet signs for an order")
+            .takes::<form::Wanted>()
+            .answers::<form::Form>(StatusCode::OK),
+        Endpoint::post("/api/v1/groups/{group}/orders", submit::submit)
+            .named("handInOrders", "Hands signed orders in, to be carried")
+            .takes::<submit::Orders>()
+            .answers::<Accepted>(StatusCode::ACCEPTED),
+    ]
 }

@@ -14,10 +14,11 @@ use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::SeatId;
 use folkmoot_store::{NewOrder, ReceiptId};
 use folkmoot_wallets::collect;
+use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::super::ballots::wallet_of;
+use super::super::ballots::{WrittenWallet, wallet_of};
 use super::super::door::Client;
 use super::super::{Problem, Shared, promise, receipts};
 use super::desk::{Desk, ToSign, refuse};
@@ -25,9 +26,10 @@ use crate::duty::CARRY_ORDERS;
 use crate::peers;
 
 /// An order as handed in.
-#[derive(Deserialize)]
+#[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct Written {
+#[schemars(rename = "Order")]
+pub(super) struct Written {
     seat: SeatId,
     act: Box<ExecuteMsg>,
     content_hash: Option<HexBinary>,
@@ -37,20 +39,31 @@ struct Written {
 }
 
 /// A wallet, and what it answered, in whatever form.
-#[derive(Deserialize)]
+#[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
+#[schemars(rename = "OrderSignature")]
 struct Signature {
     wallet: WrittenWallet,
     signature: Value,
 }
 
-/// A wallet as its address alone, or with its kind as the contract has it.
-#[derive(Deserialize)]
+/// One order, or a batch.
+#[derive(JsonSchema)]
 #[serde(untagged)]
-enum WrittenWallet {
-    Address(String),
-    Kind(Wallet),
+#[expect(
+    dead_code,
+    reason = "it describes a body whose orders are read one by one, each with a problem of its own"
+)]
+pub(super) enum Orders {
+    One(Written),
+    Several {
+        #[schemars(length(min = 1, max = "MOST"))]
+        orders: Vec<Written>,
+    },
 }
+
+/// As schemas count.
+const MOST: u32 = MAX_BATCH as u32;
 
 /// Answers 202 with a receipt, or with a result for each order of a batch.
 pub(super) async fn submit(

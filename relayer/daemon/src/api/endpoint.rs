@@ -1,0 +1,166 @@
+//! An endpoint is routed and described by one value, so that the OpenAPI document can lack none.
+
+use axum::Router;
+use axum::handler::Handler;
+use axum::http::StatusCode;
+use axum::routing::{MethodRouter, get, post};
+use schemars::JsonSchema;
+use schemars::r#gen::{SchemaGenerator, SchemaSettings};
+use schemars::schema::Schema;
+use serde_json::{Value, json};
+
+use super::{Problem, Shared};
+
+const JSON: &str = "application/json";
+
+/// Gives a type's schema, and notes those that it refers to.
+type Shape = fn(&mut SchemaGenerator) -> Schema;
+
+/// A path with a method, what answers there, and what is said of it.
+pub(super) struct Endpoint {
+    method: &'static str,
+    path: &'static str,
+    handler: MethodRouter<Shared>,
+    /// What generated clients call it.
+    name: &'static str,
+    summary: &'static str,
+    body: Option<Shape>,
+    /// Each with its media type.
+    answers: Vec<(StatusCode, &'static str, Shape)>,
+}
+
+impl Endpoint {
+    /// One that is asked by GET.
+    pub(super) fn get<T: 'static>(path: &'static str, handler: impl Handler<T, Shared>) -> Self {
+        Self::new("get", path, get(handler))
+    }
+
+    /// One that is asked by POST.
+    pub(super) fn post<T: 'static>(path: &'static str, handler: impl Handler<T, Shared>) -> Self {
+        Self::new("post", path, post(handler))
+    }
+
+    fn new(method: &'static str, path: &'static str, handler: MethodRouter<Shared>) -> Self {
+        Self {
+            method,
+            path,
+            handler,
+            name: "",
+            summary: "",
+            body: None,
+            answers: Vec::new(),
+        }
+    }
+
+    /// Its name for programs, and a sentence for people.
+    pub(super) fn named(self, name: &'static str, summary: &'static str) -> Self {
+        Self {
+            name,
+            summary,
+            ..self
+        }
+    }
+
+    /// The JSON that it reads.
+    pub(super) fn takes<T: JsonSchema>(self) -> Self {
+        Self {
+            body: Some(SchemaGenerator::subschema_for::<T>),
+            ..self
+        }
+    }
+
+    /// JSON that it answers with.
+    pub(super) fn answers<T: JsonSchema>(mut self, status: StatusCode) -> Self {
+        self.answers
+            .push((status, JSON, SchemaGenerator::subschema_for::<T>));
+        self
+    }
+
+    /// It answers with a text of this media type.
+    pub(super) fn answers_text(mut self, kind: &'static str) -> Self {
+        self.answers.push((
+            StatusCode::OK,
+            kind,
+            SchemaGenerator::subschema_for::<String>,
+        ));
+        self
+    }
+
+    fn operation(&self, schemas: &mut SchemaGenerator) -> Value {
+        let names = self
+            .path
+            .split('/')
+            .filter_map(|part| part.strip_prefix('{')?.strip_suffix('}'));
+        let mut operation = json!({
+            "operationId": self.name,
+            "summary": self.summary,
+            "parameters": names.map(parameter).collect::<Value>(),
+            "responses": { "default": { "$ref": "#/components/responses/Problem" } },
+        });
+        if let Some(body) = self.body {
+            operation["requestBody"] =
+                json!({ "required": true, "content": { JSON: { "schema": body(schemas) } } });
+        }
+        for (status, kind, shape) in &self.answers {
+            operation["responses"][status.as_str()] = json!({
+                "description": status.canonical_reason(),
+                "content": { *kind: { "schema": shape(schemas) } },
+            });
+        }
+        operation
+    }
+}
+
+fn parameter(name: &str) -> Value {
+    let (kind, description) = match name {
+        "group" => ("string", "The address of the group's contract."),
+        "proposal" => ("integer", "The proposal's number in its group."),
+        _ => ("string", "As it was given out."),
+    };
+    json!({ "name": name, "in": "path", "required": true, "description": description, "schema": { "type": kind } })
+}
+
+/// Routes them.
+pub(super) fn router(endpoints: Vec<Endpoint>) -> Router<Shared> {
+    endpoints.into_iter().fold(Router::new(), |router, one| {
+        router.route(one.path, one.handler)
+    })
+}
+
+/// Describes them in OpenAPI 3.1.
+pub(super) fn document(for_members: &[Endpoint], for_the_operator: &[Endpoint]) -> Value {
+    let settings = SchemaSettings::draft2019_09()
+        .with(|settings| settings.definitions_path = "#/components/schemas/".to_owned());
+    let (mut schemas, mut paths) = (settings.into_generator(), json!({}));
+    for one in for_members {
+        paths[one.path][one.method] = one.operation(&mut schemas);
+    }
+    for one in for_the_operator {
+        paths[one.path][one.method] = one.operation(&mut schemas);
+        paths[one.path]["servers"] = json!([{
+            "url": "http://{admin_listen}",
+            "description": "The operator's address, which the world does not see.",
+            "variables": { "admin_listen": { "default": "127.0.0.1:8081" } },
+        }]);
+    }
+    let problem = schemas.subschema_for::<Problem>();
+    json!({
+        "openapi": "3.1.0",
+        "info": {
+            "title": "Folkmoot relayer",
+            "description": "Says what a wallet signs, takes what it answered, and tells what became of it. Signatures are all that it asks for. Examples and the types of problems are in docs/api.md.",
+            "version": env!("CARGO_PKG_VERSION"),
+            "license": { "name": "Apache-2.0", "identifier": "Apache-2.0" },
+        },
+        "servers": [{ "url": "/" }],
+        "security": [],
+        "paths": paths,
+        "components": {
+            "schemas": schemas.take_definitions(),
+            "responses": { "Problem": {
+                "description": "A refusal, as RFC 9457 has it. After 429 and 503, try again: the same ballot or order has the same receipt.",
+                "content": { super::problem::MEDIA_TYPE: { "schema": problem } },
+            } },
+        },
+    })
+}

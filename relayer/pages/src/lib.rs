@@ -24,6 +24,7 @@ mod wizards;
 pub use intake::{Call, Intake, Refusal};
 pub use site::{Pages, Settings, Wish, Wishes};
 pub use talk::TalkError;
+pub use talk::files::Upload;
 pub use told::{Mail, MailError};
 pub use visit::Visitor;
 pub use wizards::ANYBODY;

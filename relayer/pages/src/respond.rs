@@ -40,6 +40,8 @@ pub(crate) enum Answer {
     Html(StatusCode, String),
     /// To be saved under this name, which ends in `.csv` or `.json`.
     File(String, Vec<u8>),
+    /// What a member has sent, under the name that they gave it.
+    Download(String, Vec<u8>),
     /// Of this media type.
     Document(&'static str, String),
     /// Go there, with these cookies; an empty one is forgotten.
@@ -111,6 +113,7 @@ impl Visit {
                 )
                     .into_response()
             }
+            Ok(Answer::Download(name, bytes)) => download(&name, bytes),
             Ok(Answer::Elsewhere(path, more)) => {
                 cookies.extend(more);
                 Redirect::to(paths::local(&path)).into_response()
@@ -150,6 +153,22 @@ impl Visit {
             false => (kind, bytes).into_response(),
         }
     }
+}
+
+/// Only ever saved: of a type that no browser shows, and that with `nosniff` none takes for a script or a style.
+fn download(name: &str, bytes: Vec<u8>) -> Response {
+    let escaped = |byte: u8| match byte.is_ascii_alphanumeric() || b".-_".contains(&byte) {
+        true => char::from(byte).to_string(),
+        false => format!("%{byte:02X}"),
+    };
+    let name: String = name.bytes().map(escaped).collect();
+    let disposition = format!("attachment; filename*=UTF-8''{name}");
+    let headers = [
+        ("content-type", "application/octet-stream"),
+        ("content-disposition", &disposition),
+        ("cross-origin-resource-policy", "same-origin"),
+    ];
+    (headers, bytes).into_response()
 }
 
 pub(crate) fn takes_gzip(headers: &HeaderMap) -> bool {

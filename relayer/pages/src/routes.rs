@@ -11,6 +11,7 @@ use crate::commons::account;
 use crate::intake::Refusal;
 use crate::respond::Answer;
 use crate::site::Pages;
+use crate::talk::files::Upload;
 use crate::views::{
     delegations, group, health, home, house, playground, preferences, proposal, proposals, record,
     roles, seats, treasury,
@@ -52,6 +53,8 @@ impl Pages {
             .route("/events", get(told::stream))
             .route("/talk", page!(talk::index, await))
             .route("/talk/{id}", page!(talk::topic, await))
+            .route("/polls", page!(talk::polls::index, await))
+            .route("/polls/{id}", page!(talk::polls::show, await))
             .route("/propose", page!(acts::menu))
             .route("/propose/{kind}", page!(acts::propose, await))
             .route("/do/{kind}", page!(acts::act, await));
@@ -78,6 +81,7 @@ impl Pages {
             .route("/commons/{id}", page!(crate::commons::show, await))
             .route("/commons/{id}/{part}", page!(crate::commons::show, await))
             .route("/my-words", page!(talk::own, await))
+            .route("/files/{id}", page!(talk::files::download, await))
             .route("/sign/{token}", page!(signing::sign, await))
             .route("/receipts/{id}", page!(signing::receipt, await))
             .route(&format!("{}/{{name}}", *assets::FOLDER), get(assets::serve))
@@ -85,7 +89,8 @@ impl Pages {
             .fallback(|visit: Visit| async move {
                 visit.respond(Err(Refusal::missing("no-such-path")))
             });
-        guarded(pages.with_state(self.clone())).layer(from_fn_with_state(self.clone(), in_words))
+        guarded(pages.with_state(self.clone()))
+            .layer(from_fn_with_state(self.clone(), around_limits))
     }
 }
 
@@ -94,8 +99,12 @@ async fn to_stop(visit: Visit) -> Response {
     visit.respond(Ok(Answer::at(format!("{}/stop", visit.uri.path()))))
 }
 
-async fn in_words(State(pages): State<Pages>, request: Request, next: Next) -> Response {
-    let (head, body) = request.into_parts();
+/// Around the limits: tells them of a member's file, and puts what they refuse into words.
+async fn around_limits(State(pages): State<Pages>, request: Request, next: Next) -> Response {
+    let (mut head, body) = request.into_parts();
+    if let Some(upload) = Upload::of(&pages, &head) {
+        head.extensions.insert(upload);
+    }
     let response = next.run(Request::from_parts(head.clone(), body)).await;
     if response
         .headers()

@@ -25,6 +25,9 @@ pub(crate) type Values = BTreeMap<String, String>;
 /// The cookie and the field that must be the same in every POST.
 pub(crate) const CSRF: &str = "csrf";
 
+/// The one field that may hold a file.
+pub(crate) const FILE: &str = "file";
+
 /// The address that a request comes from, as an extension of it; none for the machine itself.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Visitor(pub Option<IpAddr>);
@@ -42,6 +45,8 @@ pub(crate) struct Visit {
     pub(crate) csrf: String,
     pub(crate) query: Values,
     pub(crate) posted: Values,
+    /// What is in the file that was posted; its name is among the values.
+    pub(crate) file: Bytes,
     segments: Values,
     cookies: Values,
 }
@@ -101,6 +106,7 @@ impl Visit {
             from: head.extensions.get().copied().unwrap_or_default(),
             headers: head.headers.clone(),
             posted: Values::new(),
+            file: Bytes::new(),
             segments: Values::new(),
             site: Arc::clone(site),
             model,
@@ -195,6 +201,32 @@ pub(crate) fn value<'a>(values: &'a Values, name: &str) -> &'a str {
     values.get(name).map_or("", String::as_str)
 }
 
+/// A form's values and its file. None if it can't be read.
+async fn posted(headers: &HeaderMap, body: Bytes) -> Option<(Values, Bytes)> {
+    let kind = headers
+        .get(header::CONTENT_TYPE)
+        .and_then(|kind| kind.to_str().ok());
+    let Ok(boundary) = multer::parse_boundary(kind.unwrap_or_default()) else {
+        return Some((serde_urlencoded::from_bytes(&body).ok()?, Bytes::new()));
+    };
+    let body = futures::stream::iter([Ok::<_, std::convert::Infallible>(body)]);
+    let mut parts = multer::Multipart::new(body, boundary);
+    let (mut values, mut file) = (Values::new(), Bytes::new());
+    while let Some(part) = parts.next_field().await.ok()? {
+        let name = part.name()?.to_owned();
+        let value = if name == FILE {
+            // some browsers send the folders too
+            let path = part.file_name().unwrap_or_default().to_owned();
+            file = part.bytes().await.ok()?;
+            path.rsplit(['/', '\\']).next()?.to_owned()
+        } else {
+            part.text().await.ok()?
+        };
+        values.insert(name, value);
+    }
+    Some((values, file))
+}
+
 impl FromRequest<Pages> for Visit {
     type Rejection = Response;
 
@@ -213,7 +245,7 @@ impl FromRequest<Pages> for Visit {
             let body = Bytes::from_request(Request::from_parts(head, body), pages)
                 .await
                 .unwrap_or_default();
-            visit.posted = serde_urlencoded::from_bytes(&body).unwrap_or_default();
+            (visit.posted, visit.file) = posted(&visit.headers, body).await.unwrap_or_default();
             if is_foreign || visit.posted.remove(CSRF).as_ref() != Some(&visit.csrf) {
                 return Err(visit.respond(Err(Refusal::forbidden("forged"))));
             }

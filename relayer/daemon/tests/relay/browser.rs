@@ -19,6 +19,7 @@ pub struct Browser {
     pub cookies: BTreeMap<String, String>,
     pub path: String,
     pub status: u16,
+    pub headers: reqwest::header::HeaderMap,
     pub html: String,
 }
 
@@ -38,6 +39,7 @@ impl Browser {
             cookies: BTreeMap::new(),
             path: String::new(),
             status: 0,
+            headers: reqwest::header::HeaderMap::new(),
             html: String::new(),
         };
         browser
@@ -67,6 +69,24 @@ impl Browser {
                 .form(&fields),
         )
         .await
+    }
+
+    /// Sends the form for a file of the page that it is on.
+    pub async fn attach(&mut self, name: &str, content: &str) -> &mut Self {
+        let csrf = self.cookies["folkmoot-csrf"].clone();
+        self.attach_with(&csrf, name, content).await
+    }
+
+    pub async fn attach_with(&mut self, csrf: &str, name: &str, content: &str) -> &mut Self {
+        let file = format!("\"file\"; filename=\"{name}\"\r\nContent-Type: text/html");
+        let parts =
+            [("\"form\"", "attach"), ("\"csrf\"", csrf), (&file, content)].map(|(head, value)| {
+                format!("--cut\r\nContent-Disposition: form-data; name={head}\r\n\r\n{value}\r\n")
+            });
+        let request = self.http.post(format!("{}{}", self.origin, self.path));
+        let request = request.header("content-type", "multipart/form-data; boundary=cut");
+        self.follow(request.body(parts.concat() + "--cut--\r\n"))
+            .await
     }
 
     /// Opens each page below a path that links lead to, in Spanish, and sends its forms empty. Says how many there are.
@@ -118,6 +138,7 @@ impl Browser {
             }
             let Some(next) = answer.headers().get("location") else {
                 self.status = answer.status().as_u16();
+                self.headers = answer.headers().clone();
                 self.html = answer.text().await.unwrap();
                 return self;
             };

@@ -1,17 +1,21 @@
 //! The pages without JavaScript, and under attack. `tests/browser` has them in a real browser.
 
 mod charters;
+mod files;
 mod founding;
+mod polls;
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use folkmoot_daemon::config::{Config, Site};
 use folkmoot_daemon::relay::Relay;
-use folkmoot_group::msg::SeatSpec;
+use folkmoot_group::action::Action;
+use folkmoot_group::charter::{Allowance, CharterSpec, Filling, Role};
+use folkmoot_group::msg::{ContentView, QueryMsg, SeatSpec};
 use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_pages::Mail;
-use folkmoot_rules::{Choice, ProposalId};
+use folkmoot_rules::{Choice, ProposalId, Seconds};
 
 use super::browser::{Browser, Mailbox, between};
 use super::people::{charter, ethereum, member, signer, spend};
@@ -28,6 +32,10 @@ struct Club {
 impl Club {
     /// Ann with an account, Eve and Fay with wallets, and a board of which Bea and Ben must sign; a payment is proposed.
     async fn open() -> Self {
+        Self::under(charter(3)).await
+    }
+
+    async fn under(charter: CharterSpec) -> Self {
         let (world, mailbox) = (
             World::with(&[
                 "founder",
@@ -53,7 +61,7 @@ impl Club {
         let group = world
             .found(
                 "club",
-                charter(3),
+                charter,
                 vec![member("Ann"), signer("Eve"), signer("Fay"), board],
             )
             .await;
@@ -86,6 +94,42 @@ impl Club {
         };
         club.settles().await;
         club
+    }
+
+    /// The same with an office that is open, and may spend 20 EUR a month.
+    async fn with_a_treasurer() -> Self {
+        let mut charter = charter(3);
+        charter.roles.push(Role {
+            name: "treasurer".to_owned(),
+            duties: String::new(),
+            commitment: String::new(),
+            term: None,
+            places: 1,
+            filling: Filling::Decision,
+            apprentice: false,
+            allowance: Some(Allowance {
+                amount: cosmwasm_std::coin(2_000, "ustake"),
+                period: Seconds::days(30),
+            }),
+        });
+        Self::under(charter).await
+    }
+
+    async fn actions_of(&self, proposal: u64) -> Vec<Action> {
+        let query = QueryMsg::Content {
+            proposal: ProposalId(proposal),
+        };
+        let content: ContentView = self.world.client.smart(&self.group, &query).await.unwrap();
+        content.actions
+    }
+
+    /// Whether a text stands in any file of the relayer.
+    fn has_on_disk(&self, text: &str) -> bool {
+        let files = std::fs::read_dir(self.world.folder.path()).unwrap();
+        let mut files = files
+            .flatten()
+            .filter_map(|file| std::fs::read(file.path()).ok());
+        files.any(|bytes| String::from_utf8_lossy(&bytes).contains(text))
     }
 
     async fn settles(&self) {
@@ -296,21 +340,14 @@ async fn each_speaks_once_and_only_authors_delete_their_words_which_leave_the_di
     );
     fay.send("delete3", &[]).await.says(403, "Only its author");
 
-    let is_on_disk = || {
-        let mut files = std::fs::read_dir(club.world.folder.path())
-            .unwrap()
-            .flatten()
-            .filter_map(|file| std::fs::read(file.path()).ok());
-        files.any(|bytes| String::from_utf8_lossy(&bytes).contains(WORDS))
-    };
     eve.open("/my-words?format=json").await.says(200, WORDS);
-    assert!(is_on_disk());
+    assert!(club.has_on_disk(WORDS));
     eve.open(&club.at("talk/1"))
         .await
         .send("delete2", &[])
         .await
         .says(200, "Deleted by its author");
-    assert!(!is_on_disk());
+    assert!(!club.has_on_disk(WORDS));
     eve.send("post", &[("words", "Again")])
         .await
         .says(409, "spoken");

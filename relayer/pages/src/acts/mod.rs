@@ -8,7 +8,7 @@ use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::{ExecuteMsg, LinkState, ProposalSpec, Text as Written, TextView};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::ProposalId;
+use folkmoot_rules::{ProposalId, SeatId};
 use folkmoot_words::say;
 use serde_json::json;
 
@@ -102,23 +102,17 @@ pub(crate) fn menu(visit: &Visit) -> Reply {
 /// The form for one kind of proposal.
 pub(crate) async fn propose(visit: &Visit) -> Reply {
     let (group, kind, words) = (visit.group()?, visit.segment("kind"), &visit.words);
-    let mut form = Form::new(visit, "review").linked();
-    let spec = spec(&mut form, group, kind)?;
+    if !words.knows(&format!("propose-{kind}")) {
+        return Err(Refusal::missing("no-such-path"));
+    }
     let mut page = Page::new(visit, words.term("propose", kind));
+    let mut form = Form::new(visit, "review").linked();
+    if !talk::polls::fill_in(&mut page, &mut form, group).await? {
+        return page.done();
+    }
+    let spec = spec(&mut form, group, kind)?;
     about(&mut page, kind);
-    let below = || {
-        group
-            .state
-            .seats
-            .held()
-            .filter(|seat| seat.link == Some(LinkState::Linked))
-            .filter_map(|seat| visit.model.group(seat.holder.keys().first()?))
-    };
-    let own = [group]
-        .into_iter()
-        .chain(below())
-        .find_map(|own| Some((own, visit.seat_in(own)?.seat, visit.wallet.as_ref()?)));
-    let Some((own, seat, wallet)) = own else {
+    let Some(((own, seat), wallet)) = own_seat(visit, group).zip(visit.wallet.as_ref()) else {
         signing::ask_for_wallet(&mut page);
         return page.done();
     };
@@ -160,6 +154,20 @@ pub(crate) async fn propose(visit: &Visit) -> Reply {
     }
     page.form(form);
     page.done()
+}
+
+/// The visitor's seat in a group, or else in one that sits in it.
+fn own_seat<'v>(visit: &'v Visit, group: &'v Group) -> Option<(&'v Group, SeatId)> {
+    let linked = group
+        .state
+        .seats
+        .held()
+        .filter(|seat| seat.link == Some(LinkState::Linked));
+    let below = linked.filter_map(|seat| visit.model.group(seat.holder.keys().first()?));
+    [group]
+        .into_iter()
+        .chain(below)
+        .find_map(|own| Some((own, visit.seat_in(own)?.seat)))
 }
 
 /// What a seat orders in its own group, to open or amend a proposal there or in the group above.

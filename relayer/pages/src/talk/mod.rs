@@ -1,5 +1,7 @@
-//! Sharing rounds, threads and drafts: for members who have signed in, and neither on a chain nor in a log.
+//! Sharing rounds, threads, drafts, files and polls: for members who have signed in, and neither on a chain nor in a log.
 
+pub(crate) mod files;
+pub(crate) mod polls;
 mod store;
 
 use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
@@ -40,6 +42,36 @@ fn speaker(page: &mut Page<'_>, group: &Group) -> Result<Option<SeatId>, Refusal
     require_sign_in(page).map(seat).transpose()
 }
 
+/// A post of whoever has signed in.
+fn post(
+    visit: &Visit,
+    group: &Group,
+    thread: &str,
+    kind: Kind,
+    text: String,
+    details: String,
+) -> Result<Post, Refusal> {
+    let wallet = visit
+        .signed_in()
+        .ok_or_else(|| Refusal::forbidden("signed-out"))?;
+    let seat = group
+        .state
+        .seats
+        .of(wallet)
+        .ok_or_else(|| Refusal::forbidden("not-a-member"))?;
+    Ok(Post {
+        id: 0,
+        group: group.address().to_owned(),
+        thread: thread.to_owned(),
+        seat: seat.seat.0,
+        wallet: wallet.to_owned(),
+        at: visit.clock(),
+        text,
+        details,
+        kind,
+    })
+}
+
 async fn add(
     visit: &Visit,
     group: &Group,
@@ -48,33 +80,8 @@ async fn add(
     text: String,
     details: String,
 ) -> Result<i64, Refusal> {
-    let wallet = visit
-        .signed_in()
-        .ok_or_else(|| Refusal::forbidden("signed-out"))?
-        .to_owned();
-    let seat = group
-        .state
-        .seats
-        .of(&wallet)
-        .ok_or_else(|| Refusal::forbidden("not-a-member"))?
-        .seat
-        .0;
-    let (group, thread) = (group.address().to_owned(), thread.to_owned());
-    visit
-        .site
-        .talk
-        .add(&Post {
-            id: 0,
-            group,
-            thread,
-            seat,
-            wallet,
-            at: visit.clock(),
-            text,
-            details,
-            kind,
-        })
-        .await
+    let post = post(visit, group, thread, kind, text, details)?;
+    visit.site.talk.add(&post).await
 }
 
 fn path_of(group: &Group, topic: i64) -> String {
@@ -89,6 +96,7 @@ pub(crate) async fn index(visit: &Visit) -> Reply {
     if speaker(&mut page, group)?.is_none() {
         return page.done();
     }
+    page.buttons([visit.link("page-polls", paths::below(group.address(), "polls"))]);
     let topics = visit.site.talk.thread(group.address(), TOPICS).await?;
     for (id, kind) in [("drafts", Kind::Draft), ("rounds", Kind::Round)] {
         let shown = topics
@@ -282,14 +290,9 @@ pub(crate) async fn thread(visit: &Visit) -> Reply {
     page.facts([("proposal", visit.proposal_link(group, proposal))]);
     page.say("talk-is-private");
     if let Some(seat) = speaker(&mut page, group)? {
-        conversation(
-            &mut page,
-            group,
-            seat,
-            &format!("proposal-{}", proposal.view.proposal),
-            Kind::Remark,
-        )
-        .await?;
+        let thread = format!("proposal-{}", proposal.view.proposal);
+        conversation(&mut page, group, seat, &thread, Kind::Remark).await?;
+        files::attach(&mut page, group, &thread).await;
     }
     page.done()
 }
@@ -332,7 +335,10 @@ fn show(page: &mut Page<'_>, posts: &[Post], head: impl Fn(&Post) -> Text) {
         if post.text.is_empty() {
             return page.say("deleted");
         }
-        page.text(Text::quote(&post.text));
+        match post.kind {
+            Kind::File => files::show(page, post),
+            _ => page.text(Text::quote(&post.text)),
+        }
         if is_own(visit, post) {
             page.form(Form::about(visit, "delete", post.id));
         }
@@ -386,10 +392,11 @@ pub(crate) async fn own(visit: &Visit) -> Reply {
     erase(&mut page).await?;
     let posts = visit.site.talk.of_wallet(wallet).await?;
     if visit.asked("format") == "json" {
-        let exported = posts.iter().map(|post| {
-let details = serde_json::from_str::<serde_json::Value>(&post.details).ok();
-            serde_json::json!({ "group": post.group, "thread": post.thread, "at": crate::ui::rfc3339(post.at), "text": post.text, "details": details })
-        });
+        let answers = visit.site.talk.answers_of(wallet).await?;
+        let exported = posts
+            .iter()
+            .chain(&answers)
+            .map(|post| exported(visit, post));
         return Ok(Answer::File(
             "my-words.json".to_owned(),
             format!("{:#}", exported.collect::<serde_json::Value>()).into(),
@@ -398,4 +405,19 @@ let details = serde_json::from_str::<serde_json::Value>(&post.details).ok();
     page.buttons([visit.link("download-words", "/my-words?format=json")]);
     show(&mut page, &posts, |post| visit.group_link(&post.group));
     page.done()
+}
+
+fn exported(visit: &Visit, post: &Post) -> serde_json::Value {
+    let mut exported = serde_json::json!({
+        "group": post.group,
+        "thread": post.thread,
+        "at": crate::ui::rfc3339(post.at),
+        "text": post.text,
+        "details": serde_json::from_str::<serde_json::Value>(&post.details).ok(),
+    });
+    if post.kind == Kind::File {
+        exported["download"] =
+            format!("{}{}", visit.site.settings.origin, files::path_of(post)).into();
+    }
+    exported
 }

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use axum::http::StatusCode;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions};
-use sqlx::{FromRow, SqlitePool};
+use sqlx::{FromRow, SqliteExecutor, SqlitePool};
 
 use crate::intake::Refusal;
 
@@ -30,6 +30,10 @@ pub(super) enum Kind {
     Share,
     /// What one says of a proposal or a draft.
     Remark,
+    /// One that is attached to a proposal's thread.
+    File,
+    /// The question of a poll, or the office of an election.
+    Poll,
 }
 
 #[derive(FromRow)]
@@ -44,6 +48,17 @@ pub(super) struct Post {
     pub(super) text: String,
     pub(super) details: String,
     pub(super) kind: Kind,
+}
+
+/// What the files of a group take.
+#[derive(FromRow)]
+pub(super) struct Taken {
+    /// Files of one seat in one thread.
+    pub(super) in_thread: u64,
+    /// Bytes of one seat.
+    pub(super) of_seat: u64,
+    /// Bytes of all.
+    pub(super) of_group: u64,
 }
 
 pub(crate) struct Talk(pub(crate) SqlitePool);
@@ -83,6 +98,10 @@ impl Talk {
 
     /// Gives its number.
     pub(super) async fn add(&self, post: &Post) -> Result<i64, Refusal> {
+        Self::insert(&self.0, post).await
+    }
+
+    async fn insert(db: impl SqliteExecutor<'_>, post: &Post) -> Result<i64, Refusal> {
         let added = sqlx::query_scalar(
             "INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind) SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8 \
              WHERE (SELECT count(*) FROM posts WHERE grp = ?1 AND seat = ?3 AND at > ?5 - 86400) < ?9 RETURNING id",
@@ -99,7 +118,7 @@ impl Talk {
             .bind(&post.details)
             .bind(post.kind)
             .bind(MAX_A_DAY)
-            .fetch_all(&self.0)
+            .fetch_all(db)
             .await
         {
             Err(sqlx::Error::Database(error)) if error.is_unique_violation() => {
@@ -110,6 +129,79 @@ impl Talk {
                     .because(format!("a seat may post {MAX_A_DAY} times a day"))
             }),
         }
+    }
+
+    /// Keeps a file, if `has_room` says so of what would be taken with it.
+    pub(super) async fn attach(
+        &self,
+        post: &Post,
+        content: &[u8],
+        has_room: impl FnOnce(Taken) -> Result<(), Refusal>,
+    ) -> Result<(), Refusal> {
+        let mut db = self.0.begin().await?;
+        let id = Self::insert(&mut *db, post).await?;
+        let taken = sqlx::query_as(
+            "SELECT 1 + count(*) FILTER (WHERE seat = ?2 AND thread = ?3) AS in_thread, \
+             ?4 + coalesce(sum(length(content)) FILTER (WHERE seat = ?2), 0) AS of_seat, \
+             ?4 + coalesce(sum(length(content)), 0) AS of_group FROM posts JOIN files ON post = id WHERE grp = ?1",
+        );
+        let taken = taken.bind(&post.group).bind(post.seat).bind(&post.thread);
+        has_room(
+            taken
+                .bind((content.len() as u64).cast_signed())
+                .fetch_one(&mut *db)
+                .await?,
+        )?;
+        sqlx::query("INSERT INTO files (post, content) VALUES (?, ?)")
+            .bind(id)
+            .bind(content)
+            .execute(&mut *db)
+            .await?;
+        Ok(db.commit().await?)
+    }
+
+    pub(super) async fn content(&self, file: i64) -> Result<Vec<u8>, Refusal> {
+        let found = sqlx::query_scalar("SELECT content FROM files WHERE post = ?")
+            .bind(file)
+            .fetch_optional(&self.0)
+            .await?;
+        found.ok_or_else(|| Refusal::missing("no-such-path"))
+    }
+
+    /// Takes the place of the seat's earlier one. A poll that was deleted meanwhile takes none.
+    pub(super) async fn answer(
+        &self,
+        poll: i64,
+        (seat, wallet): (u32, &str),
+        choice: usize,
+        at: u64,
+    ) -> Result<(), Refusal> {
+        let answer = sqlx::query(
+            "REPLACE INTO answers (poll, seat, wallet, at, choice) SELECT id, ?, ?, ?, ? FROM posts WHERE id = ? AND text != ''",
+        );
+        let answer = answer.bind(seat).bind(wallet).bind(at.cast_signed());
+        answer
+            .bind((choice as u64).cast_signed())
+            .bind(poll)
+            .execute(&self.0)
+            .await?;
+        Ok(())
+    }
+
+    /// Each seat that has answered, with the place of its choice.
+    pub(super) async fn answers(&self, poll: i64) -> Result<Vec<(u32, u32)>, Refusal> {
+        let answers = sqlx::query_as("SELECT seat, choice FROM answers WHERE poll = ?");
+        Ok(answers.bind(poll).fetch_all(&self.0).await?)
+    }
+
+    /// A wallet's answers as posts: each with its poll's question as text, and the choice as details.
+    pub(super) async fn answers_of(&self, wallet: &str) -> Result<Vec<Post>, Refusal> {
+        let answers = sqlx::query_as(
+            "SELECT id, grp, thread, a.seat, a.wallet, a.at, text, kind, \
+             json_object('answer', json_extract(details, '$.choices[' || choice || '].label')) AS details \
+             FROM answers a JOIN posts ON id = poll WHERE a.wallet = ? ORDER BY id DESC",
+        );
+        Ok(answers.bind(wallet).fetch_all(&self.0).await?)
     }
 
     pub(super) async fn get(&self, id: i64) -> Result<Post, Refusal> {
@@ -140,7 +232,7 @@ impl Talk {
         )
     }
 
-    /// The words go; that somebody spoke stays, so that nobody speaks twice in a round.
+    /// The words go, and with them a file or a poll's answers; that somebody spoke stays, so that nobody speaks twice in a round.
     pub(super) async fn erase(&self, id: i64) -> Result<(), Refusal> {
         sqlx::query("UPDATE posts SET text = '', details = '' WHERE id = ?")
             .bind(id)

@@ -11,7 +11,7 @@ use folkmoot_rules::{SeatId, Seconds, visible};
 use folkmoot_words::say;
 
 use super::{Control, Form};
-use crate::visit::Visit;
+use crate::visit::{FILE, Visit};
 
 /// Addresses that are suggested.
 const MAX_SUGGESTED: usize = 200;
@@ -27,6 +27,54 @@ impl Form<'_> {
     /// Several.
     pub(crate) fn lines(&mut self, name: &'static str, limit: usize) -> Option<String> {
         self.written(name, Control::Area, limit)
+    }
+
+    /// The name of the file that was sent with the form; the visit has what is in it.
+    pub(crate) fn file(&mut self, limit: usize) -> Option<String> {
+        self.written(FILE, Control::File, limit)
+    }
+
+    /// A thing on each line, read in the light of those before it. What is wrong is said of each row.
+    pub(crate) fn rows<T>(
+        &mut self,
+        name: &'static str,
+        count: RangeInclusive<usize>,
+        read: impl Fn(&str, &[T]) -> Result<T, String>,
+    ) -> Option<Vec<T>> {
+        let words = &self.visit.words;
+        self.field(name, Control::Area, |text| {
+            let rows = (1_usize..).zip(text.lines().map(str::trim));
+            let rows: Vec<_> = rows.filter(|(_, line)| !line.is_empty()).collect();
+            if !count.contains(&rows.len()) {
+                return Err(say!(
+                    words,
+                    "fault-row-count",
+                    least = count.start(),
+                    most = count.end(),
+                    count = rows.len()
+                ));
+            }
+            let (mut all, mut faults) = (Vec::new(), Vec::new());
+            for (row, line) in rows {
+                match read(line, &all) {
+                    Ok(one) => all.push(one),
+                    Err(fault) => {
+                        let line = words.quoted(&line.replace('\t', " "));
+                        faults.push(say!(
+                            words,
+                            "fault-in-row",
+                            row = row,
+                            line = line,
+                            fault = fault
+                        ));
+                    }
+                }
+            }
+            match faults.is_empty() {
+                true => Ok(all),
+                false => Err(faults.join("\n")),
+            }
+        })
     }
 
     fn written(&mut self, name: &'static str, control: Control, limit: usize) -> Option<String> {

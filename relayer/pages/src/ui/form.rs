@@ -55,6 +55,7 @@ pub(crate) enum Control {
     Date,
     Minute,
     Area,
+    File,
     /// One of these values, each with its label.
     Choice(Vec<(String, String)>),
 }
@@ -280,6 +281,12 @@ impl Form<'_> {
     pub(crate) fn carried(&mut self, name: &str, value: impl ToString) -> &str {
         self.hidden.insert(name.to_owned(), value.to_string());
         self.raw(name)
+    }
+
+    fn has_file(&self) -> bool {
+        self.fields
+            .iter()
+            .any(|field| matches!(field.control, Control::File))
     }
 
     /// Says in the last field's label what it is counted in.

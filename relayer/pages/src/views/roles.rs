@@ -5,6 +5,7 @@ use folkmoot_api::msg::{NominationView, RoleView};
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
+use crate::paths;
 use crate::respond::Reply;
 use crate::ui::{Block, Page, Text};
 use crate::visit::Visit;
@@ -83,6 +84,13 @@ fn role(page: &mut Page<'_>, group: &Group, view: &RoleView) {
             Filling::Decision => visit.proposing(group, "appoint", &named),
             Filling::Acclamation { .. } => visit.doing(group, "nominate", &named),
             Filling::Rotation => visit.doing(group, "rotate", &named),
+        }),
+        (view.role.filling == Filling::Decision).then(|| {
+            let polls = paths::below(group.address(), "polls");
+            visit.link(
+                "new-election",
+                format!("{}#form-election", paths::with(&polls, &named)),
+            )
         }),
         (holds_it && view.allowance.is_some())
             .then(|| visit.doing(group, "spend-allowance", &named)),

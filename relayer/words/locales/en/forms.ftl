@@ -74,6 +74,11 @@ problem-body-too-large = That is too long. Go back, and shorten it.
 problem-signed-out = You are not signed in any more. Copy what you wrote, sign in, and send it again.
 problem-not-yours = Only its author can do that.
 problem-has-spoken = You have spoken in this round already.
+problem-files-of-thread = Your seat has attached as many files to this proposal as it may. Delete one first. With this one, and the limit:
+problem-files-of-seat = Your seat's files would take too much room. Delete some first. Their bytes with this one, and the limit:
+problem-files-of-group = The group's files would take too much room. Ask their authors to delete some. Their bytes with this one, and the limit:
+problem-poll-closed = The poll has closed in the meantime, and this answer was not counted.
+problem-poll-open = The poll is still open, so it has no result yet.
 fault-empty = This is needed.
 fault-long = This has { $bytes } bytes, and may have { $limit }. Shorten it.
 fault-unseen = Character { $place } can't be seen, or changes the direction of the text. Take it out.
@@ -97,6 +102,14 @@ fault-rows = These are { $count } rows; { $limit } can be taken at once. Admit t
 fault-in-row = Row { $row }, { $line }: { $fault }
 fault-twice = The same wallet is in row { $row }.
 fault-row = Write a name of at most { $limit } bytes, then a wallet.
+fault-row-count = Write { $least } to { $most } rows; here there are { $count }.
+fault-repeated = The same stands in an earlier row.
+fault-poll-choice = Write at most { $limit } bytes, and only characters that can be seen.
+fault-candidate = { $count ->
+        [0] No person in this group has this name or seat number.
+       *[other] { $count } members have this name. Write the number of the seat instead.
+    }
+fault-file-size = This file has { $bytes } bytes, and may have 1 to { $limit }.
 
 ## Buttons
 
@@ -119,6 +132,11 @@ submit-forward = Move the clock
 submit-round = Open a sharing round
 submit-post = Say it
 submit-delete = Delete for good
+submit-attach = Attach it
+submit-poll = Open the poll
+submit-election = Open the election
+submit-answer = Give this answer
+submit-delete-poll = Delete this poll and its answers for good
 
 ## Fields
 
@@ -156,6 +174,14 @@ field-preset = Kind of group
 field-procedure = Procedure
 field-proposal = Proposal
 field-question = Question for a new round
+field-file = File
+field-poll-question = Question
+field-choices = Choices
+hint-choices = One on each line.
+field-candidates = Candidates
+hint-candidates = One on each line: a member's name, or the number of their seat. Ask them first.
+field-poll-answer = Your answer
+hint-poll-answer = Each seat counts once, whatever it weighs, and can change its answer until the end. Members see only the counts; whoever runs this site can see who answered what.
 field-quorum = How many must take part, in per cent
 field-reason = Reason
 field-resolution = Your objection

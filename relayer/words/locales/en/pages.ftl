@@ -335,6 +335,37 @@ deleted = Deleted by its author.
 is-a-draft = This is a draft. Nobody can vote on it before its author opens it.
 download-words = Download all of it
 
+## Files and polls
+
+page-file = A file
+col-file = File
+bytes = { $count ->
+        [one] 1 byte
+       *[other] { $count } bytes
+    }
+attach-a-file = Attach a file
+about-files = Up to { $count } files of { $megabytes } MB each. Only members can download them, and nobody checks them for viruses. A file is not part of what is voted on, unless the proposal names its fingerprint.
+page-polls = Polls and elections
+polls-bind-nobody = A poll or an election here binds nobody. Its result leads to a proposal, and only the vote on that decides.
+table-polls = Newest first
+none-polls = There has been no poll and no election.
+new-poll = Ask a question with several choices
+new-election = Hold an election
+election-of = Election: { $role }
+col-answered = Have answered
+col-choice = Choice
+col-answers = Answers
+table-interim = How it stands
+table-result = Result
+you-answered = Your seat has answered { $choice }.
+poll-unanswered = Nobody answered.
+poll-won = The most answers went to { $choice }.
+poll-tied = It is a tie between { $choices }.
+poll-quoted = The members were asked, without being bound: { $title }. Their answers by { $at }, one for each seat:
+propose-the-winner = Propose to appoint the winner
+propose-the-result = Propose a decision that quotes this result
+office-is-full = This office has no open place today. A new holder can be appointed once a term ends, or somebody resigns or is released.
+
 ## Founding
 
 page-found = Found a group

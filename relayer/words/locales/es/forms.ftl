@@ -74,6 +74,11 @@ problem-body-too-large = Es demasiado largo. Vuelve atrás y acórtalo.
 problem-signed-out = Tu sesión ha terminado. Copia lo que escribiste, inicia sesión y envíalo de nuevo.
 problem-not-yours = Solo puede hacerlo quien lo escribió.
 problem-has-spoken = Ya has hablado en esta ronda.
+problem-files-of-thread = Tu puesto ya ha adjuntado a esta propuesta todos los archivos que puede. Borra uno antes. Con este, y el límite:
+problem-files-of-seat = Los archivos de tu puesto ocuparían demasiado. Borra alguno antes. Sus bytes con este, y el límite:
+problem-files-of-group = Los archivos del grupo ocuparían demasiado. Pide a quienes los adjuntaron que borren alguno. Sus bytes con este, y el límite:
+problem-poll-closed = La encuesta se ha cerrado entretanto y esta respuesta no se ha contado.
+problem-poll-open = La encuesta sigue abierta, así que aún no tiene resultado.
 fault-empty = Esto es obligatorio.
 fault-long = Ocupa { $bytes } bytes y el máximo es { $limit }. Acórtalo.
 fault-unseen = El carácter { $place } es invisible o cambia la dirección del texto. Quítalo.
@@ -97,6 +102,14 @@ fault-rows = Son { $count } filas y se admiten { $limit } de una vez. Incorpora 
 fault-in-row = Fila { $row }, { $line }: { $fault }
 fault-twice = La misma cartera está en la fila { $row }.
 fault-row = Escribe un nombre de { $limit } bytes como máximo y después una cartera.
+fault-row-count = Escribe entre { $least } y { $most } filas; aquí hay { $count }.
+fault-repeated = Lo mismo figura en una fila anterior.
+fault-poll-choice = Escribe { $limit } bytes como máximo, y solo caracteres visibles.
+fault-candidate = { $count ->
+        [0] Ninguna persona de este grupo tiene este nombre o número de puesto.
+       *[other] { $count } miembros tienen este nombre. Escribe en su lugar el número del puesto.
+    }
+fault-file-size = Este archivo tiene { $bytes } bytes y puede tener entre 1 y { $limit }.
 
 ## Buttons
 
@@ -119,6 +132,11 @@ submit-forward = Adelantar el reloj
 submit-round = Abrir una ronda de palabra
 submit-post = Decirlo
 submit-delete = Borrar para siempre
+submit-attach = Adjuntarlo
+submit-poll = Abrir la encuesta
+submit-election = Abrir la elección
+submit-answer = Dar esta respuesta
+submit-delete-poll = Borrar para siempre esta encuesta y sus respuestas
 
 ## Fields
 
@@ -156,6 +174,14 @@ field-preset = Tipo de grupo
 field-procedure = Procedimiento
 field-proposal = Propuesta
 field-question = Pregunta para una nueva ronda
+field-file = Archivo
+field-poll-question = Pregunta
+field-choices = Opciones
+hint-choices = Una en cada línea.
+field-candidates = Candidaturas
+hint-candidates = Una en cada línea: el nombre de un miembro o el número de su puesto. Pregúntales antes.
+field-poll-answer = Tu respuesta
+hint-poll-answer = Cada puesto cuenta una vez, pese lo que pese, y puede cambiar su respuesta hasta el final. Los miembros solo ven los recuentos; quien administra este sitio puede ver quién respondió qué.
 field-quorum = Cuántos deben participar, en porcentaje
 field-reason = Motivo
 field-resolution = Tu objeción

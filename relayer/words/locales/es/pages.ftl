@@ -335,6 +335,37 @@ deleted = Borrado por quien lo escribió.
 is-a-draft = Esto es un borrador. Nadie puede votarlo hasta que lo abra quien lo escribió.
 download-words = Descargarlo todo
 
+## Files and polls
+
+page-file = Un archivo
+col-file = Archivo
+bytes = { $count ->
+        [one] 1 byte
+       *[other] { $count } bytes
+    }
+attach-a-file = Adjuntar un archivo
+about-files = Hasta { $count } archivos de { $megabytes } MB cada uno. Solo los miembros pueden descargarlos, y nadie comprueba si tienen virus. Un archivo no forma parte de lo que se vota, salvo que la propuesta cite su huella.
+page-polls = Encuestas y elecciones
+polls-bind-nobody = Una encuesta o una elección aquí no obliga a nadie. Su resultado lleva a una propuesta, y solo la votación de esa propuesta decide.
+table-polls = Las más recientes primero
+none-polls = Todavía no ha habido encuestas ni elecciones.
+new-poll = Hacer una pregunta con varias opciones
+new-election = Celebrar una elección
+election-of = Elección: { $role }
+col-answered = Han respondido
+col-choice = Opción
+col-answers = Respuestas
+table-interim = Cómo va
+table-result = Resultado
+you-answered = Tu puesto ha respondido { $choice }.
+poll-unanswered = Nadie respondió.
+poll-won = La opción con más respuestas fue { $choice }.
+poll-tied = Hay un empate entre { $choices }.
+poll-quoted = Se consultó a los miembros, sin carácter vinculante: { $title }. Sus respuestas hasta el { $at }, una por puesto:
+propose-the-winner = Proponer el nombramiento de quien ganó
+propose-the-result = Proponer una decisión que cite este resultado
+office-is-full = Este cargo no tiene hoy ninguna plaza libre. Se podrá nombrar a otra persona cuando termine un mandato, o alguien renuncie o sea relevado.
+
 ## Founding
 
 page-found = Fundar un grupo

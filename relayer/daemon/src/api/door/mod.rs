@@ -16,7 +16,7 @@ use std::time::Duration;
 use axum::Router;
 use axum::body::{Body, Bytes};
 use axum::extract::rejection::BytesRejection;
-use axum::extract::{FromRequest, Request, State};
+use axum::extract::{DefaultBodyLimit, FromRequest, Request, State};
 use axum::http::StatusCode;
 use axum::middleware::Next;
 use axum::response::Response;
@@ -42,6 +42,9 @@ const TRANSACTIONS: NonZeroU32 = NonZeroU32::new(60).unwrap();
 const OWN_TRANSACTIONS: NonZeroU32 = NonZeroU32::new(20).unwrap();
 /// How long a request may wait for its turn and be worked on. What it has begun to write down is finished all the same.
 const PATIENCE: Duration = Duration::from_secs(30);
+
+/// How many times as long a member's file may take to come as any other body.
+const SLOWER_WITH_A_FILE: u32 = 6;
 
 /// What has been let in. Cloning it shares it.
 #[derive(Clone)]
@@ -149,18 +152,18 @@ impl Door {
     }
 
     /// Why a body could not be taken.
-    fn unread(&self, error: &BytesRejection) -> Problem {
+    fn unread(&self, error: &BytesRejection, limit: usize) -> Problem {
         let status = StatusCode::PAYLOAD_TOO_LARGE;
         if error.status() != status {
             return Problem::malformed(error.body_text());
         }
-        let detail = format!("the body has more than {MAX_BODY} bytes");
+        let detail = format!("the body has more than {limit} bytes");
         self.refuse(status, "body-too-large", "The body is too large", detail)
-            .with("limit", MAX_BODY)
+            .with("limit", limit)
     }
 
-    fn too_slow(&self) -> Problem {
-        let patience = self.0.limits.client_timeout.as_secs();
+    fn too_slow(&self, patience: Duration) -> Problem {
+        let patience = patience.as_secs();
         let detail = format!("the body was not there after {patience} s");
         let (status, title) = (StatusCode::REQUEST_TIMEOUT, "The request came too slowly");
         self.refuse(status, "too-slow", title, detail)
@@ -178,7 +181,7 @@ impl Door {
 /// Lets a request in: if its client hasn't made too many, when it is there as a whole, and when it is its turn.
 pub(super) async fn admit(
     State(door): State<Door>,
-    request: Request,
+    mut request: Request,
     next: Next,
 ) -> Result<Response, Problem> {
     let Door(inner) = &door;
@@ -188,13 +191,18 @@ pub(super) async fn admit(
         client::client(*from, headers, &inner.limits)
     }));
     door.count(client, 1)?;
+    let (mut limit, mut patience) = (MAX_BODY, inner.limits.client_timeout);
+    if let Some(&folkmoot_pages::Upload(bytes)) = request.extensions().get() {
+        (limit, patience) = (bytes, patience.saturating_mul(SLOWER_WITH_A_FILE));
+        DefaultBodyLimit::max(limit).apply(&mut request);
+    }
     let (mut head, body) = request.into_parts();
     head.extensions.insert(client);
     head.extensions.insert(folkmoot_pages::Visitor(client.0));
     let body = Bytes::from_request(Request::from_parts(head.clone(), body), &());
-    let body = timeout(inner.limits.client_timeout, body).await;
-    let body = body.map_err(|_| door.too_slow())?;
-    let body = body.map_err(|error| door.unread(&error))?;
+    let body = timeout(patience, body).await;
+    let body = body.map_err(|_| door.too_slow(patience))?;
+    let body = body.map_err(|error| door.unread(&error, limit))?;
     let work = async {
         // the door is never closed
         let _turn = inner.turns.acquire().await;

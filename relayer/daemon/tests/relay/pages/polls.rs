@@ -1,0 +1,151 @@
+//! Polls and elections, and the proposals that they lead to.
+
+use folkmoot_group::action::Action;
+use folkmoot_rules::SeatId;
+
+use super::{Browser, Club, DAY, between};
+
+async fn signed_in<const N: usize>(club: &Club, names: [&'static str; N]) -> [Browser; N] {
+    let mut all = Vec::new();
+    for name in names {
+        let mut browser = Browser::of(&club.relay, name).await;
+        browser.sign_in(&club.at("polls")).await;
+        all.push(browser);
+    }
+    all.try_into().ok().unwrap()
+}
+
+async fn answers<'b>(browser: &'b mut Browser, poll: &str, choice: &str) -> &'b mut Browser {
+    browser
+        .open(poll)
+        .await
+        .send("answer", &[("poll-answer", choice)])
+        .await
+}
+
+#[tokio::test]
+async fn a_poll_takes_one_answer_a_seat_until_it_closes_and_says_a_tie() {
+    let club = Club::open().await;
+    let [mut eve, mut bea, mut ben, mut stranger] =
+        signed_in(&club, ["Eve", "Bea", "Ben", "Mallory"]).await;
+    let asked = |choices| {
+        [
+            ("poll-question", "Where to?"),
+            ("choices", choices),
+            ("period", "2"),
+        ]
+    };
+    eve.send("poll", &asked("Lake"))
+        .await
+        .says(422, "2 to 20 rows");
+    eve.send("poll", &asked("Lake\nLake\nSea\u{202e}"))
+        .await
+        .says(422, "Row 2")
+        .says(422, "Row 3");
+    eve.send("poll", &asked("Lake\r\n<i>Hills\r\n\r\nשלום"))
+        .await
+        .says(200, "binds nobody")
+        .says(200, "&#60;i&#62;Hills");
+    let (poll, form) = (eve.path.clone(), club.at("propose/statement?poll=1"));
+    answers(&mut eve, &poll, "3").await.says(422, "Choose one");
+    answers(&mut eve, &poll, "1").await;
+    answers(&mut eve, &poll, "0")
+        .await
+        .says(200, "has answered “Lake”");
+    // the two wallets of the board
+    answers(&mut bea, &poll, "0").await;
+    answers(&mut ben, &poll, "2").await.says(200, "2 of 4");
+    answers(&mut stranger, &poll, "0")
+        .await
+        .says(403, "no seat");
+    eve.open(&form).await.says(409, "still open");
+
+    club.world.advance(2 * DAY).await;
+    club.settles().await;
+    answers(&mut ben, &poll, "0")
+        .await
+        .says(409, "was not counted")
+        .says(409, "a tie between “Lake” and")
+        .says(409, &form);
+    eve.open(&format!("{poll}?table=result&format=json"))
+        .await
+        .says(200, r#"{"answers":"0","choice":"<i>Hills"}]"#);
+    eve.open(&form).await.says(200, "value=\"Where to?\"").says(
+        200,
+        "Lake: 1\nשלום: 1\n&#60;i&#62;Hills: 0\nIt is a tie between “Lake” and “שלום”.",
+    );
+    stranger.open(&form).await.says(403, "no seat");
+    assert!(
+        !Browser::of(&club.relay, "Fay")
+            .await
+            .open(&form)
+            .await
+            .html
+            .contains("Lake")
+    );
+
+    ben.open("/my-words?format=json")
+        .await
+        .says(200, "\"answer\": \"שלום\"");
+    ben.open(&poll)
+        .await
+        .send("delete-poll", &[])
+        .await
+        .says(403, "Only its author");
+    eve.open(&poll)
+        .await
+        .send("delete-poll", &[])
+        .await
+        .says(200, "no poll");
+    assert!(!club.has_on_disk("Hills"));
+    ben.open("/my-words?format=json").await.says(200, "[]");
+}
+
+#[tokio::test]
+async fn an_election_leads_by_one_link_to_the_proposal_that_appoints_its_winner() {
+    let club = Club::with_a_treasurer().await;
+    let [mut eve] = signed_in(&club, ["Eve"]).await;
+    let asked = |candidates| {
+        [
+            ("role", "treasurer"),
+            ("candidates", candidates),
+            ("period", "1"),
+        ]
+    };
+    eve.send("election", &asked("Zoe\nAnn\n1"))
+        .await
+        .says(422, "No person in this group")
+        .says(422, "earlier row");
+    eve.send("election", &asked("1\nfay"))
+        .await
+        .says(200, "Election: treasurer");
+    let poll = eve.path.clone();
+    answers(&mut eve, &poll, "1").await;
+    club.world.advance(DAY).await;
+    club.settles().await;
+    let link = club.at("propose/appoint?poll=1");
+    eve.open(&poll)
+        .await
+        .says(200, "most answers went to “Fay (3)”")
+        .says(200, &link);
+    eve.open(&link)
+        .await
+        .says(200, "value=\"3\" required checked")
+        .says(200, "value=\"treasurer\" selected");
+    let text = between(&eve.html, "dir=\"auto\">The members", "<").to_owned();
+    assert!(text.contains("Fay (3): 1\nAnn (1): 0"), "{text}");
+    let filled = [
+        ("title", "Election"),
+        ("seat", "3"),
+        ("role", "treasurer"),
+        ("text", &text),
+    ];
+    club.meanwhile(eve.send("review", &filled).await.sign())
+        .await;
+    let appoints = Action::Appoint {
+        seat: SeatId(3),
+        role: Some("treasurer".to_owned()),
+        apprentice: false,
+    };
+    assert_eq!(club.actions_of(2).await, [appoints]);
+}

@@ -1,0 +1,408 @@
+//! Polls with several choices, and elections with candidates. They bind nobody: a result leads to a proposal, which the
+//! group decides by its charter.
+
+use axum::http::StatusCode;
+use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
+use folkmoot_journal::Group;
+use folkmoot_rules::{SeatId, check_line};
+use folkmoot_words::{Words, say};
+use serde::{Deserialize, Serialize};
+
+use super::store::{Kind, Post};
+use super::{add, conversation, is_own, speaker};
+use crate::intake::Refusal;
+use crate::paths;
+use crate::respond::{Answer, Reply};
+use crate::ui::{Control, Form, Page, Text};
+use crate::visit::Visit;
+
+/// The thread of a group's polls.
+const POLLS: &str = "polls";
+/// Choices of one poll.
+const MAX_CHOICES: usize = 20;
+
+/// What is kept of a poll beside its question.
+#[derive(Serialize, Deserialize)]
+struct Details {
+    choices: Vec<Choice>,
+    /// The chain's time, unix seconds.
+    closes_at: u64,
+    /// Whether its question is the name of a role.
+    is_election: bool,
+}
+
+#[derive(Serialize, Deserialize, PartialEq)]
+struct Choice {
+    label: String,
+    /// Of a candidate.
+    seat: Option<SeatId>,
+}
+
+/// A poll with its answers.
+struct Poll {
+    post: Post,
+    details: Details,
+    /// Seats, each with the place of its choice.
+    answers: Vec<(u32, u32)>,
+}
+
+impl Details {
+    /// None once it is deleted.
+    fn of(post: &Post) -> Option<Self> {
+        serde_json::from_str(&post.details).ok()
+    }
+
+    fn title(&self, words: &Words, post: &Post) -> String {
+        match self.is_election {
+            true => say!(words, "election-of", role = words.foreign(&post.text)),
+            false => words.foreign(&post.text),
+        }
+    }
+}
+
+impl Poll {
+    async fn read(visit: &Visit, group: &Group, id: &str) -> Result<Self, Refusal> {
+        let missing = || Refusal::missing("no-such-path");
+        let post = visit
+            .site
+            .talk
+            .get(id.parse().map_err(|_| missing())?)
+            .await?;
+        let details =
+            Details::of(&post).filter(|_| post.group == group.address() && post.kind == Kind::Poll);
+        Ok(Self {
+            details: details.ok_or_else(missing)?,
+            answers: visit.site.talk.answers(post.id).await?,
+            post,
+        })
+    }
+
+    fn is_open(&self, visit: &Visit) -> bool {
+        visit.now() < self.details.closes_at
+    }
+
+    /// Each choice with its answers, most first.
+    fn result(&self) -> Vec<(&Choice, usize)> {
+        let count = |place| {
+            self.answers
+                .iter()
+                .filter(|(_, choice)| *choice == place)
+                .count()
+        };
+        let mut all: Vec<_> = (0..)
+            .zip(&self.details.choices)
+            .map(|(place, choice)| (choice, count(place)))
+            .collect();
+        all.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+        all
+    }
+
+    /// Those with the most answers; none if nobody answered.
+    fn leaders(&self) -> Vec<&Choice> {
+        let all = self.result();
+        let most = all.first().map_or(0, |(_, count)| *count);
+        let leaders = all
+            .into_iter()
+            .filter(|(_, count)| *count == most && most > 0);
+        leaders.map(|(choice, _)| choice).collect()
+    }
+
+    /// The candidate who has won alone.
+    fn winner(&self) -> Option<SeatId> {
+        match self.leaders()[..] {
+            [only] => only.seat,
+            _ => None,
+        }
+    }
+
+    fn verdict(&self, words: &Words) -> String {
+        let leaders = self.leaders();
+        let named = words.list(leaders.iter().map(|one| words.quoted(&one.label)));
+        match leaders.len() {
+            0 => say!(words, "poll-unanswered"),
+            1 => say!(words, "poll-won", choice = named),
+            _ => say!(words, "poll-tied", choices = named),
+        }
+    }
+}
+
+fn path_of(group: &Group, poll: i64) -> String {
+    paths::below(group.address(), &format!("polls/{poll}"))
+}
+
+/// A group's polls and elections, and the forms that open one.
+pub(crate) async fn index(visit: &Visit) -> Reply {
+    let (group, words) = (visit.group()?, &visit.words);
+    let mut page = Page::named(visit, "polls");
+    page.say("polls-bind-nobody");
+    page.say("talk-is-private");
+    if speaker(&mut page, group)?.is_none() {
+        return page.done();
+    }
+    let posts = visit.site.talk.thread(group.address(), POLLS).await?;
+    let polls = posts
+        .iter()
+        .rev()
+        .filter_map(|post| Some((post, Details::of(post)?)));
+    page.table(
+        "polls",
+        ["title", "member", "ends"],
+        polls,
+        |(post, details)| {
+            [
+                Text::link(details.title(words, post), path_of(group, post.id)),
+                visit.seat_link(group, SeatId(post.seat)),
+                visit.when(details.closes_at),
+            ]
+        },
+    );
+    page.heading("new-poll");
+    let mut form = Form::new(visit, "poll");
+    let question = form.line("poll-question", MAX_TITLE);
+    let choices = choices(&mut form, "choices", |line| written(words, line));
+    open(&mut page, group, form, question.zip(choices)).await;
+    if !group.state.about.roles.is_empty() {
+        page.heading("new-election");
+        let mut form = Form::new(visit, "election").linked();
+        let role = form.role(group);
+        let candidates = self::choices(&mut form, "candidates", |line| {
+            candidate(words, group, line)
+        });
+        open(&mut page, group, form, role.zip(candidates)).await;
+    }
+    page.done()
+}
+
+/// Ends a form that has read a question and its choices.
+async fn open<'v>(
+    page: &mut Page<'v>,
+    group: &Group,
+    mut form: Form<'v>,
+    read: Option<(String, Vec<Choice>)>,
+) {
+    let visit = page.visit;
+    form.preset("period", 7);
+    let period = form.days("period");
+    if let Some(((question, choices), period)) = form.taken(read.zip(period)) {
+        let details = Details {
+            is_election: choices.iter().all(|choice| choice.seat.is_some()),
+            closes_at: visit.now().saturating_add(period.0),
+            choices,
+        };
+        let details = serde_json::json!(details).to_string();
+        let added = add(visit, group, POLLS, Kind::Poll, question, details).await;
+        page.attempt(added.map(|id| Answer::at(path_of(group, id))));
+    }
+    page.form(form);
+}
+
+/// One on each line, and none twice.
+fn choices(
+    form: &mut Form<'_>,
+    name: &'static str,
+    read: impl Fn(&str) -> Result<Choice, String>,
+) -> Option<Vec<Choice>> {
+    let words = &form.visit.words;
+    form.rows(name, 2..=MAX_CHOICES, |line, before: &[Choice]| {
+        let choice = read(line)?;
+        match before.contains(&choice) {
+            true => Err(say!(words, "fault-repeated")),
+            false => Ok(choice),
+        }
+    })
+}
+
+fn written(words: &Words, line: &str) -> Result<Choice, String> {
+    match line.len() <= MAX_NAME && check_line("choice", line).is_ok() {
+        true => Ok(Choice {
+            label: line.to_owned(),
+            seat: None,
+        }),
+        false => Err(say!(words, "fault-poll-choice", limit = MAX_NAME)),
+    }
+}
+
+/// By the number of their seat, or by a name that only one has. A group can hold no office.
+fn candidate(words: &Words, group: &Group, line: &str) -> Result<Choice, String> {
+    let (number, name) = (line.parse::<SeatId>().ok(), line.to_lowercase());
+    let people = group
+        .state
+        .seats
+        .held()
+        .filter(|seat| !seat.holder.is_group());
+    let found: Vec<_> = people
+        .filter(|seat| {
+            number.map_or_else(
+                || seat.name.to_lowercase() == name,
+                |number| seat.seat == number,
+            )
+        })
+        .collect();
+    match found[..] {
+        [only] => Ok(Choice {
+            label: format!("{} ({})", only.name, only.seat),
+            seat: Some(only.seat),
+        }),
+        _ => Err(say!(words, "fault-candidate", count = found.len())),
+    }
+}
+
+/// One poll: one's own answer, the result, and what is said of it.
+pub(crate) async fn show(visit: &Visit) -> Reply {
+    let (group, words) = (visit.group()?, &visit.words);
+    let mut page = Page::named(visit, "polls");
+    let Some(seat) = speaker(&mut page, group)? else {
+        return page.done();
+    };
+    let poll = Poll::read(visit, group, visit.segment("id")).await?;
+    let delete = Form::new(visit, "delete-poll");
+    if delete.is_sent() {
+        if !is_own(visit, &poll.post) {
+            return Err(Refusal::forbidden("not-yours"));
+        }
+        visit.site.talk.erase(poll.post.id).await?;
+        return Ok(Answer::at(paths::below(group.address(), "polls")));
+    }
+    let mut page = Page::new(visit, poll.details.title(words, &poll.post));
+    page.warning(say!(words, "polls-bind-nobody"));
+    let turnout = say!(
+        words,
+        "of",
+        part = poll.answers.len(),
+        all = group.state.seats.held().count()
+    );
+    page.facts([
+        ("asked-by", visit.seat_link(group, SeatId(poll.post.seat))),
+        ("ends", visit.when(poll.details.closes_at)),
+        ("answered", turnout.into()),
+    ]);
+    answer(&mut page, &poll, seat).await;
+    let id = if poll.is_open(visit) {
+        "interim"
+    } else {
+        "result"
+    };
+    page.table(
+        id,
+        ["choice", "answers"],
+        poll.result(),
+        |(choice, count)| [words.foreign(&choice.label).into(), Text::of(count)],
+    );
+    if !poll.is_open(visit) {
+        outcome(&mut page, group, &poll);
+    }
+    page.heading("page-talk");
+    conversation(
+        &mut page,
+        group,
+        seat,
+        &poll.post.id.to_string(),
+        Kind::Remark,
+    )
+    .await?;
+    if is_own(visit, &poll.post) {
+        page.form(delete);
+    }
+    page.done()
+}
+
+async fn answer(page: &mut Page<'_>, poll: &Poll, seat: SeatId) {
+    let (visit, words) = (page.visit, &page.visit.words);
+    let mut form = Form::new(visit, "answer");
+    if let Some((_, place)) = poll.answers.iter().find(|(own, _)| *own == seat.0)
+        && let Some(choice) = poll.details.choices.get(*place as usize)
+    {
+        let said = say!(words, "you-answered", choice = words.quoted(&choice.label));
+        page.text(Text::from(said).styled("success"));
+        form.preset("poll-answer", place);
+    }
+    if !poll.is_open(visit) {
+        if form.is_sent() {
+            page.refusal(&Refusal::new(StatusCode::CONFLICT, "poll-closed"));
+        }
+        return;
+    }
+    let choices = poll.details.choices.iter().enumerate();
+    let choice = form.choice(
+        "poll-answer",
+        choices.map(|(place, one)| (place, place.to_string(), words.foreign(&one.label))),
+    );
+    if let Some((choice, wallet)) = form.taken(choice.zip(visit.signed_in())) {
+        let kept = visit
+            .site
+            .talk
+            .answer(poll.post.id, (seat.0, wallet), choice, visit.clock())
+            .await;
+        page.attempt(kept.map(|()| Answer::at(visit.here())));
+    }
+    page.form(form);
+}
+
+/// Who or what has won, and the way to a decision.
+fn outcome(page: &mut Page<'_>, group: &Group, poll: &Poll) {
+    let visit = page.visit;
+    page.text(Text::from(poll.verdict(&visit.words)).styled("lead"));
+    if poll.answers.is_empty() {
+        return;
+    }
+    let mut roles = group.state.about.roles.iter();
+    let is_full = roles.any(|one| one.role.name == poll.post.text && one.vacancies == 0);
+    let (kind, key) = match poll.winner() {
+        Some(_) => ("appoint", "propose-the-winner"),
+        None => ("statement", "propose-the-result"),
+    };
+    if is_full && poll.winner().is_some() {
+        page.say("office-is-full");
+    }
+    // by its number only: what members ask each other stands in no address
+    let form = visit.proposing(group, kind, &[("poll", &poll.post.id.to_string())]);
+    page.buttons([visit.link(key, form.href)]);
+}
+
+/// Fills in the form for a proposal with the result of the poll that its link names, if any. Says whether the form may be
+/// shown: only members read a poll.
+pub(crate) async fn fill_in(
+    page: &mut Page<'_>,
+    form: &mut Form<'_>,
+    group: &Group,
+) -> Result<bool, Refusal> {
+    let visit = page.visit;
+    if visit.asked("poll").is_empty() {
+        return Ok(true);
+    }
+    if speaker(page, group)?.is_none() {
+        return Ok(false);
+    }
+    let poll = Poll::read(visit, group, visit.asked("poll")).await?;
+    if poll.is_open(visit) {
+        return Err(Refusal::new(StatusCode::CONFLICT, "poll-open"));
+    }
+    // a proposal takes no signs that can't be seen
+    let words = &Words {
+        isolates: false,
+        ..visit.words.clone()
+    };
+    let title = poll.details.title(words, &poll.post);
+    let head = say!(
+        words,
+        "poll-quoted",
+        title = words.quoted(&title),
+        at = words.instant(poll.details.closes_at)
+    );
+    let rows = poll
+        .result()
+        .into_iter()
+        .map(|(choice, count)| format!("{}: {count}", choice.label));
+    let text: Vec<String> = [head]
+        .into_iter()
+        .chain(rows)
+        .chain([poll.verdict(words)])
+        .collect();
+    form.preset("text", text.join("\n"));
+    form.preset("title", title);
+    if let Some(seat) = poll.winner() {
+        form.preset("seat", seat);
+        form.preset("role", &poll.post.text);
+    }
+    Ok(true)
+}

@@ -3,6 +3,7 @@
 mod charters;
 mod files;
 mod founding;
+mod payments;
 mod polls;
 
 use std::sync::atomic::Ordering;

@@ -26,6 +26,7 @@ pub(super) const KINDS: [(&str, &[Kind]); 6] = [
     ("topic-everyday", &[
         ("statement", |_, _| None),
         ("spend", spend),
+        ("spend-several", |_, _| None),
         ("document", document),
         ("rescind", rescind),
     ]),
@@ -124,7 +125,7 @@ pub(super) fn notice(form: &mut Form<'_>, house: &Group) -> Option<(String, Prop
 }
 
 /// Asked only while a cycle runs.
-fn pool(form: &mut Form<'_>, group: &Group) -> Option<u32> {
+pub(super) fn pool(form: &mut Form<'_>, group: &Group) -> Option<u32> {
     let (words, mut running) = (
         &form.visit.words,
         group

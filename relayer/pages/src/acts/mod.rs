@@ -2,6 +2,7 @@
 
 mod actions;
 mod own;
+mod payments;
 mod rules;
 
 use folkmoot_api::action::{Action, Bill};
@@ -220,6 +221,7 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
         old,
     ) {
         (Some(("statement", _)), _) => Some(Vec::new()),
+        (Some(("spend-several", _)), _) => payments::several(form, group),
         (Some((_, read)), _) => read(form, group).map(|action| vec![action]),
         (None, Some(old)) if kind == "reword" => Some(old.content.actions.clone()),
         (None, _) => return Err(Refusal::missing("no-such-path")),

@@ -4,6 +4,7 @@ use folkmoot_api::charter::UPSTREAM;
 use folkmoot_api::limits::{MAX_CONCERN, MAX_REASON};
 use folkmoot_api::msg::{ExecuteMsg as Act, Resolution};
 use folkmoot_journal::{Group, Proposal};
+use folkmoot_words::say;
 
 use super::actions::{notice, proposal};
 use crate::ui::Form;
@@ -109,6 +110,22 @@ fn spend_allowance(form: &mut Form<'_>, group: &Group) -> Option<Act> {
         form.coin(group),
         form.lines("reason", MAX_REASON),
     );
+    let mut roles = group.state.about.roles.iter();
+    let chosen = roles.find(|one| Some(&one.role.name) == role.as_ref());
+    if let Some((left, amount)) = chosen
+        .and_then(|one| one.allowance.as_ref())
+        .zip(amount.as_ref())
+        && (amount.denom != left.left.denom || amount.amount > left.left.amount)
+    {
+        let words = &form.visit.words;
+        let fault = say!(
+            words,
+            "fault-overspent",
+            left = words.coin(&left.left),
+            needed = words.coin(amount)
+        );
+        form.fault("amount", fault);
+    }
     Some(Act::SpendAllowance {
         role: role?,
         to: to?,

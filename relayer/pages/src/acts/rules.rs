@@ -2,7 +2,7 @@
 
 use folkmoot_api::action::{Action, ActionKind};
 use folkmoot_api::charter::{
-    CharterSpec, Covers, Filling, Procedure, Role, Round, Stage, UPSTREAM,
+    Allowance, CharterSpec, Covers, Filling, Procedure, Role, Round, Stage, UPSTREAM,
 };
 use folkmoot_api::limits::{MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES};
 use folkmoot_api::msg::{LinkState, SubgroupSpec};
@@ -105,6 +105,7 @@ pub(super) fn add_role(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let commitment = form
         .optional(|form| form.line("commitment", MAX_COMMITMENT))
         .unwrap_or_default();
+    let allowance = allowance(form, group);
     let role = Role {
         name: name?,
         duties,
@@ -113,12 +114,36 @@ pub(super) fn add_role(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         places: places?.try_into().ok()?,
         filling: filling?,
         apprentice: true,
-        allowance: None,
+        allowance,
     };
     amended(group, |charter| {
         charter.roles.retain(|other| other.name != role.name);
         charter.roles.push(role);
         Some(())
+    })
+}
+
+/// A budget that comes anew with each period.
+fn allowance(form: &mut Form<'_>, group: &Group) -> Option<Allowance> {
+    form.preset("allowance-days", 30);
+    let (amount, period) = form.optional(|form| {
+        Some((
+            form.coin_in("allowance", group),
+            form.days("allowance-days"),
+        ))
+    })?;
+    let words = &form.visit.words;
+    if amount.as_ref().is_some_and(|coin| coin.amount.is_zero()) {
+        form.fault("allowance", say!(words, "fault-zero"));
+    }
+    for needed in ["denom", "allowance-days"] {
+        if !form.raw("allowance").is_empty() && form.raw(needed).is_empty() {
+            form.fault(needed, say!(words, "fault-empty"));
+        }
+    }
+    Some(Allowance {
+        amount: amount?,
+        period: period?,
     })
 }
 

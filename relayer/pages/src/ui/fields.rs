@@ -207,9 +207,14 @@ impl Form<'_> {
     }
 
     pub(crate) fn coin(&mut self, group: &Group) -> Option<Coin> {
+        self.coin_in("amount", group)
+    }
+
+    /// The same with its amount in a field of another name.
+    pub(crate) fn coin_in(&mut self, name: &'static str, group: &Group) -> Option<Coin> {
         let (words, denom) = (&self.visit.words, self.raw("denom").to_owned());
         let fault = say!(words, "fault-amount", decimals = words.decimals(&denom));
-        let coin = self.field("amount", Control::Number, |text| {
+        let coin = self.field(name, Control::Number, |text| {
             words.read_coin(text, &denom).ok_or(fault)
         });
         self.denom(group).and(coin)
@@ -325,7 +330,7 @@ impl Form<'_> {
 }
 
 impl Visit {
-    fn read_address(&self, text: &str) -> Result<String, String> {
+    pub(crate) fn read_address(&self, text: &str) -> Result<String, String> {
         let prefix = &self.site.settings.prefix;
         match bech32::decode(text) {
             Ok((found, _)) if found.to_lowercase() == *prefix => Ok(text.to_lowercase()),

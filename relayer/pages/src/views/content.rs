@@ -7,6 +7,7 @@ use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::{ContentView, ProposalSpec, Text as Written, TextView};
 use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::Outcome;
 use folkmoot_words::{Change, Words, changes, say};
 
 use super::group::{explain, seated};
@@ -160,6 +161,11 @@ pub(super) fn drawn<'a>(
 
 fn what_is_left(page: &mut Page<'_>, group: &Group, actions: &[Action]) {
     let (words, treasury) = (&page.visit.words, &group.state.treasury);
+    let others = group.proposals().filter(|one| {
+        let is_pending = one.view.outcome == Outcome::Passed && !one.view.status.is_final();
+        is_pending && !std::ptr::eq(one.content.actions.as_slice(), actions)
+    });
+    let promised = drawn(others.flat_map(|one| &one.content.actions));
     for ((denom, cycle), amount) in drawn(actions) {
         let (source, has) = match cycle {
             None => (say!(words, "the-common-fund"), group.common_fund(denom)),
@@ -175,7 +181,16 @@ fn what_is_left(page: &mut Page<'_>, group: &Group, actions: &[Action]) {
             }
         };
         let coins = |amount| words.coin(&Coin::new(amount, denom));
+        let promised = promised.get(&(denom, cycle)).copied().unwrap_or_default();
         match has.checked_sub(amount) {
+            Ok(left) if left < promised => page.warning(say!(
+                words,
+                "would-crowd-out",
+                source = source,
+                has = coins(has),
+                promised = coins(promised),
+                needed = coins(amount)
+            )),
             Ok(left) => page.text(say!(
                 words,
                 "would-leave",

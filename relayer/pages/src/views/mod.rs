@@ -1,5 +1,6 @@
 //! The pages that show something, a file each, and the parts that several of them have.
 
+mod budgets;
 pub(crate) mod content;
 pub(crate) mod delegations;
 pub(crate) mod group;

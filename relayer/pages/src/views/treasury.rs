@@ -29,7 +29,8 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         .filter(|_| has_stake)
         .map(|kind| visit.doing(group, kind, &[]));
     page.buttons(
-        [visit.proposing(group, "spend", &[])]
+        ["spend", "spend-several"]
+            .map(|kind| visit.proposing(group, kind, &[]))
             .into_iter()
             .chain(["contribute", "stake"].map(|kind| visit.doing(group, kind, &[])))
             .chain(own),
@@ -65,6 +66,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         ]
     });
     liquidity(&mut page, group);
+    super::budgets::table(&mut page, group);
     calendar(&mut page, group);
     stakes(&mut page, group);
     movements(&mut page, group);

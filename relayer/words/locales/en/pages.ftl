@@ -268,6 +268,7 @@ the-common-fund = The common fund
 the-pool = The pool of cycle { $cycle }
 would-leave = { $source } has { $has } today; { $left } would be left.
 would-overdraw = { $source } has only { $has } today, and this takes { $needed }. It can't be carried out unless more comes in.
+would-crowd-out = { $source } has { $has } today, but { $promised } are decided and not yet paid, and this takes { $needed }. Not all of it can be paid unless more comes in.
 whole-charter = The whole charter
 no-change = No sentence changes.
 line-removed = − Before: { $line }
@@ -314,6 +315,11 @@ veto-title = Stop decision { $proposal }
 ## Treasury
 
 how-to-give = Whatever is sent to { $address } goes into the common fund.
+table-budgets = Budgets, and what is left of them
+col-budget = Budget
+col-spent = Spent
+budget-of-role = Allowance of { $role }, for { $time } at a time
+budget-of-cycle = Pool of cycle { $cycle }
 cycle-ends = Cycle { $cycle } ends; its pool is shared out
 exit-share = Of that, to seat { $seat }, which has left
 history-missing = Blocks up to { $height } could not be read, so movements may be missing and balances are not shown.

@@ -268,6 +268,7 @@ the-common-fund = El fondo común
 the-pool = La bolsa del ciclo { $cycle }
 would-leave = { $source } tiene hoy { $has }; quedarían { $left }.
 would-overdraw = { $source } solo tiene hoy { $has } y hacen falta { $needed }. No podrá ejecutarse si no entra más.
+would-crowd-out = { $source } tiene hoy { $has }, pero hay { $promised } decididos y aún sin pagar, y para esto hacen falta { $needed }. No podrá pagarse todo si no entra más.
 whole-charter = Los estatutos completos
 no-change = No cambia ninguna frase.
 line-removed = − Antes: { $line }
@@ -314,6 +315,11 @@ veto-title = Vetar la decisión { $proposal }
 ## Treasury
 
 how-to-give = Todo lo que se envíe a { $address } entra en el fondo común.
+table-budgets = Presupuestos, y lo que queda de ellos
+col-budget = Presupuesto
+col-spent = Gastado
+budget-of-role = Asignación de { $role }, por periodos de { $time }
+budget-of-cycle = Bolsa del ciclo { $cycle }
 cycle-ends = Termina el ciclo { $cycle }; se reparte su bolsa
 exit-share = De ello, al puesto { $seat }, que se ha ido
 history-missing = No se pudieron leer los bloques hasta el { $height }: pueden faltar movimientos y no se muestran saldos.

@@ -1,0 +1,135 @@
+//! Several payees, budgets, and warnings before too much is spent.
+
+use folkmoot_group::action::Action;
+use folkmoot_group::charter::Stage;
+use folkmoot_rules::{Choice, ProposalId, SeatId, Seconds};
+
+use super::{Browser, Club, charter, spend};
+
+impl Club {
+    async fn passes(&self, proposal: ProposalId) {
+        let Self {
+            world,
+            relay,
+            group,
+            ..
+        } = self;
+        world.vote("Ann", group, proposal, Choice::Yes).await;
+        for name in ["Eve", "Fay"] {
+            world.cast(relay, name, group, proposal, Choice::Yes).await;
+        }
+        self.meanwhile(world.until("it has passed", async || {
+            world.proposal(group, proposal).await.tally.seats.present() == 3
+        }))
+        .await;
+    }
+}
+
+#[tokio::test]
+async fn one_proposal_pays_several_payees_and_warns_of_their_sum() {
+    let club = Club::open().await;
+    let [ann, other] = ["Ann", "founder"].map(|name| club.world.address(name));
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    let filled = |rows| [("title", "Wages"), ("denom", "ustake"), ("payments", rows)];
+    let wrong = format!("{ann}\n{ann}x 1\n{ann} 0\n{ann} 1,5");
+    eve.open(&club.at("propose/spend-several"))
+        .await
+        .send("review", &filled(&wrong))
+        .await;
+    for fault in ["a space, and an amount", "checksum", "more than 0", "Row 4"] {
+        eve.says(422, fault);
+    }
+    let rows = format!("{ann}\t60.50\r\n{other}; 40");
+    eve.send("review", &filled(&rows))
+        .await
+        .says(200, "has only 100.00 EUR today, and this takes 100.50 EUR");
+    club.meanwhile(eve.sign()).await;
+    assert_eq!(
+        club.actions_of(2).await,
+        [spend(&ann, 6_050), spend(&other, 4_000)]
+    );
+}
+
+#[tokio::test]
+async fn a_payment_is_warned_of_what_is_decided_and_not_yet_paid() {
+    let mut slow = charter(3);
+    for procedure in &mut slow.procedures {
+        procedure.stages.push(Stage::Delay {
+            duration: Seconds::days(1),
+        });
+    }
+    let club = Club::under(slow).await;
+    let large = vec![spend(&club.world.address("Ann"), 9_000)];
+    let large = club
+        .world
+        .propose("Ann", &club.group, "A boat", large)
+        .await;
+    club.settles().await;
+    club.passes(large).await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.open(&club.at("proposals/1"))
+        .await
+        .says(200, "but 90.00 EUR are decided and not yet paid");
+    eve.open(&club.at("proposals/2"))
+        .await
+        .says(200, "10.00 EUR would be left");
+}
+
+#[tokio::test]
+async fn an_allowance_is_given_by_a_form_shows_what_is_left_and_is_not_overspent() {
+    let club = Club::with_a_treasurer().await;
+    let appoint = Action::Appoint {
+        seat: SeatId(2),
+        role: Some("treasurer".to_owned()),
+        apprentice: false,
+    };
+    let appointing = club
+        .world
+        .propose("Ann", &club.group, "Eve", vec![appoint])
+        .await;
+    club.settles().await;
+    club.passes(appointing).await;
+    let (mut eve, ann) = (
+        Browser::of(&club.relay, "Eve").await,
+        club.world.address("Ann"),
+    );
+    let form = club.at("do/spend-allowance");
+    let paid = [
+        ("role", "treasurer"),
+        ("to", &ann),
+        ("amount", "12"),
+        ("denom", "ustake"),
+        ("reason", "Rent"),
+    ];
+    club.meanwhile(eve.open(&form).await.send("review", &paid).await.sign())
+        .await;
+    eve.open(&club.at("treasury?table=budgets&format=csv"))
+        .await
+        .says(200, "20.00,12.00,8.00");
+    eve.open(&form)
+        .await
+        .send("review", &paid)
+        .await
+        .says(422, "8.00 EUR are left, and this takes 12.00 EUR");
+
+    let role = |days| {
+        [
+            ("title", "A cook"),
+            ("name", "cook"),
+            ("places", "1"),
+            ("filling", "decision"),
+            ("term", "90"),
+            ("allowance", "50"),
+            ("denom", "ustake"),
+            ("allowance-days", days),
+        ]
+    };
+    eve.open(&club.at("propose/role"))
+        .await
+        .send("review", &role(""))
+        .await
+        .says(422, "This is needed");
+    eve.send("review", &role("7"))
+        .await
+        .says(200, "may spend 50.00 EUR within 7 days");
+}

@@ -1,0 +1,47 @@
+//! One proposal that pays several payees: all of them, or none.
+
+use cosmwasm_std::Coin;
+use folkmoot_api::action::Action;
+use folkmoot_api::limits::MAX_ACTIONS;
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use super::actions::pool;
+use crate::ui::Form;
+use crate::visit::Visit;
+
+/// An address and an amount on each line, of one denomination and out of one fund.
+pub(super) fn several(form: &mut Form<'_>, group: &Group) -> Option<Vec<Action>> {
+    let (visit, denom) = (form.visit, form.raw("denom").to_owned());
+    let rows = form.rows("payments", 1..=MAX_ACTIONS, |line, _| {
+        payment(visit, line, &denom)
+    });
+    let (denom, cycle) = (form.denom(group), pool(form, group));
+    let spend = |(to, coin)| Action::Spend {
+        to,
+        amount: vec![coin],
+        cycle,
+    };
+    denom
+        .and(rows)
+        .map(|rows| rows.into_iter().map(spend).collect())
+}
+
+fn payment(visit: &Visit, line: &str, denom: &str) -> Result<(String, Coin), String> {
+    // no comma: it is the decimal mark of some languages
+    const BETWEEN: [char; 3] = ['\t', ';', ' '];
+    let words = &visit.words;
+    let (to, amount) = line
+        .split_once(BETWEEN)
+        .ok_or_else(|| say!(words, "fault-payment"))?;
+    let to = visit.read_address(to)?;
+    match words.read_coin(amount.trim_matches(BETWEEN), denom) {
+        None => Err(say!(
+            words,
+            "fault-amount",
+            decimals = words.decimals(denom)
+        )),
+        Some(coin) if coin.amount.is_zero() => Err(say!(words, "fault-zero")),
+        Some(coin) => Ok((to, coin)),
+    }
+}

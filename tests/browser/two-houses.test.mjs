@@ -33,9 +33,12 @@ test("a house's year in twenty steps", async (t) => {
     await hana.open('/found/partnership');
     await hana.press('Found a new group');
     await hana.signsIn();
-    await hana.founds('Neighbours', 'stakeholder-group', voters.get(hana));
+    await hana.plans('Neighbours', 'stakeholder-group', voters.get(hana));
     await hana.press('Found a new group');
-    await hana.founds('Garden Team', 'cell', voters.get(ada));
+    await hana.plans('Garden Team', 'cell', voters.get(ada));
+    await hana.sees('pays the fees', ivo.address, ben.address);
+    await audit(hana, { 'plan-of-houses': hana.path });
+    await hana.press('Found it');
     checklist = hana.path;
     [house, cell] = checklist.match(/wasm1\w+/g).map((address) => `/groups/${address}`);
   });

@@ -66,7 +66,7 @@ impl Pages {
             .route("/found", page!(wizards::menu))
             .route("/found/group", page!(wizards::group, await))
             .route("/found/joint", page!(wizards::joint, await))
-            .route("/found/partnership", page!(wizards::partnership))
+            .route("/found/partnership", page!(wizards::partnership, await))
             .route("/notifications", page!(told::settings, await))
             .route("/members/{member}/feed.atom", page!(told::member_feed))
             .route(

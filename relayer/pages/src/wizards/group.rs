@@ -7,7 +7,8 @@ use folkmoot_presets::{Adjustment, Setting, deciding};
 use folkmoot_rules::{Preset, Ratio};
 use folkmoot_words::say;
 
-use super::joint::{self, PRESETS};
+use super::joint::PRESETS;
+use super::partner;
 use crate::acts::preset;
 use crate::respond::Reply;
 use crate::ui::{Control, Form, Page};
@@ -18,12 +19,12 @@ pub(crate) async fn group(visit: &Visit) -> Reply {
     let Some(wallet) = super::founder(&mut page)? else {
         return page.done();
     };
-    let is_partner = visit.asked("back").starts_with(joint::PATH);
+    let is_partner = visit.asked("back").starts_with("/found/");
     let mut form = Form::new(visit, if is_partner { "add-partner" } else { "plan" }).linked();
     let group = read(&mut form, wallet);
     if let Some(group) = form.taken(group) {
         page.attempt(match is_partner {
-            true => joint::add(visit, wallet, group).await,
+            true => partner::add(visit, wallet, group).await,
             false => super::plan(visit, wallet, group, &[]).await,
         });
     }

@@ -1,18 +1,17 @@
 //! A joint venture: a group whose seats are groups.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
-use folkmoot_founding::Founding;
 use folkmoot_presets::{Setting, deciding};
 use folkmoot_rules::{Seconds, check_period};
 use folkmoot_words::say;
 
+use super::partner::{DAY, Partner};
 use crate::acts::preset;
-use crate::respond::{Answer, Reply};
+use crate::respond::Reply;
 use crate::ui::{Form, Page, Text};
 use crate::visit::Visit;
 
@@ -23,68 +22,8 @@ pub(crate) const PRESETS: [&str; 4] = [
     "joint-venture-double-majority",
     "federation",
 ];
-const DAY: u64 = Seconds::days(1).0;
 /// The keys of the partners follow, with dots between.
-pub(super) const PATH: &str = "/found/joint?with=";
-
-/// A group that exists, or is founded together with the venture.
-struct Partner<'v> {
-    /// Its address, or the token of its plan.
-    key: &'v str,
-    address: String,
-    name: String,
-    /// In whole days, as people agree on it.
-    lead_time: Seconds,
-    planned: Option<Arc<Founding>>,
-}
-
-impl<'v> Partner<'v> {
-    fn of(visit: &Visit, key: &'v str) -> Option<Self> {
-        let planned = visit.site.planned.get(key, visit.clock());
-        let (address, name, lead) = match &planned {
-            Some(new) => (
-                new.address().ok()?,
-                new.group.name.clone(),
-                new.group.charter.lead_time(),
-            ),
-            None => {
-                let group = visit.model.group(key)?;
-                (
-                    key.to_owned(),
-                    group.name().to_owned(),
-                    group.state.about.group.lead_time,
-                )
-            }
-        };
-        Some(Self {
-            key,
-            address,
-            name,
-            lead_time: Seconds(lead.0.next_multiple_of(DAY)),
-            planned,
-        })
-    }
-
-    fn shown(&self, visit: &Visit) -> Text {
-        match self.planned {
-            Some(_) => Text::from(visit.words.foreign(&self.name))
-                .noted(say!(visit.words, "founded-with-it")),
-            None => visit.group_link(&self.address),
-        }
-    }
-}
-
-/// Keeps a new partner for the whole plan, and founds nothing.
-pub(super) async fn add(visit: &Visit, wallet: &str, group: InstantiateMsg) -> Reply {
-    let new = super::founding(visit, wallet, group).await?;
-    // the salt spells out the whole group
-    let bytes = 2 * new.salt.len();
-    let key = visit
-        .site
-        .planned
-        .put(Arc::new(new), bytes, visit.from, visit.clock());
-    Ok(Answer::at(format!("{}{key}", visit.asked("back"))))
-}
+const PATH: &str = "/found/joint?with=";
 
 pub(crate) async fn joint(visit: &Visit) -> Reply {
     let (words, mut page) = (&visit.words, Page::named(visit, "found-joint"));

@@ -4,6 +4,7 @@
 mod group;
 mod invitations;
 mod joint;
+mod partner;
 mod partnership;
 
 use axum::http::StatusCode;
@@ -74,28 +75,40 @@ fn address(founding: &Founding) -> Result<String, Refusal> {
         .map_err(|error| Refusal::new(StatusCode::CONFLICT, "refused").because(error))
 }
 
-/// Shows all that would be done, for a group and its new partners; does it once that is confirmed.
+/// The plan of a group and its new partners.
 async fn plan(visit: &Visit, wallet: &str, group: InstantiateMsg, partners: &[&Founding]) -> Reply {
     let last = founding(visit, wallet, group).await?;
-    let all = [partners, &[&last]].concat();
+    let next = paths::below(&address(&last)?, "invitations?founded=yes");
+    let (page, all) = (Page::named(visit, "plan"), [partners, &[&last]].concat());
+    whole_plan(
+        page,
+        &all,
+        next,
+        Some(Filled::of(visit).again(visit, "change")),
+    )
+    .await
+}
+
+/// Shows all that would be done, with a way back if there is one; does it once that is confirmed, and goes on to `next`.
+async fn whole_plan<'v>(
+    mut page: Page<'v>,
+    all: &[&Founding],
+    next: String,
+    back: Option<Form<'v>>,
+) -> Reply {
+    let visit = page.visit;
     // the contract's heir by default is the account that founds, so the founder must say that they want that
     let button = match all.iter().all(|one| one.group.charter.heir.is_some()) {
         true => "found",
         false => "found-for-site",
     };
-    let mut page = Page::named(visit, "plan");
     if visit.sent("button") == button {
-        let address = address(&last)?;
-        let next = match visit.asked("back") {
-            "" => paths::below(&address, "invitations?founded=yes"),
-            back => format!("{back}{address}"),
-        };
-        match found(visit, &all).await {
+        match found(visit, all).await {
             Ok(()) => return Ok(Answer::at(next)),
             Err(refusal) => page.refusal(&refusal),
         }
     }
-    for one in &all {
+    for one in all {
         page.list(one.in_words(&visit.words));
         if one.group.charter.heir.is_none() {
             page.warning(say!(visit.words, "no-heir"));
@@ -103,7 +116,9 @@ async fn plan(visit: &Visit, wallet: &str, group: InstantiateMsg, partners: &[&F
     }
     page.say("who-pays");
     page.form(Filled::of(visit).confirmed(visit, button));
-    page.form(Filled::of(visit).again(visit, "change"));
+    if let Some(back) = back {
+        page.form(back);
+    }
     for one in all {
         page.add(Block::Heading(visit.words.quoted(&one.group.name).into()));
         page.cards([one], |page, one| explain(page, &one.group.charter, None));
@@ -120,7 +135,7 @@ async fn found(visit: &Visit, all: &[&Founding]) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// A group of this site, or a new one: either way the visitor comes back with its address behind `back`.
+/// A group of this site, or a new one: either way the visitor comes back with its address, or the token of its plan, behind `back`.
 fn choose_or_found(page: &mut Page<'_>, preset: &str, back: &str) {
     let visit = page.visit;
     let found = visit.link(

@@ -9,42 +9,92 @@ use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
 use super::invitations::under_way;
+use super::partner::Partner;
+use crate::paths;
 use crate::respond::Reply;
 use crate::ui::{Block, Page, Text};
 use crate::visit::Visit;
 
-pub(crate) fn partnership(visit: &Visit) -> Reply {
+const PATH: &str = "/found/partnership";
+const SIDES: [&str; 2] = ["house", "cell"];
+
+pub(crate) async fn partnership(visit: &Visit) -> Reply {
     let mut page = Page::named(visit, "found-partnership");
     page.say("about-found-partnership");
-    let [house, cell] = ["house", "cell"].map(|side| visit.model.group(visit.asked(side)));
-    step(&mut page, "meet", house.is_some() && cell.is_some());
-    let named = |group: Option<&Group>| {
-        group
-            .map(|group| visit.group_link(group.address()))
+    let sides = SIDES.map(|side| Partner::of(visit, visit.asked(side)));
+    let is_gone =
+        |(side, found): (&&str, &Option<_>)| found.is_none() && !visit.asked(side).is_empty();
+    if SIDES.iter().zip(&sides).any(is_gone) {
+        page.warning(say!(visit.words, "partner-gone"));
+    }
+    if let [Some(house), Some(cell)] = &sides
+        && (house.planned.is_some() || cell.planned.is_some())
+    {
+        return plan(visit, house, cell).await;
+    }
+    let groups = SIDES.map(|side| visit.model.group(visit.asked(side)));
+    step(&mut page, "meet", groups.iter().all(Option::is_some));
+    let [house, cell] = sides.each_ref().map(|side| {
+        side.as_ref()
+            .map(|one| one.shown(visit))
             .unwrap_or_default()
+    });
+    page.facts([("stakeholders", house), ("team", cell)]);
+    match groups {
+        [Some(house), Some(cell)] => checklist(&mut page, house, cell),
+        _ => choose(&mut page, sides[0].as_ref()),
+    }
+    page.done()
+}
+
+/// Asks for the side that is missing.
+fn choose(page: &mut Page<'_>, house: Option<&Partner<'_>>) {
+    let (key, preset, back) = match house {
+        None => (
+            "choose-stakeholders",
+            "stakeholder-group",
+            format!("{PATH}?house="),
+        ),
+        Some(house) => (
+            "choose-team",
+            "cell",
+            format!("{PATH}?house={}&cell=", house.key),
+        ),
     };
-    page.facts([("stakeholders", named(house)), ("team", named(cell))]);
-    let Some((house, cell)) = house.zip(cell) else {
-        let (key, preset, back) = match house {
-            None => (
-                "choose-stakeholders",
-                "stakeholder-group",
-                "/found/partnership?house=".to_owned(),
-            ),
-            Some(house) => (
-                "choose-team",
-                "cell",
-                format!("/found/partnership?house={}&cell=", house.address()),
-            ),
-        };
-        page.say(key);
-        super::choose_or_found(&mut page, preset, &back);
-        for name in ["decide", "purpose", "requirements", "cell_state"] {
-            step(&mut page, name, false);
-        }
+    page.say(key);
+    super::choose_or_found(page, preset, &back);
+    for name in ["decide", "purpose", "requirements", "cell_state"] {
+        step(page, name, false);
+    }
+}
+
+/// One plan for both sides, of which one at least is new.
+async fn plan(visit: &Visit, house: &Partner<'_>, cell: &Partner<'_>) -> Reply {
+    let mut page = Page::named(visit, "plan");
+    if super::founder(&mut page)?.is_none() {
         return page.done();
-    };
-    let is_guarded = link(&mut page, house, cell);
+    }
+    page.facts([
+        ("stakeholders", house.shown(visit)),
+        ("team", cell.shown(visit)),
+    ]);
+    page.say("after-the-plan");
+    page.buttons([
+        visit.link("another-team", paths::with(PATH, &[("house", house.key)])),
+        visit.link("begin-anew", PATH),
+    ]);
+    let new: Vec<_> = [house, cell]
+        .iter()
+        .filter_map(|one| one.planned.as_deref())
+        .collect();
+    let next = paths::with(PATH, &[("house", &house.address), ("cell", &cell.address)]);
+    super::whole_plan(page, &new, next, None).await
+}
+
+/// The steps behind the first.
+fn checklist(page: &mut Page<'_>, house: &Group, cell: &Group) {
+    let visit = page.visit;
+    let is_guarded = link(page, house, cell);
     for (group, kind) in [
         (house, DocumentKind::Purpose),
         (house, DocumentKind::Requirements),
@@ -59,7 +109,7 @@ pub(crate) fn partnership(visit: &Visit) -> Reply {
                 .iter()
                 .any(|one| one.kind == kind),
         );
-        step(&mut page, &key, is_done);
+        step(page, &key, is_done);
         // before the link nobody would ask the stakeholders
         if !is_done && (is_guarded || kind != DocumentKind::CellState) {
             let title = visit.words.term("title", &key);
@@ -80,7 +130,6 @@ pub(crate) fn partnership(visit: &Visit) -> Reply {
             })]);
         }
     }
-    page.done()
 }
 
 fn step(page: &mut Page<'_>, name: &str, is_done: bool) {

@@ -170,3 +170,43 @@ async fn a_group_that_seats_a_stranger_reaches_neither_mail_nor_calendar_unasked
         fay.open(&calendar).await.says(200, "Spam");
     }
 }
+
+#[tokio::test]
+async fn two_houses_have_one_plan_and_nothing_is_founded_before_it_is_confirmed() {
+    let club = Club::open().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    let members = format!("Eve;{}", ethereum("Eve").address());
+    eve.sign_in("/found/group")
+        .await
+        .open("/found/partnership")
+        .await;
+    for (name, preset) in [("Neighbours", "stakeholder-group"), ("Team", "cell")] {
+        let link = format!(
+            "/found/group?{}",
+            between(&eve.html, "/found/group?", "\"").replace("&#38;", "&")
+        );
+        let answers = [("name", name), ("preset", preset), ("members", &members)];
+        eve.open(&link)
+            .await
+            .send("add-partner", &answers)
+            .await
+            .says(200, "founded together");
+    }
+    assert_eq!(eve.html.matches("is founded at").count(), 2);
+    let confirmed = [("button", "found-for-site")];
+    let mut fay = Browser::of(&club.relay, "Fay").await;
+    fay.sign_in(&eve.path)
+        .await
+        .send("", &confirmed)
+        .await
+        .says(403, "not open to you");
+    assert_eq!(club.world.transactions("carrier").await, 0);
+    club.meanwhile(eve.send("", &confirmed))
+        .await
+        .says(200, "done ✓")
+        .says(200, "to be our house");
+    assert_eq!(club.world.transactions("carrier").await, 2);
+    eve.open("/found/partnership?house=expired")
+        .await
+        .says(200, "no longer here");
+}

@@ -1,0 +1,73 @@
+//! The groups that a wizard brings together.
+
+use std::sync::Arc;
+
+use folkmoot_api::msg::InstantiateMsg;
+use folkmoot_founding::Founding;
+use folkmoot_rules::Seconds;
+use folkmoot_words::say;
+
+use crate::respond::{Answer, Reply};
+use crate::ui::Text;
+use crate::visit::Visit;
+
+pub(super) const DAY: u64 = Seconds::days(1).0;
+
+/// A group that exists, or is founded together with others.
+pub(super) struct Partner<'v> {
+    /// Its address, or the token of its plan.
+    pub(super) key: &'v str,
+    pub(super) address: String,
+    pub(super) name: String,
+    /// In whole days, as people agree on it.
+    pub(super) lead_time: Seconds,
+    pub(super) planned: Option<Arc<Founding>>,
+}
+
+impl<'v> Partner<'v> {
+    pub(super) fn of(visit: &Visit, key: &'v str) -> Option<Self> {
+        let planned = visit.site.planned.get(key, visit.clock());
+        let (address, name, lead) = match &planned {
+            Some(new) => (
+                new.address().ok()?,
+                new.group.name.clone(),
+                new.group.charter.lead_time(),
+            ),
+            None => {
+                let group = visit.model.group(key)?;
+                (
+                    key.to_owned(),
+                    group.name().to_owned(),
+                    group.state.about.group.lead_time,
+                )
+            }
+        };
+        Some(Self {
+            key,
+            address,
+            name,
+            lead_time: Seconds(lead.0.next_multiple_of(DAY)),
+            planned,
+        })
+    }
+
+    pub(super) fn shown(&self, visit: &Visit) -> Text {
+        match self.planned {
+            Some(_) => Text::from(visit.words.foreign(&self.name))
+                .noted(say!(visit.words, "founded-with-it")),
+            None => visit.group_link(&self.address),
+        }
+    }
+}
+
+/// Keeps a new partner for the whole plan, and founds nothing.
+pub(super) async fn add(visit: &Visit, wallet: &str, group: InstantiateMsg) -> Reply {
+    let new = super::founding(visit, wallet, group).await?;
+    // the salt spells out the whole group
+    let bytes = 2 * new.salt.len();
+    let key = visit
+        .site
+        .planned
+        .put(Arc::new(new), bytes, visit.from, visit.clock());
+    Ok(Answer::at(format!("{}{key}", visit.asked("back"))))
+}

@@ -185,15 +185,21 @@ impl Relayer {
         }
     }
 
-    /// Starts it again with pages, at the same address. With a carrier, anybody may found groups of this code there.
+    /// Starts it again with pages, at the same address. With a carrier, anybody may found groups of this code there, and
+    /// the coins are play money: each is a euro, unless the story has said what they are.
     pub(super) async fn open_pages(
         &mut self,
         carrier: Option<LocalSigner>,
         code_id: u64,
+        denom: &str,
     ) -> Result<Pages, HostError> {
         let site = self.config.pages.get_or_insert_default();
         if carrier.is_some() {
             (site.code_id, site.founders) = (Some(code_id), vec![ANYBODY.to_owned()]);
+            if site.denominations.is_empty() {
+                site.denominations
+                    .push(format!("{denom}:0:EUR").parse().map_err(broken)?);
+            }
         }
         self.carrier = carrier;
         self.restart().await?;

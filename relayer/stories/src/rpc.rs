@@ -136,7 +136,7 @@ impl Rpc {
         self.relayer
             .lock()
             .await
-            .open_pages(carrier, self.setting.code_id)
+            .open_pages(carrier, self.setting.code_id, &self.setting.denom)
             .await
     }
 

@@ -1,0 +1,72 @@
+// Files, polls, elections and budgets, in the first demo.
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { audit, auditForms } from './lib/audit.mjs';
+import { Person, othersVote } from './lib/person.mjs';
+import { demo } from './lib/site.mjs';
+import { cosmos, ethereum } from './lib/wallets.mjs';
+
+const site = await demo('joint-venture');
+
+test("the story's amounts have the name of their currency", async () => {
+  const read = async (path) => (await fetch(site + path)).text();
+  const groups = new Set((await read('/')).match(/\/groups\/\w+/g));
+  const pages = await Promise.all([...groups].flatMap((group) => ['', '/treasury', '/proposals/1'].map((page) => read(group + page))));
+  assert.doesNotMatch(pages.join(), /ustake/);
+  assert.match(pages.join(), /\b2,?600 EUR/);
+});
+
+test('a file is attached, a poll and an election lead to proposals, and a budget is shown', async () => {
+  const [ann, ben] = [await Person.with(await cosmos('Ann'), site), ethereum('Ben')];
+  await ann.open('/found/group');
+  await ann.signsIn();
+  await ann.founds('Choir', 'worker-cooperative', [ann.wallet, ben]);
+  const { group } = ann;
+  await ann.open(`${group}/propose/role`);
+  const path = await ann.proposes({ title: 'A librarian', name: 'librarian', filling: 'decision', term: '90', allowance: '40' });
+  await othersVote(site, path, [ben]);
+  await ann.votes('yes');
+
+  const buffer = Buffer.from('<script>alert(1)</script>');
+  await ann.open(`${path}/talk`);
+  const [chooser] = await Promise.all([ann.page.waitForEvent('filechooser'), ann.reach(ann.page.locator('[type=file]')).then(() => ann.page.keyboard.press('Space'))]);
+  await chooser.setFiles({ name: 'año 1.html', mimeType: 'text/html', buffer });
+  await ann.press('Attach it');
+  await ann.sees(createHash('sha256').update(buffer).digest('hex'));
+  const [download] = await Promise.all([ann.page.waitForEvent('download'), ann.push('año 1.html')]);
+  assert.deepEqual([download.suggestedFilename(), readFileSync(await download.path())], ['año 1.html', buffer]);
+  await ann.page.setInputFiles('[type=file]', { name: 'film.mp4', mimeType: 'video/mp4', buffer: Buffer.alloc(9_000_000) });
+  await ann.press('Attach it');
+  await ann.sees('too long');
+
+  await ann.open(`${group}/talk`);
+  await ann.press('Polls and elections');
+  await ann.fill({ 'poll-question': 'When do we rehearse?', choices: `Monday\nFriday <img src=x>\n${'W'.repeat(100)}` });
+  await ann.press('Open the poll');
+  await ann.fill({ 'poll-answer': 'Friday' });
+  await ann.press('Give this answer');
+  const poll = ann.path;
+  await audit(ann, { attached: `${path}/talk`, poll });
+  await ann.forward(15);
+  await ann.finds(`${group}/roles`, 'librarian');
+  await ann.open(`${group}/polls`);
+  await ann.fill({ role: 'librarian', candidates: 'Ann\nBen' });
+  await ann.press('Open the election');
+  await ann.fill({ 'poll-answer': 'Ben' });
+  await ann.press('Give this answer');
+  const election = ann.path;
+  await ann.forward(8);
+  await audit(ann, { polls: `${group}/polls`, election, budgets: `${group}/treasury` });
+  await auditForms(ann, ['spend-several', 'role'].map((kind) => `${site}${group}/propose/${kind}`));
+
+  await ann.open(poll);
+  await ann.press('quotes this result');
+  await ann.proposes();
+  await ann.sees('When do we rehearse?', 'Friday <img src=x>: 1');
+  await ann.open(election);
+  await ann.press('appoint the winner');
+  await ann.proposes();
+  await ann.sees(/ppoint seat 2 \(Ben\).*librarian|Ben.*librarian/, 'Ben (2): 1');
+});

@@ -22,7 +22,7 @@ pub struct Checked {
     pub hash: String,
     /// How many groups have read models.
     pub groups: usize,
-    /// Groups that can't be read, and so were not checked, with the reason.
+    /// Groups of which all or some proposals can't be read, and so were not checked, with the reason.
     pub unread: BTreeMap<String, String>,
     /// Groups whose movements were not checked, because blocks up to this height are missing.
     pub incomplete: BTreeMap<String, u64>,

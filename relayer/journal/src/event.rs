@@ -20,6 +20,9 @@ pub mod names {
     pub const PROPOSAL_REJECTED: &str = "proposal_rejected";
     /// The bank moved `coins` `to` or `from` somebody.
     pub const COINS_MOVED: &str = "coins_moved";
+    /// The bank holds a `balance` that the movements don't add up to: the `coins` that are the difference moved
+    /// `in` or `out` (`way`) at some time before, in a block that was not read or without an event.
+    pub const COINS_UNEXPLAINED: &str = "coins_unexplained";
     /// The `content` of a `version` that may be amended: a contract keeps only the last.
     pub const CONTENT_SEEN: &str = "content_seen";
     /// The journal has all that could be found of a group's past, and follows it from here.

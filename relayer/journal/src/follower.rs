@@ -3,6 +3,7 @@
 //! What it knows it has read back from the store, its own events too. So a second process may append beside it, and a new
 //! start finds all as it was.
 
+mod balancing;
 mod blocks;
 mod checking;
 
@@ -44,12 +45,16 @@ pub struct Follower {
     groups: BTreeMap<String, Followed>,
     /// Groups that could not be read.
     troubles: BTreeMap<String, Trouble>,
+    /// Groups that are neither read nor shown.
+    left_out: BTreeSet<String>,
 }
 
 #[derive(Default)]
 struct Followed {
     /// Whether all of its past is in the journal.
     has_past: bool,
+    /// Whether its movements have added up to what the bank holds since it was last read whole.
+    is_balanced: bool,
     history: History,
     state: Option<State>,
     stamp: Stamp,
@@ -101,9 +106,17 @@ impl Follower {
             failed_searches: 0,
             groups: BTreeMap::new(),
             troubles: BTreeMap::new(),
+            left_out: BTreeSet::new(),
         };
         follower.take_in().await?;
         Ok(follower)
+    }
+
+    /// The same, but that these groups have no read models. What blocks say of them is still kept, so that none has a
+    /// gap in its past when it is taken up again.
+    #[must_use]
+    pub fn without(self, left_out: BTreeSet<String>) -> Self {
+        Self { left_out, ..self }
     }
 
     /// The read models as they are now.
@@ -118,7 +131,9 @@ impl Follower {
                     ..
                 },
             )| {
-                let state = state.as_ref()?;
+                let state = state
+                    .as_ref()
+                    .filter(|_| !self.left_out.contains(address))?;
                 let group = || {
                     Arc::new(Group {
                         state: state.clone(),
@@ -146,10 +161,15 @@ impl Follower {
     /// # Errors
     /// The node or the store is gone. Nothing is lost: the next call goes on.
     pub async fn catch_up(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
+        self.read_on(groups).await?;
+        self.balance(groups).await
+    }
+
+    async fn read_on(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
         self.take_in().await?;
         self.read_blocks().await?;
         let all: BTreeSet<String> = self.groups.keys().chain(groups).cloned().collect();
-        for group in all {
+        for group in &all - &self.left_out {
             if let Some(trouble) = self
                 .troubles
                 .get_mut(&group)
@@ -237,6 +257,11 @@ impl Follower {
             // calls without an event are not in the journal
             let stale = Stale {
                 notices: true,
+                // this program may be newer than the one that could not read them
+                proposals: state
+                    .iter()
+                    .flat_map(|state: &State| state.unreadable.iter().copied())
+                    .collect(),
                 ..Stale::default()
             };
             Followed {
@@ -286,6 +311,8 @@ impl Follower {
         if !learnt.is_empty() {
             self.store.append(&learnt, None).await?;
         }
+        // the row of a proposal that has become unreadable must go, and rows go only all together
+        let before = before.filter(|before| state.unreadable.is_subset(&before.unreadable));
         let stamp = Stamp {
             position: self.position,
             at: now.at,
@@ -299,6 +326,7 @@ impl Follower {
             )
             .await?;
         let group = self.followed(address).await?;
+        group.is_balanced &= !stale.all;
         (group.state, group.stamp, group.stale, group.shown) =
             (Some(state), stamp, Stale::default(), None);
         self.take_in().await

@@ -1,6 +1,6 @@
 //! What only events know: when, by whom and in which transaction; where coins went; what earlier versions said.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cosmwasm_std::{Coin, Uint256};
@@ -20,6 +20,8 @@ pub struct History {
     pub movements: Arc<Vec<Movement>>,
     /// When announced pay-out addresses come into force, unix seconds.
     pub(crate) pay_out_changes: Vec<u64>,
+    /// The paths of the differences about movements that checks have told.
+    pub(crate) told: BTreeSet<String>,
     /// The height up to which something may be missing, if so.
     pub missing_to: Option<u64>,
 }
@@ -84,11 +86,11 @@ pub struct Movement {
     pub tx: Option<TxHash>,
     /// Whether they came.
     pub is_incoming: bool,
-    /// The payer or payee.
+    /// The payer or payee; empty where it is unexplained.
     pub other: String,
     /// How much.
     pub coin: Coin,
-    /// The contract's event that says why, or `transfer`.
+    /// The contract's event that says why, `transfer`, or [`Movement::UNEXPLAINED`].
     pub cause: String,
     /// The decision that paid.
     pub proposal: Option<ProposalId>,
@@ -96,11 +98,23 @@ pub struct Movement {
     pub balance: Option<Uint256>,
 }
 
+impl Movement {
+    /// The cause of one that is known only by the bank's balance. Its time is that at which it was noticed.
+    pub const UNEXPLAINED: &str = "unexplained";
+}
+
+/// How the path of a difference about movements begins.
+pub(crate) const MOVEMENTS: &str = "movements/";
+
 impl History {
     /// Takes in the group's next event.
     pub fn apply(&mut self, event: &Event) {
         match event.name.as_str() {
             names::COINS_MOVED => self.coins_moved(event),
+            names::COINS_UNEXPLAINED => self.unexplained(event),
+            names::DIFFERENCE_FOUND if event.text("path").starts_with(MOVEMENTS) => {
+                self.told.insert(event.text("path").to_owned());
+            }
             "pay_out_announced" => self.pay_out_changes.extend(event.number::<u64>("from")),
             names::BLOCKS_MISSING => self.missing_to = self.missing_to.max(event.number("to")),
             names::CHAIN_SET_BACK => self.set_back(event.number("to").unwrap_or_default()),
@@ -150,6 +164,21 @@ impl History {
                 balance,
             });
         }
+    }
+
+    fn unexplained(&mut self, event: &Event) {
+        let movement = event.number::<Coin>("coins").map(|coin| Movement {
+            at: event.at,
+            height: event.height,
+            tx: None,
+            is_incoming: event.text("way") == "in",
+            other: String::new(),
+            coin,
+            cause: Movement::UNEXPLAINED.to_owned(),
+            proposal: None,
+            balance: event.number("balance"),
+        });
+        Arc::make_mut(&mut self.movements).extend(movement);
     }
 
     fn set_back(&mut self, to: u64) {

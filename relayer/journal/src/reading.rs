@@ -130,7 +130,7 @@ impl Reader<'_> {
             Some(state) => Arc::clone(&state.notices),
             None => Arc::new(self.notices(&about).await?),
         };
-        let wanted = match stale.all {
+        let wanted: Vec<_> = match stale.all {
             true => (1..=about.group.proposals).map(ProposalId).collect(),
             false => stale.proposals.iter().copied().collect(),
         };
@@ -143,15 +143,16 @@ impl Reader<'_> {
             treasury,
             notices,
             proposals,
+            unreadable: before
+                .map(|state| Arc::clone(&state.unreadable))
+                .unwrap_or_default(),
         };
         let read = self
-            .each(wanted, |id| self.proposal_if_known(id, &state))
+            .each(wanted.clone(), |id| self.proposal_if_known(id, &state))
             .await?;
-        state.proposals.extend(
-            read.into_iter()
-                .flatten()
-                .map(|one| (one.view.proposal, Arc::new(one))),
-        );
+        for (id, read) in wanted.into_iter().zip(read) {
+            state.put(id, read);
+        }
         Ok(state)
     }
 
@@ -255,7 +256,7 @@ impl Reader<'_> {
     async fn proposal_if_known(&self, id: ProposalId, state: &State) -> Read<Option<Proposal>> {
         match self.proposal(id, state).await {
             Err(error @ ChainError::Decode { .. }) => {
-                warn!(group = self.group, proposal = id.0, %error, "a proposal is left out of the read models");
+                warn!(group = self.group, proposal = id.0, %error, "a proposal can't be decoded, and is shown as unreadable");
                 Ok(None)
             }
             read => read.map(Some),

@@ -42,6 +42,11 @@ pub(crate) fn rows(
             &state.notices,
             before.map(|before| &before.notices),
         ),
+        row(
+            "unreadable",
+            &state.unreadable,
+            before.map(|before| &before.unreadable),
+        ),
     ];
     let proposals = state.proposals.iter();
     let proposals = proposals.map(|(id, now)| {
@@ -81,6 +86,7 @@ pub(crate) fn state(rows: &[Row]) -> Option<(State, Stamp)> {
         treasury: part(rows, "treasury")?,
         notices: part(rows, "notices")?,
         proposals,
+        unreadable: part(rows, "unreadable")?,
     };
     Some((state, *part(rows, STAMP)?))
 }

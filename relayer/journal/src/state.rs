@@ -1,6 +1,6 @@
 //! What a group's contract says, in parts that are read and kept each by itself.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use folkmoot_api::charter::CharterSpec;
@@ -24,8 +24,27 @@ pub struct State {
     pub treasury: Arc<Treasury>,
     /// What it looks at as a house.
     pub notices: Arc<Vec<Notice>>,
-    /// Its proposals and mirrors, but for those of a kind that is newer than this program.
+    /// Its proposals and mirrors, but for the unreadable ones.
     pub proposals: BTreeMap<ProposalId, Arc<Proposal>>,
+    /// Those that can't be decoded, as when they are of a kind that is newer than this program.
+    pub unreadable: Arc<BTreeSet<ProposalId>>,
+}
+
+impl State {
+    /// Takes a proposal as it was read; none if it could not be decoded, and then what was known of it may be wrong.
+    pub(crate) fn put(&mut self, id: ProposalId, read: Option<Proposal>) {
+        let unreadable = Arc::make_mut(&mut self.unreadable);
+        match read {
+            Some(proposal) => {
+                unreadable.remove(&id);
+                self.proposals.insert(id, Arc::new(proposal));
+            }
+            None => {
+                unreadable.insert(id);
+                self.proposals.remove(&id);
+            }
+        }
+    }
 }
 
 /// A group's rules, links and offices.

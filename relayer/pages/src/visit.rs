@@ -170,13 +170,15 @@ impl Visit {
 
     /// The proposal in the path.
     pub(crate) fn proposal(&self) -> Result<(&Group, &Proposal), Refusal> {
-        let group = self.group()?;
-        Ok((
-            group,
-            group
-                .proposal(self.id()?)
-                .ok_or_else(|| Refusal::missing("proposal-unknown"))?,
-        ))
+        let (group, id) = (self.group()?, self.id()?);
+        match group.proposal(id) {
+            Some(proposal) => Ok((group, proposal)),
+            None if group.state.unreadable.contains(&id) => Err(Refusal::new(
+                StatusCode::NOT_IMPLEMENTED,
+                "proposal-unreadable",
+            )),
+            None => Err(Refusal::missing("proposal-unknown")),
+        }
     }
 
     /// The seat of the visitor's wallet.

@@ -362,3 +362,74 @@ async fn a_record_that_was_changed_does_not_fit_its_receipt() {
         Err(RecordError::Outcome { .. })
     ));
 }
+
+#[tokio::test]
+async fn coins_that_moved_without_a_trace_are_listed_as_unexplained_and_a_check_says_so() {
+    let club = Club::founded().await;
+    let proxy = Proxy::before(&club.world.chain.rpc_url()).await.unwrap();
+    let client = Client::connect(&proxy.url()).await.unwrap();
+    let mut kept = club.journal("live", &client).await;
+    kept.group().await;
+    proxy.set(Fault::Eventless);
+    club.world.send(&club.group, 50).await;
+    kept.group().await;
+    proxy.clear();
+    club.pays(120).await;
+    club.idles().await;
+    let whole = [
+        "contribution_received 0 100",
+        "coins_paid 1 ?",
+        "unexplained 0 30",
+    ];
+    let found = kept.group().await;
+    assert_eq!(movements(&found), whole);
+    assert_eq!(found.history.movements[2].coin.amount.to_string(), "50");
+    let told = kept.follower.check(&kept.groups).await.unwrap().differences;
+    assert!(
+        matches!(&told[..], [one] if one.path.contains("unexplained") && one.found == "30"),
+        "{told:?}"
+    );
+    kept.is_right().await;
+
+    // what leaves without a trace while every block is read is found by a check
+    proxy.set(Fault::Eventless);
+    club.pays(10).await;
+    kept.group().await;
+    proxy.clear();
+    let told = kept.follower.check(&kept.groups).await.unwrap().differences;
+    assert!(
+        told.iter().any(|one| one.kept == "30" && one.found == "20"),
+        "{told:?}"
+    );
+    club.world.send(&club.group, 5).await;
+    let later = ["unexplained 0 20", "transfer 0 25"];
+    assert_eq!(
+        movements(&*club.journal("live", &client).await.group().await),
+        [&whole[..], &later].concat()
+    );
+}
+
+#[tokio::test]
+async fn a_proposal_that_can_not_be_decoded_is_named_until_it_can() {
+    let club = Club::founded().await;
+    let id = club.world.propose("Ann", &club.group, "New", vec![]).await;
+    let proxy = Proxy::before(&club.world.chain.rpc_url()).await.unwrap();
+    let client = Client::connect(&proxy.url()).await.unwrap();
+    let mut kept = club.journal("live", &client).await;
+    kept.group().await;
+    proxy.set(Fault::Unheard { proposal: id.0 });
+    club.world.vote("Ann", &club.group, id, Choice::Yes).await;
+    let group = kept.group().await;
+    assert!(group.proposal(id).is_none() && group.state.unreadable.contains(&id));
+    let checked = kept.follower.check(&kept.groups).await.unwrap();
+    assert!(
+        checked.unread[&club.group].contains("proposals 1;"),
+        "{checked:?}"
+    );
+    assert_eq!(checked.differences, []);
+
+    proxy.clear();
+    let group = club.journal("live", &client).await.group().await;
+    assert!(group.state.unreadable.is_empty());
+    assert_eq!(group.proposal(id).unwrap().ballots.len(), 1);
+}

@@ -5,6 +5,7 @@ mod files;
 mod founding;
 mod payments;
 mod polls;
+mod troubles;
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

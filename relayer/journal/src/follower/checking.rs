@@ -6,6 +6,8 @@ use super::Follower;
 use crate::check::{Checked, Difference, differences};
 use crate::error::JournalError;
 use crate::event::{Event, names};
+use crate::history::{History, MOVEMENTS, Movement};
+use crate::model::Group;
 use crate::rows::{Stamp, rows};
 use crate::stale::Stale;
 use crate::store::verify;
@@ -19,10 +21,27 @@ impl Follower {
     pub async fn check(&mut self, groups: &BTreeSet<String>) -> Result<Checked, JournalError> {
         verify(self.store.as_ref()).await?;
         self.troubles.clear();
+        for group in self.groups.values_mut() {
+            group.is_balanced = false;
+        }
         self.catch_up(groups).await?;
         let model = self.model();
         let mut found = Vec::new();
-        for group in model.groups.keys() {
+        let mut unread = model.unread.clone();
+        for (group, Group { state, history }) in model
+            .groups
+            .iter()
+            .map(|(address, group)| (address, &**group))
+        {
+            found.extend(untold(group, history));
+            if !state.unreadable.is_empty() {
+                let ids: Vec<String> = state.unreadable.iter().map(ToString::to_string).collect();
+                let reason = format!(
+                    "this program can't decode its proposals {}; a newer one may",
+                    ids.join(", ")
+                );
+                unread.entry(group.clone()).or_insert(reason);
+            }
             if model.unread.contains_key(group) {
                 continue;
             }
@@ -38,12 +57,7 @@ impl Follower {
                 );
             }
         }
-        let mut events: Vec<Event> = found.iter().map(|one| self.told(one)).collect();
-        // movements that don't add up lack one: no balance is worked out from them any more
-        let short = found
-            .iter()
-            .filter(|one| one.path.starts_with("movements/"));
-        events.extend(short.map(|one| self.missing(&one.group, model.now.height.0)));
+        let events: Vec<Event> = found.iter().map(|one| self.told(one)).collect();
         self.append(&events).await?;
         self.catch_up(groups).await?;
         let (events, hash) = verify(self.store.as_ref()).await?;
@@ -56,7 +70,7 @@ impl Follower {
                 .iter()
                 .filter_map(|(address, group)| Some((address.clone(), group.history.missing_to?)))
                 .collect(),
-            unread: model.unread,
+            unread,
             differences: found,
         })
     }
@@ -73,31 +87,11 @@ impl Follower {
                 },
             )
             .await?;
-        let mut found = differences(group, &kept, &rows(&state, None, Stamp::default())?);
-        let held = self.client.balances(group).await?;
-        let Some(history) = self.groups.get(group).map(|followed| &followed.history) else {
-            return Ok(found);
-        };
-        let moved = history.movements.iter().map(|one| &one.coin.denom);
-        for denom in moved
-            .chain(held.iter().map(|(denom, _)| denom))
-            .collect::<BTreeSet<_>>()
-        {
-            let bank = held
-                .iter()
-                .find(|(other, _)| other == denom)
-                .map_or(0, |(_, amount)| *amount);
-            let sum = history.balance(denom);
-            if history.missing_to.is_none() && sum != Some(bank.into()) {
-                found.push(Difference {
-                    group: group.to_owned(),
-                    path: format!("movements/{denom}"),
-                    kept: sum.map_or_else(|| "less than nothing".to_owned(), |sum| sum.to_string()),
-                    found: bank.to_string(),
-                });
-            }
-        }
-        Ok(found)
+        Ok(differences(
+            group,
+            &kept,
+            &rows(&state, None, Stamp::default())?,
+        ))
     }
 
     fn told(
@@ -121,4 +115,30 @@ impl Follower {
             data,
         )
     }
+}
+
+/// The unexplained movements that no check has told yet, whoever noticed them.
+fn untold(group: &str, history: &History) -> Vec<Difference> {
+    let unexplained = history
+        .movements
+        .iter()
+        .filter(|one| one.cause == Movement::UNEXPLAINED);
+    let all = unexplained.map(|one| {
+        let (held, amount) = (one.balance.unwrap_or_default(), one.coin.amount);
+        let kept = match one.is_incoming {
+            true => held.checked_sub(amount),
+            false => held.checked_add(amount),
+        };
+        Difference {
+            group: group.to_owned(),
+            path: format!(
+                "{MOVEMENTS}{}/unexplained at height {}",
+                one.coin.denom, one.height
+            ),
+            kept: kept.map_or_else(|_| "less than nothing".to_owned(), |sum| sum.to_string()),
+            found: held.to_string(),
+        }
+    });
+    all.filter(|one| !history.told.contains(&one.path))
+        .collect()
 }

@@ -15,6 +15,7 @@ use crate::visit::Visit;
 pub(crate) fn show(visit: &Visit) -> Reply {
     let group = visit.group()?;
     let mut page = Page::named(visit, "overview");
+    proposals::unreadable(&mut page, group);
     in_short(&mut page, group);
     page.buttons([
         visit.link("page-propose", paths::below(group.address(), "propose")),

@@ -21,6 +21,9 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     if mine.is_empty() {
         welcome(&mut page);
     } else {
+        for (group, _) in &mine {
+            super::proposals::unreadable(&mut page, group);
+        }
         page.table(
             "needs",
             ["what", "about", "group", "until"],

@@ -11,6 +11,7 @@ use crate::visit::Visit;
 pub(crate) fn show(visit: &Visit) -> Reply {
     let group = visit.group()?;
     let mut page = Page::named(visit, "proposals");
+    unreadable(&mut page, group);
     page.buttons([visit.link("page-propose", paths::below(group.address(), "propose"))]);
     let mut form = Form::filter(visit);
     let wanted = form.term(
@@ -77,4 +78,18 @@ pub(super) fn table<'a>(
             ]
         },
     );
+}
+
+/// Names those that no table can show.
+pub(super) fn unreadable(page: &mut Page<'_>, group: &Group) {
+    let (words, all) = (&page.visit.words, &group.state.unreadable);
+    if !all.is_empty() {
+        let proposals = words.list(all.iter().map(|id| format!("#{id}")));
+        page.warning(folkmoot_words::say!(
+            words,
+            "proposals-unreadable",
+            group = words.quoted(group.name()),
+            proposals = proposals
+        ));
+    }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::msg::Claimant;
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, Movement};
 use folkmoot_rules::Outcome;
 use folkmoot_words::say;
 
@@ -265,6 +265,13 @@ fn movements(page: &mut Page<'_>, group: &Group) {
     let (visit, words, history) = (page.visit, &page.visit.words, &group.history);
     if let Some(height) = history.missing_to {
         page.warning(say!(words, "history-missing", height = height));
+    }
+    if history
+        .movements
+        .iter()
+        .any(|one| one.cause == Movement::UNEXPLAINED)
+    {
+        page.warning(say!(words, "history-unexplained"));
     }
     let columns = ["when", "who", "why", "in", "out", "balance", "denomination"];
     page.table(

@@ -52,6 +52,7 @@ problem-forged = This form did not come from this site, or your browser keeps no
 problem-no-such-path = There is nothing at this address.
 problem-group-not-followed = This site does not follow that group. Ask the group where its pages are.
 problem-proposal-unknown = There is no such proposal. If it was opened just now, look again in a moment.
+problem-proposal-unreadable = This proposal exists, but this site can't read it. Ask whoever runs the site to update it.
 problem-receipt-unknown = There is no such receipt here. Receipts are kept for 90 days.
 problem-undecided = There is no record of this proposal yet.
 problem-paper-gone = This request for a signature has expired. Go back to its form, and send that again.

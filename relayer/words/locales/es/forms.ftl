@@ -52,6 +52,7 @@ problem-forged = Este formulario no venía de este sitio, o tu navegador no guar
 problem-no-such-path = No hay nada en esta dirección.
 problem-group-not-followed = Este sitio no sigue a ese grupo. Pregunta al grupo dónde están sus páginas.
 problem-proposal-unknown = Esa propuesta no existe. Si acaba de abrirse, vuelve a mirar en un momento.
+problem-proposal-unreadable = Esta propuesta existe, pero este sitio no puede leerla. Pide a quien administra el sitio que lo actualice.
 problem-receipt-unknown = Aquí no existe ese recibo. Los recibos se guardan 90 días.
 problem-undecided = Aún no hay acta de esta propuesta.
 problem-paper-gone = Esta solicitud de firma ha caducado. Vuelve a su formulario y envíalo de nuevo.

@@ -1,0 +1,113 @@
+//! Holds the movements against the bank. A node's index names transactions only, so coins that move at the end of a block
+//! are not found where blocks are skipped; and not every module of a chain tells a transfer.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cosmwasm_std::Uint256;
+use folkmoot_chain::Node;
+use tracing::warn;
+
+use super::Follower;
+use crate::error::JournalError;
+use crate::event::{Event, names};
+use crate::history::History;
+
+/// What came in, what went out, and what the bank holds, of one denomination.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+struct Sums {
+    came: Uint256,
+    went: Uint256,
+    held: Uint256,
+}
+
+/// The sums that don't add up, by denomination.
+type Gaps = BTreeMap<String, Sums>;
+
+fn gaps(history: &History, held: Vec<(String, u128)>) -> Gaps {
+    let mut all = Gaps::new();
+    for (denom, amount) in held {
+        all.entry(denom).or_default().held = amount.into();
+    }
+    for one in history.movements.iter() {
+        let sums = all.entry(one.coin.denom.clone()).or_default();
+        let sum = if one.is_incoming {
+            &mut sums.came
+        } else {
+            &mut sums.went
+        };
+        *sum = sum.saturating_add(one.coin.amount);
+    }
+    all.retain(|_, sums| sums.came != sums.went.saturating_add(sums.held));
+    all
+}
+
+impl Follower {
+    /// Appends what is unexplained, for each group that may have missed something.
+    pub(super) async fn balance(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
+        let first = self.look_for_gaps().await?;
+        if first.is_empty() {
+            return Ok(());
+        }
+        // the bank may have been ahead of the blocks that were read, or the node behind them: only what stays is a gap
+        self.read_on(groups).await?;
+        if self.client.status().await?.height < self.cursor.now().height.0 {
+            return Ok(());
+        }
+        let mut events = Vec::new();
+        for (group, gaps) in self.look_for_gaps().await? {
+            let before = first.get(&group);
+            let stays = |(denom, sums): &(&String, &Sums)| {
+                before.and_then(|gaps| gaps.get(*denom)) == Some(*sums)
+            };
+            events.extend(
+                gaps.iter()
+                    .filter(stays)
+                    .map(|(denom, sums)| self.unexplained(&group, denom, *sums)),
+            );
+        }
+        self.append(&events).await?;
+        self.read_on(groups).await
+    }
+
+    /// A group is looked at again and again until it has none.
+    async fn look_for_gaps(&mut self) -> Result<BTreeMap<String, Gaps>, JournalError> {
+        let mut found = BTreeMap::new();
+        for (address, group) in &mut self.groups {
+            // where blocks are missing, that is said already
+            let is_whole = group.has_past && group.history.missing_to.is_none();
+            let is_read = !self.troubles.contains_key(address) && !self.left_out.contains(address);
+            if group.is_balanced || !is_whole || !is_read {
+                continue;
+            }
+            match self.client.balances(address).await {
+                Ok(held) => {
+                    let gaps = gaps(&group.history, held);
+                    group.is_balanced = gaps.is_empty();
+                    found.extend((!gaps.is_empty()).then(|| (address.clone(), gaps)));
+                }
+                Err(error) if error.is_retry() => return Err(error.into()),
+                Err(error) => {
+                    warn!(group = address, %error, "the journal can't hold a group's movements against the bank");
+                    self.troubles.entry(address.clone()).or_default().reason = error.to_string();
+                }
+            }
+        }
+        Ok(found)
+    }
+
+    fn unexplained(&self, group: &str, denom: &str, sums: Sums) -> Event {
+        let Sums { came, went, held } = sums;
+        let due = went.saturating_add(held);
+        let data = [
+            ("way", if due > came { "in" } else { "out" }.to_owned()),
+            ("coins", format!("{}{denom}", due.abs_diff(came))),
+            ("balance", held.to_string()),
+        ];
+        self.own_event(
+            group,
+            names::COINS_UNEXPLAINED,
+            format!("{denom}/{came}/{went}/{held}"),
+            data,
+        )
+    }
+}

@@ -195,6 +195,8 @@ pub fn between<'a>(text: &'a str, start: &str, end: &str) -> &'a str {
 pub struct Mailbox {
     pub url: String,
     pub is_down: Arc<AtomicBool>,
+    /// While it is set, a mail that has come is not answered for; afterwards its connection is cut.
+    pub hangs: Arc<AtomicBool>,
     mails: mpsc::Receiver<String>,
 }
 
@@ -205,9 +207,10 @@ impl Mailbox {
         let mailbox = Self {
             url: format!("smtp://{}", listener.local_addr().unwrap()),
             is_down: Arc::default(),
+            hangs: Arc::default(),
             mails,
         };
-        let is_down = Arc::clone(&mailbox.is_down);
+        let (is_down, hangs) = (Arc::clone(&mailbox.is_down), Arc::clone(&mailbox.hangs));
         std::thread::spawn(move || {
             for stream in listener
                 .incoming()
@@ -223,7 +226,14 @@ impl Mailbox {
                         say(354);
                         let mail: Vec<String> =
                             lines.by_ref().take_while(|line| line != ".").collect();
+                        let is_cut = hangs.load(Ordering::SeqCst);
                         taken.send(mail.join("\n").replace("=\n", "")).unwrap();
+                        while is_cut && hangs.load(Ordering::SeqCst) {
+                            std::thread::sleep(std::time::Duration::from_millis(5));
+                        }
+                        if is_cut {
+                            break;
+                        }
                     }
                     say(250);
                 }

@@ -1,6 +1,7 @@
-//! Mail, to those who asked for it and confirmed. What a server has taken is noted, and not sent again.
+//! Mail, to those who asked for it and confirmed. It is sent until a server is known to have taken it, each time under the
+//! same Message-ID, by which mail programs tell that it came twice.
 
-use std::collections::HashSet;
+use std::collections::HashMap;
 use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
@@ -183,42 +184,70 @@ impl Site {
                 .fetch_all(db)
                 .await?;
         for to in all {
-            let words = to.words();
-            let sent: Vec<String> = sqlx::query_scalar("SELECT what FROM mailed WHERE wallet = ?")
-                .bind(&to.wallet)
-                .fetch_all(db)
-                .await?;
-            let sent: HashSet<String> = sent.into_iter().collect();
-            let (keys, lines): (Vec<_>, Vec<_>) = to
-                .due(&words, &model, |key| !sent.contains(key))
-                .into_iter()
-                .unzip();
-            let subject = match lines.as_slice() {
-                [] => continue,
-                _ if to.is_digest => say!(words, "table-needs"),
-                [(only, _)] => only.clone(),
-                several => say!(words, "mail-several", count = several.len()),
-            };
-            // noted first: a database that can't be written must not have the same mail sent every minute
-            self.note(&to.wallet, &keys).await?;
-            if self
-                .send(&to, &words, subject, &lines)
-                .await
-                .is_err_and(|refusal| refusal.status.is_server_error())
-            {
-                let again = sqlx::query(
-                    "DELETE FROM mailed WHERE wallet = ? AND what IN (SELECT value FROM json_each(?))",
-                );
-                again
-                    .bind(&to.wallet)
-                    .bind(serde_json::json!(keys).to_string())
-                    .execute(db)
-                    .await?;
+            let noted = sqlx::query_as("SELECT what, under_way FROM mailed WHERE wallet = ?");
+            let noted: Vec<(String, Option<String>)> = noted.bind(&to.wallet).fetch_all(db).await?;
+            let noted: HashMap<_, _> = noted.into_iter().collect();
+            // news waits behind a mail that is under way, which must not say more under the same id
+            if let Some(id) = noted.values().flatten().next() {
+                let is_in_it =
+                    |key: &str| noted.get(key).is_some_and(|one| one.as_ref() == Some(id));
+                if !self.deliver(&to, &model, id, is_in_it).await? {
+                    continue;
+                }
+                self.settle(&to, id).await?;
             }
+            self.deliver(&to, &model, &token(), |key| !noted.contains_key(key))
+                .await?;
         }
         sqlx::query("DELETE FROM mailed WHERE at < ?")
             .bind(model.now.at.saturating_sub(2 * FRESH.0).cast_signed())
             .execute(db)
+            .await?;
+        Ok(())
+    }
+
+    /// Sends one mail of all that is due and `is_in_it`, if anything is. Says whether that is done with.
+    async fn deliver(
+        &self,
+        to: &Subscription,
+        model: &Model,
+        id: &str,
+        is_in_it: impl Fn(&str) -> bool,
+    ) -> Result<bool, Refusal> {
+        let words = to.words();
+        let (keys, lines): (Vec<_>, Vec<_>) = to.due(&words, model, is_in_it).into_iter().unzip();
+        let subject = match lines.as_slice() {
+            [] => return Ok(true),
+            _ if to.is_digest => say!(words, "table-needs"),
+            [(only, _)] => only.clone(),
+            several => say!(words, "mail-several", count = several.len()),
+        };
+        // written before each try: a database that can't be written must not have the same mail sent every minute
+        let note = sqlx::query(
+            "REPLACE INTO mailed (wallet, what, at, under_way) SELECT ?, value, ?, ? FROM json_each(?)",
+        );
+        let note = note
+            .bind(&to.wallet)
+            .bind(model.now.at.cast_signed())
+            .bind(id);
+        note.bind(serde_json::json!(keys).to_string())
+            .execute(&self.talk.0)
+            .await?;
+        let sent = self.send(to, &words, id, subject, &lines).await;
+        if sent.is_err_and(|refusal| refusal.status.is_server_error()) {
+            return Ok(false);
+        }
+        self.settle(to, id).await.map(|()| true)
+    }
+
+    /// A mail is under way no more.
+    async fn settle(&self, to: &Subscription, id: &str) -> Result<(), Refusal> {
+        let settle =
+            sqlx::query("UPDATE mailed SET under_way = NULL WHERE wallet = ? AND under_way = ?");
+        settle
+            .bind(&to.wallet)
+            .bind(id)
+            .execute(&self.talk.0)
             .await?;
         Ok(())
     }
@@ -269,8 +298,14 @@ impl Site {
             say!(words, "mail-please-confirm"),
             format!("/mail/{}/confirm", new.token),
         );
-        self.send(new, &words, say!(words, "submit-confirm-mail"), &[line])
-            .await
+        self.send(
+            new,
+            &words,
+            &token(),
+            say!(words, "submit-confirm-mail"),
+            &[line],
+        )
+        .await
     }
 
     /// Forgets the address.
@@ -286,6 +321,7 @@ impl Site {
         &self,
         to: &Subscription,
         words: &Words,
+        id: &str,
         subject: String,
         lines: &[(String, String)],
     ) -> Result<(), Refusal> {
@@ -303,7 +339,7 @@ impl Site {
         );
         let header = |name, value| HeaderValue::new(HeaderName::new_from_ascii_str(name), value);
         let message = Message::builder()
-            .message_id(Some(format!("<{}@{}>", token(), from.email.domain())))
+            .message_id(Some(format!("<{id}@{}>", from.email.domain())))
             .from(from)
             .to(to.address.parse().map_err(|_| never())?)
             .subject(subject)

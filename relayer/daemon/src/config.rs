@@ -140,6 +140,14 @@ pub struct GroupAccount {
 }
 
 impl Config {
+    /// The groups that the operator has dropped from the pages.
+    pub(crate) fn dropped(&self) -> BTreeSet<String> {
+        self.pages
+            .iter()
+            .flat_map(|site| site.dropped.clone())
+            .collect()
+    }
+
     /// Where the chain's events are kept.
     ///
     /// # Errors

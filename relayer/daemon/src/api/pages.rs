@@ -166,6 +166,10 @@ impl Intake for Counter {
             .and_then(|address| Ok((address, founding.batches(None)?)));
         let (address, batches) =
             planned.map_err(|error| transactions::refused(&error.to_string()))?;
+        if self.bell.is_dropped(&address) {
+            let why = format!("whoever runs this site has dropped group {address}");
+            return Err(transactions::refused(&why).into());
+        }
         if context
             .client
             .contract_info(&address)

@@ -1,9 +1,11 @@
 //! What is said about pages.
 
+use std::collections::BTreeSet;
+
 use folkmoot_pages::{ANYBODY, Mail, MailError};
 use folkmoot_words::{Denomination, DenominationError};
 
-use super::check::wrong;
+use super::check::{check_address, wrong};
 use super::{ConfigError, UncheckedConfig};
 
 /// A relayer's pages.
@@ -15,6 +17,8 @@ pub struct Site {
     pub code_id: Option<u64>,
     /// Wallets that may found groups, or [`ANYBODY`].
     pub founders: Vec<String>,
+    /// Groups that are not shown, and that the carrier does not work for though it has founded them.
+    pub dropped: BTreeSet<String>,
     /// Who sends mail.
     pub mail: Option<Mail>,
 }
@@ -79,8 +83,26 @@ impl Site {
             denominations: denominations.collect::<Result<_, _>>()?,
             code_id: config.code_id,
             founders: founders.collect::<Result<_, _>>()?,
+            dropped: dropped(config)?,
             mail: mail.transpose()?,
         };
         Ok(has_pages.then_some(site))
     }
+}
+
+fn dropped(config: &UncheckedConfig) -> Result<BTreeSet<String>, ConfigError> {
+    let checked = |(nth, address): (usize, &String)| {
+        let key = format!("dropped_groups[{nth}]");
+        check_address(&key, address, &config.prefix)?;
+        match config.groups.iter().any(|group| group.address == *address) {
+            true => Err(wrong(key, address, "a group that is not among groups too")),
+            false => Ok(address.to_ascii_lowercase()),
+        }
+    };
+    config
+        .dropped_groups
+        .iter()
+        .enumerate()
+        .map(checked)
+        .collect()
 }

@@ -96,6 +96,8 @@ settings! {
     founders: Vec<String>, Default [];
     /// The code that they are founded with. While it is set, the relayer works for all groups that its carrier has founded.
     code_id: Option<u64>, Nothing 1;
+    /// Groups that were founded on the pages, or are subgroups of such, and that this relayer no longer shows or works for.
+    dropped_groups: Vec<String>, Default [];
     /// Sends mail to members who ask for it. It holds a password, so the environment's FOLKMOOT_MAIL_SERVER is a better place.
     mail_server: Option<String>, Nothing "smtps://USER:PASSWORD@mail.example.org";
     /// The sender of that mail.

@@ -30,6 +30,7 @@ pub(crate) struct Chronicler {
     at_once: usize,
     /// The group of the commons, if they are served.
     network: Option<String>,
+    dropped: BTreeSet<String>,
     /// Opened at the first round: a long journal takes its time.
     follower: Arc<Mutex<Option<Follower>>>,
     model: watch::Sender<Arc<Model>>,
@@ -45,6 +46,7 @@ impl Chronicler {
                 .commons
                 .as_ref()
                 .map(|commons| commons.network.clone()),
+            dropped: config.dropped(),
             follower: Arc::default(),
             model: watch::Sender::default(),
         }
@@ -80,9 +82,9 @@ impl Chronicler {
             Some(follower) => follower,
             None => {
                 let store = self.location.open().await?;
-                let follower = kept.insert(
-                    Follower::open(store, self.context.client.clone(), self.at_once).await?,
-                );
+                let opened =
+                    Follower::open(store, self.context.client.clone(), self.at_once).await?;
+                let follower = kept.insert(opened.without(self.dropped.clone()));
                 self.model.send_replace(Arc::new(follower.model()));
                 follower
             }

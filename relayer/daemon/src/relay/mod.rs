@@ -226,6 +226,8 @@ impl Relay {
 #[derive(Clone)]
 pub(crate) struct Bell {
     commands: mpsc::Sender<Command>,
+    /// Groups that are never hosted.
+    dropped: Arc<std::collections::BTreeSet<String>>,
 }
 
 impl Bell {
@@ -234,9 +236,14 @@ impl Bell {
         sent.map_err(|_| stopped())
     }
 
-    /// The carrier has founded a group, and works for it.
+    /// Whether the operator has dropped a group.
+    pub(crate) fn is_dropped(&self, group: &str) -> bool {
+        self.dropped.contains(group)
+    }
+
+    /// The carrier has founded a group, and works for it unless it is dropped.
     pub(crate) async fn host(&self, context: &Context, group: &str) -> Result<(), RelayError> {
-        match context.accounts.host(group) {
+        match !self.is_dropped(group) && context.accounts.host(group) {
             true => self.send(Command::Follow(group.to_owned())).await,
             false => Ok(()),
         }

@@ -134,7 +134,10 @@ impl Prepared {
         } = self;
         let stop = CancellationToken::new();
         let (commands, queue) = mpsc::channel(QUEUE);
-        let bell = Bell { commands };
+        let bell = Bell {
+            commands,
+            dropped: Arc::new(config.dropped()),
+        };
         let worker = Worker::new(context.clone(), reader, queue, wishes);
         let door = api::Door::new(limits, context.metrics.clone());
         let (keeper, keeping) = api::Keeper::new(context.clone(), door.clone(), bell.clone());

@@ -81,6 +81,7 @@ impl Club {
             code_id: Some(1),
             founders: vec![ethereum("Eve").address()],
             mail: Some(Mail::new(&mailbox.url, "club@example.org").unwrap()),
+            ..Site::default()
         };
         let config = Config {
             pages: Some(site),

@@ -210,3 +210,66 @@ async fn two_houses_have_one_plan_and_nothing_is_founded_before_it_is_confirmed(
         .await
         .says(200, "no longer here");
 }
+
+#[tokio::test]
+async fn an_operator_drops_a_group_that_was_founded_on_the_pages_and_can_take_it_back() {
+    let mut club = Club::open().await;
+    let members = format!(
+        "Eve;{}\nAnn;{}",
+        ethereum("Eve").address(),
+        club.world.address("Ann")
+    );
+    let answers = |name| {
+        [
+            ("name", name),
+            ("preset", "association"),
+            ("members", &members),
+            ("button", "found-for-site"),
+        ]
+    };
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.sign_in("/found/group").await;
+    let mut groups = Vec::new();
+    for name in ["Spam", "Elm House"] {
+        club.meanwhile(eve.open("/found/group").await.send("plan", &answers(name)))
+            .await;
+        groups.push(between(&eve.path, "/groups/", "/").to_owned());
+    }
+    let spam = &groups[0];
+    club.world.propose("Ann", spam, "Buy", vec![]).await;
+    let ballot = serde_json::json!({ "wallet": ethereum("Eve").address(), "choice": "yes" });
+    let form = format!("/api/v1/groups/{spam}/proposals/1/ballot-form");
+    for (dropped, status) in [(vec![spam.clone()], 404), (vec![], 200)] {
+        club.relay.stop().await.unwrap();
+        club.config.pages.as_mut().unwrap().dropped = dropped.into_iter().collect();
+        club.relay = club.world.relay_by(&club.config, &[]).await;
+        for group in groups
+            .iter()
+            .filter(|group| status == 200 || *group != spam)
+        {
+            let form = form.replace(spam, group);
+            let is_hosted = async || {
+                club.world.post(&club.relay, &form, &ballot).await.1["type"]
+                    != "/problems/group-not-followed"
+            };
+            club.meanwhile(club.world.until("it is hosted", is_hosted))
+                .await;
+        }
+        assert_eq!(club.world.post(&club.relay, &form, &ballot).await.0, status);
+        let mut eve = Browser::of(&club.relay, "Eve").await;
+        assert_eq!(
+            eve.says(200, "Elm House").html.contains("Spam"),
+            status == 200
+        );
+        eve.open(&format!("/groups/{spam}/proposals/1"))
+            .await
+            .says(status, "");
+        if status == 404 {
+            eve.sign_in("/found/group")
+                .await
+                .send("plan", &answers("Spam"))
+                .await;
+            assert!(eve.html.contains("has dropped group"), "{}", eve.html);
+        }
+    }
+}

@@ -17,8 +17,7 @@ use crate::duty::Said;
 pub(super) struct Receipt {
     #[schemars(with = "String")]
     receipt: ReceiptId,
-    #[schemars(schema_with = "states")]
-    state: BallotState,
+    state: ReceiptState,
     group: String,
     /// None for an order.
     proposal: Option<ProposalId>,
@@ -36,18 +35,23 @@ pub(super) struct Receipt {
     updated_at: u64,
 }
 
-fn states(_: &mut schemars::r#gen::SchemaGenerator) -> schemars::schema::Schema {
-    let all = [
-        BallotState::Received,
-        BallotState::Carried,
-        BallotState::Refused,
-    ];
-    let schema = schemars::schema::SchemaObject {
-        instance_type: Some(schemars::schema::InstanceType::String.into()),
-        enum_values: Some(all.map(|state| serde_json::json!(state)).into()),
-        ..Default::default()
-    };
-    schema.into()
+/// How far a ballot or an order has come.
+#[derive(Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+enum ReceiptState {
+    Received,
+    Carried,
+    Refused,
+}
+
+impl From<BallotState> for ReceiptState {
+    fn from(state: BallotState) -> Self {
+        match state {
+            BallotState::Received => Self::Received,
+            BallotState::Carried => Self::Carried,
+            BallotState::Refused => Self::Refused,
+        }
+    }
 }
 
 /// What is answered to whoever handed something in.
@@ -128,7 +132,7 @@ fn of_order(order: SignedOrder) -> Receipt {
     let (height, reason) = said(order.state, order.result.as_deref());
     Receipt {
         receipt: order.receipt,
-        state: order.state,
+        state: order.state.into(),
         group: order.group,
         proposal: None,
         seat: Some(order.seat),
@@ -145,7 +149,7 @@ fn of_ballot(ballot: Ballot) -> Receipt {
     let (height, reason) = said(ballot.state, ballot.result.as_deref());
     Receipt {
         receipt: ballot.receipt,
-        state: ballot.state,
+        state: ballot.state.into(),
         group: ballot.group,
         proposal: Some(ProposalId(ballot.proposal)),
         seat: ballot.seat,

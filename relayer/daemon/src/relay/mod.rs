@@ -41,6 +41,7 @@ mod wishes;
 mod worker;
 
 use folkmoot_rules::{ProposalId, SeatId};
+use std::collections::BTreeSet;
 use std::net::SocketAddr;
 use std::sync::Arc;
 
@@ -227,7 +228,7 @@ impl Relay {
 pub(crate) struct Bell {
     commands: mpsc::Sender<Command>,
     /// Groups that are never hosted.
-    dropped: Arc<std::collections::BTreeSet<String>>,
+    dropped: Arc<BTreeSet<String>>,
 }
 
 impl Bell {

@@ -13,7 +13,7 @@ use super::{add, conversation, is_own, speaker};
 use crate::intake::Refusal;
 use crate::paths;
 use crate::respond::{Answer, Reply};
-use crate::ui::{Control, Form, Page, Text};
+use crate::ui::{Form, Page, Text};
 use crate::visit::Visit;
 
 /// The thread of a group's polls.

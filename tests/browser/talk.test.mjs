@@ -68,5 +68,5 @@ test('a file is attached, a poll and an election lead to proposals, and a budget
   await ann.open(election);
   await ann.press('appoint the winner');
   await ann.proposes();
-  await ann.sees(/ppoint seat 2 \(Ben\).*librarian|Ben.*librarian/, 'Ben (2): 1');
+  await ann.sees('Give the role librarian to the holder of seat 2 (Ben)', 'Ben (2): 1');
 });

@@ -402,11 +402,9 @@ async fn coins_that_moved_without_a_trace_are_listed_as_unexplained_and_a_check_
         "{told:?}"
     );
     club.world.send(&club.group, 5).await;
+    let restarted = club.journal("live", &client).await.group().await;
     let later = ["unexplained 0 20", "transfer 0 25"];
-    assert_eq!(
-        movements(&*club.journal("live", &client).await.group().await),
-        [&whole[..], &later].concat()
-    );
+    assert_eq!(movements(&restarted), [&whole[..], &later].concat());
 }
 
 #[tokio::test]

@@ -301,7 +301,7 @@ pub(crate) async fn show(visit: &Visit) -> Reply {
     )
     .await?;
     if is_own(visit, &poll.post) {
-        page.form(delete);
+        page.fold("delete-poll", |page| page.form(delete));
     }
     page.done()
 }

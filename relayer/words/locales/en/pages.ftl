@@ -361,6 +361,7 @@ none-polls = There has been no poll and no election.
 new-poll = Ask a question with several choices
 new-election = Hold an election
 election-of = Election: { $role }
+delete-poll = Delete it
 col-answered = Have answered
 col-choice = Choice
 col-answers = Answers

@@ -361,6 +361,7 @@ none-polls = Todavía no ha habido encuestas ni elecciones.
 new-poll = Hacer una pregunta con varias opciones
 new-election = Celebrar una elección
 election-of = Elección: { $role }
+delete-poll = Borrarla
 col-answered = Han respondido
 col-choice = Opción
 col-answers = Respuestas

@@ -51,7 +51,7 @@ pub use node::Node;
 pub use price::{GasPrice, GasPriceError, is_denom};
 pub use signer::{COSMOS_PATH, LocalSigner, Signer, SignerError};
 pub(crate) use signer::{derive, derive_accounts, key_of_hex};
-pub use text::read_text;
+pub use text::{folded, read_text};
 pub use tx::{Draft, Signed};
 pub use types::{
     Account, BlockView, Checksum, CodeInfo, ContractInfo, Event, Simulation, Status, TxHash,

@@ -1,9 +1,16 @@
-//! Files of text, as people's editors write them.
+//! Text, as people's editors and keyboards write it.
 
 use std::io::{Error, ErrorKind};
 use std::path::Path;
 
+use unicode_normalization::UnicodeNormalization;
 use zeroize::Zeroizing;
+
+/// A name in the form in which it is compared: the same whatever its case, and however its accents are composed.
+pub fn folded(name: &str) -> String {
+    // by way of capitals, so that the two small sigmas are one
+    name.to_uppercase().to_lowercase().nfc().collect()
+}
 
 /// Reads UTF-8, without its byte order mark and with line feeds for CRLF.
 ///

@@ -13,9 +13,19 @@ use crate::SignerError;
 pub enum KeystoreError {
     /// The name can't be a key's.
     #[error(
-        "key name {0} is not 1 to 64 letters (a to z), digits, - or _, starting with a letter or digit"
+        "key name {0} is not 1 to 64 bytes of letters, digits, - or _, starting with a letter or digit"
     )]
     Name(String),
+    /// Another key's name differs only in case.
+    #[error(
+        "key name {name} differs from that of key {other} only in case, and on some disks both would be one file: choose another"
+    )]
+    Alike {
+        /// The new name.
+        name: KeyName,
+        /// The key that is there.
+        other: KeyName,
+    },
     /// The name is taken.
     #[error("there is a key at {0} already; a key is never overwritten")]
     Taken(PathBuf),

@@ -23,7 +23,7 @@ use std::path::{Path, PathBuf};
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 
-use crate::LocalSigner;
+use crate::{LocalSigner, folded};
 pub use error::KeystoreError;
 pub use ethereum::{ETHEREUM_PATH, EthereumSigner};
 pub use name::KeyName;
@@ -122,6 +122,7 @@ impl Keystore {
         kind: KeyKind,
         source: KeySource,
     ) -> Result<KeyInfo, KeystoreError> {
+        self.check_unlike(name, name)?;
         let secret = Secret::new(kind, source);
         let info = secret.info(name)?;
         let sealed = secret.seal(&passphrase::normalised(&self.passphrase), self.work_factor)?;
@@ -133,6 +134,7 @@ impl Keystore {
 
     /// Gives a key another name, which must be free. Broken off half-way, it has both.
     pub fn rename(&self, name: &KeyName, to: &KeyName) -> Result<KeyInfo, KeystoreError> {
+        self.check_unlike(to, name)?;
         let info = self.unseal(name)?.info(to)?;
         let sealed = files::read(&self.secret_path(name))?.ok_or_else(|| self.unknown(name))?;
         files::create(&self.secret_path(to), &sealed)?;
@@ -216,6 +218,18 @@ impl Keystore {
         Ok(secret)
     }
 
+    /// A keystore may be copied to a disk that knows no case. The key `own` is not in the way, and one of the very same name
+    /// is found as its file is written.
+    fn check_unlike(&self, name: &KeyName, own: &KeyName) -> Result<(), KeystoreError> {
+        let alike = files::names(&self.folder)?.into_iter().find(|other| {
+            other != own && other != name && folded(other.as_str()) == folded(name.as_str())
+        });
+        alike.map_or(Ok(()), |other| {
+            let name = name.clone();
+            Err(KeystoreError::Alike { name, other })
+        })
+    }
+
     fn unknown(&self, name: &KeyName) -> KeystoreError {
         KeystoreError::Unknown {
             name: name.clone(),
@@ -224,11 +238,21 @@ impl Keystore {
     }
 
     fn secret_path(&self, name: &KeyName) -> PathBuf {
-        self.folder.join(format!("{name}.{}", files::SECRET))
+        self.path(name, files::SECRET)
     }
 
     fn info_path(&self, name: &KeyName) -> PathBuf {
-        self.folder.join(format!("{name}.json"))
+        self.path(name, "json")
+    }
+
+    /// A folder that was copied from another disk may have its names decomposed.
+    fn path(&self, name: &KeyName, ending: &str) -> PathBuf {
+        let [composed, decomposed] = [name.to_string(), name.decomposed()]
+            .map(|stem| self.folder.join(format!("{stem}.{ending}")));
+        match !composed.exists() && decomposed.exists() {
+            true => decomposed,
+            false => composed,
+        }
     }
 }
 

@@ -133,7 +133,11 @@ fn wrong_passphrases_names_kinds_and_keys_are_told_apart() {
         "-a",
         "a b",
         "a.b",
-        "é",
+        "\u{301}a",
+        "a\u{3164}",
+        "a\u{202e}",
+        "a\u{ff0f}b",
+        &"é".repeat(33),
         &"a".repeat(65),
     ] {
         assert!(

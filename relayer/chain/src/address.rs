@@ -11,6 +11,28 @@ pub(crate) fn shown(url: &str) -> String {
     format!("{scheme}://{}", hostless(rest))
 }
 
+/// What to do about an address to which no connection can be made.
+pub fn no_connection(url: &str) -> String {
+    let check = "no connection can be made; check that it runs at this host and port";
+    match url.strip_prefix("https://").map(hostless) {
+        Some(host) => format!("{check}, and if it has no certificate write http://{host}"),
+        None => check.to_owned(),
+    }
+}
+
+/// What is wrong with an address that is not one of the web, and how it is written; nothing where it is one.
+pub fn no_scheme(url: &str) -> Option<String> {
+    let rest = match url.split_once("://") {
+        Some(("http" | "https", _)) => return None,
+        Some((_, rest)) => rest,
+        None => url,
+    };
+    Some(format!(
+        "it must begin with http:// or https://, such as http://{}",
+        hostless(rest)
+    ))
+}
+
 /// The authority without what stands before its host and behind it.
 fn hostless(rest: &str) -> &str {
     let end = rest.find(['/', '?', '#']).unwrap_or(rest.len());

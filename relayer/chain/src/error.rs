@@ -5,7 +5,7 @@ use std::fmt;
 use tendermint_rpc::error::ErrorDetail;
 use thiserror::Error;
 
-use super::address::discreet;
+use super::address::{discreet, no_connection};
 
 /// The chain's own no: code and codespace as the ABCI has them, the text as it was sent.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -71,7 +71,7 @@ pub enum ChainError {
         reason: String,
     },
     /// None of the nodes answered.
-    #[error("none of {count} nodes answers: {reason}")]
+    #[error("{}{reason}", none_of(*.count))]
     NoNode {
         /// How many there are.
         count: usize,
@@ -230,10 +230,8 @@ impl ChainError {
                 }
             }
             ErrorDetail::Http(_) => Self::Transport {
+                reason: no_connection(&node),
                 node,
-                reason:
-                    "the connection failed; check that it runs, its port, and http:// or https://"
-                        .to_owned(),
             },
             _ => Self::Transport {
                 node,
@@ -283,6 +281,14 @@ impl ChainError {
     pub(super) fn is_pruned(&self) -> bool {
         matches!(self, Self::Rpc { data, message, .. } if [data, message].iter().any(|text|
             text.contains("is not available, lowest height")))
+    }
+}
+
+/// Of a lone node its own reason says it all.
+fn none_of(count: usize) -> String {
+    match count {
+        1 => String::new(),
+        count => format!("none of {count} nodes answers: "),
     }
 }
 

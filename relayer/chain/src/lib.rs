@@ -37,6 +37,7 @@ mod types;
 mod wake;
 mod writer;
 
+pub use address::{no_connection, no_scheme};
 pub use blocks::{BlockReader, Pace};
 pub use client::Client;
 pub use error::{ChainError, Refusal};

@@ -10,7 +10,7 @@ use tendermint_rpc::endpoint::status;
 use tendermint_rpc::{Client as _, HttpClient, HttpClientUrl, Method, SimpleRequest};
 use tokio::sync::{OnceCell, SemaphorePermit};
 
-use super::address::{discreet, shown};
+use super::address::{discreet, no_scheme, shown};
 use super::http::http;
 use super::turns::{Lane, Turns};
 use super::{ChainError, Status, decode};
@@ -38,13 +38,16 @@ pub(super) struct NodeAt {
 impl NodeAt {
     /// The node at an address, which takes so many requests a second, or any number.
     pub(super) fn of(url: &str, most_a_second: Option<NonZeroU32>) -> Result<Self, ChainError> {
-        let address = |error: tendermint_rpc::Error| ChainError::Address {
+        let unusable = |reason| ChainError::Address {
             url: shown(url),
-            reason: match url.split_once("://") {
-                Some(("http" | "https", _)) => discreet(&error.detail().to_string()),
-                _ => "it must begin with http:// or https://".to_owned(),
-            },
+            reason,
         };
+        // the library reads tcp://, as Cosmos tools write it, and then can't connect to it
+        if let Some(reason) = no_scheme(url) {
+            return Err(unusable(reason));
+        }
+        let address =
+            |error: tendermint_rpc::Error| unusable(discreet(&error.detail().to_string()));
         let parsed: HttpClientUrl = url.parse().map_err(address)?;
         let client =
             http(ANSWER_TIMEOUT).map_err(|error| address(tendermint_rpc::Error::http(error)))?;

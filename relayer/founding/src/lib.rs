@@ -222,13 +222,14 @@ fn coin(amount: &str, denom: &str) -> ProtoCoin {
     }
 }
 
-/// The name, cut where a character ends.
+/// The name, cut where a character ends, and without spaces at its ends, which a chain refuses.
 fn label(name: &str) -> String {
+    let name = name.trim_start();
     let mut end = name.len().min(MAX_LABEL);
     while !name.is_char_boundary(end) {
         end = end.saturating_sub(1);
     }
-    name.get(..end).unwrap_or_default().to_owned()
+    name.get(..end).unwrap_or_default().trim_end().to_owned()
 }
 
 #[cfg(test)]

@@ -134,6 +134,8 @@ fn unwrapped(text: &str) -> String {
     {
         text = [before, behind].concat();
     }
+    // a simulation's own figure, and an error code that says nothing
+    text.truncate(text.rfind(" with gas used: '").unwrap_or(text.len()));
     for call in ["execute", "instantiate", "query", "migrate"] {
         // the chain appends more behind its own words, such as gas figures
         text.truncate(

@@ -2,7 +2,7 @@
 
 use folkmoot_rules::{Seconds, UNITS_PER_WEIGHT};
 use jiff::Timestamp;
-use jiff::civil::DateTime;
+use jiff::civil::{Date, DateTime};
 
 use crate::{Words, say};
 
@@ -118,6 +118,12 @@ impl Words {
             .ok()?;
         start.timestamp().as_second().try_into().ok()
     }
+
+    /// The first unix second behind a day such as `2026-11-28`, for the reader.
+    pub fn read_end_of_day(&self, text: &str) -> Option<u64> {
+        let next = text.parse::<Date>().ok()?.tomorrow().ok()?;
+        self.read_date(&next.to_string())
+    }
 }
 
 #[cfg(test)]
@@ -135,6 +141,12 @@ mod tests {
         assert_eq!(words.instant(1_800_000_000), "2027-01-15 09:00:00 CET");
         let summer = words.read_date("2027-07-01").unwrap();
         assert_eq!(Words::default().instant(summer), "2027-06-30 22:00:00 UTC");
+        // the day on which the clocks go forward
+        let short = words.read_date("2027-03-28").unwrap();
+        assert_eq!(
+            words.read_end_of_day("2027-03-28"),
+            Some(short + 23 * 3_600)
+        );
         assert_eq!(words.distance(90_061, 0), "dentro de 1 día 1 hora");
         assert_eq!(words.distance(0, 172_801), "hace 2 días");
         assert_eq!(words.percent(1, 8), "12,5 %");

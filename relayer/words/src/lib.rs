@@ -23,7 +23,7 @@ pub use change::{Change, changes};
 pub use explain::{Seated, Section};
 pub use money::{Denomination, DenominationError};
 pub use needs::Test;
-pub use sheet::csv;
+pub use sheet::{csv, read_csv};
 
 /// A message of the catalogs with its arguments: `say!(words, "seat", seat = 3)`.
 #[macro_export]

@@ -1,6 +1,36 @@
 //! Tables for spreadsheets.
 
-use csv::{QuoteStyle, WriterBuilder};
+use csv::{QuoteStyle, ReaderBuilder, Trim, WriterBuilder};
+
+/// What a formula begins with.
+const FORMULA: [char; 4] = ['=', '+', '-', '@'];
+
+/// The rows of CSV with the numbers of their lines, as [`csv()`] writes it or a spreadsheet saves it: its first line shows
+/// whether commas, semicolons or tabs separate. Empty rows are left out.
+pub fn read_csv(text: &str) -> Vec<(u64, Vec<String>)> {
+    let first = text.trim_start().lines().next().unwrap_or_default();
+    let between = first.bytes().find(|sign| b",;\t".contains(sign));
+    let cell = |cell: &str| {
+        let guarded = cell.strip_prefix('\'');
+        let guarded = guarded.filter(|rest| rest.trim_start().starts_with(FORMULA));
+        guarded.unwrap_or(cell).to_owned()
+    };
+    ReaderBuilder::new()
+        .has_headers(false)
+        .flexible(true)
+        .trim(Trim::All)
+        .delimiter(between.unwrap_or(b','))
+        .from_reader(text.as_bytes())
+        .into_records()
+        // reading rows of any length out of UTF-8 in memory does not fail
+        .flatten()
+        .filter(|row| row.iter().any(|cell| !cell.is_empty()))
+        .map(|row| {
+            let line = row.position().map_or(0, |position| position.line());
+            (line, row.iter().map(cell).collect())
+        })
+        .collect()
+}
 
 /// CSV in which no cell is taken for a formula.
 pub fn csv<const N: usize>(
@@ -12,7 +42,7 @@ pub fn csv<const N: usize>(
         .quote_style(QuoteStyle::NonNumeric)
         .from_writer(Vec::from("\u{feff}"));
     let harmless = |cell: String| {
-        if cell.trim_start().starts_with(['=', '+', '-', '@']) {
+        if cell.trim_start().starts_with(FORMULA) {
             format!("'{cell}")
         } else {
             cell

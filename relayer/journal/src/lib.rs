@@ -12,6 +12,7 @@
 mod blocks;
 mod check;
 mod cursor;
+mod dues;
 mod error;
 mod event;
 mod follower;
@@ -31,6 +32,7 @@ mod store;
 
 pub use blocks::events_of;
 pub use check::{Checked, Difference};
+pub use dues::{Due, Dues, dues};
 pub use error::JournalError;
 pub use event::{Entry, Event, Hash, Place, names};
 pub use follower::Follower;

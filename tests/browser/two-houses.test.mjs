@@ -105,7 +105,7 @@ test("a house's year in twenty steps", async (t) => {
     await hana.open(`${cell}/do/leave`);
     await hana.sends();
     await hana.finds(`${cell}/treasury`, 'which has left');
-    await audit(hana, { treasury: hana.path });
+    await audit(hana, { dues: `${cell}/dues?amount=10&first-day=2020-01-01`, treasury: hana.path });
     await hana.press('Have a claim paid', 'Do it');
   });
   await step('the cycle ends', () => hana.forward(340));

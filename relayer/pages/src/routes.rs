@@ -13,8 +13,8 @@ use crate::respond::Answer;
 use crate::site::Pages;
 use crate::talk::files::Upload;
 use crate::views::{
-    delegations, group, health, home, house, playground, preferences, proposal, proposals, record,
-    roles, seats, treasury,
+    delegations, dues, group, health, home, house, playground, preferences, proposal, proposals,
+    record, roles, seats, treasury,
 };
 use crate::visit::Visit;
 use crate::{acts, assets, signing, talk, told, wizards};
@@ -45,6 +45,7 @@ impl Pages {
             .route("/proposals/{id}/talk", page!(talk::thread, await))
             .route("/house", page!(house::show))
             .route("/treasury", page!(treasury::show))
+            .route("/dues", page!(dues::show))
             .route("/delegations", page!(delegations::show))
             .route("/health", page!(health::show))
             .route("/invitations", page!(wizards::invitations))

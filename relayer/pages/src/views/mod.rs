@@ -3,6 +3,7 @@
 mod budgets;
 pub(crate) mod content;
 pub(crate) mod delegations;
+pub(crate) mod dues;
 pub(crate) mod group;
 pub(crate) mod health;
 pub(crate) mod home;

@@ -9,6 +9,7 @@ use folkmoot_rules::Outcome;
 use folkmoot_words::say;
 
 use super::content::drawn;
+use crate::paths;
 use crate::respond::Reply;
 use crate::ui::{Block, Figure, Page, Text};
 use crate::visit::Visit;
@@ -33,7 +34,8 @@ pub(crate) fn show(visit: &Visit) -> Reply {
             .map(|kind| visit.proposing(group, kind, &[]))
             .into_iter()
             .chain(["contribute", "stake"].map(|kind| visit.doing(group, kind, &[])))
-            .chain(own),
+            .chain(own)
+            .chain([visit.link("page-dues", paths::below(group.address(), "dues"))]),
     );
     let columns = [
         "denomination",

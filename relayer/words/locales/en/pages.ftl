@@ -335,6 +335,18 @@ cause-deposit_taken = deposit
 cause-claim_paid = claim paid
 cause-allowance_spent = a role's allowance
 
+## Dues
+
+page-dues = Dues
+dues-how = Name what each member owes and for which days. What a member's own wallets gave to the common fund on those days counts; stakes and deposits do not.
+dues-sum = { $paid } of { $all } have paid { $amount }; { $short } are missing.
+dues-ask = Enter an amount above 0 and a first day; the last day must not be before the first.
+table-dues = Who has paid, and who is short
+table-dues-others = Given by others on those days
+col-dues-paid = Paid
+col-dues-short = Short
+col-dues-last = Last payment
+
 ## Talk
 
 talk-is-private = What is said here is not on the chain. Members of the group can read it, and so can whoever runs this site. You can delete your own words for good.

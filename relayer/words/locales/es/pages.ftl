@@ -335,6 +335,18 @@ cause-deposit_taken = fianza
 cause-claim_paid = cobro pagado
 cause-allowance_spent = asignación de un cargo
 
+## Dues
+
+page-dues = Cuotas
+dues-how = Indica cuánto debe cada miembro y por qué días. Cuenta lo que sus propias carteras dieron al fondo común en esos días; las aportaciones y las fianzas no cuentan.
+dues-sum = { $paid } de { $all } han pagado { $amount }; faltan { $short }.
+dues-ask = Escribe un importe mayor que 0 y un primer día; el último día no puede ser anterior al primero.
+table-dues = Quién ha pagado y a quién le falta
+table-dues-others = Recibido de otros en esos días
+col-dues-paid = Pagado
+col-dues-short = Falta
+col-dues-last = Último pago
+
 ## Talk
 
 talk-is-private = Lo que se dice aquí no está en la cadena. Pueden leerlo los miembros del grupo y quien administra este sitio. Puedes borrar tus palabras para siempre.

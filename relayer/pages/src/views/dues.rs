@@ -1,0 +1,77 @@
+//! Who has paid the dues of a period, and who is short.
+
+use cosmwasm_std::Coin;
+use folkmoot_journal::{Dues, Group, dues};
+use folkmoot_words::say;
+
+use crate::respond::Reply;
+use crate::ui::{Control, Form, Page};
+use crate::visit::Visit;
+
+pub(crate) fn show(visit: &Visit) -> Reply {
+    let (group, words) = (visit.group()?, &visit.words);
+    let mut page = Page::named(visit, "dues");
+    page.say("dues-how");
+    let mut form = Form::filter(visit);
+    let held = group.state.treasury.sums.first();
+    // a link may name an amount and no currency
+    form.preset(
+        "denom",
+        held.map_or(&visit.site.settings.denom, |sum| &sum.balance.denom),
+    );
+    let amount = form.coin(group).filter(|coin| !coin.amount.is_zero());
+    let from = form.field("first-day", Control::Date, |day| {
+        words.read_date(day).ok_or_else(String::new)
+    });
+    let until = form.field("last-day", Control::Date, |day| {
+        words.read_end_of_day(day).ok_or_else(String::new)
+    });
+    let until = until.or(form.raw("last-day").is_empty().then_some(u64::MAX));
+    page.form(form);
+    let period = from.zip(until).map(|(from, until)| from..until);
+    match amount.zip(period.filter(|period| !period.is_empty())) {
+        Some((amount, period)) => {
+            let (seats, movements) = (&group.state.seats, &group.history.movements);
+            let found = dues(seats, movements, &amount, &period);
+            tables(&mut page, group, &amount, &found);
+        }
+        None if visit.query.contains_key("amount") => page.warning(say!(words, "dues-ask")),
+        None => {}
+    }
+    page.done()
+}
+
+fn tables(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &Dues<'_>) {
+    let (visit, words) = (page.visit, &page.visit.words);
+    let coin = |units| Coin::new(units, &amount.denom);
+    if let Some(height) = group.history.missing_to {
+        page.warning(say!(words, "history-missing", height = height));
+    }
+    page.text(say!(
+        words,
+        "dues-sum",
+        paid = found.settled(),
+        all = found.seats.len(),
+        amount = words.coin(amount),
+        short = words.coin(&coin(found.short()))
+    ));
+    let columns = ["member", "dues-paid", "dues-short", "dues-last"];
+    page.table("dues", columns, &found.seats, |due| {
+        [
+            visit.seat_link(group, due.seat),
+            visit.amount(&coin(due.paid)),
+            visit.amount(&coin(due.short)),
+            due.last_paid_at
+                .map(|at| visit.instant(at))
+                .unwrap_or_default(),
+        ]
+    });
+    let columns = ["when", "who", "amount"];
+    page.table("dues-others", columns, &found.from_others, |one| {
+        [
+            visit.instant(one.at),
+            visit.somebody(group, &one.other),
+            visit.amount(&one.coin),
+        ]
+    });
+}

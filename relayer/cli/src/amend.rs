@@ -1,11 +1,10 @@
 //! `folkmoot amend`.
 
 use clap::Args;
-use folkmoot_chain::execute;
 use folkmoot_group::msg::{ExecuteMsg, ProposalId};
 use serde::Serialize;
 
-use super::args::SignArgs;
+use super::args::ActingArgs;
 use super::output::{Report, bold};
 use super::propose::ContentArgs;
 use super::reader::Reader;
@@ -20,7 +19,7 @@ use crate::words;
     after_help = "Example:\n  folkmoot amend wasm1… 4 --title 'Combined BBQ, on Sunday' --spend wasm1…:400ustake"
 )]
 pub struct AmendArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// The proposal's number
@@ -30,8 +29,8 @@ pub struct AmendArgs {
     upstream: Option<String>,
     #[command(flatten)]
     content: ContentArgs,
-    #[command(flatten, next_help_heading = "Options")]
-    sign: SignArgs,
+    #[command(flatten, next_help_heading = None)]
+    sign: ActingArgs,
 }
 
 /// A version that took the place of another, or would.
@@ -51,7 +50,7 @@ struct Amended {
 
 /// Runs the command.
 pub async fn run(args: AmendArgs, output: &mut Output) -> Result<(), CliError> {
-    let session = Session::open(&args.sign).await?;
+    let session = Session::acting(&args.sign).await?;
     let target = args.upstream.as_deref().unwrap_or(&args.group);
     let reader = Reader::new(&session.client, target);
     let (proposal, before) = (args.proposal, reader.proposal(args.proposal).await?);
@@ -65,8 +64,7 @@ pub async fn run(args: AmendArgs, output: &mut Output) -> Result<(), CliError> {
             spec,
         },
     };
-    let call = execute(&session.address, &args.group, &message, Vec::new())?;
-    let sent = session.send(vec![call]).await?;
+    let sent = session.act(&args.group, message).await?;
     output.tell(&Amended {
         group: target.to_owned(),
         group_name: reader.group().await?.name,
@@ -84,7 +82,8 @@ impl Report for Amended {
         let title = bold(&format!("#{} {}", self.proposal, words::line(&self.title)));
         let mut lines = vec![format!(
             "{title} {did} version {} in {}. Earlier ballots have lapsed: all are asked anew, for a whole period.",
-            self.version, self.group_name
+            self.version,
+            words::line(&self.group_name)
         )];
         lines.extend(self.warnings.iter().map(Warned::words));
         lines.push(self.transaction.words());

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::{no_connection, no_scheme};
 use folkmoot_group::msg::ProposalId;
 use reqwest::StatusCode;
 use reqwest::header::RETRY_AFTER;
@@ -83,8 +84,9 @@ impl Api {
     /// The relayer at an address.
     ///
     /// # Errors
-    /// The system offers no connections.
+    /// It is no address of the web, or the system offers no connections.
     pub fn at(url: &str) -> Result<Self, CliError> {
+        check_address(url)?;
         let http = reqwest::Client::builder().timeout(ANSWER_TIMEOUT).build();
         Ok(Self {
             url: url.trim_end_matches('/').to_owned(),
@@ -117,12 +119,17 @@ impl Api {
         Ok(self.ask::<Handed>(path, body).await?.receipt)
     }
 
+    /// Where a receipt is looked at.
+    pub fn receipt_url(&self, number: &str) -> String {
+        format!("{}/api/v1/receipts/{number}", self.url)
+    }
+
     /// The receipt, once it tells what became of it or `wait` has passed: the relayer carries it all the same.
     ///
     /// # Errors
     /// As [`Api::ask`].
     pub async fn receipt(&self, number: &str, wait: Duration) -> Result<Receipt, CliError> {
-        let url = format!("{}/api/v1/receipts/{number}", self.url);
+        let url = self.receipt_url(number);
         let mut left = wait;
         loop {
             let receipt: Receipt = self.send(|| self.http.get(&url)).await.map_err(|error| {
@@ -189,8 +196,24 @@ fn problem(body: &str) -> String {
         .unwrap_or_else(|| body.chars().take(300).collect())
 }
 
+/// Refuses a relayer's address that is none of the web.
+///
+/// # Errors
+/// It begins with neither `http://` nor `https://`.
+pub fn check_address(relayer: &str) -> Result<(), CliError> {
+    no_scheme(relayer).map_or(Ok(()), |reason| {
+        let text = format!("relayer address {relayer} can't be used: {reason}");
+        Err(CliError::refused(text))
+    })
+}
+
 fn unreachable(relayer: &str, error: &reqwest::Error) -> CliError {
-    CliError::refused(format!("relayer {relayer} does not answer: {error}"))
+    let reason = match error.is_timeout() {
+        true => format!("it said nothing for {} s", ANSWER_TIMEOUT.as_secs()),
+        false if error.is_connect() || error.is_builder() => no_connection(relayer),
+        false => "the connection broke".to_owned(),
+    };
+    CliError::refused(format!("relayer {relayer} does not answer: {reason}"))
 }
 
 #[cfg(test)]

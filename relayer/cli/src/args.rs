@@ -1,6 +1,7 @@
 //! Arguments that commands share: where the chain is, where the keys are, who signs.
 
 use std::path::PathBuf;
+use std::time::Duration;
 
 use clap::Args;
 use folkmoot_chain::keystore::{
@@ -10,7 +11,7 @@ use folkmoot_chain::{COSMOS_PATH, Client, GasPrice, LocalSigner};
 use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
 use secrecy::SecretString;
 
-use super::CliError;
+use super::{CliError, parse};
 
 /// The environment variable that may hold a mnemonic to sign with, for tests and test chains.
 const MNEMONIC_VARIABLE: &str = "FOLKMOOT_MNEMONIC";
@@ -92,6 +93,25 @@ pub struct SignArgs {
     /// Say what would happen, and send nothing
     #[arg(long)]
     pub dry_run: bool,
+}
+
+/// Who acts for a seat: by a transaction, or with an Ethereum key by a relayer.
+#[derive(Args, Debug, Clone)]
+pub struct ActingArgs {
+    #[command(flatten)]
+    /// Who signs.
+    pub sign: SignArgs,
+    /// The relayer that carries what an Ethereum key signs
+    #[arg(
+        long,
+        env = "FOLKMOOT_RELAYER",
+        value_name = "URL",
+        hide_env_values = true
+    )]
+    pub relayer: Option<String>,
+    /// How long to wait until it has done so
+    #[arg(long, value_name = "DURATION", default_value = "60s", value_parser = parse::duration)]
+    pub wait: Duration,
 }
 
 /// Who signs, and what the fee is.
@@ -217,7 +237,7 @@ impl SignerArgs {
         }
     }
 
-    /// Whether the key that signs is an Ethereum wallet's, which signs ballots and no transactions.
+    /// Whether the key that signs is an Ethereum wallet's, which signs ballots and orders, and no transactions.
     pub fn is_ethereum(&self) -> Result<bool, CliError> {
         if mnemonic_of_environment().is_some() && self.key.is_none() {
             return Ok(false);
@@ -234,13 +254,18 @@ impl SignerArgs {
         }
         let key = self.key()?;
         if key.kind == KeyKind::Ethereum {
-            return Err(CliError::refused(format!(
-                "key {} is an Ethereum wallet's: it signs ballots (`folkmoot vote`) and orders (`folkmoot sign`), not transactions",
-                key.name
-            )));
+            return Err(no_transactions(&key.name));
         }
         Ok(self.keys.open()?.load(&key.name)?)
     }
+}
+
+/// That an Ethereum key can't do what only a transaction does.
+pub fn no_transactions(key: &KeyName) -> CliError {
+    CliError::refused(format!(
+        "key {key} is an Ethereum wallet's: it signs ballots and orders, and this needs a transaction with its fee; name a \
+         Cosmos key with --key"
+    ))
 }
 
 fn mnemonic_of_environment() -> Option<SecretString> {

@@ -1,20 +1,19 @@
 //! `folkmoot concern`.
 
 use clap::{Args, Subcommand};
-use folkmoot_chain::execute;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{ProposalId, SeatId};
 use folkmoot_words::Words;
 use serde::Serialize;
 
-use super::args::SignArgs;
+use super::args::ActingArgs;
 use super::output::Report;
 use super::reader::Reader;
 use super::session::Session;
 use super::transaction::Transaction;
 use super::{CliError, Output, parse, propose};
-use crate::group::Surroundings;
+use crate::names::Called;
 
 /// Raise a concern about what a group decided that your group is the house of
 #[derive(Args, Debug)]
@@ -39,7 +38,7 @@ enum ConcernCommand {
         #[arg(long)]
         text: String,
         #[command(flatten)]
-        sign: SignArgs,
+        sign: ActingArgs,
     },
     /// Take it back
     #[command(
@@ -49,7 +48,7 @@ enum ConcernCommand {
         #[command(flatten)]
         about: About,
         #[command(flatten)]
-        sign: SignArgs,
+        sign: ActingArgs,
     },
     /// Answer one, as the group that decided: opens a proposal there
     Answer(AnswerArgs),
@@ -76,7 +75,7 @@ struct AnswerArgs {
     #[arg(long)]
     text: String,
     #[command(flatten)]
-    sign: SignArgs,
+    sign: ActingArgs,
 }
 
 #[derive(Args, Debug)]
@@ -111,7 +110,7 @@ pub async fn run(args: ConcernArgs, output: &mut Output) -> Result<(), CliError>
         ConcernCommand::Withdraw { about, sign } => (about, sign, None),
         ConcernCommand::Answer(args) => return answer(args, output).await,
     };
-    let session = Session::open(&sign).await?;
+    let session = Session::acting(&sign).await?;
     let About {
         house,
         about: (group, proposal),
@@ -129,11 +128,10 @@ pub async fn run(args: ConcernArgs, output: &mut Output) -> Result<(), CliError>
         },
     };
     let reader = Reader::new(&session.client, &house);
-    let call = execute(&session.address, &house, &message, Vec::new())?;
-    let sent = session.send(vec![call]).await?;
+    let sent = session.act(&house, message).await?;
     let notice = reader.notice(&group, proposal).await?;
     output.tell(&Concerned {
-        named: Surroundings::names(&session.client, &house).await,
+        named: Called::groups_in(&reader, &group).await,
         house,
         group,
         proposal,
@@ -149,7 +147,7 @@ pub async fn run(args: ConcernArgs, output: &mut Output) -> Result<(), CliError>
 }
 
 async fn answer(args: AnswerArgs, output: &mut Output) -> Result<(), CliError> {
-    let session = Session::open(&args.sign).await?;
+    let session = Session::acting(&args.sign).await?;
     let (proposal, seat) = (args.proposal, args.seat);
     let title = format!("Answer seat {seat} of the house about #{proposal}");
     let answer = Action::AnswerConcern {

@@ -1,19 +1,19 @@
 //! `folkmoot delegate`.
 
 use clap::{Args, Subcommand};
-use folkmoot_chain::{Client, execute};
+use folkmoot_chain::Client;
 use folkmoot_group::msg::{DelegationView, ExecuteMsg, SeatId};
 use folkmoot_rules::Seconds;
 use folkmoot_words::Words;
 use serde::Serialize;
 
-use super::args::{ChainArgs, SignArgs};
+use super::args::{ActingArgs, ChainArgs};
 use super::output::{Report, bold};
 use super::reader::Reader;
 use super::session::Session;
 use super::transaction::Transaction;
 use super::{CliError, Output, parse, words};
-use crate::group::Surroundings;
+use crate::names::{Called, Named};
 
 /// Let another seat carry your weight, or look at who does
 #[derive(Args, Debug)]
@@ -30,7 +30,7 @@ enum Command {
         after_help = "Example:\n  folkmoot delegate to wasm1… 2 --for 90d --procedure budget --procedure upstream"
     )]
     To {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
         /// The delegate's seat
@@ -43,21 +43,21 @@ enum Command {
         #[arg(long, value_name = "NAME")]
         procedure: Vec<String>,
         #[command(flatten)]
-        sign: Box<SignArgs>,
+        sign: Box<ActingArgs>,
     },
     /// Speak for yourself again in what opens from now on
     #[command(after_help = "Example:\n  folkmoot delegate end wasm1…")]
     End {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
         #[command(flatten)]
-        sign: Box<SignArgs>,
+        sign: Box<ActingArgs>,
     },
     /// List who lets whom carry their weight
     #[command(after_help = "Example:\n  folkmoot delegate list wasm1… --json")]
     List {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
         #[command(flatten)]
@@ -69,7 +69,7 @@ enum Command {
 struct Listed {
     group: String,
     group_name: String,
-    delegations: Vec<DelegationView>,
+    delegations: Vec<Named<DelegationView>>,
     #[serde(skip)]
     now: u64,
     #[serde(skip)]
@@ -105,11 +105,11 @@ pub async fn run(args: DelegateArgs, output: &mut Output) -> Result<(), CliError
 
 async fn tell(
     group: String,
-    sign: &SignArgs,
+    sign: &ActingArgs,
     given: Option<(SeatId, Seconds, Vec<String>)>,
     output: &mut Output,
 ) -> Result<(), CliError> {
-    let session = Session::open(sign).await?;
+    let session = Session::acting(sign).await?;
     let reader = Reader::new(&session.client, &group);
     let (to, until, procedures) = match given {
         Some((seat, length, procedures)) => {
@@ -122,11 +122,10 @@ async fn tell(
         procedures,
         until,
     };
-    let call = execute(&session.address, &group, &message, Vec::new())?;
-    let sent = session.send(vec![call]).await?;
+    let sent = session.act(&group, message).await?;
     let group_name = reader.group().await?.name;
     output.tell(&Told {
-        named: Surroundings::names(&session.client, &group).await,
+        named: Called::seats_of(&reader).await,
         group: group.clone(),
         group_name,
         to,
@@ -137,10 +136,14 @@ async fn tell(
 async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&chain.node).await?;
     let reader = Reader::new(&client, &group);
+    let named = Called::seats_of(&reader).await;
+    let delegations = reader.delegations().await?.into_iter();
     let listed = Listed {
-        named: Surroundings::names(&client, &group).await,
         group_name: reader.group().await?.name,
-        delegations: reader.delegations().await?,
+        delegations: delegations
+            .map(|one| Named::new(&named, one.seat, one))
+            .collect(),
+        named,
         now: reader.now().await?,
         group: group.clone(),
     };
@@ -177,7 +180,7 @@ impl Report for Listed {
         }
         let mut lines = vec![format!("Whose weight in {name} is carried by whom")];
         let given = self.delegations.iter();
-        lines.extend(given.map(|one| described(&self.named, one, self.now)));
+        lines.extend(given.map(|one| described(&self.named, &one.of, self.now)));
         lines.join("\n")
     }
 }

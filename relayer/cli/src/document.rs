@@ -10,7 +10,7 @@ use folkmoot_group::msg::DocumentView;
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
-use super::args::{ChainArgs, SignArgs};
+use super::args::{ActingArgs, ChainArgs};
 use super::output::{Report, bold, indent};
 use super::reader::Reader;
 use super::session::Session;
@@ -29,7 +29,7 @@ enum Command {
     /// List a group's documents, the latest version of each
     #[command(after_help = "Example:\n  folkmoot document list wasm1… --json")]
     List {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
         #[command(flatten)]
@@ -38,7 +38,7 @@ enum Command {
     /// Show a document: the latest version, another, or all
     #[command(after_help = "Example:\n  folkmoot document show wasm1… cell-state --version 2")]
     Show {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
         /// purpose, requirements, cell-state, or another document's name
@@ -70,7 +70,7 @@ enum Command {
         #[arg(long, value_name = "REQUIREMENT=AGREEMENT", value_parser = parse::answer)]
         answer: Vec<Answer>,
         #[command(flatten)]
-        sign: Box<SignArgs>,
+        sign: Box<ActingArgs>,
     },
     /// Check that a file is what the group adopted, and in which version
     #[command(after_help = "Example:\n  folkmoot document check wasm1… cell-state state.pdf")]
@@ -85,7 +85,7 @@ enum Command {
 /// A document in a file.
 #[derive(Args, Debug)]
 struct InFile {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// purpose, requirements, cell-state, or another document's name
@@ -140,7 +140,7 @@ pub async fn run(args: DocumentArgs, output: &mut Output) -> Result<(), CliError
             answer,
             sign,
         } => {
-            let session = Session::open(&sign).await?;
+            let session = Session::acting(&sign).await?;
             let sha256 = paper.sha256()?.into();
             let document = DocumentSpec {
                 kind: paper.document,

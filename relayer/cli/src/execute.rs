@@ -1,7 +1,7 @@
 //! `folkmoot execute`: the steps that anybody may take, so that nothing ever waits for a relayer.
 
 use clap::Args;
-use folkmoot_chain::execute;
+use folkmoot_chain::Node;
 use folkmoot_daemon::relay::proposal_of;
 use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalView, SeatId};
 use folkmoot_plan::{Kind, due};
@@ -9,7 +9,7 @@ use folkmoot_rules::{Outcome, Status};
 use serde::Serialize;
 
 use super::args::SignArgs;
-use super::group::Surroundings;
+use super::names::Called;
 use super::output::{Report, bad, good, indent, warn};
 use super::reader::Reader;
 use super::session::Session;
@@ -22,7 +22,7 @@ use super::{CliError, Output, parse, words};
     after_help = "Example:\n  folkmoot execute wasm1… 3 --dry-run\n  folkmoot execute wasm1… 4 --roll-up"
 )]
 pub struct ExecuteArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// The proposal's number
@@ -111,29 +111,24 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
         }
     };
     // in words beforehand, while a seat that is removed still has its name
-    let around = Surroundings::read(&session.client, &args.group, Some(proposal)).await?;
-    let mut actions = Vec::new();
-    if matches!(step, Step::Execute) {
-        let content = reader.content(proposal).await?;
-        actions.extend(
-            content
-                .actions
-                .iter()
-                .map(|one| around.action(&args.group, one)),
-        );
-    }
-    let call = execute(&session.address, &args.group, &message, Vec::new())?;
-    let sent = match session.send(vec![call]).await {
-        // what was decided early reaches its house only by this very call
-        Err(CliError::Refused(why))
-            if view.status == Status::Open && why.contains("under review by a house") =>
-        {
-            return Err(untold(proposal));
+    let actions = match step {
+        Step::Execute => reader.content(proposal).await?.actions,
+        _ => Vec::new(),
+    };
+    let mut called = Called::for_actions(&reader, &actions).await;
+    called.read_groups(&reader, &view.origin).await;
+    let actions = actions
+        .iter()
+        .map(|one| called.action(&args.group, one))
+        .collect();
+    let sent = match session.act(&args.group, message).await {
+        Err(CliError::Refused(why)) if why.contains("under review by a house") => {
+            return Err(under_review(&reader, &view).await?);
         }
         sent => sent?,
     };
     let taken = Taken {
-        named: around.words(&args.group),
+        named: called.words(&args.group),
         step,
         proposal: reader.proposal(proposal).await?,
         transaction: Transaction::from(&sent),
@@ -157,6 +152,34 @@ impl Taken {
         let mut attention = self.attention.iter();
         attention.any(|attention| attention.what == "execution_failed")
     }
+}
+
+/// The contract names only the time of a review, which may be over while its blocks are not.
+async fn under_review(reader: &Reader<'_>, view: &ProposalView) -> Result<CliError, CliError> {
+    // what was decided early reaches its house only by this very call
+    if view.status == Status::Open {
+        return Ok(untold(view.proposal));
+    }
+    let (proposal, chain) = (view.proposal, reader.client().status().await?);
+    let mut text = format!(
+        "proposal {proposal} can't be executed: {}",
+        words::status(view, chain.time)
+    );
+    for house in reader.houses().await? {
+        let notice = reader
+            .of(&house.group)
+            .notice(reader.address(), proposal)
+            .await;
+        let open = notice.ok().flatten().filter(|one| one.runs && !one.closed);
+        let blocks = open.map_or(0, |one| one.ends.height.0.saturating_sub(chain.height));
+        if blocks > 0 {
+            text.push_str(&format!(
+                "; {} must come",
+                words::count(blocks, "more block")
+            ));
+        }
+    }
+    Ok(CliError::refused(text))
 }
 
 fn untold(proposal: ProposalId) -> CliError {

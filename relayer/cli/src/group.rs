@@ -4,6 +4,7 @@ mod admission;
 mod create;
 mod let_go;
 mod list;
+mod members;
 mod preset;
 mod proposal;
 mod show;
@@ -55,7 +56,8 @@ pub async fn run(args: GroupArgs, output: &mut Output) -> Result<(), CliError> {
     }
 }
 
-pub use create::{members_of, read_charter, read_json};
+pub use create::{read_charter, read_json};
+pub use members::{members_csv, members_of};
 pub use preset::PresetArgs;
-pub use surroundings::Surroundings;
+use surroundings::Surroundings;
 pub use viewer::ViewerArgs;

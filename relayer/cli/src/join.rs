@@ -4,7 +4,7 @@ use clap::Args;
 use folkmoot_group::action::Action;
 use folkmoot_rules::Seconds;
 
-use super::args::SignArgs;
+use super::args::ActingArgs;
 use super::reader::Reader;
 use super::session::Session;
 use super::{CliError, Output, parse, propose};
@@ -28,12 +28,12 @@ pub struct JoinArgs {
     #[arg(long)]
     title: Option<String>,
     #[command(flatten)]
-    sign: SignArgs,
+    sign: ActingArgs,
 }
 
 /// Runs the command.
 pub async fn run(args: JoinArgs, output: &mut Output) -> Result<(), CliError> {
-    let session = Session::open(&args.sign).await?;
+    let session = Session::acting(&args.sign).await?;
     let parent = Reader::new(&session.client, &args.parent).group().await?;
     let title = args
         .title

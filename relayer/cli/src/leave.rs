@@ -1,12 +1,11 @@
 //! `folkmoot leave`.
 
 use clap::Args;
-use folkmoot_chain::execute;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, SeatView};
 use serde::Serialize;
 
-use super::args::SignArgs;
+use super::args::ActingArgs;
 use super::output::Report;
 use super::reader::Reader;
 use super::session::Session;
@@ -27,7 +26,7 @@ pub struct LeaveArgs {
     #[arg(long = "group", value_name = "PARENT", value_parser = parse::address)]
     parent: Option<String>,
     #[command(flatten)]
-    sign: SignArgs,
+    sign: ActingArgs,
 }
 
 #[derive(Debug, Serialize)]
@@ -41,7 +40,7 @@ struct Left {
 
 /// Runs the command.
 pub async fn run(args: LeaveArgs, output: &mut Output) -> Result<(), CliError> {
-    let session = Session::open(&args.sign).await?;
+    let session = Session::acting(&args.sign).await?;
     if let Some(parent) = args.parent {
         let name = Reader::new(&session.client, &parent).group().await?.name;
         let (title, leave) = (format!("Leave {name}"), Action::Leave { group: parent });
@@ -51,13 +50,7 @@ pub async fn run(args: LeaveArgs, output: &mut Output) -> Result<(), CliError> {
     let reader = Reader::new(&session.client, &args.group);
     let group = reader.group().await?;
     let seat = reader.seat_held(&session.address, &group.name).await?;
-    let leave = execute(
-        &session.address,
-        &args.group,
-        &ExecuteMsg::Leave {},
-        Vec::new(),
-    )?;
-    let sent = session.send(vec![leave]).await?;
+    let sent = session.act(&args.group, ExecuteMsg::Leave {}).await?;
     output.tell(&Left {
         group: args.group,
         group_name: group.name,

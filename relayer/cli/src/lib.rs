@@ -1,7 +1,8 @@
 //! The command line `folkmoot`: one file a command. A command reads its arguments, asks or tells the chain, and hands a
 //! report to the one [`Output`].
 //!
-//! The door is [`main`]. What people type is read in `parse`, what they read is put in words in `words`.
+//! The door is [`main`]. Names that people type are looked up in `names`, the rest is read in `parse`; what they read is put
+//! in words in `words`.
 
 mod amend;
 mod api;
@@ -25,6 +26,7 @@ mod journal;
 mod keys;
 mod leave;
 mod localnet;
+mod names;
 mod objection;
 mod orders;
 mod output;
@@ -43,9 +45,10 @@ mod withdraw;
 mod words;
 
 use std::ffi::OsString;
+use std::num::{IntErrorKind, ParseIntError};
 use std::process::ExitCode;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, Parser, Subcommand};
 use folkmoot_daemon::log::{self, LogFormat};
 
 pub use error::CliError;
@@ -109,7 +112,7 @@ enum Command {
     Charter(charter::CharterArgs),
     /// Read the documents that a group adopted, and propose the next
     Document(document::DocumentArgs),
-    /// Change the wallets of your seat, or propose to change a seat
+    /// List the members, change the wallets of your seat, or propose to admit or change seats
     Seat(seat::SeatArgs),
     /// Look at a group's roles, take one, or propose who has one
     Role(role::RoleArgs),
@@ -126,6 +129,8 @@ enum Command {
     Journal(journal::JournalArgs),
     /// Manage the keys that sign
     Keys(keys::KeysArgs),
+    /// Keep an address book for groups and payees
+    Names(names::NamesArgs),
     /// Check everything a member or relayer needs, and say what to fix
     Doctor(doctor::DoctorArgs),
     /// Print the completions of a shell
@@ -140,12 +145,22 @@ pub fn main() -> ExitCode {
 fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let arguments: Vec<OsString> = arguments.into_iter().collect();
     let json = arguments.iter().any(|argument| argument == "--json");
-    let cli = match Cli::try_parse_from(&arguments) {
-        Ok(cli) => cli,
+    let program = Cli::command();
+    let matches = match names::lenient(program.clone()).try_get_matches_from(&arguments) {
+        Ok(matches) => matches,
         Err(error) => return misread(&error, json),
     };
-    let mut output = Output::stdout(cli.json);
-    match dispatch(cli.command, &mut output) {
+    let typed = names::Typed::new(&program, &matches);
+    let arguments = match typed.may_name() {
+        true => runtime().and_then(|runtime| runtime.block_on(typed.without_names())),
+        false => Ok(arguments),
+    };
+    let done = match arguments.map(Cli::try_parse_from) {
+        Ok(Ok(cli)) => dispatch(cli.command, &mut Output::stdout(cli.json)),
+        Ok(Err(error)) => return misread(&error, json),
+        Err(error) => Err(error),
+    };
+    match done.map_err(|error| typed.explained(error)) {
         Ok(()) | Err(CliError::Closed) => ExitCode::SUCCESS,
         Err(error) => {
             let text = if json {
@@ -161,11 +176,18 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
 
 /// Help and version go to stdout, a wrong argument to stderr; scripts get the latter as JSON.
 fn misread(error: &clap::Error, json: bool) -> ExitCode {
-    if json && error.use_stderr() {
-        let text = error.to_string();
+    let cause = std::error::Error::source(error);
+    let number = cause.and_then(|cause| cause.downcast_ref::<ParseIntError>());
+    let number = number.filter(|number| *number.kind() == IntErrorKind::InvalidDigit);
+    if error.use_stderr() && (json || number.is_some()) {
+        let mut text = error.to_string();
+        if let Some(number) = number {
+            text = text.replace(&number.to_string(), "write a whole number, such as 3");
+        }
         let text = text.trim_start_matches("error: ").trim_end();
         let object = serde_json::json!({ "error": text, "causes": [] });
-        complain(&object.to_string(), true);
+        let told = if json { &object.to_string() } else { text };
+        complain(told, json);
     } else if error.print().is_err() {
         return ExitCode::FAILURE;
     }
@@ -173,15 +195,12 @@ fn misread(error: &clap::Error, json: bool) -> ExitCode {
 }
 
 fn complain(text: &str, json: bool) {
-    use std::io::Write;
-    let mut stderr = anstream::stderr();
     let head = if json {
         String::new()
     } else {
         output::bad("error: ")
     };
-    // where stderr is gone there is nobody to tell
-    drop(writeln!(stderr, "{head}{text}"));
+    output::remark(&format!("{head}{text}"));
 }
 
 fn dispatch(command: Command, output: &mut Output) -> Result<(), CliError> {
@@ -228,6 +247,7 @@ async fn ask(command: Command, output: &mut Output) -> Result<(), CliError> {
         Command::Inbox(args) => inbox::run(args, output).await,
         Command::Doctor(args) => doctor::run(args, output).await,
         Command::Relay(args) => relay::run(args, output).await,
+        Command::Names(args) => names::run(args, output),
         Command::Keys(args) => keys::run_on_chain(args, output).await,
         Command::Completions(args) => completions::run(&args, output),
     }

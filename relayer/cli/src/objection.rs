@@ -1,21 +1,18 @@
 //! `folkmoot objection`.
 
 use clap::{Args, Subcommand};
-use folkmoot_chain::{Client, execute};
-use folkmoot_daemon::relay::next_ballot;
+use folkmoot_chain::Client;
 use folkmoot_group::msg::{ExecuteMsg, ObjectionState, ObjectionView, ProposalId, Resolution};
-use folkmoot_rules::{Choice, Status};
 use folkmoot_words::Words;
 use serde::Serialize;
 
-use super::args::{ChainArgs, SignArgs};
+use super::args::{ActingArgs, ChainArgs};
 use super::output::{Report, bold};
 use super::reader::Reader;
 use super::session::Session;
 use super::transaction::Transaction;
-use super::vote::{CarryArgs, Delivery, Unsigned};
 use super::{CliError, Output, parse, words};
-use crate::group::Surroundings;
+use crate::names::{Called, Named};
 
 /// Look at what stands in a proposal's way, or take back your own objection
 #[derive(Args, Debug)]
@@ -30,7 +27,7 @@ enum Command {
     /// List the objections to a proposal, to all its versions
     #[command(after_help = "Example:\n  folkmoot objection list wasm1… 4 --json")]
     List {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
         /// The proposal's number
@@ -48,15 +45,13 @@ enum Command {
 
 #[derive(Args, Debug)]
 struct OwnArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// The proposal's number
     proposal: ProposalId,
     #[command(flatten)]
-    carry: CarryArgs,
-    #[command(flatten)]
-    sign: Box<SignArgs>,
+    sign: Box<ActingArgs>,
 }
 
 #[derive(Serialize)]
@@ -65,7 +60,7 @@ struct Listed {
     group_name: String,
     proposal: ProposalId,
     title: String,
-    objections: Vec<ObjectionView>,
+    objections: Vec<Named<ObjectionView>>,
     #[serde(skip)]
     named: Words,
 }
@@ -77,7 +72,7 @@ struct Resolved {
     proposal: ProposalId,
     resolution: Resolution,
     #[serde(flatten)]
-    delivery: Delivery,
+    transaction: Transaction,
 }
 
 /// Runs the command.
@@ -90,11 +85,15 @@ pub async fn run(args: ObjectionArgs, output: &mut Output) -> Result<(), CliErro
         } => {
             let client = Client::connect(&chain.node).await?;
             let reader = Reader::new(&client, &group);
+            let named = Called::seats_of(&reader).await;
+            let objections = reader.objections(proposal).await?.into_iter();
             let listed = Listed {
-                named: Surroundings::names(&client, &group).await,
                 group_name: reader.group().await?.name,
                 title: reader.proposal(proposal).await?.title,
-                objections: reader.objections(proposal).await?,
+                objections: objections
+                    .map(|one| Named::new(&named, one.seat, one))
+                    .collect(),
+                named,
                 group: group.clone(),
                 proposal,
             };
@@ -110,70 +109,21 @@ async fn resolve(
     resolution: Resolution,
     output: &mut Output,
 ) -> Result<(), CliError> {
-    if args.sign.signer.is_ethereum()? {
-        return output.tell(&by_ballot(&args, resolution).await?);
-    }
-    let session = Session::open(&args.sign).await?;
+    let session = Session::acting(&args.sign).await?;
     let reader = Reader::new(&session.client, &args.group);
     let proposal = args.proposal;
     let message = ExecuteMsg::ResolveObjection {
         proposal,
         resolution,
     };
-    let call = execute(&session.address, &args.group, &message, Vec::new())?;
-    let sent = session.send(vec![call]).await?;
+    let sent = session.act(&args.group, message).await?;
     let group_name = reader.group().await?.name;
     output.tell(&Resolved {
         group: args.group,
         group_name,
         proposal,
         resolution,
-        delivery: Delivery::Sent(Transaction::from(&sent)),
-    })
-}
-
-/// An Ethereum key sends no transaction: a ballot takes the place of its objection.
-async fn by_ballot(args: &OwnArgs, resolution: Resolution) -> Result<Resolved, CliError> {
-    let (client, proposal) = (Client::connect(&args.sign.chain.node).await?, args.proposal);
-    let reader = Reader::new(&client, &args.group);
-    let (group_name, view) = (reader.group().await?.name, reader.proposal(proposal).await?);
-    let wallet = super::keys::address_of(&args.sign.signer.key()?, &args.sign.chain.prefix)?;
-    let seat = reader
-        .seat_held(&wallet, &words::line(&group_name))
-        .await?
-        .seat;
-    let stands = |one: &ObjectionView| one.seat == seat && one.state == ObjectionState::Raised;
-    // any other ballot would be taken as a vote
-    if !matches!(view.status, Status::Resolving { .. })
-        || !reader.objections(proposal).await?.iter().any(stands)
-    {
-        return Err(CliError::refused(format!(
-            "seat {seat} has no objection to proposal {proposal} that is being resolved"
-        )));
-    }
-    let ballot = Unsigned {
-        chain_id: client.chain_id(),
-        group: &args.group,
-        proposal: &view,
-        choice: match resolution {
-            Resolution::Withdrawn => Choice::Abstain,
-            Resolution::Integrated => Choice::Yes,
-        },
-        reason: "",
-        revision: next_ballot(&view, reader.ballot(proposal, seat).await?.as_ref()),
-    };
-    let delivery = match args.sign.dry_run {
-        true => Delivery::DryRun { dry_run: true },
-        false => Delivery::Carried {
-            receipt: ballot.hand_in(&args.sign, &args.carry).await?,
-        },
-    };
-    Ok(Resolved {
-        group: args.group.clone(),
-        group_name,
-        proposal,
-        resolution,
-        delivery,
+        transaction: Transaction::from(&sent),
     })
 }
 
@@ -213,7 +163,7 @@ impl Report for Listed {
         lines.extend(
             self.objections
                 .iter()
-                .map(|one| objection(&self.named, one)),
+                .map(|one| objection(&self.named, &one.of)),
         );
         lines.join("\n")
     }
@@ -221,7 +171,7 @@ impl Report for Listed {
 
 impl Report for Resolved {
     fn words(&self) -> String {
-        let did = match (self.delivery.is_dry_run(), self.resolution) {
+        let did = match (self.transaction.is_dry_run(), self.resolution) {
             (true, _) => "would be taken back",
             (false, Resolution::Withdrawn) => "is withdrawn",
             (false, Resolution::Integrated) => "has been answered",
@@ -230,7 +180,7 @@ impl Report for Resolved {
             "Your objection to #{} of {} {did}.\n{}",
             self.proposal,
             words::line(&self.group_name),
-            self.delivery.words()
+            self.transaction.words()
         )
     }
 }

@@ -1,6 +1,8 @@
-//! Orders and ballots that travel as files: `folkmoot sign`, `folkmoot verify` and `folkmoot carry`.
+//! Orders and ballots that travel as files: `folkmoot sign`, `folkmoot verify` and `folkmoot carry`; and the same
+//! in one step, for any command that an Ethereum key signs.
 
 mod acts;
+mod by_relayer;
 mod carry;
 mod file;
 mod forms;
@@ -8,6 +10,7 @@ mod hand_in;
 mod sign;
 mod verify;
 
+pub use by_relayer::ByRelayer;
 pub use carry::{CarryArgs, run as carry};
 pub use sign::{SignArgs, run as sign};
 pub use verify::{VerifyArgs, run as verify};

@@ -71,6 +71,12 @@ impl Output {
     }
 }
 
+/// A line on stderr, beside what a command has to tell.
+pub fn remark(text: &str) {
+    // where stderr is gone there is nobody to tell
+    drop(writeln!(anstream::stderr(), "{text}"));
+}
+
 /// What this module itself puts around words.
 const OWN_STYLES: [&str; 5] = [
     "\u{1b}[0m",

@@ -15,7 +15,6 @@ use folkmoot_presets::{House, Preset, UnknownPreset};
 use folkmoot_rules::{
     self as rules, AddressError, Choice, ChoiceError, ProposalId, Rule, Seconds, ethereum_account,
 };
-use tendermint::Time;
 use thiserror::Error;
 
 use folkmoot_wallets::passkey;
@@ -24,6 +23,9 @@ const ACCOUNT_BYTES: usize = 20;
 
 /// Hexadecimal digits from which on they are meant as a key.
 const MIN_HEX_KEY: usize = 40;
+
+/// How a day is written.
+const A_DAY: &str = "write year, month and day, such as 2027-03-31";
 
 /// Something that was typed and makes no sense.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
@@ -180,8 +182,50 @@ pub fn address(text: &str) -> Result<String, ParseError> {
                 bytes.len()
             ),
         )),
-        Err(error) => Err(wrong("address", text, format!("{expected} ({error})"))),
+        Err(error) => Err(wrong("address", text, no_address(expected, &error))),
     }
+}
+
+/// What is expected, and what is wrong with a text that was close to it.
+fn no_address(expected: &str, error: &bech32::DecodeError) -> String {
+    match error {
+        bech32::DecodeError::Checksum(_) => {
+            format!("{expected}; in this one a character is mistyped or missing")
+        }
+        _ => expected.to_owned(),
+    }
+}
+
+/// Whether it is the address of a contract.
+pub fn is_contract(text: &str) -> bool {
+    bech32::decode(text).is_ok_and(|(_, bytes)| bytes.len() > ACCOUNT_BYTES)
+}
+
+/// Refuses an address of another chain than the one with this prefix; whatever is no address passes.
+pub fn of_this_chain(text: &str, prefix: &str) -> Result<(), ParseError> {
+    let found = bech32::decode(text).map(|(found, _)| found.to_lowercase());
+    match found {
+        Ok(found) if found != prefix => {
+            let expected = format!(
+                "it is another chain's: addresses here begin with {prefix}1, not {found}1. Ask its owner for their \
+                 address on this chain; or, if it is this chain's, set FOLKMOOT_PREFIX={found}"
+            );
+            Err(wrong("address", text, expected))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// The unix second at which a day such as `2027-03-31` begins here.
+pub fn start_of_day(text: &str) -> Result<u64, ParseError> {
+    let start = crate::words::here().read_date(text);
+    start.ok_or_else(|| wrong("day", text, A_DAY))
+}
+
+/// The first unix second behind it.
+pub fn end_of_day(text: &str) -> Result<u64, ParseError> {
+    let end = crate::words::here().read_end_of_day(text);
+    end.ok_or_else(|| wrong("day", text, A_DAY))
 }
 
 /// A wallet: an account's address; `0x` and 40 hexadecimal digits, checked where they are of both cases; or a passkey's
@@ -203,7 +247,7 @@ pub fn wallet(text: &str) -> Result<Wallet, ParseError> {
     }
     let expected = "write an account's address such as wasm1…, an Ethereum address 0x…, or a passkey's key 02…";
     let (_, bytes) = bech32::decode(text)
-        .map_err(|error| wrong("wallet", text, format!("{expected} ({error})")))?;
+        .map_err(|error| wrong("wallet", text, no_address(expected, &error)))?;
     if bytes.len() != ACCOUNT_BYTES {
         let found = format!(
             "it has {} bytes, an account has {ACCOUNT_BYTES}: write group:{text}@3d for a group with its lead time, \
@@ -312,11 +356,7 @@ pub fn cycle(text: &str) -> Result<(String, u64), ParseError> {
     let expected = "write DENOM@DAY, such as ustake@2027-03-31, or unix seconds for the day";
     let parts = text.rsplit_once('@').filter(|(denom, _)| is_denom(denom));
     let (denom, end) = parts.ok_or_else(|| wrong("cycle", text, expected))?;
-    let day = || {
-        let midnight = Time::parse_from_rfc3339(&format!("{end}T00:00:00Z")).ok()?;
-        u64::try_from(midnight.unix_timestamp()).ok()
-    };
-    let ends_at = end.parse().ok().or_else(day);
+    let ends_at = end.parse().ok().or_else(|| start_of_day(end).ok());
     let ends_at = ends_at.ok_or_else(|| wrong("cycle", text, expected))?;
     Ok((denom.to_owned(), ends_at))
 }

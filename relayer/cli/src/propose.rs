@@ -8,22 +8,21 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use cosmwasm_std::Coin;
-use folkmoot_chain::execute;
 use folkmoot_group::action::{Action, Bill};
 use folkmoot_group::charter::Procedure;
 use folkmoot_group::msg::{ExecuteMsg, GroupView, ProposalSpec, SeatId, SeatSpec, Standing, Text};
 use folkmoot_group::wallet::Holder;
 use serde::{Deserialize, Serialize};
 
-use super::args::SignArgs;
+use super::args::ActingArgs;
 use super::output::{Report, bold, indent};
 use super::reader::Reader;
 use super::session::{Sent, Session};
 use super::transaction::{self, Transaction, Warned};
 use super::{CliError, Output, parse, words};
-use crate::group::Surroundings;
+use crate::names::Called;
 use houses::HouseArgs;
-use payees::{Payee, payees};
+use payees::{Payee, aside, payees};
 
 /// Open a proposal in a group where you have a core seat
 #[derive(Args, Debug)]
@@ -31,7 +30,7 @@ use payees::{Payee, payees};
     after_help = "Example:\n  folkmoot propose wasm1… --title 'Combined BBQ' --text 'Meat and bread' --spend wasm1…:500ustake"
 )]
 pub struct ProposeArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// Open it in this group above, as a representative
@@ -42,8 +41,8 @@ pub struct ProposeArgs {
     by_decision: bool,
     #[command(flatten)]
     content: ContentArgs,
-    #[command(flatten, next_help_heading = "Options")]
-    sign: SignArgs,
+    #[command(flatten, next_help_heading = None)]
+    sign: ActingArgs,
 }
 
 /// What a proposal says.
@@ -88,7 +87,7 @@ impl ContentArgs {
 #[derive(Args, Debug)]
 #[command(next_help_heading = "Actions")]
 struct ActionArgs {
-    /// Pay from the common fund
+    /// Pay an address, or a seat by its name, from the common fund; once for each payee
     #[arg(long, value_name = "ADDRESS:AMOUNT", value_parser = parse::payment)]
     spend: Vec<(String, Vec<Coin>)>,
     /// Give to another group's common fund
@@ -134,7 +133,7 @@ struct ActionArgs {
 
 /// Runs the command.
 pub async fn run(args: ProposeArgs, output: &mut Output) -> Result<(), CliError> {
-    let session = Session::open(&args.sign).await?;
+    let session = Session::acting(&args.sign).await?;
     let target = args.upstream.as_deref().unwrap_or(&args.group);
     let reader = Reader::new(&session.client, target);
     let proposal = args.content.spec(&reader).await?;
@@ -249,7 +248,7 @@ pub struct Opened {
     group: String,
     group_name: String,
     /// Its number.
-    proposal: ProposalId,
+    pub proposal: ProposalId,
     title: String,
     /// When its ballots end, unix seconds.
     deadline: Option<u64>,
@@ -264,7 +263,7 @@ pub struct Opened {
     #[serde(skip)]
     actions: Vec<String>,
     #[serde(skip)]
-    procedure: Option<Procedure>,
+    procedure: Option<String>,
 }
 
 /// Opens a proposal in a group, without a text, that does one thing.
@@ -295,7 +294,8 @@ pub async fn open(
     let view = reader.group().await?;
     let procedure = procedure(&reader, &proposal.actions).await?;
     let (title, actions) = (proposal.title.clone(), proposal.actions.clone());
-    let around = Surroundings::read(&session.client, target, None).await?;
+    let mut called = Called::for_actions(&reader, &actions).await;
+    called.read_groups(&reader, &procedure).await;
     let message = match upstream {
         None => ExecuteMsg::Propose { proposal },
         Some(above) => ExecuteMsg::ProposeUpstream {
@@ -303,8 +303,7 @@ pub async fn open(
             proposal,
         },
     };
-    let call = execute(&session.address, group, &message, Vec::new())?;
-    let sent = match session.send(vec![call]).await {
+    let sent = match session.act(group, message).await {
         Err(CliError::Refused(why))
             if target == group && view.max_lead_time.is_some() && why.contains("holds no seat") =>
         {
@@ -315,20 +314,21 @@ pub async fn open(
         sent => sent?,
     };
     let (number, deadline) = number_and_deadline(&sent, &view)?;
+    let payees = payees(&reader, &actions).await?;
     Ok(Opened {
         group: target.to_owned(),
         group_name: view.name,
         proposal: number,
         title,
         deadline,
-        payees: payees(&session.client, &reader, &actions).await?,
         warnings: transaction::warnings(sent.events(), target),
         transaction: Transaction::from(&sent),
         actions: actions
             .iter()
-            .map(|action| around.action(target, action))
+            .map(|action| called.action(target, action) + &aside(&payees, action))
             .collect(),
-        procedure,
+        payees,
+        procedure: procedure.map(|one| words::procedure(&called.words(target), &one)),
     })
 }
 
@@ -336,16 +336,17 @@ fn number_and_deadline(
     sent: &Sent,
     group: &GroupView,
 ) -> Result<(ProposalId, Option<u64>), CliError> {
-    let Sent::Included(included) = sent else {
+    let transaction = Transaction::from(sent);
+    if transaction.is_dry_run() {
         return Ok((ProposalId(group.proposals).next(), None));
-    };
-    let told =
-        |key| transaction::attribute(&included.events, &group.address, "proposal_opened", key);
+    }
+    let told = |key| transaction::attribute(sent.events(), &group.address, "proposal_opened", key);
     let number = told("proposal").and_then(|number| number.parse().ok());
     let number = number.ok_or_else(|| {
         CliError::refused(format!(
-            "transaction {} is in block {}, but does not tell the proposal's number",
-            included.hash, included.height
+            "the node does not tell the proposal's number: look for it with `folkmoot group show {} --proposals`. {}",
+            group.address,
+            transaction.words()
         ))
     })?;
     let deadline = told("deadline").and_then(|deadline| deadline.parse().ok());
@@ -386,12 +387,10 @@ impl Report for Opened {
             [] => lines.push("  do nothing: it is a statement".to_owned()),
             actions => lines.extend(actions.iter().map(|action| indent(action))),
         }
-        let payees = self.payees.iter();
-        lines.extend(payees.map(|one| format!("  {} is {}", one.address, one.is)));
         lines.extend(self.warnings.iter().map(Warned::words));
         if let Some(procedure) = &self.procedure {
             lines.push("It is decided by the procedure".to_owned());
-            lines.push(indent(&words::procedure(procedure)));
+            lines.push(indent(procedure));
         }
         lines.push(self.transaction.words());
         lines.join("\n")

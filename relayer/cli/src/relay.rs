@@ -114,7 +114,7 @@ enum Command {
         #[arg(long, value_parser = duty_state)]
         state: Option<DutyState>,
         /// Only those of this group
-        #[arg(long, value_name = "ADDRESS")]
+        #[arg(long, value_name = "GROUP")]
         group: Option<String>,
         /// At most this many
         #[arg(long, value_name = "NUMBER", default_value_t = 50)]

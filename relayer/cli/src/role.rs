@@ -1,20 +1,20 @@
 //! `folkmoot role`.
 
 use clap::{Args, Subcommand};
-use folkmoot_chain::{Client, execute};
+use folkmoot_chain::Client;
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::Filling;
 use folkmoot_group::msg::{ExecuteMsg, NominationView, RoleView, SeatId};
 use folkmoot_words::Words;
 use serde::Serialize;
 
-use super::args::{ChainArgs, SignArgs};
+use super::args::{ActingArgs, ChainArgs};
 use super::output::{Report, bold, indent};
 use super::reader::Reader;
 use super::session::Session;
 use super::transaction::Transaction;
 use super::{CliError, Output, parse, propose, words};
-use crate::group::Surroundings;
+use crate::names::Called;
 
 /// Look at a group's roles, take one, or propose who has one
 #[derive(Args, Debug)]
@@ -29,7 +29,7 @@ enum Command {
     /// List the roles, who holds them and until when, and who is nominated
     #[command(after_help = "Example:\n  folkmoot role list wasm1… --json")]
     List {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
         #[command(flatten)]
@@ -76,7 +76,7 @@ enum Command {
         #[command(flatten)]
         about: OneArgs,
         /// Who is paid, and how much, such as wasm1…:40ustake
-        #[arg(long)]
+        #[arg(long, value_name = "ADDRESS:AMOUNT")]
         pay: String,
         /// What for
         #[arg(long)]
@@ -86,26 +86,26 @@ enum Command {
 
 #[derive(Args, Debug)]
 struct OneArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// The role's name
     role: String,
     #[command(flatten)]
-    sign: Box<SignArgs>,
+    sign: Box<ActingArgs>,
 }
 
 #[derive(Args, Debug)]
 struct SeatArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// The role's name
     role: String,
-    /// The seat's number
+    /// The seat, by its number or name
     seat: SeatId,
     #[command(flatten)]
-    sign: Box<SignArgs>,
+    sign: Box<ActingArgs>,
 }
 
 #[derive(Serialize)]
@@ -205,13 +205,12 @@ pub async fn run(args: RoleArgs, output: &mut Output) -> Result<(), CliError> {
             (about.group, about.role, about.sign, message)
         }
     };
-    let session = Session::open(&sign).await?;
-    let call = execute(&session.address, &group, &message, Vec::new())?;
-    let sent = session.send(vec![call]).await?;
+    let session = Session::acting(&sign).await?;
+    let sent = session.act(&group, message).await?;
     let reader = Reader::new(&session.client, &group);
     let roles = reader.roles().await?;
     output.tell(&Told {
-        named: Surroundings::names(&session.client, &group).await,
+        named: Called::seats_of(&reader).await,
         role: roles.into_iter().find(|one| one.role.name == name),
         transaction: Transaction::from(&sent),
         now: reader.now().await?,
@@ -226,7 +225,7 @@ async fn decide(
     action: Action,
     output: &mut Output,
 ) -> Result<(), CliError> {
-    let session = Session::open(&about.sign).await?;
+    let session = Session::acting(&about.sign).await?;
     let opened = propose::open_one(&session, &about.group, title, action).await?;
     output.tell(&opened)
 }
@@ -250,7 +249,7 @@ async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(
     let client = Client::connect(&chain.node).await?;
     let reader = Reader::new(&client, &group);
     let listed = Listed {
-        named: Surroundings::names(&client, &group).await,
+        named: Called::seats_of(&reader).await,
         group_name: reader.group().await?.name,
         roles: reader.roles().await?,
         now: reader.now().await?,

@@ -1,20 +1,21 @@
 //! `folkmoot seat`.
 
+mod list;
+
 use clap::{Args, Subcommand};
-use folkmoot_chain::execute;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, SeatId, SeatView, Standing};
 use folkmoot_group::wallet::{Holder, Wallet};
 use serde::Serialize;
 
-use super::args::SignArgs;
+use super::args::ActingArgs;
 use super::output::Report;
 use super::reader::Reader;
 use super::session::Session;
 use super::transaction::Transaction;
 use super::{CliError, Output, parse, propose, words};
 
-/// Change the wallets of your seat, or propose to change a seat
+/// List the members, change the wallets of your seat, or propose to admit or change seats
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot seat add-wallet wasm1… wasm1newphone…")]
 pub struct SeatArgs {
@@ -24,19 +25,21 @@ pub struct SeatArgs {
 
 #[derive(Subcommand, Debug)]
 enum Command {
+    List(list::ListArgs),
+    Admit(Box<list::AdmitArgs>),
     /// Offer a wallet a place in your seat; it takes it by `confirm-wallet`, and may then act for the seat
     #[command(after_help = "Example:\n  folkmoot seat add-wallet wasm1… wasm1newphone…")]
     AddWallet(WalletArgs),
     /// Take the place that a seat offers to the wallet that you sign with
     #[command(after_help = "Example:\n  folkmoot seat confirm-wallet wasm1… 3 --key newphone")]
     ConfirmWallet {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
-        /// The seat's number
+        /// The seat, by its number or name
         seat: SeatId,
         #[command(flatten)]
-        sign: Box<SignArgs>,
+        sign: Box<ActingArgs>,
     },
     /// Drop a wallet of your seat: after the key notice, or at once if it is the one that you sign with, or only offered
     #[command(after_help = "Example:\n  folkmoot seat drop-wallet wasm1… wasm1lostphone…")]
@@ -47,13 +50,13 @@ enum Command {
     /// Weigh a group's seat by the members that the group has now; anybody may
     #[command(after_help = "Example:\n  folkmoot seat refresh-weight wasm1… 2")]
     RefreshWeight {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
-        /// The seat's number
+        /// The seat, by its number or name
         seat: SeatId,
         #[command(flatten)]
-        sign: Box<SignArgs>,
+        sign: Box<ActingArgs>,
     },
     /// Propose to change a seat; what is not named stays as it is
     #[command(
@@ -63,29 +66,29 @@ enum Command {
         #[command(flatten)]
         changes: Changes,
         #[command(flatten)]
-        sign: Box<SignArgs>,
+        sign: Box<ActingArgs>,
     },
 }
 
 #[derive(Args, Debug)]
 struct WalletArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// The wallet: an account's address, or an Ethereum address 0x…
     #[arg(value_parser = parse::wallet)]
     wallet: Wallet,
     #[command(flatten)]
-    sign: Box<SignArgs>,
+    sign: Box<ActingArgs>,
 }
 
 /// What changes.
 #[derive(Args, Debug)]
 struct Changes {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
-    /// The seat's number
+    /// The seat, by its number or name
     seat: SeatId,
     /// Its new name
     #[arg(long)]
@@ -117,6 +120,8 @@ struct Told {
 /// Runs the command.
 pub async fn run(args: SeatArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
+        Command::List(args) => list::list(args, output).await,
+        Command::Admit(args) => list::admit(*args, output).await,
         Command::AddWallet(args) => {
             let what = format!(
                 "{} is offered a place, and acts for it once it has said so itself (folkmoot seat confirm-wallet)",
@@ -126,13 +131,13 @@ pub async fn run(args: SeatArgs, output: &mut Output) -> Result<(), CliError> {
             tell(args, ExecuteMsg::AddWallet { wallet }, what, output).await
         }
         Command::ConfirmWallet { group, seat, sign } => {
-            let session = Session::open(&sign).await?;
+            let session = Session::acting(&sign).await?;
             let what = format!("{} acts for it as well", session.address);
             let message = ExecuteMsg::ConfirmWallet { seat };
             about(&session, (group, seat), message, what, output).await
         }
         Command::RefreshWeight { group, seat, sign } => {
-            let session = Session::open(&sign).await?;
+            let session = Session::acting(&sign).await?;
             let what = "it weighs as many as its group has members, a rise after its notice".into();
             let message = ExecuteMsg::RefreshWeight { seat };
             about(&session, (group, seat), message, what, output).await
@@ -161,12 +166,11 @@ async fn tell(
     what: String,
     output: &mut Output,
 ) -> Result<(), CliError> {
-    let session = Session::open(&args.sign).await?;
+    let session = Session::acting(&args.sign).await?;
     let reader = Reader::new(&session.client, &args.group);
     let group_name = reader.group().await?.name;
     let own = reader.seat_held(&session.address, &group_name).await?;
-    let call = execute(&session.address, &args.group, &message, Vec::new())?;
-    let sent = session.send(vec![call]).await?;
+    let sent = session.act(&args.group, message).await?;
     output.tell(&Told {
         // whoever dropped the wallet that signed is found by its number only
         seat: reader.seat(own.seat).await?,
@@ -186,8 +190,7 @@ async fn about(
 ) -> Result<(), CliError> {
     let reader = Reader::new(&session.client, &group);
     let group_name = reader.group().await?.name;
-    let call = execute(&session.address, &group, &message, Vec::new())?;
-    let sent = session.send(vec![call]).await?;
+    let sent = session.act(&group, message).await?;
     output.tell(&Told {
         seat: reader.seat(seat).await?,
         group,
@@ -197,7 +200,7 @@ async fn about(
     })
 }
 
-async fn change(changes: Changes, sign: &SignArgs, output: &mut Output) -> Result<(), CliError> {
+async fn change(changes: Changes, sign: &ActingArgs, output: &mut Output) -> Result<(), CliError> {
     let Changes {
         group,
         seat,
@@ -211,7 +214,7 @@ async fn change(changes: Changes, sign: &SignArgs, output: &mut Output) -> Resul
             "nothing changes: name --name, --standing, --holder or --weight",
         ));
     }
-    let session = Session::open(sign).await?;
+    let session = Session::acting(sign).await?;
     let before = Reader::new(&session.client, &group).seat(seat).await?;
     let title = format!("Change seat {seat}, {}", words::line(&before.name));
     let action = Action::ChangeSeat {

@@ -1,4 +1,5 @@
-//! What a command that sends something needs: a client, and an account with its one writer.
+//! What a command that sends something needs: a client, and an account with its one writer, or an Ethereum key with a
+//! relayer that carries what it signs.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -8,10 +9,14 @@ use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::{
     Account, Client, Draft, Event, GasPrice, Included, Job, LocalSigner, Node, Signer, Simulation,
-    Writer, WriterConfig,
+    Writer, WriterConfig, execute,
 };
+use folkmoot_group::msg::ExecuteMsg;
 
-use super::args::SignArgs;
+use super::api::Receipt;
+use super::args::{ActingArgs, SignArgs, no_transactions};
+use super::orders::ByRelayer;
+use super::reader::Reader;
 use super::{CliError, transaction};
 
 /// From one look for the transaction to the next: somebody is waiting.
@@ -20,15 +25,28 @@ const POLL: Duration = Duration::from_millis(100);
 /// How often the next block is looked for, and how long after the time before: a minute.
 const NEXT_BLOCK: (usize, Duration) = (600, POLL);
 
-/// An account on a chain, ready to write.
+/// A wallet on a chain, ready to write.
 #[derive(Debug)]
 pub struct Session {
     /// The chain.
     pub client: Client,
-    /// The account's address.
+    /// The wallet's address.
     pub address: String,
     /// Whether nothing is to be sent.
     pub dry_run: bool,
+    way: Way,
+}
+
+/// How what is signed gets to the chain.
+#[derive(Debug)]
+enum Way {
+    Own(Box<Payer>),
+    Relayer(Box<ByRelayer>),
+}
+
+/// An account that sends its own transactions.
+#[derive(Debug)]
+struct Payer {
     signer: Arc<dyn Signer>,
     config: WriterConfig,
     writer: Writer,
@@ -41,6 +59,15 @@ pub enum Sent {
     Included(Included),
     /// They would have been taken.
     DryRun(Tried),
+    /// A relayer has taken a ballot, or carried an order.
+    Relayed {
+        /// What it says of it.
+        receipt: Receipt,
+        /// What the order did, as far as the node tells.
+        events: Vec<Event>,
+    },
+    /// A dry run of what a relayer would carry. It is not tried: whoever sees a signed order can have it carried.
+    Unsigned,
 }
 
 impl Sent {
@@ -49,6 +76,8 @@ impl Sent {
         match self {
             Self::Included(included) => &included.events,
             Self::DryRun(tried) => &tried.events,
+            Self::Relayed { events, .. } => events,
+            Self::Unsigned => &[],
         }
     }
 }
@@ -84,6 +113,21 @@ impl Session {
         })
     }
 
+    /// The same for what a seat does, which an Ethereum key can do too.
+    pub async fn acting(args: &ActingArgs) -> Result<Self, CliError> {
+        let sign = &args.sign;
+        if !sign.signer.is_ethereum()? {
+            return Self::open(sign).await;
+        }
+        let key = sign.signer.key()?;
+        Ok(Self {
+            client: Client::connect(&sign.chain.node).await?,
+            address: super::keys::address_of(&key, &sign.chain.prefix)?,
+            dry_run: sign.dry_run,
+            way: Way::Relayer(Box::new(ByRelayer::new(key.name, args))),
+        })
+    }
+
     /// The account of a signer on a chain.
     pub fn of(
         client: Client,
@@ -100,18 +144,42 @@ impl Session {
             client,
             address: writer.address().to_owned(),
             dry_run: false,
-            signer,
-            config,
-            writer,
+            way: Way::Own(Box::new(Payer {
+                signer,
+                config,
+                writer,
+            })),
         })
+    }
+
+    /// Tells a group something that takes no coins along, in whichever way this wallet can, and waits until it is done.
+    pub async fn act(&self, group: &str, message: ExecuteMsg) -> Result<Sent, CliError> {
+        match &self.way {
+            Way::Own(_) => {
+                let call = execute(&self.address, group, &message, Vec::new())?;
+                self.send(vec![call]).await
+            }
+            Way::Relayer(relayer) => {
+                let reader = Reader::new(&self.client, group);
+                let file = relayer.draft(&reader, &self.address, message).await?;
+                match self.dry_run {
+                    true => Ok(Sent::Unsigned),
+                    false => relayer.carry(&self.client, &file).await,
+                }
+            }
+        }
     }
 
     /// Sends messages in one transaction and waits until it is in a block; in a dry run they are only tried.
     pub async fn send(&self, messages: Vec<Any>) -> Result<Sent, CliError> {
+        let payer = match &self.way {
+            Way::Own(payer) => payer,
+            Way::Relayer(relayer) => return Err(no_transactions(relayer.key())),
+        };
         if self.dry_run {
-            return Ok(Sent::DryRun(self.attempt(messages).await?));
+            return Ok(Sent::DryRun(self.attempt(payer, messages).await?));
         }
-        let written = self.writer.write(Job::of(messages)).await;
+        let written = payer.writer.write(Job::of(messages)).await;
         written.map(Sent::Included).map_err(transaction::explain)
     }
 
@@ -132,7 +200,7 @@ impl Session {
     }
 
     /// Tries it on the node: what would happen and what it would cost, if the chain would take it.
-    async fn attempt(&self, messages: Vec<Any>) -> Result<Tried, CliError> {
+    async fn attempt(&self, payer: &Payer, messages: Vec<Any>) -> Result<Tried, CliError> {
         let account = self.client.account(&self.address).await?;
         let draft = Draft {
             messages,
@@ -147,12 +215,12 @@ impl Session {
                 sequence: 0,
             }),
         };
-        let tx = draft.unsigned(self.signer.public_key());
+        let tx = draft.unsigned(payer.signer.public_key());
         let simulated = self.client.simulate(tx).await;
         let Simulation { gas, events } =
             simulated.map_err(|error| transaction::explain(error.into()))?;
-        let price = &self.config.gas_price;
-        let wanted = gas.saturating_mul(self.config.gas_percent) / 100;
+        let price = &payer.config.gas_price;
+        let wanted = gas.saturating_mul(payer.config.gas_percent) / 100;
         let cost = Cost {
             gas,
             fee: format!("{}{}", price.fee(wanted), price.denom()),

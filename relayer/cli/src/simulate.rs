@@ -31,7 +31,7 @@ pub struct SimulateArgs {
     #[arg(conflicts_with = "PresetArgs")]
     file: Option<PathBuf>,
     /// Take seats and turnout from this group's last year
-    #[arg(long, value_name = "ADDRESS", value_parser = parse::address, conflicts_with_all = ["seats", "turnout"])]
+    #[arg(long, value_name = "GROUP", value_parser = parse::address, conflicts_with_all = ["seats", "turnout"])]
     like: Option<String>,
     /// Seats, all of the same weight
     #[arg(long, default_value_t = 30, value_parser = value_parser!(u32).range(1..=5_000))]

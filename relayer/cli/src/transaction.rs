@@ -6,6 +6,7 @@ use folkmoot_chain::{ChainError, Event, Refusal, WriteError};
 use serde::Serialize;
 
 use super::CliError;
+use super::api::Receipt;
 use super::session::{Cost, Sent};
 
 /// A transaction in a report.
@@ -28,12 +29,22 @@ pub enum Transaction {
         /// What it would cost.
         cost: Cost,
     },
+    /// It is a relayer's.
+    Relayed {
+        /// What the relayer says.
+        receipt: Receipt,
+    },
+    /// It would be a relayer's.
+    Unsigned {
+        /// Always true.
+        dry_run: bool,
+    },
 }
 
 impl Transaction {
     /// Whether nothing was sent.
     pub fn is_dry_run(&self) -> bool {
-        matches!(self, Self::DryRun { .. })
+        matches!(self, Self::DryRun { .. } | Self::Unsigned { .. })
     }
 
     /// The words for what it would do, if it is a dry run, or else those for what it did.
@@ -49,6 +60,10 @@ impl Transaction {
                 "Nothing was sent: the chain would take it, for {} gas and a fee of {}.",
                 cost.gas, cost.fee
             ),
+            Self::Relayed { receipt } => receipt.words(),
+            Self::Unsigned { .. } => {
+                "Nothing was signed or sent. The group checks it once it is signed.".to_owned()
+            }
         }
     }
 }
@@ -65,6 +80,10 @@ impl From<&Sent> for Transaction {
                 dry_run: true,
                 cost: tried.cost.clone(),
             },
+            Sent::Relayed { receipt, .. } => Self::Relayed {
+                receipt: receipt.clone(),
+            },
+            Sent::Unsigned => Self::Unsigned { dry_run: true },
         }
     }
 }

@@ -1,5 +1,6 @@
 //! `folkmoot treasury`.
 
+mod dues;
 mod look;
 mod movements;
 mod own;
@@ -19,7 +20,9 @@ use super::{CliError, Output, parse, words};
 
 /// Look at a treasury, give to it, stake in it, and have paid what is due
 #[derive(Args, Debug)]
-#[command(after_help = "Example:\n  folkmoot treasury show wasm1…")]
+#[command(
+    after_help = "Several payees at once: `folkmoot propose` with --spend for each. What recurs, without a vote each time: a role's\nallowance (`folkmoot role spend`; `role list` shows what is left). A budget until a day: a cycle (`propose --open-cycle`,\nthen --cycle; `treasury cycles` shows what is left).\n\nExample:\n  folkmoot treasury show wasm1…"
+)]
 pub struct TreasuryArgs {
     #[command(subcommand)]
     command: Command,
@@ -30,7 +33,7 @@ enum Command {
     /// Show what a group has, was given and has paid
     #[command(after_help = "Example:\n  folkmoot treasury show wasm1… --json")]
     Show {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
         #[command(flatten)]
@@ -39,7 +42,7 @@ enum Command {
     /// Give to a group's common fund; nothing comes back
     #[command(after_help = "Example:\n  folkmoot treasury contribute wasm1… 400ustake")]
     Contribute {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
         /// How much, such as 400ustake
@@ -48,6 +51,7 @@ enum Command {
         sign: Box<SignArgs>,
     },
     Movements(movements::MovementsArgs),
+    Dues(dues::DuesArgs),
     #[command(flatten)]
     Look(look::Look),
     #[command(flatten)]
@@ -94,6 +98,7 @@ pub async fn run(args: TreasuryArgs, output: &mut Output) -> Result<(), CliError
             output.tell(&contribute(&session, group, name, amount).await?)
         }
         Command::Movements(args) => movements::run(args, output).await,
+        Command::Dues(args) => dues::run(args, output).await,
         Command::Look(command) => look::run(command, output).await,
         Command::Own(command) => own::run(*command, output).await,
     }

@@ -1,10 +1,7 @@
 //! `folkmoot vote`.
 
-mod signed;
-
 use clap::Args;
-use folkmoot_chain::{Client, execute};
-use folkmoot_daemon::relay::{next_ballot, proposal_of};
+use folkmoot_daemon::relay::proposal_of;
 use folkmoot_group::msg::{
     ConsentView, ExecuteMsg, ProposalId, ProposalView, SeatView, WeightView,
 };
@@ -12,10 +9,8 @@ use folkmoot_plan::{Ballot, Carries, assess_with};
 use folkmoot_rules::{Choice, Counted, SeatId, Status};
 use serde::Serialize;
 
-pub(crate) use signed::{CarryArgs, Unsigned};
-
-use super::api::Receipt;
-use super::args::SignArgs;
+use super::args::ActingArgs;
+use super::names::Called;
 use super::output::{Report, bold, indent};
 use super::reader::Reader;
 use super::session::Session;
@@ -29,7 +24,7 @@ use super::{CliError, Output, parse, words};
   folkmoot vote wasm1… 3 no --key bob --relayer http://127.0.0.1:8080"
 )]
 pub struct VoteArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// The proposal's number
@@ -41,9 +36,7 @@ pub struct VoteArgs {
     #[arg(long, value_name = "TEXT")]
     reason: Option<String>,
     #[command(flatten)]
-    carry: CarryArgs,
-    #[command(flatten)]
-    sign: SignArgs,
+    sign: ActingArgs,
 }
 
 /// A ballot that was cast, or would be.
@@ -59,128 +52,40 @@ struct Voted {
     /// The proposal with the ballot in it, also where it would be cast only.
     proposal: ProposalView,
     #[serde(flatten)]
-    delivery: Delivery,
+    transaction: Transaction,
     #[serde(skip)]
     now: u64,
 }
 
-/// How the ballot went.
-#[derive(Debug, Serialize)]
-#[serde(untagged)]
-pub(crate) enum Delivery {
-    Sent(Transaction),
-    Carried { receipt: Receipt },
-    DryRun { dry_run: bool },
-}
-
-impl Delivery {
-    pub(crate) fn is_dry_run(&self) -> bool {
-        match self {
-            Self::Sent(transaction) => transaction.is_dry_run(),
-            Self::Carried { .. } => false,
-            Self::DryRun { .. } => true,
-        }
-    }
-
-    pub(crate) fn words(&self) -> String {
-        match self {
-            Self::Sent(transaction) => transaction.words(),
-            Self::Carried { receipt } => receipt.words(),
-            Self::DryRun { .. } => "Nothing was signed or sent.".to_owned(),
-        }
-    }
-}
-
 /// Runs the command.
 pub async fn run(args: VoteArgs, output: &mut Output) -> Result<(), CliError> {
-    let voted = if args.sign.signer.is_ethereum()? {
-        let client = Client::connect(&args.sign.chain.node).await?;
-        by_ballot(&client, args).await?
-    } else {
-        let session = Session::open(&args.sign).await?;
-        by_transaction(&session, args).await?
-    };
-    output.tell(&voted)
-}
-
-async fn by_transaction(session: &Session, args: VoteArgs) -> Result<Voted, CliError> {
+    let session = Session::acting(&args.sign).await?;
     let reader = Reader::new(&session.client, &args.group);
     let before = reader.proposal(args.proposal).await?;
-    let seat = seat(&reader, &session.address).await?;
+    let group = format!("group {}", args.group);
+    let seat = reader.seat_held(&session.address, &group).await?;
     let would = with_ballot(&reader, &before, &seat, args.choice).await?;
     let message = ExecuteMsg::Vote {
         proposal: args.proposal,
         choice: args.choice,
         reason: args.reason,
     };
-    let call = execute(&session.address, &args.group, &message, Vec::new())?;
-    let sent = session.send(vec![call]).await?;
+    let sent = session.act(&args.group, message).await?;
     let proposal = match session.dry_run {
         true => would,
         false => reader.proposal(args.proposal).await?,
     };
-    let delivery = Delivery::Sent(Transaction::from(&sent));
-    report(&reader, &seat, args.choice, proposal, delivery).await
-}
-
-async fn by_ballot(client: &Client, args: VoteArgs) -> Result<Voted, CliError> {
-    let reader = Reader::new(client, &args.group);
-    let before = reader.proposal(args.proposal).await?;
-    let key = args.sign.signer.key()?;
-    let wallet = super::keys::address_of(&key, &args.sign.chain.prefix)?;
-    let seat = seat(&reader, &wallet).await?;
-    let would = with_ballot(&reader, &before, &seat, args.choice).await?;
-    if args.sign.dry_run {
-        let delivery = Delivery::DryRun { dry_run: true };
-        return report(&reader, &seat, args.choice, would, delivery).await;
-    }
-    let last = reader.ballot(args.proposal, seat.seat).await?;
-    let ballot = Unsigned {
-        chain_id: client.chain_id(),
-        group: &args.group,
-        proposal: &before,
-        choice: args.choice,
-        reason: args.reason.as_deref().unwrap_or_default(),
-        revision: next_ballot(&before, last.as_ref()),
-    };
-    let receipt = ballot.hand_in(&args.sign, &args.carry).await?;
-    let proposal = reader.proposal(args.proposal).await?;
-    report(
-        &reader,
-        &seat,
-        args.choice,
-        proposal,
-        Delivery::Carried { receipt },
-    )
-    .await
-}
-
-async fn report(
-    reader: &Reader<'_>,
-    seat: &SeatView,
-    choice: Choice,
-    proposal: ProposalView,
-    delivery: Delivery,
-) -> Result<Voted, CliError> {
-    Ok(Voted {
-        named: match proposal.origin.is_mirror() {
-            true => crate::group::Surroundings::names(reader.client(), reader.address()).await,
-            false => words::here().clone(),
-        },
-        group: reader.address().to_owned(),
+    output.tell(&Voted {
+        named: Called::groups_in(&reader, &proposal.origin).await,
+        group: args.group.clone(),
         group_name: reader.group().await?.name,
         seat: seat.seat,
-        name: seat.name.clone(),
-        choice,
+        name: seat.name,
+        choice: args.choice,
         proposal,
-        delivery,
+        transaction: Transaction::from(&sent),
         now: reader.now().await?,
     })
-}
-
-async fn seat(reader: &Reader<'_>, wallet: &str) -> Result<SeatView, CliError> {
-    let group = format!("group {}", reader.address());
-    reader.seat_held(wallet, &group).await
 }
 
 /// The proposal as the rules say that it would be with this ballot.
@@ -192,9 +97,7 @@ async fn with_ballot(
 ) -> Result<ProposalView, CliError> {
     if view.status != Status::Open {
         let hint = match view.status {
-            Status::Resolving { .. } => {
-                ". To take an objection back: `folkmoot objection`, or with any wallet `folkmoot sign ballot`"
-            }
+            Status::Resolving { .. } => ". To take an objection back: `folkmoot objection`",
             _ => "",
         };
         return Err(CliError::refused(format!(
@@ -249,7 +152,7 @@ async fn with_ballot(
 
 impl Report for Voted {
     fn words(&self) -> String {
-        let dry = self.delivery.is_dry_run();
+        let dry = self.transaction.is_dry_run();
         let did = if dry { "would vote" } else { "voted" };
         let name = words::line(&self.name);
         let choice = words::here().choice(self.choice, self.proposal.ballot_options);
@@ -266,7 +169,7 @@ impl Report for Voted {
         ];
         let missing = words::here().missing_yes(&view.rule, &view.electorate, &view.tally);
         lines.extend(missing.map(|missing| format!("  {missing}")));
-        lines.push(self.delivery.words());
+        lines.push(self.transaction.words());
         lines.join("\n")
     }
 }

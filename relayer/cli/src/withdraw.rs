@@ -1,12 +1,11 @@
 //! `folkmoot withdraw`.
 
 use clap::Args;
-use folkmoot_chain::execute;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, ProposalId};
 use serde::Serialize;
 
-use super::args::SignArgs;
+use super::args::ActingArgs;
 use super::output::{Report, bold};
 use super::reader::Reader;
 use super::session::Session;
@@ -20,7 +19,7 @@ use crate::words;
     after_help = "Example:\n  folkmoot withdraw wasm1… 4\n  folkmoot withdraw wasm1swimbuddies… 4 --upstream wasm1committee…"
 )]
 pub struct WithdrawArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// The proposal's number
@@ -32,7 +31,7 @@ pub struct WithdrawArgs {
     #[arg(long, requires = "upstream")]
     by_decision: bool,
     #[command(flatten)]
-    sign: SignArgs,
+    sign: ActingArgs,
 }
 
 /// A proposal that was taken back, or would be.
@@ -55,7 +54,7 @@ pub async fn run(args: WithdrawArgs, output: &mut Output) -> Result<(), CliError
         by_decision,
         sign,
     } = args;
-    let session = Session::open(&sign).await?;
+    let session = Session::acting(&sign).await?;
     let target = upstream.clone().unwrap_or_else(|| group.clone());
     let reader = Reader::new(&session.client, &target);
     let title = reader.proposal(proposal).await?.title;
@@ -75,8 +74,7 @@ pub async fn run(args: WithdrawArgs, output: &mut Output) -> Result<(), CliError
         },
         None => ExecuteMsg::Withdraw { proposal },
     };
-    let call = execute(&session.address, &group, &message, Vec::new())?;
-    let sent = session.send(vec![call]).await?;
+    let sent = session.act(&group, message).await?;
     output.tell(&Withdrawn {
         group_name: reader.group().await?.name,
         group: target.clone(),

@@ -25,7 +25,7 @@ pub use house::house;
 pub use proposal::{
     carried_up, choices, outcome, proposal_title, proposal_title_in, status, tally,
 };
-pub use seat::{seat, uplink};
+pub use seat::{claimant, seat, uplink};
 
 /// Denominations that are shown with decimals and a name, with commas between them.
 const DENOMINATIONS: &str = "FOLKMOOT_DENOMINATIONS";

@@ -5,6 +5,7 @@
 mod doubles;
 
 mod cli {
+    mod acting;
     mod alone;
     mod cells;
     mod charters;
@@ -17,8 +18,10 @@ mod cli {
     mod houses;
     mod joint_venture;
     mod keys;
+    mod lists;
     mod localnet;
     mod members;
+    mod names;
     pub mod operator;
     mod orders;
     pub mod program;

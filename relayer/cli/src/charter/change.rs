@@ -6,7 +6,7 @@ use folkmoot_group::charter::UPSTREAM;
 use folkmoot_presets::{Adjustment, deciding};
 use folkmoot_rules::{Ratio, Rule, Seconds};
 
-use crate::args::SignArgs;
+use crate::args::ActingArgs;
 use crate::reader::Reader;
 use crate::session::Session;
 use crate::{CliError, Output, parse, propose};
@@ -17,7 +17,7 @@ use crate::{CliError, Output, parse, propose};
     after_help = "Example:\n  folkmoot charter change wasm1… --procedure budget --quorum 3/5"
 )]
 pub struct ChangeArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// Which procedure, or `upstream` for what a group above asks [default: all of the group's own]
@@ -36,7 +36,7 @@ pub struct ChangeArgs {
     #[arg(long, default_value = "Change the charter")]
     title: String,
     #[command(flatten)]
-    sign: SignArgs,
+    sign: ActingArgs,
 }
 
 fn share(text: &str) -> Result<Ratio, String> {
@@ -56,7 +56,7 @@ fn share(text: &str) -> Result<Ratio, String> {
 
 /// Runs the command.
 pub async fn run(args: ChangeArgs, output: &mut Output) -> Result<(), CliError> {
-    let session = Session::open(&args.sign).await?;
+    let session = Session::acting(&args.sign).await?;
     let mut view = Reader::new(&session.client, &args.group)
         .charter(None)
         .await?;

@@ -9,10 +9,10 @@ use serde::Serialize;
 
 use crate::args::ChainArgs;
 use crate::group::{PresetArgs, read_charter};
+use crate::names::Called;
 use crate::output::{Report, bold, indent};
 use crate::reader::Reader;
 use crate::words;
-use crate::words::here;
 use crate::{CliError, Output, parse};
 
 /// Put a charter into plain words, with what follows from it
@@ -28,7 +28,7 @@ pub struct ExplainArgs {
     )]
     file: Option<PathBuf>,
     /// The charter of a group; its rules are put into figures for its seats
-    #[arg(long, value_name = "ADDRESS", value_parser = parse::address, conflicts_with = "PresetArgs")]
+    #[arg(long, value_name = "GROUP", value_parser = parse::address, conflicts_with = "PresetArgs")]
     group: Option<String>,
     /// An older version
     #[arg(
@@ -53,20 +53,19 @@ struct Explained {
 
 /// Runs the command.
 pub async fn run(args: ExplainArgs, output: &mut Output) -> Result<(), CliError> {
-    let explained = if let Some(group) = &args.group {
-        of_group(&args, group).await?
-    } else if let Some(path) = &args.file {
-        Explained {
-            charter: path.display().to_string(),
-            sections: here().explain(&read_charter(path)?, None),
-        }
-    } else {
-        Explained {
-            charter: format!("preset {}", args.preset.preset()),
-            sections: here().explain(&args.preset.charter(&[])?, None),
-        }
+    let (name, charter) = match (&args.group, &args.file) {
+        (Some(group), _) => return output.tell(&of_group(&args, group).await?),
+        (None, Some(path)) => (path.display().to_string(), read_charter(path)?),
+        (None, None) => (
+            format!("preset {}", args.preset.preset()),
+            args.preset.charter(&[])?,
+        ),
     };
-    output.tell(&explained)
+    let named = Called::groups_at(&args.chain.node, &charter).await;
+    output.tell(&Explained {
+        charter: name,
+        sections: named.explain(&charter, None),
+    })
 }
 
 async fn of_group(args: &ExplainArgs, address: &str) -> Result<Explained, CliError> {
@@ -80,9 +79,8 @@ async fn of_group(args: &ExplainArgs, address: &str) -> Result<Explained, CliErr
     };
     Ok(Explained {
         charter: format!("{}, version {}", group.name, view.version),
-        sections: crate::group::Surroundings::read(&client, &group.address, None)
-            .await?
-            .words(&group.address)
+        sections: Called::groups_in(&reader, &view.charter)
+            .await
             .explain(&view.charter, Some(seated)),
     })
 }

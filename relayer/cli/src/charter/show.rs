@@ -4,10 +4,12 @@ use clap::Args;
 use folkmoot_chain::Client;
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::CharterView;
+use folkmoot_words::Words;
 use serde::Serialize;
 
 use crate::args::ChainArgs;
 use crate::group::PresetArgs;
+use crate::names::Called;
 use crate::output::{Report, bold};
 use crate::reader::Reader;
 use crate::{CliError, Output, parse, words};
@@ -18,7 +20,7 @@ use crate::{CliError, Output, parse, words};
     after_help = "Example:\n  folkmoot charter show wasm1… --json | jq .charter > charter.json\n  folkmoot charter show --preset cell --json | jq .charter > charter.json"
 )]
 pub struct ShowArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address, required_unless_present = "preset", conflicts_with = "PresetArgs")]
     group: Option<String>,
     /// An older version
@@ -35,33 +37,40 @@ pub struct ShowArgs {
     chain: ChainArgs,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct InForce {
     group: String,
     #[serde(flatten)]
     view: CharterView,
+    #[serde(skip)]
+    named: Words,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Suggested {
     preset: String,
     for_whom: String,
     charter: CharterSpec,
+    #[serde(skip)]
+    named: Words,
 }
 
 /// Runs the command.
 pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     let Some(group) = args.group else {
-        let preset = args.preset.preset();
+        let (preset, charter) = (args.preset.preset(), args.preset.charter(&[])?);
         return output.tell(&Suggested {
             preset: preset.name(),
             for_whom: preset.for_whom(),
-            charter: args.preset.charter(&[])?,
+            named: Called::groups_at(&args.chain.node, &charter).await,
+            charter,
         });
     };
     let client = Client::connect(&args.chain.node).await?;
-    let view = Reader::new(&client, &group).charter(args.number).await?;
-    output.tell(&InForce { group, view })
+    let reader = Reader::new(&client, &group);
+    let view = reader.charter(args.number).await?;
+    let named = Called::groups_in(&reader, &view).await;
+    output.tell(&InForce { group, view, named })
 }
 
 impl Report for InForce {
@@ -74,7 +83,7 @@ impl Report for InForce {
         let head = bold(&format!("Charter, version {version}"));
         format!(
             "{head}, since block {since_height}\n{}",
-            words::charter(charter)
+            words::charter(&self.named, charter)
         )
     }
 }
@@ -85,7 +94,7 @@ impl Report for Suggested {
         format!(
             "{head}. {}\n{}",
             self.for_whom,
-            words::charter(&self.charter)
+            words::charter(&self.named, &self.charter)
         )
     }
 }

@@ -73,6 +73,7 @@ pub(super) struct Visit<'o> {
 
 impl ServerArgs {
     pub async fn visit(self, output: &mut Output) -> Result<Visit<'_>, CliError> {
+        crate::api::check_address(&self.relayer)?;
         let wallet = match self.signer.is_ethereum()? {
             true => Wallet::Ethereum(
                 self.signer

@@ -6,6 +6,7 @@ use folkmoot_group::msg::{AdmissionView, Condition, ConditionView};
 use serde::Serialize;
 
 use crate::args::ChainArgs;
+use crate::names::Called;
 use crate::output::{Report, bold, good, indent, warn};
 use crate::reader::Reader;
 use crate::{CliError, Output, parse, words};
@@ -29,13 +30,17 @@ struct Checked {
     by: String,
     #[serde(flatten)]
     admission: AdmissionView,
+    #[serde(skip)]
+    candidate: String,
 }
 
 /// Runs the command.
 pub async fn run(args: AdmissionArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&args.chain.node).await?;
     let reader = Reader::new(&client, &args.group);
+    let named = Called::groups_in(&reader, &args.candidate).await;
     output.tell(&Checked {
+        candidate: named.address(&args.candidate),
         by: reader.group().await?.name,
         admission: reader.admission(args.candidate).await?,
     })
@@ -45,10 +50,10 @@ impl Report for Checked {
     fn words(&self) -> String {
         let (by, admission) = (words::line(&self.by), words::shown(&self.admission));
         let head = match admission.met {
-            true => format!("{} fulfils what {by} asks", admission.group),
+            true => format!("{} fulfils what {by} asks", self.candidate),
             false => format!(
                 "{} does not fulfil everything that {by} asks",
-                admission.group
+                self.candidate
             ),
         };
         let mut lines = vec![bold(&head)];

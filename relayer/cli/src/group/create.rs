@@ -5,14 +5,17 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use folkmoot_founding::Founding;
 use folkmoot_group::charter::CharterSpec;
-use folkmoot_group::msg::{InstantiateMsg, SeatSpec, Standing};
+use folkmoot_group::msg::{InstantiateMsg, SeatSpec};
 use folkmoot_group::wallet::Holder;
+use folkmoot_words::Words;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde::{Deserialize, Serialize};
 
+use super::members::{core_seat, members_of};
 use super::preset::PresetArgs;
 use crate::args::SignArgs;
 use crate::code::{Code, CodeArgs, find, is_native, stored};
+use crate::names::Called;
 use crate::output::{Report, bold};
 use crate::reader::Reader;
 use crate::session::Session;
@@ -34,7 +37,7 @@ pub struct CreateArgs {
     /// A core seat: NAME=WALLET, NAME=group:ADDRESS@LEAD-TIME or NAME=contract:ADDRESS
     #[arg(long, value_name = "NAME=WALLET", value_parser = parse::member)]
     member: Vec<(String, Holder)>,
-    /// A file with such a seat on each line
+    /// A file with such a seat on each line, or CSV as `folkmoot seat list --csv` prints it
     #[arg(long, value_name = "FILE")]
     members_file: Option<PathBuf>,
     #[command(flatten)]
@@ -64,7 +67,7 @@ struct GroupFile {
     seats: Vec<SeatSpec>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Created {
     address: String,
     name: String,
@@ -74,6 +77,8 @@ struct Created {
     transactions: Vec<Transaction>,
     #[serde(skip)]
     charter: CharterSpec,
+    #[serde(skip)]
+    named: Words,
 }
 
 /// Runs the command.
@@ -124,7 +129,9 @@ async fn found(session: &Session, founding: Founding) -> Result<Created, CliErro
         }
         bar.finish_and_clear();
     }
+    let reader = Reader::new(&session.client, &address);
     Ok(Created {
+        named: Called::groups_in(&reader, &founding.group.charter).await,
         address,
         name: founding.group.name,
         code_id: founding.code.id,
@@ -165,6 +172,10 @@ fn group_of(args: &CreateArgs) -> Result<InstantiateMsg, CliError> {
             "a group needs at least one seat: name one with --member NAME=WALLET",
         ));
     }
+    // before the first of several transactions
+    for key in seats.iter().flat_map(|seat| seat.holder.keys()) {
+        parse::of_this_chain(key, &args.sign.chain.prefix)?;
+    }
     let charter = match file.charter {
         Some(charter) => charter,
         None => args.preset.charter(&seats)?,
@@ -204,32 +215,6 @@ pub fn read_json<T: serde::de::DeserializeOwned>(
     })
 }
 
-/// Seats, one a line; empty lines and those that begin with # are nothing.
-pub fn members_of(path: &Path) -> Result<Vec<SeatSpec>, CliError> {
-    let text = folkmoot_chain::read_text(path).map_err(CliError::file(path))?;
-    let lines = text.lines().map(str::trim).enumerate();
-    lines
-        .filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
-        .map(|(index, line)| {
-            let member = parse::member(line).map_err(|error| CliError::Content {
-                path: path.to_owned(),
-                what: "list of members",
-                reason: format!("line {}: {error}", index.saturating_add(1)),
-            })?;
-            Ok(core_seat(member))
-        })
-        .collect()
-}
-
-fn core_seat((name, holder): (String, Holder)) -> SeatSpec {
-    SeatSpec {
-        name,
-        holder,
-        standing: Standing::Core,
-        weight: None,
-    }
-}
-
 impl Report for Created {
     fn words(&self) -> String {
         let dry = self.transactions.iter().any(Transaction::is_dry_run);
@@ -245,7 +230,7 @@ impl Report for Created {
                 bold(&words::line(&self.name)),
                 self.address
             ),
-            words::charter(&self.charter),
+            words::charter(&self.named, &self.charter),
         ];
         lines.extend(self.transactions.iter().map(Transaction::words));
         lines.join("\n")

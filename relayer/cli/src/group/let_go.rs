@@ -1,7 +1,6 @@
 //! `folkmoot group let-go`.
 
 use clap::Args;
-use folkmoot_chain::execute;
 use folkmoot_group::msg::ExecuteMsg;
 use serde::Serialize;
 
@@ -20,7 +19,7 @@ pub struct LetGoArgs {
     #[arg(value_parser = parse::address)]
     group: String,
     /// The address of the group that it lets go of
-    #[arg(value_parser = parse::address)]
+    #[arg(value_name = "GROUP", value_parser = parse::address)]
     of: String,
     #[command(flatten)]
     sign: SignArgs,
@@ -45,8 +44,7 @@ pub async fn run(args: LetGoArgs, output: &mut Output) -> Result<(), CliError> {
     let message = ExecuteMsg::LetGo {
         group: args.of.clone(),
     };
-    let call = execute(&session.address, &args.group, &message, Vec::new())?;
-    let sent = session.send(vec![call]).await?;
+    let sent = session.act(&args.group, message).await?;
     output.tell(&LetGo {
         group: args.group,
         of: args.of,

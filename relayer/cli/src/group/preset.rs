@@ -43,8 +43,8 @@ pub struct PresetArgs {
     /// How long ballots are taken for what a group above asks [default: 3d, or what the group seats need]
     #[arg(long, value_name = "DURATION", value_parser = parse::period)]
     pub upstream_period: Option<Seconds>,
-    /// The house that reviews its decisions, for a preset that has a place for one: ADDRESS@RESPONSE-TIME
-    #[arg(long, value_parser = parse::house)]
+    /// The house that reviews its decisions, for a preset that has a place for one, with its response time
+    #[arg(long, value_name = "GROUP@DURATION", value_parser = parse::house)]
     pub house: Option<House>,
     /// Split the seat's weight above as the members voted, instead of one signal
     #[arg(long)]

@@ -1,9 +1,7 @@
 //! One proposal in full.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
-use folkmoot_chain::Client;
 use folkmoot_group::msg::{
     AskState, AskView, BallotView, ContentView, ProposalId, ProposalView, SeatView, TextView,
 };
@@ -14,6 +12,7 @@ use serde::Serialize;
 
 use super::Surroundings;
 use super::viewer::Need;
+use crate::names::Named;
 use crate::output::{Report, bold, indent};
 use crate::reader::Reader;
 use crate::{CliError, words};
@@ -24,10 +23,10 @@ pub struct ProposalReport {
     now: u64,
     proposal: ProposalView,
     content: ContentView,
-    ballots: Vec<BallotView>,
-    asks: Vec<AskView>,
+    ballots: Vec<Named<BallotView>>,
+    asks: Vec<Named<AskView>>,
     /// The seats of its electorate without a ballot.
-    not_voted: Vec<SeatId>,
+    not_voted: Vec<Named<Silent>>,
     /// Of a mirror what its original says, if that has the hash that is voted on.
     #[serde(skip_serializing_if = "Option::is_none")]
     original: Option<ContentView>,
@@ -41,9 +40,14 @@ pub struct ProposalReport {
     you: Option<Need>,
 }
 
+/// A seat without a ballot.
+#[derive(Debug, Serialize)]
+struct Silent {
+    seat: SeatId,
+}
+
 /// Reads it.
 pub async fn read(
-    client: &Client,
     reader: &Reader<'_>,
     number: ProposalId,
     viewer: Option<&SeatView>,
@@ -54,8 +58,8 @@ pub async fn read(
         None => None,
     };
     let address = reader.address();
-    let around = Surroundings::read(client, address, Some(number)).await?;
-    let model = Arc::clone(&around.0);
+    let around = Surroundings::read(reader, Some(number)).await?;
+    let (model, named) = (&around.model, around.words(address));
     let read = model
         .group(address)
         .and_then(|group| Some((group, group.proposal(number)?)));
@@ -68,9 +72,20 @@ pub async fn read(
         now: model.now.at,
         proposal: read.view.clone(),
         content: read.content.clone(),
-        ballots: read.ballots.clone(),
-        asks: read.asks.clone(),
-        not_voted: read.silent().collect(),
+        ballots: read
+            .ballots
+            .iter()
+            .map(|one| Named::new(&named, one.seat, one.clone()))
+            .collect(),
+        asks: read
+            .asks
+            .iter()
+            .map(|one| Named::new(&named, one.seat, one.clone()))
+            .collect(),
+        not_voted: read
+            .silent()
+            .map(|seat| Named::new(&named, seat, Silent { seat }))
+            .collect(),
         original: read
             .mirrors()
             .and(model.content(group, read))
@@ -90,22 +105,32 @@ impl ProposalReport {
     /// A row for each seat of its electorate.
     pub fn csv(&self) -> String {
         let (words, options) = (words::here(), self.proposal.ballot_options);
-        let name =
-            |seat| words.foreign(self.around.0.of_seat(&self.group, seat).unwrap_or_default());
-        let cast = self.ballots.iter().filter(|one| !one.lapsed).map(|one| {
-            [
-                one.seat.to_string(),
-                name(one.seat),
-                words.cast(&one.cast, options),
-                one.weight.to_string(),
-                visible(&one.reason, true),
-                words.instant(one.at),
-            ]
-        });
-        let silent = self
-            .not_voted
+        let name = |seat| {
+            words.foreign(
+                self.around
+                    .model
+                    .of_seat(&self.group, seat)
+                    .unwrap_or_default(),
+            )
+        };
+        let cast = self
+            .ballots
             .iter()
-            .map(|seat| [&seat.to_string(), &name(*seat), "", "", "", ""].map(str::to_owned));
+            .map(|one| &one.of)
+            .filter(|one| !one.lapsed)
+            .map(|one| {
+                [
+                    one.seat.to_string(),
+                    name(one.seat),
+                    words.cast(&one.cast, options),
+                    one.weight.to_string(),
+                    visible(&one.reason, true),
+                    words.instant(one.at),
+                ]
+            });
+        let silent = self.not_voted.iter().map(|one| {
+            [&one.of.seat.to_string(), &name(one.of.seat), "", "", "", ""].map(str::to_owned)
+        });
         csv(
             ["seat", "name", "vote", "weight", "reason", "when"],
             cast.chain(silent),
@@ -113,7 +138,7 @@ impl ProposalReport {
     }
 
     fn effects(&self) -> Vec<String> {
-        let model = &self.around.0;
+        let model = &self.around.model;
         let home = model
             .group(&self.group)
             .and_then(|group| model.original(group, group.proposal(self.proposal.proposal)?));
@@ -134,7 +159,7 @@ impl ProposalReport {
             actions => lines.extend(
                 actions
                     .iter()
-                    .map(|action| self.around.action(home, action)),
+                    .map(|action| self.around.called.action(home, action)),
             ),
         }
         lines
@@ -224,7 +249,7 @@ impl Report for ProposalReport {
             Some(format!(
                 "{}\n{}",
                 named.address(house),
-                indent(&self.around.notice(self.around.0.group(house)?, notice))
+                indent(&self.around.notice(self.around.model.group(house)?, notice))
             ))
         });
         let parts = [
@@ -232,20 +257,20 @@ impl Report for ProposalReport {
             ("Houses", notices.collect()),
             (
                 "Group seats",
-                self.asks.iter().map(|one| ask(&named, one)).collect(),
+                self.asks.iter().map(|one| ask(&named, &one.of)).collect(),
             ),
             (
                 "Ballots",
                 self.ballots
                     .iter()
-                    .map(|one| ballot(&named, &self.proposal, one))
+                    .map(|one| ballot(&named, &self.proposal, &one.of))
                     .collect(),
             ),
             (
                 "Not voted",
                 self.not_voted
                     .iter()
-                    .map(|seat| format!("seat {}", named.seat(*seat)))
+                    .map(|one| format!("seat {}", named.seat(one.of.seat)))
                     .collect(),
             ),
         ];

@@ -12,6 +12,7 @@ use serde::Serialize;
 use super::viewer::{Need, ViewerArgs};
 use super::{Surroundings, proposal};
 use crate::args::ChainArgs;
+use crate::names::Called;
 use crate::output::{Report, bold, indent, warn};
 use crate::reader::Reader;
 use crate::{CliError, Output, parse, words};
@@ -25,7 +26,7 @@ const FIRST_SEATS: usize = 20;
     after_help = "Example:\n  folkmoot group show wasm1… --proposals\n  folkmoot group show wasm1… --proposal 3"
 )]
 pub struct ShowArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// Its open proposals: where they stand and what they need
@@ -78,6 +79,8 @@ struct Proposals {
     notices_in_words: Vec<String>,
     #[serde(skip)]
     all: bool,
+    #[serde(skip)]
+    called: Called,
 }
 
 #[derive(Debug, Serialize)]
@@ -94,7 +97,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     let reader = Reader::new(&client, &args.group);
     if let Some(number) = args.proposal {
         let seat = args.viewer.seat(&reader, &args.chain.prefix).await?;
-        let report = proposal::read(&client, &reader, number, seat.as_ref()).await?;
+        let report = proposal::read(&reader, number, seat.as_ref()).await?;
         return if args.csv {
             output.line(report.csv().trim_end())
         } else {
@@ -102,7 +105,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         };
     }
     if args.proposals {
-        return output.tell(&proposals(&client, &reader, &args).await?);
+        return output.tell(&proposals(&reader, &args).await?);
     }
     let most = if args.seats || output.is_json() {
         usize::MAX
@@ -110,9 +113,9 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         FIRST_SEATS
     };
     let group = reader.group().await?;
-    let around = Surroundings::read(&client, &group.address, None).await?;
+    let around = Surroundings::read(&reader, None).await?;
     let notices = around
-        .0
+        .model
         .group(&group.address)
         .into_iter()
         .flat_map(|own| own.state.notices.iter());
@@ -132,11 +135,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     })
 }
 
-async fn proposals(
-    client: &Client,
-    reader: &Reader<'_>,
-    args: &ShowArgs,
-) -> Result<Proposals, CliError> {
+async fn proposals(reader: &Reader<'_>, args: &ShowArgs) -> Result<Proposals, CliError> {
     let group = reader.group().await?.name;
     let seat = args.viewer.seat(reader, &args.chain.prefix).await?;
     let mut proposals = Vec::new();
@@ -149,8 +148,8 @@ async fn proposals(
     }
     let (mut notices, mut notices_in_words) = (Vec::new(), Vec::new());
     if !reader.reviewed().await?.is_empty() {
-        let around = Surroundings::read(client, reader.address(), None).await?;
-        if let Some(own) = around.0.group(reader.address()) {
+        let around = Surroundings::read(reader, None).await?;
+        if let Some(own) = around.model.group(reader.address()) {
             notices.extend(
                 own.state
                     .notices
@@ -161,7 +160,11 @@ async fn proposals(
             notices_in_words.extend(notices.iter().map(|one| around.notice(own, one)));
         }
     }
+    let mut called = Called::default();
+    let origins: Vec<_> = proposals.iter().map(|one| &one.view.origin).collect();
+    called.read_groups(reader, &origins).await;
     Ok(Proposals {
+        called,
         notices,
         notices_in_words,
         group,
@@ -184,7 +187,7 @@ impl Shown {
     fn parts(&self) -> [(&'static str, Vec<String>); 6] {
         let (named, own) = (
             self.around.words(&self.group.address),
-            self.around.0.group(&self.group.address),
+            self.around.model.group(&self.group.address),
         );
         let houses = |links: &[HouseView]| {
             links
@@ -260,7 +263,10 @@ impl Report for Shown {
         lines.push(bold("Treasury"));
         lines.push(indent(&words::treasury(&self.treasury)));
         lines.push(bold(&format!("Charter, version {}", self.charter.version)));
-        lines.push(indent(&words::charter(&self.charter.charter)));
+        lines.push(indent(&words::charter(
+            &self.around.words(&group.address),
+            &self.charter.charter,
+        )));
         lines.join("\n")
     }
 }
@@ -285,11 +291,12 @@ impl Proposals {
             };
             return format!("{} has {more}.", words::line(&self.group));
         }
+        let named = self.called.words("");
         let parts: Vec<String> = self
             .proposals
             .iter()
             .map(|listed| {
-                let mut text = proposal::summary(words::here(), &listed.view, self.now);
+                let mut text = proposal::summary(&named, &listed.view, self.now);
                 if let Some(you) = &listed.you {
                     text.push_str(&format!("\n{}", indent(&you.words())));
                 }

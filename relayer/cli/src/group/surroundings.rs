@@ -1,34 +1,36 @@
 //! A group with those that it has to do with: what names, originals and notices are read from.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
-use folkmoot_chain::Client;
 use folkmoot_group::action::Action;
 use folkmoot_group::limits::MAX_DEPTH;
 use folkmoot_journal::{Group, Model, Notice};
 use folkmoot_rules::ProposalId;
-use folkmoot_words::{Change, Words};
+use folkmoot_words::Words;
 
-use crate::output::{bad, good, indent};
+use crate::names::Called;
+use crate::output::indent;
+use crate::reader::Reader;
 use crate::{CliError, words};
 
 /// Some groups as their contracts have them now.
 #[derive(Debug)]
-pub struct Surroundings(pub Arc<Model>);
+pub struct Surroundings {
+    /// Those that were read whole.
+    pub model: Model,
+    /// Their names, and those of all that they mention.
+    pub called: Called,
+}
 
 impl Surroundings {
-    /// A group and its neighbours; with a proposal, all that it mirrors and the vetoes of it.
-    pub async fn read(
-        client: &Client,
-        address: &str,
-        proposal: Option<ProposalId>,
-    ) -> Result<Self, CliError> {
+    /// A group; with a proposal, all that it mirrors and what the group's houses have of it.
+    pub async fn read(reader: &Reader<'_>, proposal: Option<ProposalId>) -> Result<Self, CliError> {
+        let (client, address) = (reader.client(), reader.address());
         let mut model = Model::default();
         let own = model
             .read(client, address, proposal.into_iter().collect())
             .await?;
-        let mut last = (Arc::clone(&own), proposal);
+        let mut last = (own.clone(), proposal);
         for _ in 0..=MAX_DEPTH {
             let Some((above, id)) = last.1.and_then(|id| last.0.proposal(id)?.mirrors()) else {
                 break;
@@ -38,74 +40,38 @@ impl Surroundings {
             };
             last = (above, Some(id));
         }
-        let about = &own.state.about;
-        let linked = about
-            .houses
-            .iter()
-            .chain(&about.reviewed)
-            .map(|link| &link.group)
-            .chain(about.uplinks.iter().map(|link| &link.group))
-            .chain([&about.group.founder]);
-        for other in linked {
-            // one that can't be read stays without a name
-            if model.group(other).is_none()
-                && let Ok(house) = model.read(client, other, BTreeSet::new()).await
-                && let Some(veto) = proposal.and_then(|id| house.notice(address, id)?.view.veto)
+        for link in &own.state.about.houses {
+            // one that can't be read stays without its notice
+            if let Some(id) = proposal
+                && model.group(&link.group).is_none()
+                && let Ok(house) = model.read(client, &link.group, BTreeSet::new()).await
+                && let Some(veto) = house.notice(address, id).and_then(|one| one.view.veto)
             {
-                model.read(client, other, [veto].into()).await?;
+                model.read(client, &link.group, [veto].into()).await?;
             }
         }
-        Ok(Self(Arc::new(model)))
-    }
-
-    /// Words with the names of a group and its neighbours. No command fails for want of them.
-    pub async fn names(client: &Client, group: &str) -> Words {
-        let around = Self::read(client, group, None).await;
-        around.map_or_else(|_| words::here().clone(), |around| around.words(group))
+        let mut called = Called::default();
+        model.groups.values().for_each(|group| called.take(group));
+        let (about, notices) = (&*own.state.about, &*own.state.notices);
+        match proposal.and_then(|id| own.proposal(id)) {
+            Some(one) => called.read_groups(reader, &one.view.origin).await,
+            None => called.read_groups(reader, &(about, notices)).await,
+        }
+        if let Some(original) = last.1.and_then(|id| last.0.proposal(id)) {
+            let home = reader.of(last.0.address());
+            called.read_actions(&home, &original.content.actions).await;
+        }
+        Ok(Self { model, called })
     }
 
     /// Words with the names of a group.
     pub fn words(&self, group: &str) -> Words {
-        Words {
-            names: Some(self.0.clone()),
-            ..words::here().within(group)
-        }
-    }
-
-    /// An action of a group; of a new charter only what changes.
-    pub fn action(&self, group: &str, action: &Action) -> String {
-        let words = self.words(group);
-        let Action::AmendCharter { version, charter } = action else {
-            return words::action_in(&words, action);
-        };
-        let Some(before) = self
-            .0
-            .group(group)
-            .and_then(|group| group.state.about.charter_of(*version))
-        else {
-            return words::action_in(&words, action);
-        };
-        let changes =
-            words
-                .charter_changes(before, charter)
-                .into_iter()
-                .map(|change| match change {
-                    Change::Within(title) => title,
-                    Change::Removed(line) => indent(&bad(&format!("- {line}"))),
-                    Change::Added(line) => indent(&good(&format!("+ {line}"))),
-                });
-        let changes = changes
-            .reduce(|all, next| format!("{all}\n{next}"))
-            .unwrap_or_else(|| "no sentence changes".to_owned());
-        format!(
-            "replace version {version} of the charter, with these changes:\n{}",
-            indent(&changes)
-        )
+        self.called.words(group)
     }
 
     /// A house's notice with its concerns and its veto.
     pub fn notice(&self, house: &Group, notice: &Notice) -> String {
-        let (words, view, now) = (self.words(house.address()), &notice.view, self.0.now);
+        let (words, view, now) = (self.words(house.address()), &notice.view, self.model.now);
         let mut lines = vec![format!(
             "#{} {} of group {}",
             view.proposal,

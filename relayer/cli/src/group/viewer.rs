@@ -56,9 +56,12 @@ impl ViewerArgs {
     pub fn wallet(&self, prefix: &str) -> Result<Option<String>, CliError> {
         let keys = self.keys.list()?;
         let key = match &self.viewer {
-            Some(viewer) => match keys.iter().find(|key| key.name.as_str() == viewer) {
+            Some(viewer) => match keys.iter().find(|key| key.name.is(viewer)) {
                 Some(key) => key,
-                None => return Ok(Some(crate::parse::wallet(viewer)?.key().to_owned())),
+                None => {
+                    crate::parse::of_this_chain(viewer, prefix)?;
+                    return Ok(Some(crate::parse::wallet(viewer)?.key().to_owned()));
+                }
             },
             None => match keys.as_slice() {
                 [only] => only,

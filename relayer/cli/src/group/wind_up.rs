@@ -1,7 +1,6 @@
 //! `folkmoot group wind-up`.
 
 use clap::Args;
-use folkmoot_chain::execute;
 use folkmoot_group::msg::ExecuteMsg;
 use serde::Serialize;
 
@@ -17,7 +16,7 @@ use crate::{CliError, Output, parse};
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot group wind-up wasm1…")]
 pub struct WindUpArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// Only these denominations
@@ -44,8 +43,7 @@ pub async fn run(args: WindUpArgs, output: &mut Output) -> Result<(), CliError> 
         .name;
     let denoms = args.coin;
     let message = ExecuteMsg::WindUp { denoms };
-    let call = execute(&session.address, &args.group, &message, Vec::new())?;
-    let sent = session.send(vec![call]).await?;
+    let sent = session.act(&args.group, message).await?;
     output.tell(&WoundUp {
         group: args.group,
         name,

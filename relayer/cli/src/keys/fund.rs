@@ -42,14 +42,10 @@ struct Funded {
 pub async fn run(args: FundArgs, output: &mut Output) -> Result<(), CliError> {
     let FundArgs { name, amount, sign } = args;
     let address = parse::address(&name).or_else(|_| address_of_key(&name, &sign))?;
+    parse::of_this_chain(&address, &sign.chain.prefix)?;
     let client = Client::connect(&sign.chain.node).await?;
     let is_test = client.codes().await?.iter().any(is_native);
-    let mut session = match is_test
-        && sign
-            .signer
-            .key
-            .as_ref()
-            .is_none_or(|payer| payer.as_str() == name)
+    let mut session = match is_test && sign.signer.key.as_ref().is_none_or(|payer| payer.is(&name))
     {
         true => test_account(client, &sign).await?,
         false => Session::open(&sign).await?,
@@ -74,7 +70,7 @@ pub async fn run(args: FundArgs, output: &mut Output) -> Result<(), CliError> {
 fn address_of_key(name: &str, sign: &SignArgs) -> Result<String, CliError> {
     let keys = sign.signer.keys.list()?;
     let folder = sign.signer.keys.folder()?;
-    let key = keys.into_iter().find(|key| key.name.as_str() == name);
+    let key = keys.into_iter().find(|key| key.name.is(name));
     let key = key.ok_or_else(|| {
         CliError::refused(format!("there is no key {name} in {}", folder.display()))
     })?;

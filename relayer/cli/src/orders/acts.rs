@@ -1,13 +1,18 @@
-//! What an order does: a message as JSON, or one of the short ways to say it.
+//! What an order does: a message as JSON, or one of the short ways to say it; and orders and ballots as the chain would
+//! have them signed now.
 
 use std::path::PathBuf;
 
 use clap::Args;
 use cosmwasm_std::HexBinary;
+use folkmoot_daemon::relay::next_ballot;
 use folkmoot_group::msg::{ExecuteMsg, ProposalId, SeatId, Subject};
 use folkmoot_group::wallet::Wallet;
+use folkmoot_rules::{Choice, Seconds, Status};
+use rand::RngCore;
+use rand::rngs::OsRng;
 
-use super::file::{FileError, name_of};
+use super::file::{Ballot, Content, FileError, Order, SignedFile, name_of};
 use crate::reader::Reader;
 use crate::{CliError, group, parse};
 
@@ -69,8 +74,78 @@ impl ActArgs {
     }
 }
 
+/// A seat's order, not signed yet; its number is drawn unless one is named.
+///
+/// # Errors
+/// The group, or what the act is about, can't be read.
+pub async fn order_file(
+    reader: &Reader<'_>,
+    seat: SeatId,
+    act: ExecuteMsg,
+    number: Option<u64>,
+    good_for: Seconds,
+) -> Result<SignedFile, CliError> {
+    let (title, content_hash) = subject(reader, &act).await?;
+    let order = Order {
+        seat,
+        act: Box::new(act),
+        content_hash,
+        // below 2^53, which any tool can write
+        number: number.unwrap_or_else(|| OsRng.next_u64() >> 11),
+        expires: reader.now().await?.saturating_add(good_for.0),
+    };
+    file(reader, title, Content::Order(order)).await
+}
+
+/// A seat's next ballot with its reason, not signed yet; good for as long as the proposal takes it, unless that is named.
+///
+/// # Errors
+/// The proposal can't be read, or its rule knows no such choice.
+pub async fn ballot_file(
+    reader: &Reader<'_>,
+    seat: SeatId,
+    proposal: ProposalId,
+    (choice, reason): (Choice, String),
+    good_for: Option<Seconds>,
+) -> Result<SignedFile, CliError> {
+    let view = reader.proposal(proposal).await?;
+    if !view.ballot_options.knows(choice) {
+        return Err(CliError::refused(format!(
+            "{choice} is not a choice on proposal {proposal}: its rule allows {}",
+            view.ballot_options.as_str()
+        )));
+    }
+    let ballot = Ballot {
+        proposal,
+        content_hash: view.content_hash.clone(),
+        choice,
+        reason,
+        revision: next_ballot(&view, reader.ballot(proposal, seat).await?.as_ref()),
+        expires: match (good_for, view.status) {
+            (Some(period), _) => reader.now().await?.saturating_add(period.0),
+            (None, Status::Resolving { until }) => until,
+            (None, _) => view.deadline,
+        },
+    };
+    file(reader, view.title, Content::Ballot(ballot)).await
+}
+
+async fn file(
+    reader: &Reader<'_>,
+    title: String,
+    content: Content,
+) -> Result<SignedFile, CliError> {
+    let place = (reader.address(), reader.group().await?.name);
+    Ok(SignedFile::new(
+        reader.client().chain_id(),
+        place,
+        title,
+        content,
+    ))
+}
+
 /// The title of what an act is about, and the hash of the version that is in force, as the chain has them.
-pub async fn subject(
+async fn subject(
     reader: &Reader<'_>,
     act: &ExecuteMsg,
 ) -> Result<(String, Option<HexBinary>), CliError> {

@@ -2,7 +2,10 @@
 
 use std::time::Duration;
 
+use folkmoot_group::msg::WalletSignature;
+
 use super::carry::{Fate, Good};
+use super::file::{FileError, SignedFile};
 use crate::CliError;
 use crate::api::{self, Api};
 
@@ -21,19 +24,7 @@ pub async fn hand_in(
         let Some(fate) = files.get_mut(found.place) else {
             continue;
         };
-        let (file, signed) = (&found.file, found.signed);
-        let handed = match (&file.ballot, &file.order) {
-            (Some(ballot), _) => {
-                let path = api::ballots(&file.group, ballot.proposal);
-                api.hand_in(&path, &ballot.signed(signed)).await
-            }
-            (None, Some(order)) => {
-                let path = api::orders(&file.group);
-                api.hand_in(&path, &order.signed(signed)).await
-            }
-            (None, None) => continue,
-        };
-        match handed {
+        match hand_in_one(&api, &found.file, found.signed).await {
             Ok(receipt) => fate.receipt = Some(receipt),
             Err(error) => fate.reason = Some(error.chain()),
         }
@@ -52,4 +43,26 @@ pub async fn hand_in(
     // what isn't known by then has its receipt, and is carried all the same
     drop(tokio::time::timeout(wait, looking).await);
     Ok(())
+}
+
+/// Hands one in with its signatures. Gives the receipt's number.
+///
+/// # Errors
+/// The relayer does not answer, or refuses it.
+pub async fn hand_in_one(
+    api: &Api,
+    file: &SignedFile,
+    signed: Vec<WalletSignature>,
+) -> Result<String, CliError> {
+    match (&file.ballot, &file.order) {
+        (Some(ballot), _) => {
+            let path = api::ballots(&file.group, ballot.proposal);
+            api.hand_in(&path, &ballot.signed(signed)).await
+        }
+        (None, Some(order)) => {
+            let path = api::orders(&file.group);
+            api.hand_in(&path, &order.signed(signed)).await
+        }
+        (None, None) => Err(CliError::refused(FileError::Kind.to_string())),
+    }
 }

@@ -6,18 +6,15 @@ use clap::{Args, Subcommand, ValueEnum};
 use folkmoot_chain::Client;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::{KeyKind, KeyName};
-use folkmoot_daemon::relay::next_ballot;
 use folkmoot_group::msg::{ProposalId, SeatId, WalletSignature};
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{Choice, Seconds};
 use folkmoot_wallets::{collect, sign_adr036, sign_eip191, sign_eip712};
-use rand::RngCore;
-use rand::rngs::OsRng;
 use serde::Serialize;
 use serde_json::Value;
 
-use super::acts::{ActArgs, subject};
-use super::file::{Ballot, Content, Order, Signable, Signature, SignedFile, wrong};
+use super::acts::{ActArgs, ballot_file, order_file};
+use super::file::{Signable, Signature, SignedFile, wrong};
 use super::forms::Asking;
 use crate::api::Api;
 use crate::args::{ChainArgs, KeystoreArgs};
@@ -56,7 +53,7 @@ enum Command {
 
 #[derive(Args, Debug)]
 struct OrderArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     #[command(flatten)]
@@ -77,7 +74,7 @@ struct OrderArgs {
 
 #[derive(Args, Debug)]
 struct BallotArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// The proposal's number
@@ -212,7 +209,6 @@ async fn order(args: OrderArgs, output: &mut Output) -> Result<(), CliError> {
     }
     let client = Client::connect(&args.from.chain.node).await?;
     let reader = Reader::new(&client, &args.group);
-    let group = reader.group().await?;
     let seat = match &act {
         // the wallet that is offered a place has no seat yet
         folkmoot_group::msg::ExecuteMsg::ConfirmWallet { seat } => *seat,
@@ -222,18 +218,7 @@ async fn order(args: OrderArgs, output: &mut Output) -> Result<(), CliError> {
                 .await?
         }
     };
-    let (title, content_hash) = subject(&reader, &act).await?;
-    let now = reader.now().await?;
-    let order = Order {
-        seat,
-        act: Box::new(act),
-        content_hash,
-        number: args.number.unwrap_or_else(random_number),
-        expires: now.saturating_add(args.good_for.0),
-    };
-    let content = Content::Order(order);
-    let place = (args.group.as_str(), group.name);
-    let file = SignedFile::new(client.chain_id(), place, title, content);
+    let file = order_file(&reader, seat, act, args.number, args.good_for).await?;
     finish(file, args.how, &args.from.chain.prefix, output).await
 }
 
@@ -254,36 +239,12 @@ async fn ballot(args: BallotArgs, output: &mut Output) -> Result<(), CliError> {
     }
     let client = Client::connect(&args.from.chain.node).await?;
     let reader = Reader::new(&client, &args.group);
-    let group = reader.group().await?;
-    let view = reader.proposal(args.proposal).await?;
     let seat = args
         .who
         .seat(&reader, &args.how.form, &args.from.chain.prefix)
         .await?;
-    if !view.ballot_options.knows(args.choice) {
-        return Err(CliError::refused(format!(
-            "{} is not a choice on proposal {}: its rule allows {}",
-            args.choice,
-            view.proposal,
-            view.ballot_options.as_str()
-        )));
-    }
-    let last = reader.ballot(args.proposal, seat).await?;
-    let now = reader.now().await?;
-    let expires = args
-        .good_for
-        .map_or(view.deadline, |period| now.saturating_add(period.0));
-    let ballot = Ballot {
-        proposal: args.proposal,
-        content_hash: view.content_hash.clone(),
-        choice: args.choice,
-        reason: args.reason,
-        revision: next_ballot(&view, last.as_ref()),
-        expires,
-    };
-    let content = Content::Ballot(ballot);
-    let place = (args.group.as_str(), group.name);
-    let file = SignedFile::new(client.chain_id(), place, view.title, content);
+    let said = (args.choice, args.reason);
+    let file = ballot_file(&reader, seat, args.proposal, said, args.good_for).await?;
     finish(file, args.how, &args.from.chain.prefix, output).await
 }
 
@@ -351,11 +312,6 @@ async fn add(args: AddArgs, output: &mut Output) -> Result<(), CliError> {
 fn signable(file: &SignedFile, path: &std::path::Path) -> Result<Signable, CliError> {
     file.signable()
         .map_err(|error| wrong(path, error.to_string()))
-}
-
-/// A number below 2^53, which any tool can write.
-fn random_number() -> u64 {
-    OsRng.next_u64() >> 11
 }
 
 impl WhoArgs {

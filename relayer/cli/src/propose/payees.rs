@@ -1,11 +1,11 @@
 //! Who is paid: an address says nothing to those who vote on it.
 
-use folkmoot_chain::{Client, Node};
+use folkmoot_chain::Node;
 use folkmoot_group::action::Action;
 use serde::Serialize;
 
-use crate::CliError;
 use crate::reader::Reader;
+use crate::{CliError, words};
 
 /// A payee of a proposal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -14,25 +14,20 @@ pub struct Payee {
     pub address: String,
     /// What it is, in words.
     pub is: String,
+    /// The same for behind its name and address.
+    #[serde(skip)]
+    aside: String,
 }
 
 /// The payees of these actions, each once and in order.
-pub async fn payees(
-    client: &Client,
-    reader: &Reader<'_>,
-    actions: &[Action],
-) -> Result<Vec<Payee>, CliError> {
+pub async fn payees(reader: &Reader<'_>, actions: &[Action]) -> Result<Vec<Payee>, CliError> {
     let mut found: Vec<Payee> = Vec::new();
-    for action in actions {
-        let (Action::Spend { to: address, .. } | Action::Contribute { group: address, .. }) =
-            action
-        else {
-            continue;
-        };
-        if found.iter().all(|payee| payee.address != *address) {
-            let is = who(client, reader, address).await?;
+    for address in actions.iter().filter_map(paid) {
+        if found.iter().all(|payee| payee.address != address) {
+            let (is, aside) = who(reader, address).await?;
             found.push(Payee {
-                address: address.clone(),
+                address: address.to_owned(),
+                aside: aside.unwrap_or_else(|| words::line(&is)),
                 is,
             });
         }
@@ -40,19 +35,40 @@ pub async fn payees(
     Ok(found)
 }
 
-async fn who(client: &Client, reader: &Reader<'_>, address: &str) -> Result<String, CliError> {
-    if let Some(seat) = reader.seat_of(address).await? {
-        return Ok(format!("{}, seat {}", seat.name, seat.seat));
+/// What stands behind an action's words, which end with its payee; nothing where nobody is paid.
+pub fn aside(payees: &[Payee], action: &Action) -> String {
+    let address = paid(action);
+    let payee = payees.iter().find(|one| Some(&*one.address) == address);
+    payee.map_or_else(String::new, |payee| format!(", {}", payee.aside))
+}
+
+fn paid(action: &Action) -> Option<&str> {
+    match action {
+        Action::Spend { to: address, .. } | Action::Contribute { group: address, .. } => {
+            Some(address)
+        }
+        _ => None,
     }
-    if let Some(contract) = client.contract_info(address).await? {
-        let group = Reader::new(client, address).group().await;
-        return Ok(match group {
-            Ok(group) => format!("the group {}", group.name),
-            Err(_) => format!("a contract, '{}'", contract.label),
+}
+
+/// What an address is; and the same without its name, where that has one.
+async fn who(reader: &Reader<'_>, address: &str) -> Result<(String, Option<String>), CliError> {
+    if let Some(seat) = reader.seat_of(address).await? {
+        let number = format!("seat {}", seat.seat);
+        return Ok((format!("{}, {number}", seat.name), Some(number)));
+    }
+    if let Some(contract) = reader.client().contract_info(address).await? {
+        return Ok(match reader.of(address).group().await {
+            Ok(group) => {
+                let aside = "a group without a seat here".to_owned();
+                (format!("the group {}", group.name), Some(aside))
+            }
+            Err(_) => (format!("a contract, '{}'", contract.label), None),
         });
     }
-    Ok(match client.account(address).await? {
-        Some(_) => "an account that holds no seat here".to_owned(),
-        None => "a new account: this chain has not seen it yet".to_owned(),
-    })
+    let is = match reader.client().account(address).await? {
+        Some(_) => "an account that holds no seat here",
+        None => "a new account: this chain has not seen it yet",
+    };
+    Ok((is.to_owned(), None))
 }

@@ -2,12 +2,14 @@
 
 use clap::{Args, Subcommand};
 use folkmoot_chain::Client;
-use folkmoot_group::msg::{ClaimView, CycleView, PayOutView, SeatId, StakeView, TreasurySum};
+use folkmoot_group::msg::{
+    ClaimView, Claimant, CycleView, PayOutView, SeatId, StakeView, TreasurySum,
+};
 use folkmoot_words::Words;
 use serde::Serialize;
 
 use crate::args::ChainArgs;
-use crate::group::Surroundings;
+use crate::names::Called;
 use crate::output::{Report, bold, indent};
 use crate::reader::Reader;
 use crate::{CliError, Output, parse, words};
@@ -17,7 +19,7 @@ pub enum Look {
     /// Show what a seat has in the treasury, and where it is paid to
     #[command(after_help = "Example:\n  folkmoot treasury stakes wasm1… 4")]
     Stakes {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
         /// The seat; by default each member who has a stake
@@ -28,7 +30,7 @@ pub enum Look {
     /// List the cycles of a denomination
     #[command(after_help = "Example:\n  folkmoot treasury cycles wasm1… ustake")]
     Cycles {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
         /// The denomination; by default all
@@ -49,7 +51,7 @@ pub enum Look {
     /// List what is due and not paid yet
     #[command(after_help = "Example:\n  folkmoot treasury claims wasm1…")]
     Claims {
-        /// The group's address
+        /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
         #[command(flatten)]
@@ -60,7 +62,7 @@ pub enum Look {
 /// A page of sums.
 #[derive(Args, Debug)]
 pub struct Page {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// Those behind this denomination
@@ -102,11 +104,13 @@ struct Cycles {
     cycles: Vec<CycleView>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Claims {
     group: String,
     name: String,
     claims: Vec<ClaimView>,
+    #[serde(skip)]
+    named: Words,
 }
 
 /// Runs the command.
@@ -115,13 +119,7 @@ pub async fn run(command: Look, output: &mut Output) -> Result<(), CliError> {
         Look::Stakes { group, seat, chain } => {
             let client = Client::connect(&chain.node).await?;
             let reader = Reader::new(&client, &group);
-            stakes(
-                &Surroundings::names(&client, &group).await,
-                &reader,
-                seat,
-                output,
-            )
-            .await
+            stakes(&Called::seats_of(&reader).await, &reader, seat, output).await
         }
         Look::Cycles {
             group,
@@ -144,6 +142,7 @@ pub async fn run(command: Look, output: &mut Output) -> Result<(), CliError> {
             output.tell(&Claims {
                 name: reader.group().await?.name,
                 claims: reader.claims().await?,
+                named: Called::seats_of(&reader).await,
                 group: group.clone(),
             })
         }
@@ -321,7 +320,11 @@ impl Report for Claims {
                 None => "waits until the seat names a pay-out address".to_owned(),
             };
             let amount = words::coins(std::slice::from_ref(&claim.amount));
-            format!("{}: {amount}, {to}", claim.claimant)
+            let who = words::claimant(&self.named, &claim.claimant);
+            match &claim.claimant {
+                Claimant::Seat(_) => format!("{who}: {amount}, {to}"),
+                Claimant::Address(_) => format!("{who}: {amount}"),
+            }
         };
         let lines: Vec<String> = self.claims.iter().map(line).collect();
         listed(

@@ -5,11 +5,12 @@ use std::sync::Arc;
 
 use clap::Args;
 use folkmoot_chain::Client;
-use folkmoot_journal::{Follower, Movement, SqliteStore};
-use folkmoot_words::csv;
+use folkmoot_journal::{Follower, Group, Movement, SqliteStore};
+use folkmoot_words::{Words, csv};
 use serde::Serialize;
 
 use crate::args::ChainArgs;
+use crate::names::Called;
 use crate::output::{Report, warn};
 use crate::reader::Reader;
 use crate::{CliError, Output, parse, words};
@@ -31,7 +32,7 @@ const COLUMNS: [&str; 8] = [
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot treasury movements wasm1… --csv > movements.csv")]
 pub struct MovementsArgs {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// For a spreadsheet
@@ -50,16 +51,17 @@ struct Movements<'a> {
     rows: Vec<[String; COLUMNS.len()]>,
 }
 
-/// Reads the group's past from the node, into a journal that is thrown away.
-pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliError> {
-    let client = Client::connect(&args.chain.node).await?;
-    let address = Reader::new(&client, &args.group).group().await?.address;
-    let words = crate::group::Surroundings::names(&client, &address).await;
+/// A group with its past, read from the node into a journal that is thrown away; and words with the names of its payers
+/// and payees.
+pub async fn past(chain: &ChainArgs, group: &str) -> Result<(Arc<Group>, Words), CliError> {
+    let client = Client::connect(&chain.node).await?;
+    let reader = Reader::new(&client, group);
+    let address = reader.group().await?.address;
     let folder =
         tempfile::tempdir().map_err(|error| CliError::other("no temporary folder", error))?;
     let mut follower = Follower::open(
         Arc::new(SqliteStore::open(&folder.path().join("journal")).await?),
-        client,
+        client.clone(),
         AT_ONCE,
     )
     .await?;
@@ -68,8 +70,18 @@ pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliErro
         .await?;
     let model = follower.model();
     let group = model
-        .group(&address)
+        .groups
+        .get(&address)
         .ok_or_else(|| CliError::Failed(model.unread.values().cloned().collect()))?;
+    let mut called = Called::default();
+    called.take(group);
+    called.read_groups(&reader, &*group.history.movements).await;
+    Ok((Arc::clone(group), called.words(&address)))
+}
+
+/// Runs the command.
+pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliError> {
+    let (group, words) = past(&args.chain, &args.group).await?;
     let rows = group.history.movements.iter().map(|one| {
         let amount = |amount: Option<_>| {
             amount
@@ -104,7 +116,8 @@ pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliErro
     }
 }
 
-fn missing(height: u64) -> String {
+/// That blocks up to a height could not be read.
+pub fn missing(height: u64) -> String {
     folkmoot_words::say!(words::here(), "history-missing", height = height)
 }
 

@@ -6,9 +6,11 @@ use cosmwasm_std::Coin;
 use folkmoot_chain::execute;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{Claimant, ExecuteMsg, ProposalId, SeatId};
+use folkmoot_words::Words;
 use serde::Serialize;
 
-use crate::args::SignArgs;
+use crate::args::ActingArgs;
+use crate::names::Called;
 use crate::output::Report;
 use crate::reader::Reader;
 use crate::session::Session;
@@ -18,17 +20,17 @@ use crate::{CliError, Output, parse, propose, words};
 /// One thing done with a treasury.
 #[derive(Args, Debug)]
 pub struct Deed {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     #[command(flatten)]
-    sign: SignArgs,
+    sign: ActingArgs,
 }
 
 /// A deed about some coins.
 #[derive(Args, Debug)]
 pub struct Amount {
-    /// The group's address
+    /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
     /// How much, such as 400ustake
@@ -38,7 +40,7 @@ pub struct Amount {
     #[arg(long = "by", value_name = "GROUP", value_parser = parse::address)]
     by: Option<String>,
     #[command(flatten)]
-    sign: SignArgs,
+    sign: ActingArgs,
 }
 
 #[derive(Subcommand, Debug)]
@@ -174,11 +176,11 @@ struct OfGroup<'a> {
     above: &'a str,
     title: String,
     action: Action,
-    sign: &'a SignArgs,
+    sign: &'a ActingArgs,
 }
 
 async fn propose(of_group: OfGroup<'_>, output: &mut Output) -> Result<(), CliError> {
-    let session = Session::open(of_group.sign).await?;
+    let session = Session::acting(of_group.sign).await?;
     let above = Reader::new(&session.client, of_group.above).group().await?;
     let title = format!("{} in {}", of_group.title, words::line(&above.name));
     let opened = propose::open_one(&session, of_group.by, title, of_group.action).await?;
@@ -186,13 +188,15 @@ async fn propose(of_group: OfGroup<'_>, output: &mut Output) -> Result<(), CliEr
 }
 
 /// What was done, or would be.
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Done {
     group: String,
     name: String,
     message: ExecuteMsg,
     #[serde(flatten)]
     transaction: Transaction,
+    #[serde(skip)]
+    named: Words,
 }
 
 /// Runs the command.
@@ -251,7 +255,7 @@ pub async fn run(command: Own, output: &mut Output) -> Result<(), CliError> {
             (deed.group, deed.sign, message, vec![])
         }
     };
-    let session = Session::open(&sign).await?;
+    let session = Session::acting(&sign).await?;
     output.tell(&send(&session, group, message, funds).await?)
 }
 
@@ -261,14 +265,26 @@ async fn send(
     message: ExecuteMsg,
     funds: Vec<Coin>,
 ) -> Result<Done, CliError> {
-    let name = Reader::new(&session.client, &group).group().await?.name;
-    let funds = funds.iter().map(|coin| ProtoCoin {
-        denom: coin.denom.clone(),
-        amount: coin.amount.to_string(),
-    });
-    let call = execute(&session.address, &group, &message, funds.collect())?;
-    let sent = session.send(vec![call]).await?;
+    let reader = Reader::new(&session.client, &group);
+    let name = reader.group().await?.name;
+    let named = match &message {
+        ExecuteMsg::StakeFor { .. } | ExecuteMsg::Settle { .. } | ExecuteMsg::PayClaim { .. } => {
+            Called::seats_of(&reader).await
+        }
+        other => Called::groups_in(&reader, other).await,
+    };
+    let sent = if funds.is_empty() {
+        session.act(&group, message.clone()).await?
+    } else {
+        let funds = funds.iter().map(|coin| ProtoCoin {
+            denom: coin.denom.clone(),
+            amount: coin.amount.to_string(),
+        });
+        let call = execute(&session.address, &group, &message, funds.collect())?;
+        session.send(vec![call]).await?
+    };
     Ok(Done {
+        named,
         group,
         name,
         message,
@@ -284,6 +300,7 @@ impl Done {
         match &self.message {
             ExecuteMsg::Stake {} => format!("the stake goes into {name} and stays your seat's own"),
             ExecuteMsg::StakeFor { seat } => {
+                let seat = self.named.seat(*seat);
                 format!("the stake goes into {name} and is the own of seat {seat}")
             }
             ExecuteMsg::TakeStake { amount } => {
@@ -300,10 +317,12 @@ impl Done {
                 coin(amount)
             ),
             ExecuteMsg::TakeBack { group, amount } => format!(
-                "{} that {name} has staked in {group} come into its common fund",
-                coin(amount)
+                "{} that {name} has staked in {} come into its common fund",
+                coin(amount),
+                self.named.address(group)
             ),
             ExecuteMsg::Settle { seat, denom } => {
+                let seat = self.named.seat(*seat);
                 format!(
                     "the share of seat {seat} of {name} in its ended cycle of {denom} is due to it"
                 )
@@ -312,6 +331,7 @@ impl Done {
                 format!("the deposit of proposal {proposal} of {name} is due to who left it")
             }
             ExecuteMsg::PayClaim { claimant, denom } => {
+                let claimant = words::claimant(&self.named, claimant);
                 format!("what {name} owes {claimant} in {denom} is paid")
             }
             ExecuteMsg::NamePayOut { address } => format!(

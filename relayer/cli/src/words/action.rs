@@ -16,7 +16,7 @@ pub fn action(action: &Action) -> String {
 pub fn action_in(words: &Words, action: &Action) -> String {
     let mut lines = vec![words.action(action)];
     match action {
-        Action::AmendCharter { charter: next, .. } => lines.push(indented(&charter(next))),
+        Action::AmendCharter { charter: next, .. } => lines.push(indented(&charter(words, next))),
         Action::ProposeUpstream { group, proposal } => {
             let actions: Vec<String> = proposal
                 .actions
@@ -44,7 +44,7 @@ pub fn action_in(words: &Words, action: &Action) -> String {
             );
             lines.extend([
                 "and the charter".to_owned(),
-                indented(&charter(&subgroup.charter)),
+                indented(&charter(words, &subgroup.charter)),
             ]);
         }
         _ => {}

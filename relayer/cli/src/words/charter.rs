@@ -4,12 +4,13 @@ use folkmoot_group::charter::{
     Basis, CharterSpec, Covers, ElectorateKind, Procedure, Round, Stage, Weighting,
 };
 use folkmoot_rules::{QuorumMissed, ThresholdMissed, Translation};
+use folkmoot_words::Words;
 
 use super::coins;
 use super::figure::list;
 
 /// The whole charter, some lines.
-pub fn charter(charter: &CharterSpec) -> String {
+pub fn charter(named: &Words, charter: &CharterSpec) -> String {
     let charter = &super::shown(charter);
     let mut lines = vec![weighting(charter.weighting)];
     lines.push("Decisions; the first procedure that fits decides:".to_owned());
@@ -17,7 +18,7 @@ pub fn charter(charter: &CharterSpec) -> String {
         charter
             .procedures
             .iter()
-            .map(|p| super::indented(&procedure(p))),
+            .map(|p| super::indented(&procedure(named, p))),
     );
     lines.push("Asked by a group above:".to_owned());
     let upstream = &charter.upstream;
@@ -65,7 +66,7 @@ fn weighting(weighting: Weighting) -> String {
 }
 
 /// A procedure: what it decides and how.
-pub fn procedure(procedure: &Procedure) -> String {
+pub fn procedure(named: &Words, procedure: &Procedure) -> String {
     let procedure = &super::shown(procedure);
     let who = match &procedure.electorate {
         ElectorateKind::CoreSeats => String::new(),
@@ -76,7 +77,7 @@ pub fn procedure(procedure: &Procedure) -> String {
     let stages = procedure.stages.iter().map(|stage| match stage {
         Stage::Decide(decide) => round(decide),
         Stage::Delay { duration } => format!("Then it rests for {duration}."),
-        Stage::Refer(refer) => super::house::refer(refer),
+        Stage::Refer(refer) => super::house::refer(named, refer),
     });
     let stages: Vec<String> = stages.collect();
     let head = format!("{} ({}).{who}", procedure.name, covers(&procedure.covers));

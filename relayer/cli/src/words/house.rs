@@ -6,13 +6,14 @@ use folkmoot_rules::ReviewMode;
 use folkmoot_words::Words;
 
 /// A stage in which a house reviews a decision.
-pub fn refer(refer: &Refer) -> String {
+pub fn refer(named: &Words, refer: &Refer) -> String {
     let Refer {
         house,
         mode,
         window,
         min_height_delta,
     } = refer;
+    let house = named.address(house);
     let blocks = match min_height_delta {
         0 => String::new(),
         blocks => format!(" and at least {blocks} blocks"),

@@ -1,6 +1,6 @@
 //! Seats, and links to groups above.
 
-use folkmoot_group::msg::{LinkState, SeatView, Standing, UplinkView};
+use folkmoot_group::msg::{Claimant, LinkState, SeatView, Standing, UplinkView};
 use folkmoot_words::Words;
 
 use super::{here, instant};
@@ -51,4 +51,12 @@ pub fn uplink(named: &Words, link: &UplinkView) -> String {
         named.address(&link.group),
         link.lead_time
     )
+}
+
+/// To whom something is due.
+pub fn claimant(named: &Words, claimant: &Claimant) -> String {
+    match claimant {
+        Claimant::Seat(seat) => format!("seat {}", named.seat(*seat)),
+        Claimant::Address(address) => named.address(address),
+    }
 }

@@ -196,7 +196,7 @@ fn committee() -> CharterSpec {
 
 #[test]
 fn a_charter_a_member_can_read() {
-    insta::assert_snapshot!(charter(&committee()));
+    insta::assert_snapshot!(charter(here(), &committee()));
 }
 
 #[test]

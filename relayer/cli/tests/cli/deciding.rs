@@ -111,7 +111,9 @@ fn above(net: Net) {
     assert!(error.contains("the group goes on"), "{error}");
     net.json(0, &["leave", swim]);
     let words = net.words(3, &[&back[..], &["--dry-run"]].concat());
-    let does = format!("35 ustake that Swim Buddies has staked in {committee} come into its");
+    let does = format!(
+        "35 ustake that Swim Buddies has staked in “Committee” ({committee}) come into its"
+    );
     assert!(
         words.contains(&format!("If you sent this, {does}")),
         "{words}"

@@ -24,6 +24,14 @@ pub fn program(folder: &Path) -> Command {
     command
 }
 
+/// That some words have all these parts.
+#[track_caller]
+pub fn has(words: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(words.contains(part), "no {part:?} in\n{words}");
+    }
+}
+
 /// What a run said.
 #[derive(Debug)]
 pub struct Said {

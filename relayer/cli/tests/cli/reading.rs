@@ -1,16 +1,9 @@
 //! What a member, a secretary and a treasurer read on the command line.
 
-use super::program::{Net, Said, on_both_chains};
+use super::program::{Net, Said, has, on_both_chains};
 
 on_both_chains! {
     names_local_time_decimals_and_spreadsheets => club, 3;
-}
-
-#[track_caller]
-fn has(words: &str, parts: &[&str]) {
-    for part in parts {
-        assert!(words.contains(part), "no {part:?} in\n{words}");
-    }
 }
 
 fn decide(net: &Net, who: usize, group: &str, number: &str, options: &[&str]) {

@@ -46,7 +46,7 @@ pub fn prepared(net: &Net) -> String {
     prepared_with(net, &[])
 }
 
-fn prepared_with(net: &Net, options: &[&str]) -> String {
+pub fn prepared_with(net: &Net, options: &[&str]) -> String {
     let members = [format!("Sam={}", net.address(1)), format!("Bob={ETHEREUM}")];
     let group = net.found(
         "Swim Buddies",
@@ -88,7 +88,7 @@ fn objecting(net: Net) {
     ] {
         net.json(1, &["propose", &group, "--title", "BBQ"]);
         let error = bob(&["objection", how, &group, number]).error();
-        assert!(error.contains("seat 2 has no objection"), "{error}");
+        assert!(error.contains("the order was refused: "), "{error}");
         net.json(2, &["vote", &group, number, "consent"]);
         let voted = net.words(1, &["vote", &group, number, "consent"]);
         assert!(voted.contains("voted consent"), "{voted}");

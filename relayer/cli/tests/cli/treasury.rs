@@ -25,7 +25,7 @@ fn warned_before_the_vote(net: &Net, group: &str) {
     let words = net.words(0, &[&propose[..], &[much.as_str(), "--dry-run"]].concat());
     for part in [
         "Warning: action 1 could not be done today: the common fund has 70 ustake, 40000 are asked for.",
-        &format!("{} is Joe, seat 1", net.address(0)),
+        &format!("“Joe” ({}), seat 1", net.address(0)),
     ] {
         assert!(words.contains(part), "{part}: {words}");
     }
@@ -84,7 +84,7 @@ fn from_stake_to_payment(net: Net) {
     assert!(error.contains(told), "{error}");
     net.json(2, &["leave", group]);
     let claims = net.words(0, &["treasury", "claims", group]);
-    let due = format!("seat 3: 30 ustake, paid to {}", net.address(2));
+    let due = format!("seat 3 (Tony): 30 ustake, paid to {}", net.address(2));
     assert!(claims.contains(&due), "{claims}");
     let error = net.error(0, &["treasury", "settle", group, "3", "ustake"]);
     assert!(
@@ -93,7 +93,7 @@ fn from_stake_to_payment(net: Net) {
     );
     let paid = net.words(0, &["treasury", "pay", group, "3", "ustake"]);
     assert!(
-        paid.contains("What Swim Buddies owes seat 3 in ustake is paid."),
+        paid.contains("What Swim Buddies owes seat 3 (Tony) in ustake is paid."),
         "{paid}"
     );
     let shown = net.words(0, &["treasury", "show", group]);
@@ -117,7 +117,10 @@ fn from_stake_to_payment(net: Net) {
         "{gifts}"
     );
     let staked = net.words(3, &["treasury", "stake", group, "5ustake", "--for", "1"]);
-    assert!(staked.contains("and is the own of seat 1."), "{staked}");
+    assert!(
+        staked.contains("and is the own of seat 1 (Joe)."),
+        "{staked}"
+    );
     let safe = net.address(4);
     let named = net.words(1, &["treasury", "pay-out", group, &safe]);
     assert!(

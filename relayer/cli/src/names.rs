@@ -1,0 +1,139 @@
+//! Names in the place of addresses and numbers, and `folkmoot names`.
+//!
+//! `book` has those that this user gave, `typed` and `lookup` put addresses and numbers in the place of those that are typed,
+//! `called` reads those that are shown.
+
+mod book;
+mod called;
+mod lookup;
+mod typed;
+
+use std::collections::BTreeMap;
+use std::sync::OnceLock;
+
+use clap::{Args, Subcommand};
+use folkmoot_group::wallet::Wallet;
+use serde::Serialize;
+
+use crate::args::HomeArgs;
+use crate::output::{Report, bold};
+use crate::{CliError, Output, parse, words};
+use book::Book;
+pub use called::{Called, Named};
+pub use typed::{Typed, lenient};
+
+/// By address: what the address book calls it, or what was typed for it. Like the time zone it is the same for a whole run.
+static OWN: OnceLock<BTreeMap<String, String>> = OnceLock::new();
+
+/// What this user calls an address.
+fn own_name(address: &str) -> Option<&'static str> {
+    OWN.get()?.get(address).map(String::as_str)
+}
+
+/// Keep an address book: its names stand for groups and payees in every command
+#[derive(Args, Debug)]
+#[command(
+    after_help = "Seats need no entry: they go by their names. A group that is only looked at may go by its name on the chain, if no other\nhas it. What is signed takes a group's name from this book alone, for anybody can found a group of any name.\n\nExample:\n  folkmoot names add club wasm1…\n  folkmoot propose club --title 'New tap' --spend plumber:40ustake"
+)]
+pub struct NamesArgs {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Subcommand, Debug)]
+enum Command {
+    /// Give a name to an address that you have checked
+    #[command(after_help = "Example:\n  folkmoot names add 'Swim Buddies' wasm1…")]
+    Add {
+        /// The name
+        name: String,
+        /// A group's address, an account's, or any wallet
+        #[arg(value_name = "ADDRESS|WALLET", value_parser = address_or_wallet)]
+        address: String,
+        #[command(flatten)]
+        home: HomeArgs,
+    },
+    /// List the names
+    #[command(after_help = "Example:\n  folkmoot names list --json")]
+    List {
+        #[command(flatten)]
+        home: HomeArgs,
+    },
+    /// Forget a name
+    #[command(after_help = "Example:\n  folkmoot names remove plumber")]
+    Remove {
+        /// The name
+        name: String,
+        #[command(flatten)]
+        home: HomeArgs,
+    },
+}
+
+#[derive(Debug, Serialize)]
+struct Entry {
+    name: String,
+    address: String,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+enum Told {
+    Added(Entry),
+    Names(Vec<Entry>),
+    Removed(Entry),
+}
+
+fn address_or_wallet(text: &str) -> Result<String, parse::ParseError> {
+    let wallet = |_| parse::wallet(text).map(|wallet: Wallet| wallet.key().to_owned());
+    parse::address(text).or_else(wallet)
+}
+
+/// Runs the command.
+pub fn run(args: NamesArgs, output: &mut Output) -> Result<(), CliError> {
+    let told = match args.command {
+        Command::Add {
+            name,
+            address,
+            home,
+        } => {
+            let home = home.find()?;
+            let mut book = Book::read(&home)?;
+            book.add(&name, &address)?;
+            book.write(&home)?;
+            Told::Added(Entry { name, address })
+        }
+        Command::List { home } => {
+            let entries = Book::read(&home.find()?)?.entries();
+            let entries = entries.map(|(name, address)| Entry { name, address });
+            Told::Names(entries.collect())
+        }
+        Command::Remove { name, home } => {
+            let home = home.find()?;
+            let mut book = Book::read(&home)?;
+            let address = book.remove(&name)?;
+            book.write(&home)?;
+            Told::Removed(Entry { name, address })
+        }
+    };
+    output.tell(&told)
+}
+
+impl Report for Told {
+    fn words(&self) -> String {
+        let line = |Entry { name, address }: &Entry, between: &str| {
+            let (name, address) = (words::line(name), words::line(address));
+            format!("{}{between}{address}", bold(&name))
+        };
+        match self {
+            Self::Added(entry) => line(entry, " stands for "),
+            Self::Removed(entry) => line(entry, " no longer stands for "),
+            Self::Names(all) if all.is_empty() => {
+                "The address book is empty: `folkmoot names add NAME ADDRESS`.".to_owned()
+            }
+            Self::Names(all) => {
+                let lines: Vec<String> = all.iter().map(|one| line(one, "  ")).collect();
+                lines.join("\n")
+            }
+        }
+    }
+}

@@ -1,0 +1,211 @@
+//! What a name stands for. One that could stand for two things is refused, with both.
+
+use std::collections::BTreeMap;
+
+use folkmoot_chain::{Client, folded};
+use folkmoot_group::msg::{GroupView, SeatId, SeatView};
+
+use super::book::Book;
+use crate::code::{CodeArgs, group_code};
+use crate::reader::Reader;
+use crate::{CliError, words};
+
+/// Candidates that a refusal lists.
+const MAX_LISTED: usize = 10;
+/// How a name is given to an address.
+const ADD: &str = "`folkmoot names add NAME ADDRESS`";
+
+/// Where names are looked up.
+#[derive(Debug)]
+pub struct Lookup {
+    /// This user's names.
+    pub book: Book,
+    /// The node, if the command has one. It is asked only for what the book does not have.
+    pub node: Option<String>,
+    /// Which code is the groups'.
+    pub code: CodeArgs,
+    /// Whether the command signs something.
+    pub signs: bool,
+    /// The group whose seats are meant.
+    pub group: Option<String>,
+    /// By address: the seats that are paid by their names.
+    pub payees: BTreeMap<String, String>,
+    /// Which names were taken from the chain, in words.
+    pub remarks: Vec<String>,
+}
+
+impl Lookup {
+    /// What the book has for a name.
+    pub fn in_book(&self, name: &str) -> Result<String, CliError> {
+        self.book.address(name).map(str::to_owned).ok_or_else(|| {
+            CliError::refused(format!(
+                "{name:?} is no address, and not in your address book: write an address such as wasm1…, or give it \
+                 this name with {ADD}"
+            ))
+        })
+    }
+
+    /// A group's address. A name on the chain proves nothing, and neither does a seat there, which a founder gives to any
+    /// wallet: so it is taken only for looking.
+    pub async fn group(&mut self, name: &str, is_signed: bool) -> Result<String, CliError> {
+        let (None, Some(node)) = (self.book.address(name), &self.node) else {
+            return self.in_book(name);
+        };
+        let client = Client::connect(node).await?;
+        let code = group_code(&client, &self.code).await.map_err(|error| {
+            let what = format!(
+                "{name:?} is not in your address book ({ADD}), and the chain's groups can't be listed without \
+                 FOLKMOOT_CODE or FOLKMOOT_WASM"
+            );
+            CliError::other(what, error)
+        })?;
+        let mut groups = Vec::new();
+        for address in client.contracts_by_code(code.id).await? {
+            groups.push(Reader::new(&client, &address).group().await?);
+        }
+        let (same, alike) = matching(&groups, name, |group| &group.name);
+        let (what, candidates) = match same.as_slice() {
+            [only] if !is_signed => {
+                self.remarks.push(format!(
+                    "{name:?} is taken for {}, the only group of this name; anybody can found one of any name",
+                    only.address
+                ));
+                return Ok(only.address.clone());
+            }
+            [] => (format!("no group is called {name:?}"), alike),
+            [_] => {
+                let why = "anybody can found a group of any name, so nothing is signed for one by its name alone";
+                (format!("{name:?} is not in your address book; {why}"), same)
+            }
+            several => (
+                format!("{} groups are called {name:?}", several.len()),
+                same,
+            ),
+        };
+        Err(CliError::refused(format!(
+            "{what}. Ask a member for the address of yours, and write that, or keep it with {ADD}{}",
+            listed(&candidates, group_line)
+        )))
+    }
+
+    /// A seat's number.
+    pub async fn seat(&self, name: &str) -> Result<SeatId, CliError> {
+        let (client, group) = self.place(name).await?;
+        let seats = Reader::new(&client, group).seats(usize::MAX).await?;
+        match seats_called(&seats, name)? {
+            Some(seat) => Ok(seat.seat),
+            None => Err(no_seat(&seats, name, "write a seat's name or number")),
+        }
+    }
+
+    /// Where somebody is paid to: what the book has, or a seat's pay-out address.
+    pub async fn payee(&mut self, name: &str) -> Result<String, CliError> {
+        if self.node.is_none() || self.group.is_none() {
+            return self.in_book(name);
+        }
+        let (client, group) = self.place(name).await?;
+        let reader = Reader::new(&client, group);
+        let seats = reader.seats(usize::MAX).await?;
+        let own = self.book.address(name);
+        let Some(seat) = seats_called(&seats, name)? else {
+            let advice =
+                format!("nor is it in your address book; write an address, or keep one with {ADD}");
+            return own
+                .map(str::to_owned)
+                .ok_or_else(|| no_seat(&seats, name, &advice));
+        };
+        let number = seat.seat;
+        let address = match (reader.pay_out(number).await?.address, own) {
+            (Some(paid), Some(own)) if paid != own => {
+                return Err(CliError::refused(format!(
+                    "{name:?} is {own} in your address book, and seat {number}, which is paid to {paid}: write the address"
+                )));
+            }
+            (Some(paid), _) => paid,
+            (None, _) => {
+                return Err(CliError::refused(format!(
+                    "{name:?} is seat {number}, which has no address to be paid to: it names one with `folkmoot treasury \
+                     pay-out`; or write an address"
+                )));
+            }
+        };
+        self.payees.insert(address.clone(), seat.name.clone());
+        Ok(address)
+    }
+
+    /// To whom something is due: a seat's number, or else what the book has.
+    pub async fn claimant(&self, name: &str) -> Result<String, CliError> {
+        let (client, group) = self.place(name).await?;
+        let seats = Reader::new(&client, group).seats(usize::MAX).await?;
+        match (seats_called(&seats, name)?, self.book.address(name)) {
+            (Some(seat), _) => Ok(seat.seat.to_string()),
+            (None, Some(address)) => Ok(address.to_owned()),
+            (None, None) => Err(no_seat(&seats, name, "write a seat or an address")),
+        }
+    }
+
+    async fn place(&self, name: &str) -> Result<(Client, &str), CliError> {
+        let (node, group) = self.node.as_ref().zip(self.group.as_ref()).ok_or_else(|| {
+            CliError::refused(format!("seat {name:?}: here a seat goes by its number"))
+        })?;
+        Ok((Client::connect(node).await?, group))
+    }
+}
+
+/// Those that have this name, and those in whose name it stands.
+fn matching<'a, T>(
+    all: &'a [T],
+    name: &str,
+    name_of: impl Fn(&T) -> &String,
+) -> (Vec<&'a T>, Vec<&'a T>) {
+    let name = folded(name.trim());
+    all.iter()
+        .filter(|one| folded(name_of(one)).contains(&name))
+        .partition(|one| folded(name_of(one).trim()) == name)
+}
+
+/// The one seat of a name: one that is held comes before those that have ended.
+fn seats_called<'a>(seats: &'a [SeatView], name: &str) -> Result<Option<&'a SeatView>, CliError> {
+    let (mut same, _) = matching(seats, name, |seat| &seat.name);
+    if same.iter().any(|seat| seat.left_at.is_none()) {
+        same.retain(|seat| seat.left_at.is_none());
+    }
+    match same.as_slice() {
+        [] => Ok(None),
+        [only] => Ok(Some(only)),
+        several => Err(CliError::refused(format!(
+            "{} seats are called {name:?}: write a seat's number, or a payee's address{}",
+            several.len(),
+            listed(several, words::seat)
+        ))),
+    }
+}
+
+fn no_seat(seats: &[SeatView], name: &str, advice: &str) -> CliError {
+    let (_, mut candidates) = matching(seats, name, |seat| &seat.name);
+    if candidates.is_empty() {
+        candidates.extend(seats.iter().filter(|seat| seat.left_at.is_none()));
+    }
+    let candidates = listed(&candidates, words::seat);
+    CliError::refused(format!("no seat is called {name:?}: {advice}{candidates}"))
+}
+
+fn group_line(group: &GroupView) -> String {
+    format!(
+        "{}  {}, {}, founded by {}",
+        group.address,
+        words::line(&group.name),
+        words::count(group.core_seats, "core seat"),
+        group.founder
+    )
+}
+
+/// The first of them, each on a further line.
+fn listed<T>(all: &[&T], line: impl Fn(&T) -> String) -> String {
+    let mut lines = vec![String::new()];
+    lines.extend(all.iter().take(MAX_LISTED).map(|one| line(one)));
+    if all.len() > MAX_LISTED {
+        lines.push(format!("and {} more", all.len() - MAX_LISTED));
+    }
+    lines.join("\n")
+}

@@ -1,0 +1,193 @@
+//! `folkmoot seat list` and `folkmoot seat admit`: all members at once, out of a group and into one.
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+use clap::Args;
+use folkmoot_chain::Client;
+use folkmoot_group::action::Action;
+use folkmoot_group::charter::Basis;
+use folkmoot_group::limits::MAX_ACTIONS;
+use folkmoot_group::msg::{PayOutView, ProposalSpec, SeatSpec, SeatView, Text};
+use folkmoot_journal::Seats;
+use serde::Serialize;
+
+use crate::args::{ActingArgs, ChainArgs};
+use crate::group::{members_csv, members_of};
+use crate::output::{Report, bold, indent};
+use crate::reader::Reader;
+use crate::session::Session;
+use crate::{CliError, Output, parse, propose, words};
+
+/// List the members with their wallets, and where each is paid to
+#[derive(Args, Debug)]
+#[command(after_help = "Example:\n  folkmoot seat list wasm1… --csv > members.csv")]
+pub struct ListArgs {
+    /// The group, by its address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// For a spreadsheet, and for --members-file
+    #[arg(long)]
+    csv: bool,
+    #[command(flatten)]
+    chain: ChainArgs,
+}
+
+/// Propose to admit all members of a list who have no seat yet
+#[derive(Args, Debug)]
+#[command(
+    after_help = "A long list takes several proposals. Who has a seat, or is admitted by a proposal that is under way, is left out: so it\ncan be run again. Where a seat is paid to is not taken from a list: each names that by `folkmoot treasury pay-out`.\n\nExample:\n  folkmoot seat admit wasm1… --members-file members.csv"
+)]
+pub struct AdmitArgs {
+    /// The group, by its address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// NAME=WALLET on each line, or CSV with the columns name and wallet, and perhaps standing and fixed_weight
+    #[arg(long, value_name = "FILE")]
+    members_file: PathBuf,
+    /// What the proposal is called
+    #[arg(long, default_value = "Admit new members")]
+    title: String,
+    #[command(flatten)]
+    sign: ActingArgs,
+}
+
+#[derive(Debug, Serialize)]
+struct Listed {
+    group: String,
+    group_name: String,
+    seats: Vec<Member>,
+}
+
+#[derive(Debug, Serialize)]
+struct Member {
+    #[serde(flatten)]
+    seat: SeatView,
+    pay_out: PayOutView,
+}
+
+#[derive(Debug, Serialize)]
+struct Admitted {
+    /// The names of those who have a seat, or are proposed for one.
+    left_out: Vec<String>,
+    proposals: Vec<propose::Opened>,
+}
+
+/// Lists them.
+pub async fn list(args: ListArgs, output: &mut Output) -> Result<(), CliError> {
+    let client = Client::connect(&args.chain.node).await?;
+    let reader = Reader::new(&client, &args.group);
+    let mut seats = Vec::new();
+    for seat in reader.seats(usize::MAX).await? {
+        if seat.left_at.is_none() {
+            let pay_out = reader.pay_out(seat.seat).await?;
+            seats.push(Member { seat, pay_out });
+        }
+    }
+    if args.csv {
+        let basis = reader.charter(None).await?.charter.weighting.basis;
+        let rows = seats.iter();
+        let rows = rows.map(|one| (&one.seat, one.pay_out.address.as_deref()));
+        return output.line(members_csv(rows, basis == Basis::Fixed).trim_end());
+    }
+    output.tell(&Listed {
+        group_name: reader.group().await?.name,
+        group: args.group,
+        seats,
+    })
+}
+
+/// Proposes to admit them.
+pub async fn admit(args: AdmitArgs, output: &mut Output) -> Result<(), CliError> {
+    let members = members_of(&args.members_file)?;
+    let mut seen = BTreeSet::new();
+    for key in members.iter().flat_map(|seat| seat.holder.keys()) {
+        parse::of_this_chain(key, &args.sign.sign.chain.prefix)?;
+        if !seen.insert(key) {
+            return Err(CliError::Content {
+                path: args.members_file,
+                what: "list of members",
+                reason: format!("{key} is there twice, and a wallet has one seat"),
+            });
+        }
+    }
+    let session = Session::acting(&args.sign).await?;
+    let known = known(&Reader::new(&session.client, &args.group)).await?;
+    let is_new = |seat: &SeatSpec| seat.holder.keys().iter().all(|key| !known.contains(*key));
+    let (new, left_out): (Vec<_>, Vec<_>) = members.into_iter().partition(is_new);
+    let parts = new.len().div_ceil(MAX_ACTIONS);
+    let mut proposals = Vec::with_capacity(parts);
+    for (part, seats) in (1..).zip(new.chunks(MAX_ACTIONS)) {
+        let seats = seats.iter().cloned();
+        let proposal = ProposalSpec {
+            title: match parts {
+                1 => args.title.clone(),
+                _ => format!("{}, part {part} of {parts}", args.title),
+            },
+            text: Text::None,
+            actions: seats.map(|seat| Action::AdmitSeat { seat }).collect(),
+            parties: vec![],
+        };
+        let opened = propose::open(&session, &args.group, None, proposal).await;
+        proposals.push(opened.map_err(|error| match part {
+            1 => error,
+            _ => CliError::other(format!("part {part} of {parts} was not opened"), error),
+        })?);
+    }
+    if session.dry_run {
+        // each was tried as if it were the next
+        (0..)
+            .zip(&mut proposals)
+            .for_each(|(before, one)| one.proposal.0 += before);
+    }
+    output.tell(&Admitted {
+        left_out: left_out.into_iter().map(|seat| seat.name).collect(),
+        proposals,
+    })
+}
+
+/// The wallets that have a seat, or get one by a proposal that is under way.
+async fn known(reader: &Reader<'_>) -> Result<BTreeSet<String>, CliError> {
+    let seats = Seats::from(reader.seats(usize::MAX).await?);
+    let mut holders: Vec<_> = seats.held().map(|seat| seat.holder.clone()).collect();
+    for view in reader.proposals(false).await? {
+        for action in reader.content(view.proposal).await?.actions {
+            if let Action::AdmitSeat { seat } = action {
+                holders.push(seat.holder);
+            }
+        }
+    }
+    let keys = holders.iter().flat_map(|holder| holder.keys());
+    Ok(keys.map(str::to_lowercase).collect())
+}
+
+impl Report for Listed {
+    fn words(&self) -> String {
+        let mut lines = vec![bold(&format!("Seats of {}", words::line(&self.group_name)))];
+        lines.extend(self.seats.iter().map(|Member { seat, pay_out }| {
+            let paid = match pay_out.address.as_deref() {
+                None => "; has named no pay-out address".to_owned(),
+                Some(address) if seat.holder.keys() == [address] => String::new(),
+                Some(address) => format!("; paid to {address}"),
+            };
+            indent(&format!("{}{paid}", words::seat(seat)))
+        }));
+        lines.join("\n")
+    }
+}
+
+impl Report for Admitted {
+    fn words(&self) -> String {
+        let mut lines: Vec<String> = self.proposals.iter().map(Report::words).collect();
+        if lines.is_empty() {
+            lines.push("Nobody is left to admit.".to_owned());
+        }
+        if !self.left_out.is_empty() {
+            lines.push(format!(
+                "Left out, for they have a seat or are proposed for one: {}.",
+                words::line(&self.left_out.join(", "))
+            ));
+        }
+        lines.join("\n")
+    }
+}

@@ -1,0 +1,147 @@
+//! `folkmoot treasury dues`.
+
+use clap::Args;
+use cosmwasm_std::Coin;
+use folkmoot_journal::{Dues, dues};
+use folkmoot_words::{Words, csv, say};
+use serde::Serialize;
+
+use super::movements::{missing, past};
+use crate::args::ChainArgs;
+use crate::output::{Report, bold, remark, warn};
+use crate::{CliError, Output, parse, words};
+
+const COLUMNS: [&str; 6] = ["seat", "name", "paid", "short", "denomination", "last_paid"];
+
+/// See who has paid the dues of a period, and who is short
+#[derive(Args, Debug)]
+#[command(
+    after_help = "What a seat's own wallets gave to the common fund counts; stakes and deposits do not. What others gave is listed apart.\n\nExample:\n  folkmoot treasury dues wasm1… 10EUR --from 2027-01-01 --until 2027-01-31\n  folkmoot treasury dues wasm1… 1200ustake --from 2027-01-01 --csv > dues.csv"
+)]
+pub struct DuesArgs {
+    /// The group, by its address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// What each seat owes for the whole period
+    #[arg(value_parser = parse::coin)]
+    amount: Coin,
+    /// Its first day
+    #[arg(long, value_name = "DAY", value_parser = parse::start_of_day)]
+    from: u64,
+    /// Its last day [default: it has no end yet]
+    #[arg(long, value_name = "DAY", value_parser = parse::end_of_day)]
+    until: Option<u64>,
+    /// For a spreadsheet
+    #[arg(long)]
+    csv: bool,
+    #[command(flatten)]
+    chain: ChainArgs,
+}
+
+#[derive(Serialize)]
+struct Standing<'a> {
+    group: &'a str,
+    group_name: &'a str,
+    amount: Coin,
+    /// The first second of the period.
+    from: u64,
+    /// The first second behind it.
+    until: Option<u64>,
+    #[serde(flatten)]
+    dues: Dues<'a>,
+    /// The height up to which the node lacks blocks.
+    missing_to: Option<u64>,
+    #[serde(skip)]
+    named: Words,
+}
+
+/// Runs the command.
+pub async fn run(args: DuesArgs, output: &mut Output) -> Result<(), CliError> {
+    let period = args.from..args.until.unwrap_or(u64::MAX);
+    if period.is_empty() {
+        return Err(CliError::refused(format!(
+            "the period begins at {} and ends at {}: --until must not be before --from",
+            words::instant(period.start),
+            words::instant(period.end.saturating_sub(1))
+        )));
+    }
+    let (group, named) = past(&args.chain, &args.group).await?;
+    let (seats, history) = (&group.state.seats, &group.history);
+    let denom = &args.amount.denom;
+    if history.movements.iter().all(|one| one.coin.denom != *denom) && !output.is_json() {
+        remark(&format!(
+            "No {denom} has ever come in: if that is a currency's name, FOLKMOOT_DENOMINATIONS must say what it stands for."
+        ));
+    }
+    let standing = Standing {
+        group: group.address(),
+        group_name: group.name(),
+        dues: dues(seats, &history.movements, &args.amount, &period),
+        amount: args.amount,
+        from: args.from,
+        until: args.until,
+        missing_to: history.missing_to,
+        named,
+    };
+    if !args.csv {
+        return output.tell(&standing);
+    }
+    output.line(standing.csv().trim_end())?;
+    let missing_to = history.missing_to;
+    missing_to.map_or(Ok(()), |height| Err(CliError::Failed(missing(height))))
+}
+
+impl Standing<'_> {
+    fn csv(&self) -> String {
+        let (words, denom) = (&self.named, &self.amount.denom);
+        let rows = self.dues.seats.iter().map(|due| {
+            [
+                due.seat.to_string(),
+                words::line(due.name),
+                words.amount(due.paid, denom),
+                words.amount(due.short, denom),
+                words.denomination(denom),
+                due.last_paid_at.map(words::instant).unwrap_or_default(),
+            ]
+        });
+        csv(COLUMNS, rows)
+    }
+}
+
+impl Report for Standing<'_> {
+    fn words(&self) -> String {
+        let (words, dues) = (&self.named, &self.dues);
+        let coin = |units| words.coin(&Coin::new(units, &self.amount.denom));
+        let last = self.until.map(|end| words::instant(end.saturating_sub(1)));
+        let mut lines = vec![bold(&format!(
+            "Dues of {} from {} until {}",
+            words::line(self.group_name),
+            words::instant(self.from),
+            last.as_deref().unwrap_or("now")
+        ))];
+        lines.extend(self.missing_to.map(|height| warn(&missing(height))));
+        lines.extend(dues.seats.iter().map(|due| {
+            let paid = format!("  seat {}: paid {}", words.seat(due.seat), coin(due.paid));
+            match due.short.is_zero() {
+                true => paid,
+                false => format!("{paid}, {}", warn(&format!("{} short", coin(due.short)))),
+            }
+        }));
+        lines.push(say!(
+            words,
+            "dues-sum",
+            paid = dues.settled(),
+            all = dues.seats.len(),
+            amount = words.coin(&self.amount),
+            short = coin(dues.short())
+        ));
+        if !dues.from_others.is_empty() {
+            lines.push(bold(&say!(words, "table-dues-others")));
+        }
+        lines.extend(dues.from_others.iter().map(|one| {
+            let (when, who) = (words.instant(one.at), words.address(&one.other));
+            format!("  {when}  {} from {who}", words.coin(&one.coin))
+        }));
+        lines.join("\n")
+    }
+}

@@ -1,0 +1,110 @@
+//! An Ethereum key does by a relayer what a Cosmos key does by transaction, with the same commands.
+
+use super::program::{Daemon, Net, Said, has};
+use super::relay::{command, prepared_with, run};
+
+#[test]
+fn an_ethereum_key_acts_with_the_commands_that_all_use() {
+    let net = Net::start();
+    let options = ["--preset", "association", "--delegation", "in-votes"];
+    let group = prepared_with(&net, &options);
+    let (_relay, started) = Daemon::start(command(&net, &["relay", "--json"]));
+    let bob = |arguments: &[&str]| {
+        let mut command = command(&net, arguments);
+        command
+            .env("FOLKMOOT_KEY", "bob")
+            .env("FOLKMOOT_RELAYER", started["api"].as_str().unwrap());
+        Said::of(&command.output().unwrap())
+    };
+    net.json(1, &["propose", &group, "--title", "First"]);
+    let spend = [
+        "propose",
+        &group,
+        "--title",
+        "BBQ",
+        "--spend",
+        "Sam:9ustake",
+    ];
+    let dry = bob(&[&spend[..], &["--dry-run"]].concat()).words();
+    has(&dry, &["#2 BBQ would be opened", "Nothing was signed"]);
+    let opened = bob(&spend).words();
+    let told = [
+        "#2 BBQ is open",
+        "Ballots are taken until",
+        "Warning: action 1",
+    ];
+    has(&opened, &told);
+    let error = bob(&["withdraw", &group, "1"]).error();
+    has(&error, &["the order was refused: "]);
+    let withdrawn = bob(&["withdraw", &group, "2", "--json"]).json();
+    assert_eq!(withdrawn["receipt"]["state"], "carried");
+    let shown = net.json(0, &["group", "show", &group, "--proposal", "2"]);
+    has(&shown["proposal"]["status"].to_string(), &["withdrawn"]);
+
+    bob(&["delegate", "to", &group, "Sam", "--for", "9d"]).words();
+    let listed = net.json(0, &["delegate", "list", &group]);
+    assert_eq!(listed["delegations"][0]["name"], "Bob");
+    let offered = bob(&["seat", "add-wallet", &group, &net.address(3)]).words();
+    has(&offered, &[&format!("offers {} a place", net.address(3))]);
+    bob(&["treasury", "pay-out", &group, &net.address(4)]).words();
+    let error = bob(&["treasury", "stake", &group, "5ustake"]).error();
+    has(&error, &["this needs a transaction"]);
+    has(&bob(&["leave", &group]).words(), &["Bob gave up seat 2"]);
+    has(&bob(&["leave", &group]).error(), &["holds no seat"]);
+}
+
+#[test]
+fn an_order_that_opens_a_proposal_above_is_told_its_number() {
+    let net = Net::start();
+    let group = prepared_with(&net, &[]);
+    let seats = [
+        format!("Sam={}", net.address(1)),
+        format!("Club=group:{group}@3d"),
+    ];
+    let joint = net.found("Joint", &seats, &[]);
+    net.json(1, &["join", &group, &joint, "--lead-time", "3d"]);
+    net.json(1, &["propose", &group, "--title", "T", "--appoint", "Bob"]);
+    net.json(1, &["propose", &joint, "--title", "First"]);
+    for number in ["1", "2"] {
+        net.json(1, &["vote", &group, number, "yes"]);
+    }
+    net.json(0, &["localnet", "time", "forward", "8d"]);
+    for number in ["1", "2"] {
+        net.json(1, &["execute", &group, number]);
+    }
+    let (_relay, started) = Daemon::start(command(&net, &["relay", "--json"]));
+    let bob = [
+        "--key",
+        "bob",
+        "--relayer",
+        started["api"].as_str().unwrap(),
+    ];
+    let propose = ["propose", &group, "--upstream", &joint, "--title", "BBQ"];
+    let opened = run(&net, &[&propose[..], &bob].concat()).words();
+    has(
+        &opened,
+        &["#2 BBQ is open in Joint", "Ballots are taken until"],
+    );
+}
+
+#[test]
+fn an_order_that_is_not_carried_is_not_told_as_done() {
+    let net = Net::start();
+    let group = prepared_with(&net, &[]);
+    let leave = |more: &[&str]| run(&net, &[&["leave", &group, "--key", "bob"], more].concat());
+    has(&leave(&[]).error(), &["its order with --relayer"]);
+    let error = leave(&["--relayer", "localhost:8080"]).error();
+    has(&error, &["such as http://localhost:8080"]);
+    let error = leave(&["--relayer", "https://127.0.0.1:1"]).error();
+    has(&error, &["does not answer", "write http://127.0.0.1:1"]);
+
+    // a relayer that takes all and carries nothing
+    let runtime = tokio::runtime::Runtime::new().unwrap();
+    let listener = runtime.block_on(tokio::net::TcpListener::bind("127.0.0.1:0"));
+    let listener = listener.unwrap();
+    let idle = format!("http://{}", listener.local_addr().unwrap());
+    let answer = || async { r#"{"receipt":"r1","state":"received"}"# };
+    runtime.spawn(axum::serve(listener, axum::Router::new().fallback(answer)).into_future());
+    let error = leave(&["--relayer", &idle, "--wait", "1s"]).error();
+    has(&error, &["has not carried it within 1 s", "/receipts/r1"]);
+}

@@ -29,6 +29,7 @@ mod sqlite;
 mod stale;
 mod state;
 mod store;
+mod succession;
 
 pub use blocks::events_of;
 pub use check::{Checked, Difference};
@@ -45,3 +46,4 @@ pub use record::{Record, RecordError, hash_of};
 pub use sqlite::SqliteStore;
 pub use state::{About, Notice, Proposal, SeatSet, Seats, State, Treasury};
 pub use store::{Row, Store, verify};
+pub use succession::Succession;

@@ -2,9 +2,10 @@
 
 use folkmoot_api::msg::ObjectionState;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{Choice, Outcome, Phase, Status};
+use folkmoot_rules::{Choice, Outcome, Phase, SeatId, Status};
 use folkmoot_words::say;
 
+use crate::paths;
 use crate::ui::{Block, Page, Text};
 
 /// Status, countdown, count and tests.
@@ -93,6 +94,19 @@ fn outlook(page: &mut Page<'_>, proposal: &Proposal) {
 pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     let (visit, view) = (page.visit, &proposal.view);
     let timeline = group.timeline(view.proposal);
+    let former = group.former_voters(proposal);
+    let voter = |seat: SeatId| match former.get(&seat) {
+        Some(since) => Text::link(
+            say!(
+                visit.words,
+                "former-holder",
+                seat = seat.0,
+                date = visit.words.instant(since.at)
+            ),
+            paths::proposal(group.address(), since.proposal),
+        ),
+        None => visit.seat_link(group, seat),
+    };
     let counting = proposal.ballots.iter().filter(|ballot| !ballot.lapsed);
     page.table(
         "ballots",
@@ -101,7 +115,7 @@ pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
         |ballot| {
             let place = timeline.and_then(|timeline| timeline.ballots.get(&ballot.seat)?.last());
             [
-                visit.seat_link(group, ballot.seat),
+                voter(ballot.seat),
                 visit.words.cast(&ballot.cast, view.ballot_options).into(),
                 Text::of(ballot.weight),
                 Text::quote(&ballot.reason),

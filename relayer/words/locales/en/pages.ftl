@@ -256,6 +256,7 @@ not-voted = not voted: { $count }
 test-met = ✓ met: { $detail }
 test-unmet = ✗ not met: { $detail }
 is-certain = no missing vote can change the outcome: { $outcome }
+former-holder = who held seat { $seat } until { $date }
 you-voted = Your vote: { $vote }.
 discuss = Talk about it
 if-it-passes = If it passes

@@ -256,6 +256,7 @@ not-voted = sin votar: { $count }
 test-met = ✓ se cumple: { $detail }
 test-unmet = ✗ no se cumple: { $detail }
 is-certain = ningún voto pendiente puede cambiar el resultado: { $outcome }
+former-holder = quien ocupó el puesto { $seat } hasta el { $date }
 you-voted = Tu voto: { $vote }.
 discuss = Conversar sobre ella
 if-it-passes = Si se aprueba

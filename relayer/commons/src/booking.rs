@@ -176,7 +176,8 @@ impl Booking {
                     .cost_model
                     .map(|cost| cost.price(period).check_size("the price"))
                     .transpose()?;
-                let most = booking.charges(step, step.head.amount, booking.deposit());
+                let price = booking.price_of_series(step)?;
+                let most = booking.charges(step, price, booking.deposit());
                 step.under_mandate(|id| {
                     most.iter()
                         .find(|(payer, _)| *payer == id && id != owner)
@@ -191,6 +192,26 @@ impl Booking {
             booking.hold(step, booking.request.hold)?;
         }
         Ok(booking)
+    }
+
+    /// Its price with those of its series so far: a series is one act, and a mandate limits the whole of it.
+    fn price_of_series(&self, step: &Step<'_>) -> Result<Option<Money>, Refusal> {
+        let BookingRequest {
+            resource_id,
+            series_id,
+            ..
+        } = self.request;
+        let Some((own, series)) = step.head.amount.zip(series_id) else {
+            return Ok(step.head.amount);
+        };
+        let others = step.state.series(resource_id, series);
+        let others = others.filter(|head| {
+            head.initiator == step.head.initiator && head.participants == step.head.participants
+        });
+        let cents = others
+            .filter_map(|head| head.amount)
+            .fold(own.cents, |sum, one| sum.saturating_add(one.cents));
+        own.currency.cents(cents).check_size("the price").map(Some)
     }
 
     fn under_exchange(&mut self, step: &mut Step<'_>, id: Uuid) -> Result<(), Refusal> {

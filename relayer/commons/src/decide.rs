@@ -45,17 +45,12 @@ pub fn decide(state: &State, command: &Command, now: DateTime<Utc>) -> Result<De
             "the waiting list is full: it has {MAX_LIST} places"
         );
     }
-    check_disputes(state, command, &decided.aggregate, now)?;
+    check_disputes(state, command, &decided.aggregate)?;
     Ok(decided)
 }
 
 /// A dispute holds its dealing, and the bookings under an exchange that have not begun.
-fn check_disputes(
-    state: &State,
-    command: &Command,
-    after: &Aggregate,
-    now: DateTime<Utc>,
-) -> Result<(), Refusal> {
+fn check_disputes(state: &State, command: &Command, after: &Aggregate) -> Result<(), Refusal> {
     let (head, request) = (&after.head, after.booking().map(|booking| &booking.request));
     let exchange = match command.fact {
         // a treasury that has paid has paid, and a hold must not outlast its time
@@ -64,14 +59,8 @@ fn check_disputes(
         | Fact::Annulled(_)
         | Fact::Lapsed(_)
         | Fact::BookingOffered(_) => return Ok(()),
-        // nobody keeps an owner from their own resource by disputing; it costs the booker nothing
-        Fact::BookingCancelled(_)
-            if command.actor.cooperative == head.home
-                && head.owed().is_empty()
-                && request.is_some_and(|request| now < request.period.end) =>
-        {
-            return Ok(());
-        }
+        // by disputing nobody keeps an owner from their resource, or from claiming a fee before the booking lapses
+        Fact::BookingCancelled(_) if command.actor.cooperative == head.home => return Ok(()),
         Fact::BookingCancelled(_) | Fact::BookingReturned(_) => None,
         // what has changed hands must be able to come back
         Fact::BookingHandedOver(_)
@@ -103,7 +92,11 @@ fn check_disputes(
 /// # Errors
 /// The rules refuse its command, or make another event of it.
 pub fn replay(state: &State, event: &Event) -> Result<Decided, Refusal> {
-    let decided = evolve(state, &event.command(), event.timestamp)?;
+    let mut decided = evolve(state, &event.command(), event.timestamp)?;
+    // the ValueFlows type of its fact is as true as that of its outcome, and no rule hangs on it
+    if event.valueflows == event.fact.valueflows() {
+        decided.event.valueflows = event.valueflows;
+    }
     ensure!(
         decided.event == *event,
         Invalid,
@@ -121,6 +114,7 @@ fn evolve(state: &State, command: &Command, now: DateTime<Utc>) -> Result<Decide
         ..
     } = command;
     check_form(state, command, now)?;
+    command.check_caveats(state, now)?;
     let before = state.get(*id);
     let mut step = Step {
         state,
@@ -227,7 +221,11 @@ fn event(command: &Command, now: DateTime<Utc>, head: &Head) -> Event {
         version: head.version,
         timestamp: now,
         fact: command.fact.clone(),
-        valueflows: command.fact.valueflows(),
+        valueflows: match (&command.fact, head.status) {
+            // a request that nobody has to confirm binds at once
+            (Fact::BookingRequested(_), Status::Confirmed) => ValueFlows::Commitment,
+            (fact, _) => fact.valueflows(),
+        },
         initiator: command.actor,
         home: head.home,
         participants: head.participants.clone(),

@@ -1,11 +1,11 @@
 //! Commands and events.
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, TimeDelta, Utc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::{Fact, Money, Proof, State, ValueFlows};
+use crate::{CostModel, Fact, Money, Proof, Refusal, Resource, State, ValueFlows, ensure};
 
 /// Who does something.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -57,7 +57,24 @@ pub struct Seal {
     pub account: String,
     /// Public key and signature, in base64.
     pub signature: String,
+    /// What a command was sealed for. The signature covers it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub caveats: Option<Caveats>,
 }
+
+/// What keeps another server from holding a command back until it costs more.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Caveats {
+    /// The latest time of its event, by the chain.
+    pub until: DateTime<Utc>,
+    /// For a booking, the price, deposit and cancellation rule that the booker saw.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cost_model: Option<CostModel>,
+}
+
+/// How long a sealed command is good. Two servers' nodes may be some blocks apart.
+const SEALED_FOR: TimeDelta = TimeDelta::minutes(10);
 
 /// The wish that a fact be recorded.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -78,7 +95,7 @@ pub struct Command {
     /// Decisions that were read from the chain. They never come from outside.
     #[serde(skip)]
     pub proofs: Vec<Proof>,
-    /// Of [`Command::statement`], by the actor's cooperative, where another server writes the event.
+    /// Of [`Command::sealed_text`], by the actor's cooperative, where another server writes the event.
     pub seal: Option<Seal>,
 }
 
@@ -112,11 +129,65 @@ impl Command {
             .map_or(self.actor.cooperative, |one| one.head.home)
     }
 
-    /// What is sealed, and what must be the same when its key comes again.
+    /// What must be the same when its key comes again.
     pub fn statement(&self) -> String {
         let said =
             serde_json::to_string(&(self.event_id, self.aggregate_id, self.actor, &self.fact));
         format!("folkmoot command {}", said.unwrap_or_default())
+    }
+
+    /// The caveats to seal it with, by what the actor's server knows now.
+    pub fn caveats(&self, state: &State, now: DateTime<Utc>) -> Caveats {
+        Caveats {
+            until: now + SEALED_FOR,
+            cost_model: self.booked(state).and_then(|resource| resource.cost_model),
+        }
+    }
+
+    /// What is signed to seal it with these caveats.
+    pub fn text_to_seal(&self, caveats: Option<Caveats>) -> String {
+        match caveats {
+            Some(caveats) => format!("{} {}", self.statement(), serde_json::json!(caveats)),
+            None => self.statement(),
+        }
+    }
+
+    /// What its seal must be a signature of.
+    pub fn sealed_text(&self) -> String {
+        self.text_to_seal(self.sealed_for())
+    }
+
+    pub(crate) fn check_caveats(&self, state: &State, now: DateTime<Utc>) -> Result<(), Refusal> {
+        let Some(Caveats { until, cost_model }) = self.sealed_for() else {
+            return Ok(());
+        };
+        ensure!(
+            now <= until,
+            Stale,
+            "the command was good until {until:?}, it is {now:?}; send it again"
+        );
+        if let Some(resource) = self.booked(state) {
+            ensure!(
+                cost_model == resource.cost_model,
+                Stale,
+                "the terms of {} have changed; look at them, and book again",
+                resource.name
+            );
+        }
+        Ok(())
+    }
+
+    fn sealed_for(&self) -> Option<Caveats> {
+        self.seal.as_ref()?.caveats
+    }
+
+    /// The resource that it books.
+    fn booked<'s>(&self, state: &'s State) -> Option<&'s Resource> {
+        let (Fact::BookingRequested(request) | Fact::BookingQueued(request)) = &self.fact else {
+            return None;
+        };
+        let offered = state.resource(request.resource_id, self.actor.cooperative);
+        offered.ok().map(|(_, resource)| resource)
     }
 }
 

@@ -69,6 +69,22 @@ macro_rules! facts {
     };
 }
 
+impl Fact {
+    /// Whether it always puts terms to a vote. A cancellation and a return do so only where something is owed.
+    pub const fn proposes(&self) -> bool {
+        matches!(
+            self,
+            Self::CooperativeProposed(_)
+                | Self::ArrangementsProposed(_)
+                | Self::ExchangeProposed(_)
+                | Self::AidAccepted(_)
+                | Self::InvestmentProposed(_)
+                | Self::TrancheCalled(_)
+                | Self::ResolutionProposed(_)
+        )
+    }
+}
+
 facts! {
     /// A seat of a group proposes that it takes part.
     CooperativeProposed(Registration) = "cooperative_proposed", Agent, Apply;

@@ -42,7 +42,7 @@ pub use cooperative::{Arrangements, Cooperative, GovernanceModel, Registration, 
 pub use decide::{Decided, decide, replay};
 pub use dispute::{Annulment, Complaint, Correction, Dispute, Resolution};
 pub use due::{carrying, due};
-pub use event::{Actor, Command, Event, Seal};
+pub use event::{Actor, Caveats, Command, Event, Seal};
 pub use exchange::{Days, Exchange, ExchangeProposal, ExchangeTerms, StepDone};
 pub use fact::{Fact, Nothing, ValueFlows};
 pub use investment::{Investment, InvestmentProposal};

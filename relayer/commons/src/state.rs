@@ -186,6 +186,17 @@ impl State {
             .filter_map(|one| Some(one.slot()?.1))
     }
 
+    /// The bookings of a series that hold a time, or wait for one.
+    pub(crate) fn series(&self, resource: Uuid, series: Uuid) -> impl Iterator<Item = &Head> {
+        self.on(Shelf::Calendar(resource))
+            .chain(self.on(Shelf::Waiting(resource)))
+            .filter(move |one| {
+                one.booking()
+                    .is_some_and(|it| it.request.series_id == Some(series))
+            })
+            .map(|one| &one.head)
+    }
+
     /// A resource's waiting list, in order.
     pub(crate) fn waiting(&self, resource: Uuid) -> impl Iterator<Item = (Uuid, Period)> {
         self.on(Shelf::Waiting(resource))

@@ -16,7 +16,7 @@ const MAX_WAITING: usize = 10_000;
 /// Characters of a text that is kept.
 const KEPT: usize = 400;
 
-/// A refusal of somebody who had signed in.
+/// A refusal of somebody who had proven who they are.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Refused {
     /// When.
@@ -34,27 +34,67 @@ pub struct Refused {
 impl Hub {
     /// Notes a refusal. Every interface does so. That of a stranger is only logged and counted, so that they can't fill the
     /// database.
-    pub async fn note(
-        &self,
-        caller: Option<&Caller>,
-        action: &str,
-        Refusal { rule, detail }: &Refusal,
-    ) {
+    pub async fn note(&self, caller: Option<&Caller>, action: &str, refusal: &Refusal) {
+        let rule = refusal.rule;
         self.metrics
             .refusals
             .get_or_create(&[("rule", rule.to_string())])
             .inc();
         tracing::info!(%rule, action, wallet = caller.map(|caller| &caller.wallet), "refused");
+        if let Some(caller) = caller {
+            let cooperative = caller.cooperative().unwrap_or_default();
+            self.keep_refusal(&caller.wallet, cooperative, action, refusal)
+                .await;
+        }
+    }
+
+    /// Passes an outcome on. A refusal is kept if the wallet, which has proven itself, has or had a seat in a cooperative:
+    /// the interfaces know nobody to keep it for, since signing in is what has failed.
+    pub(crate) async fn audited<T>(
+        &self,
+        wallet: &str,
+        action: &str,
+        outcome: Result<T, Refusal>,
+    ) -> Result<T, Refusal> {
+        if let Err(refusal) = &outcome
+            && let Some(cooperative) = self.home_of(wallet)
+        {
+            self.keep_refusal(wallet, cooperative, action, refusal)
+                .await;
+        }
+        outcome
+    }
+
+    fn home_of(&self, wallet: &str) -> Option<Uuid> {
+        let model = self.model();
+        let has_sat = |group: &str| {
+            model
+                .group(group)
+                .is_some_and(|group| group.state.seats.last_of(wallet).is_some())
+        };
+        self.read(|state| {
+            let mut all = state.cooperatives();
+            all.find_map(|(id, one)| has_sat(&one.registration.group).then_some(id))
+        })
+    }
+
+    pub(crate) async fn keep_refusal(
+        &self,
+        wallet: &str,
+        cooperative: Uuid,
+        action: &str,
+        Refusal { rule, detail }: &Refusal,
+    ) {
         let (mut waiting, now) = (self.refusals.lock().await, self.clock.now());
-        if let Some(caller) = caller.filter(|_| waiting.len() < MAX_WAITING) {
+        if waiting.len() < MAX_WAITING {
             let refused = Refused {
                 at: instant(now),
-                wallet: caller.wallet.clone(),
+                wallet: wallet.to_owned(),
                 action: format!("{action:.KEPT$}"),
                 rule: *rule,
                 detail: format!("{detail:.KEPT$}"),
             };
-            waiting.push(json!({ "id": Uuid::new_v4(), "at": now, "readers": caller.cooperative().unwrap_or_default(), "body": json!(refused).to_string() }));
+            waiting.push(json!({ "id": Uuid::new_v4(), "at": now, "readers": cooperative, "body": json!(refused).to_string() }));
         }
     }
 

@@ -114,6 +114,7 @@ impl Hub {
             charter_version: charter.version,
             account,
             signature: signed.signature.to_base64(),
+            caveats: None,
         })
     }
 

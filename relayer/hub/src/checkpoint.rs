@@ -163,6 +163,11 @@ pub enum VerifyError {
     /// A checkpoint.
     #[error("the {0} up to event {1} is not what was signed")]
     Checkpoint(String, u64),
+    /// Without a checkpoint, a log that was cut off looks like a whole one.
+    #[error(
+        "the {0} events of the commons keep the rules, but no checkpoint shows that none was cut off; a running server signs one each minute"
+    )]
+    Unsigned(u64),
 }
 
 /// Computes every hash, every event and every snapshot again, and holds the checkpoints against them: those that the server
@@ -196,7 +201,7 @@ pub async fn verify(
             let sealed = event
                 .seal
                 .iter()
-                .try_for_each(|seal| check_signature(seal, &event.command().statement()));
+                .try_for_each(|seal| check_signature(seal, &event.command().sealed_text()));
             let decided = sealed
                 .and_then(|()| replay(&state, &event))
                 .map_err(|refusal| VerifyError::Refused(tip.position, refusal))?;
@@ -225,6 +230,9 @@ pub async fn verify(
         {
             return Err(VerifyError::Checkpoint(one.log.clone(), one.position));
         }
+    }
+    if tip.position > 0 && checkpoints.is_empty() {
+        return Err(VerifyError::Unsigned(tip.position));
     }
     Ok(Verified {
         events: tip.position,

@@ -269,6 +269,11 @@ impl Hub {
         })?;
         let document = format!("{}{}", Motion::PREFIX, first.event_id);
         let head = self.read(|state| state.get(first.aggregate_id).map(|one| one.head.clone()));
+        // the same when its key comes again, after the vote
+        let was_adopted = head
+            .iter()
+            .flat_map(|head| &head.proofs)
+            .any(|proof| proof.document == document);
         let moved = head.filter(|head| {
             head.motion
                 .as_ref()
@@ -282,7 +287,7 @@ impl Hub {
             success: true,
             event_id: first.event_id,
             aggregate_id: first.aggregate_id,
-            requires_voting: moved.is_some(),
+            requires_voting: moved.is_some() || was_adopted || first.fact.proposes(),
             to_sign,
             events,
         })

@@ -426,3 +426,37 @@ fn an_owner_does_not_cut_a_free_cancellation_short() {
         [Err(Rule::OutOfTurn), Ok("confirmed"), Ok("in_use")]
     );
 }
+
+#[test]
+fn a_dispute_does_not_spare_a_booker_who_never_came_the_fee() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({})).unwrap();
+    let id = scene.book(1, van, hours(30, 31), json!({})).unwrap();
+    dispute(&mut scene, id);
+    scene.wait(31);
+    assert_eq!(
+        (scene.step(0, "booking_cancelled", id), scene.owed(id)),
+        (Ok("cancelled"), vec![500])
+    );
+}
+
+#[test]
+fn a_mandate_limits_the_whole_of_a_series() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({})).unwrap();
+    let series = json!({ "series_id": IDS[0] });
+    // 10.01 EUR each and one deposit of 50.00 EUR
+    let booked =
+        [0, 24, 48, 72, 96].map(|at| scene.book(1, van, hours(at, at + 1), series.clone()).err());
+    assert_eq!(booked, [None, None, None, None, Some(Rule::Unproven)]);
+}
+
+#[test]
+fn a_request_that_binds_at_once_is_a_commitment() {
+    for (access, expected) in [("open", "vf:Commitment"), ("on_request", "vf:Intent")] {
+        let mut scene = Scene::new();
+        let van = scene.van(json!({ "access_model": access })).unwrap();
+        scene.book(1, van, hours(1, 2), json!({})).unwrap();
+        assert_eq!(scene.log.last().unwrap().valueflows.as_str(), expected);
+    }
+}

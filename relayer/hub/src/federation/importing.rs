@@ -136,14 +136,10 @@ impl Hub {
                 last.is_none_or(|last| groups_of(&next.seals).is_subset(&groups_of(&last.seals)))
             );
         }
-        let (theirs, reason) = (
-            self.cooperatives_of(groups),
-            format!("The log of {} is not the one that it signed", next.server),
-        );
-        self.raise(
-            theirs.first().copied().unwrap_or_default(),
+        let reason = format!("The log of {} is not the one that it signed", next.server);
+        self.accuse(
+            groups,
             &reason,
-            theirs,
             vec![json!(last).to_string(), json!(next).to_string()],
         )
         .await?;
@@ -151,19 +147,29 @@ impl Hub {
         Ok(false)
     }
 
+    /// Raises a dispute with the cooperatives of a server, about no dealing.
+    async fn accuse(
+        &self,
+        groups: &[String],
+        reason: &str,
+        evidence: Vec<String>,
+    ) -> Result<(), Refusal> {
+        let theirs = self.cooperatives_of(groups);
+        let about = theirs.first().copied().unwrap_or_default();
+        self.raise(about, reason, theirs, evidence).await
+    }
+
     /// An error means that it can't be judged yet.
     async fn take(&self, server: &str, groups: &[String], body: String) -> Result<(), Refusal> {
-        ensure!(
-            body.len() <= MAX_EVENT,
-            Invalid,
-            "an event has {} bytes, at most {MAX_EVENT} are allowed",
-            body.len()
-        );
-        let event: Event = serde_json::from_str(&body).map_err(|error| {
-            Rule::Invalid.because(format!(
-                "an event can't be read, and may be of a newer version: {error}"
-            ))
-        })?;
+        let event = match read(&body) {
+            Ok(event) => event,
+            Err(refusal) => {
+                // the feed waits all the same: a newer version of this server may read it
+                let reason = format!("{server} tells an event that can't be read");
+                self.accuse(groups, &reason, vec![excerpt(body)]).await?;
+                return Err(refusal);
+            }
+        };
         let ours = self
             .database
             .version(event.aggregate_id, event.version)
@@ -191,10 +197,7 @@ impl Hub {
             event.fact.name(),
             event.version
         );
-        let (theirs, known) = (
-            self.cooperatives_of(groups),
-            self.read(|state| state.get(event.aggregate_id).map(|one| one.head.clone())),
-        );
+        let known = self.read(|state| state.get(event.aggregate_id).map(|one| one.head.clone()));
         let affected = known.map_or(event.participants, |head| head.participants);
         if !affected.iter().any(|id| {
             self.group_of(*id)
@@ -202,14 +205,7 @@ impl Hub {
         }) {
             // an outsider's word must neither hold a dealing nor draw out what this log has
             let reason = format!("{server} tells of what is none of its business");
-            return self
-                .raise(
-                    theirs.first().copied().unwrap_or_default(),
-                    &reason,
-                    theirs,
-                    vec![excerpt(body)],
-                )
-                .await;
+            return self.accuse(groups, &reason, vec![excerpt(body)]).await;
         }
         let evidence = [Some(body), ours.map(|entry| entry.body)]
             .into_iter()
@@ -299,7 +295,7 @@ impl Hub {
                 .signer(&group)
                 .is_none()
                 .then_some(seal.charter_version);
-            self.check_seal(seal, &event.command().statement(), version)
+            self.check_seal(seal, &event.command().sealed_text(), version)
                 .await?;
         }
         // the rules take new proofs only for a motion; all others were checked when they were new
@@ -325,10 +321,24 @@ impl Hub {
     }
 }
 
+fn read(body: &str) -> Result<Event, Refusal> {
+    ensure!(
+        body.len() <= MAX_EVENT,
+        Invalid,
+        "an event has {} bytes, at most {MAX_EVENT} are allowed",
+        body.len()
+    );
+    serde_json::from_str(body).map_err(|error| {
+        Rule::Invalid.because(format!(
+            "an event can't be read, and may be of a newer version: {error}"
+        ))
+    })
+}
+
 /// Whole for all that the rules allow, and so short that the dispute can itself be read from a feed.
 fn excerpt(mut body: String) -> String {
     body.truncate(body.floor_char_boundary(MAX_EVENT / 8));
-    body
+    body.replace('\0', "\u{fffd}")
 }
 
 fn groups_of(seals: &[Seal]) -> BTreeSet<String> {

@@ -71,17 +71,24 @@ impl Hub {
         server: &str,
         mut commands: Vec<Command>,
     ) -> Result<Vec<Event>, Refusal> {
+        let now = self.now()?;
         for command in &mut commands {
-            command.seal = Some(
-                self.seal(
-                    &self.group_of(command.actor.cooperative)?,
-                    &command.statement(),
-                )
-                .await?,
-            );
+            let group = self.group_of(command.actor.cooperative)?;
+            let caveats = Some(self.read(|state| command.caveats(state, now)));
+            let seal = self.seal(&group, &command.text_to_seal(caveats)).await?;
+            command.seal = Some(Seal { caveats, ..seal });
         }
-        self.call::<serde::de::IgnoredAny>(server, "commands", &commands)
-            .await?;
+        let answer = self
+            .call::<serde::de::IgnoredAny>(server, "commands", &commands)
+            .await;
+        if answer
+            .as_ref()
+            .is_err_and(|refusal| refusal.rule == Rule::Stale)
+        {
+            // whoever looks again is to see what has changed; else the next reading of the feed brings it
+            drop(self.pull(server).await);
+        }
+        answer?;
         // its answer is only its word: what counts is what its feed says, once that is checked
         let unconfirmed = || {
             Rule::Unavailable.because(format!("{server} has taken it, but its feed does not show it yet; try again with the same key"))

@@ -6,10 +6,18 @@ use super::{Feed, FeedEntry, FeedRequest, MAX_ANSWER};
 use crate::Hub;
 use crate::checkpoint::COMMONS;
 use crate::commands::MAX_BATCH;
+use crate::database::DatabaseError;
 use crate::log::digest;
 
 /// Seconds by which two servers' clocks may differ.
 const MAX_SKEW: u64 = 300;
+
+/// Who may read an event. It is all that a feed has to understand of it.
+#[derive(serde::Deserialize)]
+struct Audience {
+    public: bool,
+    participants: Vec<uuid::Uuid>,
+}
 
 impl Hub {
     /// The next part of the log, with the events that concern the asker's cooperatives and the digests of the others.
@@ -36,7 +44,7 @@ impl Hub {
         );
         let (readers, mut entries, mut bytes) = (self.cooperatives_of(&groups), Vec::new(), 0);
         for entry in page {
-            let event = entry.event()?;
+            let event: Audience = serde_json::from_str(&entry.body).map_err(DatabaseError::from)?;
             (tip, bytes) = (entry.tip(), bytes + entry.body.len());
             entries.push(
                 match event.public || event.participants.iter().any(|id| readers.contains(id)) {
@@ -68,7 +76,7 @@ impl Hub {
         for command in &commands {
             let (id, groups) = (
                 command.event_id,
-                self.sealers(command.seal.as_slice(), &command.statement())
+                self.sealers(command.seal.as_slice(), &command.sealed_text())
                     .await?,
             );
             let is_a_member = command.actor.member.is_some()
@@ -84,6 +92,18 @@ impl Hub {
                 "what command {id} is about is not written by this server"
             );
         }
-        self.write(commands).await
+        let first = commands.first().and_then(|one| {
+            Some((
+                one.seal.clone()?.account,
+                one.actor.cooperative,
+                one.fact.name(),
+            ))
+        });
+        let written = self.write(commands).await;
+        if let (Err(refusal), Some((account, cooperative, name))) = (&written, first) {
+            self.keep_refusal(&account, cooperative, &format!("forward {name}"), refusal)
+                .await;
+        }
+        written
     }
 }

@@ -281,3 +281,5 @@ why-commons-too-early = { $title } is booked { $period }, and is handed over at 
 why-commons-handed-over = { $name } says that it has handed { $title } over; confirm that, or raise a dispute
 why-commons-nobody-paid = no treasury has paid for { $document }
 why-commons-departed = { $name } has left the network
+why-commons-seal-expired = the command was good until { $until }, it is { $now }; send it again
+why-commons-terms-changed = the terms of { $title } have changed; look at them, and book again

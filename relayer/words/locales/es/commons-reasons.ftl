@@ -281,3 +281,5 @@ why-commons-too-early = { $title } tiene reserva { $period }, y se entrega como 
 why-commons-handed-over = { $name } dice que ha entregado { $title }; confírmalo o abre una disputa
 why-commons-nobody-paid = ninguna tesorería ha pagado por { $document }
 why-commons-departed = { $name } ha dejado la red
+why-commons-seal-expired = la orden valía hasta { $until }, y ahora es { $now }; envíala de nuevo
+why-commons-terms-changed = las condiciones de { $title } han cambiado; revísalas y reserva de nuevo

@@ -7,7 +7,7 @@ use folkmoot_hub::{FeedEntry, FeedRequest};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
-use super::valley::{NAMES, Valley, request, run};
+use super::valley::{NAMES, Valley, hour, request, run};
 use crate::relay::people::account;
 use crate::relay::world::GENESIS;
 
@@ -37,10 +37,12 @@ impl Valley {
 
     /// Appends to its log, with the right hash.
     async fn forge(&self, server: usize, event: &Event) {
-        let (last, body) = (
-            self.hub(server).log_after(0).await.unwrap().pop().unwrap(),
-            serde_json::to_string(event).unwrap(),
-        );
+        self.forge_as(server, event, serde_json::to_string(event).unwrap())
+            .await;
+    }
+
+    async fn forge_as(&self, server: usize, event: &Event, body: String) {
+        let last = self.hub(server).log_after(0).await.unwrap().pop().unwrap();
         let hash = hex::encode(Sha256::digest(
             last.hash + &hex::encode(Sha256::digest(&body)),
         ));
@@ -62,6 +64,7 @@ impl Valley {
             charter_version: 1,
             account: self.world.address(by),
             signature: signed.signature.to_base64(),
+            caveats: None,
         }
     }
 }
@@ -373,4 +376,137 @@ async fn three_servers_agree_on_who_has_paid_and_on_aid_that_two_annul() {
         )),
         [("settled", "annulled", 1); 3]
     );
+}
+
+#[tokio::test]
+async fn a_sealed_booking_is_not_held_back_until_it_costs_more() {
+    let valley = Valley::of(2, 2, |_| {}).await;
+    let terms = |cents: i64| {
+        let cost = json!({ "rate": { "cents": cents, "currency": "EUR" }, "per": "hour" });
+        json!({ "name": "Van", "resource_type": "tool", "access_model": "open", "cost_model": cost })
+    };
+    let van = valley
+        .record(1, "resource_registered", None, terms(100))
+        .await
+        .unwrap();
+    valley.settle().await;
+    let (booker, owner) = (valley.hub(0), valley.hub(1));
+    let sealed = async |nth| {
+        let fact = request(
+            "booking_requested",
+            None,
+            json!({ "resource_id": van, "period": hour(nth) }),
+        )
+        .fact;
+        let baker = valley.caller(0, "bakery").actor.unwrap();
+        let mut command = Command::new(baker, &nth.to_string(), None, fact);
+        let caveats = Some(booker.read(|state| command.caveats(state, booker.now().unwrap())));
+        let seal = valley
+            .seal(0, "bakery's relayer", &command.text_to_seal(caveats))
+            .await;
+        command.seal = Some(Seal { caveats, ..seal });
+        command
+    };
+    let refused = async |command| {
+        owner
+            .take_forwarded(vec![command])
+            .await
+            .unwrap_err()
+            .detail
+    };
+
+    let cheap = sealed(0).await;
+    valley
+        .record(1, "resource_revised", Some(van), terms(4_000))
+        .await
+        .unwrap();
+    assert!(
+        refused(cheap.clone())
+            .await
+            .starts_with("the terms of Van have changed")
+    );
+    // an honest member learns of the new price by the refusal
+    assert_eq!(valley.book(0, van, 1).await.unwrap_err().rule, Rule::Stale);
+    valley.book(0, van, 1).await.unwrap();
+    let late = sealed(2).await;
+    valley.world.advance(601).await;
+    valley.settle().await;
+    assert!(
+        refused(late)
+            .await
+            .starts_with("the command was good until")
+    );
+
+    // the owner's server can't drop the caveats, and is noticed if it ignores them
+    let unsealed = Command {
+        seal: None,
+        ..cheap.clone()
+    };
+    let event = owner
+        .read(|state| {
+            decide(
+                state,
+                &unsealed,
+                cheap.seal.as_ref().unwrap().caveats.unwrap().until,
+            )
+        })
+        .unwrap()
+        .event;
+    let seal = cheap.seal.unwrap();
+    let bare = Seal {
+        caveats: None,
+        ..seal.clone()
+    };
+    assert!(
+        owner
+            .take_forwarded(vec![Command {
+                seal: Some(bare),
+                ..unsealed
+            }])
+            .await
+            .is_err()
+    );
+    valley
+        .forge(
+            1,
+            &Event {
+                seal: Some(seal),
+                ..event.clone()
+            },
+        )
+        .await;
+    booker.settle().await.unwrap();
+    assert!(
+        valley
+            .disputes(0)
+            .pop()
+            .unwrap()
+            .head
+            .title
+            .contains("have changed")
+    );
+    assert_eq!(valley.get(0, event.aggregate_id), None);
+}
+
+#[tokio::test]
+async fn an_event_that_cannot_be_read_is_named_once() {
+    let valley = Valley::of(2, 2, |_| {}).await;
+    let need = request("mutual_aid_requested", None, json!({ "need": "Rain" })).fact;
+    let (hub, actor) = (valley.hub(1), valley.caller(1, "couriers").actor.unwrap());
+    let command = Command::new(actor, "key", None, need);
+    let event = hub
+        .read(|state| decide(state, &command, hub.now().unwrap()))
+        .unwrap()
+        .event;
+    let body = json!(event)
+        .to_string()
+        .replace("mutual_aid_requested", "rain_made");
+    valley.forge_as(1, &event, body).await;
+    for _ in 0..2 {
+        valley.hub(0).settle().await.unwrap();
+        let [dispute] = &valley.disputes(0)[..] else {
+            panic!("{:?}", valley.disputes(0))
+        };
+        assert!(dispute.dispute().unwrap().complaint.evidence[0].contains("rain_made"));
+    }
 }

@@ -202,6 +202,12 @@ async fn what_is_changed_or_cut_off_is_found_offline() {
             "{change}"
         );
     }
+    assert!(
+        check(Vec::new())
+            .await
+            .unwrap_err()
+            .contains("no checkpoint")
+    );
 }
 
 #[tokio::test]

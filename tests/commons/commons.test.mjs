@@ -37,14 +37,23 @@ test('OpenAPI, AsyncAPI and GraphQL are sound', async () => {
 
 test('each event and aggregate fits its schema, and an exchange that of appendix A', async () => {
   const ajv = formats(new Ajv({ strict: false })).addSchema(JSON.parse(schema('openapi.json')), 'api').addSchema(JSON.parse(schema('resource_exchange_proposed.json')));
-  const [client, fits] = [await baker(), (name, value) => assert.ok(ajv.validate(name, value), ajv.errorsText())];
-  const events = (await ok(client.GET('/api/v1/events', { params: { query: { limit: 200 } } }))).items.map(({ event }) => event);
-  assert.ok(events.length > 80);
-  for (const event of events) {
-    fits('api#/components/schemas/Event', event);
-    fits('api#/components/schemas/Aggregate', await ok(client.GET('/api/v1/aggregates/{id}', { params: { path: { id: event.aggregate_id } } })));
+  const fits = (name, value) => assert.ok(ajv.validate(name, value), ajv.errorsText());
+  const seen = new Set();
+  for (const cooperative of ['Bakery', 'Couriers', 'Farm', 'Grocery', 'Workshop']) {
+    const client = connect(site, (await signIn(site, wallet(`${cooperative} 4`))).access_token);
+    for (let after = 0; after != null; ) {
+      const { items, next } = await ok(client.GET('/api/v1/events', { params: { query: { after, limit: 200 } } }));
+      for (const { event, position } of items.filter(({ position }) => !seen.has(position))) {
+        seen.add(position);
+        fits('api#/components/schemas/Event', event);
+        fits('api#/components/schemas/Aggregate', await ok(client.GET('/api/v1/aggregates/{id}', { params: { path: { id: event.aggregate_id } } })));
+        if (event.event_type === 'resource_exchange_proposed') fits('icn.events.resource_exchange_proposed', event);
+      }
+      after = next;
+    }
   }
-  fits('icn.events.resource_exchange_proposed', events.find(({ event_type }) => event_type === 'resource_exchange_proposed'));
+  assert.ok(seen.size > 400);
+  assert.equal(seen.size, Math.max(...seen), 'no event was left out');
 });
 
 test("the SDK's example books the van once", async () => {

@@ -139,7 +139,9 @@ impl Hub {
                 .await?;
             }
         }
+        self.dispute_stray_payments().await?;
         self.forget().await?;
+        self.rewrap().await?;
         self.keep_checkpoints().await
     }
 

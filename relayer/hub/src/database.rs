@@ -233,6 +233,18 @@ impl Database {
         writing.commit().await
     }
 
+    /// Makes SQLite overwrite what was deleted, which else stays in its file and its write-ahead log for a long time. Says
+    /// whether it did: a reader may be in the way. PostgreSQL has no such thing short of rewriting the table.
+    pub async fn scrub(&self) -> Result<bool, DatabaseError> {
+        if self.is_postgres {
+            return Ok(true);
+        }
+        let is_busy: i64 = sqlx::query_scalar("PRAGMA wal_checkpoint(TRUNCATE)")
+            .fetch_one(self.of(Service::Identity))
+            .await?;
+        Ok(is_busy == 0)
+    }
+
     pub async fn bookmark<T: serde::de::DeserializeOwned + Default>(
         &self,
         id: &str,

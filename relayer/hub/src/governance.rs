@@ -41,7 +41,8 @@ impl Hub {
                 .is_some_and(|network| network.state.seats.last_of(group).is_some())
     }
 
-    pub(crate) fn cooperative_of(&self, group: &str) -> Option<Uuid> {
+    /// The registered cooperative of a group.
+    pub fn cooperative_of(&self, group: &str) -> Option<Uuid> {
         self.read(|state| {
             state
                 .cooperatives()

@@ -48,6 +48,8 @@ pub struct Settings {
     pub provider: Option<Provider>,
     /// Certificates that are trusted besides the system's, as PEM.
     pub authorities: Vec<u8>,
+    /// Accounts that signed for its groups before. Members' keys may still be encrypted with them.
+    pub former_accounts: Vec<Arc<dyn Signer>>,
 }
 
 /// What a server needs of the relayer that it runs in.

@@ -17,11 +17,13 @@ mod federation;
 mod governance;
 mod hub;
 mod identity;
+mod keys;
 mod log;
 mod members;
 mod metrics;
 mod projections;
 mod queries;
+mod strays;
 
 pub use audit::Refused;
 pub use checkpoint::{Checkpoint, Verified, VerifyError, verify};
@@ -33,3 +35,4 @@ pub use hub::{Hub, OpenError, Relayer, Settings};
 pub use identity::{Claims, Provider};
 pub use log::Entry;
 pub use metrics::Metrics;
+pub use strays::cited;

@@ -193,6 +193,15 @@ impl Database {
             .await?)
     }
 
+    /// Whether there is an event of this id.
+    pub async fn has(&self, id: Uuid) -> Result<bool, DatabaseError> {
+        let found = sqlx::query("SELECT 1 FROM log WHERE id = $1").bind(id.to_string());
+        Ok(found
+            .fetch_optional(self.of(Service::Feeds))
+            .await?
+            .is_some())
+    }
+
     /// A stream's event of a version.
     pub async fn version(
         &self,

@@ -1,20 +1,18 @@
 //! Members and their personal data, which is in the log only under a key that can be destroyed.
 
-use base64::prelude::{BASE64_STANDARD, Engine};
 use folkmoot_commons::wire::{Accepted, Personal};
 use folkmoot_commons::{
     Actor, Aggregate, Caller, Command, Enrolment, Fact, Head, Kind, Member, Nothing, Permission,
-    Profile, Refusal, Rule, ensure,
+    Profile, Refusal, Role, Roles, Rule, ensure,
 };
 use folkmoot_rules::{SeatId, Seconds};
-use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
-use ring::hmac;
 use serde_json::json;
 use uuid::Uuid;
 
 use crate::Hub;
 use crate::commands::check_key;
 use crate::database::{DatabaseError, Service};
+use crate::keys::Key;
 use crate::log::digest;
 
 /// How long a profile outlasts its seat.
@@ -41,6 +39,7 @@ impl Hub {
             .seat_of(&self.group_of(home)?, &caller.wallet)
             .ok_or_else(|| Rule::Forbidden.because("the seat has ended"))?;
         let (id, _turn) = (Member::id(home, seat), self.enrolling.lock().await);
+        self.succeed(home, seat).await?;
         // within one cooperative: a refusal must not tell who belongs to another
         let email_hash = |personal: &Personal| {
             personal
@@ -57,26 +56,23 @@ impl Hub {
             .map_err(DatabaseError::from)?
             .is_none();
         ensure!(is_free, Duplicate, "another member has this email address");
-        let secret = self
-            .secret_of(id)
-            .await?
-            .unwrap_or_else(|| hex::encode(rand::random::<[u8; 32]>()));
-        let mut row = json!({ "id": id, "readers": home, "secret": secret });
+        let secret = self.key_of(id, home).await?.unwrap_or_else(Key::random);
+        let kept = self.wrapped(id, home, &secret).await?;
+        let mut row = json!({ "id": id, "readers": home, "secret": kept });
         self.database
             .keep(Service::Identity, "member_keys", &[row.clone()])
             .await?;
-        let profile = encrypt(&secret, personal)
-            .ok_or_else(|| Rule::Unavailable.because("the profile can't be encrypted"))?;
-        let command = |key: String, fact| Command::new(Actor::server(home), &key, Some(id), fact);
-        let events = self
-            .write(vec![
-                command(
-                    format!("enrol {id}"),
-                    Fact::MemberRegistered(Enrolment { seat }),
-                ),
-                command(format!("profile {id} {key}"), Fact::ProfileChanged(profile)),
-            ])
-            .await?;
+        let profile = Profile {
+            ciphertext: secret.encrypt(&json!(personal).to_string())?,
+        };
+        let key = format!("profile {id} {key}");
+        let changed = Command::new(
+            Actor::server(home),
+            &key,
+            Some(id),
+            Fact::ProfileChanged(profile),
+        );
+        let events = self.write(vec![registration(home, seat), changed]).await?;
         // the latest, which a key that comes again does not change
         row["email_hash"] = email_hash(&self.opened(&self.aggregate(caller, id)?).await?).into();
         self.database
@@ -90,7 +86,12 @@ impl Hub {
     /// # Errors
     /// The caller is neither.
     pub async fn personal(&self, caller: &Caller, member: Uuid) -> Result<Personal, Refusal> {
-        Ok(self.opened(&self.entrusted(caller, member)?).await?)
+        let found = self.entrusted(caller, member)?;
+        if let Some(Member { seat, .. }) = found.member() {
+            let _turn = self.enrolling.lock().await;
+            self.succeed(found.head.home, *seat).await?;
+        }
+        self.opened(&found).await
     }
 
     /// Destroys a member's key, and forgets their accounts at the identity provider.
@@ -98,7 +99,9 @@ impl Hub {
     /// # Errors
     /// As [`Hub::personal`].
     pub async fn erase(&self, caller: &Caller, member: Uuid) -> Result<(), Refusal> {
-        self.shred(&self.entrusted(caller, member)?.head).await?;
+        let (member, turn) = (self.entrusted(caller, member)?, self.enrolling.lock().await);
+        self.shred(&member.head).await?;
+        drop(turn);
         self.project().await
     }
 
@@ -121,13 +124,45 @@ impl Hub {
         Ok(member)
     }
 
+    /// Once a decision has given a seat to another holder, they get neither profile, accounts nor roles of the one before.
+    /// The caller holds `enrolling`.
+    async fn succeed(&self, home: Uuid, seat: u32) -> Result<(), Refusal> {
+        let (id, group) = (Member::id(home, seat), self.group_of(home)?);
+        let since = self
+            .model()
+            .group(&group)
+            .and_then(|group| group.successions().remove(&SeatId(seat)));
+        let Some(since) = since else {
+            return Ok(());
+        };
+        let (key, roles) = (
+            format!("succeed {id} {}", since.proposal),
+            [Role::Member].into(),
+        );
+        let afresh = Command::new(
+            Actor::server(home),
+            &key,
+            Some(id),
+            Fact::RolesAssigned(Roles { roles }),
+        );
+        if self.database.has(afresh.event_id).await? {
+            return Ok(());
+        }
+        if let Some(before) = self.read(|state| state.get(id).map(|one| one.head.clone())) {
+            self.shred(&before).await?;
+        }
+        self.write(vec![registration(home, seat), afresh])
+            .await
+            .map(drop)
+    }
+
+    /// The caller holds `enrolling`.
     async fn shred(
         &self,
         Head {
             id, home, version, ..
         }: &Head,
     ) -> Result<(), Refusal> {
-        let _turn = self.enrolling.lock().await;
         for statement in [
             "DELETE FROM member_keys WHERE id = $1",
             "DELETE FROM identities WHERE member_id = $1",
@@ -148,9 +183,21 @@ impl Hub {
         .map(drop)
     }
 
-    /// Erases those who left long ago, and old refusals.
+    /// Erases those who left long ago or whose seat has another holder, and old refusals.
     pub(crate) async fn forget(&self) -> Result<(), Refusal> {
-        let model = self.model();
+        let (model, _turn) = (self.model(), self.enrolling.lock().await);
+        for group in model.groups.values() {
+            let Some(home) = self.cooperative_of(group.address()) else {
+                continue;
+            };
+            for SeatId(seat) in group.successions().into_keys() {
+                if self.read(|state| {
+                    state.get(Member::id(home, seat)).is_some() && self.serves(state, home)
+                }) {
+                    self.succeed(home, seat).await?;
+                }
+            }
+        }
         let gone: Vec<Head> = self.read(|state| {
             let left_at = |one: &Aggregate| {
                 let member = one.member().filter(|member| member.profile.is_some())?;
@@ -181,65 +228,19 @@ impl Hub {
     }
 
     /// Empty once the key is gone.
-    pub(crate) async fn opened(&self, member: &Aggregate) -> Result<Personal, DatabaseError> {
-        let both = self
-            .secret_of(member.head.id)
-            .await?
-            .zip(member.member().and_then(|one| one.profile.as_ref()));
+    pub(crate) async fn opened(&self, member: &Aggregate) -> Result<Personal, Refusal> {
+        let key = self.key_of(member.head.id, member.head.home).await?;
+        let both = key.zip(member.member().and_then(|one| one.profile.as_ref()));
         Ok(both
-            .and_then(|(secret, profile)| decrypt(&secret, profile))
+            .and_then(|(key, profile)| key.decrypt(&profile.ciphertext))
+            .and_then(|text| serde_json::from_str(&text).ok())
             .unwrap_or_default())
     }
-
-    async fn secret_of(&self, member: Uuid) -> Result<Option<String>, DatabaseError> {
-        Ok(
-            sqlx::query_scalar("SELECT secret FROM member_keys WHERE id = $1")
-                .bind(member.to_string())
-                .fetch_optional(self.database.of(Service::Identity))
-                .await?,
-        )
-    }
 }
 
-fn derive(secret: &str, purpose: &str) -> hmac::Tag {
-    hmac::sign(
-        &hmac::Key::new(hmac::HMAC_SHA256, secret.as_bytes()),
-        purpose.as_bytes(),
-    )
-}
-
-fn cipher(secret: &str) -> Option<LessSafeKey> {
-    UnboundKey::new(&CHACHA20_POLY1305, derive(secret, "key").as_ref())
-        .ok()
-        .map(LessSafeKey::new)
-}
-
-/// The nonce is derived from the text: a command that comes again has the same content, and no two texts share a nonce.
-fn encrypt(secret: &str, personal: &Personal) -> Option<Profile> {
-    let text = json!(personal).to_string();
-    let nonce: [u8; NONCE_LEN] = *derive(secret, &format!("nonce {text}"))
-        .as_ref()
-        .first_chunk()?;
-    let mut bytes = text.into_bytes();
-    cipher(secret)?
-        .seal_in_place_append_tag(
-            Nonce::assume_unique_for_key(nonce),
-            Aad::empty(),
-            &mut bytes,
-        )
-        .ok()?;
-    Some(Profile {
-        ciphertext: BASE64_STANDARD.encode([&nonce[..], &bytes].concat()),
-    })
-}
-
-fn decrypt(secret: &str, profile: &Profile) -> Option<Personal> {
-    let mut bytes = BASE64_STANDARD.decode(&profile.ciphertext).ok()?;
-    let (nonce, sealed) = bytes.split_first_chunk_mut()?;
-    serde_json::from_slice(
-        cipher(secret)?
-            .open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), sealed)
-            .ok()?,
-    )
-    .ok()
+/// It may come again.
+fn registration(home: Uuid, seat: u32) -> Command {
+    let id = Member::id(home, seat);
+    let fact = Fact::MemberRegistered(Enrolment { seat });
+    Command::new(Actor::server(home), &format!("enrol {id}"), Some(id), fact)
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use folkmoot_commons::{Aggregate, Body, Event, Kind, Refusal, Status, ValueFlows};
+use folkmoot_commons::{Aggregate, Body, Event, Fact, Kind, Refusal, Status, ValueFlows};
 use folkmoot_journal::Proposal;
 use serde_json::{Value, json};
 use uuid::Uuid;
@@ -17,6 +17,8 @@ const BOOKMARK: &str = "projections";
 #[derive(Default)]
 pub(crate) struct Projected {
     position: Option<u64>,
+    /// Whether what was erased is gone from the disk too. After a start nobody knows.
+    is_scrubbed: bool,
     /// The chain's height, the journal's position and the number of cooperatives.
     moment: (u64, u64, usize),
     proposals: BTreeMap<Uuid, Arc<Proposal>>,
@@ -37,13 +39,19 @@ impl Hub {
                 .projection_lag
                 .set(self.position().saturating_sub(position).cast_signed());
             if position >= end {
+                done.is_scrubbed = done.is_scrubbed || self.database.scrub().await?;
                 return Ok(self.project_proposals(&mut done).await?);
             }
-            position = self.project_page(position, end).await?;
+            position = self.project_page(&mut done, position, end).await?;
         }
     }
 
-    async fn project_page(&self, after: u64, end: u64) -> Result<u64, DatabaseError> {
+    async fn project_page(
+        &self,
+        done: &mut Projected,
+        after: u64,
+        end: u64,
+    ) -> Result<u64, Refusal> {
         // no further than the state has come
         let page: Vec<_> = self
             .database
@@ -57,6 +65,9 @@ impl Hub {
             .iter()
             .map(|entry| entry.event())
             .collect::<Result<_, _>>()?;
+        done.is_scrubbed &= !events
+            .iter()
+            .any(|one| matches!(one.fact, Fact::MemberErased(_)));
         let touched: BTreeSet<Uuid> = events.iter().map(|event| event.aggregate_id).collect();
         let has_table = |one: &&Aggregate| {
             matches!(
@@ -104,10 +115,7 @@ impl Hub {
         Ok(last)
     }
 
-    async fn row_of(
-        &self,
-        one: &Aggregate,
-    ) -> Result<Option<(&'static str, Value)>, DatabaseError> {
+    async fn row_of(&self, one: &Aggregate) -> Result<Option<(&'static str, Value)>, Refusal> {
         let head = &one.head;
         let (table, mut row) = match &one.body {
             Body::Cooperative(cooperative) => (

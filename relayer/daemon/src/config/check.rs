@@ -229,7 +229,7 @@ fn check_skip(duties: &[String]) -> Result<BTreeSet<String>, ConfigError> {
     duties.iter().enumerate().map(short).collect()
 }
 
-fn check_key(key: &str, name: &str) -> Result<KeyName, ConfigError> {
+pub(super) fn check_key(key: &str, name: &str) -> Result<KeyName, ConfigError> {
     name.parse()
         .map_err(|_| wrong(key, name, "a key name: letters, digits, - and _"))
 }

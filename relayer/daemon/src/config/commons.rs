@@ -4,10 +4,12 @@ use std::fmt;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
+use folkmoot_chain::keystore::KeyName;
+use folkmoot_gateway::topics::Address;
 use folkmoot_hub::{Provider, is_loopback};
-use secrecy::SecretString;
+use secrecy::{ExposeSecret, SecretString};
 
-use super::check::{check_address, check_listen, wrong};
+use super::check::{check_address, check_key, check_listen, wrong};
 use super::{ConfigError, UncheckedConfig};
 
 /// A relayer's part in the commons.
@@ -27,6 +29,8 @@ pub struct Commons {
     pub grpc_listen: Option<SocketAddr>,
     /// Where events are published.
     pub broker: Option<Secret>,
+    /// Keys that signed for its groups before, each with the number of its account.
+    pub former_keys: Vec<(KeyName, Option<u32>)>,
 }
 
 /// PEM files.
@@ -60,6 +64,12 @@ impl Secret {
         let path =
             PathBuf::from(std::env::var_os("CREDENTIALS_DIRECTORY").unwrap_or_default()).join(name);
         Ok(read(&path)?.trim().into())
+    }
+
+    /// The broker that it names.
+    pub(crate) fn broker(&self) -> Result<Address, ConfigError> {
+        let address = self.reveal()?.expose_secret().parse();
+        address.map_err(|expected: &str| wrong("broker", "unreadable", expected))
     }
 
     pub(super) fn of(
@@ -176,6 +186,11 @@ impl Commons {
             .as_ref()
             .map(|url| secure("oidc_issuer", url))
             .transpose()?;
+        let broker = config.broker.clone().map(Secret);
+        // a file may be there only once the service has started
+        if let Some(url) = broker.as_ref().filter(|url| !url.0.starts_with("file:")) {
+            url.broker()?;
+        }
         Ok(Some(Self {
             network,
             federation: config
@@ -194,11 +209,21 @@ impl Commons {
                 .as_ref()
                 .map(|text| check_listen("grpc_listen", text))
                 .transpose()?,
-            broker: Secret::of(
-                "broker",
-                config.broker.as_ref(),
-                &["nats://", "tls://", "kafka://"],
-            )?,
+            broker,
+            former_keys: config
+                .former_keys
+                .iter()
+                .map(|text| check_former(text))
+                .collect::<Result<_, _>>()?,
         }))
     }
+}
+
+fn check_former(text: &str) -> Result<(KeyName, Option<u32>), ConfigError> {
+    let (name, account) = text.split_once('/').unzip();
+    let account = account.map(str::parse).transpose().map_err(|_| {
+        let expected = "the name of a key, or NAME/NUMBER for one of its accounts";
+        wrong("former_keys", text, expected)
+    })?;
+    Ok((check_key("former_keys", name.unwrap_or(text))?, account))
 }

@@ -117,15 +117,18 @@ settings! {
     oidc_audience: String, Default "folkmoot";
     /// Where gRPC is served. It has no rate limits: keep it to your own services.
     grpc_listen: Option<String>, Nothing "127.0.0.1:50051";
-    /// Where events are published: nats://, tls:// or kafka://, or file: and the file that has the URL.
+    /// Where events are published: nats:// or kafka://, by TLS tls:// or kafka+tls://; or file: and the file that has the URL.
     broker: Option<String>, Nothing "nats://127.0.0.1:4222";
+    /// Keys that signed for your groups before, as NAME or NAME/ACCOUNT. Members' keys in the commons are encrypted with their
+    /// group's account; those of a former one are encrypted anew within a minute.
+    former_keys: Vec<String>, Default [];
     /// Keeps journal and commons in PostgreSQL instead of SQLite: a URL, or file: and the file that has it.
     postgres: Option<String>, Nothing "postgres://USER:PASSWORD@localhost/folkmoot";
     /// Serves members and gRPC by TLS, with this chain of certificates (PEM).
     tls_certificate: Option<PathBuf>, Nothing "fullchain.pem";
     /// Its key (PEM).
     tls_key: Option<PathBuf>, Nothing "key.pem";
-    /// What other servers' and the provider's certificates may be signed by, besides what the system trusts (PEM).
+    /// What the certificates of other servers, provider and broker may be signed by, besides what the system trusts (PEM).
     tls_authorities: Option<PathBuf>, Nothing "ca.pem";
     /// Where members' wallets are served: `/api/v1/…`, and the pages if there are any.
     listen: String, Default "127.0.0.1:8080";

@@ -16,6 +16,7 @@ use crate::config::{Config, Fees};
 pub struct Signers {
     groups: BTreeMap<String, Arc<dyn Signer>>,
     carrier: Option<Arc<dyn Signer>>,
+    former: Vec<Arc<dyn Signer>>,
 }
 
 impl fmt::Debug for Signers {
@@ -54,6 +55,11 @@ impl Signers {
                 };
             }
         }
+        for (key, account) in config.commons.iter().flat_map(|one| &one.former_keys) {
+            for signer in keystore.load_accounts(key, &[*account])? {
+                signers = signers.with_former(Arc::new(signer));
+            }
+        }
         Ok(signers)
     }
 
@@ -80,6 +86,13 @@ impl Signers {
         self.carrier = Some(signer);
         self
     }
+
+    /// The same with an account that signed for a group before. It signs no transaction.
+    #[must_use]
+    pub fn with_former(mut self, signer: Arc<dyn Signer>) -> Self {
+        self.former.push(signer);
+        self
+    }
 }
 
 /// The writers, one an account: an account that signs for two groups still has one. Cloning it shares them.
@@ -93,6 +106,7 @@ pub struct Accounts {
     budget: u128,
     payers: Payers,
     writers: Arc<RwLock<Writers>>,
+    former: Arc<[Arc<dyn Signer>]>,
 }
 
 #[derive(Default)]
@@ -139,6 +153,7 @@ impl Accounts {
             budget: fees.budget,
             payers: Payers::default(),
             writers: Arc::default(),
+            former: signers.former.into(),
         };
         for (group, signer) in signers.groups {
             accounts.operate(&group, signer)?;
@@ -235,7 +250,11 @@ impl Accounts {
         Ok(writer)
     }
 
-    // a map is whole after each step, also where a panic has poisoned its lock
+    /// The keys that signed for groups before.
+    pub(super) fn former(&self) -> &[Arc<dyn Signer>] {
+        &self.former
+    }
+
     /// The key of a group's account, for texts. Transactions are signed by its writer alone.
     pub(crate) fn signer(&self, group: &str) -> Option<Arc<dyn Signer>> {
         self.read(|writers| {
@@ -246,6 +265,7 @@ impl Accounts {
         })
     }
 
+    // a map is whole after each step, also where a panic has poisoned its lock
     fn read<R>(&self, read: impl FnOnce(&Writers) -> R) -> R {
         read(&self.writers.read().unwrap_or_else(PoisonError::into_inner))
     }

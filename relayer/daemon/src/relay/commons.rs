@@ -14,7 +14,7 @@ use super::prepare::{WAITS, listen};
 use super::tasks::Tasks;
 use super::{Chronicler, RelayError};
 use crate::api::Counter;
-use crate::config::{Config, ConfigError};
+use crate::config::Config;
 use crate::duty::Context;
 
 /// A relayer's part in the commons, at work.
@@ -49,6 +49,7 @@ pub(super) async fn open(
         auditors: commons.auditors,
         provider: commons.provider,
         authorities: config.tls.read_authorities()?,
+        former_accounts: context.accounts.former().to_vec(),
     };
     let (counter, mut waits) = (Arc::new(counter), Backoff::new(WAITS.0, WAITS.1));
     loop {
@@ -102,13 +103,8 @@ pub(super) async fn launch(
         );
     }
     if let Some(url) = &commons.broker {
-        let unknown = ConfigError::Value {
-            key: "broker".to_owned(),
-            value: "unreadable".to_owned(),
-            expected: "nats://, tls:// or kafka:// in its file".to_owned(),
-        };
         let (publisher, stop) = (
-            Arc::new(Publisher::new(Arc::clone(&hub), url.reveal()?).ok_or(unknown)?),
+            Arc::new(Publisher::new(Arc::clone(&hub), url.broker()?)),
             stop.clone(),
         );
         serving.publisher = Some(Arc::clone(&publisher));

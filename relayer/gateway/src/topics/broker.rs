@@ -1,15 +1,26 @@
 //! NATS JetStream and Kafka.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
 
 use async_nats::jetstream;
 use rskafka::client::partition::{Compression, PartitionClient, UnknownTopicHandling};
+use rskafka::client::{ClientBuilder, Credentials, SaslConfig};
+use secrecy::ExposeSecret;
+use tokio_rustls::rustls::pki_types::CertificateDer;
+use tokio_rustls::rustls::pki_types::pem::PemObject;
+use tokio_rustls::rustls::{ClientConfig, RootCertStore, crypto};
 use uuid::Uuid;
+
+use super::address::{Address, Kind, Mechanism};
 
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 
 /// Of a Kafka topic that has to be made.
 const PARTITIONS: i32 = 3;
+/// How long Kafka's client tries a request again before it gives its reason.
+const RETRIES: Duration = Duration::from_secs(10);
 
 pub(super) struct Message {
     pub topic: &'static str,
@@ -25,20 +36,52 @@ pub(super) enum Broker {
 }
 
 impl Broker {
-    /// Makes the stream or the topics, unless the operator has.
-    pub async fn connect(url: &str, topics: &[&'static str]) -> Result<Self, Failure> {
-        if let Some(servers) = url.strip_prefix("kafka://") {
-            return Self::kafka(servers, topics).await;
+    /// Makes the stream or the topics, unless the operator has. The authorities, as PEM, are trusted besides the system's.
+    pub async fn connect(
+        address: &Address,
+        authorities: &[u8],
+        topics: &[&'static str],
+    ) -> Result<Self, Failure> {
+        let tls = address.by_tls.then(|| trusting(authorities)).transpose()?;
+        let login = address.login.as_ref();
+        let login =
+            login.map(|(user, password)| (user.clone(), password.expose_secret().to_owned()));
+        match address.kind {
+            Kind::Nats => {
+                let mut options = async_nats::ConnectOptions::new();
+                if let Some((user, password)) = login {
+                    options = options.user_and_password(user, password);
+                }
+                if let Some(tls) = tls {
+                    options = options.require_tls(true).tls_client_config(tls);
+                }
+                Self::nats(options.connect(&address.servers).await?, topics).await
+            }
+            Kind::Kafka(mechanism) => {
+                let mut client = ClientBuilder::new(address.servers.clone());
+                if let Some((user, password)) = login {
+                    let checked_by = match mechanism {
+                        Mechanism::Plain => SaslConfig::Plain,
+                        Mechanism::ScramSha256 => SaslConfig::ScramSha256,
+                        Mechanism::ScramSha512 => SaslConfig::ScramSha512,
+                    };
+                    client = client.sasl_config(checked_by(Credentials::new(user, password)));
+                }
+                if let Some(tls) = tls {
+                    client = client.tls_config(Arc::new(tls));
+                }
+                // by itself it tries for ever, and so never says that a password or a certificate is wrong
+                let client = client.backoff_config(rskafka::BackoffConfig {
+                    deadline: Some(RETRIES),
+                    ..Default::default()
+                });
+                Self::kafka(client.build().await?, topics).await
+            }
         }
-        let (mut url, mut options) = (
-            url.parse::<reqwest::Url>()?,
-            async_nats::ConnectOptions::new(),
-        );
-        if let Some(password) = url.password() {
-            options = options.user_and_password(url.username().to_owned(), password.to_owned());
-        }
-        url.set_password(None).map_err(|()| "its URL has no host")?;
-        let context = jetstream::new(options.connect(url.as_str()).await?);
+    }
+
+    async fn nats(client: async_nats::Client, topics: &[&'static str]) -> Result<Self, Failure> {
+        let context = jetstream::new(client);
         let subjects = topics.iter().map(ToString::to_string).collect();
         context
             .get_or_create_stream(jetstream::stream::Config {
@@ -50,11 +93,10 @@ impl Broker {
         Ok(Self::Nats(Box::new(context)))
     }
 
-    async fn kafka(servers: &str, topics: &[&'static str]) -> Result<Self, Failure> {
-        let client =
-            rskafka::client::ClientBuilder::new(servers.split(',').map(str::to_owned).collect())
-                .build()
-                .await?;
+    async fn kafka(
+        client: rskafka::client::Client,
+        topics: &[&'static str],
+    ) -> Result<Self, Failure> {
         let (known, mut all) = (client.list_topics().await?, BTreeMap::<_, Vec<_>>::new());
         for name in topics.iter().copied() {
             let partitions = known
@@ -113,4 +155,18 @@ impl Broker {
         }
         Ok(())
     }
+}
+
+fn trusting(authorities: &[u8]) -> Result<ClientConfig, Failure> {
+    let mut roots = RootCertStore::empty();
+    roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
+    for certificate in CertificateDer::pem_slice_iter(authorities) {
+        roots.add(certificate?)?;
+    }
+    Ok(
+        ClientConfig::builder_with_provider(Arc::new(crypto::ring::default_provider()))
+            .with_safe_default_protocol_versions()?
+            .with_root_certificates(roots)
+            .with_no_client_auth(),
+    )
 }

@@ -1,6 +1,7 @@
 //! The topics of the ICN. The logs are the outbox: a bookmark moves once the broker has acknowledged, so each event is
 //! delivered at least once, with its id, and in its stream's order.
 
+mod address;
 mod broker;
 
 use std::sync::Arc;
@@ -9,11 +10,11 @@ use std::time::Duration;
 use chrono::{DateTime, Utc};
 use folkmoot_commons::{Event, Refusal, Rule, ValueFlows};
 use folkmoot_hub::Hub;
-use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 use tokio::sync::Mutex;
 use uuid::Uuid;
 
+pub use address::Address;
 use broker::{Broker, Message};
 
 /// All topics, each with what is on it.
@@ -24,7 +25,7 @@ pub const TOPICS: [(&str, &str); 6] = [
     ),
     (
         "icn.events.economic.approved",
-        "Commitments: what was agreed.",
+        "Commitments: what was agreed, and its cancellation or annulment.",
     ),
     (
         "icn.events.economic.executed",
@@ -45,21 +46,18 @@ const BOOKMARKS: [&str; 2] = ["topics of the commons", "topics of the journal"];
 /// Carries events to a broker.
 pub struct Publisher {
     hub: Arc<Hub>,
-    url: SecretString,
+    address: Address,
     connection: Mutex<Option<Broker>>,
 }
 
 impl Publisher {
-    /// To `nats://…`, `tls://…` (NATS by TLS) or `kafka://HOST:PORT,…`. None for another scheme.
-    pub fn new(hub: Arc<Hub>, url: SecretString) -> Option<Self> {
-        let is_known = ["nats://", "tls://", "kafka://"]
-            .iter()
-            .any(|scheme| url.expose_secret().starts_with(scheme));
-        is_known.then(|| Self {
+    /// It connects once there is something to publish.
+    pub fn new(hub: Arc<Hub>, address: Address) -> Self {
+        Self {
             hub,
-            url,
+            address,
             connection: Mutex::default(),
-        })
+        }
     }
 
     /// Publishes for ever.
@@ -92,8 +90,8 @@ impl Publisher {
                 let broker = match connection.take() {
                     Some(broker) => broker,
                     None => {
-                        Broker::connect(self.url.expose_secret(), &TOPICS.map(|(name, _)| name))
-                            .await?
+                        let topics = TOPICS.map(|(name, _)| name);
+                        Broker::connect(&self.address, &hub.settings.authorities, &topics).await?
                     }
                 };
                 broker.send(messages).await.map(|()| broker)

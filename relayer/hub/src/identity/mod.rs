@@ -124,7 +124,8 @@ impl Hub {
             return self.federated(&self.claims(token).await?).await;
         }
         let (wallet, cooperative) = self.sessions.holder(token, self.clock.now())?;
-        self.caller(&wallet, cooperative)
+        self.audited(&wallet, "use a token", self.caller(&wallet, cooperative))
+            .await
     }
 
     /// What a wallet signs to sign in. Nothing is kept, so asking for many crowds nobody out.
@@ -174,7 +175,14 @@ impl Hub {
     pub async fn grant(&self, grant: Grant) -> Result<Tokens, Refusal> {
         match grant {
             Grant::RefreshToken { refresh_token } => {
-                self.sessions.refresh(&refresh_token, self.clock.now())
+                let now = self.clock.now();
+                let wallet = self.sessions.subject(&refresh_token, now)?;
+                self.audited(
+                    &wallet,
+                    "refresh a token",
+                    self.sessions.refresh(&refresh_token, now),
+                )
+                .await
             }
             Grant::Wallet {
                 text,
@@ -191,14 +199,18 @@ impl Hub {
                 // no typed data goes with it, so its digest is one that nobody can have signed
                 folkmoot_wallets::collect(&wallet, &signature, &rand::random(), &text)
                     .map_err(|error| Rule::SignedOut.because(error))?;
-                let caller = self.caller(wallet.key(), cooperative)?;
-                let tokens =
-                    self.sessions
-                        .begin(nonce, wallet.key(), cooperative, self.clock.now())?;
-                if let Some(token) = bind {
-                    self.bind(&caller, &self.claims(&token).await?).await?;
-                }
-                Ok(tokens)
+                let signing_in = async {
+                    let caller = self.caller(wallet.key(), cooperative)?;
+                    let tokens =
+                        self.sessions
+                            .begin(nonce, wallet.key(), cooperative, self.clock.now())?;
+                    if let Some(token) = bind {
+                        self.bind(&caller, &self.claims(&token).await?).await?;
+                    }
+                    Ok(tokens)
+                };
+                self.audited(wallet.key(), "sign in", signing_in.await)
+                    .await
             }
         }
     }

@@ -121,6 +121,11 @@ impl Sessions {
         self.issue(&claims.sid, session, now)
     }
 
+    /// The wallet that a token was given to, whether or not its session goes on.
+    pub fn subject(&self, token: &str, now: u64) -> Result<String, Refusal> {
+        Ok(self.claims(token, now)?.sub)
+    }
+
     /// The wallet and the cooperative of an access token.
     pub fn holder(&self, token: &str, now: u64) -> Result<(String, Option<Uuid>), Refusal> {
         let (claims, all) = (self.claims(token, now)?, self.all());

@@ -1,13 +1,17 @@
 //! Who is let in, and what stays of them.
 
+use std::sync::Arc;
 use std::time::Duration;
 
+use folkmoot_chain::Signer;
 use folkmoot_commons::wire::{EventQuery, Grant, NewVote, Personal, Signature};
 use folkmoot_commons::{Member, Role, Rule};
+use folkmoot_daemon::relay::{Signers, start};
 use folkmoot_group::action::Action;
 use serde_json::json;
 
 use super::valley::{Valley, count, request, sign};
+use crate::relay::people::{account, signer};
 
 #[tokio::test]
 async fn a_challenge_and_a_refresh_token_are_good_once_and_an_access_token_ten_minutes() {
@@ -230,6 +234,15 @@ async fn personal_data_is_erased_on_request_or_after_leaving_and_the_hashes_hold
         (steward.personal(id).await.unwrap(), kept().await),
         (Personal::default(), (0, 0))
     );
+    for file in std::fs::read_dir(valley.world.folder.path()).unwrap() {
+        // by another process: closing a file would drop this one's locks on it
+        let path = file.unwrap().path();
+        let search = std::process::Command::new("grep")
+            .args(["-qa", "ana@bakery"])
+            .arg(&path)
+            .status();
+        assert!(!search.unwrap().success(), "{}", path.display());
+    }
     hand.enrol("2", &personal).await.unwrap();
     valley
         .decide(
@@ -271,4 +284,117 @@ async fn a_second_seat_does_not_confirm_the_labour_of_the_first() {
         .await;
     assert_eq!(refused.unwrap_err().rule, Rule::OwnLabour);
     valley.record(1, name, Some(id), json!({})).await.unwrap();
+}
+
+#[tokio::test]
+async fn a_members_key_is_encrypted_with_the_groups_account_and_follows_a_new_one() {
+    let mut valley = Valley::of(2, 1, |_| {}).await;
+    let (id, personal) = (
+        Member::id(valley.ids[0], 2),
+        Personal {
+            email: None,
+            skills: vec!["sourdough".to_owned()],
+        },
+    );
+    let hand = valley.caller(0, "bakery's hand");
+    valley.hub(0).enrol(&hand, "2", &personal).await.unwrap();
+    valley.stop(0).await;
+    // who signs for the bakery, who did before, whose the key is afterwards, and whether the profile is read
+    for (now, former, by, is_read) in [
+        ("new", None, "bakery's relayer", false),
+        ("new", Some("bakery's relayer"), "new", true),
+        ("new", None, "new", true),
+    ] {
+        let signers = Signers::default().with_group(&valley.groups[0], Arc::new(account(now)));
+        let signers = former.into_iter().fold(signers, |all, name| {
+            all.with_former(Arc::new(account(name)))
+        });
+        let relay = start(
+            &valley.servers[0].config,
+            signers,
+            valley.world.clock.clone(),
+        )
+        .await
+        .unwrap();
+        relay.refresh_pages().await.unwrap();
+        let hub = &relay.commons().unwrap().hub;
+        hub.settle().await.unwrap();
+        assert_eq!(hub.personal(&hand, id).await.unwrap() == personal, is_read);
+        let kept = format!(
+            "member_keys WHERE id = '{id}' AND secret LIKE '{} %'",
+            account(by).address("wasm").unwrap()
+        );
+        assert_eq!(count(&mut valley.database(0).await, &kept).await, 1);
+        relay.stop().await.unwrap();
+    }
+}
+
+#[tokio::test]
+async fn the_next_holder_of_a_seat_gets_neither_profile_nor_roles_of_the_last() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let (hub, id) = (valley.hub(0), Member::id(valley.ids[0], 2));
+    let profile = |email: &str| Personal {
+        email: Some(email.to_owned()),
+        skills: Vec::new(),
+    };
+    hub.enrol(
+        &valley.caller(0, "bakery's hand"),
+        "2",
+        &profile("ana@bakery.example"),
+    )
+    .await
+    .unwrap();
+    let roles = json!({ "roles": ["member", "coordinator"] });
+    valley
+        .record(0, "member_roles_assigned", Some(id), roles)
+        .await
+        .unwrap();
+    let change = Action::ChangeSeat {
+        seat: folkmoot_rules::SeatId(2),
+        revision: 1,
+        name: Some("Nina".to_owned()),
+        standing: None,
+        holder: Some(signer("nina").holder),
+        weight: None,
+    };
+    valley.decide(0, vec![change]).await;
+    valley.relay(0).refresh_pages().await.unwrap();
+    let nina = valley.caller(0, "nina");
+    assert_eq!(hub.personal(&nina, id).await.unwrap(), Personal::default());
+    assert!(!valley.caller(0, "nina").roles.contains(&Role::Coordinator));
+    // and only once
+    hub.enrol(&nina, "3", &profile("nina@bakery.example"))
+        .await
+        .unwrap();
+    valley.settle().await;
+    assert_eq!(
+        hub.personal(&nina, id).await.unwrap(),
+        profile("nina@bakery.example")
+    );
+}
+
+#[tokio::test]
+async fn a_refresh_token_that_is_used_twice_is_in_the_audit() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let hub = valley.hub(0);
+    let refresh_token = hub
+        .grant(valley.grant("bakery's hand", None).await)
+        .await
+        .unwrap()
+        .refresh_token;
+    for is_good in [true, false] {
+        let refresh_token = refresh_token.clone();
+        assert_eq!(
+            hub.grant(Grant::RefreshToken { refresh_token })
+                .await
+                .is_ok(),
+            is_good
+        );
+    }
+    // anybody can make a wallet, and so is not kept
+    let stranger = valley.grant("stranger", None).await;
+    assert!(hub.grant(stranger).await.is_err());
+    let kept = hub.refusals(&valley.caller(0, "auditor")).await.unwrap();
+    let kept: Vec<_> = kept.iter().map(|one| (&one.wallet, &*one.action)).collect();
+    assert_eq!(kept, [(&valley.wallet("bakery's hand"), "refresh a token")]);
 }

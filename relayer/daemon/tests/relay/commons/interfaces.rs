@@ -1,5 +1,7 @@
 //! REST, GraphQL, gRPC and topics.
 
+use std::path::PathBuf;
+
 use folkmoot_commons::wire::EventQuery;
 use folkmoot_daemon::config::Secret;
 use folkmoot_gateway::grpc::icn;
@@ -279,35 +281,39 @@ async fn grpc_appends_streams_and_tallies_by_tls_with_health_and_reflection() {
     assert!(format!("{listed:?}").contains("icn.Governance"));
 }
 
-/// Plays an exchange while the broker is away, and holds the topics against the log once it is back.
+/// Plays an exchange while the broker is away or not to be trusted, and holds the topics against the log once it is back.
 async fn published(broker: &str, read: impl AsyncFn(&str) -> Vec<Value>) {
     let (port, _leads_nowhere) = super::valley::line().await;
-    let mut valley = Valley::of(2, 1, |config| {
-        config.commons.as_mut().unwrap().broker = Some(Secret(format!("nats://127.0.0.1:{port}")))
-    })
-    .await;
+    let mut valley = Valley::of(2, 1, |_| {}).await;
     let id = valley.exchange(0, 1).await;
     futures::join!(valley.adopt(0, id), valley.adopt(1, id));
     valley.settle().await;
     valley.execute(id).await;
-    for is_back in [false, true] {
-        let sent = valley
-            .relay(0)
-            .commons()
-            .unwrap()
-            .publisher
-            .as_ref()
-            .unwrap()
-            .publish()
-            .await;
+    let authority = PathBuf::from(service("AUTHORITY").unwrap());
+    let mut tries = vec![
+        (format!("nats://127.0.0.1:{port}"), None),
+        (broker.to_owned(), None),
+    ];
+    if broker.contains('@') {
+        tries.push((broker.replace('@', "wrong@"), Some(authority.clone())));
+    }
+    tries.push((broker.to_owned(), Some(authority)));
+    let last = tries.len() - 1;
+    for (nth, (url, authorities)) in tries.into_iter().enumerate() {
+        valley.stop(0).await;
+        let config = &mut valley.servers[0].config;
+        (
+            config.commons.as_mut().unwrap().broker,
+            config.tls.authorities,
+        ) = (Some(Secret(url)), authorities);
+        valley.start(0).await;
+        let publisher = valley.relay(0).commons().unwrap().publisher.as_ref();
+        let sent = publisher.unwrap().publish().await;
         assert_eq!(
             (sent.is_ok(), valley.hub(0).metrics.topic_lag.get() == 0),
-            (is_back, is_back),
-            "{sent:?}"
+            (nth == last, nth == last),
+            "{nth}: {sent:?}"
         );
-        valley.stop(0).await;
-        valley.servers[0].config.commons.as_mut().unwrap().broker = Some(Secret(broker.to_owned()));
-        valley.start(0).await;
     }
     for ((topic, _), versions) in TOPICS.into_iter().zip([&[1][..], &[2], &[3, 4, 5]]) {
         let own = read(topic)
@@ -373,7 +379,7 @@ async fn nats_gets_each_event_with_its_id_and_in_order() {
             });
         messages.collect().await
     };
-    published(&url, read).await;
+    published(&url.replace("nats:", "tls:"), read).await;
 }
 
 #[tokio::test]
@@ -408,5 +414,5 @@ async fn kafka_gets_each_event_with_its_id_and_in_order() {
         }
         all
     };
-    published(&url, read).await;
+    published(&service("KAFKA_TLS").unwrap(), read).await;
 }

@@ -1,13 +1,14 @@
 //! Only the right decision of each cooperative counts.
 
 use folkmoot_commons::Rule;
+use folkmoot_commons::wire::Accepted;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_rules::Choice::{No, Yes};
 use folkmoot_rules::{ProposalId, SeatId};
 use serde_json::json;
 
-use super::valley::{NAMES, Valley};
+use super::valley::{NAMES, Valley, request};
 use crate::relay::people::spend;
 
 #[tokio::test]
@@ -58,6 +59,71 @@ async fn an_exchange_takes_the_exact_decision_of_each_and_the_exact_payment() {
         valley.settle().await;
         assert_eq!(valley.status(0, id), status);
     }
+    // the two wrong payments are on record too
+    assert_eq!(valley.disputes(0).len(), 2);
+}
+
+#[tokio::test]
+async fn a_payment_for_what_was_annulled_meanwhile_makes_a_dispute() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let id = valley.exchange(0, 1).await;
+    futures::join!(valley.adopt(0, id), valley.adopt(1, id));
+    valley.settle().await;
+    valley.execute(id).await;
+    let invoice = valley.proposal(0, id).unwrap();
+    let complaint = json!({ "about": id, "reason": "It was broken" });
+    let dispute = valley
+        .record(0, "dispute_raised", None, complaint)
+        .await
+        .unwrap();
+    let off = json!({ "agreement": "Off", "annul": true });
+    valley
+        .record(0, "dispute_resolution_proposed", Some(dispute), off)
+        .await
+        .unwrap();
+    futures::join!(valley.adopt(0, dispute), valley.adopt(1, dispute));
+    valley.settle().await;
+    assert_eq!(
+        (valley.status(0, id), valley.disputes(0).len()),
+        ("annulled", 1)
+    );
+
+    valley.carry(0, invoice).await;
+    valley.settle().await;
+    let [_, stray] = &valley.disputes(0)[..] else {
+        panic!("{:?}", valley.disputes(0))
+    };
+    assert!(stray.head.title.ends_with("has paid what was not owed"));
+    assert_eq!(stray.dispute().unwrap().complaint.about, id);
+}
+
+#[tokio::test]
+async fn a_key_that_comes_again_after_the_vote_still_says_that_it_took_one() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let press = valley.offer(1, "Press", "by_exchange").await;
+    let terms = json!({ "resource_id": press, "requesting_cooperative": valley.ids[0], "offering_cooperative": valley.ids[1] });
+    let (baker, terms) = (
+        valley.caller(0, "bakery"),
+        request("resource_exchange_proposed", None, terms),
+    );
+    let first = valley
+        .hub(0)
+        .submit(&baker, "key", terms.clone())
+        .await
+        .unwrap();
+    futures::join!(
+        valley.adopt(0, first.aggregate_id),
+        valley.adopt(1, first.aggregate_id)
+    );
+    valley.settle().await;
+    let again = valley.hub(0).submit(&baker, "key", terms).await.unwrap();
+    assert_eq!(
+        again,
+        Accepted {
+            to_sign: Vec::new(),
+            ..first
+        }
+    );
 }
 
 #[tokio::test]

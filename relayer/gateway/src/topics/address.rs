@@ -1,0 +1,118 @@
+//! Where a broker is, and how it is spoken to.
+
+use std::str::FromStr;
+
+use percent_encoding::percent_decode_str;
+use secrecy::SecretString;
+
+/// Which broker.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    Nats,
+    Kafka(Mechanism),
+}
+
+/// How Kafka checks a password.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Mechanism {
+    Plain,
+    ScramSha256,
+    ScramSha512,
+}
+
+/// A broker's URL: `SCHEME://[USER:PASSWORD@]HOST:PORT,…`, with user and password percent-encoded.
+///
+/// The scheme is `nats` or `kafka`, or by TLS `tls` (NATS) or `kafka+tls`. Kafka's password is checked by SCRAM-SHA-512,
+/// unless `?sasl=scram-sha-256` or `?sasl=plain` follows.
+#[derive(Clone, Debug)]
+pub struct Address {
+    pub(super) kind: Kind,
+    pub(super) by_tls: bool,
+    pub(super) servers: Vec<String>,
+    pub(super) login: Option<(String, SecretString)>,
+}
+
+impl FromStr for Address {
+    /// What was expected. It repeats nothing of the URL, which may hold a password.
+    type Err = &'static str;
+
+    fn from_str(url: &str) -> Result<Self, Self::Err> {
+        let (scheme, rest) = url.split_once("://").unwrap_or_default();
+        let (login, rest) = rest.rsplit_once('@').unwrap_or(("", rest));
+        let (servers, query) = rest.split_once('?').unwrap_or((rest, ""));
+        let kind = match (scheme, query) {
+            ("nats" | "tls", "") => Kind::Nats,
+            ("nats" | "tls", _) => return Err("no options behind the servers of NATS"),
+            ("kafka" | "kafka+tls", "" | "sasl=scram-sha-512") => {
+                Kind::Kafka(Mechanism::ScramSha512)
+            }
+            ("kafka" | "kafka+tls", "sasl=scram-sha-256") => Kind::Kafka(Mechanism::ScramSha256),
+            ("kafka+tls", "sasl=plain") => Kind::Kafka(Mechanism::Plain),
+            ("kafka", "sasl=plain") => {
+                return Err("kafka+tls:// with sasl=plain, which sends the password as it is");
+            }
+            ("kafka" | "kafka+tls", _) => {
+                return Err("sasl=scram-sha-512, sasl=scram-sha-256 or sasl=plain behind the ?");
+            }
+            _ => return Err("it to start with nats://, tls://, kafka:// or kafka+tls://"),
+        };
+        let servers = servers.trim_end_matches('/').split(',');
+        let servers: Vec<String> = servers.map(str::to_owned).collect();
+        if servers.iter().any(String::is_empty) {
+            return Err("its servers as HOST:PORT, with commas between them");
+        }
+        let decoded = |text| percent_decode_str(text).decode_utf8_lossy().into_owned();
+        let login = match login.split_once(':') {
+            Some((user, password)) => Some((decoded(user), decoded(password).into())),
+            None if login.is_empty() => None,
+            None => return Err("USER:PASSWORD before the @"),
+        };
+        Ok(Self {
+            kind,
+            by_tls: scheme.ends_with("tls"),
+            servers,
+            login,
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use secrecy::ExposeSecret;
+
+    use super::*;
+
+    #[test]
+    fn a_url_has_servers_a_login_and_a_mechanism() {
+        let address: Address = "kafka+tls://icn:p%40ss:@a:9093,b:9093?sasl=plain"
+            .parse()
+            .unwrap();
+        assert!(!format!("{address:?}").contains("p@ss"));
+        let (user, password) = address.login.unwrap();
+        assert_eq!((&*user, password.expose_secret()), ("icn", "p@ss:"));
+        assert_eq!(address.servers, ["a:9093", "b:9093"]);
+        assert_eq!(address.kind, Kind::Kafka(Mechanism::Plain));
+        let is_safe = |url: &str| url.parse::<Address>().unwrap().by_tls;
+        assert_eq!(
+            ["nats://a", "tls://a", "kafka://a", "kafka+tls://a"].map(is_safe),
+            [false, true, false, true]
+        );
+    }
+
+    #[test]
+    fn what_is_wrong_with_a_url_is_said() {
+        for (url, expected) in [
+            ("amqp://a:1", "to start with"),
+            ("a:1", "to start with"),
+            ("kafka://", "HOST:PORT"),
+            ("kafka://a:1,", "HOST:PORT"),
+            ("nats://secret@a:1", "USER:PASSWORD"),
+            ("nats://a:1?sasl=plain", "no options"),
+            ("kafka://icn:secret@a:1?sasl=plain", "kafka+tls://"),
+            ("kafka+tls://a:1?sasl=gssapi", "sasl=scram-sha-512"),
+        ] {
+            let said = url.parse::<Address>().unwrap_err();
+            assert!(said.contains(expected), "{url}: {said}");
+        }
+    }
+}

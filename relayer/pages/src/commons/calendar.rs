@@ -63,6 +63,13 @@ pub(super) fn show(desk: &mut Desk<'_>, resource: Uuid) -> Result<(), Refusal> {
         first = written(start, "%F"),
         zone = written(start, "%Z")
     ));
+    let is_elsewhere = desk.hub.read(|state| {
+        let owner = state.get(resource).map(|one| one.head.home);
+        owner.is_some_and(|owner| !desk.hub.serves(state, owner))
+    });
+    if is_elsewhere {
+        desk.page.say("commons-may-be-taken");
+    }
     desk.page
         .add(Block::Days(days.into_iter().map(day).collect()));
     let others = [

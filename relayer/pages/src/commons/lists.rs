@@ -1,15 +1,17 @@
 //! Lists, with the forms that add to them.
 
 use folkmoot_commons::{
-    Aggregate, AidRequest, Body, Fact, InvestmentProposal, Kind, Labour, MAX_NAME, Payment,
+    Aggregate, AidRequest, Body, Caller, Fact, InvestmentProposal, Kind, Labour, MAX_NAME, Payment,
     Permission, Share, Status, Uuid,
 };
+use folkmoot_hub::Hub;
 use folkmoot_words::say;
 
 use super::desk::{Desk, Wish, path};
 use super::fields::amount;
 use crate::told::{Date, calendar_of};
 use crate::ui::{Control, Form};
+use crate::visit::Visit;
 
 pub(super) fn overview(desk: &mut Desk<'_>) {
     desk.section("commons");
@@ -192,22 +194,39 @@ pub(super) fn costs(desk: &mut Desk<'_>) {
 }
 
 pub(super) fn calendar(desk: &mut Desk<'_>) {
-    let visit = desk.visit;
-    let date = |one: Aggregate| {
+    let dates = bookings(desk.visit, desk.hub, &desk.caller);
+    desk.page.attempt(Ok(calendar_of(desk.visit, dates)));
+}
+
+/// The bookings of a group's cooperative, for one of its members.
+pub(crate) fn bookings_of(visit: &Visit, group: &str, wallet: &str) -> Vec<Date> {
+    let Some(hub) = visit.site.hub.as_deref() else {
+        return Vec::new();
+    };
+    let caller = hub
+        .cooperative_of(group)
+        .and_then(|own| hub.caller(wallet, Some(own)).ok());
+    caller.map_or_else(Vec::new, |mut caller| {
+        // a link that calendar services keep is to show no more than a member's own cooperative has booked
+        caller.roles.retain(|role| !role.is_network_wide());
+        bookings(visit, hub, &caller)
+    })
+}
+
+fn bookings(visit: &Visit, hub: &Hub, caller: &Caller) -> Vec<Date> {
+    let date = |one: &Aggregate| {
         let (id, (_, period)) = (one.head.id, one.slot()?);
         let [at, until] = [period.start, period.end].map(|at| at.timestamp().cast_unsigned());
         Some(Date {
             key: id.to_string(),
             at,
             until: Some(until),
-            summary: one.head.title,
+            summary: one.head.title.clone(),
             url: format!("{}{}", visit.site.settings.origin, path(id)),
         })
     };
-    let dates = desk
-        .all(Kind::Booking)
-        .into_iter()
-        .filter_map(date)
-        .collect();
-    desk.page.attempt(Ok(calendar_of(visit, dates)));
+    hub.read(|state| {
+        let own = state.of(Kind::Booking).filter(|one| caller.sees(one));
+        own.filter_map(date).collect()
+    })
 }

@@ -5,6 +5,7 @@ mod calendar;
 mod desk;
 mod fields;
 mod lists;
+pub(crate) mod motion;
 mod network;
 mod one;
 mod resources;
@@ -15,6 +16,7 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_commons::{Kind, Uuid};
 
 use self::desk::{Desk, Wish, path};
+pub(crate) use self::lists::bookings_of;
 use crate::intake::Refusal;
 use crate::respond::{Answer, Reply};
 use crate::signing::{self, require_sign_in};

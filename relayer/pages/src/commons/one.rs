@@ -18,20 +18,8 @@ pub(super) async fn show(desk: &mut Desk<'_>, one: &Aggregate) -> Result<(), Ref
         visit.words.term("aggregate", one.kind().as_str()),
         visit.aggregate_link(head.id).text
     ));
-    let first = [
-        ("status", visit.stage(head)),
-        ("between", visit.cooperatives(&head.participants)),
-        ("amount", visit.money(head.amount)),
-    ];
-    let last = [
-        ("awaiting", visit.cooperatives(&head.awaiting)),
-        (
-            "lapses",
-            head.lapses_at.map(|at| visit.time(at)).unwrap_or_default(),
-        ),
-    ];
-    let terms = terms(desk, one);
-    desk.page.facts(first.into_iter().chain(terms).chain(last));
+    let facts = facts(desk, one);
+    desk.page.facts(facts);
     if let Some(resource) = one.resource().filter(|_| head.status == Status::Active) {
         resources::book(desk, one, resource)?;
     }
@@ -51,6 +39,28 @@ pub(super) async fn show(desk: &mut Desk<'_>, one: &Aggregate) -> Result<(), Ref
         true => trail(desk, head).await,
         false => Ok(()),
     }
+}
+
+/// How it stands, and its terms.
+pub(super) fn facts(desk: &Desk<'_>, one: &Aggregate) -> Vec<(&'static str, Text)> {
+    let (visit, head) = (desk.visit, &one.head);
+    let first = [
+        ("status", visit.stage(head)),
+        ("between", visit.cooperatives(&head.participants)),
+        ("amount", visit.money(head.amount)),
+    ];
+    let last = [
+        ("awaiting", visit.cooperatives(&head.awaiting)),
+        (
+            "lapses",
+            head.lapses_at.map(|at| visit.time(at)).unwrap_or_default(),
+        ),
+    ];
+    first
+        .into_iter()
+        .chain(terms(desk, one))
+        .chain(last)
+        .collect()
 }
 
 /// Each cooperative's decision, side by side.

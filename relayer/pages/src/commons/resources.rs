@@ -4,8 +4,8 @@ use chrono::{NaiveTime, TimeDelta};
 use folkmoot_commons::wire::{Request, Reservation, Series};
 use folkmoot_commons::{
     Access, Aggregate, Cancellation, CostModel, Currency, Days, ExchangeProposal, ExchangeTerms,
-    Fact, Kind, Location, MAX_LIST, MAX_NAME, Period, Permission, Recurrence, Resource, Search,
-    Share, Unit, Uuid,
+    Fact, Found, Kind, Location, MAX_LIST, MAX_NAME, Period, Permission, Recurrence, Resource,
+    Search, Share, Unit, Uuid,
 };
 use folkmoot_words::say;
 
@@ -74,7 +74,10 @@ pub(super) fn find(desk: &mut Desk<'_>) -> Result<(), Refusal> {
     if desk.caller.may(Permission::Offer) {
         desk.page.buttons([visit.link("page-offer", path("offer"))]);
     }
-    let found = desk.hub.search(&desk.caller, &search)?;
+    let found = match visit.asked("table") {
+        "" => desk.hub.search(&desk.caller, &search)?,
+        _ => all_found(desk, search)?,
+    };
     let with = |name: &str, value: &str| {
         let kept = visit
             .query
@@ -117,6 +120,23 @@ pub(super) fn find(desk: &mut Desk<'_>) -> Result<(), Refusal> {
             )
         }));
     Ok(())
+}
+
+/// Not only a page of them.
+fn all_found(desk: &Desk<'_>, search: Search) -> Result<Found, Refusal> {
+    let mut search = Search {
+        after: None,
+        limit: Some(u32::MAX),
+        ..search
+    };
+    let mut found = desk.hub.search(&desk.caller, &search)?;
+    while let Some(next) = found.next.take() {
+        search.after = Some(next);
+        let page = desk.hub.search(&desk.caller, &search)?;
+        found.items.extend(page.items);
+        found.next = page.next;
+    }
+    Ok(found)
 }
 
 pub(super) fn offer(desk: &mut Desk<'_>, revised: Option<&Aggregate>) -> Result<(), Refusal> {

@@ -1,4 +1,5 @@
-//! iCalendar (RFC 5545): deadlines, ends of cycles and terms; for a member, by a token that they can revoke, meetings too.
+//! iCalendar (RFC 5545): deadlines, ends of cycles and terms; for a member, by a token that they can revoke, meetings
+//! and bookings too.
 
 use folkmoot_journal::Group;
 use folkmoot_words::say;
@@ -7,7 +8,7 @@ use crate::intake::Refusal;
 use crate::respond::{Answer, Reply};
 use crate::ui::rfc3339;
 use crate::visit::Visit;
-use crate::{paths, talk};
+use crate::{commons, paths, talk};
 
 /// Bytes of a line, without the space that begins a folded one.
 const MAX_LINE: usize = 74;
@@ -38,6 +39,7 @@ pub(crate) async fn of_member(visit: &Visit) -> Reply {
             continue;
         }
         all.extend(dates(visit, group));
+        all.extend(commons::bookings_of(visit, group.address(), &wallet));
         for one in talk::meetings(visit, group).await? {
             let summary = visit
                 .words
@@ -51,6 +53,9 @@ pub(crate) async fn of_member(visit: &Visit) -> Reply {
             });
         }
     }
+    // a booking may be between two of their cooperatives
+    all.sort_by(|one, other| (one.at, &one.key).cmp(&(other.at, &other.key)));
+    all.dedup_by(|one, other| one.key == other.key);
     Ok(calendar(visit, all))
 }
 

@@ -32,6 +32,7 @@ pub(crate) async fn show(visit: &Visit) -> Reply {
     too_late(&mut page, proposal);
     page.facts(origin(visit, group, proposal));
     content::whole(&mut page, group, proposal);
+    crate::commons::motion::show(&mut page, group, proposal).await;
     if view.status == Status::Open {
         vote(&mut page, group, proposal).await;
     }

@@ -1,9 +1,13 @@
 //! The pages, without a browser.
 
+use folkmoot_group::action::Action;
+use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_rules::SeatId;
 use serde_json::json;
 
-use super::valley::{Valley, hour};
-use crate::relay::browser::Browser;
+use super::valley::{Valley, hour, request};
+use crate::relay::browser::{Browser, between};
+use crate::relay::people::signer;
 
 #[tokio::test]
 async fn each_link_of_the_commons_leads_to_a_page_and_an_admin_gives_a_role_there() {
@@ -66,4 +70,109 @@ async fn each_link_of_the_commons_leads_to_a_page_and_an_admin_gives_a_role_ther
         .says(200, &hour(9).end.format(">%R–24:00<").to_string());
     let pages = hand.crawl("/commons").await;
     assert!(pages > 25, "{pages}");
+}
+
+#[tokio::test]
+async fn a_proposal_shows_its_terms_to_members_and_warns_when_they_are_off() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let id = valley.exchange(0, 1).await;
+    let (proposal, group) = (valley.proposal(0, id).unwrap(), &valley.groups[0]);
+    valley
+        .world
+        .call("bakery", group, &ExecuteMsg::Propose { proposal })
+        .await
+        .unwrap();
+    valley.settle().await;
+    let number = valley
+        .world
+        .contract(group)
+        .group()
+        .await
+        .unwrap()
+        .proposals;
+    let path = format!("/groups/{group}/proposals/{number}");
+    let mut hand = Browser::of(valley.relay(0), "bakery's hand").await;
+    hand.open(&path)
+        .await
+        .says(200, "Read them before you vote");
+    assert!(!hand.html.contains("30.00"));
+    hand.sign_in("/commons")
+        .await
+        .open(&path)
+        .await
+        .says(200, "30.00 EUR")
+        .says(200, "Press");
+    valley
+        .record(0, "withdrawn", Some(id), json!({}))
+        .await
+        .unwrap();
+    hand.open(&path)
+        .await
+        .says(200, "do not wait for this decision");
+}
+
+#[tokio::test]
+async fn a_search_is_exported_whole_and_bookings_are_in_a_members_calendar() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let drill = json!({ "name": "Drill", "resource_type": "tool", "access_model": "open" });
+    let drills = (0..210).map(|nth: u32| {
+        (
+            nth.to_string(),
+            request("resource_registered", None, drill.clone()),
+        )
+    });
+    let drills = valley
+        .hub(0)
+        .submit_all(&valley.caller(0, "couriers"), drills.collect())
+        .await
+        .unwrap();
+    let (own, other) = (drills[0].aggregate_id, drills[1].aggregate_id);
+    let [own, other] = [
+        valley.book(0, own, 0).await.unwrap(),
+        valley.book(1, other, 0).await.unwrap(),
+    ];
+    let mut hand = Browser::of(valley.relay(0), "bakery's hand").await;
+    hand.sign_in("/commons")
+        .await
+        .open("/commons/find?table=resources&format=csv")
+        .await;
+    assert_eq!(hand.html.matches("Drill").count(), 210);
+
+    hand.open("/notifications")
+        .await
+        .send("calendar", &[])
+        .await;
+    let token = between(
+        hand.html.split_once("<h2>Calendar").unwrap().1,
+        "/members/",
+        "/",
+    )
+    .to_owned();
+    hand.cookies.clear();
+    hand.open(&format!("/members/{token}/calendar.ics"))
+        .await
+        .says(200, &format!("UID:{own}"));
+    assert!(!hand.html.contains(&format!("UID:{other}")));
+}
+
+#[tokio::test]
+async fn a_ballot_is_not_put_down_to_who_got_the_seat_later() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let change = Action::ChangeSeat {
+        seat: SeatId(1),
+        revision: 1,
+        name: Some("Nina".to_owned()),
+        standing: None,
+        holder: Some(signer("nina").holder),
+        weight: None,
+    };
+    valley.decide(0, vec![change]).await;
+    valley.settle().await;
+    let ballots = format!(
+        "/groups/{}/proposals/1/record?table=ballots&format=csv",
+        valley.groups[0]
+    );
+    let mut hand = Browser::of(valley.relay(0), "bakery's hand").await;
+    hand.open(&ballots).await.says(200, "who held seat 1 until");
+    assert!(!hand.html.contains("Nina"));
 }

@@ -1,0 +1,42 @@
+//! On a proposal's page, the terms that it adopts or pays. The chain has only their hash.
+
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::Status;
+
+use super::account;
+use super::desk::{Desk, path};
+use super::one::facts;
+use crate::ui::Page;
+
+/// Shows them to whoever may read them, and says so if they are not what the dealing waits for.
+pub(crate) async fn show(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+    let visit = page.visit;
+    let content = visit.model.content(group, proposal);
+    let cited = content.and_then(|(_, content)| folkmoot_hub::cited(content));
+    let Some((hub, (id, hash))) = visit.site.hub.as_deref().zip(cited) else {
+        return;
+    };
+    page.heading("commons-what-it-is-about");
+    let caller = account::caller(visit, hub).await.ok().flatten();
+    let found = caller.and_then(|caller| Some((hub.aggregate(&caller, id).ok()?, caller)));
+    let Some((one, caller)) = found else {
+        return page.text(visit.link("commons-read-first", path(id)));
+    };
+    let head = &one.head;
+    let is_awaited = head.motion.as_ref().is_some_and(|one| one.sha256 == hash);
+    // after its decision the dealing may have moved on, and have other terms before it
+    if is_awaited || head.proofs.iter().any(|one| one.sha256 == hash) {
+        let desk = Desk {
+            visit,
+            hub,
+            caller,
+            page: Page::new(visit, String::new()),
+            wish: None,
+        };
+        page.facts(facts(&desk, &one));
+    }
+    if !is_awaited && proposal.view.status == Status::Open {
+        page.warning(visit.say("commons-not-awaited").text);
+    }
+    page.text(visit.aggregate_link(id));
+}

@@ -3,6 +3,7 @@
 mod charters;
 mod files;
 mod founding;
+mod hostile;
 mod payments;
 mod polls;
 mod troubles;
@@ -124,15 +125,6 @@ impl Club {
         };
         let content: ContentView = self.world.client.smart(&self.group, &query).await.unwrap();
         content.actions
-    }
-
-    /// Whether a text stands in any file of the relayer.
-    fn has_on_disk(&self, text: &str) -> bool {
-        let files = std::fs::read_dir(self.world.folder.path()).unwrap();
-        let mut files = files
-            .flatten()
-            .filter_map(|file| std::fs::read(file.path()).ok());
-        files.any(|bytes| String::from_utf8_lossy(&bytes).contains(text))
     }
 
     async fn settles(&self) {
@@ -344,13 +336,13 @@ async fn each_speaks_once_and_only_authors_delete_their_words_which_leave_the_di
     fay.send("delete3", &[]).await.says(403, "Only its author");
 
     eve.open("/my-words?format=json").await.says(200, WORDS);
-    assert!(club.has_on_disk(WORDS));
+    assert!(club.world.has_on_disk(WORDS));
     eve.open(&club.at("talk/1"))
         .await
         .send("delete2", &[])
         .await
         .says(200, "Deleted by its author");
-    assert!(!club.has_on_disk(WORDS));
+    assert!(!club.world.has_on_disk(WORDS));
     eve.send("post", &[("words", "Again")])
         .await
         .says(409, "spoken");
@@ -437,6 +429,19 @@ async fn mail_goes_once_to_who_has_confirmed_and_reminds_only_who_has_not_voted(
         ],
         ["Eve", "Eve"]
     );
+
+    // an address is kept neither for who has left nor for who never confirmed it
+    let are_kept = || ["Eve@", "Ben@", "Bea@"].map(|name| club.world.has_on_disk(name));
+    assert_eq!(are_kept(), [true; 3]);
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.open(&club.at("do/leave"))
+        .await
+        .send("review", &[])
+        .await;
+    club.meanwhile(eve.sign()).await;
+    club.world.advance(28 * DAY).await;
+    club.mail().await;
+    assert_eq!(are_kept(), [false, false, true]);
 }
 
 #[tokio::test]

@@ -401,6 +401,15 @@ impl World {
             .unwrap()
     }
 
+    /// Whether a text stands in any file of its relayers.
+    pub fn has_on_disk(&self, text: &str) -> bool {
+        let files = std::fs::read_dir(self.folder.path()).unwrap();
+        let mut files = files
+            .flatten()
+            .filter_map(|file| std::fs::read(file.path()).ok());
+        files.any(|bytes| String::from_utf8_lossy(&bytes).contains(text))
+    }
+
     /// Waits until it says that it is ready.
     pub async fn ready(&self, relay: &Relay) {
         self.probe(relay, 200).await;

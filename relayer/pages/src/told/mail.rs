@@ -119,6 +119,14 @@ impl Subscription {
         }
     }
 
+    /// Whether its wallet is known to sit in none of its groups any more. A group that is not read just now says nothing.
+    fn has_left(&self, model: &Model) -> bool {
+        self.groups.split(' ').all(|address| {
+            let group = model.group(address);
+            group.is_some_and(|group| group.state.seats.of(&self.wallet).is_none())
+        })
+    }
+
     /// Of each thing that it may be told now: its key, a sentence and a path.
     fn due(
         &self,
@@ -184,6 +192,10 @@ impl Site {
                 .fetch_all(db)
                 .await?;
         for to in all {
+            if to.has_left(&model) {
+                self.unsubscribe(&to.token).await?;
+                continue;
+            }
             let noted = sqlx::query_as("SELECT what, under_way FROM mailed WHERE wallet = ?");
             let noted: Vec<(String, Option<String>)> = noted.bind(&to.wallet).fetch_all(db).await?;
             let noted: HashMap<_, _> = noted.into_iter().collect();
@@ -201,6 +213,10 @@ impl Site {
         }
         sqlx::query("DELETE FROM mailed WHERE at < ?")
             .bind(model.now.at.saturating_sub(2 * FRESH.0).cast_signed())
+            .execute(db)
+            .await?;
+        // an address that was never confirmed goes with the note that it was asked to
+        sqlx::query("DELETE FROM subscriptions WHERE since IS NULL AND wallet NOT IN (SELECT wallet FROM mailed)")
             .execute(db)
             .await?;
         Ok(())

@@ -234,15 +234,7 @@ async fn personal_data_is_erased_on_request_or_after_leaving_and_the_hashes_hold
         (steward.personal(id).await.unwrap(), kept().await),
         (Personal::default(), (0, 0))
     );
-    for file in std::fs::read_dir(valley.world.folder.path()).unwrap() {
-        // by another process: closing a file would drop this one's locks on it
-        let path = file.unwrap().path();
-        let search = std::process::Command::new("grep")
-            .args(["-qa", "ana@bakery"])
-            .arg(&path)
-            .status();
-        assert!(!search.unwrap().success(), "{}", path.display());
-    }
+    assert!(!valley.world.has_on_disk("ana@bakery"));
     hand.enrol("2", &personal).await.unwrap();
     valley
         .decide(

@@ -68,11 +68,11 @@ async fn a_file_is_only_a_download_for_members_and_leaves_the_disk_when_its_auth
         .says(200, "/files/2");
     fay.open("/files/2").await.says(200, "Fay's own");
 
-    assert!(club.has_on_disk(OFFER));
+    assert!(club.world.has_on_disk(OFFER));
     eve.send("delete1", &[])
         .await
         .says(200, "Deleted by its author");
-    assert!(!club.has_on_disk(OFFER) && !club.has_on_disk("año"));
+    assert!(!club.world.has_on_disk(OFFER) && !club.world.has_on_disk("año"));
     eve.open("/files/1")
         .await
         .says(404, "nothing at this address");

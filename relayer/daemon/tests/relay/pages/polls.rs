@@ -97,7 +97,7 @@ async fn a_poll_takes_one_answer_a_seat_until_it_closes_and_says_a_tie() {
         .send("delete-poll", &[])
         .await
         .says(200, "no poll");
-    assert!(!club.has_on_disk("Hills"));
+    assert!(!club.world.has_on_disk("Hills"));
     ben.open("/my-words?format=json").await.says(200, "[]");
 }
 

@@ -1,0 +1,44 @@
+//! What members write off the chain is shown as text, or refused with its reason.
+
+use super::Club;
+use crate::relay::browser::Browser;
+
+const MARKUP: &str = "\"></textarea><img src=x> 👩‍🌾";
+
+#[tokio::test]
+async fn talk_forges_nothing_whatever_is_typed() {
+    let club = Club::open().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.sign_in(&club.at("talk")).await;
+    let meeting = [
+        ("when", "2026-02-01T19:30"),
+        ("link", "https://meet.example.org/x"),
+    ];
+    // page, form, field, whether that takes several lines, and the form's other fields
+    for (page, form, field, has_lines, others) in [
+        ("talk", "round", "question", false, &[][..]),
+        ("talk/1", "post", "words", true, &[]),
+        ("proposals/1/talk", "post", "words", true, &[]),
+        ("talk", "meeting", "title", false, &meeting),
+        (
+            "propose/statement",
+            "review",
+            "title",
+            false,
+            &[("button", "draft")],
+        ),
+    ] {
+        let lines = if has_lines { "\nAnn (1): yes" } else { "" };
+        for (text, status) in [
+            ("x".repeat(100_000), 413),
+            ("Pay\u{202e}01".to_owned(), 422),
+            (format!("{MARKUP}{lines}"), 200),
+        ] {
+            let fields = [&[(field, text.as_str())], others].concat();
+            eve.open(&club.at(page)).await.send(form, &fields).await;
+            assert_eq!(eve.status, status, "{page} {form}");
+            assert!(!eve.html.contains("<img src=x"), "{page} {form}");
+        }
+        eve.says(200, "img src=x");
+    }
+}

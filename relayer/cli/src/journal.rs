@@ -263,7 +263,7 @@ impl Report for Sound {
                 commons.hash
             ));
             lines.push(match commons.checkpoints.len() {
-                0 => "Nothing is signed yet.".to_owned(),
+                0 => "There is nothing to sign yet.".to_owned(),
                 all => format!("All {all} checkpoints fit:"),
             });
             for one in &commons.checkpoints {

@@ -132,6 +132,11 @@ impl Report for Movements<'_> {
                 } else {
                     format!("+{came} {denom} from")
                 };
+                let who = if who.is_empty() {
+                    "somebody unknown"
+                } else {
+                    who
+                };
                 format!(
                     "{when}  {moved} {who}\n  {why}; balance {}",
                     if balance.is_empty() {

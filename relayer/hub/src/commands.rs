@@ -94,7 +94,8 @@ impl Hub {
         );
         match servers.pop().flatten() {
             None => self.write(commands).await,
-            Some(server) => self.forward(&server, commands).await,
+            // boxed, as each rare and large future here, which would else be moved about with every command
+            Some(server) => Box::pin(self.forward(&server, commands)).await,
         }
     }
 
@@ -150,7 +151,7 @@ impl Hub {
         } = request;
         let actor = match (&mut fact, aggregate_id) {
             (Fact::CooperativeProposed(registration), None) => {
-                return self.application(caller, key, registration.clone()).await;
+                return Box::pin(self.application(caller, key, registration.clone())).await;
             }
             (Fact::DisputeRaised(complaint), _) => {
                 let about = self.aggregate(caller, complaint.about)?;

@@ -15,8 +15,9 @@ use uuid::Uuid;
 
 /// How long a database that is gone or busy is waited for, before whoever asked is told to try again.
 const PATIENCE: Duration = Duration::from_secs(10);
-/// Rows in one statement of SQLite: many, or else up to a few. A connection keeps a hundred statements prepared.
-const MANY: usize = 256;
+/// Rows in one statement of SQLite: a power of two up to many, or else any number up to a few. A connection keeps a hundred
+/// statements prepared.
+const MANY: usize = 512;
 const FEW: usize = 32;
 /// `secure_delete`, so that an erased key does not stay in a free page. A small cache, since a commit may walk all of it.
 const PRAGMAS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA cache_size = -8000; PRAGMA wal_autocheckpoint = 10000";
@@ -171,6 +172,10 @@ impl Database {
         &self.pools[service as usize]
     }
 
+    pub fn is_postgres(&self) -> bool {
+        self.is_postgres
+    }
+
     /// Behind a text column: that it is in the JSON array of the first parameter.
     pub fn among(&self) -> &'static str {
         match self.is_postgres {
@@ -278,63 +283,30 @@ pub(crate) struct Transaction {
 }
 
 impl Transaction {
-    /// Rows are objects whose keys, written in this crate, are the columns.
-    pub async fn insert(
-        &mut self,
-        table: &'static str,
-        rows: &[Value],
-    ) -> Result<(), DatabaseError> {
-        self.put(table, rows, "").await
-    }
-
-    /// The same, in place of rows with the same ids.
+    /// Keeps rows in place of those with the same ids. They are objects whose keys, written in this crate, are the columns.
     pub async fn upsert(
         &mut self,
         table: &'static str,
         rows: &[Value],
     ) -> Result<(), DatabaseError> {
-        let changed = columns(rows).filter(|name| *name != "id");
-        let changed: Vec<_> = changed
-            .map(|name| format!("{name} = excluded.{name}"))
-            .collect();
-        let conflict = format!("ON CONFLICT (id) DO UPDATE SET {}", changed.join(", "));
-        self.put(table, rows, &conflict).await
-    }
-
-    async fn put(
-        &mut self,
-        table: &str,
-        mut rows: &[Value],
-        conflict: &str,
-    ) -> Result<(), DatabaseError> {
-        let names = columns(rows).collect::<Vec<_>>().join(", ");
-        while !rows.is_empty() {
-            let query = if self.is_postgres {
-                // by way of JSON each value gets its column's type
-                let source = format!("json_populate_recordset(NULL::{table}, $1::json)");
-                let statement = format!(
-                    "INSERT INTO {table} ({names}) SELECT {names} FROM {source} {conflict}"
-                );
-                sqlx::query(AssertSqlSafe(statement))
-                    .bind(serde_json::to_string(std::mem::take(&mut rows))?)
-            } else {
-                let some;
-                (some, rows) = rows.split_at(if rows.len() >= MANY {
-                    MANY
-                } else {
-                    rows.len().min(FEW)
-                });
-                let row = vec!["?"; columns(some).count()].join(",");
-                let values = vec![row.as_str(); some.len()].join("),(");
-                // OR FAIL spares the statement a journal of its own: an error ends the whole transaction
-                let statement =
-                    format!("INSERT OR FAIL INTO {table} ({names}) VALUES ({values}) {conflict}");
-                let cells = some
-                    .iter()
-                    .filter_map(Value::as_object)
-                    .flat_map(Map::values);
-                cells.fold(sqlx::query(AssertSqlSafe(statement)), bind)
-            };
+        let columns: Vec<_> = columns(rows).collect();
+        let (names, conflict) = (columns.join(", "), on_conflict(columns.iter().copied()));
+        if self.is_postgres && !rows.is_empty() {
+            // by way of JSON each value gets its column's type
+            let source = format!("json_populate_recordset(NULL::{table}, $1::json)");
+            let statement =
+                format!("INSERT INTO {table} ({names}) SELECT {names} FROM {source} {conflict}");
+            let query = sqlx::query(AssertSqlSafe(statement)).bind(serde_json::to_string(rows)?);
+            return Ok(query.execute(&mut *self.db).await.map(drop)?);
+        }
+        let mut cells = rows
+            .iter()
+            .filter_map(Value::as_object)
+            .flat_map(Map::values);
+        for some in portions(rows.len()) {
+            let statement = values(table, &names, columns.len(), some, &conflict);
+            let some = cells.by_ref().take(some * columns.len());
+            let query = some.fold(sqlx::query(AssertSqlSafe(statement)), bind);
             query.execute(&mut *self.db).await?;
         }
         Ok(())
@@ -365,6 +337,41 @@ impl Drop for Transaction {
             self.db.close_on_drop();
         }
     }
+}
+
+/// How many of so many rows go into each statement of SQLite.
+pub(crate) fn portions(mut rows: usize) -> impl Iterator<Item = usize> {
+    std::iter::from_fn(move || {
+        let some = match rows {
+            0 => return None,
+            1..=FEW => rows,
+            _ => 1 << rows.min(MANY).ilog2(),
+        };
+        rows -= some;
+        Some(some)
+    })
+}
+
+/// Such a statement. OR FAIL spares it a journal of its own: an error ends the whole transaction.
+pub(crate) fn values(
+    table: &str,
+    names: &str,
+    columns: usize,
+    rows: usize,
+    conflict: &str,
+) -> String {
+    let row = vec!["?"; columns].join(",");
+    let values = vec![row.as_str(); rows].join("),(");
+    format!("INSERT OR FAIL INTO {table} ({names}) VALUES ({values}) {conflict}")
+}
+
+/// What makes a row take the place of one with the same id.
+pub(crate) fn on_conflict<'c>(columns: impl IntoIterator<Item = &'c str>) -> String {
+    let changed = columns.into_iter().filter(|name| *name != "id");
+    let changed: Vec<_> = changed
+        .map(|name| format!("{name} = excluded.{name}"))
+        .collect();
+    format!("ON CONFLICT (id) DO UPDATE SET {}", changed.join(", "))
 }
 
 /// Lists and objects are kept as JSON.

@@ -9,6 +9,7 @@ use folkmoot_chain::clock::{Backoff, Clock};
 use folkmoot_chain::{Client, Signer};
 use folkmoot_commons::{Refusal, Rule, State};
 use folkmoot_journal::{JournalError, Location, Model, Store};
+use futures::future::BoxFuture;
 use serde_json::Value;
 use tokio::sync::{Mutex, watch};
 use tracing::warn;
@@ -208,7 +209,12 @@ impl Hub {
     }
 
     /// Does its own work. It returns only if its writer has died.
-    pub async fn run(&self) {
+    pub fn run(&self) -> BoxFuture<'_, ()> {
+        // boxed, so that it is compiled once, and not in every crate that runs a hub
+        Box::pin(self.work())
+    }
+
+    async fn work(&self) {
         let work = async {
             drop(self.model.clone().wait_for(|model| model.now.at > 0).await);
             tokio::join!(

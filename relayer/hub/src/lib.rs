@@ -8,6 +8,7 @@
 
 mod audit;
 mod book;
+mod bulk;
 mod chain;
 mod checkpoint;
 mod clerk;

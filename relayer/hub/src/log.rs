@@ -12,11 +12,32 @@ use sqlx::any::AnyRow;
 use sqlx::{AssertSqlSafe, FromRow};
 use uuid::Uuid;
 
+use crate::bulk::{Bulk, Statements, Type};
 use crate::database::{Database, DatabaseError, Service, readers};
 
 /// Entries that are read at once.
 pub(crate) const PAGE: usize = 1_000;
 const SELECT: &str = "SELECT position, id, event_type, body, hash FROM log";
+
+const LOG: [(&str, Type); 8] = [
+    ("position", Type::Integer),
+    ("id", Type::Text),
+    ("aggregate_id", Type::Text),
+    ("version", Type::Integer),
+    ("event_type", Type::Text),
+    ("readers", Type::Text),
+    ("body", Type::Text),
+    ("hash", Type::Text),
+];
+const SNAPSHOTS: [(&str, Type); 7] = [
+    ("id", Type::Integer),
+    ("position", Type::Integer),
+    ("readers", Type::Text),
+    ("body", Type::Text),
+    ("resource_id", Type::Text),
+    ("starts", Type::Integer),
+    ("ends", Type::Integer),
+];
 
 /// An event as it is kept.
 #[derive(Clone, Debug)]
@@ -106,47 +127,54 @@ pub(crate) fn digest(text: &str) -> String {
 }
 
 impl Database {
-    /// Appends behind a tip, all or nothing; each with its aggregate's place in the state.
-    /// Where somebody else was faster, that is a conflict.
-    pub async fn append(
+    /// What appends events behind a tip, each with its aggregate's place in the state; and the tip afterwards.
+    pub fn appendix(
         &self,
         mut tip: Tip,
         all: &[(usize, Decided)],
-    ) -> Result<Tip, DatabaseError> {
-        let (mut events, mut latest) = (Vec::new(), BTreeMap::new());
+    ) -> Result<(Statements, Tip), DatabaseError> {
+        let (mut log, mut snapshots) = (
+            Bulk::new("log", LOG),
+            Bulk::replacing("snapshots", SNAPSHOTS),
+        );
+        let mut latest = BTreeMap::new();
         for (place, Decided { event, aggregate }) in all {
             let body = serde_json::to_string(event)?;
             tip = tip.then(&digest(&body));
-            events.push(json!({
-                "position": tip.position,
-                "id": event.event_id,
-                "aggregate_id": event.aggregate_id,
-                "version": event.version,
-                "event_type": event.fact.name(),
-                "readers": readers(event.public, &event.participants),
-                "body": body,
-                "hash": tip.hash,
-            }));
+            log.push([
+                &tip.position,
+                &event.event_id,
+                &event.aggregate_id,
+                &event.version,
+                &event.fact.name(),
+                &readers(event.public, &event.participants),
+                &body,
+                &tip.hash,
+            ]);
             latest.insert(place, (tip.position, aggregate));
         }
-        let mut snapshots = Vec::new();
         for (place, (position, aggregate)) in latest {
-            let (resource, period) = aggregate.slot().unzip();
-            snapshots.push(json!({
-                "id": place,
-                "position": position,
-                "readers": readers(aggregate.head.public, &aggregate.head.participants),
-                "body": serde_json::to_string(aggregate)?,
-                "resource_id": resource,
-                "starts": period.map(|period| period.start.timestamp()),
-                "ends": period.map(|period| period.end.timestamp()),
-            }));
+            let [resource, starts, ends] =
+                aggregate
+                    .slot()
+                    .map_or_else(Default::default, |(resource, time)| {
+                        [
+                            resource.to_string(),
+                            time.start.timestamp().to_string(),
+                            time.end.timestamp().to_string(),
+                        ]
+                    });
+            snapshots.push([
+                place,
+                &position,
+                &readers(aggregate.head.public, &aggregate.head.participants),
+                &serde_json::to_string(aggregate)?,
+                &resource,
+                &starts,
+                &ends,
+            ]);
         }
-        let mut writing = self.write(Service::Events).await?;
-        writing.insert("log", &events).await?;
-        writing.upsert("snapshots", &snapshots).await?;
-        writing.commit().await?;
-        Ok(tip)
+        Ok((self.prepare(log, snapshots), tip))
     }
 
     /// The aggregates that changed behind a position, oldest first, and the tip that they are of.
@@ -181,15 +209,20 @@ impl Database {
     }
 
     /// The events of these ids that there are, with the one at a position and the one behind it.
-    pub async fn known(&self, ids: &[Uuid], position: u64) -> Result<Vec<Entry>, DatabaseError> {
+    pub async fn known(
+        &self,
+        service: Service,
+        ids: &[Uuid],
+        position: u64,
+    ) -> Result<Vec<Entry>, DatabaseError> {
         let statement = format!(
             "{SELECT} WHERE id {} UNION ALL {SELECT} WHERE position BETWEEN $2 AND $2 + 1",
             self.among()
         );
         Ok(sqlx::query_as(AssertSqlSafe(statement))
-            .bind(json!(ids).to_string())
+            .bind(serde_json::to_string(ids)?)
             .bind(signed(position))
-            .fetch_all(self.of(Service::Events))
+            .fetch_all(self.of(service))
             .await?)
     }
 

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::time::Duration;
 
 use folkmoot_commons::{Aggregate, Body, Event, Fact, Kind, Refusal, Status, ValueFlows};
 use folkmoot_journal::Proposal;
@@ -12,6 +13,8 @@ use crate::database::{DatabaseError, Service, readers};
 use crate::{Hub, proposal_id};
 
 const BOOKMARK: &str = "projections";
+/// How long a page waits at most for the writer to have nothing to do.
+const GIVING_WAY: Duration = Duration::from_secs(1);
 
 /// What the tables have.
 #[derive(Default)]
@@ -41,6 +44,11 @@ impl Hub {
             if position >= end {
                 done.is_scrubbed = done.is_scrubbed || self.database.scrub().await?;
                 return Ok(self.project_proposals(&mut done).await?);
+            }
+            // members wait for their commands, and nobody for these tables
+            tokio::select! {
+                () = self.book.idle() => {}
+                () = self.clock.sleep(GIVING_WAY) => {}
             }
             position = self.project_page(&mut done, position, end).await?;
         }

@@ -140,6 +140,7 @@ pub async fn measure(events: usize) -> Result<(), Failure> {
         done?;
     }
     rate("gRPC append, 32 clients", 32_000, begun);
+    bench.projected().await?;
     bench.batches("batches of 1,000", 50_000, need).await?;
     bench
         .batches("resources in batches", 100_000, resource)
@@ -209,7 +210,13 @@ impl Bench {
         });
         try_join_all(clients).await?;
         rate(what, events, begun);
-        self.projected().await.map(drop)
+        self.projected().await?;
+        rate(
+            &format!("{what}, until the read models have them"),
+            events,
+            begun,
+        );
+        Ok(())
     }
 
     /// How long it takes until the tables have all that the log has now.

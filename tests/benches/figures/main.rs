@@ -19,6 +19,10 @@ use std::time::Duration;
 
 use common::Failure;
 
+/// That of the program.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// How long a hostile crowd is watched unless it is told.
 const STORM: Duration = Duration::from_secs(600);
 
@@ -39,8 +43,8 @@ async fn main() -> Result<(), Failure> {
         ["town"] => relayer::measure_town().await,
         ["journal"] => pages::measure_journal().await,
         ["pages"] => pages::measure_pages().await,
-["commons"] => commons::measure(1_000_000).await,
-["commons", events] => commons::measure(events.parse()?).await,
+        ["commons"] => commons::measure(1_000_000).await,
+        ["commons", events] => commons::measure(events.parse()?).await,
         ["small"] => relayer::measure_small().await,
         ["ballots"] => ballots::measure_many().await,
         ["crowd"] => crowd::measure(STORM).await,

@@ -121,7 +121,7 @@ impl Hub {
             "sign in first, and send the access token as `Authorization: Bearer …`"
         );
         if provider::key_of(token).is_some() {
-            return self.federated(&self.claims(token).await?).await;
+            return Box::pin(async { self.federated(&self.claims(token).await?).await }).await;
         }
         let (wallet, cooperative) = self.sessions.holder(token, self.clock.now())?;
         self.audited(&wallet, "use a token", self.caller(&wallet, cooperative))

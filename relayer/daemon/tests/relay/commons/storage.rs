@@ -359,3 +359,62 @@ async fn the_journal_goes_down_and_up_and_is_read_from_the_chain_again() {
     valley.settle().await;
     assert_eq!(count(&mut db, votes).await, 4);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_batch_that_is_decided_while_the_last_is_stored_sees_all_of_it() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let (van, hub) = (valley.offer(1, "Van", "open").await, valley.hub(0));
+    let (baker, before) = (valley.caller(0, "bakery"), hub.position());
+    let batch = |name: &str| {
+        let need = |nth| {
+            (
+                format!("{name} {nth}"),
+                request("mutual_aid_requested", None, json!({ "need": "Rain" })),
+            )
+        };
+        let booking = request(
+            "booking_requested",
+            None,
+            json!({ "resource_id": van, "period": hour(0) }),
+        );
+        (0..300)
+            .map(need)
+            .chain([(name.to_owned(), booking)])
+            .collect()
+    };
+    // whoever holds the table keeps the first batch from being stored, until the others were decided
+    let mut db = valley.database(0).await;
+    let lock = match valley.servers[0].config.postgres {
+        Some(_) => "BEGIN; LOCK log IN SHARE MODE",
+        None => "BEGIN IMMEDIATE",
+    };
+    run(&mut db, lock).await.unwrap();
+    let asked = async |times: u64| {
+        let enough = hub.metrics.database_uses.get() + times;
+        while hub.metrics.database_uses.get() < enough {
+            tokio::task::yield_now().await;
+        }
+    };
+    let (first, (again, other, ())) = tokio::join!(hub.submit_all(&baker, batch("first")), async {
+        // once for its keys, and once to be stored
+        asked(2).await;
+        tokio::join!(
+            hub.submit_all(&baker, batch("first")),
+            hub.submit_all(&baker, batch("other")),
+            async {
+                asked(1).await;
+                assert_eq!(hub.position(), before);
+                run(&mut db, "COMMIT").await.unwrap();
+            }
+        )
+    });
+    assert_eq!(
+        (again, other.unwrap_err().rule),
+        (Ok(first.unwrap()), Rule::Taken)
+    );
+    assert_eq!(hub.position(), before + 301);
+    valley.settle().await;
+    verify(&hub.settings.database, &*hub.journal, Vec::new())
+        .await
+        .unwrap();
+}

@@ -176,13 +176,7 @@ impl Booking {
                     .cost_model
                     .map(|cost| cost.price(period).check_size("the price"))
                     .transpose()?;
-                let price = booking.price_of_series(step)?;
-                let most = booking.charges(step, price, booking.deposit());
-                step.under_mandate(|id| {
-                    most.iter()
-                        .find(|(payer, _)| *payer == id && id != owner)
-                        .map(|(_, most)| *most)
-                })?;
+                booking.under_mandate(step, step.head.amount)?;
             }
         }
         if matches!(step.command.fact, Fact::BookingQueued(_)) {
@@ -194,24 +188,27 @@ impl Booking {
         Ok(booking)
     }
 
-    /// Its price with those of its series so far: a series is one act, and a mandate limits the whole of it.
-    fn price_of_series(&self, step: &Step<'_>) -> Result<Option<Money>, Refusal> {
-        let BookingRequest {
-            resource_id,
-            series_id,
-            ..
-        } = self.request;
-        let Some((own, series)) = step.head.amount.zip(series_id) else {
-            return Ok(step.head.amount);
+    fn under_mandate(&self, step: &mut Step<'_>, price: Option<Money>) -> Result<(), Refusal> {
+        let (most, owner) = (self.charges(step, price, self.deposit()), step.head.home);
+        step.under_mandate(|id| {
+            most.iter()
+                .find(|(payer, _)| *payer == id && id != owner)
+                .map(|(_, most)| *most)
+        })
+    }
+
+    /// A series is one act, so a mandate limits the price of all its dates together.
+    pub(crate) fn check_series(&self, mut step: Step<'_>) -> Result<(), Refusal> {
+        let Some((own, series)) = step.head.amount.zip(self.request.series_id) else {
+            return Ok(());
         };
-        let others = step.state.series(resource_id, series);
-        let others = others.filter(|head| {
-            head.initiator == step.head.initiator && head.participants == step.head.participants
-        });
+        let others = step.state.series(self.request.resource_id, series);
+        let others = others.filter(|head| head.initiator == step.head.initiator);
         let cents = others
             .filter_map(|head| head.amount)
             .fold(own.cents, |sum, one| sum.saturating_add(one.cents));
-        own.currency.cents(cents).check_size("the price").map(Some)
+        let whole = own.currency.cents(cents).check_size("the price")?;
+        self.under_mandate(&mut step, Some(whole))
     }
 
     fn under_exchange(&mut self, step: &mut Step<'_>, id: Uuid) -> Result<(), Refusal> {

@@ -45,6 +45,19 @@ pub fn decide(state: &State, command: &Command, now: DateTime<Utc>) -> Result<De
             "the waiting list is full: it has {MAX_LIST} places"
         );
     }
+    if let Some(booking) = decided
+        .aggregate
+        .booking()
+        .filter(|_| decided.event.version == 1)
+    {
+        let head = decided.aggregate.head.clone();
+        booking.check_series(Step {
+            state,
+            command,
+            now,
+            head,
+        })?;
+    }
     check_disputes(state, command, &decided.aggregate)?;
     Ok(decided)
 }

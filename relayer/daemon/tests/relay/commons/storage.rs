@@ -364,55 +364,51 @@ async fn the_journal_goes_down_and_up_and_is_read_from_the_chain_again() {
 async fn a_batch_that_is_decided_while_the_last_is_stored_sees_all_of_it() {
     let valley = Valley::of(2, 1, |_| {}).await;
     let (van, hub) = (valley.offer(1, "Van", "open").await, valley.hub(0));
-    let (baker, before) = (valley.caller(0, "bakery"), hub.position());
-    let batch = |name: &str| {
-        let need = |nth| {
-            (
-                format!("{name} {nth}"),
-                request("mutual_aid_requested", None, json!({ "need": "Rain" })),
-            )
-        };
-        let booking = request(
-            "booking_requested",
-            None,
-            json!({ "resource_id": van, "period": hour(0) }),
-        );
-        (0..300)
-            .map(need)
-            .chain([(name.to_owned(), booking)])
-            .collect()
+    let (baker, mut db) = (valley.caller(0, "bakery"), valley.database(0).await);
+    let submit = async |key: &str, nth| {
+        let need = request("mutual_aid_requested", None, json!({ "need": "Rain" }));
+        let needs = (0..300).map(|one| (format!("{key} {one}"), need.clone()));
+        let time = json!({ "resource_id": van, "period": hour(nth) });
+        let booking = (key.to_owned(), request("booking_requested", None, time));
+        let written = hub.submit_all(&baker, needs.chain([booking]).collect());
+        written.await.map_err(|refusal| refusal.rule)
     };
-    // whoever holds the table keeps the first batch from being stored, until the others were decided
-    let mut db = valley.database(0).await;
     let lock = match valley.servers[0].config.postgres {
         Some(_) => "BEGIN; LOCK log IN SHARE MODE",
         None => "BEGIN IMMEDIATE",
     };
-    run(&mut db, lock).await.unwrap();
-    let asked = async |times: u64| {
-        let enough = hub.metrics.database_uses.get() + times;
-        while hub.metrics.database_uses.get() < enough {
-            tokio::task::yield_now().await;
-        }
-    };
-    let (first, (again, other, ())) = tokio::join!(hub.submit_all(&baker, batch("first")), async {
-        // once for its keys, and once to be stored
-        asked(2).await;
-        tokio::join!(
-            hub.submit_all(&baker, batch("first")),
-            hub.submit_all(&baker, batch("other")),
+    // the same keys again, and other keys for the same hour
+    for (nth, first, second) in [(0, "a", "a"), (1, "b", "c")] {
+        let (before, uses) = (hub.position(), hub.metrics.database_uses.get());
+        let asked = async |times| {
+            while hub.metrics.database_uses.get() < uses + times {
+                tokio::task::yield_now().await;
+            }
+        };
+        // the lock keeps the first from being stored: the database is asked for its keys, to store it, and for the second's keys
+        run(&mut db, lock).await.unwrap();
+        let (one, other, ()) = tokio::join!(
+            submit(first, nth),
             async {
-                asked(1).await;
+                asked(2).await;
+                submit(second, nth).await
+            },
+            async {
+                asked(3).await;
                 assert_eq!(hub.position(), before);
                 run(&mut db, "COMMIT").await.unwrap();
             }
-        )
-    });
-    assert_eq!(
-        (again, other.unwrap_err().rule),
-        (Ok(first.unwrap()), Rule::Taken)
-    );
-    assert_eq!(hub.position(), before + 301);
+        );
+        assert_eq!(hub.position(), before + 301);
+        assert_eq!(
+            other,
+            if first == second {
+                one
+            } else {
+                Err(Rule::Taken)
+            }
+        );
+    }
     valley.settle().await;
     verify(&hub.settings.database, &*hub.journal, Vec::new())
         .await

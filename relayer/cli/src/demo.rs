@@ -43,7 +43,7 @@ pub struct Args {
     #[arg(long, value_name = "URL")]
     oidc_issuer: Option<String>,
     /// For the commons: where to serve metrics
-    #[arg(long, value_name = "ADDRESS")]
+    #[arg(long, value_name = "HOST:PORT")]
     admin_listen: Option<std::net::SocketAddr>,
     #[command(flatten, next_help_heading = "On another chain")]
     place: place::PlaceArgs,

@@ -115,6 +115,11 @@ impl Lookup {
                 .ok_or_else(|| no_seat(&seats, name, &advice));
         };
         let number = seat.seat;
+        if seat.left_at.is_some() {
+            return Err(CliError::refused(format!(
+                "{name:?} was seat {number}, which has ended: write the address"
+            )));
+        }
         let address = match (reader.pay_out(number).await?.address, own) {
             (Some(paid), Some(own)) if paid != own => {
                 return Err(CliError::refused(format!(

@@ -130,9 +130,7 @@ impl<'a> Typed<'a> {
             line.extend(places.first().map(|_| OsString::from("--")));
             line.extend(places);
         }
-        if self.text("json") != Some("true") {
-            lookup.remarks.iter().for_each(|one| output::remark(one));
-        }
+        lookup.remarks.iter().for_each(|one| output::remark(one));
         let book = lookup.book.entries().map(|(name, address)| (address, name));
         super::OWN.get_or_init(|| book.chain(lookup.payees).collect());
         Ok(line)

@@ -42,8 +42,8 @@ struct Choice {
 struct Poll {
     post: Post,
     details: Details,
-    /// Seats, each with the place of its choice.
-    answers: Vec<(u32, u32)>,
+    /// Seats, each with the place of its choice and the wallet that gave it.
+    answers: Vec<(u32, u32, String)>,
 }
 
 impl Details {
@@ -86,7 +86,7 @@ impl Poll {
         let count = |place| {
             self.answers
                 .iter()
-                .filter(|(_, choice)| *choice == place)
+                .filter(|(_, choice, _)| *choice == place)
                 .count()
         };
         let mut all: Vec<_> = (0..)
@@ -309,7 +309,15 @@ pub(crate) async fn show(visit: &Visit) -> Reply {
 async fn answer(page: &mut Page<'_>, poll: &Poll, seat: SeatId) {
     let (visit, words) = (page.visit, &page.visit.words);
     let mut form = Form::new(visit, "answer");
-    if let Some((_, place)) = poll.answers.iter().find(|(own, _)| *own == seat.0)
+    // not that of who had the seat before
+    let holds_it = |wallet: &str| {
+        let group = visit.model.group(&poll.post.group);
+        group
+            .and_then(|group| group.state.seats.of(wallet))
+            .is_some_and(|one| one.seat == seat)
+    };
+    let mut answers = poll.answers.iter();
+    if let Some((_, place, _)) = answers.find(|(own, _, wallet)| *own == seat.0 && holds_it(wallet))
         && let Some(choice) = poll.details.choices.get(*place as usize)
     {
         let said = say!(words, "you-answered", choice = words.quoted(&choice.label));

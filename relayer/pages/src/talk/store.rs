@@ -188,9 +188,9 @@ impl Talk {
         Ok(())
     }
 
-    /// Each seat that has answered, with the place of its choice.
-    pub(super) async fn answers(&self, poll: i64) -> Result<Vec<(u32, u32)>, Refusal> {
-        let answers = sqlx::query_as("SELECT seat, choice FROM answers WHERE poll = ?");
+    /// Each seat that has answered, with the place of its choice and the wallet that gave it.
+    pub(super) async fn answers(&self, poll: i64) -> Result<Vec<(u32, u32, String)>, Refusal> {
+        let answers = sqlx::query_as("SELECT seat, choice, wallet FROM answers WHERE poll = ?");
         Ok(answers.bind(poll).fetch_all(&self.0).await?)
     }
 

@@ -187,6 +187,10 @@ impl Pages {
 impl Site {
     async fn send_all(&self) -> Result<(), Refusal> {
         let (db, model) = (&self.talk.0, Arc::clone(&self.model.borrow()));
+        // before the journal is read nothing is due, and a mail that is under way would pass for sent
+        if model.now.at == 0 || model.groups.is_empty() {
+            return Ok(());
+        }
         let all: Vec<Subscription> =
             sqlx::query_as("SELECT * FROM subscriptions WHERE since IS NOT NULL")
                 .fetch_all(db)

@@ -147,7 +147,10 @@ impl Command {
     /// What is signed to seal it with these caveats.
     pub fn text_to_seal(&self, caveats: Option<Caveats>) -> String {
         match caveats {
-            Some(caveats) => format!("{} {}", self.statement(), serde_json::json!(caveats)),
+            Some(caveats) => {
+                let said = serde_json::to_string(&caveats).unwrap_or_default();
+                format!("{} {said}", self.statement())
+            }
             None => self.statement(),
         }
     }

@@ -110,10 +110,11 @@ impl Database {
             both.extend(second.statements());
             return Statements(both);
         }
+        // the main statement runs first, so that two writers meet at the first table and can't wait for each other
         let both = format!(
-            "WITH first AS ({}) {}",
-            first.unnesting(0),
-            second.unnesting(N)
+            "WITH second AS ({}) {}",
+            second.unnesting(N),
+            first.unnesting(0)
         );
         let columns = first.lines.into_iter().chain(second.lines);
         Statements(vec![

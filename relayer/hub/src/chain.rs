@@ -338,8 +338,9 @@ impl Hub {
         }))
     }
 
-    /// One decision, one event: it adopts no other motion, and has only one text.
-    fn fulfils(&self, motion: &Motion, cooperative: Uuid, content: &ContentView) -> bool {
+    /// Whether a proposal does all that a motion asks of a cooperative. One decision, one event: it adopts no other motion, and
+    /// has only one text.
+    pub fn fulfils(&self, motion: &Motion, cooperative: Uuid, content: &ContentView) -> bool {
         let (actions, is_its) = (&content.actions, |hash: &HexBinary| {
             hash.to_hex() == motion.sha256
         });

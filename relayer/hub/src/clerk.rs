@@ -21,6 +21,7 @@ impl Hub {
     pub async fn conclude(&self) -> Result<(), Refusal> {
         self.book.write(Vec::new()).await?;
         self.measure()?;
+        self.follow_successions().await?;
         // decisions first, so that nothing lapses that was decided while the server was away
         for id in self.ripe() {
             while self.carry(id).await? {}

@@ -244,10 +244,14 @@ impl Database {
         if self.is_postgres {
             return Ok(true);
         }
-        let is_busy: i64 = sqlx::query_scalar("PRAGMA wal_checkpoint(TRUNCATE)")
-            .fetch_one(self.of(Service::Identity))
+        // it holds the writing connection, so it hardly waits; sqlx's own timeout is five seconds
+        let statements =
+            "PRAGMA busy_timeout = 50; PRAGMA wal_checkpoint(TRUNCATE); PRAGMA busy_timeout = 5000";
+        let rows = sqlx::raw_sql(statements)
+            .fetch_all(self.of(Service::Identity))
             .await?;
-        Ok(is_busy == 0)
+        let is_busy = rows.get(1).map(|row| sqlx::Row::try_get::<i64, _>(row, 0));
+        Ok(is_busy.transpose()? == Some(0))
     }
 
     pub async fn bookmark<T: serde::de::DeserializeOwned + Default>(

@@ -19,7 +19,7 @@ use crate::database::{DatabaseError, Service};
 pub(crate) struct Key(SecretString);
 
 impl Key {
-    pub fn random() -> Self {
+    fn random() -> Self {
         Self(hex::encode(rand::random::<[u8; 32]>()).into())
     }
 
@@ -79,16 +79,28 @@ impl Key {
 impl Hub {
     /// None once it is destroyed, and while the account that it is encrypted with is missing.
     pub(crate) async fn key_of(&self, member: Uuid, home: Uuid) -> Result<Option<Key>, Refusal> {
-        let kept: Option<String> =
-            sqlx::query_scalar("SELECT secret FROM member_keys WHERE id = $1")
-                .bind(member.to_string())
-                .fetch_optional(self.database.of(Service::Identity))
-                .await
-                .map_err(DatabaseError::from)?;
-        match kept {
+        match self.kept_key(member).await? {
             Some(kept) => self.unwrapped(member, home, &kept).await,
             None => Ok(None),
         }
+    }
+
+    /// The one that a member has, or a new one. None takes the place of a key that can't be read just now.
+    pub(crate) async fn key_for(&self, member: Uuid, home: Uuid) -> Result<Key, Refusal> {
+        let Some(kept) = self.kept_key(member).await? else {
+            return Ok(Key::random());
+        };
+        self.unwrapped(member, home, &kept).await?.ok_or_else(|| {
+            Rule::Unavailable.because("this server lacks the account that your profile is encrypted with; tell its operator, or erase the profile")
+        })
+    }
+
+    async fn kept_key(&self, member: Uuid) -> Result<Option<String>, DatabaseError> {
+        let kept = sqlx::query_scalar("SELECT secret FROM member_keys WHERE id = $1")
+            .bind(member.to_string());
+        Ok(kept
+            .fetch_optional(self.database.of(Service::Identity))
+            .await?)
     }
 
     /// A key as it is kept: the address of its group's account, a space, and the ciphertext.

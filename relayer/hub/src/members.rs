@@ -12,7 +12,6 @@ use uuid::Uuid;
 use crate::Hub;
 use crate::commands::check_key;
 use crate::database::{DatabaseError, Service};
-use crate::keys::Key;
 use crate::log::digest;
 
 /// How long a profile outlasts its seat.
@@ -56,7 +55,7 @@ impl Hub {
             .map_err(DatabaseError::from)?
             .is_none();
         ensure!(is_free, Duplicate, "another member has this email address");
-        let secret = self.key_of(id, home).await?.unwrap_or_else(Key::random);
+        let secret = self.key_for(id, home).await?;
         let kept = self.wrapped(id, home, &secret).await?;
         let mut row = json!({ "id": id, "readers": home, "secret": kept });
         self.database
@@ -183,8 +182,8 @@ impl Hub {
         .map(drop)
     }
 
-    /// Erases those who left long ago or whose seat has another holder, and old refusals.
-    pub(crate) async fn forget(&self) -> Result<(), Refusal> {
+    /// Takes note of each seat that a decision has given to another holder.
+    pub(crate) async fn follow_successions(&self) -> Result<(), Refusal> {
         let (model, _turn) = (self.model(), self.enrolling.lock().await);
         for group in model.groups.values() {
             let Some(home) = self.cooperative_of(group.address()) else {
@@ -198,6 +197,12 @@ impl Hub {
                 }
             }
         }
+        Ok(())
+    }
+
+    /// Erases those who left long ago, and old refusals.
+    pub(crate) async fn forget(&self) -> Result<(), Refusal> {
+        let (model, _turn) = (self.model(), self.enrolling.lock().await);
         let gone: Vec<Head> = self.read(|state| {
             let left_at = |one: &Aggregate| {
                 let member = one.member().filter(|member| member.profile.is_some())?;

@@ -54,11 +54,20 @@ impl Hub {
 
     /// Only the dealing's home server knows for certain what is owed.
     fn overpaid(&self, payer: Uuid, Proposal { view, content, .. }: &Proposal) -> Option<Head> {
-        let pays = |action: &Action| matches!(action, Action::Spend { .. });
-        let is_paid = view.status == Status::Executed && content.actions.iter().any(pays);
+        // one that adopts a motion may pay for anything besides
+        let is_paid = view.status == Status::Executed
+            && !content.actions.iter().any(|one| motion_of(one).is_some());
         let (id, _) = is_paid.then(|| cited(content))??;
         self.read(|state| {
-            let head = &state.get(id)?.head;
+            let head = &state.get(id).filter(|one| one.kind().is_dealing())?.head;
+            let payees = head
+                .participants
+                .iter()
+                .filter_map(|one| state.group_of(*one));
+            let payees: Vec<&str> = payees.collect();
+            content.actions.iter().find(
+                |one| matches!(one, Action::Spend { to, .. } if payees.contains(&to.as_str())),
+            )?;
             let is_recorded = head.proofs.iter().any(|proof| {
                 proof.proposal == view.proposal.0 && state.group_of(payer) == Some(&proof.group)
             });

@@ -12,8 +12,8 @@ use crate::ui::Page;
 pub(crate) async fn show(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     let visit = page.visit;
     let content = visit.model.content(group, proposal);
-    let cited = content.and_then(|(_, content)| folkmoot_hub::cited(content));
-    let Some((hub, (id, hash))) = visit.site.hub.as_deref().zip(cited) else {
+    let cited = content.and_then(|(_, content)| Some((content, folkmoot_hub::cited(content)?)));
+    let Some((hub, (content, (id, hash)))) = visit.site.hub.as_deref().zip(cited) else {
         return;
     };
     page.heading("commons-what-it-is-about");
@@ -23,9 +23,18 @@ pub(crate) async fn show(page: &mut Page<'_>, group: &Group, proposal: &Proposal
         return page.text(visit.link("commons-read-first", path(id)));
     };
     let head = &one.head;
-    let is_awaited = head.motion.as_ref().is_some_and(|one| one.sha256 == hash);
-    // after its decision the dealing may have moved on, and have other terms before it
-    if is_awaited || head.proofs.iter().any(|one| one.sha256 == hash) {
+    // anybody can copy the hash into a proposal that pays somebody else; the network's group is no cooperative, and pays nothing
+    let own = hub.cooperative_of(group.address());
+    let is_awaited = head.motion.as_deref().is_some_and(|motion| {
+        let mut deciders = motion.deciders.iter().copied();
+        deciders.any(|one| {
+            own.map_or(motion.payments.is_empty(), |own| own == one)
+                && hub.fulfils(motion, one, content)
+        })
+    });
+    let was_decided =
+        proposal.view.status != Status::Open && head.proofs.iter().any(|one| one.sha256 == hash);
+    if is_awaited || was_decided {
         let desk = Desk {
             visit,
             hub,

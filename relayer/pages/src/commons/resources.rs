@@ -5,7 +5,7 @@ use folkmoot_commons::wire::{Request, Reservation, Series};
 use folkmoot_commons::{
     Access, Aggregate, Cancellation, CostModel, Currency, Days, ExchangeProposal, ExchangeTerms,
     Fact, Found, Kind, Location, MAX_LIST, MAX_NAME, Period, Permission, Recurrence, Resource,
-    Search, Share, Unit, Uuid,
+    Search, Share, Unit, Uuid, ensure,
 };
 use folkmoot_words::say;
 
@@ -122,6 +122,9 @@ pub(super) fn find(desk: &mut Desk<'_>) -> Result<(), Refusal> {
     Ok(())
 }
 
+/// Resources in a file: each page of them is a search of its own.
+const MAX_EXPORT: u64 = 5_000;
+
 /// Not only a page of them.
 fn all_found(desk: &Desk<'_>, search: Search) -> Result<Found, Refusal> {
     let mut search = Search {
@@ -130,6 +133,12 @@ fn all_found(desk: &Desk<'_>, search: Search) -> Result<Found, Refusal> {
         ..search
     };
     let mut found = desk.hub.search(&desk.caller, &search)?;
+    ensure!(
+        found.total <= MAX_EXPORT,
+        Invalid,
+        "{} resources were found, and a file has at most {MAX_EXPORT}; narrow the search",
+        found.total
+    );
     while let Some(next) = found.next.take() {
         search.after = Some(next);
         let page = desk.hub.search(&desk.caller, &search)?;

@@ -283,3 +283,5 @@ why-commons-nobody-paid = no treasury has paid for { $document }
 why-commons-departed = { $name } has left the network
 why-commons-seal-expired = the command was good until { $until }, it is { $now }; send it again
 why-commons-terms-changed = the terms of { $title } have changed; look at them, and book again
+why-commons-too-many-to-export = { $found } resources were found, and a file has at most { $most }; narrow the search
+why-commons-account-missing = this server lacks the account that your profile is encrypted with; tell its operator, or erase the profile

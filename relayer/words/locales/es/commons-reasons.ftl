@@ -283,3 +283,5 @@ why-commons-nobody-paid = ninguna tesorería ha pagado por { $document }
 why-commons-departed = { $name } ha dejado la red
 why-commons-seal-expired = la orden valía hasta { $until }, y ahora es { $now }; envíala de nuevo
 why-commons-terms-changed = las condiciones de { $title } han cambiado; revísalas y reserva de nuevo
+why-commons-too-many-to-export = se encontraron { $found } recursos, y un archivo tiene { $most } como máximo; acota la búsqueda
+why-commons-account-missing = a este servidor le falta la cuenta con la que está cifrado tu perfil; avisa a quien lo opera, o borra el perfil

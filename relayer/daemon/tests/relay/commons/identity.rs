@@ -312,6 +312,8 @@ async fn a_members_key_is_encrypted_with_the_groups_account_and_follows_a_new_on
         let hub = &relay.commons().unwrap().hub;
         hub.settle().await.unwrap();
         assert_eq!(hub.personal(&hand, id).await.unwrap() == personal, is_read);
+        // a key that can't be read is not replaced
+        assert_eq!(hub.enrol(&hand, "2", &personal).await.is_ok(), is_read);
         let kept = format!(
             "member_keys WHERE id = '{id}' AND secret LIKE '{} %'",
             account(by).address("wasm").unwrap()

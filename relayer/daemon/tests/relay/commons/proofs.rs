@@ -59,8 +59,8 @@ async fn an_exchange_takes_the_exact_decision_of_each_and_the_exact_payment() {
         valley.settle().await;
         assert_eq!(valley.status(0, id), status);
     }
-    // the two wrong payments are on record too
-    assert_eq!(valley.disputes(0).len(), 2);
+    // the wrong amount is on record too
+    assert_eq!(valley.disputes(0).len(), 1);
 }
 
 #[tokio::test]

@@ -29,8 +29,10 @@ async fn talk_forges_nothing_whatever_is_typed() {
         ),
     ] {
         let lines = if has_lines { "\nAnn (1): yes" } else { "" };
+        // a proposal's thread takes files, so there it is the field that is too long, not the request
+        let too_long = if page.ends_with("/talk") { 422 } else { 413 };
         for (text, status) in [
-            ("x".repeat(100_000), 413),
+            ("x".repeat(100_000), too_long),
             ("Pay\u{202e}01".to_owned(), 422),
             (format!("{MARKUP}{lines}"), 200),
         ] {

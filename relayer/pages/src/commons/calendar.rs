@@ -63,30 +63,30 @@ pub(super) fn show(desk: &mut Desk<'_>, resource: Uuid) -> Result<(), Refusal> {
         first = written(start, "%F"),
         zone = written(start, "%Z")
     ));
-    let is_elsewhere = desk.hub.read(|state| {
-        let owner = state.get(resource).map(|one| one.head.home);
-        owner.is_some_and(|owner| !desk.hub.serves(state, owner))
-    });
-    if is_elsewhere {
+    if is_elsewhere(desk, resource) {
         desk.page.say("commons-may-be-taken");
     }
     desk.page
         .add(Block::Days(days.into_iter().map(day).collect()));
-    let others = [
-        ("commons-earlier", ahead.checked_sub(1)),
-        ("commons-later", ahead.checked_add(1)),
-    ];
-    desk.page.buttons(
-        others
-            .into_iter()
-            .filter_map(|(key, ahead)| Some(visit.link(key, here(ahead?, &[])))),
-    );
+    let earlier = ahead.checked_sub(1).map(|to| ("commons-earlier", to));
+    let later = ahead.checked_add(1).map(|to| ("commons-later", to));
+    let others = earlier.into_iter().chain(later);
+    desk.page
+        .buttons(others.map(|(key, to)| visit.link(key, here(to, &[]))));
     desk.page.fold("commons-as-table", |page| {
         page.table("free-times", ["begins", "until"], free, |time| {
             [visit.time(time.start), visit.time(time.end)]
         });
     });
     Ok(())
+}
+
+/// Whether another server writes its bookings.
+fn is_elsewhere(desk: &Desk<'_>, resource: Uuid) -> bool {
+    desk.hub.read(|state| {
+        let owner = state.get(resource).map(|one| one.head.home);
+        owner.is_some_and(|owner| !desk.hub.serves(state, owner))
+    })
 }
 
 fn local(visit: &Visit, at: DateTime<Utc>) -> ZonedDateTime {

@@ -74,10 +74,7 @@ pub(super) fn find(desk: &mut Desk<'_>) -> Result<(), Refusal> {
     if desk.caller.may(Permission::Offer) {
         desk.page.buttons([visit.link("page-offer", path("offer"))]);
     }
-    let found = match visit.asked("table") {
-        "" => desk.hub.search(&desk.caller, &search)?,
-        _ => all_found(desk, search)?,
-    };
+    let found = found(desk, search)?;
     let with = |name: &str, value: &str| {
         let kept = visit
             .query
@@ -125,8 +122,11 @@ pub(super) fn find(desk: &mut Desk<'_>) -> Result<(), Refusal> {
 /// Resources in a file: each page of them is a search of its own.
 const MAX_EXPORT: u64 = 5_000;
 
-/// Not only a page of them.
-fn all_found(desk: &Desk<'_>, search: Search) -> Result<Found, Refusal> {
+/// A page of them, or all if they are asked for as a file.
+fn found(desk: &Desk<'_>, search: Search) -> Result<Found, Refusal> {
+    if desk.visit.asked("table").is_empty() {
+        return Ok(desk.hub.search(&desk.caller, &search)?);
+    }
     let mut search = Search {
         after: None,
         limit: Some(u32::MAX),

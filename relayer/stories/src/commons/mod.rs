@@ -52,6 +52,8 @@ pub async fn play(host: &dyn Host, teller: &dyn Teller) -> StoryResult<()> {
     dealing::exchanging(&told, press).await?;
     dealing::helping(&told).await?;
     dealing::investing(&told).await?;
+    // a server signs its log each minute, and the story is told sooner
+    told.hub.settle().await?;
     let report = told
         .hub
         .report(&Caller {

@@ -19,10 +19,6 @@ use std::time::Duration;
 
 use common::Failure;
 
-/// That of the program.
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
 /// How long a hostile crowd is watched unless it is told.
 const STORM: Duration = Duration::from_secs(600);
 

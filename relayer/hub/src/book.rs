@@ -8,11 +8,13 @@ use chrono::{DateTime, Utc};
 use folkmoot_commons::{
     Command, Decided, Event, Refusal, Rule, State, Undo, decide, ensure, replay,
 };
+use tokio::runtime::Handle;
 use tokio::sync::{mpsc, oneshot, watch};
+use tokio::task::spawn_blocking;
 use uuid::Uuid;
 
 use crate::bulk::Statements;
-use crate::database::{Database, DatabaseError, Service};
+use crate::database::{Database, DatabaseError};
 use crate::log::{Entry, Tip};
 
 /// Jobs in one transaction.
@@ -70,13 +72,17 @@ impl Book {
         self.state.read().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Without items it only takes in what other processes have written.
     pub async fn write(&self, items: Vec<Item>) -> Outcome {
         let (answer, answered) = oneshot::channel();
         drop(self.jobs.send(Job { items, answer }).await);
         answered
             .await
             .unwrap_or_else(|_| Err(Rule::Unavailable.because("the server's writer has stopped")))
+    }
+
+    /// Takes in what other processes have written.
+    pub async fn catch_up(&self) -> Result<(), Refusal> {
+        self.write(Vec::new()).await.map(drop)
     }
 
     /// Waits until no command waits for it.
@@ -134,7 +140,10 @@ impl Writer {
             let mut outcomes = self.write(&jobs, plan, &mut queue, &mut next).await;
             for _ in 1..TRIES {
                 if outcomes.as_ref().is_err_and(DatabaseError::is_conflict) {
-                    outcomes = self.write(&jobs, None, &mut queue, &mut next).await;
+                    outcomes = match self.catch_up().await {
+                        Ok(_) => self.write(&jobs, None, &mut queue, &mut next).await,
+                        Err(error) => Err(error),
+                    };
                 }
             }
             let outcomes = outcomes.unwrap_or_else(|error| vec![Err(error.into()); jobs.len()]);
@@ -156,13 +165,14 @@ impl Writer {
             Some(plan) => plan,
             None => self.plan(jobs, None).await?,
         };
+        // storing shows whether the log has moved on; with nothing to store, it must be asked
+        if plan.statements.is_none() && self.catch_up().await? {
+            plan = self.plan(jobs, None).await?;
+        }
         let Some(statements) = plan.statements.take() else {
             return Ok(plan.outcomes);
         };
-        // a task of its own, which deciding does not hold up
-        let database = self.database.clone();
-        let mut storing =
-            tokio::spawn(async move { database.commit(Service::Events, statements).await });
+        let mut storing = self.store(statements);
         let mut ahead = None;
         let stored = tokio::select! {
             biased;
@@ -175,8 +185,27 @@ impl Writer {
         };
         stored.map_err(|_| sqlx::Error::WorkerCrashed)??;
         next.plan = ahead;
+        let ids = plan.new.iter().map(|(_, one)| one.event.event_id);
+        let first = self.tip.borrow().position + 1;
+        self.database.index.extend(ids.zip(first..));
         self.publish(plan.new.into_iter().map(|(_, one)| one.aggregate), plan.tip);
         Ok(plan.outcomes)
+    }
+
+    /// On a thread of its own: a task would wait for the runtime's workers, which are busy deciding the next batch.
+    fn store(&self, statements: Statements) -> oneshot::Receiver<Result<(), DatabaseError>> {
+        let (database, runtime) = (self.database.clone(), Handle::current());
+        let (mut answer, stored) = oneshot::channel();
+        let commit = async move {
+            tokio::select! {
+                biased;
+                // the runtime is shutting down, and waits for this thread
+                () = answer.closed() => {}
+                done = database.commit(statements) => drop(answer.send(done)),
+            }
+        };
+        spawn_blocking(move || runtime.block_on(commit));
+        stored
     }
 
     /// Decides jobs behind the log, and behind a plan that is being stored.
@@ -212,7 +241,7 @@ impl Writer {
         })
     }
 
-    /// Which of the events are there already. The log may be ahead: by another process, or by a commit whose answer was lost.
+    /// Which of the events are there already, or in the plan that is being stored.
     async fn known(
         &self,
         jobs: &[Job],
@@ -223,41 +252,33 @@ impl Writer {
             .flat_map(|job| &job.items)
             .map(Item::id)
             .collect();
-        // in SQLite the writing connection has the index in its cache, but is taken while a plan is being stored
-        let service = behind.map_or(Service::Events, |_| Service::Feeds);
-        loop {
-            let tip = self.tip.borrow().clone();
-            let found = self.database.known(service, &ids, tip.position).await?;
-            if tip.position > 0 && found.iter().all(|entry| entry.tip() != tip) {
-                return Err(DatabaseError::Shortened(tip.position));
-            }
-            // behind a plan the log is ahead by that plan, or else storing it fails
-            let is_current =
-                behind.is_some() || found.iter().all(|entry| entry.position <= tip.position);
-            if is_current || !self.catch_up().await? {
-                let wanted: HashSet<&Uuid> = behind.iter().flat_map(|_| &ids).collect();
-                let planned = behind
-                    .iter()
-                    .flat_map(|plan| &plan.new)
-                    .map(|(_, one)| &one.event);
-                let planned = planned
-                    .filter(|event| wanted.contains(&event.event_id))
-                    .cloned();
-                let all = found.iter().map(Entry::event).chain(planned.map(Ok));
-                return all
-                    .map(|event| event.map(|event| (event.event_id, event)))
-                    .collect();
-            }
-        }
+        let found = self.database.known(&ids).await?;
+        let wanted: HashSet<&Uuid> = behind.iter().flat_map(|_| &ids).collect();
+        let planned = behind
+            .iter()
+            .flat_map(|plan| &plan.new)
+            .map(|(_, one)| &one.event)
+            .filter(|event| wanted.contains(&event.event_id))
+            .cloned();
+        let all = found.iter().map(Entry::event).chain(planned.map(Ok));
+        all.map(|event| event.map(|event| (event.event_id, event)))
+            .collect()
     }
 
-    /// Says whether there was anything new.
+    /// Says whether there was anything new. The log may be ahead by another process, or by a commit whose answer was lost.
     async fn catch_up(&self) -> Result<bool, DatabaseError> {
-        let position = self.tip.borrow().position;
-        let (changed, tip) = self.database.snapshots(position).await?;
-        let is_new = !changed.is_empty();
+        let last = self.tip.borrow().clone();
+        if self.database.tip_at(u64::MAX).await? == last {
+            return Ok(false);
+        }
+        if self.database.tip_at(last.position).await? != last {
+            return Err(DatabaseError::Shortened(last.position));
+        }
+        let (changed, tip) = self.database.snapshots(last.position).await?;
+        let ids = self.database.ids(last.position, tip.position).await?;
+        self.database.index.extend(ids);
         self.publish(changed, tip);
-        Ok(is_new)
+        Ok(true)
     }
 
     fn publish(&self, changed: impl IntoIterator<Item = folkmoot_commons::Aggregate>, tip: Tip) {

@@ -7,14 +7,8 @@ use sqlx::any::AnyArguments;
 use sqlx::query::Query;
 use sqlx::{Any, AssertSqlSafe};
 
-use crate::database::{Database, DatabaseError, Service, on_conflict, portions, values};
-
-/// What a column holds.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Type {
-    Integer,
-    Text,
-}
+use crate::database::{Database, DatabaseError, Service, Type, on_conflict, portions, values};
+use crate::log::Tip;
 
 /// Rows of one table.
 pub(crate) struct Bulk<const N: usize> {
@@ -60,8 +54,8 @@ impl<const N: usize> Bulk<N> {
         self.columns.map(|(name, _)| name).join(", ")
     }
 
-    /// For PostgreSQL, with its columns as the parameters behind so many others.
-    fn unnesting(&self, others: usize) -> String {
+    /// For PostgreSQL, with its columns as the parameters behind so many others. It writes nothing unless a condition holds.
+    fn unnesting(&self, others: usize, condition: &str) -> String {
         let arrays: Vec<_> = (others + 1..)
             .zip(self.columns)
             .map(|(nth, (_, kind))| match kind {
@@ -71,7 +65,7 @@ impl<const N: usize> Bulk<N> {
             .collect();
         let (table, names, conflict) = (self.table, self.names(), &self.conflict);
         format!(
-            "INSERT INTO {table} ({names}) SELECT * FROM unnest({}) {conflict}",
+            "INSERT INTO {table} ({names}) SELECT * FROM unnest({}) WHERE {condition} {conflict}",
             arrays.join(", ")
         )
     }
@@ -95,49 +89,70 @@ impl<const N: usize> Bulk<N> {
     }
 }
 
-/// Statements that write two tables, all or nothing. Making them is work that need not wait for the database.
-pub(crate) struct Statements(Vec<Query<'static, Any, AnyArguments>>);
+/// That the log has an event with the position and the hash of the first two parameters, or that this is its start.
+const HAS_TIP: &str = "($1 = 0 OR EXISTS (SELECT 1 FROM log WHERE position = $1 AND hash = $2))";
+
+/// Statements that append to the log, all or nothing. Making them is work that need not wait for the database.
+pub(crate) struct Statements {
+    behind: Tip,
+    inserts: Vec<Query<'static, Any, AnyArguments>>,
+}
 
 impl Database {
-    /// What writes the rows of two tables.
+    /// What writes rows of the log behind a tip, and their snapshots.
     pub fn prepare<const N: usize, const M: usize>(
         &self,
-        first: Bulk<N>,
-        second: Bulk<M>,
+        behind: Tip,
+        log: Bulk<N>,
+        snapshots: Bulk<M>,
     ) -> Statements {
         if !self.is_postgres() {
-            let mut both = first.statements();
-            both.extend(second.statements());
-            return Statements(both);
+            let mut inserts = log.statements();
+            inserts.extend(snapshots.statements());
+            return Statements { behind, inserts };
         }
-        // the main statement runs first, so that two writers meet at the first table and can't wait for each other
+        // the main statement runs first, so that two writers meet at the log and can't wait for each other
         let both = format!(
             "WITH second AS ({}) {}",
-            second.unnesting(N),
-            first.unnesting(0)
+            snapshots.unnesting(2 + N, HAS_TIP),
+            log.unnesting(2, HAS_TIP)
         );
-        let columns = first.lines.into_iter().chain(second.lines);
-        Statements(vec![
-            columns.fold(sqlx::query(AssertSqlSafe(both)), Query::bind),
-        ])
+        let columns = log.lines.into_iter().chain(snapshots.lines);
+        let inserts = vec![columns.fold(about(&behind, both), Query::bind)];
+        Statements { behind, inserts }
     }
 
-    /// Makes it durable.
+    /// Makes them durable. It is a [conflict](DatabaseError::is_conflict) if the log goes on behind their tip.
     pub async fn commit(
         &self,
-        service: Service,
-        Statements(mut statements): Statements,
+        Statements {
+            behind,
+            mut inserts,
+        }: Statements,
     ) -> Result<(), DatabaseError> {
+        let shortened = DatabaseError::Shortened(behind.position);
         // one statement is a transaction by itself, in one round trip
-        if statements.len() == 1
-            && let Some(only) = statements.pop()
+        if self.is_postgres()
+            && let Some(only) = inserts.pop()
         {
-            return Ok(only.execute(self.of(service)).await.map(drop)?);
+            let done = only.execute(self.of(Service::Events)).await?;
+            return (done.rows_affected() > 0).then_some(()).ok_or(shortened);
         }
-        let mut writing = self.write(service).await?;
-        for statement in statements {
-            statement.execute(&mut *writing.db).await?;
+        let mut writing = self.write(Service::Events).await?;
+        let tip = about(&behind, format!("SELECT 1 WHERE {HAS_TIP}"));
+        tip.fetch_optional(&mut *writing.db)
+            .await?
+            .ok_or(shortened)?;
+        for insert in inserts {
+            insert.execute(&mut *writing.db).await?;
         }
         writing.commit().await
     }
+}
+
+/// With a tip as its first two parameters.
+fn about(tip: &Tip, statement: String) -> Query<'static, Any, AnyArguments> {
+    sqlx::query(AssertSqlSafe(statement))
+        .bind(tip.position.cast_signed())
+        .bind(tip.hash.as_str())
 }

@@ -19,7 +19,7 @@ impl Hub {
     /// # Errors
     /// The database or the node is gone.
     pub async fn conclude(&self) -> Result<(), Refusal> {
-        self.book.write(Vec::new()).await?;
+        self.book.catch_up().await?;
         self.measure()?;
         self.follow_successions().await?;
         // decisions first, so that nothing lapses that was decided while the server was away

@@ -13,6 +13,8 @@ use sqlx::query::Query;
 use sqlx::{Any, AnyPool, AssertSqlSafe, ConnectOptions};
 use uuid::Uuid;
 
+use crate::index::Index;
+
 /// How long a database that is gone or busy is waited for, before whoever asked is told to try again.
 const PATIENCE: Duration = Duration::from_secs(10);
 /// Rows in one statement of SQLite: a power of two up to many, or else any number up to a few. A connection keeps a hundred
@@ -63,11 +65,20 @@ pub(crate) enum Service {
 
 const ROLES: [&str; 5] = ["events", "projections", "identity", "feeds", "reader"];
 
+/// What a column holds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Type {
+    Integer,
+    Text,
+}
+
 #[derive(Clone)]
 pub(crate) struct Database {
     /// By service.
     pools: [AnyPool; 5],
     is_postgres: bool,
+    /// Of its log. It is empty unless a [`Book`](crate::book::Book) was opened on it.
+    pub index: Index,
     /// How often it was asked.
     pub uses: Counter,
 }
@@ -163,6 +174,7 @@ impl Database {
         Ok(Self {
             pools,
             is_postgres,
+            index: Index::default(),
             uses: Counter::default(),
         })
     }
@@ -176,11 +188,17 @@ impl Database {
         self.is_postgres
     }
 
-    /// Behind a text column: that it is in the JSON array of the first parameter.
-    pub fn among(&self) -> &'static str {
+    /// Behind a column of a type: that it is in the JSON array of a parameter.
+    pub fn among(&self, parameter: usize, kind: Type) -> String {
+        let cast = match kind {
+            Type::Integer => "::bigint",
+            Type::Text => "",
+        };
         match self.is_postgres {
-            true => "= ANY (ARRAY(SELECT json_array_elements_text($1::json)))",
-            false => "IN (SELECT value FROM json_each($1))",
+            true => {
+                format!("= ANY (ARRAY(SELECT json_array_elements_text(${parameter}::json){cast}))")
+            }
+            false => format!("IN (SELECT value FROM json_each(${parameter}))"),
         }
     }
 

@@ -18,6 +18,7 @@ mod federation;
 mod governance;
 mod hub;
 mod identity;
+mod index;
 mod keys;
 mod log;
 mod members;

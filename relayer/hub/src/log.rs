@@ -8,16 +8,18 @@ use futures::TryStreamExt;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sha2::{Digest, Sha256};
-use sqlx::any::AnyRow;
-use sqlx::{AssertSqlSafe, FromRow};
+use sqlx::any::{AnyArguments, AnyRow};
+use sqlx::query::Query;
+use sqlx::{Any, AssertSqlSafe, FromRow, Row};
 use uuid::Uuid;
 
-use crate::bulk::{Bulk, Statements, Type};
-use crate::database::{Database, DatabaseError, Service, readers};
+use crate::bulk::{Bulk, Statements};
+use crate::database::{Database, DatabaseError, Service, Type, readers};
 
 /// Entries that are read at once.
 pub(crate) const PAGE: usize = 1_000;
-const SELECT: &str = "SELECT position, id, event_type, body, hash FROM log";
+/// What an [`Entry`] is read from.
+const SELECT: &str = "SELECT position, id, event_type, body, hash";
 
 const LOG: [(&str, Type); 8] = [
     ("position", Type::Integer),
@@ -130,14 +132,14 @@ impl Database {
     /// What appends events behind a tip, each with its aggregate's place in the state; and the tip afterwards.
     pub fn appendix(
         &self,
-        mut tip: Tip,
+        behind: Tip,
         all: &[(usize, Decided)],
     ) -> Result<(Statements, Tip), DatabaseError> {
         let (mut log, mut snapshots) = (
             Bulk::new("log", LOG),
             Bulk::replacing("snapshots", SNAPSHOTS),
         );
-        let mut latest = BTreeMap::new();
+        let (mut tip, mut latest) = (behind.clone(), BTreeMap::new());
         for (place, Decided { event, aggregate }) in all {
             let body = serde_json::to_string(event)?;
             tip = tip.then(&digest(&body));
@@ -174,7 +176,7 @@ impl Database {
                 &ends,
             ]);
         }
-        Ok((self.prepare(log, snapshots), tip))
+        Ok((self.prepare(behind, log, snapshots), tip))
     }
 
     /// The aggregates that changed behind a position, oldest first, and the tip that they are of.
@@ -183,23 +185,26 @@ impl Database {
         mut position: u64,
     ) -> Result<(Vec<Aggregate>, Tip), DatabaseError> {
         let mut all = Vec::new();
-        let query = sqlx::query_as::<_, (i64, String)>(
-            "SELECT position, body FROM snapshots WHERE position > $1 ORDER BY id",
+        // sorted here: to order them by id, a database would read all
+        let query = sqlx::query_as::<_, (i64, i64, String)>(
+            "SELECT id, position, body FROM snapshots WHERE position > $1",
         );
         let mut rows = query
             .bind(position.cast_signed())
             .fetch(self.of(Service::Events));
-        while let Some((at, body)) = rows.try_next().await? {
+        while let Some((place, at, body)) = rows.try_next().await? {
             position = position.max(at.cast_unsigned());
-            all.push(serde_json::from_str(&body)?);
+            all.push((place, serde_json::from_str(&body)?));
         }
+        all.sort_unstable_by_key(|(place, _)| *place);
+        let all = all.into_iter().map(|(_, one)| one).collect();
         Ok((all, self.tip_at(position).await?))
     }
 
     /// The tip at a position, or the last if the log is shorter.
     pub async fn tip_at(&self, position: u64) -> Result<Tip, DatabaseError> {
         let query = sqlx::query_as(AssertSqlSafe(format!(
-            "{SELECT} WHERE position <= $1 ORDER BY position DESC LIMIT 1"
+            "{SELECT} FROM log WHERE position <= $1 ORDER BY position DESC LIMIT 1"
         )));
         let found = query
             .bind(signed(position))
@@ -208,31 +213,36 @@ impl Database {
         Ok(found.as_ref().map(Entry::tip).unwrap_or_default())
     }
 
-    /// The events of these ids that there are, with the one at a position and the one behind it.
-    pub async fn known(
-        &self,
-        service: Service,
-        ids: &[Uuid],
-        position: u64,
-    ) -> Result<Vec<Entry>, DatabaseError> {
-        let statement = format!(
-            "{SELECT} WHERE id {} UNION ALL {SELECT} WHERE position BETWEEN $2 AND $2 + 1",
-            self.among()
+    /// The ids of the events behind a position and up to another, in order and each with its position.
+    pub async fn ids(&self, after: u64, until: u64) -> Result<Vec<(Uuid, u64)>, DatabaseError> {
+        let query = sqlx::query_as::<_, (String, i64)>(
+            "SELECT id, position FROM log WHERE position > $1 AND position <= $2 ORDER BY position",
         );
-        Ok(sqlx::query_as(AssertSqlSafe(statement))
-            .bind(serde_json::to_string(ids)?)
-            .bind(signed(position))
-            .fetch_all(self.of(service))
-            .await?)
+        let rows = query
+            .bind(signed(after))
+            .bind(signed(until))
+            .fetch(self.of(Service::Events));
+        let ids = rows.and_then(async |(id, position)| {
+            let id = Uuid::try_parse(&id).map_err(|error| sqlx::Error::Decode(error.into()))?;
+            Ok((id, position.cast_unsigned()))
+        });
+        Ok(ids.try_collect().await?)
     }
 
-    /// Whether there is an event of this id.
-    pub async fn has(&self, id: Uuid) -> Result<bool, DatabaseError> {
-        let found = sqlx::query("SELECT 1 FROM log WHERE id = $1").bind(id.to_string());
-        Ok(found
-            .fetch_optional(self.of(Service::Feeds))
-            .await?
-            .is_some())
+    /// The events of these ids that the index has. Where it has none, as it is with new commands, the database is not asked.
+    pub async fn known(&self, ids: &[Uuid]) -> Result<Vec<Entry>, DatabaseError> {
+        let (positions, _) = self.index.find(ids);
+        if positions.is_empty() {
+            return Ok(Vec::new());
+        }
+        let statement = format!(
+            "{SELECT} FROM log WHERE position {}",
+            self.among(1, Type::Integer)
+        );
+        Ok(sqlx::query_as(AssertSqlSafe(statement))
+            .bind(json!(positions).to_string())
+            .fetch_all(self.of(Service::Feeds))
+            .await?)
     }
 
     /// A stream's event of a version.
@@ -241,15 +251,13 @@ impl Database {
         aggregate: Uuid,
         version: u32,
     ) -> Result<Option<Entry>, DatabaseError> {
-        let query = sqlx::query_as(AssertSqlSafe(format!(
-            "{SELECT} WHERE {} AND version = $2",
-            of_streams("= $1")
-        )));
-        Ok(query
-            .bind(aggregate.to_string())
-            .bind(i64::from(version))
+        let statement = format!("{SELECT} FROM {} WHERE version = $1", self.streams(2));
+        let query = sqlx::query(AssertSqlSafe(statement)).bind(i64::from(version));
+        let found = self
+            .of_streams(query, &[aggregate])
             .fetch_optional(self.of(Service::Feeds))
-            .await?)
+            .await?;
+        Ok(found.as_ref().map(Entry::from_row).transpose()?)
     }
 
     /// The next page of the whole log.
@@ -275,26 +283,27 @@ impl Database {
         limit: usize,
     ) -> Result<Vec<Entry>, DatabaseError> {
         // a statement of its own for each, so that each uses its index
-        let about = match aggregates {
-            [] => "$1 = '[]'".to_owned(),
-            _ => of_streams(self.among()),
+        let source = match aggregates {
+            [] => "log".to_owned(),
+            _ => self.streams(5),
         };
         let statement = format!(
-            "{SELECT} WHERE {about} AND position > $2 AND $3 IN ('', event_type) AND (readers = '*' OR readers LIKE $4) ORDER BY position LIMIT $5"
+            "{SELECT} FROM {source} WHERE position > $1 AND $2 IN ('', event_type) AND (readers = '*' OR readers LIKE $3) ORDER BY position LIMIT $4"
         );
         // as one text, a line each: a row costs the driver more than all else that is done with it
         let statement = format!(
             "SELECT coalesce(string_agg(concat_ws(' ', position, id, event_type, hash, body), '\n'), '') FROM ({statement}) AS page"
         );
-        let mut reading = self.read(reader).await?;
-        let lines: String = sqlx::query_scalar(AssertSqlSafe(statement))
-            .bind(json!(aggregates).to_string())
+        let mut page = sqlx::query(AssertSqlSafe(statement))
             .bind(signed(query.after.unwrap_or(0)))
             .bind(query.event_type.as_deref().unwrap_or_default())
             .bind(reader.map_or_else(|| "%".to_owned(), |id| format!("%{id}%")))
-            .bind(signed(limit as u64))
-            .fetch_one(&mut *reading.db)
-            .await?;
+            .bind(signed(limit as u64));
+        if !aggregates.is_empty() {
+            page = self.of_streams(page, aggregates);
+        }
+        let mut reading = self.read(reader).await?;
+        let lines: String = page.fetch_one(&mut *reading.db).await?.try_get(0)?;
         reading.commit().await?;
         let mut found: Vec<_> = lines
             .lines()
@@ -303,11 +312,30 @@ impl Database {
         found.sort_by_key(|entry| entry.position);
         Ok(found)
     }
-}
 
-/// A test of `aggregate_id`, put so that the indexes are used.
-fn of_streams(test: &str) -> String {
-    format!("(aggregate_id = id AND id {test} OR aggregate_id <> id AND aggregate_id {test})")
+    /// A table of the events of some streams, which [`Database::of_streams`] gives as three parameters from this one on. A
+    /// stream's first event is found by the index in memory, the others by that on disk. It ends where the one in memory does,
+    /// so that no stream lacks its first.
+    fn streams(&self, parameter: usize) -> String {
+        let firsts = self.among(parameter, Type::Integer);
+        let (named, end) = (self.among(parameter + 1, Type::Text), parameter + 2);
+        // without `+ 0` PostgreSQL takes the end for a narrow range, and reads the whole log by it
+        format!(
+            "(SELECT * FROM log WHERE aggregate_id = id AND position {firsts} AND aggregate_id {named} UNION ALL SELECT * FROM log WHERE aggregate_id <> id AND aggregate_id {named} AND position + 0 <= ${end}) AS streams"
+        )
+    }
+
+    fn of_streams<'q>(
+        &self,
+        query: Query<'q, Any, AnyArguments>,
+        aggregates: &[Uuid],
+    ) -> Query<'q, Any, AnyArguments> {
+        let (firsts, end) = self.index.find(aggregates);
+        query
+            .bind(json!(firsts).to_string())
+            .bind(json!(aggregates).to_string())
+            .bind(signed(end))
+    }
 }
 
 fn signed(number: u64) -> i64 {

@@ -5,6 +5,7 @@ use folkmoot_commons::{
     Actor, Aggregate, Caller, Command, Enrolment, Fact, Head, Kind, Member, Nothing, Permission,
     Profile, Refusal, Role, Roles, Rule, ensure,
 };
+use folkmoot_journal::{Group, Succession};
 use folkmoot_rules::{SeatId, Seconds};
 use serde_json::json;
 use uuid::Uuid;
@@ -126,14 +127,17 @@ impl Hub {
     /// Once a decision has given a seat to another holder, they get neither profile, accounts nor roles of the one before.
     /// The caller holds `enrolling`.
     async fn succeed(&self, home: Uuid, seat: u32) -> Result<(), Refusal> {
-        let (id, group) = (Member::id(home, seat), self.group_of(home)?);
-        let since = self
-            .model()
-            .group(&group)
-            .and_then(|group| group.successions().remove(&SeatId(seat)));
-        let Some(since) = since else {
-            return Ok(());
-        };
+        let (model, group) = (self.model(), self.group_of(home)?);
+        let successions = model.group(&group).map(Group::successions);
+        match successions.and_then(|mut all| all.remove(&SeatId(seat))) {
+            Some(since) => self.follow(home, seat, since).await,
+            None => Ok(()),
+        }
+    }
+
+    /// The same, for a seat that has had a succession.
+    async fn follow(&self, home: Uuid, seat: u32, since: Succession) -> Result<(), Refusal> {
+        let id = Member::id(home, seat);
         let (key, roles) = (
             format!("succeed {id} {}", since.proposal),
             [Role::Member].into(),
@@ -144,7 +148,12 @@ impl Hub {
             Some(id),
             Fact::RolesAssigned(Roles { roles }),
         );
-        if self.database.has(afresh.event_id).await? {
+        let is_done = || self.database.index.has(afresh.event_id);
+        if !is_done() {
+            // another process may have done it, and the key would then be the new holder's
+            self.book.catch_up().await?;
+        }
+        if is_done() {
             return Ok(());
         }
         if let Some(before) = self.read(|state| state.get(id).map(|one| one.head.clone())) {
@@ -189,11 +198,11 @@ impl Hub {
             let Some(home) = self.cooperative_of(group.address()) else {
                 continue;
             };
-            for SeatId(seat) in group.successions().into_keys() {
+            for (SeatId(seat), since) in group.successions() {
                 if self.read(|state| {
                     state.get(Member::id(home, seat)).is_some() && self.serves(state, home)
                 }) {
-                    self.succeed(home, seat).await?;
+                    self.follow(home, seat, since).await?;
                 }
             }
         }

@@ -13,7 +13,7 @@ use super::{Feed, FeedEntry, FeedRequest};
 use crate::book::Item;
 use crate::chain::node_gone;
 use crate::checkpoint::COMMONS;
-use crate::log::{Tip, digest};
+use crate::log::{Entry, Tip, digest};
 use crate::{Checkpoint, Hub};
 
 /// Parts of one feed that are read before the others have their turn.
@@ -93,6 +93,8 @@ impl Hub {
                 .sealers(&checkpoint.seals, &checkpoint.statement())
                 .await?;
             let _turn = self.importing.lock().await;
+            // the feed may repeat what another process of this server has written just now
+            self.book.catch_up().await?;
             if !self.follows(last, &entries, &checkpoint, &groups).await? {
                 // from its start, so that nothing is missed and each event that differs is named
                 self.database
@@ -189,6 +191,7 @@ impl Hub {
             None => match self.admit(groups, &event).await {
                 Ok(()) => return Ok(()),
                 Err(refusal) if self.may_mend(&event, &refusal) => return Err(refusal),
+                Err(_) if self.was_taken_meanwhile(&event).await? => return Ok(()),
                 Err(refusal) => refusal.detail,
             },
         };
@@ -214,6 +217,13 @@ impl Hub {
             .collect();
         self.raise(event.aggregate_id, &reason, affected, evidence)
             .await
+    }
+
+    /// By another process of this server. The rules refuse an event that the state has already.
+    async fn was_taken_meanwhile(&self, event: &Event) -> Result<bool, Refusal> {
+        self.book.catch_up().await?;
+        let ours = self.database.known(&[event.event_id]).await?.pop();
+        Ok(ours.as_ref().map(Entry::event).transpose()?.as_ref() == Some(event))
     }
 
     /// Whether a refusal may be for want of something that is still on its way: from the node, or from a third server.

@@ -8,7 +8,6 @@ use folkmoot_commons::{Command, Event, Refusal, Rule, Seal, ensure};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::database::Service;
 use crate::{Checkpoint, Hub};
 
 /// Bytes of another server's answer.
@@ -96,7 +95,7 @@ impl Hub {
         };
         self.pull(server).await.map_err(|_| unconfirmed())?;
         let ids: Vec<_> = commands.iter().map(|command| command.event_id).collect();
-        let known = self.database.known(Service::Feeds, &ids, 0).await?;
+        let known = self.database.known(&ids).await?;
         ids.iter()
             .map(|id| {
                 Ok(known

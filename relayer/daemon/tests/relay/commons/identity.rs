@@ -351,15 +351,19 @@ async fn the_next_holder_of_a_seat_gets_neither_profile_nor_roles_of_the_last() 
         holder: Some(signer("nina").holder),
         weight: None,
     };
+    let second = valley.twin().await;
     valley.decide(0, vec![change]).await;
     valley.relay(0).refresh_pages().await.unwrap();
     let nina = valley.caller(0, "nina");
     assert_eq!(hub.personal(&nina, id).await.unwrap(), Personal::default());
     assert!(!valley.caller(0, "nina").roles.contains(&Role::Coordinator));
-    // and only once
+    // and only once, even by a process that has not seen the first time
     hub.enrol(&nina, "3", &profile("nina@bakery.example"))
         .await
         .unwrap();
+    second.refresh_pages().await.unwrap();
+    let other = &second.commons().unwrap().hub;
+    other.personal(&nina, id).await.unwrap();
     valley.settle().await;
     assert_eq!(
         hub.personal(&nina, id).await.unwrap(),

@@ -1,6 +1,6 @@
 //! What the databases hold, and hold to.
 
-use folkmoot_commons::wire::{Reservation, Series};
+use folkmoot_commons::wire::{Request, Reservation, Series};
 use folkmoot_commons::{Kind, Rule};
 use folkmoot_hub::{migrate, verify};
 use folkmoot_journal::Location;
@@ -19,25 +19,80 @@ const TABLES: [&str; 6] = [
     "shared_resources",
 ];
 
+fn need(what: &str) -> Request {
+    request("mutual_aid_requested", None, json!({ "need": what }))
+}
+
+#[tokio::test]
+async fn a_key_that_one_process_has_taken_is_known_to_the_other() {
+    let valley = Valley::shared().await;
+    let second = valley.twin().await;
+    let (one, other) = (valley.hub(0), &second.commons().unwrap().hub);
+    let (baker, before) = (valley.caller(0, "bakery"), one.position());
+    let first = one.submit(&baker, "same", need("Rain")).await.unwrap();
+    assert_eq!(other.submit(&baker, "same", need("Rain")).await, Ok(first));
+    other.submit(&baker, "other", need("Rain")).await.unwrap();
+    let refusal = one.submit(&baker, "other", need("Sun")).await.unwrap_err();
+    assert_eq!(refusal.rule, Rule::KeyReused);
+    assert_eq!([one.position(), other.position()], [before + 2; 2]);
+}
+
+#[tokio::test]
+async fn nothing_is_refused_for_want_of_what_the_other_process_has_written() {
+    let valley = Valley::shared().await;
+    let second = valley.twin().await;
+    let van = valley.offer(1, "Van", "open").await;
+    let (other, baker) = (&second.commons().unwrap().hub, valley.caller(0, "bakery"));
+    let time = Reservation::of(hour(0));
+    other.reserve(&baker, "key", van, &time).await.unwrap();
+}
+
+#[tokio::test]
+async fn a_trail_has_its_first_event_or_none() {
+    let valley = Valley::shared().await;
+    let second = valley.twin().await;
+    let (other, baker) = (&second.commons().unwrap().hub, valley.caller(0, "bakery"));
+    let asked = valley.hub(0).submit(&baker, "key", need("Rain")).await;
+    let id = asked.unwrap().aggregate_id;
+    let withdrawn = valley.record(0, "withdrawn", Some(id), json!({})).await;
+    withdrawn.unwrap();
+    let versions = async || {
+        let trail = other.trails(&baker, &[id]).await.unwrap();
+        Vec::from_iter(trail.iter().map(|one| one.event.version))
+    };
+    assert_eq!(versions().await, [0; 0]);
+    other.conclude().await.unwrap();
+    assert_eq!(versions().await, [1, 2]);
+}
+
+#[tokio::test]
+async fn nothing_is_appended_to_a_log_that_was_replaced_under_a_running_server() {
+    for change in [
+        "DELETE FROM log WHERE position = {last}; DELETE FROM snapshots WHERE position = {last}",
+        "UPDATE log SET hash = 'of another event' WHERE position = {last}",
+    ] {
+        let valley = Valley::of(2, 1, |_| {}).await;
+        let (hub, baker) = (valley.hub(0), valley.caller(0, "bakery"));
+        hub.submit(&baker, "last", need("Rain")).await.unwrap();
+        let last = hub.position();
+        let change = change.replace("{last}", &last.to_string());
+        valley.tamper(0, &change).await;
+        for key in ["new", "last"] {
+            let refusal = hub.submit(&baker, key, need("Rain")).await.unwrap_err();
+            assert_eq!(refusal.rule, Rule::Unavailable, "{key} after {change}");
+        }
+        for table in ["log", "snapshots"] {
+            let beyond = format!("{table} WHERE position > {last}");
+            assert_eq!(count(&mut valley.database(0).await, &beyond).await, 0);
+        }
+    }
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn of_two_hundred_after_the_same_hour_in_two_processes_one_gets_it() {
     let valley = Valley::shared().await;
     let van = valley.offer(1, "Van", "open").await;
-    // another book of work, and the same commons beside it
-    let mut config = valley.servers[0].config.clone();
-    config.database.set_extension("second");
-    let second = valley
-        .world
-        .relay_by(
-            &config,
-            &[
-                ("bakery", &valley.groups[0]),
-                ("couriers", &valley.groups[1]),
-            ],
-        )
-        .await;
-    second.settle().await.unwrap();
-    second.refresh_pages().await.unwrap();
+    let second = valley.twin().await;
     let (hubs, baker) = (
         [valley.hub(0), &second.commons().unwrap().hub],
         &valley.caller(0, "bakery's hand"),
@@ -112,13 +167,8 @@ async fn a_key_gives_the_same_answer_after_a_restart_and_a_series_is_whole_or_no
         Rule::KeyReused
     );
     assert_eq!(hub.read(|state| state.all().to_vec()), before);
-    hub.submit(
-        &valley.caller(0, "farm"),
-        "key",
-        request("mutual_aid_requested", None, json!({ "need": "Rain" })),
-    )
-    .await
-    .unwrap();
+    let farmer = valley.caller(0, "farm");
+    hub.submit(&farmer, "key", need("Rain")).await.unwrap();
 }
 
 #[tokio::test]
@@ -126,7 +176,9 @@ async fn migrations_go_down_and_up_with_data_and_the_tables_fill_again() {
     let mut valley = Valley::shared().await;
     valley.exchange(0, 1).await;
     let location = valley.hub(0).settings.database.clone();
+    let events = valley.hub(0).position();
     for (version, expected) in [
+        (3, [3, 3, 1, 6, 6, 1]),
         (2, [3, 3, 1, 6, 6, 1]),
         (1, [3, 3, 1, 6, 6, 1]),
         (0, [0, 0, 0, 6, 6, 0]),
@@ -153,6 +205,9 @@ async fn migrations_go_down_and_up_with_data_and_the_tables_fill_again() {
                 "{table} after version {version}"
             );
         }
+        let hub = valley.hub(0);
+        let verified = verify(&location, &*hub.journal, Vec::new()).await.unwrap();
+        assert_eq!(verified.events, if version > 0 { events } else { 0 });
     }
 }
 
@@ -365,9 +420,13 @@ async fn a_batch_that_is_decided_while_the_last_is_stored_sees_all_of_it() {
     let valley = Valley::of(2, 1, |_| {}).await;
     let (van, hub) = (valley.offer(1, "Van", "open").await, valley.hub(0));
     let (baker, mut db) = (valley.caller(0, "bakery"), valley.database(0).await);
+    // a key that has come before makes the writer ask the database, which shows how far it is
+    hub.submit(&baker, "old", need("Rain")).await.unwrap();
     let submit = async |key: &str, nth| {
-        let need = request("mutual_aid_requested", None, json!({ "need": "Rain" }));
-        let needs = (0..300).map(|one| (format!("{key} {one}"), need.clone()));
+        let keys = (0..300).map(|one| format!("{key} {one}"));
+        let needs = keys
+            .chain(["old".to_owned()])
+            .map(|key| (key, need("Rain")));
         let time = json!({ "resource_id": van, "period": hour(nth) });
         let booking = (key.to_owned(), request("booking_requested", None, time));
         let written = hub.submit_all(&baker, needs.chain([booking]).collect());

@@ -297,6 +297,17 @@ impl Valley {
         self.mend(nth);
     }
 
+    /// Another process of the first server: another book of work, and the same commons beside it.
+    pub async fn twin(&self) -> Relay {
+        let mut config = self.servers[0].config.clone();
+        config.database.set_extension("second");
+        let groups = [0, 1].map(|nth| (NAMES[nth], self.groups[nth].as_str()));
+        let second = self.world.relay_by(&config, &groups).await;
+        second.settle().await.unwrap();
+        second.refresh_pages().await.unwrap();
+        second
+    }
+
     pub async fn stop(&mut self, nth: usize) {
         self.servers[nth].line.send_replace(None);
         self.servers[nth]

@@ -1,0 +1,1 @@
+ALTER TABLE log ADD CONSTRAINT log_id_key UNIQUE (id);

@@ -1,0 +1,1 @@
+CREATE UNIQUE INDEX log_by_id ON log (id);

@@ -6,9 +6,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::state::unknown;
 use crate::step::{Step, check_name};
-use crate::{Fact, Money, Refusal, Status, ensure};
+use crate::{Fact, Money, Refusal, Rule, Status, ensure};
 
 /// What a cooperative needs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -84,10 +83,10 @@ impl MutualAid {
                 self.offers.insert(step.side(), offer.clone());
             }
             (Fact::AidAccepted(AidAcceptance { cooperative }), Status::Open) => {
-                let offer = self
-                    .offers
-                    .get(cooperative)
-                    .ok_or_else(|| unknown("offer of cooperative", *cooperative))?;
+                let offer = self.offers.get(cooperative).ok_or_else(|| {
+                    let name = step.name_of(*cooperative);
+                    Rule::Unknown.because(format!("{name} has made no offer"))
+                })?;
                 step.between(home, [*cooperative])?;
                 step.head.amount = offer.amount;
                 step.propose("aid", serde_json::json!({ "request": self.request, "offer": offer, "helper": cooperative }));

@@ -1,5 +1,7 @@
 //! A resource for a time. Its owner's server writes all its bookings, so they can't overlap.
 
+use std::collections::BTreeSet;
+
 use chrono::TimeDelta;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -56,17 +58,21 @@ pub struct Share {
 }
 
 impl Share {
-    pub(crate) fn check(shares: &[Self]) -> Result<(), Refusal> {
+    pub(crate) fn check(step: &Step<'_>, shares: &[Self]) -> Result<(), Refusal> {
         ensure!(
             !shares.is_empty() && shares.iter().all(|share| share.weight > 0),
             Invalid,
             "shares needs at least one entry, each with a weight of 1 or more"
         );
-        ensure!(
-            distinct(shares.iter().map(|share| share.cooperative)).len() == shares.len(),
-            Invalid,
-            "shares names a cooperative twice"
-        );
+        let mut named = BTreeSet::new();
+        for Self { cooperative, .. } in shares {
+            ensure!(
+                named.insert(cooperative),
+                Invalid,
+                "shares names {} twice",
+                step.name_of(*cooperative)
+            );
+        }
         Ok(())
     }
 
@@ -146,7 +152,7 @@ impl Booking {
                 weight: 1,
             });
         }
-        Share::check(&request.shares)?;
+        Share::check(step, &request.shares)?;
         let sharers = request.shares.iter().map(|share| share.cooperative);
         step.titled("name", name)?;
         step.between(owner, sharers.clone().chain([booker]))?;
@@ -208,7 +214,14 @@ impl Booking {
             .filter_map(|head| head.amount)
             .fold(own.cents, |sum, one| sum.saturating_add(one.cents));
         let whole = own.currency.cents(cents).check_size("the price")?;
+        // the later dates are not known here, so the sum is not the series'
         self.under_mandate(&mut step, Some(whole))
+            .map_err(|Refusal { rule, detail }| {
+                rule.because(format!(
+                    "the series exceeds a mandate at its date {}; counted up to there, {detail}",
+                    self.request.period
+                ))
+            })
     }
 
     fn under_exchange(&mut self, step: &mut Step<'_>, id: Uuid) -> Result<(), Refusal> {

@@ -39,7 +39,7 @@ impl Investment {
         proposal: &InvestmentProposal,
     ) -> Result<Self, Refusal> {
         step.titled("title", &proposal.title)?;
-        Share::check(&proposal.shares)?;
+        Share::check(step, &proposal.shares)?;
         step.between(
             proposal.recipient,
             proposal.shares.iter().map(|share| share.cooperative),

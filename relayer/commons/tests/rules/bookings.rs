@@ -3,7 +3,7 @@
 use folkmoot_commons::{Recurrence, Role, Rule, Search, Uuid};
 use serde_json::{Value, json};
 
-use super::scene::{IDS, Scene, eur, hours, shares};
+use super::scene::{IDS, Scene, eur, hours, shares, with};
 
 fn schedule(start: &str, end: &str, rrule: &str) -> Value {
     json!({ "start": start, "end": end, "time_zone": "Europe/Madrid", "rrule": rrule })
@@ -449,6 +449,17 @@ fn a_mandate_limits_the_whole_of_a_series() {
     let booked =
         [0, 24, 48, 72, 96].map(|at| scene.book(1, van, hours(at, at + 1), series.clone()).err());
     assert_eq!(booked, [None, None, None, None, Some(Rule::Unproven)]);
+    let last = with(
+        json!({ "resource_id": van, "period": hours(96, 97) }),
+        series,
+    );
+    let command = scene.command(1, "booking_requested", None, last);
+    let refusal = folkmoot_commons::decide(&scene.state, &command, scene.now).unwrap_err();
+    let said = format!(
+        "date {}; counted up to there, it may cost Coop 100.05 EUR",
+        hours(96, 97)
+    );
+    assert!(refusal.detail.contains(&said), "{refusal}");
 }
 
 #[test]

@@ -8,15 +8,16 @@ why-commons-has-no-seat-in-registered = { $wallet } has no seat in a registered 
 ## relayer/commons/src/aid.rs
 
 why-commons-help-offered-by-others-than = help is offered by others than { $cooperative }, which asks for it
-why-commons-no-offer-of-cooperative = there is no offer of cooperative { $id }
+why-commons-has-made-no-offer = { $name } has made no offer
 why-commons-money-for-has-not-been = the money for { $title } has not been paid yet
 
 ## relayer/commons/src/booking.rs
 
 why-commons-shares-needs-at-least-one = shares needs at least one entry, each with a weight of 1 or more
-why-commons-shares-names-cooperative-twice = shares names a cooperative twice
+why-commons-shares-names-cooperative-twice = shares names { $name } twice
 why-commons-period-more-than-days-ahead = the period { $period } is more than { $max_days_ahead } days ahead
 why-commons-period-past = the period { $period } is past, it is { $now }
+why-commons-series-exceeds-mandate = the series exceeds a mandate at its date { $period }; counted up to there, { $reason }
 why-commons-not-offered-all-time = { $name } is not offered all the time { $period }
 why-commons-say-that-you-meet-what = say that you meet what { $name } requires: { $requirements }
 why-commons-internal-so-no-other-cooperative = { $name } is internal, so no other cooperative can share its cost

@@ -8,15 +8,16 @@ why-commons-has-no-seat-in-registered = { $wallet } no tiene puesto en ninguna c
 ## relayer/commons/src/aid.rs
 
 why-commons-help-offered-by-others-than = la ayuda la ofrecen las demás, no { $cooperative }, que es quien la pide
-why-commons-no-offer-of-cooperative = no hay ninguna oferta de la cooperativa { $id }
+why-commons-has-made-no-offer = { $name } no ha hecho ninguna oferta
 why-commons-money-for-has-not-been = el dinero para { $title } aún no se ha pagado
 
 ## relayer/commons/src/booking.rs
 
 why-commons-shares-needs-at-least-one = el reparto necesita al menos una entrada, y cada una un peso de 1 o más
-why-commons-shares-names-cooperative-twice = el reparto nombra dos veces a una cooperativa
+why-commons-shares-names-cooperative-twice = el reparto nombra dos veces a { $name }
 why-commons-period-more-than-days-ahead = faltan más de { $max_days_ahead } días para el periodo { $period }
 why-commons-period-past = el periodo { $period } ya ha pasado; ahora es { $now }
+why-commons-series-exceeds-mandate = la serie supera un mandato en su fecha { $period }; contando hasta ahí, { $reason }
 why-commons-not-offered-all-time = { $name } no se ofrece durante todo el periodo { $period }
 why-commons-say-that-you-meet-what = confirma que cumples los requisitos de { $name }: { $requirements }
 why-commons-internal-so-no-other-cooperative = { $name } es de uso interno, así que ninguna otra cooperativa puede compartir su coste

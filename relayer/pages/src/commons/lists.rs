@@ -221,6 +221,7 @@ fn bookings(visit: &Visit, hub: &Hub, caller: &Caller) -> Vec<Date> {
             key: id.to_string(),
             at,
             until: Some(until),
+            is_tentative: one.head.status == Status::Held,
             summary: one.head.title.clone(),
             url: format!("{}{}", visit.site.settings.origin, path(id)),
         })

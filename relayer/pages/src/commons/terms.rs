@@ -51,7 +51,7 @@ pub(super) fn terms(desk: &Desk<'_>, one: &Aggregate) -> Facts {
                 ("what", visit.aggregate_link(it.request.resource_id)),
                 ("when", visit.period(it.request.period)),
                 ("purpose", Text::quote(&it.request.purpose)),
-                ("payer", shares(&it.request.shares)),
+                ("cost-shares", shares(&it.request.shares)),
                 ("damage", visit.money(it.damage)),
             ],
             conditions(visit, it.cost_model),
@@ -74,7 +74,7 @@ pub(super) fn terms(desk: &Desk<'_>, one: &Aggregate) -> Facts {
             vec![
                 ("about", Text::quote(&it.proposal.description)),
                 ("payee", visit.aggregate_link(it.proposal.recipient)),
-                ("payer", shares(&it.proposal.shares)),
+                ("cost-shares", shares(&it.proposal.shares)),
                 ("tranches", tranches),
             ]
         }

@@ -20,6 +20,8 @@ pub(crate) struct Date {
     pub url: String,
     /// When it ends, if it lasts.
     pub until: Option<u64>,
+    /// Whether somebody has still to confirm it.
+    pub is_tentative: bool,
 }
 
 pub(crate) fn of_group(visit: &Visit) -> Reply {
@@ -46,6 +48,7 @@ pub(crate) async fn of_member(visit: &Visit) -> Reply {
                 .foreign(&format!("{}: {}", group.name(), one.title));
             all.push(Date {
                 until: None,
+                is_tentative: false,
                 key: format!("{}/meeting/{}", group.address(), one.id),
                 at: one.at,
                 summary,
@@ -69,6 +72,7 @@ fn dates(visit: &Visit, group: &Group) -> Vec<Date> {
         let url = visit.site.settings.origin.clone() + &paths::below(address, page);
         all.push(Date {
             until: None,
+            is_tentative: false,
             key: format!("{address}/{key}"),
             at,
             summary: format!("{}: {what}", words.foreign(group.name())),
@@ -137,6 +141,7 @@ pub(crate) fn calendar(visit: &Visit, dates: Vec<Date>) -> Answer {
     let events = dates.iter().flat_map(
         |Date {
              until,
+             is_tentative,
              key,
              at,
              summary,
@@ -150,6 +155,12 @@ pub(crate) fn calendar(visit: &Visit, dates: Vec<Date>) -> Answer {
                 until
                     .map(|until| format!("DTEND:{}", time(until)))
                     .unwrap_or_default(),
+                if *is_tentative {
+                    "STATUS:TENTATIVE"
+                } else {
+                    ""
+                }
+                .to_owned(),
                 format!("SUMMARY:{}", text(summary)),
                 format!("DESCRIPTION:{}", text(url)),
                 format!("URL:{url}"),

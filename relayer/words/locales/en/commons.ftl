@@ -61,6 +61,7 @@ table-trail = What happened
 table-proofs = The decisions that it rests on
 col-between = Participants
 col-cooperative = Cooperative
+col-cost-shares = Shares of the cost
 col-payer = Paid by
 col-payee = Paid to
 col-pays = Pays

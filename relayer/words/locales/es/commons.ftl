@@ -61,6 +61,7 @@ table-trail = Qué ha pasado
 table-proofs = Las decisiones en que se apoya
 col-between = Afecta a
 col-cooperative = Cooperativa
+col-cost-shares = Reparto del coste
 col-payer = Paga
 col-payee = Cobra
 col-pays = Paga

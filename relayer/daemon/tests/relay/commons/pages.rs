@@ -176,3 +176,50 @@ async fn a_ballot_is_not_put_down_to_who_got_the_seat_later() {
     hand.open(&ballots).await.says(200, "who held seat 1 until");
     assert!(!hand.html.contains("Nina"));
 }
+
+#[tokio::test]
+async fn who_gets_a_seat_is_not_shown_its_last_holders_answer_to_a_poll() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let polls = format!("/groups/{}/polls", valley.groups[0]);
+    let mut hand = Browser::of(valley.relay(0), "bakery's hand").await;
+    hand.sign_in(&polls).await;
+    let asked = [
+        ("poll-question", "Where to?"),
+        ("choices", "Lake\nHills"),
+        ("period", "30"),
+    ];
+    let poll = hand.send("poll", &asked).await.path.clone();
+    hand.send("answer", &[("poll-answer", "0")])
+        .await
+        .says(200, "has answered “Lake”");
+    let change = Action::ChangeSeat {
+        seat: SeatId(2),
+        revision: 1,
+        name: None,
+        standing: None,
+        holder: Some(signer("nina").holder),
+        weight: None,
+    };
+    valley.decide(0, vec![change]).await;
+    valley.settle().await;
+    let mut nina = Browser::of(valley.relay(0), "nina").await;
+    nina.sign_in(&poll).await;
+    nina.open(&poll).await.says(200, "poll-answer");
+    assert!(!nina.html.contains("has answered “Lake”"));
+}
+
+#[tokio::test]
+async fn a_hold_is_tentative_in_a_calendar() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let van = valley.offer(1, "Van", "on_request").await;
+    let booking = valley.book(0, van, 0).await.unwrap();
+    let mut hand = Browser::of(valley.relay(0), "bakery's hand").await;
+    hand.sign_in("/commons").await;
+    hand.open("/commons/bookings.ics")
+        .await
+        .says(200, "STATUS:TENTATIVE");
+    let confirmed = valley.record(1, "booking_confirmed", Some(booking), json!({}));
+    confirmed.await.unwrap();
+    hand.open("/commons/bookings.ics").await.says(200, "Van");
+    assert!(!hand.html.contains("TENTATIVE"));
+}

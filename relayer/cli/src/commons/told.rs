@@ -1,7 +1,7 @@
 //! The commons in words.
 
 use folkmoot_commons::wire::{Accepted, Logged};
-use folkmoot_commons::{Aggregate, Body, Status, Uuid};
+use folkmoot_commons::{Aggregate, Body, Complaint, Status, Uuid};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -23,18 +23,27 @@ fn when(at: chrono::DateTime<chrono::Utc>) -> String {
     words::instant(at.timestamp().cast_unsigned())
 }
 
-impl Report for Accepted {
+/// What a command has come to, and the cooperative of its `--as`.
+#[derive(Serialize)]
+#[serde(transparent)]
+pub(super) struct Done<'a>(pub &'a Accepted, #[serde(skip)] pub Option<Uuid>);
+
+impl Report for Done<'_> {
     fn words(&self) -> String {
-        let mut lines: Vec<_> = self
+        let Self(accepted, acting_for) = self;
+        let mut lines: Vec<_> = accepted
             .events
             .iter()
             .map(|event| format!("{} {}", good(event.fact.name()), event.aggregate_id))
             .collect();
-        if self.requires_voting {
+        if accepted.requires_voting {
             lines.push(format!(
-                "It waits for {}. Open your group's: folkmoot coop put-to-vote {}",
-                words::count(self.to_sign.len() as u64, "decision"),
-                self.aggregate_id
+                "It waits for {}. Open your group's: folkmoot coop put-to-vote {}{}",
+                words::count(accepted.to_sign.len() as u64, "decision"),
+                accepted.aggregate_id,
+                acting_for
+                    .map(|id| format!(" --as {id}"))
+                    .unwrap_or_default()
             ));
         }
         lines.join("\n")
@@ -82,7 +91,24 @@ pub(super) struct Shown<'a> {
     #[serde(skip)]
     pub cooperatives: &'a [Aggregate],
     #[serde(skip)]
+    pub disputes: &'a [Aggregate],
+    #[serde(skip)]
     pub is_whole: bool,
+}
+
+impl Shown<'_> {
+    /// Damage that was named, and disputes that are not over.
+    fn differences(&self) -> impl Iterator<Item = String> {
+        let damage = self.one.booking().and_then(|booking| booking.damage);
+        let disputes = self.disputes.iter().filter_map(|one| {
+            let Complaint { about, reason, .. } = &one.dispute()?.complaint;
+            let is_open = matches!(one.head.status, Status::Open | Status::Proposed);
+            (is_open && *about == self.one.head.id)
+                .then(|| format!("in dispute {}: {}", one.head.id, words::line(reason)))
+        });
+        let damage = damage.map(|damage| format!("damage of {damage} was named"));
+        damage.into_iter().chain(disputes)
+    }
 }
 
 impl Report for Shown<'_> {
@@ -116,6 +142,7 @@ impl Report for Shown<'_> {
             _ => "",
         };
         let mut lines = vec![facts.join(" · ")];
+        lines.extend(self.differences());
         lines.extend(
             head.awaiting
                 .first()

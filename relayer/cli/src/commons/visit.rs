@@ -13,7 +13,7 @@ use folkmoot_commons::wire::{
 use folkmoot_commons::{Aggregate, Complaint, Fact, Kind, Nothing, Status, Uuid};
 use serde_json::{Value, json};
 
-use super::told::{Said, Shown};
+use super::told::{Done, Said, Shown};
 use crate::args::SignerArgs;
 use crate::{CliError, Output, words};
 
@@ -29,8 +29,8 @@ pub(super) struct ServerArgs {
     )]
     relayer: String,
     /// For which cooperative you act, if you have seats in several
-    #[arg(long = "as", value_name = "ID")]
-    acting_for: Option<Uuid>,
+    #[arg(long = "as", value_name = "DOMAIN")]
+    acting_for: Option<String>,
     /// With the same key, a command that is sent again is done only once
     #[arg(long, value_name = "TEXT")]
     idempotency_key: Option<String>,
@@ -68,6 +68,8 @@ pub(super) struct Visit<'o> {
     pub origin: String,
     /// The idempotency key.
     pub key: String,
+    /// The cooperative of `--as`.
+    acting_for: Option<Uuid>,
     wallet: Wallet,
 }
 
@@ -93,10 +95,17 @@ impl ServerArgs {
             output,
             origin: self.relayer,
             key,
+            acting_for: None,
             wallet,
         };
-        let token = visit.sign_in(self.acting_for, None).await?;
+        let token = visit.sign_in(None, None).await?;
         visit.client = visit.client.with_token(&token);
+        // only who has signed in may look a domain up
+        if let Some(named) = self.acting_for {
+            visit.acting_for = Some(visit.cooperative(Some(&named)).await?);
+            let token = visit.sign_in(visit.acting_for, None).await?;
+            visit.client = visit.client.with_token(&token);
+        }
         Ok(visit)
     }
 }
@@ -178,7 +187,7 @@ impl Visit<'_> {
             ),
             Err(refusal) => Err(refusal.into()),
             Ok(accepted) => {
-                self.output.tell(&accepted)?;
+                self.output.tell(&Done(&accepted, self.acting_for))?;
                 // it is done, even if it can't be shown
                 match self.client.aggregate(accepted.aggregate_id).await {
                     Ok(now) if !self.output.is_json() => self.show(&[now], false).await.or(Ok(())),
@@ -237,6 +246,10 @@ impl Visit<'_> {
 
     pub async fn show(&mut self, all: &[Aggregate], is_whole: bool) -> Result<(), CliError> {
         let cooperatives = self.all(Kind::Cooperative, None).await?;
+        let disputes = match all.iter().any(|one| one.kind().is_dealing()) {
+            true => self.all(Kind::Dispute, None).await?,
+            false => Vec::new(),
+        };
         if all.is_empty() && !self.output.is_json() {
             self.output.line("There are none.")?;
         }
@@ -244,6 +257,7 @@ impl Visit<'_> {
             self.output.tell(&Shown {
                 one,
                 cooperatives: &cooperatives,
+                disputes: &disputes,
                 is_whole,
             })
         })
@@ -280,7 +294,7 @@ impl Visit<'_> {
                 }
             }
             Any::PutToVote(Which { id }) => self.put_to_vote(id).await,
-            Any::Withdraw(which) => self.step(which, Fact::Withdrawn).await,
+            Any::Withdraw(which) => self.withdraw(kind, which).await,
             Any::Dispute { id, reason } => {
                 self.submit(Fact::DisputeRaised(Complaint {
                     about: id,
@@ -290,6 +304,20 @@ impl Visit<'_> {
                 .await
             }
         }
+    }
+
+    /// It is for good, so the id of something else must not pass. Disputes have no commands of their own.
+    async fn withdraw(self, kind: Kind, which: Which) -> Result<(), CliError> {
+        let found = self.client.aggregate(which.id).await?;
+        if ![kind, Kind::Dispute].contains(&found.kind()) {
+            return Err(CliError::refused(format!(
+                "{} is the {} {:?}, and no {kind}",
+                which.id,
+                found.kind(),
+                found.head.title
+            )));
+        }
+        self.step(which, Fact::Withdrawn).await
     }
 
     async fn put_to_vote(self, id: Uuid) -> Result<(), CliError> {

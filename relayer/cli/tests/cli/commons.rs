@@ -1,9 +1,12 @@
 //! The commons and the simulation, as people type them.
 
 use std::io::{BufRead, BufReader};
+use std::path::Path;
 use std::process::{Child, Stdio};
 
-use serde_json::Value;
+use chrono::{DateTime, TimeDelta, Utc};
+use folkmoot_chain::keystore::{KeyKind, KeySource, Keystore};
+use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use super::program::program;
@@ -35,18 +38,16 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
         told.find_map(|step| step[key].as_str().map(str::to_owned))
             .unwrap()
     });
-    let keys = folkmoot_chain::keystore::Keystore::open(&home.join("keys"), "sesame".into())
+    let keys = Keystore::open(&home.join("keys"), "sesame".into())
         .unwrap()
         .with_work_factor(2);
-    let secret = folkmoot_chain::keystore::KeySource::Hex(
-        hex::encode(Sha256::digest("folkmoot story , key of Bakery 1")).into(),
-    );
-    keys.import(
-        &"baker".parse().unwrap(),
-        folkmoot_chain::keystore::KeyKind::Cosmos,
-        secret,
-    )
-    .unwrap();
+    let import = |name: &str, person: &str| {
+        let secret = hex::encode(Sha256::digest(format!("folkmoot story , key of {person}")));
+        let secret = KeySource::Hex(secret.into());
+        keys.import(&name.parse().unwrap(), KeyKind::Cosmos, secret)
+            .unwrap();
+    };
+    import("baker", "Bakery 1");
     std::fs::write(
         home.join("van.json"),
         include_str!("../../../../docs/examples/van.json"),
@@ -92,7 +93,21 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
         &format!("booking show {booking}"),
         "to be confirmed by Farm",
     );
+    says(
+        &format!("booking withdraw {van}"),
+        "is the resource \"Cargo van\", and no booking",
+    );
+    let dispute = says(
+        &format!("booking dispute {booking} Scratched"),
+        "dispute_raised",
+    );
+    says("booking list", &format!("in dispute {dispute}: Scratched"));
+    says(&format!("booking withdraw {dispute}"), "withdrawn");
     says(&format!("booking cancel {booking}"), "booking_cancelled");
+    says(
+        &format!("{book} --meets-requirements --share-with bakery.example"),
+        "names Bakery twice",
+    );
     let press = says("resource list", "Fruit press");
     says(
         &format!("exchange propose {press} --pay 5USD"),
@@ -103,12 +118,19 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
         "put-to-vote",
     );
     says(&format!("exchange put-to-vote {exchange}"), "on its way");
+    let acting = |domain| format!("exchange propose {press} --hours 1 --as {domain}");
+    says(&acting("bakery.example"), " --as ");
+    says(&acting("farm.example"), "has no seat in cooperative");
     let labour = says(
         "labour record Sweeping 2026-06-01 30",
         "labor_contribution_recorded",
     );
     says(&format!("labour confirm {labour}"), "is your own work");
     let need = says("aid request Flour", "mutual_aid_requested");
+    says(
+        &format!("aid accept {need} farm.example"),
+        "Farm has made no offer",
+    );
     says("event list --type mutual_aid_requested", &need);
     says("event report", "bookings 11");
     let grocery = says(
@@ -118,6 +140,41 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
     says(
         &format!("simulate --preset majority --runs 100 --like {grocery}"),
         "With turnout like last year's (4 votes)",
+    );
+    import("farmer", "Farm 1");
+    gives_back_with_damage(home, says);
+}
+
+/// Of a ladder that is always free, at once.
+fn gives_back_with_damage(home: &Path, says: impl Fn(&str, &str) -> String) {
+    let [rate, deposit] = [100, 5_000].map(|cents| json!({ "cents": cents, "currency": "EUR" }));
+    let cost = json!({ "rate": rate, "per": "hour", "deposit": deposit });
+    let ladder = json!({ "name": "Ladder", "resource_type": "tool", "access_model": "open", "cost_model": cost });
+    std::fs::write(home.join("ladder.json"), ladder.to_string()).unwrap();
+    let offered = says(
+        "resource offer ladder.json --key baker --json",
+        "\"timestamp\":\"",
+    );
+    let now: DateTime<Utc> = offered.split('"').next().unwrap().parse().unwrap();
+    let ladder = says("resource search ladder --key baker", "Ladder");
+    let [from, until] = [1, 2].map(|hours| (now + TimeDelta::hours(hours)).to_rfc3339());
+    let request = format!("booking request {ladder} {from} {until} --key farmer");
+    let booking = says(&request, "booking_requested");
+    for key in ["baker", "farmer"] {
+        says(
+            &format!("booking hand-over {booking} --key {key}"),
+            "booking_handed_over",
+        );
+    }
+    let back = format!("booking return {booking} --key");
+    says(
+        &format!("{back} baker --damage 20EUR"),
+        "damage of 20.00 EUR",
+    );
+    says(&format!("{back} farmer"), "say the same with --damage");
+    says(
+        &format!("{back} farmer --damage 20EUR"),
+        "Farm owes Bakery 21.00 EUR",
     );
 }
 

@@ -87,6 +87,9 @@ fn seats_and_payees_go_by_their_names_and_an_address_is_told_once() {
         shown["not_voted"][0],
         serde_json::json!({"seat": 2, "name": "Gül"})
     );
+    net.json(1, &["leave", &group]);
+    let error = propose(&["--spend", "Gül:1ustake"]).error();
+    has(&error, &["was seat 2, which has ended"]);
 }
 
 #[test]

@@ -38,6 +38,8 @@ impl Step<'_> {
     pub fn name_of(&self, id: Uuid) -> String {
         self.state
             .get(id)
+            // the id may be the caller's choice, and of something that they may not read
+            .filter(|one| one.cooperative().is_some())
             .map_or_else(|| id.to_string(), |one| one.head.title.clone())
     }
 

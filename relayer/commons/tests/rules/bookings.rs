@@ -471,3 +471,23 @@ fn a_request_that_binds_at_once_is_a_commitment() {
         assert_eq!(scene.log.last().unwrap().valueflows.as_str(), expected);
     }
 }
+
+#[test]
+fn a_refusal_gives_no_title_for_an_id_that_is_no_cooperatives() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({})).unwrap();
+    let secret = json!({ "name": "Secret", "access_model": "internal" });
+    let secret = scene.van(secret).unwrap();
+    let share = json!({ "cooperative": secret, "weight": 1 });
+    let booking = json!({ "resource_id": van, "period": hours(1, 2), "shares": [share, share] });
+    let need = scene.open(1, "mutual_aid_requested", json!({ "need": "Rain" }));
+    let offer = json!({ "cooperative": secret });
+    for command in [
+        scene.command(1, "booking_requested", None, booking),
+        scene.command(1, "mutual_aid_accepted", Some(need.unwrap()), offer),
+    ] {
+        let refusal = folkmoot_commons::decide(&scene.state, &command, scene.now).unwrap_err();
+        assert!(refusal.detail.contains(&secret.to_string()), "{refusal}");
+        assert!(!refusal.detail.contains("Secret"), "{refusal}");
+    }
+}

@@ -175,6 +175,11 @@ impl Aggregate {
         )
         .then_some((request.resource_id, request.period))
     }
+
+    /// Whether it is a dispute that is not over, with or without a resolution to vote on.
+    pub fn is_open_dispute(&self) -> bool {
+        self.dispute().is_some() && matches!(self.head.status, Status::Open | Status::Proposed)
+    }
 }
 
 impl Head {

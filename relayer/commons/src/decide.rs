@@ -6,8 +6,8 @@ use crate::state::unknown;
 use crate::step::{Step, check_input};
 use crate::{
     Aggregate, Body, Booking, Command, Cooperative, Dispute, Event, Exchange, Fact, Head,
-    Investment, MAX_LIST, Member, MutualAid, Permission, Refusal, Rule, State, Status, ValueFlows,
-    dispute, ensure,
+    Investment, MAX_LIST, Member, MutualAid, Permission, Refusal, Return, Rule, State, Status,
+    ValueFlows, dispute, ensure,
 };
 
 /// An event, and its aggregate afterwards.
@@ -44,6 +44,15 @@ pub fn decide(state: &State, command: &Command, now: DateTime<Utc>) -> Result<De
             Taken,
             "the waiting list is full: it has {MAX_LIST} places"
         );
+    }
+    // silence about damage is more often an oversight than a denial
+    if let Fact::BookingReturned(Return { damage: None }) = command.fact
+        && let Some(before) = state.get(command.aggregate_id)
+        && let Some(named) = before.booking().and_then(|booking| booking.damage)
+    {
+        return Err(Rule::Invalid.because(format!(
+            "damage of {named} was named; name the same damage to agree, or another, which may be 0"
+        )));
     }
     if let Some(booking) = decided
         .aggregate

@@ -220,15 +220,10 @@ impl State {
 
     /// The dispute that holds a dealing: one that is not over, raised by one of its participants.
     pub fn held_by(&self, dealing: &Aggregate) -> Option<Uuid> {
-        let holds = |dispute: &&Head| {
-            matches!(dispute.status, Status::Open | Status::Proposed)
-                && dealing.head.participants.contains(&dispute.home)
-        };
         self.disputes(dealing.head.id)
-            .map(|one| &one.head)
-            .find(holds)
+            .find(|one| one.is_open_dispute() && dealing.head.participants.contains(&one.head.home))
             .filter(|_| dealing.kind().is_dealing())
-            .map(|dispute| dispute.id)
+            .map(|dispute| dispute.head.id)
     }
 }
 

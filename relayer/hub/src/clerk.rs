@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use folkmoot_commons::{
     Actor, Aggregate, Command, Complaint, Fact, Kind, MAX_NAME, Motion, Proof, Refusal, Rule,
-    Status, carrying, due,
+    carrying, due,
 };
 use folkmoot_rules::ProposalId;
 use tracing::{debug, warn};
@@ -105,9 +105,7 @@ impl Hub {
     fn measure(&self) -> Result<(), Refusal> {
         let now = self.now()?;
         self.read(|state| {
-            let open = state
-                .of(Kind::Dispute)
-                .filter(|one| matches!(one.head.status, Status::Open | Status::Proposed));
+            let open = state.of(Kind::Dispute).filter(|one| one.is_open_dispute());
             self.metrics.disputes_open.set(open.count() as i64);
             let first = state
                 .pending()

@@ -5,7 +5,7 @@ use clap::{Args, Subcommand};
 use folkmoot_commons::wire::{Request, Reservation, Series};
 use folkmoot_commons::{
     AidAcceptance, AidOffer, AidRequest, Days, ExchangeProposal, ExchangeTerms, Fact, Kind, Money,
-    Period, Return, Share, Status, StepDone, Uuid,
+    Period, Return, Share, StepDone, Uuid,
 };
 
 use super::visit::{Any, Visit, Which, time};
@@ -121,28 +121,13 @@ impl Booking {
             Self::Confirm(which) => visit.step(which, Fact::BookingConfirmed).await,
             Self::Cancel(which) => visit.step(which, Fact::BookingCancelled).await,
             Self::HandOver(which) => visit.step(which, Fact::BookingHandedOver).await,
-            Self::Return { id, damage } => give_back(visit, id, damage).await,
+            Self::Return { id, damage } => {
+                let fact = Fact::BookingReturned(Return { damage });
+                visit.submit(Request::about(id, fact)).await
+            }
             Self::Any(command) => visit.any(Kind::Booking, command).await,
         }
     }
-}
-
-/// A figure that differs from the other side's takes its place, so silence must not count as one.
-async fn give_back(visit: Visit<'_>, id: Uuid, damage: Option<Money>) -> Result<(), CliError> {
-    let found = visit.client.aggregate(id).await?;
-    let is_open = found.head.status == Status::InUse;
-    let named = found
-        .booking()
-        .and_then(|one| one.damage)
-        .filter(|_| is_open);
-    if let (Some(named), None) = (named, damage) {
-        return Err(CliError::refused(format!(
-            "damage of {named} was named: say the same with --damage, or another figure, such as 0{}",
-            named.currency
-        )));
-    }
-    let fact = Fact::BookingReturned(Return { damage });
-    visit.submit(Request::about(id, fact)).await
 }
 
 /// What can be done with exchanges.

@@ -102,8 +102,7 @@ impl Shown<'_> {
         let damage = self.one.booking().and_then(|booking| booking.damage);
         let disputes = self.disputes.iter().filter_map(|one| {
             let Complaint { about, reason, .. } = &one.dispute()?.complaint;
-            let is_open = matches!(one.head.status, Status::Open | Status::Proposed);
-            (is_open && *about == self.one.head.id)
+            (one.is_open_dispute() && *about == self.one.head.id)
                 .then(|| format!("in dispute {}: {}", one.head.id, words::line(reason)))
         });
         let damage = damage.map(|damage| format!("damage of {damage} was named"));

@@ -28,7 +28,7 @@ pub(super) struct ServerArgs {
         hide_env_values = true
     )]
     relayer: String,
-    /// For which cooperative you act, if you have seats in several
+    /// For which cooperative you act, if you have seats in several; else for the first that registered
     #[arg(long = "as", value_name = "DOMAIN")]
     acting_for: Option<String>,
     /// With the same key, a command that is sent again is done only once

@@ -171,7 +171,7 @@ fn gives_back_with_damage(home: &Path, says: impl Fn(&str, &str) -> String) {
         &format!("{back} baker --damage 20EUR"),
         "damage of 20.00 EUR",
     );
-    says(&format!("{back} farmer"), "say the same with --damage");
+    says(&format!("{back} farmer"), "name the same damage to agree");
     says(
         &format!("{back} farmer --damage 20EUR"),
         "Farm owes Bakery 21.00 EUR",

@@ -251,6 +251,33 @@ fn cancelling_late_costs_the_booker_and_never_pays_an_owner_who_backs_out() {
 }
 
 #[test]
+fn damage_that_was_named_is_denied_by_a_figure_and_not_by_silence() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({})).unwrap();
+    let id = scene.book(1, van, hours(1, 2), json!({})).unwrap();
+    for by in [1, 0] {
+        scene.step(by, "booking_handed_over", id).unwrap();
+    }
+    let returns = [(0, Some(2_000)), (1, None), (1, Some(0)), (0, None)].map(|(by, damage)| {
+        scene.tell(
+            by,
+            "booking_returned",
+            id,
+            json!({ "damage": damage.map(eur) }),
+        )
+    });
+    assert_eq!(
+        returns,
+        [
+            Ok("in_use"),
+            Err(Rule::Invalid),
+            Ok("in_use"),
+            Ok("executed")
+        ]
+    );
+}
+
+#[test]
 fn both_sides_confirm_hand_over_return_and_the_same_damage() {
     let mut scene = Scene::new();
     let van = scene.van(json!({})).unwrap();

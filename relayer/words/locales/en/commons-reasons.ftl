@@ -41,6 +41,7 @@ why-commons-no-such-decision-of-cooperative = there is no such decision of coope
 
 ## relayer/commons/src/decide.rs
 
+why-commons-damage-was-named = damage of { $named } was named; name the same damage to agree, or another, which may be 0
 why-commons-somebody-waiting-for = somebody is waiting for { $title } { $period }
 why-commons-somebody-waiting-for-from-to = somebody is waiting for { $title } from { $start } to { $end }
 why-commons-waiting-list-full-has-places = the waiting list is full: it has { $max_list } places

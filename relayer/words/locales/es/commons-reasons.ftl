@@ -41,6 +41,7 @@ why-commons-no-such-decision-of-cooperative = no existe esa decisión de la coop
 
 ## relayer/commons/src/decide.rs
 
+why-commons-damage-was-named = se han declarado daños de { $named }; indica la misma cifra para aceptarlos, u otra, que puede ser 0
 why-commons-somebody-waiting-for = alguien está esperando { $title } { $period }
 why-commons-somebody-waiting-for-from-to = alguien está esperando { $title } del { $start } al { $end }
 why-commons-waiting-list-full-has-places = la lista de espera está llena: tiene { $max_list } plazas

@@ -1,5 +1,5 @@
-//! Rows of the log and of its snapshots, written many thousands a second. A column is one text with a line for each row, so a
-//! cell costs no allocation here, and PostgreSQL no JSON to parse.
+//! Rows that are written for every event, many thousands a second. A column is one text with a line for each row, so a cell
+//! costs no allocation here, and PostgreSQL no JSON to take apart.
 
 use std::fmt::{Display, Write};
 
@@ -50,6 +50,15 @@ impl<const N: usize> Bulk<N> {
         self.rows += 1;
     }
 
+    /// What writes them, and nothing else.
+    pub fn alone(self, is_postgres: bool) -> Vec<Query<'static, Any, AnyArguments>> {
+        if !is_postgres {
+            return self.statements();
+        }
+        let query = sqlx::query(AssertSqlSafe(self.unnesting(0, "true")));
+        vec![self.lines.into_iter().fold(query, Query::bind)]
+    }
+
     fn names(&self) -> String {
         self.columns.map(|(name, _)| name).join(", ")
     }
@@ -58,9 +67,8 @@ impl<const N: usize> Bulk<N> {
     fn unnesting(&self, others: usize, condition: &str) -> String {
         let arrays: Vec<_> = (others + 1..)
             .zip(self.columns)
-            .map(|(nth, (_, kind))| match kind {
-                Type::Integer => format!("string_to_array(${nth}, E'\\n', '')::bigint[]"),
-                Type::Text => format!("string_to_array(${nth}, E'\\n', '')"),
+            .map(|(nth, (_, kind))| {
+                format!("string_to_array(${nth}, E'\\n', '')::{}[]", kind.name())
             })
             .collect();
         let (table, names, conflict) = (self.table, self.names(), &self.conflict);
@@ -80,7 +88,7 @@ impl<const N: usize> Bulk<N> {
                 let cell = cells[nth].next().filter(|cell| !cell.is_empty());
                 query = match self.columns[nth].1 {
                     Type::Integer => query.bind(cell.and_then(|cell| cell.parse::<i64>().ok())),
-                    Type::Text => query.bind(cell),
+                    _ => query.bind(cell),
                 };
             }
             query

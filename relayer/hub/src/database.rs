@@ -13,6 +13,7 @@ use sqlx::query::Query;
 use sqlx::{Any, AnyPool, AssertSqlSafe, ConnectOptions};
 use uuid::Uuid;
 
+use crate::bulk::Bulk;
 use crate::index::Index;
 
 /// How long a database that is gone or busy is waited for, before whoever asked is told to try again.
@@ -70,6 +71,22 @@ const ROLES: [&str; 5] = ["events", "projections", "identity", "feeds", "reader"
 pub(crate) enum Type {
     Integer,
     Text,
+    Uuid,
+    Json,
+    Timestamp,
+}
+
+impl Type {
+    /// What PostgreSQL calls it. For SQLite all but integers are text.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Integer => "bigint",
+            Self::Text => "text",
+            Self::Uuid => "uuid",
+            Self::Json => "jsonb",
+            Self::Timestamp => "timestamp",
+        }
+    }
 }
 
 #[derive(Clone)]
@@ -190,13 +207,12 @@ impl Database {
 
     /// Behind a column of a type: that it is in the JSON array of a parameter.
     pub fn among(&self, parameter: usize, kind: Type) -> String {
-        let cast = match kind {
-            Type::Integer => "::bigint",
-            Type::Text => "",
-        };
+        let kind = kind.name();
         match self.is_postgres {
             true => {
-                format!("= ANY (ARRAY(SELECT json_array_elements_text(${parameter}::json){cast}))")
+                format!(
+                    "= ANY (ARRAY(SELECT json_array_elements_text(${parameter}::json)::{kind}))"
+                )
             }
             false => format!("IN (SELECT value FROM json_each(${parameter}))"),
         }
@@ -330,6 +346,14 @@ impl Transaction {
             let some = cells.by_ref().take(some * columns.len());
             let query = some.fold(sqlx::query(AssertSqlSafe(statement)), bind);
             query.execute(&mut *self.db).await?;
+        }
+        Ok(())
+    }
+
+    /// Writes rows of a kind that comes by the thousand.
+    pub async fn insert<const N: usize>(&mut self, rows: Bulk<N>) -> Result<(), DatabaseError> {
+        for statement in rows.alone(self.is_postgres) {
+            statement.execute(&mut *self.db).await?;
         }
         Ok(())
     }

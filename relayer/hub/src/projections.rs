@@ -6,15 +6,29 @@ use std::time::Duration;
 
 use folkmoot_commons::{Aggregate, Body, Event, Fact, Kind, Refusal, Status, ValueFlows};
 use folkmoot_journal::Proposal;
+use serde_json::value::RawValue;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-use crate::database::{DatabaseError, Service, readers};
-use crate::{Hub, proposal_id};
+use crate::bulk::Bulk;
+use crate::database::{DatabaseError, Service, Type, readers};
+use crate::{Entry, Hub, proposal_id};
 
 const BOOKMARK: &str = "projections";
 /// How long a page waits at most for the writer to have nothing to do.
 const GIVING_WAY: Duration = Duration::from_secs(1);
+const ECONOMIC_EVENTS: [(&str, Type); 10] = [
+    ("id", Type::Uuid),
+    ("event_type", Type::Text),
+    ("aggregate_id", Type::Uuid),
+    ("initiator_id", Type::Uuid),
+    ("participants", Type::Json),
+    ("event_data", Type::Json),
+    ("governance_status", Type::Text),
+    ("governance_metadata", Type::Json),
+    ("created_at", Type::Timestamp),
+    ("readers", Type::Text),
+];
 
 /// What the tables have.
 #[derive(Default)]
@@ -69,14 +83,14 @@ impl Hub {
             .filter(|entry| entry.position <= end)
             .collect();
         let last = page.last().ok_or(DatabaseError::Shortened(end))?.position;
-        let events: Vec<Event> = page
-            .iter()
-            .map(|entry| entry.event())
-            .collect::<Result<_, _>>()?;
-        done.is_scrubbed &= !events
-            .iter()
-            .any(|one| matches!(one.fact, Fact::MemberErased(_)));
-        let touched: BTreeSet<Uuid> = events.iter().map(|event| event.aggregate_id).collect();
+        let mut events = Bulk::replacing("economic_events", ECONOMIC_EVENTS);
+        let mut touched = BTreeSet::new();
+        for entry in page {
+            let event = entry.event()?;
+            done.is_scrubbed &= !matches!(event.fact, Fact::MemberErased(_));
+            touched.insert(event.aggregate_id);
+            add_economic(&mut events, &entry, &event)?;
+        }
         let has_table = |one: &&Aggregate| {
             matches!(
                 one.kind(),
@@ -102,10 +116,6 @@ impl Hub {
             }
         }
         tables.insert(
-            "economic_events",
-            events.iter().filter_map(economic).collect(),
-        );
-        tables.insert(
             "bookmarks",
             vec![json!({ "id": BOOKMARK, "body": last.to_string() })],
         );
@@ -113,6 +123,7 @@ impl Hub {
         for (table, rows) in tables {
             writing.upsert(table, &rows).await?;
         }
+        writing.insert(events).await?;
         for one in touched
             .iter()
             .filter(|one| one.head.status == Status::Withdrawn)
@@ -237,23 +248,34 @@ fn columns(of: &impl serde::Serialize, names: &str) -> Value {
         .collect()
 }
 
-fn economic(event: &Event) -> Option<Value> {
+/// Adds an event's row, unless it is about an agent or a resource. Its JSON is copied from the log as it stands.
+fn add_economic(rows: &mut Bulk<10>, entry: &Entry, event: &Event) -> Result<(), DatabaseError> {
+    #[derive(serde::Deserialize)]
+    struct Parts<'a> {
+        timestamp: &'a str,
+        data: &'a RawValue,
+        participants: &'a RawValue,
+        governance_approval: &'a RawValue,
+    }
     let status = match (event.valueflows, event.unproven()) {
-        (ValueFlows::Agent | ValueFlows::Resource, _) => return None,
+        (ValueFlows::Agent | ValueFlows::Resource, _) => return Ok(()),
         (_, None) => "approved",
         _ if event.participants.len() > 1 => "pending",
         _ => "not_required",
     };
-    Some(json!({
-        "id": event.event_id,
-        "event_type": event.fact.name(),
-        "aggregate_id": event.aggregate_id,
-        "initiator_id": event.initiator.member,
-        "participants": event.participants,
-        "event_data": json!(event.fact)["data"],
-        "governance_status": status,
-        "governance_metadata": event.governance_approval,
-        "created_at": event.timestamp,
-        "readers": readers(event.public, &event.participants),
-    }))
+    let parts: Parts<'_> = serde_json::from_str(&entry.body)?;
+    let member = event.initiator.member.map(|id| id.to_string());
+    rows.push([
+        &entry.id,
+        &entry.event_type,
+        &event.aggregate_id,
+        &member.unwrap_or_default(),
+        &parts.participants,
+        &parts.data,
+        &status,
+        &parts.governance_approval,
+        &parts.timestamp,
+        &readers(event.public, &event.participants),
+    ]);
+    Ok(())
 }

@@ -141,6 +141,7 @@ pub async fn measure(events: usize) -> Result<(), Failure> {
     }
     rate("gRPC append, 32 clients", 32_000, begun);
     bench.projected().await?;
+    rate("32 clients, until the read models have them", 32_000, begun);
     bench.batches("batches of 1,000", 50_000, need).await?;
     bench
         .batches("resources in batches", 100_000, resource)

@@ -7,4 +7,5 @@ mod operating;
 mod pages;
 mod proofs;
 mod storage;
+mod tables;
 mod valley;

@@ -48,6 +48,20 @@ async fn nothing_is_refused_for_want_of_what_the_other_process_has_written() {
 }
 
 #[tokio::test]
+async fn two_processes_that_read_one_feed_at_once_accuse_nobody() {
+    let valley = Valley::of(2, 2, |_| {}).await;
+    let second = valley.twin().await;
+    let (one, other) = (valley.hub(0), &second.commons().unwrap().hub);
+    let before = one.position();
+    for nth in 0..40 {
+        valley.offer(1, &format!("Van {nth}"), "open").await;
+    }
+    futures::try_join!(one.settle(), other.settle()).unwrap();
+    valley.settle().await;
+    assert_eq!((valley.disputes(0), one.position()), (vec![], before + 40));
+}
+
+#[tokio::test]
 async fn a_trail_has_its_first_event_or_none() {
     let valley = Valley::shared().await;
     let second = valley.twin().await;

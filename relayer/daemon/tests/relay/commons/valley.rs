@@ -280,17 +280,17 @@ impl Valley {
         }
     }
 
-    pub async fn start(&mut self, nth: usize) {
-        let own = NAMES
+    /// Names and addresses of a server's groups.
+    fn served_by(&self, server: usize) -> Vec<(&'static str, &str)> {
+        let all = NAMES
             .into_iter()
-            .zip(&self.groups)
-            .skip(nth)
-            .step_by(self.servers.len())
-            .map(|(name, group)| (name, group.as_str()));
-        let relay = self
-            .world
-            .relay_by(&self.servers[nth].config, &own.collect::<Vec<_>>())
-            .await;
+            .zip(self.groups.iter().map(String::as_str));
+        all.skip(server).step_by(self.servers.len()).collect()
+    }
+
+    pub async fn start(&mut self, nth: usize) {
+        let config = &self.servers[nth].config;
+        let relay = self.world.relay_by(config, &self.served_by(nth)).await;
         relay.settle().await.unwrap();
         relay.refresh_pages().await.unwrap();
         self.servers[nth].relay = Some(relay);
@@ -301,8 +301,7 @@ impl Valley {
     pub async fn twin(&self) -> Relay {
         let mut config = self.servers[0].config.clone();
         config.database.set_extension("second");
-        let groups = [0, 1].map(|nth| (NAMES[nth], self.groups[nth].as_str()));
-        let second = self.world.relay_by(&config, &groups).await;
+        let second = self.world.relay_by(&config, &self.served_by(0)).await;
         second.settle().await.unwrap();
         second.refresh_pages().await.unwrap();
         second

@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use folkmoot_commons::{Kind, Refusal, Rule, Seal, State, replay};
-use folkmoot_journal::{Location, Store};
+use folkmoot_journal::{About, Location, Store};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 use crate::Hub;
 use crate::chain::check_signature;
 use crate::database::{Database, DatabaseError};
-use crate::log::{Tip, digest};
+use crate::log::{Tip, digest, label};
 
 const BOOKMARK: &str = "checkpoints";
 pub(crate) const COMMONS: &str = "commons";
@@ -138,7 +138,7 @@ pub struct Verified {
     pub events: u64,
     /// The hash of the last.
     pub hash: String,
-    /// The checkpoints that fit. Whose accounts their signers are, only the chain can say.
+    /// The checkpoints that fit. That the journal has the charters as the chain has them, only a node can say.
     pub checkpoints: Vec<Checkpoint>,
 }
 
@@ -163,6 +163,21 @@ pub enum VerifyError {
     /// A checkpoint.
     #[error("the {0} up to event {1} is not what was signed")]
     Checkpoint(String, u64),
+    /// A checkpoint's signer.
+    #[error(
+        "a checkpoint is signed by {account} for {group}, and the journal has no cooperative's charter that names this account; run folkmoot journal check"
+    )]
+    Stranger {
+        /// Who has signed.
+        account: String,
+        /// In whose name.
+        group: String,
+    },
+    /// An account is dismissed when its key has leaked, too.
+    #[error(
+        "a checkpoint is signed only by accounts that their groups have dismissed; let the server sign with a new one, or give an earlier answer with --against"
+    )]
+    Dismissed,
     /// Without a checkpoint, a log that was cut off looks like a whole one.
     #[error(
         "the {0} events of the commons keep the rules, but no checkpoint shows that none was cut off; a running server signs one each minute"
@@ -181,33 +196,13 @@ pub async fn verify(
     mut checkpoints: Vec<Checkpoint>,
 ) -> Result<Verified, VerifyError> {
     let database = Database::at(commons)?;
-    let latest: Vec<Checkpoint> = database.bookmark(BOOKMARK).await?;
-    checkpoints.retain(|one| !latest.contains(one));
-    checkpoints.extend(latest);
+    let mut latest: Vec<Checkpoint> = database.bookmark(BOOKMARK).await?;
+    latest.retain(|one| !checkpoints.contains(one));
+    checkpoints.extend_from_slice(&latest);
     // a server may be writing: first the end of the log, then snapshots that are at least as new
     let least = database.tip_at(u64::MAX).await?.position;
     let (snapshots, end) = database.snapshots(0).await?;
-    let (mut state, mut tip, end) = (State::default(), Tip::default(), end.position.max(least));
-    while tip.position < end {
-        for entry in database.page(tip.position).await? {
-            if tip.position == end {
-                break;
-            }
-            tip = tip.then(&digest(&entry.body));
-            if tip != entry.tip() {
-                return Err(VerifyError::Altered(tip.position));
-            }
-            let event = entry.event()?;
-            let sealed = event
-                .seal
-                .iter()
-                .try_for_each(|seal| check_signature(seal, &event.command().sealed_text()));
-            let decided = sealed
-                .and_then(|()| replay(&state, &event))
-                .map_err(|refusal| VerifyError::Refused(tip.position, refusal))?;
-            state.put(decided.aggregate);
-        }
-    }
+    let (state, tip) = replayed(&database, end.position.max(least)).await?;
     let alike = snapshots
         .iter()
         .zip(state.all())
@@ -231,7 +226,11 @@ pub async fn verify(
             return Err(VerifyError::Checkpoint(one.log.clone(), one.position));
         }
     }
-    if tip.position > 0 && checkpoints.is_empty() {
+    // those from elsewhere are the caller's own word
+    for one in &latest {
+        check_signers(&one.seals, &state, journal).await?;
+    }
+    if tip.position > 0 && checkpoints.iter().all(|one| one.log != COMMONS) {
         return Err(VerifyError::Unsigned(tip.position));
     }
     Ok(Verified {
@@ -239,4 +238,70 @@ pub async fn verify(
         hash: tip.hash,
         checkpoints,
     })
+}
+
+/// The state that the log makes up to a position, and its tip there.
+async fn replayed(database: &Database, end: u64) -> Result<(State, Tip), VerifyError> {
+    let (mut state, mut tip) = (State::default(), Tip::default());
+    while tip.position < end {
+        let page = database.page(tip.position).await?;
+        if page.is_empty() {
+            return Err(VerifyError::Altered(tip.position + 1));
+        }
+        for (entry, kept) in page.into_iter().zip(database.labels(tip.position).await?) {
+            if tip.position == end {
+                break;
+            }
+            tip = tip.then(&digest(&entry.body));
+            if tip != entry.tip() {
+                return Err(VerifyError::Altered(tip.position));
+            }
+            let event = entry.event()?;
+            if kept != label(&event) {
+                return Err(VerifyError::Altered(tip.position));
+            }
+            let sealed = event
+                .seal
+                .iter()
+                .try_for_each(|seal| check_signature(seal, &event.command().sealed_text()));
+            let decided = sealed
+                .and_then(|()| replay(&state, &event))
+                .map_err(|refusal| VerifyError::Refused(tip.position, refusal))?;
+            state.put(decided.aggregate);
+        }
+    }
+    Ok((state, tip))
+}
+
+/// Checks that each seal is for a cooperative's group by an account that its charter named, and that one is named still.
+async fn check_signers(
+    seals: &[Seal],
+    state: &State,
+    journal: &dyn Store,
+) -> Result<(), VerifyError> {
+    let mut is_current = false;
+    for Seal {
+        group,
+        account,
+        charter_version,
+        ..
+    } in seals
+    {
+        let mut groups = state
+            .of(Kind::Cooperative)
+            .map(|one| state.group_of(one.head.id));
+        let takes_part = groups.any(|one| one == Some(group));
+        let about = About::kept(journal, group).await?.filter(|_| takes_part);
+        let names = |about: &About, version| {
+            about
+                .charter_of(version)
+                .is_some_and(|charter| charter.group_accounts.contains(account))
+        };
+        let Some(about) = about.filter(|about| names(about, *charter_version)) else {
+            let (account, group) = (account.clone(), group.clone());
+            return Err(VerifyError::Stranger { account, group });
+        };
+        is_current |= names(&about, about.charter.version);
+    }
+    is_current.then_some(()).ok_or(VerifyError::Dismissed)
 }

@@ -128,6 +128,19 @@ pub(crate) fn digest(text: &str) -> String {
     format!("{:x}", Sha256::digest(text))
 }
 
+/// What the log has beside an event, unhashed, to find it and to tell who may read it: id, stream, version, type and readers.
+pub(crate) type Label = (String, String, i64, String, String);
+
+pub(crate) fn label(event: &Event) -> Label {
+    (
+        event.event_id.to_string(),
+        event.aggregate_id.to_string(),
+        event.version.into(),
+        event.fact.name().to_owned(),
+        readers(event.public, &event.participants),
+    )
+}
+
 impl Database {
     /// What appends events behind a tip, each with its aggregate's place in the state; and the tip afterwards.
     pub fn appendix(
@@ -272,6 +285,15 @@ impl Database {
             PAGE,
         )
         .await
+    }
+
+    /// Each [`Label`] of that page.
+    pub async fn labels(&self, after: u64) -> Result<Vec<Label>, DatabaseError> {
+        let query = sqlx::query_as(
+            "SELECT id, aggregate_id, version, event_type, readers FROM log WHERE position > $1 ORDER BY position LIMIT $2",
+        );
+        let query = query.bind(signed(after)).bind(signed(PAGE as u64));
+        Ok(query.fetch_all(self.of(Service::Feeds)).await?)
     }
 
     /// What a cooperative may read, or all; of some aggregates, or of any.

@@ -6,11 +6,13 @@ use std::sync::Arc;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::state::{Proposal, State};
-use crate::store::Row;
+use crate::error::JournalError;
+use crate::state::{About, Proposal, State};
+use crate::store::{Row, Store};
 
 /// The row that says how new the others are.
 pub(crate) const STAMP: &str = "stamp";
+const ABOUT: &str = "about";
 const PROPOSALS: &str = "proposals/";
 
 /// A state holds all that happened up to here, and perhaps more.
@@ -30,7 +32,7 @@ pub(crate) fn rows(
 ) -> Result<Vec<Row>, serde_json::Error> {
     let parts = [
         row(STAMP, &Arc::new(stamp), None),
-        row("about", &state.about, before.map(|before| &before.about)),
+        row(ABOUT, &state.about, before.map(|before| &before.about)),
         row("seats", &state.seats, before.map(|before| &before.seats)),
         row(
             "treasury",
@@ -81,7 +83,7 @@ pub(crate) fn state(rows: &[Row]) -> Option<(State, Stamp)> {
         proposals.insert(proposal.view.proposal, Arc::new(proposal));
     }
     let state = State {
-        about: part(rows, "about")?,
+        about: part(rows, ABOUT)?,
         seats: part(rows, "seats")?,
         treasury: part(rows, "treasury")?,
         notices: part(rows, "notices")?,
@@ -89,6 +91,16 @@ pub(crate) fn state(rows: &[Row]) -> Option<(State, Stamp)> {
         unreadable: part(rows, "unreadable")?,
     };
     Some((state, *part(rows, STAMP)?))
+}
+
+impl About {
+    /// A group's as a journal last read it, without asking a node. None if it has none.
+    ///
+    /// # Errors
+    /// Its database is gone.
+    pub async fn kept(store: &dyn Store, group: &str) -> Result<Option<Arc<Self>>, JournalError> {
+        Ok(part(&store.rows(group).await?, ABOUT))
+    }
 }
 
 fn part<T: DeserializeOwned>(rows: &[Row], name: &str) -> Option<Arc<T>> {

@@ -55,7 +55,7 @@ impl Valley {
         self.tamper(server, &format!("INSERT INTO log VALUES ({}, '{event_id}', '{aggregate_id}', {version}, '', '*', '{body}', '{hash}')", last.position + 1)).await;
     }
 
-    async fn seal(&self, group: usize, by: &str, text: &str) -> Seal {
+    pub async fn seal(&self, group: usize, by: &str, text: &str) -> Seal {
         let signed = folkmoot_wallets::sign_adr036(&account(by), "wasm", text)
             .await
             .unwrap();

@@ -9,3 +9,4 @@ mod proofs;
 mod storage;
 mod tables;
 mod valley;
+mod verifying;

@@ -13,6 +13,7 @@ use tokio::sync::{mpsc, oneshot, watch};
 use tokio::task::spawn_blocking;
 use uuid::Uuid;
 
+use crate::bars::Bars;
 use crate::bulk::Statements;
 use crate::database::{Database, DatabaseError};
 use crate::log::{Entry, Tip};
@@ -26,8 +27,8 @@ const TRIES: usize = 20;
 
 /// Something to be written.
 pub(crate) enum Item {
-    /// A command, at this time.
-    Own(Command, DateTime<Utc>),
+    /// A command, at this time and under these bars.
+    Own(Command, DateTime<Utc>, Arc<Bars>),
     /// Another server's event.
     Copy(Event),
 }
@@ -303,7 +304,7 @@ async fn gather(queue: &mut mpsc::Receiver<Job>, jobs: &mut Vec<Job>) {
 impl Item {
     fn id(&self) -> Uuid {
         match self {
-            Self::Own(command, _) => command.event_id,
+            Self::Own(command, ..) => command.event_id,
             Self::Copy(event) => event.event_id,
         }
     }
@@ -340,7 +341,7 @@ impl Draft<'_> {
             .map(|nth| &self.new[*nth].1.event);
         if let Some(known) = added.or_else(|| self.known.get(&item.id())) {
             let is_the_same = match item {
-                Item::Own(command, _) => command.statement() == known.command().statement(),
+                Item::Own(command, ..) => command.statement() == known.command().statement(),
                 Item::Copy(event) => event == known,
             };
             ensure!(
@@ -352,7 +353,11 @@ impl Draft<'_> {
             return Ok(known.clone());
         }
         let decided = match item {
-            Item::Own(command, now) => decide(self.state, command, *now)?,
+            Item::Own(command, now, bars) => {
+                let decided = decide(self.state, command, *now)?;
+                bars.check(self.state, &decided.aggregate)?;
+                decided
+            }
             Item::Copy(event) => replay(self.state, event)?,
         };
         let event = decided.event.clone();

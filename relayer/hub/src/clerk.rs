@@ -1,9 +1,9 @@
 //! Records what follows from time and decisions, and holds what was recorded against the chain.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_commons::{
-    Actor, Aggregate, Command, Complaint, Fact, Kind, MAX_NAME, Motion, Proof, Refusal, Rule,
+    Actor, Aggregate, Command, Complaint, Fact, Head, Kind, MAX_NAME, Motion, Proof, Refusal, Rule,
     carrying, due,
 };
 use folkmoot_rules::ProposalId;
@@ -120,32 +120,39 @@ impl Hub {
 
     /// Holds every proof against the chain, forgets what is not to be kept, and signs a checkpoint.
     pub(crate) async fn reconcile(&self) -> Result<(), Refusal> {
-        for (proof, about) in self.doubtful() {
-            if !self.holds(&proof, None).await? {
-                let reason = format!(
-                    "The chain no longer has decision {} of group {}",
-                    proof.proposal, proof.group
-                );
-                let against = self
-                    .read(|state| state.get(about).map(|one| one.head.participants.clone()))
-                    .unwrap_or_default();
-                self.raise(
-                    about,
-                    &reason,
-                    against,
-                    vec![serde_json::json!(proof).to_string()],
-                )
-                .await?;
-            }
-        }
+        self.check_proofs().await?;
         self.dispute_stray_payments().await?;
         self.forget().await?;
         self.rewrap().await?;
         self.keep_checkpoints().await
     }
 
-    /// Proofs that the journal does not bear out, each with the first aggregate of this server's concern that rests on it.
-    fn doubtful(&self) -> BTreeMap<Proof, Uuid> {
+    async fn check_proofs(&self) -> Result<(), Refusal> {
+        let mut lost = BTreeSet::new();
+        for (proof, about) in self.doubtful() {
+            if self.holds(&proof, None).await? {
+                continue;
+            }
+            if let Some(Head {
+                id, participants, ..
+            }) = about.and_then(|id| self.read(|state| Some(state.get(id)?.head.clone())))
+            {
+                let reason = format!(
+                    "The chain no longer has decision {} of group {}",
+                    proof.proposal, proof.group
+                );
+                let evidence = vec![serde_json::json!(proof).to_string()];
+                self.raise(id, &reason, participants, evidence).await?;
+            }
+            lost.insert(proof);
+        }
+        self.lost.send_replace(lost);
+        Ok(())
+    }
+
+    /// Proofs that the journal does not bear out, each with the first aggregate of this server's concern that rests on it. For
+    /// another cooperative's mandate there may be none yet.
+    fn doubtful(&self) -> BTreeMap<Proof, Option<Uuid>> {
         let model = self.model();
         let is_borne_out = |proof: &Proof| {
             let proposal = model
@@ -166,9 +173,11 @@ impl Hub {
                     !head.proofs.is_empty()
                         && head.participants.iter().any(|id| self.serves(state, *id))
                 });
-            let all: BTreeMap<&Proof, Uuid> = own
-                .flat_map(|head| head.proofs.iter().map(|proof| (proof, head.id)))
-                .collect();
+            let mandates = state
+                .of(Kind::Cooperative)
+                .filter_map(|one| one.head.proofs.last());
+            let mut all: BTreeMap<&Proof, _> = mandates.map(|proof| (proof, None)).collect();
+            all.extend(own.flat_map(|head| head.proofs.iter().map(|proof| (proof, Some(head.id)))));
             all.into_iter()
                 .filter(|(proof, _)| !is_borne_out(proof))
                 .map(|(proof, about)| (proof.clone(), about))

@@ -1,9 +1,11 @@
 //! From what a member asks for to what is on disk, here or on the aggregate's home server.
 
+use std::sync::Arc;
+
 use folkmoot_commons::wire::{Accepted, Request, Reservation};
 use folkmoot_commons::{
-    Actor, Caller, Command, Event, Fact, Head, MAX_LIST, MAX_NAME, Member, Motion, Permission,
-    Refusal, Registration, Rule, State, authorize, ensure,
+    Actor, Caller, Command, Complaint, Event, Fact, Head, MAX_LIST, MAX_NAME, Member, Motion,
+    Permission, Refusal, Registration, Rule, authorize, ensure,
 };
 use uuid::Uuid;
 
@@ -81,7 +83,6 @@ impl Hub {
         for (key, request) in requests {
             commands.push(self.command(caller, &key, request).await?);
         }
-        self.read(|state| self.check_homes(state, &commands))?;
         let mut servers = commands
             .iter()
             .map(|command| self.home_server(command))
@@ -92,28 +93,47 @@ impl Hub {
             Invalid,
             "the commands of a batch must be for one server"
         );
-        match servers.pop().flatten() {
+        // a key that comes again is answered from this log, whatever has become of the other server
+        let is_new = |one: &Command| !self.database.index.has(one.event_id);
+        match servers
+            .pop()
+            .flatten()
+            .filter(|_| commands.iter().any(is_new))
+        {
             None => self.write(commands).await,
-            // boxed, as each rare and large future here, which would else be moved about with every command
-            Some(server) => Box::pin(self.forward(&server, commands)).await,
+            Some(server) => {
+                self.check_homes(&commands)?;
+                // boxed, as each rare and large future here, which would else be moved about with every command
+                Box::pin(self.forward(&server, commands)).await
+            }
         }
     }
 
-    /// Nothing new is begun with a cooperative that has left the network. What is under way can be ended.
-    fn check_homes(&self, state: &State, commands: &[Command]) -> Result<(), Refusal> {
-        let departed = self.departed(state);
-        for command in commands
+    /// The server of a cooperative that has left can't be relied on to say so.
+    fn check_homes(&self, commands: &[Command]) -> Result<(), Refusal> {
+        let bars = self.bars();
+        let mut new = commands
             .iter()
-            .filter(|one| one.aggregate_id == one.event_id)
-        {
-            let home = command.home(state);
-            ensure!(
-                !departed.contains(&home),
-                Closed,
-                "{} has left the network",
-                state.cooperative(home)?.registration.legal_name
-            );
-        }
+            .filter(|one| one.aggregate_id == one.event_id);
+        self.read(|state| new.try_for_each(|one| bars.check_present(state, one.home(state))))
+    }
+
+    /// Puts in whom a dispute is with. A key that comes again gets what it got first, though the dealing may have moved on.
+    fn address(
+        &self,
+        caller: &Caller,
+        key: &str,
+        complaint: &mut Complaint,
+    ) -> Result<(), Refusal> {
+        let (about, id) = (
+            self.aggregate(caller, complaint.about)?,
+            caller.acting()?.event_id(key),
+        );
+        let first = self.read(|state| Some(state.get(id)?.dispute()?.complaint.clone()));
+        (complaint.public, complaint.against) = match first {
+            Some(first) => (first.public, first.against),
+            None => (about.mutual_aid().is_some(), about.head.participants),
+        };
         Ok(())
     }
 
@@ -154,9 +174,7 @@ impl Hub {
                 return Box::pin(self.application(caller, key, registration.clone())).await;
             }
             (Fact::DisputeRaised(complaint), _) => {
-                let about = self.aggregate(caller, complaint.about)?;
-                (complaint.public, complaint.against) =
-                    (about.mutual_aid().is_some(), about.head.participants);
+                self.address(caller, key, complaint)?;
                 caller.acting()?
             }
             (Fact::LabourConfirmed(_), Some(labour)) => {
@@ -253,12 +271,12 @@ impl Hub {
             Invalid,
             "a batch has at most {MAX_LIST} bookings, not {dear}"
         );
-        let now = self.now()?;
+        let (now, bars) = (self.now()?, Arc::new(self.bars()));
         self.book
             .write(
                 commands
                     .into_iter()
-                    .map(|command| Item::Own(command, now))
+                    .map(|command| Item::Own(command, now, Arc::clone(&bars)))
                     .collect(),
             )
             .await

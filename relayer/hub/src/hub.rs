@@ -1,5 +1,6 @@
 //! What a server consists of, and the work that it does by itself.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -7,7 +8,7 @@ use async_trait::async_trait;
 use chrono::{DateTime, Utc};
 use folkmoot_chain::clock::{Backoff, Clock};
 use folkmoot_chain::{Client, Signer};
-use folkmoot_commons::{Refusal, Rule, State};
+use folkmoot_commons::{Proof, Refusal, Rule, State};
 use folkmoot_journal::{JournalError, Location, Model, Store};
 use futures::future::BoxFuture;
 use serde_json::Value;
@@ -17,6 +18,7 @@ use uuid::Uuid;
 
 use crate::book::Book;
 use crate::database::{Database, DatabaseError, migrate};
+use crate::federation::Stalls;
 use crate::identity::{Keyring, Provider, Sessions};
 use crate::metrics::Metrics;
 use crate::projections::Projected;
@@ -112,7 +114,9 @@ pub struct Hub {
     pub(crate) refusals: Mutex<Vec<Value>>,
     pub(crate) projected: Mutex<Projected>,
     /// Held while another server's feed is taken in.
-    pub(crate) importing: Mutex<()>,
+    pub(crate) importing: Mutex<Stalls>,
+    /// The decisions that the chain did not have when all were last held against it.
+    pub(crate) lost: watch::Sender<BTreeSet<Proof>>,
     /// Held while a member's key is used or destroyed.
     pub(crate) enrolling: Mutex<()>,
     model: watch::Receiver<Arc<Model>>,
@@ -151,6 +155,7 @@ impl Hub {
             refusals: Mutex::default(),
             projected: Mutex::default(),
             importing: Mutex::default(),
+            lost: watch::Sender::default(),
             enrolling: Mutex::default(),
             settings,
             database,

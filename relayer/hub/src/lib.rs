@@ -7,6 +7,7 @@
 //! ```
 
 mod audit;
+mod bars;
 mod book;
 mod bulk;
 mod chain;

@@ -1,7 +1,7 @@
 //! Reading other servers' feeds. Nothing is believed: hashes, seals, rules and proofs are all checked, and what does not
 //! hold becomes a dispute that keeps both versions.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_chain::Node;
 use folkmoot_commons::{Event, Fact, Refusal, Rule, Seal, ensure, replay};
@@ -22,6 +22,11 @@ const PARTS: usize = 100;
 const MAX_EVENT: usize = 1 << 20;
 /// Seconds by which an event may be ahead of this server's node.
 const AHEAD: u64 = 600;
+/// Seconds for which an event may name what no third server has told yet.
+const AWAITED: u64 = 3_600;
+
+/// By server: the position behind which its feed last had to wait for another's, and since when.
+pub(crate) type Stalls = BTreeMap<String, (u64, u64)>;
 
 impl Hub {
     /// Reads every other server's feed to its end. One that is gone is passed over.
@@ -92,7 +97,7 @@ impl Hub {
             let groups = self
                 .sealers(&checkpoint.seals, &checkpoint.statement())
                 .await?;
-            let _turn = self.importing.lock().await;
+            let mut stalls = self.importing.lock().await;
             // the feed may repeat what another process of this server has written just now
             self.book.catch_up().await?;
             if !self.follows(last, &entries, &checkpoint, &groups).await? {
@@ -106,13 +111,39 @@ impl Hub {
                 break;
             }
             for entry in entries {
-                if let FeedEntry::Event(body) = entry {
-                    self.take(server, &groups, body).await?;
+                if let FeedEntry::Event(body) = entry
+                    && let Err(refusal) = self.take(server, &groups, body).await
+                {
+                    if refusal.rule == Rule::Unknown {
+                        self.stall(&mut stalls, &request, &groups).await?;
+                    }
+                    return Err(refusal);
                 }
             }
             self.database.set_bookmark(&bookmark, checkpoint).await?;
         }
         Ok(())
+    }
+
+    /// Notes that a feed names something unknown. An id that was made up looks like one that is on its way for ever, so a long
+    /// wait is a dispute. That does not quote the event, which may be honest, and private.
+    async fn stall(
+        &self,
+        stalls: &mut Stalls,
+        FeedRequest {
+            server, after, at, ..
+        }: &FeedRequest,
+        groups: &[String],
+    ) -> Result<(), Refusal> {
+        let earlier = stalls.get(server).filter(|(position, _)| position == after);
+        let since = earlier.map_or(*at, |(_, since)| *since);
+        stalls.insert(server.clone(), (*after, since));
+        if at.saturating_sub(since) < AWAITED {
+            return Ok(());
+        }
+        let reason = format!("{server} names what no server has told for an hour");
+        let evidence = format!("The feed of {server} waits behind position {after}");
+        self.accuse(groups, &reason, vec![evidence]).await
     }
 
     /// Whether a part of a feed goes on from the last checkpoint.

@@ -3,6 +3,8 @@
 mod importing;
 mod serving;
 
+pub(crate) use importing::Stalls;
+
 use folkmoot_commons::wire::Problem;
 use folkmoot_commons::{Command, Event, Refusal, Rule, Seal, ensure};
 use serde::de::DeserializeOwned;

@@ -112,8 +112,10 @@ impl Hub {
             .await
             .map_err(DatabaseError::from)?;
         let (wallet, cooperative) = found.ok_or_else(|| Rule::Forbidden.because("this account is bound to no seat; sign in once by wallet, with this token as `bind`"))?;
-        let mut caller = self.caller(&wallet, cooperative.parse().ok())?;
-        self.check_home(&caller, claims)?;
+        let seated = self
+            .caller(&wallet, cooperative.parse().ok())
+            .and_then(|caller| self.check_home(&caller, claims).map(|()| caller));
+        let mut caller = self.audited(&wallet, "use an account", seated).await?;
         // a provider gives no more than a steward could, and its accounts reach no further than their cooperative
         let given = claims.roles.iter().filter_map(|role| role.parse().ok());
         caller

@@ -200,6 +200,10 @@ why-commons-waits-for-no-decision-of = { $title } waits for no decision of coope
 why-commons-proposal-about-this-already = proposal { $proposal } is about this already, and is { $status }
 why-commons-no-cooperative = there is no cooperative { $cooperative }
 
+## relayer/hub/src/bars.rs
+
+why-commons-mandate-lost = the chain no longer has the mandate of { $name }, which must decide its arrangements again; or propose an exchange
+
 ## relayer/hub/src/commands.rs
 
 why-commons-batch-has-1-to-commands = a batch has 1 to { $max_batch } commands, not { $found }

@@ -200,6 +200,10 @@ why-commons-waits-for-no-decision-of = { $title } no espera ninguna decisión de
 why-commons-proposal-about-this-already = la propuesta { $proposal } ya trata de esto, y figura como «{ $status }»
 why-commons-no-cooperative = no existe la cooperativa { $cooperative }
 
+## relayer/hub/src/bars.rs
+
+why-commons-mandate-lost = la cadena ya no contiene el mandato de { $name }, que debe volver a decidir sus disposiciones; o propón un intercambio
+
 ## relayer/hub/src/commands.rs
 
 why-commons-batch-has-1-to-commands = un lote tiene de 1 a { $max_batch } órdenes, no { $found }

@@ -1,5 +1,7 @@
 //! Servers that are cut off, forget, and lie. They talk by HTTPS.
 
+use std::time::Duration;
+
 use folkmoot_commons::{
     Actor, Command, Event, Fact, Kind, Proof, Rule, Seal, Uuid, carrying, decide,
 };
@@ -509,4 +511,36 @@ async fn an_event_that_cannot_be_read_is_named_once() {
         };
         assert!(dispute.dispute().unwrap().complaint.evidence[0].contains("rain_made"));
     }
+}
+
+#[tokio::test]
+async fn an_event_that_names_what_nobody_has_is_a_dispute_after_an_hour() {
+    let valley = Valley::of(2, 2, |_| {}).await;
+    let id = valley.record(1, "mutual_aid_requested", None, json!({ "need": "Rain" }));
+    let id = id.await.unwrap();
+    valley.settle().await;
+    let (hub, actor) = (valley.hub(1), valley.caller(1, "couriers").actor.unwrap());
+    let honest = Command::new(
+        actor,
+        "key",
+        Some(id),
+        request("withdrawn", None, json!({})).fact,
+    );
+    let honest = hub.read(|state| decide(state, &honest, hub.now().unwrap()));
+    let lie = Event {
+        fact: request("annulled", None, json!({ "dispute": Uuid::new_v4() })).fact,
+        ..honest.unwrap().event
+    };
+    valley.forge(1, &lie).await;
+    for (seconds, disputes) in [(0, 0), (3_599, 0), (1, 1), (3_600, 1)] {
+        valley.world.clock.advance(Duration::from_secs(seconds));
+        valley.hub(0).settle().await.unwrap();
+        assert_eq!(valley.disputes(0).len(), disputes, "after {seconds} s more");
+    }
+    let dispute = json!(valley.disputes(0)).to_string();
+    assert!(
+        dispute.contains("for an hour") && !dispute.contains(&id.to_string()),
+        "{dispute}"
+    );
+    assert_eq!(valley.status(0, id), "open");
 }

@@ -396,3 +396,23 @@ async fn a_refresh_token_that_is_used_twice_is_in_the_audit() {
     let kept: Vec<_> = kept.iter().map(|one| (&one.wallet, &*one.action)).collect();
     assert_eq!(kept, [(&valley.wallet("bakery's hand"), "refresh a token")]);
 }
+
+#[tokio::test]
+async fn an_account_that_claims_another_cooperative_is_in_the_audit() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let hub = valley.hub(0);
+    let claims = |nth: usize| {
+        let one = valley.get(0, valley.ids[nth]).unwrap();
+        let domain = &one.cooperative().unwrap().registration.domain;
+        let claims = json!({ "iss": "https://id.example", "sub": "ana", "iat": 0, "exp": 1, "cooperative": domain });
+        serde_json::from_value(claims).unwrap()
+    };
+    hub.bind(&valley.caller(0, "bakery"), &claims(0))
+        .await
+        .unwrap();
+    hub.federated(&claims(0)).await.unwrap();
+    hub.federated(&claims(1)).await.unwrap_err();
+    let kept = hub.refusals(&valley.caller(0, "auditor")).await.unwrap();
+    let kept: Vec<_> = kept.iter().map(|one| (&one.wallet, &*one.action)).collect();
+    assert_eq!(kept, [(&valley.wallet("bakery"), "use an account")]);
+}

@@ -1,14 +1,14 @@
 //! Only the right decision of each cooperative counts.
 
 use folkmoot_commons::Rule;
-use folkmoot_commons::wire::Accepted;
+use folkmoot_commons::wire::{Accepted, Reservation};
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_rules::Choice::{No, Yes};
 use folkmoot_rules::{ProposalId, SeatId};
 use serde_json::json;
 
-use super::valley::{NAMES, Valley, request};
+use super::valley::{NAMES, Valley, hour, request};
 use crate::relay::people::spend;
 
 #[tokio::test]
@@ -299,4 +299,81 @@ async fn a_cooperative_that_has_left_the_network_is_not_found_or_booked() {
         .record(0, "booking_cancelled", Some(booking), json!({}))
         .await
         .unwrap();
+}
+
+#[tokio::test]
+async fn nobody_is_made_a_party_after_leaving_and_a_key_from_before_gives_its_answer() {
+    let valley = Valley::of(3, 2, |_| {}).await;
+    let van = valley.offer(1, "Van", "open").await;
+    let need = valley.record(0, "mutual_aid_requested", None, json!({ "need": "Rain" }));
+    let (need, help) = (need.await.ok(), json!({ "help": "A dance" }));
+    valley.settle().await;
+    valley
+        .record(1, "mutual_aid_offered", need, help)
+        .await
+        .unwrap();
+    let (hub, baker, time) = (
+        valley.hub(0),
+        valley.caller(0, "bakery"),
+        Reservation::of(hour(0)),
+    );
+    let first = hub.reserve(&baker, "key", van, &time).await.unwrap();
+    let group = valley.network.clone();
+    valley.decide(1, vec![Action::Leave { group }]).await;
+    valley.settle().await;
+    assert_eq!(hub.reserve(&baker, "key", van, &time).await, Ok(first));
+    let (gone, oven) = (valley.ids[1], valley.offer(2, "Oven", "open").await);
+    let today = hub.now().unwrap().date_naive();
+    let work = json!({ "work": "Baking", "beneficiary": gone, "date": today, "minutes": 60 });
+    let shared = json!({ "resource_id": oven, "period": hour(1), "shares": [{ "cooperative": gone, "weight": 1 }] });
+    for (name, about, data) in [
+        ("labor_contribution_recorded", None, work),
+        ("booking_requested", None, shared),
+        ("mutual_aid_accepted", need, json!({ "cooperative": gone })),
+    ] {
+        let refusal = valley.record(0, name, about, data).await.unwrap_err();
+        assert!(
+            refusal.detail.ends_with("has left the network"),
+            "{name}: {refusal}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn nothing_is_booked_under_a_mandate_that_the_chain_has_lost() {
+    let mut valley = Valley::of(2, 2, |_| {}).await;
+    let (van, bakery) = (valley.offer(1, "Van", "open").await, valley.ids[0]);
+    let kept = valley.get(0, bakery).unwrap();
+    let same = json!(kept.cooperative().unwrap().registration.arrangements);
+    let decide_again = async |valley: &Valley| {
+        let name = "cooperative_arrangements_proposed";
+        valley
+            .record(0, name, Some(bakery), same.clone())
+            .await
+            .unwrap();
+        valley.adopt(0, bakery).await;
+        valley.settle().await;
+    };
+    valley.settle().await;
+    let booking = valley.book(0, van, 0).await.unwrap();
+    let before = valley.world.snapshot().await;
+    decide_again(&valley).await;
+    valley.stop(0).await;
+    valley.stop(1).await;
+    valley.world.set_back(before).await;
+    for _ in 0..5 {
+        valley.world.advance(1).await;
+    }
+    valley.start(0).await;
+    valley.start(1).await;
+    valley.settle().await;
+    let refusal = valley.book(0, van, 1).await.unwrap_err();
+    assert_eq!(
+        (refusal.rule, valley.disputes(0).len()),
+        (Rule::Unproven, 1)
+    );
+    let cancelled = valley.record(0, "booking_cancelled", Some(booking), json!({}));
+    cancelled.await.unwrap();
+    decide_again(&valley).await;
+    valley.book(0, van, 1).await.unwrap();
 }

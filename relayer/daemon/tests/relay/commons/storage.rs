@@ -38,6 +38,43 @@ async fn a_key_that_one_process_has_taken_is_known_to_the_other() {
 }
 
 #[tokio::test]
+async fn a_dispute_is_the_same_when_its_key_comes_again_and_the_dealing_has_another_party() {
+    let valley = Valley::shared().await;
+    let (hub, courier) = (valley.hub(0), valley.caller(1, "couriers"));
+    let asked = hub
+        .submit(&valley.caller(0, "bakery"), "key", need("Rain"))
+        .await;
+    let id = asked.unwrap().aggregate_id;
+    let complaint = |reason| {
+        request(
+            "dispute_raised",
+            None,
+            json!({ "about": id, "reason": reason }),
+        )
+    };
+    let first = hub.submit(&courier, "key", complaint("No")).await.unwrap();
+    for (by, name, data) in [
+        (2, "mutual_aid_offered", json!({ "help": "A dance" })),
+        (
+            0,
+            "mutual_aid_accepted",
+            json!({ "cooperative": valley.ids[2] }),
+        ),
+    ] {
+        valley.record(by, name, Some(id), data).await.unwrap();
+    }
+    assert_eq!(
+        hub.submit(&courier, "key", complaint("No")).await,
+        Ok(first)
+    );
+    let refusal = hub
+        .submit(&courier, "key", complaint("Never"))
+        .await
+        .unwrap_err();
+    assert_eq!(refusal.rule, Rule::KeyReused);
+}
+
+#[tokio::test]
 async fn nothing_is_refused_for_want_of_what_the_other_process_has_written() {
     let valley = Valley::shared().await;
     let second = valley.twin().await;
@@ -226,60 +263,6 @@ async fn migrations_go_down_and_up_with_data_and_the_tables_fill_again() {
 }
 
 #[tokio::test]
-async fn what_is_changed_or_cut_off_is_found_offline() {
-    let valley = Valley::shared().await;
-    valley.offer(1, "Van", "open").await;
-    valley.settle().await;
-    let (hub, last) = (valley.hub(0), valley.hub(0).position());
-    let check = async |kept| {
-        verify(&hub.settings.database, &*hub.journal, kept)
-            .await
-            .map_err(|error| error.to_string())
-    };
-    let kept = check(Vec::new()).await.unwrap().checkpoints;
-    assert_eq!(
-        (kept.len(), kept[0].position, kept[0].seals.len()),
-        (2, last, 3)
-    );
-    for statement in ["UPDATE log SET body = ''", "DELETE FROM log"] {
-        assert!(
-            run(&mut valley.database(0).await, statement)
-                .await
-                .unwrap_err()
-                .contains("append-only")
-        );
-    }
-    for (change, found) in [
-        (
-            "UPDATE snapshots SET body = replace(body, '\"Van', '\"Car')",
-            "is not what its events make",
-        ),
-        (
-            "UPDATE log SET body = replace(body, '\"Van', '\"Car')",
-            "is not the one that was written",
-        ),
-        (
-            &format!(
-                "DELETE FROM log WHERE position = {last}; DELETE FROM snapshots WHERE position = {last}; DELETE FROM bookmarks"
-            ),
-            "is not what was signed",
-        ),
-    ] {
-        valley.tamper(0, change).await;
-        assert!(
-            check(kept.clone()).await.unwrap_err().ends_with(found),
-            "{change}"
-        );
-    }
-    assert!(
-        check(Vec::new())
-            .await
-            .unwrap_err()
-            .contains("no checkpoint")
-    );
-}
-
-#[tokio::test]
 #[ignore = "needs PostgreSQL: scripts/commons-tests"]
 async fn no_role_reads_the_rows_of_another_cooperative() {
     let valley = Valley::shared().await;
@@ -379,6 +362,20 @@ async fn a_database_that_was_gone_is_used_again() {
     line.send_replace(real.parse().ok());
     valley.book(0, van, 0).await.unwrap();
     valley.settle().await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: scripts/commons-tests"]
+async fn no_command_fails_for_a_connection_that_was_ended_in_a_pause() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let others = "pg_stat_activity WHERE datname = current_database() AND usename = current_user AND pid <> pg_backend_pid()";
+    for name in ["Van", "Oven", "Press"] {
+        valley.offer(1, name, "open").await;
+        // longer than the writer takes its last connection for alive
+        tokio::time::sleep(std::time::Duration::from_millis(100)).await;
+        let ending = format!("SELECT pg_terminate_backend(pid, 10000) FROM {others}");
+        assert!(run(&mut valley.database(0).await, &ending).await.unwrap() > 0);
+    }
 }
 
 #[tokio::test]

@@ -17,7 +17,7 @@ import { connect, ok, signIn } from '../../relayer/client/typescript/dist/index.
 import { demo, folkmoot, home } from '../browser/lib/site.mjs';
 import { addUser, issuer, logIn, tokens } from './keycloak.mjs';
 
-const { TEST_POSTGRES, TEST_NATS, SERVICES, SCHEMATHESIS } = process.env;
+const { TEST_POSTGRES, TEST_NATS, TEST_PROMETHEUS, SERVICES, SCHEMATHESIS } = process.env;
 const site = await demo('commons', '--postgres', TEST_POSTGRES, '--broker', TEST_NATS, '--oidc-issuer', issuer);
 const schema = (name) => readFileSync(`../../schema/icn/${name}`, 'utf8');
 const run = (program, ...args) => promisify(execFile)(program, args, { cwd: home }).then(({ stdout }) => stdout, (error) => assert.fail(error.stdout + error.stderr));
@@ -54,6 +54,11 @@ test('each event and aggregate fits its schema, and an exchange that of appendix
     }
   }
   assert.ok(seen.size > 380, `${seen.size} events`);
+  // the story does not have every type
+  for (const { event, aggregate } of readFileSync('examples.jsonl', 'utf8').trim().split('\n').map((line) => JSON.parse(line))) {
+    fits('api#/components/schemas/Event', event);
+    fits('api#/components/schemas/Aggregate', aggregate);
+  }
 });
 
 test("the SDK's example books the van once", async () => {
@@ -103,6 +108,11 @@ test('the schema in PostgreSQL is that of its snapshot', async () => {
     WHERE table_schema = 'public' AND table_name NOT LIKE '%migrations' ORDER BY 1, ordinal_position`);
   if (process.env.INSTA_UPDATE) writeFileSync('../../schema/icn/columns.txt', columns);
   assert.equal(columns, schema('columns.txt'));
+});
+
+test('the Prometheus of `make setup` has the alerts of the commons', async () => {
+  const { data } = await (await fetch(`${TEST_PROMETHEUS}/api/v1/rules`)).json();
+  assert.ok(data.groups.flatMap(({ rules }) => rules).some(({ name }) => name === 'FolkmootTopicLag'));
 });
 
 test('schemathesis finds nothing', async () => {

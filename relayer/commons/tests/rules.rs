@@ -4,6 +4,7 @@
 mod rules {
     mod bookings;
     mod dealings;
+    mod examples;
     mod properties;
     mod scene;
 }

@@ -14,7 +14,7 @@ use tokio::task::spawn_blocking;
 use uuid::Uuid;
 
 use crate::bars::Bars;
-use crate::bulk::Statements;
+use crate::bulk::{Statements, Warm};
 use crate::database::{Database, DatabaseError};
 use crate::log::{Entry, Tip};
 
@@ -119,6 +119,8 @@ struct Plan {
 struct Batch {
     jobs: Vec<Job>,
     plan: Option<Plan>,
+    /// From the batch before.
+    warm: Option<Warm>,
 }
 
 impl Writer {
@@ -130,7 +132,11 @@ impl Writer {
     async fn run(self, mut queue: mpsc::Receiver<Job>) {
         let mut next = Batch::default();
         loop {
-            let Batch { mut jobs, plan } = std::mem::take(&mut next);
+            let Batch {
+                mut jobs,
+                plan,
+                warm,
+            } = std::mem::take(&mut next);
             if jobs.is_empty() {
                 self.is_busy.send_replace(!queue.is_empty());
                 if queue.recv_many(&mut jobs, BATCH).await == 0 {
@@ -138,11 +144,11 @@ impl Writer {
                 }
                 self.is_busy.send_replace(true);
             }
-            let mut outcomes = self.write(&jobs, plan, &mut queue, &mut next).await;
+            let mut outcomes = self.write(&jobs, plan, warm, &mut queue, &mut next).await;
             for _ in 1..TRIES {
                 if outcomes.as_ref().is_err_and(DatabaseError::is_conflict) {
                     outcomes = match self.catch_up().await {
-                        Ok(_) => self.write(&jobs, None, &mut queue, &mut next).await,
+                        Ok(_) => self.write(&jobs, None, None, &mut queue, &mut next).await,
                         Err(error) => Err(error),
                     };
                 }
@@ -159,6 +165,7 @@ impl Writer {
         &self,
         jobs: &[Job],
         plan: Option<Plan>,
+        warm: Option<Warm>,
         queue: &mut mpsc::Receiver<Job>,
         next: &mut Batch,
     ) -> Result<Vec<Outcome>, DatabaseError> {
@@ -173,7 +180,7 @@ impl Writer {
         let Some(statements) = plan.statements.take() else {
             return Ok(plan.outcomes);
         };
-        let mut storing = self.store(statements);
+        let mut storing = self.store(statements, warm, plan.new.len());
         let mut ahead = None;
         let stored = tokio::select! {
             biased;
@@ -184,7 +191,7 @@ impl Writer {
             }
             stored = &mut storing => stored,
         };
-        stored.map_err(|_| sqlx::Error::WorkerCrashed)??;
+        next.warm = stored.map_err(|_| sqlx::Error::WorkerCrashed)??;
         next.plan = ahead;
         let ids = plan.new.iter().map(|(_, one)| one.event.event_id);
         let first = self.tip.borrow().position + 1;
@@ -193,8 +200,14 @@ impl Writer {
         Ok(plan.outcomes)
     }
 
-    /// On a thread of its own: a task would wait for the runtime's workers, which are busy deciding the next batch.
-    fn store(&self, statements: Statements) -> oneshot::Receiver<Result<(), DatabaseError>> {
+    /// Many events on a thread of its own, since a task would wait for the runtime's workers, which are busy deciding the next
+    /// batch. For a few, waking that thread costs more.
+    fn store(
+        &self,
+        statements: Statements,
+        warm: Option<Warm>,
+        events: usize,
+    ) -> oneshot::Receiver<Result<Option<Warm>, DatabaseError>> {
         let (database, runtime) = (self.database.clone(), Handle::current());
         let (mut answer, stored) = oneshot::channel();
         let commit = async move {
@@ -202,10 +215,14 @@ impl Writer {
                 biased;
                 // the runtime is shutting down, and waits for this thread
                 () = answer.closed() => {}
-                done = database.commit(statements) => drop(answer.send(done)),
+                done = database.commit(statements, warm) => drop(answer.send(done)),
             }
         };
-        spawn_blocking(move || runtime.block_on(commit));
+        if events < AHEAD {
+            runtime.spawn(commit);
+        } else {
+            spawn_blocking(move || runtime.block_on(commit));
+        }
         stored
     }
 

@@ -2,13 +2,18 @@
 //! costs no allocation here, and PostgreSQL no JSON to take apart.
 
 use std::fmt::{Display, Write};
+use std::time::{Duration, Instant};
 
 use sqlx::any::AnyArguments;
+use sqlx::error::ErrorKind;
+use sqlx::pool::PoolConnection;
 use sqlx::query::Query;
 use sqlx::{Any, AssertSqlSafe};
 
-use crate::database::{Database, DatabaseError, Service, Type, on_conflict, portions, values};
+use crate::database::{Database, DatabaseError, FEW, Service, Type, on_conflict, portions, values};
 use crate::log::Tip;
+
+type Statement = Query<'static, Any, AnyArguments>;
 
 /// Rows of one table.
 pub(crate) struct Bulk<const N: usize> {
@@ -51,7 +56,7 @@ impl<const N: usize> Bulk<N> {
     }
 
     /// What writes them, and nothing else.
-    pub fn alone(self, is_postgres: bool) -> Vec<Query<'static, Any, AnyArguments>> {
+    pub fn alone(self, is_postgres: bool) -> Vec<Statement> {
         if !is_postgres {
             return self.statements();
         }
@@ -78,56 +83,97 @@ impl<const N: usize> Bulk<N> {
         )
     }
 
+    /// For SQLite, with a parameter for each cell of so many rows.
+    fn inserting(&self, rows: usize) -> String {
+        values(self.table, &self.names(), N, rows, &self.conflict)
+    }
+
+    /// Row by row.
+    fn cells(&self) -> impl Iterator<Item = (Type, Option<&str>)> {
+        let mut columns = self.lines.each_ref().map(|column| column.split('\n'));
+        (0..N).cycle().take(N * self.rows).map(move |nth| {
+            let cell = columns[nth].next().filter(|cell| !cell.is_empty());
+            (self.columns[nth].1, cell)
+        })
+    }
+
     /// For SQLite.
-    fn statements(&self) -> Vec<Query<'static, Any, AnyArguments>> {
-        let mut cells = self.lines.each_ref().map(|column| column.split('\n'));
+    fn statements(&self) -> Vec<Statement> {
+        let mut cells = self.cells();
         let statement = |rows| {
-            let text = values(self.table, &self.names(), N, rows, &self.conflict);
-            let mut query = sqlx::query(AssertSqlSafe(text));
-            for nth in (0..N).cycle().take(N * rows) {
-                let cell = cells[nth].next().filter(|cell| !cell.is_empty());
-                query = match self.columns[nth].1 {
-                    Type::Integer => query.bind(cell.and_then(|cell| cell.parse::<i64>().ok())),
-                    _ => query.bind(cell),
-                };
-            }
-            query
+            let query = sqlx::query(AssertSqlSafe(self.inserting(rows)));
+            cells.by_ref().take(N * rows).fold(query, bind)
         };
         portions(self.rows).map(statement).collect()
     }
 }
 
-/// That the log has an event with the position and the hash of the first two parameters, or that this is its start.
+fn bind(query: Statement, (kind, cell): (Type, Option<&str>)) -> Statement {
+    match kind {
+        Type::Integer => query.bind(cell.and_then(|cell| cell.parse::<i64>().ok())),
+        _ => query.bind(cell),
+    }
+}
+
+/// In PostgreSQL: that the log has an event with the position and the hash of the first two parameters, or that this is its
+/// start.
 const HAS_TIP: &str = "($1 = 0 OR EXISTS (SELECT 1 FROM log WHERE position = $1 AND hash = $2))";
+/// In SQLite: takes the write lock, and fails by a row of NULLs unless the log has a tip. It takes the position twice.
+const OPENING: &str = "BEGIN IMMEDIATE; INSERT INTO log (id) SELECT NULL WHERE NOT (? = 0 OR EXISTS (SELECT 1 FROM log WHERE position = ? AND hash = ?))";
+/// How long after a commit its connection is taken to be alive.
+const WARM_FOR: Duration = Duration::from_millis(50);
 
 /// Statements that append to the log, all or nothing. Making them is work that need not wait for the database.
 pub(crate) struct Statements {
-    behind: Tip,
-    inserts: Vec<Query<'static, Any, AnyArguments>>,
+    /// The position that the log must end at.
+    behind: u64,
+    /// Only where SQLite gets many rows: each is a round trip that members wait for.
+    leading: Vec<Statement>,
+    /// It commits.
+    last: Statement,
 }
+
+/// A connection to PostgreSQL, and when it committed. Using it for the next commit spares the pool's two pings.
+pub(crate) struct Warm(PoolConnection<Any>, Instant);
 
 impl Database {
     /// What writes rows of the log behind a tip, and their snapshots.
     pub fn prepare<const N: usize, const M: usize>(
         &self,
-        behind: Tip,
+        Tip { position, hash }: Tip,
         log: Bulk<N>,
         snapshots: Bulk<M>,
     ) -> Statements {
-        if !self.is_postgres() {
-            let mut inserts = log.statements();
-            inserts.extend(snapshots.statements());
-            return Statements { behind, inserts };
+        let at_tip = |text: String, positions| {
+            let positions = std::iter::repeat_n(position.cast_signed(), positions);
+            positions
+                .fold(sqlx::query(AssertSqlSafe(text)), Query::bind)
+                .bind(hash)
+        };
+        let mut leading = Vec::new();
+        let last = if self.is_postgres() {
+            // the main statement runs first, so that two writers meet at the log and can't wait for each other
+            let both = format!(
+                "WITH second AS ({}) {}",
+                snapshots.unnesting(2 + N, HAS_TIP),
+                log.unnesting(2, HAS_TIP)
+            );
+            let columns = log.lines.into_iter().chain(snapshots.lines);
+            columns.fold(at_tip(both, 1), Query::bind)
+        } else if log.rows <= FEW {
+            let (one, other) = (log.inserting(log.rows), snapshots.inserting(snapshots.rows));
+            let all = at_tip(format!("{OPENING}; {one}; {other}; COMMIT"), 2);
+            log.cells().chain(snapshots.cells()).fold(all, bind)
+        } else {
+            leading.push(at_tip(OPENING.to_owned(), 2));
+            leading.extend(log.statements().into_iter().chain(snapshots.statements()));
+            sqlx::query("COMMIT")
+        };
+        Statements {
+            behind: position,
+            leading,
+            last,
         }
-        // the main statement runs first, so that two writers meet at the log and can't wait for each other
-        let both = format!(
-            "WITH second AS ({}) {}",
-            snapshots.unnesting(2 + N, HAS_TIP),
-            log.unnesting(2, HAS_TIP)
-        );
-        let columns = log.lines.into_iter().chain(snapshots.lines);
-        let inserts = vec![columns.fold(about(&behind, both), Query::bind)];
-        Statements { behind, inserts }
     }
 
     /// Makes them durable. It is a [conflict](DatabaseError::is_conflict) if the log goes on behind their tip.
@@ -135,32 +181,39 @@ impl Database {
         &self,
         Statements {
             behind,
-            mut inserts,
+            leading,
+            last,
         }: Statements,
-    ) -> Result<(), DatabaseError> {
-        let shortened = DatabaseError::Shortened(behind.position);
-        // one statement is a transaction by itself, in one round trip
-        if self.is_postgres()
-            && let Some(only) = inserts.pop()
-        {
-            let done = only.execute(self.of(Service::Events)).await?;
-            return (done.rows_affected() > 0).then_some(()).ok_or(shortened);
+        warm: Option<Warm>,
+    ) -> Result<Option<Warm>, DatabaseError> {
+        let shortened = DatabaseError::Shortened(behind);
+        if self.is_postgres() {
+            let pool = self.of(Service::Events);
+            let mut db = match warm.filter(|Warm(_, used)| used.elapsed() < WARM_FOR) {
+                Some(Warm(db, _)) => db,
+                None => pool.acquire().await?,
+            };
+            // one statement is a transaction by itself
+            let is_written = last.execute(&mut *db).await?.rows_affected() > 0;
+            return is_written
+                .then(|| Some(Warm(db, Instant::now())))
+                .ok_or(shortened);
         }
-        let mut writing = self.write(Service::Events).await?;
-        let tip = about(&behind, format!("SELECT 1 WHERE {HAS_TIP}"));
-        tip.fetch_optional(&mut *writing.db)
-            .await?
-            .ok_or(shortened)?;
-        for insert in inserts {
-            insert.execute(&mut *writing.db).await?;
+        let writing = async {
+            let mut writing = self.unbegun(Service::Events).await?;
+            for statement in leading {
+                statement.execute(&mut *writing.db).await?;
+            }
+            writing.commit_by(last).await
+        };
+        match writing.await {
+            Err(DatabaseError::Sql(sqlx::Error::Database(error)))
+                if error.kind() == ErrorKind::NotNullViolation =>
+            {
+                Err(shortened)
+            }
+            // the connection is not kept: all else that writes is waiting for it
+            done => done.map(|()| None),
         }
-        writing.commit().await
     }
-}
-
-/// With a tip as its first two parameters.
-fn about(tip: &Tip, statement: String) -> Query<'static, Any, AnyArguments> {
-    sqlx::query(AssertSqlSafe(statement))
-        .bind(tip.position.cast_signed())
-        .bind(tip.hash.as_str())
 }

@@ -21,7 +21,7 @@ const PATIENCE: Duration = Duration::from_secs(10);
 /// Rows in one statement of SQLite: a power of two up to many, or else any number up to a few. A connection keeps a hundred
 /// statements prepared.
 const MANY: usize = 512;
-const FEW: usize = 32;
+pub(crate) const FEW: usize = 32;
 /// `secure_delete`, so that an erased key does not stay in a free page. A small cache, since a commit may walk all of it.
 const PRAGMAS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA cache_size = -8000; PRAGMA wal_autocheckpoint = 10000";
 
@@ -251,13 +251,18 @@ impl Database {
         service: Service,
         statement: String,
     ) -> Result<Transaction, DatabaseError> {
-        let mut begun = Transaction {
+        let mut begun = self.unbegun(service).await?;
+        sqlx::Executor::execute(&mut *begun.db, sqlx::raw_sql(AssertSqlSafe(statement))).await?;
+        Ok(begun)
+    }
+
+    /// One that its first statement has to begin.
+    pub async fn unbegun(&self, service: Service) -> Result<Transaction, DatabaseError> {
+        Ok(Transaction {
             db: self.of(service).acquire().await?,
             is_postgres: self.is_postgres,
             is_over: false,
-        };
-        sqlx::Executor::execute(&mut *begun.db, sqlx::raw_sql(AssertSqlSafe(statement))).await?;
-        Ok(begun)
+        })
     }
 
     /// Keeps rows in place of those with the same ids.
@@ -370,8 +375,16 @@ impl Transaction {
         Ok(())
     }
 
-    pub async fn commit(mut self) -> Result<(), DatabaseError> {
-        sqlx::query("COMMIT").execute(&mut *self.db).await?;
+    pub async fn commit(self) -> Result<(), DatabaseError> {
+        self.commit_by(sqlx::query("COMMIT")).await
+    }
+
+    /// By statements of which the last is `COMMIT`.
+    pub async fn commit_by(
+        mut self,
+        last: Query<'static, Any, AnyArguments>,
+    ) -> Result<(), DatabaseError> {
+        last.execute(&mut *self.db).await?;
         self.is_over = true;
         Ok(())
     }

@@ -1,4 +1,4 @@
-# The three commands of the ICN document. docs/commons-operators.md says what they start.
+# A development environment for the commons. docs/hosting/commons.md says what they start.
 SHELL := bash
 SERVICES ?= /var/tmp/folkmoot-services-$(shell id -u)
 ENV_FILE ?= .env

@@ -35,13 +35,13 @@ tests:
     alertname: FolkmootDown
     exp_alerts:
     - exp_labels: {severity: page, job: folkmoot, instance: "a:8080"}
-      exp_annotations: {summary: "The relayer a:8080 does not answer", runbook: docs/operators.md#folkmootdown}
+      exp_annotations: {summary: "The relayer a:8080 does not answer", runbook: docs/hosting/monitoring.md#folkmootdown}
   - {eval_time: 15m, alertname: FolkmootBlind, exp_alerts: []}
   - eval_time: 21m
     alertname: FolkmootBlind
     exp_alerts:
     - exp_labels: {severity: page, instance: "a:8080"}
-      exp_annotations: {summary: "The relayer a:8080 has seen no block for 11m 0s", runbook: docs/operators.md#folkmootblind}
+      exp_annotations: {summary: "The relayer a:8080 has seen no block for 11m 0s", runbook: docs/hosting/monitoring.md#folkmootblind}
   - {eval_time: 19m, alertname: FolkmootHalfTheBufferUsed, exp_alerts: []}
   - eval_time: 22m
     alertname: FolkmootHalfTheBufferUsed
@@ -49,7 +49,7 @@ tests:
     - exp_labels: {severity: page, instance: "a:8080"}
       exp_annotations:
         summary: "A group's vote is still not carried up, and 51% of the time for it has passed"
-        runbook: docs/operators.md#folkmoothalfthebufferused
+        runbook: docs/hosting/monitoring.md#folkmoothalfthebufferused
   - {eval_time: 34m, alertname: FolkmootDutyUndone, exp_alerts: []}
   - eval_time: 36m
     alertname: FolkmootDutyUndone
@@ -57,12 +57,12 @@ tests:
     - exp_labels: {severity: ticket, instance: "a:8080", kind: roll_up}
       exp_annotations:
         summary: "A duty of kind roll_up has been due for 36m 0s"
-        runbook: docs/operators.md#folkmootdutyundone
+        runbook: docs/hosting/monitoring.md#folkmootdutyundone
   - eval_time: 15m
     alertname: FolkmootGroupUnread
     exp_alerts:
     - exp_labels: {severity: ticket, instance: "a:8080"}
-      exp_annotations: {summary: "2 groups can't be read", runbook: docs/operators.md#folkmootgroupunread}
+      exp_annotations: {summary: "2 groups can't be read", runbook: docs/hosting/monitoring.md#folkmootgroupunread}
   - {eval_time: 14m, alertname: FolkmootLowBalance, exp_alerts: []}
   - eval_time: 20m
     alertname: FolkmootLowBalance
@@ -70,4 +70,4 @@ tests:
     - exp_labels: {severity: ticket, instance: "a:8080", address: wasm1a, denom: ustake}
       exp_annotations:
         summary: "wasm1a has 495000 ustake left for fees"
-        runbook: docs/operators.md#folkmootlowbalance
+        runbook: docs/hosting/monitoring.md#folkmootlowbalance

@@ -1,4 +1,4 @@
-# Alerts for whoever runs a relayer. Each links to what to do about it in docs/operators.md.
+# Alerts for whoever runs a relayer. Each links to what to do about it in docs/hosting/monitoring.md.
 # `page` wakes somebody: votes may be lost. `ticket` can wait for the morning.
 groups:
 - name: folkmoot
@@ -9,20 +9,20 @@ groups:
     labels: {severity: page}
     annotations:
       summary: "The relayer {{ $labels.instance }} does not answer"
-      runbook: docs/operators.md#folkmootdown
+      runbook: docs/hosting/monitoring.md#folkmootdown
   - alert: FolkmootBlind
     expr: time() - folkmoot_chain_time_seconds > 300
     for: 5m
     labels: {severity: page}
     annotations:
       summary: "The relayer {{ $labels.instance }} has seen no block for {{ $value | humanizeDuration }}"
-      runbook: docs/operators.md#folkmootblind
+      runbook: docs/hosting/monitoring.md#folkmootblind
   - alert: FolkmootHalfTheBufferUsed
     expr: folkmoot_relay_buffer_used_ratio > 0.5
     labels: {severity: page}
     annotations:
       summary: "A group's vote is still not carried up, and {{ $value | humanizePercentage }} of the time for it has passed"
-      runbook: docs/operators.md#folkmoothalfthebufferused
+      runbook: docs/hosting/monitoring.md#folkmoothalfthebufferused
   - alert: FolkmootDutyUndone
     # a decision that can't be carried out yet is the members' business for a day
     expr: folkmoot_duties_undone_oldest_seconds{kind!="execute"} > 1800 or folkmoot_duties_undone_oldest_seconds{kind="execute"} > 86400
@@ -30,14 +30,14 @@ groups:
     labels: {severity: ticket}
     annotations:
       summary: "A duty of kind {{ $labels.kind }} has been due for {{ $value | humanizeDuration }}"
-      runbook: docs/operators.md#folkmootdutyundone
+      runbook: docs/hosting/monitoring.md#folkmootdutyundone
   - alert: FolkmootGroupUnread
     expr: folkmoot_groups_unread > 0
     for: 15m
     labels: {severity: ticket}
     annotations:
       summary: "{{ $value }} groups can't be read"
-      runbook: docs/operators.md#folkmootgroupunread
+      runbook: docs/hosting/monitoring.md#folkmootgroupunread
   - alert: FolkmootLowBalance
     # some 90 votes at a price of 0.025 a unit of gas: write your own chain's figure here
     expr: folkmoot_account_balance < 525000
@@ -45,4 +45,4 @@ groups:
     labels: {severity: ticket}
     annotations:
       summary: "{{ $labels.address }} has {{ $value }} {{ $labels.denom }} left for fees"
-      runbook: docs/operators.md#folkmootlowbalance
+      runbook: docs/hosting/monitoring.md#folkmootlowbalance

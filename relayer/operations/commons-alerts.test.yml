@@ -13,28 +13,28 @@ tests:
     alertname: FolkmootDeadlock
     exp_alerts:
     - exp_labels: {severity: ticket}
-      exp_annotations: {summary: "A proposal has waited for its decisions for three weeks", runbook: "docs/commons-operators.md#alerts"}
+      exp_annotations: {summary: "A proposal has waited for its decisions for three weeks", runbook: "docs/hosting/monitoring.md#commons-alerts"}
   - {eval_time: 24m, alertname: FolkmootTopicLag, exp_alerts: []}
   - eval_time: 40m
     alertname: FolkmootTopicLag
     exp_alerts:
     - exp_labels: {severity: ticket}
-      exp_annotations: {summary: "The broker has been behind for 15 minutes", runbook: "docs/commons-operators.md#alerts"}
+      exp_annotations: {summary: "The broker has been behind for 15 minutes", runbook: "docs/hosting/monitoring.md#commons-alerts"}
   - {eval_time: 19m, alertname: FolkmootServerErrors, exp_alerts: []}
   - eval_time: 40m
     alertname: FolkmootServerErrors
     exp_alerts:
     - exp_labels: {severity: ticket}
-      exp_annotations: {summary: "The commons answer with server errors", runbook: "docs/commons-operators.md#alerts"}
+      exp_annotations: {summary: "The commons answer with server errors", runbook: "docs/hosting/monitoring.md#commons-alerts"}
   - {eval_time: 9m, alertname: FolkmootDisputeOpen, exp_alerts: []}
   - eval_time: 40m
     alertname: FolkmootDisputeOpen
     exp_alerts:
     - exp_labels: {severity: ticket}
-      exp_annotations: {summary: "A dispute is open", runbook: "docs/commons-operators.md#alerts"}
+      exp_annotations: {summary: "A dispute is open", runbook: "docs/hosting/monitoring.md#commons-alerts"}
   - {eval_time: 24m, alertname: FolkmootPeerDown, exp_alerts: []}
   - eval_time: 40m
     alertname: FolkmootPeerDown
     exp_alerts:
     - exp_labels: {severity: ticket}
-      exp_annotations: {summary: "Another server's feed can't be read", runbook: "docs/commons-operators.md#alerts"}
+      exp_annotations: {summary: "Another server's feed can't be read", runbook: "docs/hosting/monitoring.md#commons-alerts"}

@@ -1,7 +1,7 @@
 //! Mutation testing of the rules, and of how values are written and read: both are changed one place at a time, and a test
 //! must notice.
 //!
-//! What is changed, and what is not and why, stands in `.cargo/mutants.toml`; the last result in `docs/testing.md`.
+//! What is changed, and what is not and why, stands in `.cargo/mutants.toml`; the last result in `docs/development/testing.md`.
 
 use std::env;
 use std::fs;

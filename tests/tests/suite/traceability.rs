@@ -1,4 +1,4 @@
-//! The table of what was asked for names tests: each of them must be there, under the name that the table gives it.
+//! Checks that every test named in docs/development/invariants.md exists.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -132,7 +132,7 @@ fn goes_on(place: &[String], name: &[&str]) -> bool {
 
 #[test]
 fn every_test_that_the_table_names_is_there() {
-    let document = read(&root().join("docs/traceability.md"));
+    let document = read(&root().join("docs/development/invariants.md"));
     let tests = tests();
     let lost: Vec<&str> = named(&document)
         .into_iter()
@@ -147,8 +147,10 @@ fn every_test_that_the_table_names_is_there() {
 /// Each row of the table of failures says which test shows it.
 #[test]
 fn every_failure_has_its_test() {
-    let document = read(&root().join("docs/traceability.md"));
-    let begun = document.split("\n## Failures of others\n").nth(1);
+    let document = read(&root().join("docs/development/invariants.md"));
+    let begun = document
+        .split("\n## Known failures of other systems\n")
+        .nth(1);
     let table = begun.and_then(|rest| rest.split("\n## ").next());
     let rows = table.unwrap_or_default().lines();
     let rows = rows.filter(|line| line.starts_with("| ")).skip(1);

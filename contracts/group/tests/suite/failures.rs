@@ -1,4 +1,4 @@
-//! How others have failed, as far as no topic's tests show it already. The whole list stands in docs/traceability.md.
+//! Known failures of other governance systems that no other test covers. docs/development/invariants.md lists them all.
 
 use cosmwasm_std::Addr;
 use cw_multi_test::AppResponse;

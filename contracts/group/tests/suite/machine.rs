@@ -1,6 +1,6 @@
 //! The state machine: random groups over groups of groups, with random charters, live through random stories. Each step
 //! is played on the real contract and in a slow model that adds nothing up; both must refuse the same things, and after
-//! each step the invariants of domain.md section 8 must hold.
+//! each step the invariants in docs/development/invariants.md must hold.
 //!
 //! Deterministic. `FOLKMOOT_MACHINE_SEED` and `FOLKMOOT_MACHINE_CASES` choose other stories and more of them; the seed
 //! is printed, and a failing story is shrunk.

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 
-/// Production files above this do a second thing. docs/style.md names the same figures.
+/// Production files above this do a second thing. docs/development/style.md names the same figures.
 const MAX_LINES: usize = 500;
 const WORDS_FOR_THE_READER: [&str; 3] = ["TODO", "FIXME", "XXX"];
 const CODE: [&str; 6] = [
@@ -23,8 +23,8 @@ const DOCUMENTS: [&str; 5] = [
     "README.md",
     "ARCHITECTURE.md",
     "CONTRIBUTING.md",
-    "docs/style.md",
-    "docs/traceability.md",
+    "docs/development/style.md",
+    "docs/development/invariants.md",
 ];
 
 /// Checks the whole tree and names everything that is wrong.
@@ -100,15 +100,15 @@ fn check_code(root: &Path, file: &Path, wrong: &mut Vec<String>) -> Result<()> {
     Ok(())
 }
 
-/// docs/style.md names the limits that are checked here.
+/// docs/development/style.md names the limits that are checked here.
 fn check_style(root: &Path, wrong: &mut Vec<String>) -> Result<()> {
-    let style = fs::read_to_string(root.join("docs/style.md"))?;
+    let style = fs::read_to_string(root.join("docs/development/style.md"))?;
     for limit in [
         format!("{MAX_LINES} lines a file"),
         format!("{} a function", functions::MAX_LINES),
     ] {
         if !style.contains(&limit) {
-            wrong.push(format!("docs/style.md does not say: {limit}"));
+            wrong.push(format!("docs/development/style.md does not say: {limit}"));
         }
     }
     Ok(())

@@ -165,13 +165,13 @@ fn table() -> String {
 
 #[test]
 fn the_document_has_the_table() {
-    let document = include_str!("../../../../docs/embedded-chain.md");
+    let document = include_str!("../../../../docs/development/embedded-chain.md");
     let (_, rest) = document.split_once("<!-- differences -->\n").unwrap();
     let (found, _) = rest.split_once("<!-- end of differences -->").unwrap();
     let wanted = table();
     assert_eq!(
         found.trim(),
         wanted,
-        "docs/embedded-chain.md should have:\n{wanted}"
+        "docs/development/embedded-chain.md should have:\n{wanted}"
     );
 }

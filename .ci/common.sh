@@ -1,0 +1,47 @@
+# Shared by .ci/run and .ci/full, which source it from the repository root.
+# shellcheck shell=bash
+
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/folkmoot
+mkdir -p "$cache"
+export CARGO_TERM_COLOR=never
+
+if [[ -z ${CARGO_TARGET_DIR:-} ]]; then
+  # Outside the checkout, so that a fresh clone reuses the compiled dependencies. A fresh clone recompiles the workspace's
+  # own crates anyway, so incremental compilation would only cost time.
+  export CARGO_TARGET_DIR=$cache/target CARGO_INCREMENTAL=0
+  # Cargo never deletes artifacts of old dependencies or toolchains.
+  if [[ -d $CARGO_TARGET_DIR ]] && (($(du -s --block-size=1G "$CARGO_TARGET_DIR" | cut -f1) > 30)); then
+    echo "$CARGO_TARGET_DIR is larger than 30 GiB: starting with an empty cache"
+    rm -rf "$CARGO_TARGET_DIR"
+  fi
+fi
+CARGO_TARGET_DIR=$(realpath -m "$CARGO_TARGET_DIR")
+
+summary=()
+failures=0
+
+# Runs a command in a subshell that stops at its first error. A failure is recorded, and later parts still run.
+part() { # name, command…
+  local name=$1 from=$SECONDS status result=ok
+  shift
+  printf '\n=== %s\n' "$name"
+  # Inside `if` or `||`, bash would ignore errexit in the subshell.
+  set +e
+  (set -e; "$@")
+  status=$?
+  set -e
+  if ((status != 0)); then
+    result=FAILED
+    failures=$((failures + 1))
+  fi
+  summary+=("$(printf '%-20s %-6s %5d s' "$name" "$result" $((SECONDS - from)))")
+  printf '=== %s\n' "${summary[-1]}"
+}
+
+# Prints each part's result and time. Fails if any part failed.
+report() {
+  printf '\n'
+  printf '%s\n' "${summary[@]}"
+  printf '%-27s %5d s\n' total "$SECONDS"
+  ((failures == 0))
+}

@@ -4,7 +4,7 @@ use std::fmt;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use cosmwasm_std::{Decimal256, Empty};
+use cosmwasm_std::{Decimal256, Empty, Storage};
 use cw_multi_test::Contract;
 
 /// What a chain is started with.
@@ -28,7 +28,7 @@ pub struct Config {
     pub clock: Clock,
     /// Native contracts, stored at genesis as codes 1, 2, …
     pub codes: Vec<NativeCode>,
-    /// A file that holds the chain: loaded at the start if it exists, written at shutdown.
+    /// A file that holds the chain. Each block is durable in it before any client hears of the block.
     pub state: Option<PathBuf>,
     /// Derives the test accounts' mnemonic, always the same one.
     pub seed: u64,
@@ -59,6 +59,39 @@ impl Default for Config {
             query_gas: 100_000_000,
         }
     }
+}
+
+/// Further settings, for [`spawn_with`](crate::spawn_with). Start from [`Options::default`].
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct Options {
+    /// With [`BlockMode::PerTransaction`], makes an empty block after this long without a block, so
+    /// that deadlines pass on a quiet chain.
+    pub idle_blocks: Option<Duration>,
+    /// Runs on each contract's own storage whenever a chain is opened or loaded from a file.
+    pub upgrade: Option<Upgrade>,
+    /// Makes the chain safe to expose to the internet.
+    pub hosted: Option<Hosted>,
+}
+
+impl Options {
+    /// A pace for [`Options::idle_blocks`] like that of public chains, which windows that are
+    /// counted in heights assume.
+    pub const USUAL_BLOCK_TIME: Duration = Duration::from_secs(5);
+}
+
+/// Converts a contract's storage from the layout of an earlier release. Returns whether it did.
+pub type Upgrade = fn(&mut dyn Storage) -> Result<bool, String>;
+
+/// The rules of a chain that one host runs for others.
+///
+/// Such a chain has no methods that move time, roll back or touch files. Only its operators can
+/// store code and create contracts. Other accounts can send coins and call contracts within a daily
+/// quota.
+#[derive(Debug, Clone, Default)]
+pub struct Hosted {
+    /// Addresses, each with the coins that it receives when the chain first runs with it.
+    pub operators: Vec<(String, u128)>,
 }
 
 /// When blocks are made.

@@ -15,6 +15,9 @@
 //! snapshots. It runs no wasm: contracts are native, handed to it in [`Config::codes`] and known by
 //! the checksum of the wasm file that they stand for. Gas is a deterministic estimate.
 //!
+//! With [`Config::state`] it keeps every block in a SQLite file, and with [`Options::hosted`] it is
+//! safe to expose to the internet.
+//!
 //! `rpc` is the transport and knows no chain; `chain` is the chain and knows no group.
 
 mod chain;
@@ -23,6 +26,7 @@ mod node;
 mod rpc;
 mod wallet;
 
-pub use config::{BlockMode, Clock, Config, NativeCode};
-pub use node::{Caller, Code, Error, Handle, spawn};
+pub use chain::{ChainFile, FileError, Replay, ReplayError, ReplayedBlock, replay};
+pub use config::{BlockMode, Clock, Config, Hosted, NativeCode, Options, Upgrade};
+pub use node::{Caller, Code, Error, Handle, spawn, spawn_with};
 pub use wallet::{DevAccount, WalletError, dev_accounts};

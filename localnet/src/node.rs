@@ -8,8 +8,8 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use crate::chain::{self, ChainClient, StartError};
-use crate::config::Config;
-use crate::rpc::{self, RpcError};
+use crate::config::{Config, Options};
+use crate::rpc::{self, RpcError, Source};
 use crate::wallet::{DevAccount, WalletError, dev_accounts};
 
 /// The chain cannot be started or stopped.
@@ -45,6 +45,7 @@ pub struct Handle {
     denom: String,
     accounts: Vec<DevAccount>,
     codes: Vec<Code>,
+    resumed_at: Option<u64>,
     client: Option<ChainClient>,
     shutdown: CancellationToken,
     server: Option<JoinHandle<std::io::Result<()>>>,
@@ -57,12 +58,23 @@ pub struct Caller(ChainClient);
 impl Caller {
     /// Answers a JSON-RPC request as the server would; nothing if it is none, or wants no answer.
     pub async fn answer(&self, request: Value) -> Option<Value> {
-        rpc::answer(&self.0, rpc::Request::parse(request).ok()?).await
+        rpc::answer(&self.0, rpc::Request::parse(request).ok()?, Source::Program).await
+    }
+
+    /// The RPC and REST routes, without the websocket, for another server to mount. That server
+    /// must limit the rate of requests.
+    pub fn public_routes(&self) -> axum::Router {
+        rpc::public_routes(self.0.clone())
     }
 }
 
 /// Starts a chain and its server.
 pub async fn spawn(config: Config) -> Result<Handle, Error> {
+    spawn_with(config, Options::default()).await
+}
+
+/// Starts a chain and its server, with further settings.
+pub async fn spawn_with(config: Config, options: Options) -> Result<Handle, Error> {
     let port = config.port;
     let failed = |source| Error::Listen { port, source };
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port))
@@ -75,7 +87,8 @@ pub async fn spawn(config: Config) -> Result<Handle, Error> {
     let codes = codes.collect();
     let (chain_id, prefix) = (config.chain_id.clone(), config.prefix.clone());
     let denom = config.denom.clone();
-    let client = chain::start(config, accounts.clone(), address.to_string()).await?;
+    let (client, resumed_at) =
+        chain::start(config, options, accounts.clone(), address.to_string()).await?;
     let shutdown = CancellationToken::new();
     let server = tokio::spawn(rpc::serve(listener, client.clone(), shutdown.clone()));
     Ok(Handle {
@@ -85,6 +98,7 @@ pub async fn spawn(config: Config) -> Result<Handle, Error> {
         denom,
         accounts,
         codes,
+        resumed_at,
         client: Some(client),
         shutdown,
         server: Some(server),
@@ -132,7 +146,12 @@ impl Handle {
         &self.codes
     }
 
-    /// Ends the chain after its state is written, and frees the port before it returns.
+    /// The height at which the chain was found in its file; `None` for a new chain.
+    pub fn resumed_at(&self) -> Option<u64> {
+        self.resumed_at
+    }
+
+    /// Ends the chain, closes its file, and frees the port before it returns.
     pub async fn shutdown(mut self) -> Result<(), Error> {
         let written = match self.client.take() {
             Some(client) => client.stop().await,

@@ -2,22 +2,28 @@
 
 use std::collections::HashSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::Arc;
+use std::path::PathBuf;
+use std::rc::Rc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
 use serde_json::Value;
-use tokio::sync::broadcast;
+use tokio::sync::oneshot;
 
 use super::block::Hash;
 use super::clock::ChainClock;
 use super::command::{Command, Prepared, Purpose, Sent, SentReply};
+use super::database::{Database, FileError};
 use super::ledger::Ledger;
 use super::machine::Machine;
+use super::outbox::Outbox;
 use super::snapshot::Snapshots;
 use super::tx::DecodedTx;
-use crate::config::BlockMode;
-use crate::rpc::{Notice, RpcError};
+use crate::config::{BlockMode, Options};
+use crate::rpc::RpcError;
+
+/// Requests that are already queued share one commit, and so one disk sync, for at most this long.
+const MAX_BATCH: Duration = Duration::from_millis(20);
 
 /// A transaction that waits for a block.
 pub struct Pending {
@@ -35,66 +41,120 @@ pub struct Parts {
     pub clock: ChainClock,
     /// When blocks are made.
     pub mode: BlockMode,
-    /// Who is told what happens.
-    pub notices: broadcast::Sender<Arc<Notice>>,
+    pub options: Options,
+    pub database: Rc<Database>,
     /// The server's address, for `status`.
     pub address: String,
     /// What `genesis` shows.
     pub genesis: Value,
-    /// The file that the state is written to at the end.
-    pub state: Option<std::path::PathBuf>,
+    /// The file of the database, if it has one.
+    pub state: Option<PathBuf>,
 }
 
 /// The chain.
 pub struct Actor {
     pub(super) parts: Parts,
     pub(super) ledger: Ledger,
+    pub(super) outbox: Outbox,
     pub(super) snapshots: Snapshots,
     pub(super) pending: Vec<Pending>,
     pub(super) pending_hashes: HashSet<Hash>,
 }
 
 impl Actor {
-    /// A chain with its first block made, because clients want a block to be there.
-    pub fn new(parts: Parts) -> Self {
+    /// The chain that the database holds, which may have no block yet.
+    pub fn new(parts: Parts, outbox: Outbox) -> Self {
+        let chain_id = parts.machine.terms.chain_id.clone();
         let mut actor = Self {
+            ledger: Ledger::open(Rc::clone(&parts.database), chain_id),
             parts,
-            ledger: Ledger::default(),
+            outbox,
             snapshots: Snapshots::default(),
             pending: Vec::new(),
             pending_hashes: HashSet::new(),
         };
-        let first = actor.parts.clock.first();
-        actor.close(first, Vec::new());
+        actor.reopen();
         actor
     }
 
-    /// Works until it is told to stop or nobody is left to ask.
-    pub fn run(mut self, commands: &Receiver<Command>) {
-        let mut due = Instant::now();
+    /// Works until it is told to stop or nobody is left to ask. Returns who waits for the end.
+    pub fn run(
+        mut self,
+        commands: &Receiver<Command>,
+    ) -> Option<oneshot::Sender<Result<(), RpcError>>> {
+        let mut due = self.tick();
+        self.commit_or_log();
         loop {
-            let command = match self.parts.mode {
-                BlockMode::PerTransaction => {
-                    commands.recv().map_err(|_| RecvTimeoutError::Disconnected)
-                }
-                BlockMode::Interval(interval) => {
-                    let now = Instant::now();
-                    if now >= due {
-                        self.make_block();
-                        due = now + interval.max(Duration::from_millis(1));
-                    }
-                    commands.recv_timeout(due.saturating_duration_since(Instant::now()))
-                }
+            let received = match due {
+                Some(due) => commands.recv_timeout(due.saturating_duration_since(Instant::now())),
+                None => commands.recv().map_err(RecvTimeoutError::from),
             };
-            match command {
-                Ok(Command::Stop { reply }) => {
-                    drop(reply.send(self.write_state()));
-                    return;
-                }
-                Ok(command) => self.guarded(command),
-                Err(RecvTimeoutError::Timeout) => {}
-                Err(RecvTimeoutError::Disconnected) => return,
+            if matches!(received, Err(RecvTimeoutError::Disconnected)) {
+                return None;
             }
+            let (started, height) = (Instant::now(), self.ledger.height());
+            let mut next = received.ok();
+            while let Some(command) = next.take() {
+                if let Command::Stop { reply } = command {
+                    self.commit_or_log();
+                    return Some(reply);
+                }
+                self.guarded(command);
+                if self.parts.database.has_uncommitted_writes() && started.elapsed() < MAX_BATCH {
+                    next = commands.try_recv().ok();
+                }
+            }
+            let was_busy =
+                self.parts.mode == BlockMode::PerTransaction && self.ledger.height() != height;
+            if was_busy {
+                due = self.period().map(|period| Instant::now() + period);
+            } else if due.is_some_and(|due| due <= Instant::now()) {
+                due = self.tick();
+            }
+            self.commit_or_log();
+        }
+    }
+
+    /// How long the chain goes without a block at most.
+    fn period(&self) -> Option<Duration> {
+        let period = match self.parts.mode {
+            BlockMode::PerTransaction => self.parts.options.idle_blocks?,
+            BlockMode::Interval(interval) => interval,
+        };
+        Some(period.max(Duration::from_millis(1)))
+    }
+
+    /// Makes the block that the clock calls for, and returns when the next one is due.
+    fn tick(&mut self) -> Option<Instant> {
+        let due = Instant::now() + self.period()?;
+        match self.parts.mode {
+            BlockMode::PerTransaction => self.make_idle_block(),
+            BlockMode::Interval(_) => self.make_block(),
+        }
+        Some(due)
+    }
+
+    /// Makes the new blocks durable and then sends the replies. If that fails, the chain goes back
+    /// to its last durable block and every reply becomes an error.
+    pub(super) fn commit(&mut self) -> Result<(), FileError> {
+        let outcome = self.parts.database.commit();
+        match &outcome {
+            Ok(()) => self.outbox.release(),
+            Err(error) => {
+                let detail = format!("the chain can't use its database: {error}");
+                self.outbox.fail(&RpcError::internal(detail));
+                self.drop_waiting();
+                self.parts.machine.reload();
+                self.ledger.reload();
+                self.reopen();
+            }
+        }
+        outcome
+    }
+
+    fn commit_or_log(&mut self) {
+        if let Err(error) = self.commit() {
+            tracing::error!(%error, "the chain can't use its database; requests fail until it can");
         }
     }
 
@@ -119,7 +179,10 @@ impl Actor {
                 let known = |signer: &String| self.parts.machine.known(signer);
                 drop(reply.send(signers.iter().map(known).collect()));
             }
-            Command::Call { method, reply } => drop(reply.send(self.call(method))),
+            Command::Call { method, reply } => {
+                let answer = self.call(method);
+                self.outbox.hold(reply, answer);
+            }
             Command::Stop { .. } => {}
         }
     }
@@ -128,7 +191,8 @@ impl Actor {
         if purpose == Purpose::Check {
             let Prepared { tx, verdicts } = prepared.as_ref();
             let checked = self.parts.machine.check(tx, verdicts, false);
-            drop(reply.send(Ok(checked.map_or_else(Sent::Refused, Sent::Waiting))));
+            let sent = checked.map_or_else(Sent::Refused, Sent::Waiting);
+            self.outbox.hold(reply, Ok(sent));
             return;
         }
         let hash = prepared.tx.hash;
@@ -138,11 +202,13 @@ impl Actor {
             .tx(&hash)
             .is_some_and(|record| record.result.code == 0);
         if done || self.pending_hashes.contains(&hash) {
-            drop(reply.send(Err(RpcError::internal("tx already exists in cache"))));
+            let error = RpcError::internal("tx already exists in cache");
+            self.outbox.hold(reply, Err(error));
             return;
         }
         if self.parts.mode == BlockMode::PerTransaction {
-            drop(reply.send(Ok(self.include(&prepared))));
+            let sent = self.include(&prepared);
+            self.outbox.hold(reply, Ok(sent));
             return;
         }
         let checked = self
@@ -151,12 +217,12 @@ impl Actor {
             .check(&prepared.tx, &prepared.verdicts, true);
         let reply = match checked {
             Err(error) => {
-                drop(reply.send(Ok(Sent::Refused(error))));
+                self.outbox.hold(reply, Ok(Sent::Refused(error)));
                 return;
             }
             Ok(_) if purpose == Purpose::Include => Some(reply),
             Ok(gas) => {
-                drop(reply.send(Ok(Sent::Waiting(gas))));
+                self.outbox.hold(reply, Ok(Sent::Waiting(gas)));
                 None
             }
         };

@@ -89,7 +89,68 @@ fn block_id(hash: Option<&Hash>) -> BlockId {
     }
 }
 
+/// A transaction that was executed, to be put into a block.
+#[derive(Debug, Clone)]
+pub struct Executed {
+    /// sha256 of the bytes.
+    pub hash: Hash,
+    pub bytes: Vec<u8>,
+    pub result: TxResult,
+}
+
+impl Executed {
+    pub fn new(bytes: Vec<u8>, result: TxResult) -> Self {
+        Self {
+            hash: Sha256::digest(&bytes).into(),
+            bytes,
+            result,
+        }
+    }
+}
+
 impl Block {
+    /// Builds the block that follows `last`, or the first block.
+    pub fn after(last: Option<&Self>, chain_id: &str, nanos: u64, executed: Vec<Executed>) -> Self {
+        let height = last.map_or(1, |last| last.height + 1);
+        let record = |(index, executed): (u32, Executed)| {
+            Arc::new(TxRecord {
+                hash: executed.hash,
+                bytes: executed.bytes,
+                height,
+                index,
+                result: executed.result,
+            })
+        };
+        let genesis_hash = || Sha256::digest(chain_id.as_bytes()).into();
+        let mut block = Self {
+            chain_id: chain_id.to_owned(),
+            height,
+            nanos,
+            txs: (0..).zip(executed).map(record).collect(),
+            last_hash: last.map(|last| last.hash),
+            last_app_hash: last.map_or_else(genesis_hash, |last| last.app_hash),
+            last_results_hash: last.map_or_else(|| merkle(Vec::new()), Self::results_hash),
+            app_hash: Hash::default(),
+            hash: Hash::default(),
+        };
+        block.app_hash = block.history_hash();
+        block.hash = block.header_hash();
+        block
+    }
+
+    /// A fingerprint of the history and its results, which determine the state. A real application's
+    /// hash is the root of a Merkle tree over the state, against which light clients check proofs;
+    /// this chain gives no proofs.
+    fn history_hash(&self) -> Hash {
+        Sha256::new()
+            .chain_update(self.last_app_hash)
+            .chain_update(self.height.to_be_bytes())
+            .chain_update(self.data_hash())
+            .chain_update(self.results_hash())
+            .finalize()
+            .into()
+    }
+
     /// Hash over the transactions.
     pub fn data_hash(&self) -> Hash {
         merkle(self.txs.iter().map(|tx| tx.hash.to_vec()).collect())

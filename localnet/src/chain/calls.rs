@@ -17,6 +17,8 @@ const MAX_MINED: u64 = 100_000;
 const MAX_ADVANCE: u64 = 100 * 366 * 86_400;
 /// CometBFT's limit for `blockchain`.
 const MAX_METAS: u64 = 20;
+/// The most blocks or transactions that a search on a hosted chain reads without an index.
+const MAX_HOSTED_SCAN: usize = 2_000;
 
 impl Actor {
     /// Answers one request.
@@ -31,32 +33,34 @@ impl Actor {
             } => Ok(self.abci_query(&path.0, &data.0, height)),
             Method::Tx { hash, .. } => self.tx(&hash.0),
             Method::TxSearch { query, page, .. } => {
-                search::transactions(&self.ledger, &query.0, &page)
+                search::transactions(&self.ledger, &query.0, &page, self.scan_limit())
             }
-            Method::BlockSearch { query, page } => search::blocks(&self.ledger, &query.0, &page),
-            Method::Block { height } => Ok(render::block(self.at(height)?)),
+            Method::BlockSearch { query, page } => {
+                search::blocks(&self.ledger, &query.0, &page, self.scan_limit())
+            }
+            Method::Block { height } => Ok(render::block(&*self.at(height)?)),
             Method::BlockByHash { hash } => Ok(match self.with_hash(&hash.0) {
-                Some(block) => render::block(block),
+                Some(block) => render::block(&block),
                 None => json!({"block_id": render::block_id(None), "block": null}),
             }),
-            Method::BlockResults { height } => Ok(render::block_results(self.at(height)?)),
-            Method::Header { height } => Ok(json!({"header": render::header(self.at(height)?)})),
+            Method::BlockResults { height } => Ok(render::block_results(&*self.at(height)?)),
+            Method::Header { height } => Ok(json!({"header": render::header(&*self.at(height)?)})),
             Method::HeaderByHash { hash } => {
-                let header = self.with_hash(&hash.0).map(|block| render::header(block));
+                let header = self.with_hash(&hash.0).map(|block| render::header(&block));
                 Ok(json!({"header": header}))
             }
             Method::Blockchain {
                 min_height,
                 max_height,
             } => self.blockchain(min_height, max_height),
-            Method::Commit { height } => self.commit(height),
+            Method::Commit { height } => self.block_commit(height),
             Method::Validators { height, page } => self.validators(height, &page),
             Method::ConsensusParams { height } => {
                 Ok(render::consensus_params(self.at(height)?.height))
             }
             Method::Genesis {} => {
                 let first = self.at(Number(Some(1)))?;
-                Ok(render::genesis(first, &self.parts.genesis))
+                Ok(render::genesis(&first, &self.parts.genesis))
             }
             Method::UnconfirmedTxs { limit } => Ok(self.unconfirmed(part_size(limit))),
             Method::NumUnconfirmedTxs {} => Ok(self.unconfirmed(0)),
@@ -99,12 +103,19 @@ impl Actor {
         }
     }
 
+    fn scan_limit(&self) -> usize {
+        match self.parts.machine.terms.admission {
+            Some(_) => MAX_HOSTED_SCAN,
+            None => usize::MAX,
+        }
+    }
+
     fn latest(&self) -> Result<&Arc<Block>, RpcError> {
         let none = || RpcError::internal("there is no block yet");
         self.ledger.last().ok_or_else(none)
     }
 
-    fn at(&self, height: Number) -> Result<&Arc<Block>, RpcError> {
+    fn at(&self, height: Number) -> Result<Arc<Block>, RpcError> {
         let latest = self.latest()?;
         let height = match height.0 {
             None => latest.height,
@@ -125,13 +136,13 @@ impl Actor {
         })
     }
 
-    fn with_hash(&self, hash: &[u8]) -> Option<&Arc<Block>> {
+    fn with_hash(&self, hash: &[u8]) -> Option<Arc<Block>> {
         self.ledger.block_by_hash(&Hash::try_from(hash).ok()?)
     }
 
     fn status(&self) -> Result<Value, RpcError> {
         let first = self.at(Number(Some(1)))?;
-        Ok(render::status(&self.parts.address, first, self.latest()?))
+        Ok(render::status(&self.parts.address, &first, self.latest()?))
     }
 
     fn abci_info(&self) -> Result<Value, RpcError> {
@@ -169,11 +180,11 @@ impl Actor {
         render::query(latest, &[], &result)
     }
 
-    fn commit(&self, height: Number) -> Result<Value, RpcError> {
+    fn block_commit(&self, height: Number) -> Result<Value, RpcError> {
         let block = self.at(height)?;
         // the commit for the last block is final only in the next one
         let canonical = block.height < self.latest()?.height;
-        Ok(render::commit(block, canonical))
+        Ok(render::commit(&block, canonical))
     }
 
     fn validators(&self, height: Number, page: &Page) -> Result<Value, RpcError> {
@@ -191,7 +202,7 @@ impl Actor {
             .ok()
             .and_then(|hash| self.ledger.tx(&hash));
         match found {
-            Some(record) => Ok(render::tx(record)),
+            Some(record) => Ok(render::tx(&record)),
             None => {
                 let detail = format!("tx ({}) not found", render::hash(hash));
                 Err(RpcError::internal(detail))
@@ -215,7 +226,7 @@ impl Actor {
         let blocks = (min..=max)
             .rev()
             .filter_map(|height| self.ledger.block(height));
-        let metas: Value = blocks.map(|block| render::meta(block)).collect();
+        let metas: Value = blocks.map(|block| render::meta(&block)).collect();
         Ok(json!({"last_height": top.to_string(), "block_metas": metas}))
     }
 

@@ -30,6 +30,8 @@ pub struct ChainClient {
 struct Shared {
     chain_id: String,
     prefix: String,
+    /// Whether the methods that move time, roll back and touch files exist.
+    is_steerable: bool,
     /// Accounts that were looked up before. The actor checks that they are still so, and makes a
     /// verdict anew if they are not.
     known: RwLock<HashMap<String, Known>>,
@@ -42,6 +44,7 @@ impl ChainClient {
         notices: broadcast::Sender<Arc<Notice>>,
         chain_id: String,
         prefix: String,
+        is_steerable: bool,
     ) -> Self {
         let known = RwLock::default();
         Self {
@@ -50,6 +53,7 @@ impl ChainClient {
             shared: Arc::new(Shared {
                 chain_id,
                 prefix,
+                is_steerable,
                 known,
             }),
         }
@@ -74,7 +78,7 @@ impl ChainClient {
         }
     }
 
-    /// Stops the actor after it has written its state.
+    /// Stops the actor, and returns once its file is closed.
     pub async fn stop(&self) -> Result<(), RpcError> {
         self.ask(|reply| Command::Stop { reply }).await?
     }
@@ -208,6 +212,9 @@ impl Backend for ChainClient {
                 // they need the websocket, which answers them itself
                 Err(RpcError::method_not_found())
             }
+            method if method.is_steering() && !self.shared.is_steerable => {
+                Err(RpcError::method_not_found())
+            }
             method => {
                 let moves = matches!(
                     method,
@@ -234,7 +241,7 @@ mod tests {
 
     fn client(commands: Sender<Command>) -> ChainClient {
         let (notices, _) = broadcast::channel(1);
-        ChainClient::new(commands, notices, "c".into(), "wasm".into())
+        ChainClient::new(commands, notices, "c".into(), "wasm".into(), true)
     }
 
     #[tokio::test]

@@ -67,7 +67,7 @@ pub enum Command {
         /// Where the answer goes.
         reply: oneshot::Sender<Result<Value, RpcError>>,
     },
-    /// Write the state if it has a file, and end.
+    /// Close the database and end.
     Stop {
         /// Where the outcome goes.
         reply: oneshot::Sender<Result<(), RpcError>>,

@@ -76,6 +76,13 @@ fn size(bytes: &[u8]) -> u64 {
 }
 
 impl Meter {
+    /// A meter for reading and writing outside of any transaction.
+    pub fn unlimited() -> Self {
+        let meter = Self::default();
+        meter.start(u64::MAX);
+        meter
+    }
+
     /// Starts to count anew, up to `limit`.
     pub fn start(&self, limit: u64) {
         self.used.set(0);

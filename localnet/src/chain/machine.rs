@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use cosmwasm_std::testing::MockApi;
-use cosmwasm_std::{BlockInfo, Empty, Event, Storage};
+use cosmwasm_std::{BlockInfo, Empty, Event, Record, Storage};
 use cw_multi_test::{
     App, AppBuilder, DistributionKeeper, FailingModule, GovFailingModule, IbcFailingModule,
     StakeKeeper, StargateFailing, no_init,
@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::auth;
 use super::bank::BankModule;
 use super::error::AbciError;
-use super::gas::{self, Meter};
+use super::gas::Meter;
 use super::store::{Changes, Journal, Layer, Store, apply};
 use super::tx::{Ante, DecodedTx, Mode, Terms, Verdict};
 use super::unwinding::caught;
@@ -63,9 +63,8 @@ pub struct Machine {
 }
 
 impl Machine {
-    /// An empty state at `block`.
-    pub fn new(terms: Terms, natives: Vec<Native>, block: BlockInfo) -> Self {
-        let store = Store::default();
+    /// An application on the state in `store`.
+    pub fn new(terms: Terms, natives: Vec<Native>, store: Store) -> Self {
         let journal = store.journal();
         let meter = Rc::new(Meter::default());
         let keeper = Rc::new(Keeper::new(
@@ -79,7 +78,6 @@ impl Machine {
             .with_storage(store)
             .with_bank(BankModule::new(Rc::clone(&meter), terms.prefix.clone()))
             .with_wasm(WasmModule(Rc::clone(&keeper)))
-            .with_block(block)
             .build(no_init);
         Self {
             app,
@@ -108,19 +106,25 @@ impl Machine {
 
     /// Makes everything since the last block final, and forgets what waited for this block.
     pub fn commit(&mut self) {
-        self.journal.settle();
+        self.app.storage_mut().apply();
         self.waiting.borrow_mut().clear();
     }
 
     /// Puts another state in place of this one.
-    pub fn replace(&mut self, state: std::collections::BTreeMap<Vec<u8>, Vec<u8>>) {
+    pub fn replace(&mut self, state: impl IntoIterator<Item = Record>) {
         self.app.storage_mut().replace(state);
         self.waiting.borrow_mut().clear();
     }
 
-    /// Undoes whatever an unexpected end has left half done.
+    /// Goes back to the state that the database holds, after it has rolled back.
+    pub fn reload(&mut self) {
+        self.app.storage_mut().reload();
+        self.waiting.borrow_mut().clear();
+    }
+
+    /// Undoes everything since the last block.
     pub fn abandon(&mut self) {
-        self.journal.undo(self.app.storage_mut(), 0);
+        self.app.storage_mut().discard();
         self.keeper.set_position(None);
     }
 
@@ -156,13 +160,11 @@ impl Machine {
             ..now.clone()
         });
         self.keeper.set_position(Some((0, tx.hash.to_vec().into())));
-        let mark = self.journal.mark();
-        self.meter.start(gas::MAX_TX);
+        self.meter.start(self.terms.max_gas);
         let result = self
             .checked(tx, &[], Mode::Simulate)
             .map(|events| self.attempt(tx, events));
-        self.journal.undo(self.app.storage_mut(), mark);
-        self.keeper.set_position(None);
+        self.abandon();
         self.app.set_block(now);
         result
     }
@@ -186,6 +188,17 @@ impl Machine {
             self.waiting.borrow_mut().extend(own.into_inner());
         }
         Ok(self.meter.used())
+    }
+
+    /// Counts what a transaction adds to the disk against its sender's quota, on a hosted chain.
+    pub fn charge(&mut self, tx: &DecodedTx, result: &TxResult) {
+        let now = self.now();
+        if let Some(admission) = &mut self.terms.admission {
+            let attributes = result.events.iter().flat_map(|event| &event.attributes);
+            let events: usize = attributes.map(|one| one.key.len() + one.value.len()).sum();
+            let state = self.app.storage().changed_bytes();
+            admission.charge(tx, now, tx.bytes.len() + result.log.len() + events + state);
+        }
     }
 
     /// The time of the block, unix seconds.

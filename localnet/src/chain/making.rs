@@ -5,12 +5,10 @@ use std::sync::Arc;
 use cosmwasm_std::{BlockInfo, Timestamp};
 
 use super::actor::Actor;
-use super::block::Block;
+use super::block::{Block, Executed};
 use super::command::{Prepared, Sent};
 use super::error::AbciError;
-use super::ledger::Executed;
 use super::machine::TxResult;
-use super::render;
 use super::tx::DecodedTx;
 
 impl Actor {
@@ -20,6 +18,7 @@ impl Actor {
         let Prepared { tx, verdicts } = prepared;
         match self.parts.machine.deliver(tx, verdicts, 0) {
             Ok(result) => {
+                self.parts.machine.charge(tx, &result);
                 let block = self.close(nanos, vec![executed(tx, result)]);
                 match block.txs.first() {
                     Some(record) => Sent::Included(Arc::clone(record)),
@@ -27,6 +26,7 @@ impl Actor {
                 }
             }
             Err(error) => {
+                self.parts.machine.abandon();
                 self.reopen();
                 Sent::Refused(error)
             }
@@ -37,6 +37,14 @@ impl Actor {
     pub(super) fn make_block(&mut self) {
         let nanos = self.open();
         self.make_block_at(nanos);
+    }
+
+    /// Makes an empty block, so that time and height move on while nobody sends anything.
+    pub(super) fn make_idle_block(&mut self) {
+        let nanos = self.open();
+        let block = self.ledger.append_idle(nanos);
+        self.reopen();
+        self.outbox.announce(block);
     }
 
     /// Makes a block with this time of everything that waits.
@@ -54,7 +62,8 @@ impl Actor {
         let block = self.close(nanos, done);
         for (waiting, record) in pending.into_iter().zip(&block.txs) {
             if let Some(reply) = waiting.reply {
-                drop(reply.send(Ok(Sent::Included(Arc::clone(record)))));
+                self.outbox
+                    .hold(reply, Ok(Sent::Included(Arc::clone(record))));
             }
         }
     }
@@ -81,7 +90,7 @@ impl Actor {
         self.set_block(last.0, last.1);
     }
 
-    fn set_block(&mut self, height: u64, nanos: u64) {
+    pub(super) fn set_block(&mut self, height: u64, nanos: u64) {
         let chain_id = self.parts.machine.terms.chain_id.clone();
         self.parts.machine.set_block(BlockInfo {
             height,
@@ -90,21 +99,12 @@ impl Actor {
         });
     }
 
-    /// Ends a block: what it did is final, and subscribers are told.
+    /// Ends a block. Subscribers hear of it once it is durable.
     pub(super) fn close(&mut self, nanos: u64, executed: Vec<Executed>) -> Arc<Block> {
         self.parts.machine.commit();
-        let chain_id = &self.parts.machine.terms.chain_id;
-        let block = self.ledger.append(chain_id, nanos, executed);
+        let block = self.ledger.append(nanos, executed);
         self.reopen();
-        if self.parts.notices.receiver_count() > 0 {
-            let told = [render::new_block(&block), render::new_header(&block)]
-                .into_iter()
-                .chain(block.txs.iter().map(|tx| render::tx_notice(tx)));
-            for notice in told {
-                // a subscriber that left meanwhile needs no notice
-                drop(self.parts.notices.send(Arc::new(notice)));
-            }
-        }
+        self.outbox.announce(Arc::clone(&block));
         block
     }
 }

@@ -2,7 +2,8 @@
 //!
 //! A transaction is decoded and its signatures are checked where the request is handled
 //! (`client`), then the actor executes it (`actor`, `machine`) against the state (`store`) with the
-//! modules (`auth`, `bank`, `wasm`) and puts it into a block (`ledger`). What clients are shown is
+//! modules (`auth`, `bank`, `wasm`) and puts it into a block (`ledger`). Replies wait in the
+//! `outbox` until the `database` has committed. What clients are shown is
 //! written in `render` and `query`.
 
 mod actor;
@@ -15,16 +16,22 @@ mod client;
 mod clock;
 mod coins;
 mod command;
+mod database;
 mod deliver;
 mod error;
+mod export;
 mod feegrant;
+mod file;
 mod gas;
 mod genesis;
+mod json_file;
 mod ledger;
 mod machine;
 mod making;
+mod outbox;
 mod query;
 mod render;
+mod replay;
 mod search;
 mod snapshot;
 mod start;
@@ -34,4 +41,7 @@ mod unwinding;
 mod wasm;
 
 pub use client::ChainClient;
+pub use database::FileError;
+pub use file::ChainFile;
+pub use replay::{Replay, ReplayError, ReplayedBlock, replay};
 pub use start::{StartError, start};

@@ -1,11 +1,9 @@
 //! Finding transactions and blocks by what happened in them.
 
-use std::sync::Arc;
-
 use serde_json::{Value, json};
 
-use super::block::{Block, Hash, TxRecord};
-use super::ledger::Ledger;
+use super::block::{Hash, TxRecord};
+use super::ledger::{CONTRACT_ATTRIBUTE, Ledger, Position};
 use super::render;
 use crate::rpc::{Page, Query, RpcError};
 
@@ -13,37 +11,51 @@ fn parse(query: &str) -> Result<Query, RpcError> {
     Query::parse(query).map_err(|error| RpcError::internal(error.to_string()))
 }
 
-/// `tx_search`.
-pub fn transactions(ledger: &Ledger, query: &str, page: &Page) -> Result<Value, RpcError> {
+fn too_broad(what: &str, limit: usize, key: &str) -> RpcError {
+    RpcError::invalid_params(format!(
+        "this search would read more than {limit} {what}: narrow it with {key} >= N AND {key} <= M"
+    ))
+}
+
+/// `tx_search`. A search that no index answers may read at most `scan_limit` transactions.
+pub fn transactions(
+    ledger: &Ledger,
+    query: &str,
+    page: &Page,
+    scan_limit: usize,
+) -> Result<Value, RpcError> {
     let query = parse(query)?;
-    let mut found = match query.demanded("tx.hash") {
-        Some(hash) => by_hash(ledger, hash),
-        None => candidates(ledger, &query),
+    let heights = query.bounds("tx.height");
+    let contract = query.keys().find_map(|key| {
+        let event = key.strip_suffix(CONTRACT_ATTRIBUTE)?.strip_suffix('.')?;
+        Some((event, query.demanded(key)?))
+    });
+    let mut found = match (query.demanded("tx.hash"), contract) {
+        (Some(hash), _) => by_hash(ledger, hash).into_iter().collect(),
+        (None, Some((event, address))) => ledger.positions_of_contract(event, address, heights),
+        (None, None) => ledger.positions(heights, scan_limit.saturating_add(1)),
     };
-    found.retain(|record| tx_matches(record, &query));
+    let others = query.keys().filter(|key| *key != "tx.height").count();
+    if contract.is_some() && others == 1 {
+        found.retain(|position| {
+            let height = position.height().to_string();
+            query.matches(&|key, test| key != "tx.height" || test(&height))
+        });
+    } else if found.len() > scan_limit {
+        return Err(too_broad("transactions", scan_limit, "tx.height"));
+    } else {
+        found.retain(|at| ledger.tx_at(*at).is_some_and(|tx| tx_matches(&tx, &query)));
+    }
     let total = found.len().to_string();
-    let txs = page.cut(found)?;
-    let txs: Value = txs.iter().map(|record| render::tx(record)).collect();
+    let txs = page.cut(found)?.into_iter();
+    let txs = txs.filter_map(|position| ledger.tx_at(position));
+    let txs: Value = txs.map(|record| render::tx(&record)).collect();
     Ok(json!({"txs": txs, "total_count": total}))
 }
 
-fn by_hash(ledger: &Ledger, text: &str) -> Vec<Arc<TxRecord>> {
-    let hash = hex::decode(text).ok();
-    let hash = hash.and_then(|bytes| Hash::try_from(bytes).ok());
-    let found = hash.and_then(|hash| ledger.tx(&hash));
-    found.cloned().into_iter().collect()
-}
-
-/// Transactions that may match, oldest first: those of one block if the query names it.
-fn candidates(ledger: &Ledger, query: &Query) -> Vec<Arc<TxRecord>> {
-    if let Some(height) = query.demanded("tx.height") {
-        let block = height.parse().ok().and_then(|height| ledger.block(height));
-        return block.map(|block| block.txs.clone()).unwrap_or_default();
-    }
-    let all = ledger.blocks().iter().flat_map(|block| &block.txs);
-    all.filter(|record| tx_matches(record, query))
-        .cloned()
-        .collect()
+fn by_hash(ledger: &Ledger, text: &str) -> Option<Position> {
+    let hash = Hash::try_from(hex::decode(text).ok()?).ok()?;
+    ledger.position(&hash)
 }
 
 fn tx_matches(record: &TxRecord, query: &Query) -> bool {
@@ -68,18 +80,29 @@ fn tx_matches(record: &TxRecord, query: &Query) -> bool {
 }
 
 /// `block_search`: by height, as blocks of this chain have no events of their own.
-pub fn blocks(ledger: &Ledger, query: &str, page: &Page) -> Result<Value, RpcError> {
+pub fn blocks(
+    ledger: &Ledger,
+    query: &str,
+    page: &Page,
+    scan_limit: usize,
+) -> Result<Value, RpcError> {
     let query = parse(query)?;
-    let matches = |block: &&Arc<Block>| {
+    let (low, high) = query.bounds("block.height").into_inner();
+    let heights = low.max(1)..=high.min(ledger.height());
+    if heights.clone().nth(scan_limit).is_some() {
+        return Err(too_broad("blocks", scan_limit, "block.height"));
+    }
+    let matches = |height: &u64| {
         query.matches(&|key, test| match key {
-            "block.height" => test(&block.height.to_string()),
+            "block.height" => test(&height.to_string()),
             "tm.event" => test("NewBlock"),
             _ => false,
         })
     };
-    let found: Vec<&Arc<Block>> = ledger.blocks().iter().filter(matches).collect();
+    let found: Vec<u64> = heights.filter(matches).collect();
     let total = found.len().to_string();
-    let blocks = page.cut(found)?;
-    let blocks: Value = blocks.iter().map(|block| render::block(block)).collect();
+    let blocks = page.cut(found)?.into_iter();
+    let blocks = blocks.filter_map(|height| ledger.block(height));
+    let blocks: Value = blocks.map(|block| render::block(&block)).collect();
     Ok(json!({"blocks": blocks, "total_count": total}))
 }

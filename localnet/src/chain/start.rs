@@ -1,22 +1,32 @@
 //! Starting the actor on a thread of its own.
 
+use std::fs::File;
+use std::path::Path;
+use std::rc::Rc;
 use std::sync::{Arc, mpsc};
 
+use cosmwasm_std::Coin;
 use tokio::sync::{broadcast, oneshot};
 
 use super::actor::{Actor, Parts};
 use super::client::ChainClient;
 use super::clock::ChainClock;
+use super::database::{self, Database, FileError, FileKind};
 use super::error::AbciError;
-use super::genesis;
-use crate::config::Config;
+use super::file::{Grant, Identity};
+use super::gas::Meter;
+use super::outbox::Outbox;
+use super::store::{Changes, Layer, apply};
+use super::wasm::{self, ContractStorage};
+use super::{address, bank, genesis, json_file};
+use crate::config::{Config, Options};
 use crate::rpc::{Notice, RpcError};
 use crate::wallet::DevAccount;
 
 /// How many notices a slow subscriber may be behind before it is dropped.
 const NOTICES: usize = 16_384;
 /// Contracts may call each other 500 deep, and each level takes several frames of native code.
-const STACK: usize = 256 * 1024 * 1024;
+pub(super) const STACK: usize = 256 * 1024 * 1024;
 
 /// The chain cannot be started.
 #[derive(Debug, thiserror::Error)]
@@ -35,12 +45,13 @@ pub enum StartError {
     Ended,
 }
 
-/// Starts the chain; returns when its first block is made.
+/// Starts the chain. Returns once it has a block, with the height that its file held, if any.
 pub async fn start(
     config: Config,
+    options: Options,
     accounts: Vec<DevAccount>,
     address: String,
-) -> Result<ChainClient, StartError> {
+) -> Result<(ChainClient, Option<u64>), StartError> {
     let (commands, received) = mpsc::channel();
     let (notices, _) = broadcast::channel::<Arc<Notice>>(NOTICES);
     let client = ChainClient::new(
@@ -48,43 +59,164 @@ pub async fn start(
         notices.clone(),
         config.chain_id.clone(),
         config.prefix.clone(),
+        options.hosted.is_none(),
     );
     let (ready, started) = oneshot::channel();
+    let run = move || {
+        let opened = open(&config).and_then(|(database, lock)| {
+            let outbox = Outbox::new(notices);
+            let mut actor = actor(&config, options, database, outbox)?;
+            actor.parts.address = address;
+            actor.parts.genesis = genesis::describe(&config, &accounts);
+            let resumed_at = actor.begin(&config, &accounts)?;
+            Ok((actor, resumed_at, lock))
+        });
+        match opened {
+            Ok((actor, resumed_at, lock)) => {
+                drop(ready.send(Ok(resumed_at)));
+                let waiting = actor.run(&received);
+                drop(lock);
+                drop(waiting.map(|reply| reply.send(Ok(()))));
+            }
+            Err(error) => drop(ready.send(Err(error))),
+        }
+    };
     std::thread::Builder::new()
         .name("folkmoot-chain".to_owned())
         .stack_size(STACK)
-        .spawn(move || match actor(&config, &accounts, address, notices) {
-            Ok(actor) => {
-                if ready.send(Ok(())).is_ok() {
-                    actor.run(&received);
-                }
-            }
-            // whoever starts a chain waits for this
-            Err(error) => drop(ready.send(Err(error))),
-        })?;
-    started.await.map_err(|_| StartError::Ended)??;
-    Ok(client)
+        .spawn(run)?;
+    let resumed_at = started.await.map_err(|_| StartError::Ended)??;
+    Ok((client, resumed_at))
 }
 
-fn actor(
+fn state_error(config: &Config, error: &FileError) -> StartError {
+    let path = config.state.as_deref().unwrap_or(Path::new("in memory"));
+    let detail = format!("load {}: {error}", path.display());
+    StartError::State(RpcError::internal(detail))
+}
+
+/// Opens the database, converting a JSON chain file first. Returns it with its lock.
+fn open(config: &Config) -> Result<(Database, Option<File>), StartError> {
+    let open = || {
+        let Some(path) = &config.state else {
+            return Ok((Database::in_memory()?, None));
+        };
+        if path.exists() && !path.is_file() {
+            return Err(FileError::Invalid("it is not a regular file".to_owned()));
+        }
+        let lock = database::lock(path)?;
+        if FileKind::of(path)? == FileKind::Other {
+            let identity = Identity {
+                chain_id: config.chain_id.clone(),
+                prefix: config.prefix.clone(),
+            };
+            json_file::convert(path, &identity)?;
+        }
+        Ok((Database::open(path)?, Some(lock)))
+    };
+    open().map_err(|error| state_error(config, &error))
+}
+
+/// The chain that `database` holds, which may have no block yet.
+pub(super) fn actor(
     config: &Config,
-    accounts: &[DevAccount],
-    address: String,
-    notices: broadcast::Sender<Arc<Notice>>,
-) -> Result<Actor, StartError> {
-    let clock = ChainClock::new(config.clock);
-    let machine = genesis::machine(config, accounts, clock.first())?;
-    let mut actor = Actor::new(Parts {
-        machine,
-        clock,
+    options: Options,
+    database: Database,
+    outbox: Outbox,
+) -> Result<Actor, AbciError> {
+    let database = Rc::new(database);
+    let parts = Parts {
+        machine: genesis::machine(config, options.hosted.as_ref(), Rc::clone(&database))?,
+        clock: ChainClock::new(config.clock),
         mode: config.block,
-        notices,
-        address,
-        genesis: genesis::describe(config, accounts),
+        options,
+        database,
+        address: String::new(),
+        genesis: serde_json::Value::Null,
         state: config.state.clone(),
-    });
-    if let Some(path) = config.state.as_ref().filter(|path| path.exists()) {
-        actor.load(path).map_err(StartError::State)?;
+    };
+    Ok(Actor::new(parts, outbox))
+}
+
+impl Actor {
+    /// Makes the first block, or goes on after the last. Returns the height that was found.
+    fn begin(
+        &mut self,
+        config: &Config,
+        accounts: &[DevAccount],
+    ) -> Result<Option<u64>, StartError> {
+        let failed = |error| state_error(config, &error);
+        let database = Rc::clone(&self.parts.database);
+        database.check().map_err(failed)?;
+        let identity = Identity::of(&self.parts.machine.terms);
+        let found = self.ledger.last().map(|block| block.height);
+        if found.is_some() {
+            let stored = Identity::read(&database).map_err(failed)?;
+            stored.check(&identity).map_err(failed)?;
+            self.resume().map_err(failed)?;
+        } else {
+            identity.write(&database).map_err(failed)?;
+            genesis::write(&mut self.parts.machine, config, accounts)?;
+            self.close(self.parts.clock.first(), Vec::new());
+        }
+        self.fund_new_operators(config)?;
+        self.commit().map_err(failed)?;
+        Ok(found)
     }
-    Ok(actor)
+
+    /// Goes on from blocks and state that came out of a file.
+    pub(super) fn resume(&mut self) -> Result<(), FileError> {
+        // a hosted chain never travels, so a clock that was once set wrong must not keep it ahead
+        if let (Some(last), None) = (self.ledger.last(), &self.parts.options.hosted) {
+            self.parts.clock.resume(last.nanos);
+        }
+        let upgraded = self.upgrade_contracts();
+        self.parts.machine.commit();
+        self.reopen();
+        upgraded
+    }
+
+    /// Upgrades all contracts, or none.
+    fn upgrade_contracts(&mut self) -> Result<(), FileError> {
+        let Some(upgrade) = self.parts.options.upgrade else {
+            return Ok(());
+        };
+        let machine = &mut self.parts.machine;
+        let (changes, meter) = (Changes::default(), Meter::unlimited());
+        for address in wasm::contracts(machine.view()) {
+            let layer = Layer::new(machine.view(), &changes);
+            let is_upgraded = upgrade(&mut ContractStorage::new(layer, &address, &meter))
+                .map_err(|why| FileError::Invalid(format!("can't upgrade {address}: {why}")))?;
+            if is_upgraded {
+                tracing::info!(%address, "upgraded a contract's records");
+            }
+        }
+        apply(changes, machine.storage_mut());
+        Ok(())
+    }
+
+    /// Gives each new operator an account with its coins, and records that for replays.
+    fn fund_new_operators(&mut self, config: &Config) -> Result<(), StartError> {
+        let failed = |error| state_error(config, &error);
+        let mut grants = Grant::read(&self.parts.database).map_err(failed)?;
+        let known = grants.len();
+        let hosted = self.parts.options.hosted.clone();
+        for (address, amount) in hosted.into_iter().flat_map(|hosted| hosted.operators) {
+            if grants.iter().all(|grant| grant.address != address) {
+                address::decode(&config.prefix, &address)?;
+                let coin = Coin::new(amount, &config.denom);
+                bank::mint(self.parts.machine.storage_mut(), &address, &coin)?;
+                grants.push(Grant {
+                    height: self.ledger.height() + 1,
+                    address,
+                    coin,
+                });
+            }
+        }
+        if grants.len() > known {
+            Grant::write(&grants, &self.parts.database).map_err(failed)?;
+            self.make_block();
+        }
+        Ok(())
+    }
 }

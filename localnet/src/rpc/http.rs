@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use axum::body::Bytes;
 use axum::extract::{Path, Query, State};
-use axum::http::{StatusCode, header};
+use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use serde_json::{Map, Value};
 
@@ -13,6 +13,7 @@ use super::backend::Backend;
 use super::envelope::{Id, Request, RpcError, response, unreadable};
 use super::method::{Method, Way};
 use super::server::Shared;
+use super::source::Source;
 use super::uri;
 
 /// The most requests in one batch: CometBFT's default.
@@ -32,7 +33,11 @@ fn failed(error: RpcError) -> Response {
 }
 
 /// Answers one request or a batch. Like CometBFT, it answers a batch that wants one answer with that answer alone.
-pub async fn post<B: Backend>(State(shared): State<Arc<Shared<B>>>, body: Bytes) -> Response {
+pub async fn post<B: Backend>(
+    State(shared): State<Arc<Shared<B>>>,
+    headers: HeaderMap,
+    body: Bytes,
+) -> Response {
     if body.is_empty() {
         return INDEX.into_response();
     }
@@ -48,7 +53,7 @@ pub async fn post<B: Backend>(State(shared): State<Arc<Shared<B>>>, body: Bytes)
     }
     let mut answers = Vec::with_capacity(requests.len());
     for request in requests {
-        answers.extend(answer(&shared.backend, request).await);
+        answers.extend(answer(&shared.backend, request, Source::of(&headers)).await);
     }
     match answers.len() {
         0 => StatusCode::OK.into_response(),
@@ -66,9 +71,9 @@ fn read(body: &[u8]) -> Result<Vec<Request>, RpcError> {
 }
 
 /// Answers a request unless it wants no answer. One that wants none is not even looked at.
-pub async fn answer<B: Backend>(backend: &B, request: Request) -> Option<Value> {
+pub async fn answer<B: Backend>(backend: &B, request: Request, source: Source) -> Option<Value> {
     let id = request.id.clone()?;
-    let result = match request.method() {
+    let result = match request.method().and_then(|method| source.admit(method)) {
         Ok(method) => backend.call(method).await,
         Err(error) => Err(error),
     };
@@ -80,13 +85,15 @@ pub async fn get<B: Backend>(
     State(shared): State<Arc<Shared<B>>>,
     Path(name): Path<String>,
     Query(query): Query<HashMap<String, String>>,
+    headers: HeaderMap,
 ) -> Response {
     let params = query.into_iter();
     let params = params.map(|(key, text)| Ok((key.clone(), uri::value(&name, &key, &text)?)));
     let params: Result<Map<String, Value>, String> = params.collect();
     let method = params
         .map_err(|error| Way::Http.refuse(error))
-        .and_then(|params| Method::parse(&name, Value::Object(params), Way::Http));
+        .and_then(|params| Method::parse(&name, Value::Object(params), Way::Http))
+        .and_then(|method| Source::of(&headers).admit(method));
     let result = match method {
         Ok(method) => shared.backend.call(method).await,
         Err(error) => Err(error),

@@ -171,6 +171,20 @@ impl Way {
 }
 
 impl Method {
+    /// Whether it is one of the development chain's own methods, which bypass every rule.
+    pub fn is_steering(&self) -> bool {
+        matches!(
+            self,
+            Self::FolkmootAdvanceTime { .. }
+                | Self::FolkmootMine { .. }
+                | Self::FolkmootSnapshot {}
+                | Self::FolkmootRevert { .. }
+                | Self::FolkmootSetGasPrice { .. }
+                | Self::FolkmootSave { .. }
+                | Self::FolkmootLoad { .. }
+        )
+    }
+
     /// Reads a method and its parameters, given by name or in order.
     pub fn parse(name: &str, params: Value, way: Way) -> Result<Self, RpcError> {
         let names = parameters(name).ok_or_else(RpcError::method_not_found)?;

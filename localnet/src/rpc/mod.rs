@@ -12,6 +12,7 @@ mod query;
 mod rest;
 mod server;
 mod socket;
+mod source;
 mod subscriptions;
 mod uri;
 
@@ -22,4 +23,5 @@ pub(crate) use http::answer;
 pub use method::Method;
 pub use params::{Bytes, Count, Hex, Number, Page, part_size};
 pub use query::Query;
-pub use server::serve;
+pub use server::{public_routes, serve};
+pub use source::Source;

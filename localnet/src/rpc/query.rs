@@ -1,5 +1,7 @@
 //! CometBFT's query language for events: conditions joined by AND.
 
+use std::ops::RangeInclusive;
+
 /// A query.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Query {
@@ -71,6 +73,29 @@ impl Query {
         self.conditions
             .iter()
             .all(|condition| any(&condition.key, &|value| condition.test.holds(value)))
+    }
+
+    /// The keys that the conditions test, once for each condition.
+    pub fn keys(&self) -> impl Iterator<Item = &str> {
+        let conditions = self.conditions.iter();
+        conditions.map(|condition| condition.key.as_str())
+    }
+
+    /// A range that holds every number which passes the conditions on `key`.
+    pub fn bounds(&self, key: &str) -> RangeInclusive<u64> {
+        let (mut low, mut high) = (0, i128::from(u64::MAX));
+        for condition in self.conditions.iter().filter(|one| one.key == key) {
+            match &condition.test {
+                Test::Less(limit) | Test::LessOrEqual(limit) => high = high.min(*limit),
+                Test::Greater(limit) | Test::GreaterOrEqual(limit) => low = low.max(*limit),
+                Test::Equals(text) => {
+                    let number = text.parse().unwrap_or(0);
+                    (low, high) = (low.max(number), high.min(number));
+                }
+                Test::Exists | Test::Contains(_) => {}
+            }
+        }
+        u64::try_from(low).unwrap_or(u64::MAX)..=u64::try_from(high).unwrap_or(0)
     }
 
     /// The value that the query demands of `key` by `=`, if it does.

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::extract::ws::{Message, Utf8Bytes, WebSocket, WebSocketUpgrade};
+use axum::http::HeaderMap;
 use axum::response::Response;
 use serde_json::Value;
 use tokio::sync::broadcast::error::RecvError;
@@ -13,6 +14,7 @@ use super::envelope::{Request, RpcError, response, unreadable};
 use super::method::Method;
 use super::params::Text;
 use super::server::Shared;
+use super::source::Source;
 use super::subscriptions::Subscriptions;
 
 /// The largest message, as large as the largest body.
@@ -21,15 +23,17 @@ const MAX_MESSAGE: usize = 8 * 1024 * 1024;
 /// Turns the request into a websocket.
 pub async fn upgrade<B: Backend>(
     State(shared): State<Arc<Shared<B>>>,
+    headers: HeaderMap,
     upgrade: WebSocketUpgrade,
 ) -> Response {
+    let source = Source::of(&headers);
     upgrade
         .max_message_size(MAX_MESSAGE)
         .max_frame_size(MAX_MESSAGE)
-        .on_upgrade(|socket| run(shared, socket))
+        .on_upgrade(move |socket| run(shared, socket, source))
 }
 
-async fn run<B: Backend>(shared: Arc<Shared<B>>, mut socket: WebSocket) {
+async fn run<B: Backend>(shared: Arc<Shared<B>>, mut socket: WebSocket, source: Source) {
     let mut notices = shared.backend.notices();
     let mut subscriptions = Subscriptions::default();
     loop {
@@ -37,11 +41,11 @@ async fn run<B: Backend>(shared: Arc<Shared<B>>, mut socket: WebSocket) {
             () = shared.shutdown.cancelled() => break,
             incoming = socket.recv() => match incoming {
                 Some(Ok(Message::Text(text))) => {
-                    received(&shared.backend, &mut subscriptions, text.as_str()).await
+                    received(&shared.backend, &mut subscriptions, text.as_str(), source).await
                 }
                 Some(Ok(Message::Binary(bytes))) => {
                     let text = String::from_utf8_lossy(&bytes);
-                    received(&shared.backend, &mut subscriptions, &text).await
+                    received(&shared.backend, &mut subscriptions, &text, source).await
                 }
                 // pings and a close are answered below this, while the next message is awaited
                 Some(Ok(Message::Ping(_) | Message::Pong(_) | Message::Close(_))) => continue,
@@ -69,6 +73,7 @@ async fn received<B: Backend>(
     backend: &B,
     subscriptions: &mut Subscriptions,
     text: &str,
+    source: Source,
 ) -> Vec<Value> {
     let unread = |error| vec![response(None, Err(error))];
     let parsed: Value = match serde_json::from_str(text) {
@@ -83,7 +88,7 @@ async fn received<B: Backend>(
     let Some(id) = request.id.clone() else {
         return vec![];
     };
-    let result = match request.method() {
+    let result = match request.method().and_then(|method| source.admit(method)) {
         // CometBFT has another code for wrong parameters here
         Err(error) if error.is_about_params() => Err(RpcError::internal(error.data)),
         Err(error) => Err(error),

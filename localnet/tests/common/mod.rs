@@ -20,7 +20,9 @@ use cosmrs::proto::cosmwasm::wasm::v1::{
 use cosmrs::proto::prost::{Message, Name};
 use cosmrs::tx::{BodyBuilder, Fee, SignDoc, SignerInfo};
 use cosmrs::{Any, Coin};
-use folkmoot_localnet::{BlockMode, Clock, Config, DevAccount, Handle, NativeCode, spawn};
+use folkmoot_localnet::{
+    BlockMode, Clock, Config, DevAccount, Handle, NativeCode, Options, spawn_with,
+};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tendermint_rpc::endpoint::abci_query::AbciQuery;
@@ -64,7 +66,11 @@ impl Net {
     }
 
     pub async fn with(config: Config) -> Self {
-        let handle = spawn(config).await.unwrap();
+        Self::with_options(config, Options::default()).await
+    }
+
+    pub async fn with_options(config: Config, options: Options) -> Self {
+        let handle = spawn_with(config, options).await.unwrap();
         let client = HttpClient::new(handle.rpc_url().as_str()).unwrap();
         Self { handle, client }
     }

@@ -7,10 +7,10 @@ use std::time::Duration;
 
 use clap::Args;
 use folkmoot_embedded::group_code;
-use folkmoot_localnet::{BlockMode, Config, Handle};
+use folkmoot_localnet::{BlockMode, Config, Handle, Options};
 use serde::Serialize;
 
-use super::output::{Report, bold};
+use super::output::{Report, bold, remark};
 use super::{CliError, Output, parse};
 
 /// The most test accounts: each is derived and funded at the start.
@@ -34,7 +34,7 @@ pub struct LocalnetArgs {
     /// How many funded test accounts
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(i64).range(0..=MAX_ACCOUNTS))]
     accounts: i64,
-    /// A file that keeps the chain: read at the start, written at the end
+    /// Keep the chain in this file. Every block is saved at once, and a quiet chain makes one every 5 seconds
     #[arg(long, value_name = "FILE")]
     state: Option<PathBuf>,
 }
@@ -77,25 +77,33 @@ pub async fn run(args: LocalnetArgs, output: &mut Output) -> Result<(), CliError
     let block = args
         .block_time
         .map_or(BlockMode::PerTransaction, BlockMode::Interval);
+    let mut options = Options::default();
+    options.idle_blocks = args.state.as_ref().map(|_| Options::USUAL_BLOCK_TIME);
     let config = Config {
         port: args.port,
         block,
         accounts: usize::try_from(args.accounts).unwrap_or_default(),
-        state: args.state,
+        state: args.state.clone(),
         codes: vec![group_code()],
         ..Config::default()
     };
     // told to stop while it starts, it still stops properly
     let stop = stop_signal();
-    let chain = folkmoot_localnet::spawn(config)
+    let chain = folkmoot_localnet::spawn_with(config, options)
         .await
         .map_err(|error| CliError::other("the chain can't start", error))?;
     output.tell(&started(&chain)?)?;
+    if let Some(path) = args.state.as_ref().map(|path| path.display()) {
+        remark(&match chain.resumed_at() {
+            Some(height) => format!("Loaded {path} at height {height}."),
+            None => format!("Started a new chain in {path}."),
+        });
+    }
     let stopped = stop.await;
     chain
         .shutdown()
         .await
-        .map_err(|error| CliError::other("the chain can't save its state", error))?;
+        .map_err(|error| CliError::other("the chain can't stop", error))?;
     stopped
 }
 

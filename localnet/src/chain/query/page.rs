@@ -1,6 +1,7 @@
 //! Lists in parts, as the SDK's queries give them.
 
 use cosmos_sdk_proto::cosmos::base::query::v1beta1::{PageRequest, PageResponse};
+use cosmwasm_std::{Order, Record};
 
 use super::status;
 use crate::chain::error::{AbciError, Kind};
@@ -52,6 +53,10 @@ pub fn cut_by_key<T>(
     all: Vec<T>,
     asked: Option<&PageRequest>,
 ) -> Result<(Vec<T>, Option<PageResponse>), AbciError> {
+    cut(all, Some(&by_key(asked)?))
+}
+
+fn by_key(asked: Option<&PageRequest>) -> Result<PageRequest, AbciError> {
     let mut asked = asked.cloned().unwrap_or_default();
     if asked.offset != 0 || asked.count_total {
         let detail = "offset and count queries not supported";
@@ -60,7 +65,27 @@ pub fn cut_by_key<T>(
     if asked.limit == 0 || asked.limit > DEFAULT_LIMIT {
         asked.limit = DEFAULT_LIMIT;
     }
-    cut(all, Some(&asked))
+    Ok(asked)
+}
+
+/// Like [`cut_by_key`], for a contract's storage, which may be too large to read whole. Its page
+/// keys are storage keys, as on wasmd. `range` reads from a start key up to an end key.
+pub fn cut_storage<I: Iterator<Item = Record>>(
+    range: impl FnOnce(Option<&[u8]>, Option<&[u8]>, Order) -> I,
+    asked: Option<&PageRequest>,
+) -> Result<(Vec<Record>, Option<PageResponse>), AbciError> {
+    let asked = by_key(asked)?;
+    let from = Some(asked.key.as_slice()).filter(|key| !key.is_empty());
+    let mut records = if asked.reverse {
+        let end = from.map(|key| [key, &[0]].concat());
+        range(None, end.as_deref(), Order::Descending)
+    } else {
+        range(from, None, Order::Ascending)
+    };
+    let limit = usize::try_from(asked.limit).unwrap_or(usize::MAX);
+    let part = records.by_ref().take(limit).collect();
+    let next_key = records.next().map(|(key, _)| key).unwrap_or_default();
+    Ok((part, Some(PageResponse { next_key, total: 0 })))
 }
 
 #[cfg(test)]

@@ -125,7 +125,7 @@ fn by_hash(ledger: &Ledger, asked: &GetTxRequest) -> Result<Vec<u8>, AbciError> 
     Ok(GetTxResponse {
         // the parts of a raw transaction are those of a transaction, encoded
         tx: Tx::decode(record.bytes.as_slice()).ok(),
-        tx_response: Some(tx_response(record, nanos)),
+        tx_response: Some(tx_response(&record, nanos)),
     }
     .encode_to_vec())
 }

@@ -10,15 +10,16 @@ use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     QueryPinnedCodesResponse, QueryRawContractStateRequest, QueryRawContractStateResponse,
     QuerySmartContractStateRequest, QuerySmartContractStateResponse,
 };
-use cosmwasm_std::{Addr, Order};
+use cosmwasm_std::{Addr, Storage};
 use prost::Message;
 use serde_json::Value;
 
 use super::{page, request, status, unknown};
 use crate::chain::address;
 use crate::chain::error::{AbciError, Kind};
+use crate::chain::gas::Meter;
 use crate::chain::machine::Machine;
-use crate::chain::store::next_prefix;
+use crate::chain::store::{Changes, Layer};
 use crate::chain::wasm;
 use crate::rpc::Hex;
 
@@ -97,16 +98,15 @@ fn all_state(
     address::decode(&machine.terms.prefix, &asked.address)?;
     page::cut_by_key(Vec::<()>::new(), asked.pagination.as_ref())?;
     existing(machine, &asked.address)?;
-    let prefix = wasm::raw_prefix(&asked.address);
-    let end = next_prefix(&prefix);
-    let found = machine
-        .view()
-        .range(Some(&prefix), end.as_deref(), Order::Ascending);
-    let models = found.map(|(mut key, value)| Model {
-        key: key.split_off(prefix.len()),
-        value,
-    });
-    let (models, pagination) = page::cut_by_key(models.collect(), asked.pagination.as_ref())?;
+    let (changes, meter) = (Changes::default(), Meter::unlimited());
+    let layer = Layer::new(machine.view(), &changes);
+    let storage = wasm::ContractStorage::new(layer, &asked.address, &meter);
+    let (records, pagination) = page::cut_storage(
+        |start, end, order| storage.range(start, end, order),
+        asked.pagination.as_ref(),
+    )?;
+    let models = records.into_iter().map(|(key, value)| Model { key, value });
+    let models = models.collect();
     Ok(QueryAllContractStateResponse { models, pagination }.encode_to_vec())
 }
 

@@ -1,19 +1,22 @@
 //! Storage that remembers how to undo what was written.
 
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
-use std::ops::Bound;
 use std::rc::Rc;
 
 use cosmwasm_std::{Order, Record, Storage};
 
-/// The state of the chain in memory.
+use super::layer::{Changes, overlaid};
+use super::table::Table;
+use crate::chain::database::Database;
+
+/// The state of the chain: the writes of the open block on top of the state after the last one.
 ///
-/// Writes go straight into the map while the [`Journal`] keeps the values they replaced, so that a
-/// transaction costs what it touches and never a copy of the state.
-#[derive(Debug, Default)]
+/// The [`Journal`] keeps the values that the writes replaced, so that undoing a transaction costs
+/// what it touched and never a copy of the state.
+#[derive(Debug)]
 pub struct Store {
-    map: BTreeMap<Vec<u8>, Vec<u8>>,
+    table: Table,
+    changes: Changes,
     journal: Rc<Journal>,
 }
 
@@ -51,7 +54,7 @@ impl Journal {
     }
 
     /// Makes every write final.
-    pub fn settle(&self) {
+    fn settle(&self) {
         self.replaced.borrow_mut().clear();
     }
 
@@ -63,39 +66,72 @@ impl Journal {
 }
 
 impl Store {
+    pub fn new(database: Rc<Database>) -> Self {
+        Self {
+            table: Table::new(database),
+            changes: Changes::default(),
+            journal: Rc::default(),
+        }
+    }
+
     /// The journal of this storage.
     pub fn journal(&self) -> Rc<Journal> {
         Rc::clone(&self.journal)
     }
 
-    /// A copy of the whole state.
-    pub fn copy(&self) -> BTreeMap<Vec<u8>, Vec<u8>> {
-        self.map.clone()
+    /// The whole state, by key.
+    pub fn records(&self) -> impl Iterator<Item = Record> + '_ {
+        self.range(None, None, Order::Ascending)
+    }
+
+    /// The size of the open block's writes, in bytes.
+    pub fn changed_bytes(&self) -> usize {
+        let changes = self.changes.borrow();
+        let sizes = changes.iter();
+        let sizes = sizes.map(|(key, value)| key.len() + value.as_ref().map_or(0, Vec::len));
+        sizes.sum()
+    }
+
+    /// Hands the open block's writes to the database. They can no longer be undone.
+    pub fn apply(&mut self) {
+        for (key, value) in self.changes.take() {
+            self.table.put(key, value);
+        }
+        self.journal.settle();
+    }
+
+    /// Drops the open block's writes.
+    pub fn discard(&mut self) {
+        self.changes.take();
+        self.journal.settle();
+    }
+
+    /// Drops everything that is held in memory, after the database has rolled back.
+    pub fn reload(&mut self) {
+        self.discard();
+        self.table.clear_cache();
     }
 
     /// Puts another state in place of this one.
-    pub fn replace(&mut self, map: BTreeMap<Vec<u8>, Vec<u8>>) {
-        self.map = map;
-        self.journal.settle();
+    pub fn replace(&mut self, state: impl IntoIterator<Item = Record>) {
+        self.discard();
+        self.table.clear();
+        for (key, value) in state {
+            self.table.put(key, Some(value));
+        }
     }
-}
 
-type Bounds = (Bound<Vec<u8>>, Bound<Vec<u8>>);
-
-fn bounds(start: Option<&[u8]>, end: Option<&[u8]>) -> Option<Bounds> {
-    if let (Some(start), Some(end)) = (start, end)
-        && start >= end
-    {
-        return None;
+    fn change(&mut self, key: &[u8], value: Option<Vec<u8>>) {
+        let before = self.changes.get_mut().insert(key.to_vec(), value);
+        let before = before.unwrap_or_else(|| self.table.get(key));
+        self.journal.record(key, before);
     }
-    let start = start.map_or(Bound::Unbounded, |key| Bound::Included(key.to_vec()));
-    let end = end.map_or(Bound::Unbounded, |key| Bound::Excluded(key.to_vec()));
-    Some((start, end))
 }
 
 impl Storage for Store {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        self.map.get(key).cloned()
+        let changed = self.changes.borrow().get(key).cloned();
+        changed.unwrap_or_else(|| self.table.get(key))
     }
 
     fn range<'a>(
@@ -104,29 +140,16 @@ impl Storage for Store {
         end: Option<&[u8]>,
         order: Order,
     ) -> Box<dyn Iterator<Item = Record> + 'a> {
-        let Some(bounds) = bounds(start, end) else {
-            return Box::new(std::iter::empty());
-        };
-        let found = self.map.range::<Vec<u8>, _>(bounds);
-        let copy = |(key, value): (&Vec<u8>, &Vec<u8>)| (key.clone(), value.clone());
-        match order {
-            Order::Ascending => Box::new(found.map(copy)),
-            Order::Descending => Box::new(found.rev().map(copy)),
-        }
+        let below = Box::new(self.table.range(start, end, order));
+        overlaid(&self.changes, below, (start, end), order)
     }
 
     fn set(&mut self, key: &[u8], value: &[u8]) {
-        let before = match self.map.get_mut(key) {
-            Some(slot) => Some(std::mem::replace(slot, value.to_vec())),
-            None => self.map.insert(key.to_vec(), value.to_vec()),
-        };
-        self.journal.record(key, before);
+        self.change(key, Some(value.to_vec()));
     }
 
     fn remove(&mut self, key: &[u8]) {
-        if let Some(before) = self.map.remove(key) {
-            self.journal.record(key, Some(before));
-        }
+        self.change(key, None);
     }
 }
 
@@ -134,9 +157,13 @@ impl Storage for Store {
 mod tests {
     use super::*;
 
+    fn store() -> Store {
+        Store::new(Rc::new(Database::in_memory().unwrap()))
+    }
+
     #[test]
     fn undo_restores_to_the_mark_and_no_further() {
-        let mut store = Store::default();
+        let mut store = store();
         let journal = store.journal();
         store.set(b"a", b"1");
         let mark = journal.mark();
@@ -144,18 +171,17 @@ mod tests {
         store.set(b"b", b"3");
         store.remove(b"a");
         journal.undo(&mut store, mark);
-        assert_eq!(
-            store.copy(),
-            BTreeMap::from([(b"a".to_vec(), b"1".to_vec())])
-        );
+        let records: Vec<Record> = store.records().collect();
+        assert_eq!(records, [(b"a".to_vec(), b"1".to_vec())]);
         journal.undo(&mut store, 0);
-        assert!(store.copy().is_empty());
+        assert_eq!(store.records().count(), 0);
     }
 
     #[test]
     fn empty_and_reversed_ranges_yield_nothing() {
-        let mut store = Store::default();
+        let mut store = store();
         store.set(b"k", b"v");
+        store.apply();
         assert_eq!(
             store
                 .range(Some(b"z"), Some(b"a"), Order::Ascending)

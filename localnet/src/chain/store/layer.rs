@@ -49,15 +49,8 @@ impl Storage for Layer<'_> {
         end: Option<&[u8]>,
         order: Order,
     ) -> Box<dyn Iterator<Item = Record> + 'a> {
-        let changed = in_range(&self.changes.borrow(), start, end);
-        if changed.is_empty() {
-            return self.base.range(start, end, order);
-        }
-        Box::new(Merged::new(
-            changed,
-            self.base.range(start, end, order),
-            order,
-        ))
+        let below = self.base.range(start, end, order);
+        overlaid(self.changes, below, (start, end), order)
     }
 
     fn set(&mut self, key: &[u8], value: &[u8]) {
@@ -73,17 +66,23 @@ impl Storage for Layer<'_> {
 
 type Change = (Vec<u8>, Option<Vec<u8>>);
 
-fn in_range(
-    changes: &BTreeMap<Vec<u8>, Option<Vec<u8>>>,
-    start: Option<&[u8]>,
-    end: Option<&[u8]>,
-) -> Vec<Change> {
-    changes
-        .iter()
-        .filter(|(key, _)| start.is_none_or(|start| key.as_slice() >= start))
+/// The records of a range, as they are after `changes`.
+pub(super) fn overlaid<'a>(
+    changes: &Changes,
+    below: Box<dyn Iterator<Item = Record> + 'a>,
+    (start, end): (Option<&[u8]>, Option<&[u8]>),
+    order: Order,
+) -> Box<dyn Iterator<Item = Record> + 'a> {
+    let changed: Vec<Change> = changes
+        .borrow()
+        .range(start.unwrap_or_default().to_vec()..)
         .take_while(|(key, _)| end.is_none_or(|end| key.as_slice() < end))
         .map(|(key, value)| (key.clone(), value.clone()))
-        .collect()
+        .collect();
+    if changed.is_empty() {
+        return below;
+    }
+    Box::new(Merged::new(changed, below, order))
 }
 
 /// Merges changed entries with those below; a change hides the entry with its key.

@@ -2,6 +2,7 @@
 
 mod journal;
 mod layer;
+mod table;
 
 pub use journal::{Journal, Store};
 pub use layer::{Changes, Layer, apply, next_prefix};

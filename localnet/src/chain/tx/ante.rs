@@ -12,6 +12,7 @@ use cosmwasm_std::{Decimal256, Event, Storage, Uint256};
 use k256::ecdsa::VerifyingKey;
 use prost::Message;
 
+use super::admission::Admission;
 use super::decode::DecodedTx;
 use super::message::Msg;
 use super::verify::{self, Known, PUBKEY_TYPE, Verdict, key_bytes};
@@ -41,6 +42,10 @@ pub struct Terms {
     pub min_gas_price: Decimal256,
     /// The most gas that a query may use.
     pub query_gas: u64,
+    /// The most gas that a simulation may use.
+    pub max_gas: u64,
+    /// Who may send what, if the chain is hosted.
+    pub admission: Option<Admission>,
     /// The account that fees go to.
     pub fee_collector: String,
     /// Whether gas is estimated as if in the next block and not, as on other chains, in the last one: where blocks are
@@ -75,6 +80,9 @@ impl Ante<'_> {
         if timeout > 0 && self.height > timeout {
             let detail = format!("block height: {}, timeout height: {timeout}", self.height);
             return Err(AbciError::new(Kind::TimeoutHeight, detail));
+        }
+        if let Some(admission) = &self.terms.admission {
+            admission.check(tx, self.now)?;
         }
         self.pay_for_size(tx);
         let mut events = self.take_fee(storage, tx)?;

@@ -79,14 +79,13 @@ impl Keeper {
         &self.natives
     }
 
-    /// The native contract of this name and version.
+    /// The native contract that runs code of this name and version.
     pub(super) fn native(
         &self,
         name: &str,
         version: &str,
     ) -> Result<&dyn Contract<Empty>, AbciError> {
-        let fits = |native: &&Native| native.name == name && native.version == version;
-        match self.natives.iter().find(fits) {
+        match Native::find(&self.natives, name, version) {
             Some(native) => Ok(native.contract.as_ref()),
             None => {
                 let detail = format!("native contract {name} {version}");

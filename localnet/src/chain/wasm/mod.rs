@@ -27,8 +27,9 @@ pub use instantiate::Instantiation;
 pub use keeper::{Ctx, Keeper};
 pub use native::Native;
 pub use querier::ContractQuerier;
-pub use records::{code, code_bytes, everybody};
+pub use records::{code, code_bytes, contracts, everybody, native_of};
 pub use records::{codes, contract, contracts_of_code, contracts_of_creator, history, raw_prefix};
+pub use storage::ContractStorage;
 pub use validate::json;
 
 /// The keeper as a module of the application; the chain keeps another handle to it.

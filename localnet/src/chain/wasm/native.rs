@@ -26,6 +26,24 @@ pub struct Native {
     pub contract: Box<dyn Contract<Empty>>,
 }
 
+impl Native {
+    /// Finds the contract that runs code of this name and version: that very version, or else the
+    /// closest later one. A binary holds only its own release of a contract, and must go on running
+    /// the codes that earlier releases stored.
+    pub fn find<'a>(known: &'a [Self], name: &str, version: &str) -> Option<&'a Self> {
+        let numbers = |version: &str| -> Option<Vec<u64>> {
+            version.split('.').map(|part| part.parse().ok()).collect()
+        };
+        let mut named = known.iter().filter(|native| native.name == name);
+        let all = named.clone();
+        named.find(|native| native.version == version).or_else(|| {
+            let wanted = Some(numbers(version)?);
+            let later = all.filter(|native| numbers(&native.version) > wanted);
+            later.min_by_key(|native| numbers(&native.version))
+        })
+    }
+}
+
 /// What the section of a file says.
 #[derive(Debug, PartialEq, Eq, Deserialize)]
 pub struct Label {
@@ -47,8 +65,7 @@ pub fn recognise(file: &[u8], known: &[Native]) -> Result<(Vec<u8>, Label), Abci
     }
     let wasm = unpack(file)?;
     let label = label(&wasm).map_err(|reason| refuse(&reason, known))?;
-    let fits = |native: &&Native| native.name == label.name && native.version == label.version;
-    match known.iter().find(fits) {
+    match Native::find(known, &label.name, &label.version) {
         Some(_) => Ok((wasm, label)),
         None => {
             let reason = format!("no native contract {} {}", label.name, label.version);

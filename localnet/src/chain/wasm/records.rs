@@ -92,6 +92,15 @@ pub fn list_by_creator(storage: &mut dyn Storage, info: &ContractInfo, address: 
     storage.set(&[&space[..], &position, address.as_bytes()].concat(), &[]);
 }
 
+/// The addresses of all contracts.
+pub fn contracts(storage: &dyn Storage) -> Vec<String> {
+    let address = |(key, _): cosmwasm_std::Record| {
+        let address = key.strip_prefix(CONTRACT)?.strip_suffix(b"/")?;
+        String::from_utf8(address.to_vec()).ok()
+    };
+    scan(storage, CONTRACT).filter_map(address).collect()
+}
+
 /// Contracts that run this code, in the order in which they came to it.
 pub fn contracts_of_code(storage: &dyn Storage, id: u64) -> Vec<String> {
     addresses(storage, &of_code(BY_CODE, id))

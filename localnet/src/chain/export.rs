@@ -1,0 +1,129 @@
+//! The export of a hosted chain: everything needed to replay it, as gzipped JSON lines.
+//!
+//! The first line is a [`Line::Start`] and the last a [`Line::End`]. Blocks lie between them.
+
+use std::io::{BufWriter, Write};
+
+use cosmwasm_std::{Binary, HexBinary};
+use flate2::Compression;
+use flate2::write::GzEncoder;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
+
+use super::block::TxRecord;
+use super::database::FileError;
+use super::file::{ChainFile, Grant};
+use super::store::Store;
+use super::wasm;
+
+pub const FORMAT: u32 = 1;
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Line {
+    Start(Start),
+    Block {
+        /// Nanoseconds since 1970.
+        nanos: u64,
+        txs: Vec<ExportedTx>,
+        /// For each empty block that follows, the nanoseconds since the block before it.
+        idle: Vec<u64>,
+    },
+    End {
+        height: u64,
+        state_hash: HexBinary,
+    },
+}
+
+#[derive(Serialize, Deserialize)]
+pub struct Start {
+    pub format: u32,
+    pub chain_id: String,
+    pub prefix: String,
+    /// The codes that were stored at genesis.
+    pub codes: Vec<ExportedCode>,
+    pub grants: Vec<Grant>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub struct ExportedCode {
+    pub name: String,
+    pub version: String,
+    pub checksum: HexBinary,
+}
+
+/// A transaction with the parts of its result that block hashes cover.
+#[derive(Serialize, Deserialize)]
+pub struct ExportedTx {
+    pub bytes: Binary,
+    pub code: u32,
+    pub gas_wanted: u64,
+    pub gas_used: u64,
+    pub data: Binary,
+}
+
+impl ExportedTx {
+    fn of(tx: &TxRecord) -> Self {
+        Self {
+            bytes: tx.bytes.clone().into(),
+            code: tx.result.code,
+            gas_wanted: tx.result.gas_wanted,
+            gas_used: tx.result.gas_used,
+            data: tx.result.data.clone().into(),
+        }
+    }
+}
+
+pub fn state_hash(store: &Store) -> HexBinary {
+    let mut hash = Sha256::new();
+    for part in store.records().flat_map(<[_; 2]>::from) {
+        hash.update((part.len() as u64).to_be_bytes());
+        hash.update(part);
+    }
+    hash.finalize().to_vec().into()
+}
+
+impl ChainFile {
+    /// Writes the export that [`replay`](crate::replay) reads.
+    pub fn export(&self, writer: impl Write) -> Result<(), FileError> {
+        let mut writer = BufWriter::new(GzEncoder::new(writer, Compression::fast()));
+        let mut write = |line: Line| -> Result<(), FileError> {
+            serde_json::to_writer(&mut writer, &line)?;
+            Ok(writer.write_all(b"\n")?)
+        };
+        write(Line::Start(Start {
+            format: FORMAT,
+            chain_id: self.identity.chain_id.clone(),
+            prefix: self.identity.prefix.clone(),
+            codes: self.genesis_codes(),
+            grants: Grant::read(&self.database)?,
+        }))?;
+        for run in self.ledger.runs() {
+            write(Line::Block {
+                nanos: run.block.nanos,
+                txs: run.block.txs.iter().map(|tx| ExportedTx::of(tx)).collect(),
+                idle: run.idle,
+            })?;
+        }
+        let state_hash = state_hash(&self.store);
+        self.check()?;
+        let height = self.height();
+        write(Line::End { height, state_hash })?;
+        let encoder = writer.into_inner().map_err(|failed| failed.into_error())?;
+        Ok(encoder.finish()?.flush()?)
+    }
+
+    fn genesis_codes(&self) -> Vec<ExportedCode> {
+        let codes = self.codes().into_iter();
+        let codes = codes.take_while(|(id, _)| wasm::code_bytes(&self.store, *id).is_empty());
+        let codes = codes.filter_map(|(id, info)| {
+            let (name, version) = wasm::native_of(&self.store, id).ok()?;
+            Some(ExportedCode {
+                name,
+                version,
+                checksum: info.code_hash.into(),
+            })
+        });
+        codes.collect()
+    }
+}

@@ -1,0 +1,62 @@
+//! Replies and block notices that wait until the blocks they reveal are durable.
+
+use std::sync::Arc;
+
+use tokio::sync::{broadcast, oneshot};
+
+use super::block::Block;
+use super::render;
+use crate::rpc::{Notice, RpcError};
+
+/// Sends a reply, or the given error in its place.
+type Reply = Box<dyn FnOnce(Option<&RpcError>)>;
+
+pub struct Outbox {
+    replies: Vec<Reply>,
+    blocks: Vec<Arc<Block>>,
+    notices: broadcast::Sender<Arc<Notice>>,
+}
+
+impl Outbox {
+    pub fn new(notices: broadcast::Sender<Arc<Notice>>) -> Self {
+        Self {
+            replies: Vec::new(),
+            blocks: Vec::new(),
+            notices,
+        }
+    }
+
+    pub fn hold<T: 'static>(
+        &mut self,
+        reply: oneshot::Sender<Result<T, RpcError>>,
+        answer: Result<T, RpcError>,
+    ) {
+        self.replies.push(Box::new(move |failure| {
+            // a client that has left needs no reply
+            drop(reply.send(failure.cloned().map_or(answer, Err)));
+        }));
+    }
+
+    pub fn announce(&mut self, block: Arc<Block>) {
+        if self.notices.receiver_count() > 0 {
+            self.blocks.push(block);
+        }
+    }
+
+    pub fn release(&mut self) {
+        for block in self.blocks.drain(..) {
+            let notices = [render::new_block(&block), render::new_header(&block)]
+                .into_iter()
+                .chain(block.txs.iter().map(|tx| render::tx_notice(tx)));
+            for notice in notices {
+                drop(self.notices.send(Arc::new(notice)));
+            }
+        }
+        self.replies.drain(..).for_each(|reply| reply(None));
+    }
+
+    pub fn fail(&mut self, error: &RpcError) {
+        self.blocks.clear();
+        self.replies.drain(..).for_each(|reply| reply(Some(error)));
+    }
+}

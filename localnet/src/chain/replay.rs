@@ -1,0 +1,238 @@
+//! Replays an exported chain from genesis, trusting nothing but its transactions' signatures.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{BufReader, Read};
+
+use cosmwasm_std::Event;
+use flate2::read::GzDecoder;
+use tokio::sync::broadcast;
+
+use super::actor::Actor;
+use super::block::{Block, Executed, Hash};
+use super::database::{Database, FileError};
+use super::export::{ExportedTx, FORMAT, Line, Start, state_hash};
+use super::file::Grant;
+use super::outbox::Outbox;
+use super::start::{self, STACK};
+use super::{bank, genesis, tx};
+use crate::config::{Config, NativeCode, Options};
+
+/// An export that does not replay.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum ReplayError {
+    /// The file is damaged, cut short, or no export at all.
+    #[error("it is not a complete chain export: {0}")]
+    Malformed(String),
+    /// The export claims something that the chain's rules do not lead to.
+    #[error("block {height} does not replay: {reason}")]
+    Diverged {
+        /// The first block that differs.
+        height: u64,
+        /// How it differs.
+        reason: String,
+    },
+    /// The temporary database failed.
+    #[error("temporary storage failed: {0}")]
+    Storage(#[from] FileError),
+}
+
+/// What a successful replay found.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct Replay {
+    /// The id that signatures on the chain are bound to.
+    pub chain_id: String,
+    /// The prefix of its addresses.
+    pub prefix: String,
+    /// Everybody who ever was an operator.
+    pub operators: Vec<String>,
+    /// The height of the last block.
+    pub height: u64,
+    /// How many transactions were executed.
+    pub transactions: u64,
+    /// The requested blocks, as the replay computed them.
+    pub blocks: BTreeMap<u64, ReplayedBlock>,
+    /// Whether the final state was compared too. It is not if the chain began with an earlier
+    /// version of a contract, which stored other bytes.
+    pub is_state_checked: bool,
+}
+
+/// A block of a replay.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct ReplayedBlock {
+    /// Covers this block and all before it.
+    pub hash: Hash,
+    /// The events of all its transactions.
+    pub events: Vec<Event>,
+}
+
+/// Executes every transaction of an export again with these native contracts, and returns the
+/// blocks at `heights`.
+pub fn replay(
+    export: impl Read + Send,
+    codes: &[NativeCode],
+    heights: &BTreeSet<u64>,
+) -> Result<Replay, ReplayError> {
+    std::thread::scope(|scope| {
+        let thread = std::thread::Builder::new().stack_size(STACK);
+        let running = thread.spawn_scoped(scope, || run(export, codes, heights));
+        let ended = running.map_err(FileError::from)?.join();
+        ended.unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+    })
+}
+
+fn malformed(reason: impl ToString) -> ReplayError {
+    ReplayError::Malformed(reason.to_string())
+}
+
+fn run(
+    export: impl Read,
+    codes: &[NativeCode],
+    heights: &BTreeSet<u64>,
+) -> Result<Replay, ReplayError> {
+    let reader = BufReader::new(GzDecoder::new(export));
+    let mut lines = serde_json::Deserializer::from_reader(reader).into_iter();
+    let mut next = || -> Result<Line, ReplayError> {
+        let line = lines.next().ok_or_else(|| malformed("it ends early"))?;
+        line.map_err(malformed)
+    };
+    let Line::Start(start) = next()? else {
+        return Err(malformed("its first line is not the start"));
+    };
+    let mut replayer = Replayer::new(start, codes, heights)?;
+    loop {
+        match next()? {
+            Line::Start(_) => return Err(malformed("it starts twice")),
+            Line::Block {
+                mut nanos,
+                txs,
+                idle,
+            } => {
+                replayer.block(nanos, txs)?;
+                for gap in idle {
+                    nanos = nanos.saturating_add(gap);
+                    replayer.block(nanos, Vec::new())?;
+                }
+                replayer.actor.parts.database.commit()?;
+            }
+            Line::End { height, .. } if height != replayer.found.height => {
+                let found = replayer.found.height;
+                return Err(malformed(format!("it has {found} of {height} blocks")));
+            }
+            Line::End {
+                height,
+                state_hash: claimed,
+            } => {
+                let store = replayer.actor.parts.machine.storage();
+                if replayer.found.is_state_checked && state_hash(store) != claimed {
+                    let reason = "the site's state is not what its transactions lead to".to_owned();
+                    return Err(ReplayError::Diverged { height, reason });
+                }
+                return Ok(replayer.found);
+            }
+        }
+    }
+}
+
+struct Replayer<'a> {
+    actor: Actor,
+    grants: Vec<Grant>,
+    heights: &'a BTreeSet<u64>,
+    last: Option<Block>,
+    found: Replay,
+}
+
+impl<'a> Replayer<'a> {
+    fn new(
+        start: Start,
+        codes: &[NativeCode],
+        heights: &'a BTreeSet<u64>,
+    ) -> Result<Self, ReplayError> {
+        if start.format != FORMAT {
+            let found = start.format;
+            return Err(malformed(format!("format is {found}, expected {FORMAT}")));
+        }
+        let mut config = Config {
+            chain_id: start.chain_id.clone(),
+            prefix: start.prefix.clone(),
+            codes: codes.to_vec(),
+            ..Config::default()
+        };
+        let outbox = Outbox::new(broadcast::channel(1).0);
+        let mut actor = start::actor(&config, Options::default(), Database::temporary()?, outbox)
+            .map_err(malformed)?;
+        // genesis stores the codes under the versions and checksums that they had then
+        config.codes.clear();
+        let mut is_state_checked = true;
+        for stored in start.codes {
+            let known = codes.iter().find(|code| code.name == stored.name);
+            let known = known.ok_or_else(|| malformed(format!("unknown code {}", stored.name)))?;
+            is_state_checked &= known.version == stored.version;
+            config.codes.push(NativeCode {
+                version: stored.version,
+                checksum: stored.checksum.to_array().map_err(malformed)?,
+                ..known.clone()
+            });
+        }
+        genesis::write(&mut actor.parts.machine, &config, &[]).map_err(malformed)?;
+        Ok(Self {
+            actor,
+            heights,
+            last: None,
+            found: Replay {
+                chain_id: start.chain_id,
+                prefix: start.prefix,
+                operators: start.grants.iter().map(|one| one.address.clone()).collect(),
+                is_state_checked,
+                ..Replay::default()
+            },
+            grants: start.grants,
+        })
+    }
+
+    fn block(&mut self, nanos: u64, txs: Vec<ExportedTx>) -> Result<(), ReplayError> {
+        let height = self.found.height + 1;
+        let diverged = |reason: String| ReplayError::Diverged { height, reason };
+        if self.last.as_ref().is_some_and(|last| nanos < last.nanos) {
+            return Err(diverged("its time is before the last block's".to_owned()));
+        }
+        self.actor.set_block(height, nanos);
+        for grant in self.grants.iter().filter(|grant| grant.height == height) {
+            let storage = self.actor.parts.machine.storage_mut();
+            bank::mint(storage, &grant.address, &grant.coin).map_err(malformed)?;
+        }
+        let executed = (0..).zip(txs).map(|(index, tx)| self.execute(index, tx));
+        let executed: Vec<Executed> = executed.collect::<Result<_, _>>().map_err(diverged)?;
+        self.actor.parts.machine.commit();
+        self.found.height = height;
+        self.found.transactions += executed.len() as u64;
+        let block = Block::after(self.last.as_ref(), &self.found.chain_id, nanos, executed);
+        if self.heights.contains(&height) {
+            let events = block.txs.iter().flat_map(|tx| tx.result.events.clone());
+            let (hash, events) = (block.hash, events.collect());
+            self.found
+                .blocks
+                .insert(height, ReplayedBlock { hash, events });
+        }
+        self.last = Some(block);
+        Ok(())
+    }
+
+    fn execute(&mut self, index: u32, claimed: ExportedTx) -> Result<Executed, String> {
+        let refused = |error| format!("transaction {index} is invalid: {error}");
+        let tx = tx::decode(claimed.bytes.into(), &self.found.prefix).map_err(refused)?;
+        let machine = &mut self.actor.parts.machine;
+        let mut result = machine.deliver(&tx, &[], index).map_err(refused)?;
+        if (result.code, result.data.as_slice()) != (claimed.code, claimed.data.as_slice()) {
+            return Err(format!(
+                "transaction {index} has another result than the recorded one (code {}, recorded {})",
+                result.code, claimed.code
+            ));
+        }
+        // gas is an estimate that may change between releases, but block hashes cover it
+        (result.gas_wanted, result.gas_used) = (claimed.gas_wanted, claimed.gas_used);
+        Ok(Executed::new(tx.bytes, result))
+    }
+}

@@ -60,7 +60,7 @@ impl Crate {
     fn read(source: &Path) -> Result<Self> {
         let mut read = Self::default();
         let mut texts = BTreeMap::new();
-        for file in files(source)? {
+        for file in files(source, &["rs"])? {
             let path = file.strip_prefix(source)?.with_extension("");
             let mut parts: Vec<&str> = path.iter().filter_map(|part| part.to_str()).collect();
             if let Some("mod" | "lib") = parts.last().copied() {

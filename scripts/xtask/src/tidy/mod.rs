@@ -2,6 +2,7 @@
 
 mod circles;
 mod functions;
+mod markdown;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -19,26 +20,22 @@ const CODE: [&str; 6] = [
     "tests",
     ".ci",
 ];
-const DOCUMENTS: [&str; 5] = [
-    "README.md",
-    "ARCHITECTURE.md",
-    "CONTRIBUTING.md",
-    "docs/development/style.md",
-    "docs/development/invariants.md",
-];
+/// Folders that hold no sources.
+const SKIPPED: [&str; 4] = [".git", "artifacts", "node_modules", "target"];
 
 /// Checks the whole tree and names everything that is wrong.
 pub fn run(root: &Path) -> Result<()> {
     let mut wrong = Vec::new();
     for folder in CODE {
-        for file in files(&root.join(folder))? {
+        for file in files(&root.join(folder), &["rs", "sh", "mjs"])? {
             check_code(root, &file, &mut wrong)?;
         }
     }
     circles::check(root, &mut wrong)?;
     check_style(root, &mut wrong)?;
-    for document in DOCUMENTS {
-        check_paths(root, document, &mut wrong)?;
+    for file in files(root, &["md"])? {
+        let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;
+        wrong.extend(markdown::broken_references(root, &file, &text));
     }
     if wrong.is_empty() {
         return Ok(());
@@ -46,7 +43,7 @@ pub fn run(root: &Path) -> Result<()> {
     bail!("{}", wrong.join("\n"))
 }
 
-fn files(folder: &Path) -> Result<Vec<PathBuf>> {
+fn files(folder: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     let mut folders = vec![folder.to_path_buf()];
     while let Some(folder) = folders.pop() {
@@ -58,11 +55,11 @@ fn files(folder: &Path) -> Result<Vec<PathBuf>> {
                 .unwrap_or_default()
                 .to_string_lossy()
                 .into_owned();
-            if path.is_dir() && name != "node_modules" && name != "target" {
+            if path.is_dir() && !SKIPPED.contains(&name.as_str()) {
                 folders.push(path);
             } else if path
                 .extension()
-                .is_some_and(|end| end == "rs" || end == "sh" || end == "mjs")
+                .is_some_and(|end| extensions.iter().any(|wanted| end == *wanted))
             {
                 found.push(path);
             }
@@ -109,24 +106,6 @@ fn check_style(root: &Path, wrong: &mut Vec<String>) -> Result<()> {
     ] {
         if !style.contains(&limit) {
             wrong.push(format!("docs/development/style.md does not say: {limit}"));
-        }
-    }
-    Ok(())
-}
-
-/// Every path that a document names in backticks must be there.
-fn check_paths(root: &Path, document: &str, wrong: &mut Vec<String>) -> Result<()> {
-    let text = fs::read_to_string(root.join(document)).with_context(|| document.to_string())?;
-    for quoted in text.split('`').skip(1).step_by(2) {
-        let path = quoted.trim_end_matches('/');
-        let is_path = CODE
-            .iter()
-            .chain(&["docs", "schema"])
-            .any(|folder| path == *folder || path.starts_with(&format!("{folder}/")));
-        let plain = !path.contains([' ', '*', '<', '{', '\n', '$']);
-        let path = path.split("::").next().unwrap_or(path);
-        if is_path && plain && !root.join(path).exists() {
-            wrong.push(format!("{document} names `{path}`, which is not there"));
         }
     }
     Ok(())

@@ -7,6 +7,7 @@
 mod amend;
 mod api;
 mod args;
+mod backup;
 mod charter;
 mod code;
 mod commons;
@@ -127,6 +128,8 @@ enum Command {
     Relay(relay::RelayArgs),
     /// Check, rebuild and list a relayer's journal
     Journal(journal::JournalArgs),
+    Backup(backup::BackupArgs),
+    Restore(backup::RestoreArgs),
     /// Manage the keys that sign
     Keys(keys::KeysArgs),
     /// Keep an address book for groups and payees
@@ -244,6 +247,8 @@ async fn ask(command: Command, output: &mut Output) -> Result<(), CliError> {
         Command::Simulate(args) => simulate::run(*args, output).await,
         Command::Commons(command) => commons::run(*command, output).await,
         Command::Journal(args) => journal::run(args, output).await,
+        Command::Backup(args) => backup::backup(args, output).await,
+        Command::Restore(args) => backup::restore(args, output).await,
         Command::Inbox(args) => inbox::run(args, output).await,
         Command::Doctor(args) => doctor::run(args, output).await,
         Command::Relay(args) => relay::run(args, output).await,

@@ -7,6 +7,7 @@ mod doubles;
 mod cli {
     mod acting;
     mod alone;
+    mod backup;
     mod cells;
     mod charters;
     mod commons;

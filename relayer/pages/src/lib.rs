@@ -11,6 +11,7 @@ mod intake;
 mod locker;
 mod paths;
 mod respond;
+mod restores;
 mod routes;
 mod signing;
 mod site;
@@ -22,6 +23,7 @@ mod visit;
 mod wizards;
 
 pub use intake::{Call, Intake, Refusal};
+pub use restores::record_restore;
 pub use site::{Pages, Settings, Wish, Wishes};
 pub use talk::TalkError;
 pub use talk::files::Upload;

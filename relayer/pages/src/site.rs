@@ -13,6 +13,7 @@ use tokio::sync::{mpsc, oneshot, watch};
 
 use crate::intake::Intake;
 use crate::locker::Locker;
+use crate::restores::{self, Restore};
 use crate::signing::Paper;
 use crate::talk::{Talk, TalkError};
 use crate::told::{Mail, Streams};
@@ -83,6 +84,8 @@ pub(crate) struct Site {
     /// Groups that wait to be founded together with a joint venture.
     pub(crate) planned: Locker<Arc<Founding>>,
     pub(crate) talk: Talk,
+    /// Read once: a restore needs the site to be stopped.
+    pub(crate) restores: Vec<Restore>,
     pub(crate) streams: Streams,
     /// With the address of its chain, for wallets that don't know it.
     pub(crate) playground: OnceLock<(mpsc::Sender<Asked>, String)>,
@@ -99,8 +102,11 @@ impl Pages {
         hub: Option<Arc<folkmoot_hub::Hub>>,
         intake: impl Intake + 'static,
     ) -> Result<Self, TalkError> {
+        let talk = Talk::open(&settings.talk).await?;
+        let restores = restores::read(&talk).await;
         Ok(Self(Arc::new(Site {
-            talk: Talk::open(&settings.talk).await?,
+            restores: restores.map_err(TalkError::at(&settings.talk))?,
+            talk,
             streams: Streams::new(settings.max_streams),
             settings,
             model,

@@ -68,6 +68,15 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-words",
         ],
     ),
+    (
+        "folkmoot-backup",
+        &[
+            "folkmoot-chain",
+            "folkmoot-daemon",
+            "folkmoot-hub",
+            "folkmoot-pages",
+        ],
+    ),
     ("folkmoot-presets", &["folkmoot-group", "folkmoot-rules"]),
     (
         "folkmoot-wallets",
@@ -115,6 +124,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot",
         &[
+            "folkmoot-backup",
             "folkmoot-client",
             "folkmoot-commons",
             "folkmoot-hub",

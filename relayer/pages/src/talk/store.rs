@@ -19,6 +19,13 @@ pub struct TalkError {
     source: sqlx::Error,
 }
 
+impl TalkError {
+    pub(crate) fn at(path: &Path) -> impl FnOnce(sqlx::Error) -> Self {
+        let path = path.to_owned();
+        |source| Self { path, source }
+    }
+}
+
 #[derive(Clone, Copy, PartialEq, Eq, sqlx::Type)]
 #[sqlx(rename_all = "lowercase")]
 pub(super) enum Kind {
@@ -90,10 +97,7 @@ impl Talk {
             sqlx::migrate!().run(&pool).await?;
             Ok(Self(pool))
         };
-        opening.await.map_err(|source| TalkError {
-            path: path.to_owned(),
-            source,
-        })
+        opening.await.map_err(TalkError::at(path))
     }
 
     /// Gives its number.

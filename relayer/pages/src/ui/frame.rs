@@ -6,7 +6,7 @@ use folkmoot_words::say;
 
 use super::{Page, Text};
 use crate::visit::Visit;
-use crate::{assets, paths};
+use crate::{assets, paths, restores};
 
 #[derive(Template)]
 #[template(path = "frame.html")]
@@ -17,6 +17,7 @@ pub(super) struct Frame<'a> {
     site: Vec<Text>,
     /// Its name and its pages.
     group: Option<(String, Vec<Text>)>,
+    notices: Vec<String>,
     as_of: String,
 }
 
@@ -65,6 +66,7 @@ impl<'a> Frame<'a> {
                 .group
                 .map(|group| (words.foreign(group.name()), pages_of(visit, group)))
                 .or_else(|| page.sections.clone()),
+            notices: restores::notices(visit),
             as_of: say!(
                 words,
                 "as-of",

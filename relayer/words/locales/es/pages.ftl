@@ -3,6 +3,8 @@
 skip = Saltar al contenido
 as-of = A fecha del bloque { $height } de la cadena { $chain }, { $at }.
 may-be-old = Ahora mismo no se puede leer este grupo en la cadena, así que esta página puede estar desactualizada.
+restored-site = Este sitio se restauró desde una copia de seguridad. Se perdió todo lo que se hizo aquí entre el { $backup } y el { $restore }, incluidos votos, pagos, comentarios y cambios de miembros. Vuelve a hacerlo y borra de nuevo lo que hubieras borrado. Si usas un enlace privado de calendario, crea uno nuevo.
+restored-relayer = Este sitio se restauró desde una copia de seguridad. Se perdieron los comentarios, archivos, encuestas y votos aún sin contar enviados entre el { $backup } y el { $restore }. Los votos contados y los pagos están a salvo. Revisa tus votos y borra de nuevo lo que hubieras borrado. Si usas un enlace privado de calendario, crea uno nuevo.
 rows = { $first } a { $last } de { $all }
 rows-before = Anteriores
 rows-next = Siguientes

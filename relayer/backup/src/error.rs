@@ -1,0 +1,98 @@
+//! Errors of backup and restore. None of them contains a secret.
+
+use std::io;
+use std::path::{Path, PathBuf};
+
+use folkmoot_chain::keystore::KeystoreError;
+use folkmoot_daemon::config::ConfigError;
+
+/// Why a backup or a restore failed. No backup file and no restored file is left behind.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+#[expect(missing_docs, reason = "each message documents its variant")]
+pub enum BackupError {
+    #[error("{path}: {source}")]
+    Io { path: PathBuf, source: io::Error },
+    #[error(transparent)]
+    Config(#[from] ConfigError),
+    #[error(
+        "there is no site or relayer in {home} (no database {database}): name its folder with --home"
+    )]
+    NothingToSave { home: PathBuf, database: PathBuf },
+    #[error("{0} is missing, so a backup of this site could not be restored")]
+    MissingChain(PathBuf),
+    #[error("{0} already exists and is never overwritten")]
+    Exists(PathBuf),
+    #[error("a site or relayer is running (it holds {0}): stop it first")]
+    InUse(PathBuf),
+    #[error(
+        "{home} is not empty (it contains {name}): restore into a new folder, or move its files away first"
+    )]
+    NotEmpty { home: PathBuf, name: String },
+    #[error(
+        "{0} was not made by `folkmoot backup`; restore a file made by scripts/relay-backup with that script"
+    )]
+    NotABackup(PathBuf),
+    #[error("the backup is damaged or incomplete: {0}")]
+    Damaged(String),
+    #[error(
+        "the backup has format {found}, and this release reads formats up to {limit}: install a newer release"
+    )]
+    NewerFormat { found: u32, limit: u32 },
+    #[error(
+        "the backup is encrypted: name its passphrase with --backup-passphrase-file, or its age key with --identity"
+    )]
+    Encrypted,
+    #[error("the passphrase or age key does not decrypt this backup")]
+    WrongBackupKey,
+    #[error("a recipient is not an age public key, which starts with age1: {0}")]
+    Recipient(&'static str),
+    #[error("the backup can't be encrypted: {0}")]
+    Encrypt(#[from] age::EncryptError),
+    #[error(
+        "the keystore's passphrase does not open the keys in this backup: give the right one, or restore without any if it is lost"
+    )]
+    WrongPassphrase,
+    #[error(transparent)]
+    Keystore(#[from] KeystoreError),
+    #[error("database {path}: {source}")]
+    Sqlite {
+        path: PathBuf,
+        source: rusqlite::Error,
+    },
+    #[error("database {path} is corrupt: {finding}")]
+    Corrupt { path: PathBuf, finding: String },
+    #[error(transparent)]
+    Pages(#[from] folkmoot_pages::TalkError),
+    #[error("PostgreSQL: {0}")]
+    Postgres(#[from] sqlx::Error),
+    #[error("PostgreSQL's tables can't be created: {0}")]
+    Migration(Box<dyn std::error::Error + Send + Sync>),
+    #[error(
+        "row-level security could hide rows of table {0}: its policies are not the ones that Folkmoot created"
+    )]
+    HiddenRows(String),
+    #[error(
+        "PostgreSQL's table {0} is not empty: restore into a new database, which FOLKMOOT_POSTGRES can name"
+    )]
+    TableNotEmpty(String),
+    #[error(
+        "the backup holds PostgreSQL tables: set FOLKMOOT_POSTGRES to the URL of an empty database"
+    )]
+    NoPostgres,
+    #[error("the work was interrupted: {0}")]
+    Interrupted(#[from] tokio::task::JoinError),
+}
+
+impl BackupError {
+    pub(crate) fn io(path: &Path) -> impl Fn(io::Error) -> Self + Copy + '_ {
+        move |source| Self::Io {
+            path: path.to_owned(),
+            source,
+        }
+    }
+
+    pub(crate) fn damaged(reason: impl ToString) -> Self {
+        Self::Damaged(reason.to_string())
+    }
+}

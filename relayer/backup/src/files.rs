@@ -1,0 +1,202 @@
+//! Private files and folders, work folders, and locks.
+
+use std::fs::{self, File, OpenOptions, TryLockError};
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+
+use tempfile::TempDir;
+
+use crate::BackupError;
+
+/// How the name of every [`WorkFolder`] starts.
+pub(crate) const WORK_PREFIX: &str = ".folkmoot-work-";
+const WORK_LOCK: &str = ".lock";
+
+fn private() -> OpenOptions {
+    let mut options = OpenOptions::new();
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+    options.write(true);
+    options
+}
+
+/// Creates a folder and its parents with mode 0700, unless they exist.
+pub(crate) fn create_folder(path: &Path) -> Result<(), BackupError> {
+    let mut builder = fs::DirBuilder::new();
+    #[cfg(unix)]
+    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+    builder
+        .recursive(true)
+        .create(path)
+        .map_err(BackupError::io(path))
+}
+
+/// Creates a new file with mode 0600, and its folder if necessary.
+pub(crate) fn create(path: &Path) -> Result<File, BackupError> {
+    create_folder(parent(path))?;
+    private()
+        .create_new(true)
+        .open(path)
+        .map_err(BackupError::io(path))
+}
+
+/// Copies a file, or a folder of files, to a new private one on disk.
+pub(crate) fn copy(from: &Path, to: &Path) -> Result<(), BackupError> {
+    if from.is_dir() {
+        create_folder(to)?;
+        for name in names(from)? {
+            copy(&from.join(&name), &to.join(&name))?;
+        }
+        return Ok(());
+    }
+    let mut source = File::open(from).map_err(BackupError::io(from))?;
+    let mut target = create(to)?;
+    let copied = io::copy(&mut source, &mut target).and_then(|_| target.sync_all());
+    copied.map_err(BackupError::io(to))
+}
+
+/// Removes a file, or a folder with its contents.
+pub(crate) fn remove(path: &Path) -> io::Result<()> {
+    match path.is_dir() {
+        true => fs::remove_dir_all(path),
+        false => fs::remove_file(path),
+    }
+}
+
+/// Like [`Path::exists`], but true for a broken link too.
+pub(crate) fn is_taken(path: &Path) -> bool {
+    path.symlink_metadata().is_ok()
+}
+
+pub(crate) fn parent(path: &Path) -> &Path {
+    let parent = path
+        .parent()
+        .filter(|parent| !parent.as_os_str().is_empty());
+    parent.unwrap_or(Path::new("."))
+}
+
+/// The sorted names in a folder. A missing folder is empty.
+pub(crate) fn names(folder: &Path) -> Result<Vec<String>, BackupError> {
+    let entries = match fs::read_dir(folder) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
+        entries => entries.map_err(BackupError::io(folder))?,
+    };
+    let names = entries.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()));
+    let mut names = names
+        .collect::<io::Result<Vec<_>>>()
+        .map_err(BackupError::io(folder))?;
+    names.sort_unstable();
+    Ok(names)
+}
+
+/// Makes the names in a folder survive a power failure.
+pub(crate) fn sync_folder(folder: &Path) -> Result<(), BackupError> {
+    #[cfg(unix)]
+    File::open(folder)
+        .and_then(|folder| folder.sync_all())
+        .map_err(BackupError::io(folder))?;
+    Ok(())
+}
+
+/// Gives a file or folder to the owner of `model`, so that root can restore for a service's user.
+pub(crate) fn match_owner(path: &Path, model: &Path) -> Result<(), BackupError> {
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::MetadataExt;
+        let owner = fs::metadata(model).map_err(BackupError::io(model))?;
+        if fs::metadata(path).map_err(BackupError::io(path))?.uid() == owner.uid() {
+            return Ok(());
+        }
+        match std::os::unix::fs::chown(path, Some(owner.uid()), Some(owner.gid())) {
+            // Only root can give files away. Any other user keeps them.
+            Err(error) if error.kind() == io::ErrorKind::PermissionDenied => return Ok(()),
+            changed => changed.map_err(BackupError::io(path))?,
+        }
+        if path.is_dir() {
+            for name in names(path)? {
+                match_owner(&path.join(name), model)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// A private temporary folder. If its process is killed, the next work folder in the same parent removes it.
+pub(crate) struct WorkFolder {
+    folder: TempDir,
+    _lock: File,
+}
+
+impl WorkFolder {
+    pub(crate) fn new(parent: &Path) -> Result<Self, BackupError> {
+        create_folder(parent)?;
+        for name in names(parent)? {
+            let other = parent.join(&name);
+            if name.starts_with(WORK_PREFIX)
+                && is_abandoned(&other)
+                && let Err(error) = fs::remove_dir_all(&other)
+            {
+                tracing::warn!(folder = %other.display(), %error, "an abandoned work folder can't be removed");
+            }
+        }
+        let mut builder = tempfile::Builder::new();
+        #[cfg(unix)]
+        builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
+        let folder = builder
+            .prefix(WORK_PREFIX)
+            .tempdir_in(parent)
+            .map_err(BackupError::io(parent))?;
+        let mut lock = create(&folder.path().join(WORK_LOCK))?;
+        // Written after locking: a folder with an empty lock file is still being set up.
+        let locked = lock.lock().and_then(|()| lock.write_all(b"\n"));
+        locked.map_err(BackupError::io(parent))?;
+        Ok(Self {
+            folder,
+            _lock: lock,
+        })
+    }
+
+    pub(crate) fn path(&self) -> &Path {
+        self.folder.path()
+    }
+}
+
+fn is_abandoned(folder: &Path) -> bool {
+    File::open(folder.join(WORK_LOCK)).is_ok_and(|lock| {
+        lock.metadata().is_ok_and(|lock| lock.len() > 0) && lock.try_lock().is_ok()
+    })
+}
+
+/// Holds the lock of a site or relayer, so that neither can start.
+pub(crate) struct Lock {
+    /// Set if the lock file did not exist before. It is removed again, since it may belong to the wrong user.
+    created: Option<PathBuf>,
+    _file: File,
+}
+
+impl Lock {
+    pub(crate) fn take(path: &Path) -> Result<Self, BackupError> {
+        let created = (!is_taken(path)).then(|| path.to_owned());
+        let file = private()
+            .create(true)
+            .truncate(false)
+            .open(path)
+            .map_err(BackupError::io(path))?;
+        match file.try_lock() {
+            Ok(()) => Ok(Self {
+                created,
+                _file: file,
+            }),
+            Err(TryLockError::WouldBlock) => Err(BackupError::InUse(path.to_owned())),
+            Err(TryLockError::Error(error)) => Err(BackupError::io(path)(error)),
+        }
+    }
+}
+
+impl Drop for Lock {
+    fn drop(&mut self) {
+        if let Some(path) = &self.created {
+            drop(fs::remove_file(path));
+        }
+    }
+}

@@ -1,0 +1,92 @@
+//! Where a site or relayer keeps its files.
+
+use std::path::{Path, PathBuf};
+
+use figment::Figment;
+use figment::providers::{Env, Format, Toml};
+use folkmoot_daemon::config::{ConfigError, Home, PREFIX, Secret};
+use serde::Deserialize;
+
+use crate::manifest::{COMMONS, CONFIG, JOURNAL, KEYS, PAGES, RELAYER};
+
+/// The keystore's passphrase in a site's home, and the name of its systemd credential.
+pub(crate) const PASSPHRASE: &str = "passphrase";
+pub(crate) const SITE_LOCK: &str = "site.lock";
+pub(crate) const BACKUPS: &str = "backups";
+
+/// The storage settings of a home. No other setting is read, so a backup needs neither a node nor a valid configuration.
+#[derive(Debug, Clone)]
+pub struct Layout {
+    pub(crate) home: PathBuf,
+    pub(crate) config: PathBuf,
+    pub(crate) keystore: PathBuf,
+    pub(crate) database: PathBuf,
+    pub(crate) passphrase_file: Option<PathBuf>,
+    pub(crate) postgres: Option<Secret>,
+}
+
+#[derive(Deserialize)]
+struct Settings {
+    keystore: Option<PathBuf>,
+    database: Option<PathBuf>,
+    passphrase_file: Option<PathBuf>,
+    postgres: Option<String>,
+}
+
+impl Layout {
+    /// Reads `config`, or else the home's `relay.toml` if there is one, with the environment taking precedence.
+    ///
+    /// # Errors
+    /// The file can't be read, or is not TOML.
+    pub fn read(home: &Home, config: Option<&Path>) -> Result<Self, ConfigError> {
+        let path = config.map_or_else(|| home.config(), Path::to_owned);
+        let mut file = Figment::new();
+        if config.is_some() || path.exists() {
+            let text = folkmoot_chain::read_text(&path).map_err(|source| ConfigError::File {
+                path: path.clone(),
+                source,
+            })?;
+            file = file.merge(Toml::string(&text));
+        }
+        let extract = |figment: Figment| {
+            let settings = figment.extract::<Settings>();
+            settings.map_err(|error| ConfigError::Shape(Box::new(error)))
+        };
+        let (file, env) = (
+            extract(file)?,
+            extract(Figment::from(Env::prefixed(PREFIX)))?,
+        );
+        // As for the relayer, paths in the file start at the home, and those in the environment at the working directory.
+        let home = home.folder();
+        let place = |env: Option<PathBuf>, file: Option<PathBuf>| match env {
+            Some(path) => Some(std::path::absolute(&path).unwrap_or(path)),
+            None => file.map(|path| home.join(path)),
+        };
+        Ok(Self {
+            home: home.to_owned(),
+            config: path,
+            keystore: place(env.keystore, file.keystore).unwrap_or_else(|| home.join(KEYS)),
+            database: place(env.database, file.database).unwrap_or_else(|| home.join(RELAYER)),
+            passphrase_file: place(env.passphrase_file, file.passphrase_file),
+            postgres: env.postgres.or(file.postgres).map(Secret),
+        })
+    }
+
+    /// Maps a name in the archive to the file or folder that the site uses.
+    pub(crate) fn path_of(&self, name: &str) -> PathBuf {
+        match name {
+            CONFIG => self.config.clone(),
+            KEYS => self.keystore.clone(),
+            RELAYER => self.database.clone(),
+            JOURNAL => self.database.with_extension("journal.sqlite"),
+            PAGES => self.database.with_extension("pages.sqlite"),
+            COMMONS => self.database.with_extension("commons.sqlite"),
+            _ => self.home.join(name),
+        }
+    }
+
+    /// The file that a running relayer locks.
+    pub(crate) fn relayer_lock(&self) -> PathBuf {
+        self.database.with_added_extension("lock")
+    }
+}

@@ -1,0 +1,296 @@
+//! Restores a backup: unpacks and checks all of it in a work folder, and only then moves it into place.
+
+use std::io::{ErrorKind, Write};
+use std::path::{Path, PathBuf};
+
+use folkmoot_daemon::config::Home;
+use secrecy::{ExposeSecret, SecretString};
+use serde::Serialize;
+
+use crate::files::{self, Lock, WORK_PREFIX, WorkFolder};
+use crate::layout::{BACKUPS, PASSPHRASE, SITE_LOCK};
+use crate::manifest::{CHAIN, COMMONS, CONFIG, KEYS, PAGES, POSTGRES, SITE};
+use crate::{
+    BackupError, Decryption, Keys, Layout, Manifest, Part, archive, blocking, keys, postgres,
+    sqlite,
+};
+
+/// The secrets and settings for a restore. The default suits an unencrypted backup.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct RestoreOptions {
+    /// Opens an encrypted backup.
+    pub decryption: Decryption,
+    /// The keystore's passphrase. If it opens the keys, it is saved as the home's `passphrase` file.
+    pub passphrase: Option<SecretString>,
+    /// An existing configuration that decides where files go, instead of the one in the backup.
+    pub config: Option<PathBuf>,
+}
+
+/// The outcome of a restore.
+#[derive(Debug, Serialize)]
+#[non_exhaustive]
+pub struct Restored {
+    /// What the backup held.
+    #[serde(flatten)]
+    pub manifest: Manifest,
+    /// The end of the lost period, in Unix seconds.
+    pub restored_at: u64,
+    /// Whether the keys can be used.
+    pub keys: Keys,
+    /// Members' private calendar links that no longer work.
+    pub revoked_calendars: u64,
+    /// Accounts at an identity provider that members have to link again.
+    pub unlinked_accounts: u64,
+}
+
+/// A checked backup in a work folder inside the home.
+struct Unpacked {
+    work: WorkFolder,
+    manifest: Manifest,
+    layout: Layout,
+    keys: Keys,
+    _locks: Vec<Lock>,
+}
+
+/// Restores `file` into a home that is missing or empty. `now` is the current time in Unix seconds.
+///
+/// Stored credentials are revoked, because a member may have revoked them after the backup. The web app then shows members
+/// which period was lost.
+///
+/// # Errors
+/// The home is in use or not empty, a secret is wrong, or the backup fails a check. Nothing is restored then.
+pub async fn restore(
+    file: &Path,
+    home: &Home,
+    options: RestoreOptions,
+    now: u64,
+) -> Result<Restored, BackupError> {
+    let (file, home) = (file.to_owned(), home.clone());
+    let unpacked = blocking(move || unpack(&file, &home, &options)).await?;
+    let (folder, manifest) = (unpacked.work.path(), &unpacked.manifest);
+    let (mut revoked_calendars, mut unlinked_accounts, mut loaded) = (0, 0, None);
+    if manifest.has(Part::Pages) {
+        let has_chain = manifest.has(Part::Chain);
+        revoked_calendars = folkmoot_pages::record_restore(
+            &folder.join(PAGES),
+            manifest.created_at..now,
+            has_chain,
+        )
+        .await?;
+    }
+    if manifest.has(Part::Commons) {
+        unlinked_accounts += sqlite::unlink_accounts(&folder.join(COMMONS))? as u64;
+    }
+    let moves = plan_moves(folder, &unpacked.layout)?;
+    if let Some(saved) = &manifest.postgres {
+        let url = unpacked
+            .layout
+            .postgres
+            .as_ref()
+            .ok_or(BackupError::NoPostgres)?;
+        let rows = postgres::load(&url.reveal()?, saved, folder).await?;
+        unlinked_accounts += rows.unlinked_accounts;
+        loaded = Some(rows);
+    }
+    let home = unpacked.layout.home.clone();
+    let mut placed = blocking(move || Placed::all(&moves, &home)).await?;
+    if let Some(rows) = loaded {
+        rows.commit().await?;
+    }
+    placed.0.clear();
+    Ok(Restored {
+        manifest: unpacked.manifest,
+        restored_at: now,
+        keys: unpacked.keys,
+        revoked_calendars,
+        unlinked_accounts,
+    })
+}
+
+fn unpack(file: &Path, home: &Home, options: &RestoreOptions) -> Result<Unpacked, BackupError> {
+    std::fs::metadata(file).map_err(BackupError::io(file))?;
+    files::create_folder(home.folder())?;
+    let mut locks = vec![Lock::take(&home.folder().join(SITE_LOCK))?];
+    let present = Layout::read(home, options.config.as_deref())?;
+    if present.relayer_lock().exists() {
+        Lock::take(&present.relayer_lock())?;
+    }
+    check_empty(&present, file, options.config.is_some())?;
+    let work = WorkFolder::new(home.folder())?;
+    let manifest = archive::read(file, &options.decryption, work.path())?;
+    check_databases(&manifest, work.path())?;
+    let saved_config = Some(work.path().join(CONFIG)).filter(|config| config.exists());
+    let layout = Layout::read(home, options.config.as_deref().or(saved_config.as_deref()))?;
+    // No relayer can start in a folder that does not exist yet.
+    if files::parent(&layout.database).exists() {
+        locks.push(Lock::take(&layout.relayer_lock())?);
+    }
+    let keys = check_keys(&manifest, work.path(), &layout, options.passphrase.as_ref())?;
+    Ok(Unpacked {
+        work,
+        manifest,
+        layout,
+        keys,
+        _locks: locks,
+    })
+}
+
+/// A home may keep its passphrase, its backups, stale locks and the files that this command was given.
+fn check_empty(layout: &Layout, backup: &Path, has_own_config: bool) -> Result<(), BackupError> {
+    let given = [
+        Some(backup),
+        has_own_config.then_some(&*layout.config),
+        layout.passphrase_file.as_deref(),
+    ];
+    let given: Vec<_> = given
+        .into_iter()
+        .flatten()
+        .filter_map(|path| path.canonicalize().ok())
+        .collect();
+    let may_stay = |name: &String| {
+        let path = layout.home.join(name);
+        [PASSPHRASE, BACKUPS, SITE_LOCK, "lost+found"].contains(&name.as_str())
+            || name.starts_with(WORK_PREFIX)
+            || path == layout.relayer_lock()
+            || path.canonicalize().is_ok_and(|path| given.contains(&path))
+    };
+    match files::names(&layout.home)?
+        .into_iter()
+        .find(|name| !may_stay(name))
+    {
+        Some(name) => Err(BackupError::NotEmpty {
+            home: layout.home.clone(),
+            name,
+        }),
+        None => Ok(()),
+    }
+}
+
+fn check_databases(manifest: &Manifest, folder: &Path) -> Result<(), BackupError> {
+    for entry in &manifest.files {
+        if Part::of(&entry.name).is_some_and(Part::is_sqlite) {
+            sqlite::check(&folder.join(&entry.name), Path::new(&entry.name))?;
+        }
+    }
+    let height = manifest
+        .has(Part::Chain)
+        .then(|| sqlite::chain_height(&folder.join(CHAIN)));
+    match height.transpose()? == manifest.chain_height {
+        true => Ok(()),
+        false => Err(BackupError::damaged(
+            "the chain does not have the height that the manifest states",
+        )),
+    }
+}
+
+fn check_keys(
+    manifest: &Manifest,
+    folder: &Path,
+    layout: &Layout,
+    given: Option<&SecretString>,
+) -> Result<Keys, BackupError> {
+    if !manifest.has(Part::Keys) {
+        return Ok(Keys::None);
+    }
+    let Some(passphrase) = given else {
+        return match keys::find_passphrase(layout)? {
+            Some(passphrase) => keys::open(&folder.join(KEYS), &passphrase),
+            None if manifest.has(Part::Chain) => keys::set_aside(folder, &layout.home),
+            None => Ok(Keys::Unchecked),
+        };
+    };
+    let opened = keys::open(&folder.join(KEYS), passphrase)?;
+    let kept = folkmoot_chain::keystore::passphrase_of_file(&layout.home.join(PASSPHRASE));
+    // A different passphrase in the home is a secret too: `plan_moves` refuses to replace it.
+    if !kept.is_ok_and(|kept| kept.expose_secret() == passphrase.expose_secret()) {
+        let path = folder.join(PASSPHRASE);
+        let mut file = files::create(&path)?;
+        let written =
+            writeln!(file, "{}", passphrase.expose_secret()).and_then(|()| file.sync_all());
+        written.map_err(BackupError::io(&path))?;
+    }
+    Ok(opened)
+}
+
+/// Pairs each unpacked file or folder with its destination, which must be free.
+fn plan_moves(folder: &Path, layout: &Layout) -> Result<Vec<(PathBuf, PathBuf)>, BackupError> {
+    let mut names = files::names(folder)?;
+    names.retain(|name| !name.starts_with('.') && name != POSTGRES);
+    // Last, so that a restore that is killed does not leave what looks like a complete site.
+    names.sort_by_key(|name| name == SITE);
+    let mut moves = Vec::new();
+    for name in names {
+        let target = match name.as_str() {
+            CONFIG => layout.home.join(CONFIG),
+            name => layout.path_of(name),
+        };
+        if name == CONFIG && files::is_taken(&target) {
+            // The caller named this configuration, and it takes precedence.
+            continue;
+        }
+        // SQLite would apply a leftover log to the restored database.
+        for suffix in ["", "-wal", "-journal"] {
+            let mut path = target.clone().into_os_string();
+            path.push(suffix);
+            if files::is_taken(path.as_ref()) {
+                return Err(BackupError::Exists(path.into()));
+            }
+        }
+        moves.push((folder.join(name), target));
+    }
+    Ok(moves)
+}
+
+/// Creates the folder that `path` goes into, owned like the home.
+fn create_parent(path: &Path, home: &Path) -> Result<(), BackupError> {
+    let Some(outermost) = path
+        .ancestors()
+        .skip(1)
+        .take_while(|folder| !folder.exists())
+        .last()
+    else {
+        return Ok(());
+    };
+    files::create_folder(files::parent(path))?;
+    files::match_owner(outermost, home)
+}
+
+/// Files that were moved into place. They are removed again on drop, unless the list is cleared.
+struct Placed(Vec<PathBuf>);
+
+impl Placed {
+    fn all(moves: &[(PathBuf, PathBuf)], home: &Path) -> Result<Self, BackupError> {
+        let mut placed = Self(Vec::new());
+        for (from, to) in moves {
+            create_parent(to, home)?;
+            match std::fs::rename(from, to) {
+                Err(error) if error.kind() == ErrorKind::CrossesDevices => {
+                    let work = WorkFolder::new(files::parent(to))?;
+                    let copy = work.path().join("copy");
+                    files::copy(from, &copy)?;
+                    std::fs::rename(&copy, to)
+                }
+                renamed => renamed,
+            }
+            .map_err(BackupError::io(to))?;
+            placed.0.push(to.clone());
+            files::match_owner(to, home)?;
+            if to.is_dir() {
+                files::sync_folder(to)?;
+            }
+            files::sync_folder(files::parent(to))?;
+        }
+        Ok(placed)
+    }
+}
+
+impl Drop for Placed {
+    fn drop(&mut self) {
+        for path in &self.0 {
+            if let Err(error) = files::remove(path) {
+                tracing::warn!(path = %path.display(), %error, "a file of the failed restore can't be removed");
+            }
+        }
+    }
+}

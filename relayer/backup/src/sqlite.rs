@@ -1,0 +1,69 @@
+//! Consistent copies of SQLite databases that are in use.
+//!
+//! Only SQLite may open a live database: closing any other handle to the file would release this process's locks on it.
+
+use std::path::Path;
+use std::time::Duration;
+
+use rusqlite::{Connection, OpenFlags};
+
+use crate::{BackupError, files};
+
+/// How long a writer may keep the database locked.
+const BUSY_TIMEOUT: Duration = Duration::from_secs(30);
+
+fn with<T>(
+    path: &Path,
+    flags: OpenFlags,
+    work: impl FnOnce(&Connection) -> rusqlite::Result<T>,
+) -> Result<T, BackupError> {
+    let done = Connection::open_with_flags(path, flags).and_then(|db| {
+        db.busy_timeout(BUSY_TIMEOUT)?;
+        work(&db)
+    });
+    done.map_err(|source| BackupError::Sqlite {
+        path: path.to_owned(),
+        source,
+    })
+}
+
+/// Copies a database as of one moment, without its deleted rows.
+pub(crate) fn snapshot(from: &Path, to: &Path) -> Result<(), BackupError> {
+    // SQLite accepts an empty file, and keeps its mode.
+    files::create(to)?;
+    let target = to.as_os_str().as_encoded_bytes();
+    // Read-write where permitted, so that SQLite can roll back a transaction that a crash interrupted.
+    with(from, OpenFlags::SQLITE_OPEN_READ_WRITE, |db| {
+        db.execute("VACUUM INTO CAST(?1 AS TEXT)", [target])
+            .map(drop)
+    })
+}
+
+/// Runs SQLite's integrity check on a copy. Errors name `original`.
+pub(crate) fn check(copy: &Path, original: &Path) -> Result<(), BackupError> {
+    let finding: String = with(copy, OpenFlags::SQLITE_OPEN_READ_ONLY, |db| {
+        db.query_row("PRAGMA integrity_check(1)", [], |row| row.get(0))
+    })?;
+    match finding.as_str() {
+        "ok" => Ok(()),
+        _ => Err(BackupError::Corrupt {
+            path: original.to_owned(),
+            finding,
+        }),
+    }
+}
+
+pub(crate) fn chain_height(chain: &Path) -> Result<u64, BackupError> {
+    let height: Option<i64> = with(chain, OpenFlags::SQLITE_OPEN_READ_ONLY, |db| {
+        db.query_row("SELECT MAX(height) FROM blocks", [], |row| row.get(0))
+    })?;
+    Ok(height.unwrap_or_default().cast_unsigned())
+}
+
+/// Removes the links between members and their accounts at an identity provider.
+pub(crate) fn unlink_accounts(commons: &Path) -> Result<usize, BackupError> {
+    with(commons, OpenFlags::SQLITE_OPEN_READ_WRITE, |db| {
+        db.execute_batch("PRAGMA secure_delete = ON")?;
+        db.execute("DELETE FROM identities", [])
+    })
+}

@@ -1,0 +1,160 @@
+//! The journal and the commons in PostgreSQL, as an owner who is not a superuser.
+
+use std::fs;
+
+use folkmoot_backup::{Reason, RestoreOptions};
+use folkmoot_hub::Location;
+use sqlx::{AssertSqlSafe, Connection, PgConnection};
+
+use super::site::{Site, has};
+
+/// A row for every table, with values that a text format could mangle.
+const ROWS: &str = r#"
+    INSERT INTO events VALUES (1, 'key', E'tab\t, newline\n, backslash \\. and ü', '\x00ff');
+    INSERT INTO cursor VALUES (1, '{}');
+    INSERT INTO read_models VALUES ('group', 'about', 1, '');
+    INSERT INTO log SELECT n, n, n, 1, 'type', 'private', repeat('x', 100), 'hash' FROM generate_series(1, 2000) n;
+    INSERT INTO snapshots VALUES (1, 1, 'private', '{}', 'van', 1, 2), (2, 2, '*', '{}', NULL, NULL, NULL);
+    INSERT INTO bookmarks VALUES ('checkpoints', '[]');
+    INSERT INTO member_keys VALUES ('member', 'private', 'secret', NULL);
+    INSERT INTO identities VALUES ('account', 'private', 'member', 'wallet');
+    INSERT INTO refusals VALUES ('refusal', 1, 'private', '{}');
+    INSERT INTO cooperatives VALUES (gen_random_uuid(), 'Farm', 'farm.example', NULL, '2026-02-03 04:05:06.7', '*');
+    INSERT INTO members (id, member_id, home_cooperative_id, roles, readers) SELECT id, 'm', id, '["a"]', 'private' FROM cooperatives;
+    INSERT INTO economic_events (id, event_type, aggregate_id, event_data, readers) SELECT id, 'type', id, '{}', 'private' FROM cooperatives;
+    INSERT INTO proposals (id, title, readers) SELECT id, 'Van', 'private' FROM cooperatives;
+    INSERT INTO votes (id, proposal_id, readers) SELECT id, id, 'private' FROM proposals;
+    INSERT INTO shared_resources (id, name, owner_cooperative_id, readers) SELECT id, 'Van', id, 'private' FROM cooperatives;
+"#;
+
+struct Database {
+    url: String,
+    db: PgConnection,
+}
+
+impl Database {
+    async fn new() -> Self {
+        let url = std::env::var("TEST_POSTGRES").expect("run scripts/commons-tests");
+        let mut server = Self::at(url).await;
+        assert_eq!(
+            server
+                .text("SELECT (rolsuper OR rolbypassrls)::text FROM pg_roles WHERE rolname = user")
+                .await,
+            "false"
+        );
+        let name = format!("test_{}", rand::random::<u64>());
+        server.run(&format!("CREATE DATABASE {name}")).await;
+        Self::at(format!("{}/{name}", server.url.rsplit_once('/').unwrap().0)).await
+    }
+
+    async fn at(url: String) -> Self {
+        let db = PgConnection::connect(&url).await.unwrap();
+        let mut database = Self { url, db };
+        database.run("SET folkmoot.scope = 'server'").await;
+        database
+    }
+
+    async fn run(&mut self, sql: &str) {
+        sqlx::raw_sql(AssertSqlSafe(sql))
+            .execute(&mut self.db)
+            .await
+            .unwrap();
+    }
+
+    async fn text(&mut self, sql: &str) -> String {
+        sqlx::query_scalar(AssertSqlSafe(sql))
+            .fetch_one(&mut self.db)
+            .await
+            .unwrap()
+    }
+
+    async fn rows(&mut self, table: &str) -> String {
+        self.text(&format!(
+            "SELECT coalesce(string_agg(t::text, ' ' ORDER BY t::text), '') FROM {table} t"
+        ))
+        .await
+    }
+}
+
+async fn site_on_postgres() -> (Site, Database) {
+    let (site, mut old) = (Site::new().await, Database::new().await);
+    let location = Location::Postgres(old.url.as_str().into());
+    location.open().await.unwrap();
+    folkmoot_hub::migrate(&location, None).await.unwrap();
+    old.run(ROWS).await;
+    fs::write(
+        site.at("home/relay.toml"),
+        format!("postgres = {:?}", old.url),
+    )
+    .unwrap();
+    (site, old)
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: scripts/commons-tests runs it"]
+async fn every_row_of_every_table_comes_back() {
+    let (site, mut old) = site_on_postgres().await;
+    let tables = "SELECT string_agg(tablename, ' ') FROM pg_tables WHERE schemaname = 'public' AND tablename NOT LIKE '%migrations'";
+    let tables = old.text(tables).await;
+    old.run("CREATE TABLE foreign_table (a INT)").await;
+    let backup = site.backup("b").await.unwrap();
+    let unknown = backup
+        .left_out
+        .iter()
+        .filter(|one| one.reason == Reason::UnknownTable);
+    assert_eq!(
+        unknown.map(|one| &*one.name).collect::<Vec<_>>(),
+        ["foreign_table"]
+    );
+    // The backup's own configuration names the database that is still in use.
+    has(
+        &site.refuses("b", "new", RestoreOptions::default()).await,
+        "is not empty",
+    );
+
+    let mut new = Database::new().await;
+    fs::write(site.at("new.toml"), format!("postgres = {:?}", new.url)).unwrap();
+    let mut options = RestoreOptions::default();
+    options.config = Some(site.at("new.toml"));
+    assert_eq!(
+        site.restore("b", "new", options)
+            .await
+            .unwrap()
+            .unlinked_accounts,
+        1
+    );
+    for table in tables.split(' ') {
+        let rows = old.rows(table).await;
+        assert_ne!(rows, "", "{table} needs a row in this test");
+        assert_eq!(
+            new.rows(table).await,
+            if table == "identities" { "" } else { &rows },
+            "{table}"
+        );
+    }
+    new.run("SET ROLE folkmoot_feeds").await;
+    assert_eq!(
+        new.text("SELECT count(*)::text FROM log").await,
+        "2000",
+        "roles have their grants"
+    );
+    new.run("RESET ROLE; RESET folkmoot.scope").await;
+    assert_eq!(new.rows("log").await, "", "row-level security is still on");
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: scripts/commons-tests runs it"]
+async fn a_policy_that_could_hide_rows_fails_the_backup() {
+    let (site, mut old) = site_on_postgres().await;
+    for change in [
+        "CREATE POLICY own ON log AS RESTRICTIVE USING (position < 5)",
+        "DROP POLICY own ON log; DROP POLICY in_scope ON log",
+    ] {
+        old.run(change).await;
+        has(
+            &site.backup("b").await.unwrap_err().to_string(),
+            "could hide rows of table log",
+        );
+        assert!(!site.at("b").exists());
+    }
+}

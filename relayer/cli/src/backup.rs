@@ -1,0 +1,104 @@
+//! `folkmoot backup` and `folkmoot restore`.
+
+mod reports;
+
+use std::path::PathBuf;
+
+use clap::Args;
+use folkmoot_backup::{Decryption, Encryption, Layout, RestoreOptions};
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::keystore::passphrase_of_file;
+
+use crate::args::HomeArgs;
+use crate::{CliError, Output};
+use reports::{BackupReport, RestoreReport};
+
+/// Save a site or relayer to one file, while it runs
+#[derive(Args, Debug)]
+#[command(after_help = "Example:\n  folkmoot backup /mnt/usb/folkmoot-2027-01-31.tar.gz")]
+pub struct BackupArgs {
+    /// The file to create; an existing file is never overwritten
+    file: PathBuf,
+    /// Encrypt the backup with the passphrase in the first line of this file
+    #[arg(long, value_name = "FILE", conflicts_with = "recipient")]
+    backup_passphrase_file: Option<PathBuf>,
+    /// Encrypt the backup to this age public key; may be repeated
+    #[arg(long, value_name = "AGE_KEY")]
+    recipient: Vec<String>,
+    #[command(flatten)]
+    place: PlaceArgs,
+}
+
+/// Check a backup and restore it into an empty home folder
+#[derive(Args, Debug)]
+#[command(
+    after_help = "Example:\n  folkmoot restore /mnt/usb/folkmoot-2027-01-31.tar.gz --passphrase-file passphrase.txt"
+)]
+pub struct RestoreArgs {
+    /// A file made by `folkmoot backup`
+    file: PathBuf,
+    /// The keystore's passphrase; it is checked, then saved in the home folder as `passphrase`
+    #[arg(long, value_name = "FILE")]
+    passphrase_file: Option<PathBuf>,
+    /// Decrypt the backup with the passphrase in the first line of this file
+    #[arg(long, value_name = "FILE", conflicts_with = "identity")]
+    backup_passphrase_file: Option<PathBuf>,
+    /// Decrypt the backup with the age private key in this file
+    #[arg(long, value_name = "FILE")]
+    identity: Option<PathBuf>,
+    #[command(flatten)]
+    place: PlaceArgs,
+}
+
+#[derive(Args, Debug)]
+struct PlaceArgs {
+    /// The relayer's configuration [default: relay.toml in the home folder]
+    #[arg(
+        long,
+        value_name = "FILE",
+        env = "FOLKMOOT_CONFIG",
+        hide_env_values = true
+    )]
+    config: Option<PathBuf>,
+    #[command(flatten)]
+    home: HomeArgs,
+}
+
+/// Runs `folkmoot backup`.
+pub async fn backup(args: BackupArgs, output: &mut Output) -> Result<(), CliError> {
+    let layout = Layout::read(&args.place.home.find()?, args.place.config.as_deref())?;
+    let encryption = match args.backup_passphrase_file {
+        Some(file) => Encryption::Passphrase(passphrase_of_file(&file)?),
+        None if args.recipient.is_empty() => Encryption::None,
+        None => Encryption::Recipients(args.recipient),
+    };
+    let backup = folkmoot_backup::backup(&layout, &args.file, &encryption, SystemClock.now()).await;
+    output.tell(&BackupReport {
+        backup: backup.map_err(|error| CliError::other("no backup was made", error))?,
+        file: args.file.display().to_string(),
+        encrypted: !matches!(encryption, Encryption::None),
+    })
+}
+
+/// Runs `folkmoot restore`.
+pub async fn restore(args: RestoreArgs, output: &mut Output) -> Result<(), CliError> {
+    let home = args.place.home.find()?;
+    let mut options = RestoreOptions::default();
+    options.config = args.place.config;
+    options.passphrase = args
+        .passphrase_file
+        .as_deref()
+        .map(passphrase_of_file)
+        .transpose()?;
+    options.decryption = match args.backup_passphrase_file {
+        Some(file) => Decryption::Passphrase(passphrase_of_file(&file)?),
+        None => args
+            .identity
+            .map_or(Decryption::None, Decryption::IdentityFile),
+    };
+    let restored = folkmoot_backup::restore(&args.file, &home, options, SystemClock.now()).await;
+    output.tell(&RestoreReport {
+        restored: restored.map_err(|error| CliError::other("nothing was restored", error))?,
+        home: home.folder().display().to_string(),
+    })
+}

@@ -1,0 +1,71 @@
+//! `folkmoot backup` and `folkmoot restore`, on a running relayer.
+
+use std::fs;
+
+use super::program::{Daemon, Net, has};
+use super::relay::{command, prepared, run};
+
+#[test]
+fn a_running_relayer_is_saved_and_goes_on_from_another_home() {
+    let net = Net::start();
+    let group = prepared(&net);
+    let folder = net.folder.path();
+    has(
+        &run(&net, &["backup", "b.age"]).error(),
+        &["there is no site or relayer"],
+    );
+    let mut relay = command(&net, &["relay", "--json"]);
+    relay.env("FOLKMOOT_PAGES", "true");
+    let (relay, started) = Daemon::start(relay);
+    net.json(1, &["propose", &group, "--title", "BBQ"]);
+    let api = started["api"].as_str().unwrap();
+    run(
+        &net,
+        &["vote", &group, "1", "yes", "--key", "bob", "--relayer", api],
+    )
+    .words();
+    fs::write(folder.join("sesame.txt"), "sesame\n").unwrap();
+    let secret = ["--backup-passphrase-file", "sesame.txt"];
+    has(
+        &run(&net, &[&["backup", "b.age"][..], &secret].concat()).words(),
+        &[
+            "the relayer's database",
+            "comments",
+            "keys/bob, keys/relay",
+            "secret.txt (not a file of Folkmoot)",
+            "Keep a copy elsewhere",
+            "is encrypted",
+        ],
+    );
+    has(
+        &run(&net, &["restore", "b.age"]).error(),
+        &["nothing was restored", "is running"],
+    );
+    relay.stop();
+
+    let restore = ["restore", "b.age", "--home", "new", "--json"];
+    has(&run(&net, &restore).error(), &["--backup-passphrase-file"]);
+    let restored = run(&net, &[&restore[..], &secret].concat()).json();
+    assert_eq!(restored["keys"]["state"], "opened");
+    let duties = |home| run(&net, &["relay", "duties", "--json", "--home", home]).words();
+    has(&duties("new"), &[&group]);
+
+    let mut relay = command(&net, &["relay", "--json", "--home", "new"]);
+    relay.env("FOLKMOOT_PAGES", "true");
+    let (_relay, started) = Daemon::start(relay);
+    let api = started["api"].as_str().unwrap();
+    let page = async { reqwest::get(api).await.unwrap().text().await.unwrap() };
+    has(
+        &tokio::runtime::Runtime::new().unwrap().block_on(page),
+        &[
+            "restored from a backup",
+            "Counted votes and payments are safe",
+        ],
+    );
+    net.json(1, &["propose", &group, "--title", "Picnic"]);
+    run(
+        &net,
+        &["vote", &group, "2", "yes", "--key", "bob", "--relayer", api],
+    )
+    .words();
+}

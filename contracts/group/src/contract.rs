@@ -304,7 +304,7 @@ pub fn query(deps: Deps, env: Env, Json(msg): Json<QueryMsg>) -> StdResult<Binar
 /// Moves a stored group to this code's version. The group itself, by its own decision.
 ///
 /// # Errors
-/// The state is another contract's or a newer version's.
+/// The state is another contract's or a newer version's, or this code can't read its records.
 #[cfg_attr(not(feature = "library"), entry_point)]
 pub fn migrate(
     deps: DepsMut,

@@ -31,6 +31,9 @@ use crate::error::ContractError;
 use crate::limits::{DEFAULT_PAGE, MAX_FAILURE, MAX_PAGE};
 use crate::msg::SeatId;
 
+/// The namespaces of all [`Table`](crate::table::Table)s. The other namespaces hold JSON, which has no version.
+pub(crate) const TABLES: &[u8] = b"ABCDFHJKLNOPQRSTUVWXYZabdklnopqsuvxy";
+
 /// The length of a page: as asked for, within the bound.
 pub(crate) fn page(limit: Option<u32>) -> usize {
     usize::try_from(limit.unwrap_or(DEFAULT_PAGE).min(MAX_PAGE)).unwrap_or_default()

@@ -7,12 +7,17 @@ use cosmwasm_std::{Binary, Order, StdError, StdResult, Storage};
 use cw_storage_plus::{
     Bound, Bounder, Item, Key, KeyDeserialize, Map, Prefixer, PrimaryKey, range_with_prefix,
 };
-use folkmoot_wire::{Decode, DecodeError, Encode, Version, from_record, to_record};
+use folkmoot_wire::{Decode, Encode, Version, from_record, to_record};
 
-/// The first byte of each record: the version of its fields. A field that a later version of the code adds says which one
-/// (`#[wire(since = 2)]`), and records are brought up one by one as they are read, because no migration could walk all of
-/// them in one block.
+/// The first byte of each record: the version of its layout. A new field names the version that added it
+/// (`#[wire(since = 3)]`). Old records are upgraded as they are read, because a migration could not visit all of them in
+/// one block.
 const VERSION: Version = 1;
+
+/// Release 26a1be1 wrote this version, with a different layout. Only `folkmoot-upgrade` reads it, so the version after 1
+/// is 3.
+const RETIRED: Version = 2;
+const _: () = assert!(VERSION != RETIRED);
 
 /// One record.
 pub struct Single<T>(Item<()>, PhantomData<T>);
@@ -166,11 +171,33 @@ fn read<T: Decode>(storage: &dyn Storage, key: &[u8]) -> StdResult<Option<T>> {
 }
 
 fn parsed<T: Decode>(bytes: &[u8]) -> StdResult<T> {
-    let found = match bytes.split_first() {
-        Some((version @ &(1..=VERSION), rest)) => from_record(rest, *version),
-        _ => Err(DecodeError::new("of a version that this code doesn't know")),
-    };
-    found.map_err(|error| unreadable(&error.to_string(), bytes))
+    let (version, rest) = versioned(bytes)?;
+    from_record(rest, version).map_err(|error| unreadable(&error.to_string(), bytes))
+}
+
+/// Splits a record into its version, which this code must know, and its fields.
+fn versioned(bytes: &[u8]) -> StdResult<(Version, &[u8])> {
+    match bytes.split_first() {
+        Some((&RETIRED, _)) => Err(StdError::msg(
+            "the group's records are of version 2 (release 26a1be1) and must be converted by folkmoot-upgrade first",
+        )),
+        Some((version @ &(1..=VERSION), rest)) => Ok((*version, rest)),
+        _ => Err(unreadable(
+            "of a version that this code doesn't know",
+            bytes,
+        )),
+    }
+}
+
+/// Checks the version of the first and the last record of the table with a one-letter namespace.
+pub(crate) fn check_ends(storage: &dyn Storage, namespace: u8) -> StdResult<()> {
+    let (start, end) = ([0, 1, namespace], [0, 1, namespace.saturating_add(1)]);
+    for order in [Order::Ascending, Order::Descending] {
+        if let Some((_, record)) = storage.range(Some(&start), Some(&end), order).next() {
+            versioned(&record)?;
+        }
+    }
+    Ok(())
 }
 
 fn write<T: Encode>(storage: &mut dyn Storage, key: &[u8], value: &T) {

@@ -92,6 +92,7 @@ pub struct Review {
     /// How long it has.
     pub window: Seconds,
     /// How many blocks must have passed as well, so that a chain that stood still takes nothing from the window.
+    #[serde(alias = "least_blocks")]
     pub min_height_delta: u64,
     /// How long after the beginning of the stage the house may be asked; later the decision lapses.
     pub ask_within: Seconds,

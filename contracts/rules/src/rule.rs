@@ -331,9 +331,10 @@ impl FromStr for Preset {
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub struct Consent {
     /// With more blocks it is blocked.
+    #[serde(alias = "blocks_allowed")]
     pub max_objections: u32,
     /// With more stand-asides it is rejected; by default any number may stand aside.
-    #[serde(default)]
+    #[serde(default, alias = "stand_asides_allowed")]
     pub max_stand_asides: Option<u32>,
     /// The share of all weight that must cast a ballot of any choice; by default any ballot will do.
     #[serde(default)]
@@ -341,10 +342,10 @@ pub struct Consent {
     /// What silence means.
     pub silence: Silence,
     /// More than this share of all weight must say yes; by default one yes will do.
-    #[serde(default)]
+    #[serde(default, alias = "least_yes")]
     pub min_yes: Option<Ratio>,
     /// With fewer seats in the electorate no block is passed over.
-    #[serde(default)]
+    #[serde(default, alias = "least_seats")]
     pub min_seats: u32,
     /// Whether a seat may abstain or stand aside. In a circle it can only consent or object.
     pub abstain: bool,
@@ -360,6 +361,7 @@ pub enum Silence {
     /// round has decided nothing, so that an objection alone begins no resolving either.
     Lazy,
     /// At least this many seats must cast a ballot; more than there are means all of them.
+    #[serde(alias = "at_least")]
     MinBallots(u32),
 }
 

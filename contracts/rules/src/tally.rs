@@ -187,7 +187,11 @@ pub struct Tally {
     #[serde(default, skip_serializing_if = "is_false")]
     pub proposer_yes: bool,
     /// Blocks of seats that the proposal removes or changes: each of them alone blocks.
-    #[serde(default, skip_serializing_if = "is_none_of_them")]
+    #[serde(
+        default,
+        skip_serializing_if = "is_none_of_them",
+        alias = "concerned_blocks"
+    )]
     pub concerned_objections: u32,
     /// The part that delegates cast for other seats, each of which may still vote for itself.
     #[serde(default, skip_serializing_if = "Carried::is_nothing")]

@@ -132,6 +132,20 @@ impl Values {
         self.list(Some(length)).map(drop)
     }
 
+    /// Renames a key of the next value, or the value itself if it is the name of a variant.
+    pub(crate) fn alias(&mut self, alias: &str, name: &str) {
+        let rename = |found: &mut String| {
+            if found == alias {
+                *found = name.to_owned();
+            }
+        };
+        match self.waiting.last_mut().and_then(|next| next.value.as_mut()) {
+            Some(Tree::Text(variant)) => rename(variant),
+            Some(Tree::Object(fields)) => fields.iter_mut().for_each(|(key, _)| rename(key)),
+            _ => {}
+        }
+    }
+
     pub(crate) fn fields(&mut self, names: Names) -> Result<(), DecodeError> {
         let object = match self.next()? {
             Tree::Object(object) => object,

@@ -6,7 +6,7 @@
 //! them: in a contract, where every byte of code is paid for, that is a fifth of what serde's derives take. Those stay for
 //! everybody else, and write and read the same forms.
 //!
-//! A record has a version. A field that came with a later one says so, `#[wire(since = 2)]`, and has its default in the
+//! A record has a version. A field that came with a later one says so, `#[wire(since = 3)]`, and has its default in the
 //! records before: types may be renamed and fields added, and old records are read as they come.
 
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]

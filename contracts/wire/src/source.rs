@@ -163,6 +163,13 @@ impl<'a> Source<'a> {
         ask!(self, form => form.tuple(length))
     }
 
+    /// Accepts `alias` for the field or variant `name` of the next value. Records hold no names, so only JSON is affected.
+    pub fn alias(&mut self, alias: &str, name: &str) {
+        if let Form::Json(values) = &mut self.0 {
+            values.alias(alias, name);
+        }
+    }
+
     /// Fields follow, in the order of their names.
     pub fn fields(&mut self, names: Names) {
         ask!(self, form => form.fields(names))

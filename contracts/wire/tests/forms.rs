@@ -448,3 +448,32 @@ fn a_field_that_may_be_left_out_is_so_in_json_and_stands_in_a_record() {
         assert_eq!(from_record(&to_record(&sparse, vec![]), 1), Ok(sparse));
     }
 }
+
+#[derive(Deserialize, Decode, Debug, PartialEq)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+enum Renamed {
+    #[serde(alias = "nothing")]
+    Empty,
+    #[serde(alias = "at_least")]
+    Min {
+        #[serde(alias = "figure", alias = "number")]
+        count: u8,
+    },
+}
+
+#[test]
+fn aliases_are_read_as_serde_reads_them() {
+    let min = || Some(Renamed::Min { count: 3 });
+    let cases = [
+        (r#""nothing""#, Some(Renamed::Empty)),
+        (r#"{"min":{"count":3}}"#, min()),
+        (r#"{"at_least":{"figure":3}}"#, min()),
+        (r#"{"min":{"number":3}}"#, min()),
+        (r#"{"min":{"count":3,"figure":3}}"#, None),
+        (r#"{"figure":{"at_least":3}}"#, None),
+    ];
+    for (json, expected) in cases {
+        assert_eq!(from_json(json.as_bytes()).ok(), expected, "{json}");
+        assert_eq!(serde_json::from_str(json).ok(), expected, "{json}");
+    }
+}

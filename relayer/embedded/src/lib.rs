@@ -14,11 +14,13 @@ use folkmoot_group::msg::MigrateMsg;
 use folkmoot_localnet::NativeCode;
 use sha2::{Digest, Sha256};
 
-/// The group contract, to be stored at genesis. No wasm file stands behind it there, so its checksum is that of its
-/// name and version.
+/// The group contract, to be stored at genesis. It also runs the codes that earlier releases stored.
+///
+/// It has no wasm file, so its checksum is made up. The checksum is the same in every release, because group addresses and
+/// the trust between groups depend on it.
 #[must_use]
 pub fn group_code() -> NativeCode {
-    let checksum = Sha256::digest(format!("{CONTRACT_NAME} {CONTRACT_VERSION}"));
+    let checksum = Sha256::digest("folkmoot-group 0.2.0");
     NativeCode {
         name: CONTRACT_NAME.to_owned(),
         version: CONTRACT_VERSION.to_owned(),

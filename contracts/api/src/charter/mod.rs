@@ -102,7 +102,7 @@ pub struct Admission {
     #[serde(default)]
     pub documents: Vec<RequiredDocument>,
     /// The longest that it may take to decide what a group above asks.
-    #[serde(default)]
+    #[serde(default, alias = "longest_lead")]
     pub max_lead_time: Option<Seconds>,
     /// What only people can check.
     #[serde(default)]

@@ -21,7 +21,7 @@ pub struct Refer {
     /// How long it has: at least its agreed response time; where it must say yes, the relay buffer more.
     pub window: Seconds,
     /// How many blocks must have passed as well, so that a chain that stood still takes nothing from the window.
-    #[serde(default)]
+    #[serde(default, alias = "least_blocks")]
     pub min_height_delta: u64,
 }
 

@@ -96,6 +96,7 @@ pub enum Condition {
     /// It decides what a group above asks within this time.
     LeadTime {
         /// At most.
+        #[serde(alias = "longest")]
         max: Seconds,
     },
 }

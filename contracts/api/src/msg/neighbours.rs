@@ -82,6 +82,7 @@ pub struct NoticeSpec {
     /// When the window ends, unix seconds.
     pub until: u64,
     /// How many blocks must have passed as well.
+    #[serde(alias = "least_blocks")]
     pub min_height_delta: u64,
 }
 
@@ -127,6 +128,7 @@ pub struct Handshake {
     /// What the sender is in the link.
     pub sender: LinkSide,
     /// The period that the sender has decided on: of a seat its lead time, of a house its response time.
+    #[serde(alias = "figure")]
     pub period: Seconds,
     /// How many core seats the sender has.
     pub members: u64,

@@ -37,6 +37,7 @@ pub struct GroupView {
     /// How many seats are core, whatever they weigh.
     pub core_seats: u64,
     /// The longest lead time agreed with or offered to a group seat.
+    #[serde(alias = "longest_lead")]
     pub max_lead_time: Option<Seconds>,
     /// The longest that it takes itself to decide what a group above asks.
     pub lead_time: Seconds,

@@ -1,13 +1,19 @@
 //! Bringing stored state from one version of the code to the next.
 
-use cosmwasm_std::{DepsMut, Response, StdResult, Storage};
+use cosmwasm_std::{DepsMut, Response, StdError, StdResult, Storage};
 use cw_storage_plus::Item;
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
+use crate::cells::group::Group;
+use crate::charter::charters::charter_in_force;
 use crate::error::{ContractError, FoundingError};
 use crate::json::Json;
 use crate::msg::MigrateMsg;
+use crate::proposals::book;
+use crate::seats::registry;
+use crate::storage::TABLES;
+use crate::table;
 
 /// The contract's name in its stored state.
 pub const CONTRACT_NAME: &str = "folkmoot-group";
@@ -48,10 +54,12 @@ pub(crate) fn stored_version(storage: &dyn Storage) -> StdResult<StoredVersion> 
     VERSION.load(storage).map(|Json(version)| version)
 }
 
-/// The first version whose records this code reads.
+/// The first version whose records this code reads. Two releases with different records call themselves 0.2.0, so the
+/// version alone proves nothing.
 const OLDEST: [u64; 3] = [0, 2, 0];
 
-/// Checks that the state is this contract's, of a version from [`OLDEST`] to this code's, and marks it as this code's.
+/// Checks that the state is this contract's, of a version from [`OLDEST`] to this code's, and readable. Then marks it as
+/// this code's. An error makes the chain undo the whole upgrade.
 pub(crate) fn migrate(deps: DepsMut, _msg: MigrateMsg) -> Result<Response, ContractError> {
     let (stored, code) = (stored_version(deps.storage)?, StoredVersion::of_code());
     let readable = matches!((stored.numbers(), code.numbers()), (Some(old), Some(new)) if OLDEST <= old && old <= new);
@@ -62,10 +70,28 @@ pub(crate) fn migrate(deps: DepsMut, _msg: MigrateMsg) -> Result<Response, Contr
         }
         .into());
     }
+    check_readable(deps.storage).map_err(|error| {
+        let (from, to) = (&stored.version, &code.version);
+        StdError::msg(format!("can't migrate {from} to {to}: {error}"))
+    })?;
     write_version(deps.storage)?;
     Ok(Response::new()
         .add_attribute("from", stored.version)
         .add_attribute("to", code.version))
+}
+
+/// Reads the records that every decision needs, and checks the versions at both ends of each table. The work does not
+/// depend on the group's size.
+fn check_readable(storage: &dyn Storage) -> Result<(), ContractError> {
+    Group::load(storage)?;
+    charter_in_force(storage)?;
+    registry::totals(storage)?;
+    registry::list(storage, None, Some(1))?;
+    book::list(storage, None, Some(1), true)?;
+    for namespace in TABLES {
+        table::check_ends(storage, *namespace)?;
+    }
+    Ok(())
 }
 
 #[cfg(test)]

@@ -107,7 +107,7 @@ fn records(group: &Group) -> String {
 }
 
 /// A record that is written otherwise is one that groups have already, and that is read wrongly. What is new comes last in
-/// its record and says since which version, `#[wire(since = 2)]`.
+/// its record and says since which version, `#[wire(since = 3)]`.
 #[test]
 fn records_are_written_as_they_were() {
     let found: String = story().iter().map(records).collect();

@@ -8,6 +8,8 @@ use syn::{Attribute, Error, Expr, ExprPath, Lit, LitInt, LitStr, Path, Result};
 pub(crate) struct Named {
     snake_case: bool,
     rename: Option<String>,
+    /// Former names of a variant, which JSON input may still use.
+    pub aliases: Vec<String>,
 }
 
 impl Named {
@@ -22,6 +24,8 @@ impl Named {
                 named.snake_case = true;
             } else if meta.path.is_ident("rename") {
                 named.rename = Some(text(meta)?.value());
+            } else if meta.path.is_ident("alias") {
+                named.aliases.push(text(meta)?.value());
             } else if !["deny_unknown_fields", "transparent"]
                 .iter()
                 .any(|known| meta.path.is_ident(known))
@@ -46,6 +50,8 @@ impl Named {
 /// What stands on a field.
 pub(crate) struct OfField {
     pub rename: Option<String>,
+    /// Former names, which JSON input may still use.
+    pub aliases: Vec<String>,
     /// It is no part of the form, and has its type's default.
     pub skip: bool,
     /// What it is where it is not there.
@@ -70,6 +76,7 @@ impl OfField {
     pub(crate) fn of(attributes: &[Attribute]) -> Result<Self> {
         let mut field = Self {
             rename: None,
+            aliases: Vec::new(),
             skip: false,
             absent: None,
             since: 1,
@@ -81,6 +88,8 @@ impl OfField {
                 field.skip = true;
             } else if meta.path.is_ident("rename") {
                 field.rename = Some(text(meta)?.value());
+            } else if meta.path.is_ident("alias") {
+                field.aliases.push(text(meta)?.value());
             } else if meta.path.is_ident("default") {
                 field.absent = Some(match meta.input.peek(syn::Token![=]) {
                     true => Absent::Call(path(meta)?),

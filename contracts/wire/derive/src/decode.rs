@@ -23,7 +23,10 @@ pub(crate) fn derive(input: &DeriveInput) -> Result<TokenStream> {
                 };
                 quote!(#pattern => { #read })
             });
-            quote!(match source.variant(#names) { #(#arms)* })
+            let aliases = variants
+                .iter()
+                .map(|variant| aliases(&variant.aliases, &variant.name));
+            quote!(#(#aliases)* match source.variant(#names) { #(#arms)* })
         }
     };
     let ident = &input.ident;
@@ -49,12 +52,19 @@ fn body(constructor: &TokenStream, members: &Members) -> TokenStream {
     });
     let value = quote!(#constructor { #(#fields),* });
     let length = Literal::usize_unsuffixed(members.written().count());
+    let aliases = members
+        .written()
+        .map(|field| aliases(&field.of.aliases, &field.name));
     match members.style {
         Style::Unit => quote!(source.nothing(); #constructor),
         Style::Newtype => value,
         Style::Tuple => quote!(source.tuple(#length); #value),
-        Style::Named => quote!(source.fields(#names); #value),
+        Style::Named => quote!(#(#aliases)* source.fields(#names); #value),
     }
+}
+
+fn aliases(aliases: &[String], name: &str) -> TokenStream {
+    quote!(#(source.alias(#aliases, #name);)*)
 }
 
 fn value(field: &Field, style: Style) -> TokenStream {

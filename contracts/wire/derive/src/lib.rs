@@ -2,8 +2,8 @@
 //! send what, and what answers what.
 //!
 //! They go by the attributes that stand there for serde, so that a type is described once: `rename_all = "snake_case"`,
-//! `rename`, `default`, `skip`, `skip_serializing_if` and `with`. Others that would change the form are refused. Our own
-//! `#[wire(since = 2)]` names the version of the code that a field came with; a record of an earlier one hasn't got it.
+//! `rename`, `alias`, `default`, `skip`, `skip_serializing_if` and `with`. Others that would change the form are refused. Our own
+//! `#[wire(since = 3)]` names the version of the code that a field came with; a record of an earlier one hasn't got it.
 
 mod attributes;
 mod decode;

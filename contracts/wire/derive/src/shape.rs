@@ -34,6 +34,7 @@ pub(crate) struct Field {
 pub(crate) struct Variant {
     pub ident: Ident,
     pub name: String,
+    pub aliases: Vec<String>,
     pub members: Members,
 }
 
@@ -53,6 +54,7 @@ pub(crate) fn shape(input: &DeriveInput) -> Result<Shape> {
                 Ok(Variant {
                     ident: variant.ident.clone(),
                     name: named.variant(&own, &name),
+                    aliases: own.aliases,
                     members: members(&variant.fields)?,
                 })
             });

@@ -80,6 +80,7 @@ fn migration_checks_the_stored_version() {
     let own = env!("CARGO_PKG_VERSION");
     let cases = [
         ("folkmoot-group", "0.1.0", false),
+        ("folkmoot-group", "0.2.0", true),
         ("folkmoot-group", own, true),
         ("folkmoot-group", "999.0.0", false),
         ("folkmoot-group", "0.1", false),

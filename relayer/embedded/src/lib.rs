@@ -14,6 +14,9 @@ use folkmoot_group::msg::MigrateMsg;
 use folkmoot_localnet::NativeCode;
 use sha2::{Digest, Sha256};
 
+/// The group contract for real chains. `scripts/embed-wasm` builds it reproducibly, and CI checks it against the sources.
+pub const GROUP_WASM: &[u8] = include_bytes!("../wasm/folkmoot_group.wasm");
+
 /// The group contract, to be stored at genesis. It also runs the codes that earlier releases stored.
 ///
 /// It has no wasm file, so its checksum is made up. The checksum is the same in every release, because group addresses and

@@ -2,7 +2,8 @@
 
 use protox::prost::Message;
 
-const FOLDER: &str = "../../schema/icn";
+/// Holds a symbolic link to the schema, which `cargo package` replaces with a copy.
+const FOLDER: &str = "proto";
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     println!("cargo::rerun-if-changed={FOLDER}/icn.proto");

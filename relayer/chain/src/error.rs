@@ -24,6 +24,12 @@ impl Refusal {
         self.codespace == "sdk" && self.code == code
     }
 
+    /// Whether the fee is too small, or in a denomination that the chain doesn't accept.
+    pub fn is_fee_too_low(&self) -> bool {
+        const INSUFFICIENT_FEE: u32 = 13;
+        self.is_sdk(INSUFFICIENT_FEE)
+    }
+
     /// The sequence that the chain expects, if the refusal is about a wrong one.
     pub fn expected_sequence(&self) -> Option<u64> {
         let (_, rest) = self

@@ -79,7 +79,9 @@ pub struct WriterConfig {
 }
 
 impl WriterConfig {
-    /// The usual: 130 % of the simulated gas, good for 20 blocks.
+    /// Transactions get 150% of the simulated gas and are valid for 20 blocks.
+    ///
+    /// A simulation has no fee, so it leaves out the transfers that a fee market makes. 130% is too little for those.
     pub fn new(prefix: &str, gas_price: GasPrice) -> Self {
         Self {
             prefix: prefix.to_owned(),
@@ -88,7 +90,7 @@ impl WriterConfig {
             max_gas: u64::MAX,
             joined_gas: 0,
             fee_granter: None,
-            gas_percent: 130,
+            gas_percent: 150,
             timeout_blocks: 20,
             blocks: None,
             poll: Duration::from_millis(500),

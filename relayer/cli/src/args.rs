@@ -7,7 +7,7 @@ use clap::Args;
 use folkmoot_chain::keystore::{
     KeyInfo, KeyKind, KeyName, Keystore, passphrase_of_environment, passphrase_of_file,
 };
-use folkmoot_chain::{COSMOS_PATH, Client, GasPrice, LocalSigner};
+use folkmoot_chain::{COSMOS_PATH, LocalSigner};
 use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
 use secrecy::SecretString;
 
@@ -17,8 +17,6 @@ use super::{CliError, parse};
 const MNEMONIC_VARIABLE: &str = "FOLKMOOT_MNEMONIC";
 /// The environment variable that may hold another derivation path for it.
 const MNEMONIC_PATH_VARIABLE: &str = "FOLKMOOT_MNEMONIC_PATH";
-/// What a unit of gas costs where nobody says it.
-const GAS_PRICE: &str = "0.025";
 
 /// Where the chain is.
 #[derive(Args, Debug, Clone)]
@@ -128,12 +126,15 @@ pub struct SignerArgs {
     #[command(flatten)]
     /// Where the keys are.
     pub keys: KeystoreArgs,
-    /// What a unit of gas costs [default: what the node takes, else 0.025]
+    /// What a unit of gas costs [default: the chain's price, else 0.025]
     #[arg(long, env = "FOLKMOOT_GAS_PRICE", value_name = "NUMBER", hide = true)]
     pub gas_price: Option<String>,
     /// The denomination that fees are paid in
     #[arg(long, env = "FOLKMOOT_DENOM", default_value = "ustake", hide = true)]
     pub denom: String,
+    /// The gas limit, as a percentage of the simulated gas [default: 150]
+    #[arg(long, env = "FOLKMOOT_GAS_PERCENT", value_name = "NUMBER", hide = true, value_parser = clap::value_parser!(u64).range(100..=1_000))]
+    pub gas_percent: Option<u64>,
 }
 
 impl KeystoreArgs {
@@ -198,16 +199,6 @@ pub fn ask(prompt: &str) -> Result<SecretString, CliError> {
 }
 
 impl SignerArgs {
-    /// What a unit of gas costs on this chain.
-    pub async fn gas_price(&self, client: &Client) -> Result<GasPrice, CliError> {
-        let priced = |number: &str| Ok(format!("{number}{}", self.denom).parse()?);
-        if let Some(number) = &self.gas_price {
-            return priced(number);
-        }
-        let asked = client.minimum_gas_price(&self.denom).await?;
-        asked.map_or_else(|| priced(GAS_PRICE), Ok)
-    }
-
     /// Which key signs: the one that was named, or the only one there is.
     pub fn key(&self) -> Result<KeyInfo, CliError> {
         let keys = self.keys.list()?;

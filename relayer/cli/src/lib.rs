@@ -20,6 +20,7 @@ mod doctor;
 mod document;
 mod error;
 mod execute;
+mod fees;
 mod group;
 mod inbox;
 mod join;

@@ -15,7 +15,7 @@ mod status;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use folkmoot_daemon::config::{Config, ConfigError};
+use folkmoot_daemon::config::{Config, ConfigError, Options};
 use folkmoot_daemon::log;
 use folkmoot_daemon::traces::Traces;
 use folkmoot_store::{DutyState, SqliteStore};
@@ -156,11 +156,12 @@ fn duty_state(text: &str) -> Result<DutyState, String> {
 pub async fn run(args: RelayArgs, output: &mut Output) -> Result<(), CliError> {
     let Some(command) = args.command else {
         let config = args.config.read()?;
+        let options = Options::read(args.config.config.as_deref(), &args.config.home.find()?)?;
         let traces = config.collector.as_deref().map(Traces::to).transpose();
         let traces = traces.map_err(|error| CliError::other("spans can't be sent", error))?;
         let filter = log::filter(&config.log)?;
         log::start(config.log_format, filter, traces.as_ref())?;
-        let ended = run::run(&config, output).await;
+        let ended = run::run(&config, &options, output).await;
         if let Some(traces) = traces {
             traces.end();
         }

@@ -105,8 +105,8 @@ impl Session {
     pub async fn open(args: &SignArgs) -> Result<Self, CliError> {
         let signer = args.signer.signer()?;
         let client = Client::connect(&args.chain.node).await?;
-        let price = args.signer.gas_price(&client).await?;
-        let session = Self::of(client, signer, &args.chain.prefix, price)?;
+        let config = args.signer.writer(&client, &args.chain.prefix).await?;
+        let session = Self::with(client, signer, config)?;
         Ok(Self {
             dry_run: args.dry_run,
             ..session
@@ -135,8 +135,16 @@ impl Session {
         prefix: &str,
         gas_price: GasPrice,
     ) -> Result<Self, CliError> {
+        Self::with(client, signer, WriterConfig::new(prefix, gas_price))
+    }
+
+    /// Like [`Session::of`], with control over how fees are chosen.
+    pub fn with(
+        client: Client,
+        signer: LocalSigner,
+        mut config: WriterConfig,
+    ) -> Result<Self, CliError> {
         let signer: Arc<dyn Signer> = Arc::new(signer);
-        let mut config = WriterConfig::new(prefix, gas_price);
         config.poll = POLL;
         let clock = Arc::new(SystemClock);
         let writer = Writer::spawn(client.clone(), Arc::clone(&signer), clock, config.clone())?;

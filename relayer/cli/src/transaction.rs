@@ -186,6 +186,9 @@ pub fn plain(refusal: &Refusal) -> String {
 
 /// A write that failed, its refusal in the contract's own words.
 pub fn explain(error: WriteError) -> CliError {
+    if let Some(advice) = super::fees::advice(&error) {
+        return CliError::refused(advice);
+    }
     let failed = match &error {
         WriteError::Simulated(refusal) => Some((String::new(), refusal)),
         WriteError::Failed {

@@ -26,6 +26,7 @@ mod cli {
     pub mod operator;
     mod orders;
     pub mod program;
+    mod public_chain;
     mod reading;
     pub mod relay;
     mod steering;

@@ -9,6 +9,7 @@ mod example;
 mod fees;
 mod home;
 mod limits;
+mod options;
 mod site;
 #[cfg(test)]
 mod tests;
@@ -33,6 +34,7 @@ pub use example::{Known, example};
 pub use fees::Fees;
 pub use home::{HOME_VARIABLE, Home, HomeError};
 pub use limits::{Limits, ProxyHeader};
+pub use options::Options;
 pub use site::Site;
 pub use unchecked::{Absent, GROUP_SETTINGS, SETTINGS, Setting, UncheckedConfig, UncheckedGroup};
 use unchecked::{defaults, keys};
@@ -183,15 +185,8 @@ impl Config {
     /// Reads the file, that of the home folder where none is named, and the environment, and checks all of it. Relative
     /// names of files begin at the home folder, those of the environment where one stands.
     pub fn read(path: Option<&Path>, home: &Home) -> Result<Self, ConfigError> {
-        let mut figment = Figment::from(Toml::string(&defaults()));
-        let usual = Some(home.config()).filter(|usual| usual.exists());
-        if let Some(path) = path.map(Path::to_owned).or(usual) {
-            let text = folkmoot_chain::read_text(&path)
-                .map_err(|source| ConfigError::File { path, source })?;
-            figment = figment.merge(Toml::string(&text));
-        }
-        let environment = Figment::from(Env::prefixed(PREFIX).only(&keys()));
-        let mut config = Self::of(&figment.merge(&environment))?;
+        let environment = environment();
+        let mut config = Self::of(&file(path, home)?.merge(&environment))?;
         let place = |key: &str, path: &Path| match environment.contains(key) {
             true => Ok(path.to_owned()),
             false => home.place(path),
@@ -233,9 +228,23 @@ impl Config {
     }
 
     fn of(figment: &Figment) -> Result<Self, ConfigError> {
-        let unchecked: UncheckedConfig = figment
-            .extract()
-            .map_err(|error| ConfigError::Shape(Box::new(error)))?;
-        unchecked.check()
+        Options::of(figment)?;
+        options::extract_config(figment)?.check()
     }
+}
+
+/// The defaults, overridden by the named file or else by the home folder's.
+fn file(path: Option<&Path>, home: &Home) -> Result<Figment, ConfigError> {
+    let figment = Figment::from(Toml::string(&defaults()));
+    let usual = Some(home.config()).filter(|usual| usual.exists());
+    let Some(path) = path.map(Path::to_owned).or(usual) else {
+        return Ok(figment);
+    };
+    let text =
+        folkmoot_chain::read_text(&path).map_err(|source| ConfigError::File { path, source })?;
+    Ok(figment.merge(Toml::string(&text)))
+}
+
+fn environment() -> Figment {
+    Figment::from(Env::prefixed(PREFIX).only(&keys()))
 }

@@ -3,22 +3,22 @@
 // their errors have no codes
 const TROUBLES = [[/reject|declin/i, 'refused'], [/chain/i, 'chain'], [/locked/i, 'locked']];
 
-/** A demo's chain, which no wallet knows. */
-function described(chainId, { node, prefix, denom }) {
+/** Describes a chain that the wallet may not know. */
+function described(chainId, { rpc, rest, prefix, denom }) {
   const currencies = [{ coinDenom: denom, coinMinimalDenom: denom, coinDecimals: 0 }];
   const kinds = { AccAddr: '', AccPub: 'pub', ValAddr: 'valoper', ValPub: 'valoperpub', ConsAddr: 'valcons', ConsPub: 'valconspub' };
   const bech32Config = Object.fromEntries(Object.entries(kinds).map(([kind, end]) => [`bech32Prefix${kind}`, prefix + end]));
-  return { chainId, chainName: 'Folkmoot demo', rpc: node, rest: node, bip44: { coinType: 118 }, bech32Config, currencies, feeCurrencies: currencies };
+  return { chainId, chainName: chainId, rpc, rest, bip44: { coinType: 118 }, bech32Config, currencies, feeCurrencies: currencies };
 }
 
-export default function ({ task, wallets, text, transaction, chain, demo }, offer) {
+export default function ({ task, wallets, text, transaction, chain, suggest }, offer) {
   const trouble = ({ message }) => {
     const [, known] = TROUBLES.find(([pattern]) => pattern.test(message)) ?? [];
     throw known ? new Error(known, { cause: chain }) : new Error(message);
   };
 
   async function act(provider) {
-    if (demo) await provider.experimentalSuggestChain(described(chain, demo)).catch(trouble);
+    if (suggest) await provider.experimentalSuggestChain(described(chain, suggest)).catch(trouble);
     await provider.enable(chain).catch(trouble);
     const { bech32Address: wallet } = await provider.getKey(chain).catch(trouble);
     if (task === 'connect') return { wallet };

@@ -24,7 +24,7 @@ mod wizards;
 
 pub use intake::{Call, Intake, Refusal};
 pub use restores::record_restore;
-pub use site::{Pages, Settings, Wish, Wishes};
+pub use site::{ChainEndpoints, Pages, Settings, Wish, Wishes};
 pub use talk::TalkError;
 pub use talk::files::Upload;
 pub use told::{Mail, MailError};

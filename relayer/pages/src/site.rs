@@ -48,6 +48,23 @@ pub struct Settings {
     pub max_streams: usize,
 }
 
+/// The addresses at which members' wallets can reach the chain.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ChainEndpoints {
+    pub(crate) rpc: String,
+    pub(crate) rest: String,
+}
+
+impl ChainEndpoints {
+    /// Takes the base URLs of CometBFT's RPC and the Cosmos SDK's REST API. The embedded chain serves both at one URL.
+    pub fn new(rpc: &str, rest: &str) -> Self {
+        Self {
+            rpc: rpc.trim_end_matches('/').to_owned(),
+            rest: rest.trim_end_matches('/').to_owned(),
+        }
+    }
+}
+
 /// What a visitor of a demo may ask for.
 #[derive(Debug, Clone)]
 pub enum Wish {
@@ -87,8 +104,9 @@ pub(crate) struct Site {
     /// Read once: a restore needs the site to be stopped.
     pub(crate) restores: Vec<Restore>,
     pub(crate) streams: Streams,
-    /// With the address of its chain, for wallets that don't know it.
-    pub(crate) playground: OnceLock<(mpsc::Sender<Asked>, String)>,
+    pub(crate) playground: OnceLock<mpsc::Sender<Asked>>,
+    /// Set if wallets are asked to add the chain.
+    pub(crate) endpoints: watch::Sender<Option<ChainEndpoints>>,
 }
 
 impl Pages {
@@ -117,6 +135,7 @@ impl Pages {
             accounts: Locker::new(SESSION),
             planned: Locker::new(PAPER),
             playground: OnceLock::new(),
+            endpoints: watch::Sender::new(None),
         })))
     }
 
@@ -128,8 +147,16 @@ impl Pages {
     /// Opens the page on which anybody may ask for a seat and move time on the chain of this node. Only the first caller hears of wishes.
     pub fn open_playground(&self, node: &str) -> Wishes {
         let (asking, wishes) = mpsc::channel(1);
-        self.0.playground.get_or_init(|| (asking, node.to_owned()));
+        if self.0.playground.set(asking).is_ok() {
+            self.suggest_chain(ChainEndpoints::new(node, node));
+        }
         wishes
+    }
+
+    /// Makes the pages ask Keplr to add the chain, which Keplr needs before it signs for a chain that it doesn't know.
+    /// A later call replaces the addresses.
+    pub fn suggest_chain(&self, endpoints: ChainEndpoints) {
+        self.0.endpoints.send_replace(Some(endpoints));
     }
 }
 

@@ -78,7 +78,7 @@ impl<N: Node> Actor<N> {
     /// Writes jobs in one transaction, and gives each its part of what came of it.
     async fn write(&mut self, jobs: &[&Job]) -> Result<Vec<Included>, Setback> {
         let places = places(jobs);
-        for _ in 0..self.config.attempts {
+        for attempt in 1..=self.config.attempts {
             let price = self.price()?;
             // from before it is signed: no block that can hold it is missed
             let blocks = self.config.blocks.as_ref().map(BlockFeed::follow);
@@ -113,8 +113,10 @@ impl<N: Node> Actor<N> {
                 }
                 Delivered::WrongSequence(expected) => self.resync(account, Some(expected)),
                 Delivered::TooCheap(refusal) => match &self.config.prices {
-                    Some(prices) => prices.refused(&refusal, &price, gas),
-                    None => {
+                    Some(prices)
+                        if prices.refused(&refusal, &price, gas)
+                            && attempt < self.config.attempts => {}
+                    _ => {
                         let hash = ticket.hash;
                         return Err(WriteError::Refused { hash, refusal }.into());
                     }

@@ -17,8 +17,6 @@ const FIRST_LOOK: Duration = Duration::from_millis(10);
 const LOOKS_PER_SENDING: u32 = 8;
 /// From one look to the next where blocks tell: they may not come, and a node may have lost the transaction.
 const SILENCE: Duration = Duration::from_secs(15);
-/// The chain's code for a fee that is too low.
-const INSUFFICIENT_FEE: u32 = 13;
 
 /// How it ended.
 pub(super) enum Delivered {
@@ -141,7 +139,7 @@ impl<N: Node> Delivery<'_, N> {
         if let Some(expected) = refusal.expected_sequence() {
             return Ok(Delivered::WrongSequence(expected));
         }
-        if refusal.is_sdk(INSUFFICIENT_FEE) {
+        if refusal.is_fee_too_low() {
             return Ok(Delivered::TooCheap(refusal));
         }
         if is_unpaid(&refusal) {

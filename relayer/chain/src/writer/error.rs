@@ -130,9 +130,12 @@ impl WriteError {
             | Self::Foreseen(_)
             | Self::Stopped => true,
             Self::Simulated(refusal) => refusal.expected_sequence().is_some(),
-            Self::Refused { refusal, .. } => [MEMPOOL_FULL, TIMEOUT_HEIGHT, WRONG_SEQUENCE]
-                .iter()
-                .any(|code| refusal.is_sdk(*code)),
+            Self::Refused { refusal, .. } => {
+                refusal.is_fee_too_low()
+                    || [MEMPOOL_FULL, TIMEOUT_HEIGHT, WRONG_SEQUENCE]
+                        .iter()
+                        .any(|code| refusal.is_sdk(*code))
+            }
             // what it takes had changed between the simulation and the block
             Self::Failed { refusal, .. } => {
                 refusal.is_sdk(OUT_OF_GAS) || refusal.is_sdk(WRONG_SEQUENCE)

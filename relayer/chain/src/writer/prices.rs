@@ -72,13 +72,19 @@ impl Prices {
         *self.0.heard.lock().unwrap_or_else(PoisonError::into_inner) = price;
     }
 
-    /// Hears that a fee was refused as too low.
-    pub(super) fn refused(&self, refusal: &Refusal, paid: &GasPrice, gas: u64) {
+    /// Raises the price after a fee was refused as too low. Returns false if the chain asks for other denominations only,
+    /// so that no price would help.
+    pub(super) fn refused(&self, refusal: &Refusal, paid: &GasPrice, gas: u64) -> bool {
+        let required_fees = refusal.log.split_once("required: ");
+        if required_fees.is_some_and(|(_, fees)| !fees.contains(paid.denom())) {
+            return false;
+        }
         let asked = required(&refusal.log, paid.denom());
         let asked = asked.map(|fee| GasPrice::of_fee(fee, gas, paid.denom()));
         let raised = paid.percent(RAISED_PERCENT);
         let price = asked.filter(|asked| asked.is_above(paid)).unwrap_or(raised);
         self.hear(Some(price));
+        true
     }
 }
 

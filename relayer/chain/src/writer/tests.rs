@@ -65,8 +65,8 @@ async fn a_job_is_answered_when_it_is_in_a_block() {
     suite.blocks_hold(&[&one, &two]);
     assert_eq!(suite.node.sequence(suite.writer.address()), 7);
     assert_eq!(
-        one.gas_used, 65_001,
-        "half of the limit, which is 130 % of 100,001, rounded up"
+        one.gas_used, 75_001,
+        "half of the limit, which is 150% of 100,001, rounded up"
     );
     assert_eq!(one.attribute("tx", "fee"), Some("1"));
     assert_eq!(suite.node.simulations(), 2);
@@ -411,11 +411,11 @@ async fn a_fee_that_is_refused_as_too_low_is_raised_at_once() {
     let suite = Suite::with(|config| config.prices = Some(prices.clone()));
     let tickets = Tickets::default();
     let job = || suite.job().announced_to(Arc::new(tickets.clone()));
-    let refusal = "insufficient fees; got: 1301ustake required: 6501ustake: insufficient fee";
+    let refusal = "insufficient fees; got: 1501ustake required: 6501ustake: insufficient fee";
     suite.node.refuse_next(13, refusal);
     let one = suite.writer.write(job()).await.unwrap();
     let fees = |seen: &[Ticket]| seen.iter().map(|ticket| ticket.fee).collect::<Vec<_>>();
-    assert_eq!(fees(&tickets.seen.lock().unwrap()), [1_301, 6_502]);
+    assert_eq!(fees(&tickets.seen.lock().unwrap()), [1_501, 6_502]);
     assert_eq!(*tickets.paid.lock().unwrap(), [one.hash]);
     suite
         .node
@@ -423,6 +423,25 @@ async fn a_fee_that_is_refused_as_too_low_is_raised_at_once() {
     let error = suite.writer.write(job()).await.unwrap_err();
     assert!(matches!(error, WriteError::TooDear(_)), "{error}");
     suite.blocks_hold(&[&one]);
+}
+
+#[tokio::test]
+async fn a_fee_refusal_is_reported_when_raising_the_price_cannot_help() {
+    for (attempts, log) in [
+        (5, "insufficient fees; got: 1501ustake required: 751uatom"),
+        (1, "fee too low"),
+    ] {
+        let price = |text: &str| format!("{text}ustake").parse().unwrap();
+        let suite = Suite::with(|config| {
+            config.prices = Some(Prices::between(price("0.01"), price("0.1"), 100));
+            config.attempts = attempts;
+        });
+        suite.node.refuse_next(13, log);
+        let error = suite.write().await.unwrap_err();
+        assert!(error.to_string().contains(log), "{error}");
+        assert!(error.is_retry(), "{error}");
+        suite.blocks_hold(&[]);
+    }
 }
 
 #[tokio::test]

@@ -41,8 +41,9 @@ impl PlaceArgs {
         }
         let purse = self.signer.signer()?;
         let client = Client::connect_any(&self.node).await?;
-        let gas_price = self.signer.gas_price(&client).await?;
-        let session = Session::of(client, purse.clone(), &self.prefix, gas_price.clone())?;
+        let config = self.signer.writer(&client, &self.prefix).await?;
+        let gas_price = config.gas_price.clone();
+        let session = Session::with(client, purse.clone(), config)?;
         let mut place = Place {
             nodes: self.node.clone(),
             purse,

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_chain::clock::SystemClock;
-use folkmoot_daemon::config::Config;
+use folkmoot_daemon::config::{Config, Options};
 use folkmoot_daemon::relay::{self, Signers};
 use serde::Serialize;
 
@@ -21,7 +21,7 @@ struct Started {
 }
 
 /// Runs it until it is told to stop: Ctrl-C, or SIGTERM where there is one.
-pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
+pub async fn run(config: &Config, options: &Options, output: &mut Output) -> Result<(), CliError> {
     let stop = stop_signal();
     tokio::pin!(stop);
     let signers = signers(config)?;
@@ -30,7 +30,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     }
     // it waits for a node that is gone, and can be stopped all the same
     let started = tokio::select! {
-        started = relay::start(config, signers, Arc::new(SystemClock)) => started,
+        started = relay::start_with_options(config, options, signers, Arc::new(SystemClock)) => started,
         stopped = &mut stop => return stopped,
     };
     let relay = started.map_err(|error| CliError::other("the relayer can't start", error))?;

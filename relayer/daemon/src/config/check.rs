@@ -32,7 +32,7 @@ pub(super) fn wrong(
 }
 
 /// What an address has to be.
-const HTTP: &str = "an address that starts with http:// or https://";
+pub(super) const HTTP: &str = "an address that starts with http:// or https://";
 
 impl UncheckedConfig {
     /// The checked configuration, or the first value that makes no sense.
@@ -167,7 +167,7 @@ fn check_peers(peers: Vec<String>, own: Option<String>) -> Result<PeerAddresses,
     }
 }
 
-fn is_http(url: &str) -> bool {
+pub(super) fn is_http(url: &str) -> bool {
     let rest = url
         .strip_prefix("http://")
         .or_else(|| url.strip_prefix("https://"));

@@ -1,6 +1,6 @@
 //! A whole configuration with comments, made of the settings' own.
 
-use super::unchecked::{Absent, GROUP_SETTINGS, SETTINGS, Setting, UncheckedGroup};
+use super::unchecked::{Absent, GROUP_SETTINGS, Setting, UncheckedGroup, all_settings};
 
 /// The one setting that is a list of tables, which come last in TOML.
 const GROUPS: &str = "groups";
@@ -27,7 +27,7 @@ pub fn example(known: &Known) -> String {
     let about = "# The relayer's configuration. Relative names of files begin at the folder of this program's data.\n\
                  # A variable of the environment takes precedence: FOLKMOOT_LISTEN for listen.\n";
     let mut text = about.to_owned();
-    for setting in SETTINGS {
+    for setting in all_settings() {
         text.push('\n');
         text.push_str(&help(setting));
         if setting.key == GROUPS {

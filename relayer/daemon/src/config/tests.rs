@@ -201,13 +201,32 @@ fn the_example_has_every_setting_with_its_comment_and_parses() {
         .collect();
     let config = read(&set).unwrap();
     assert_eq!(config.groups.len(), 1);
-    for setting in SETTINGS.iter().chain(GROUP_SETTINGS) {
+    for setting in unchecked::all_settings().chain(GROUP_SETTINGS) {
         assert!(
             setting.help.concat().len() > 10,
             "{} has no comment",
             setting.key
         );
         assert!(plain.contains(setting.help[0].trim()), "{}", setting.key);
+    }
+}
+
+#[test]
+fn an_invalid_option_is_named() {
+    for (line, expected) in [
+        (
+            "gas_percent = 99",
+            "gas_percent is 99, expected 100 to 1000",
+        ),
+        ("gas_percent = \"more\"", "default.gas_percent"),
+        ("public_rpc = \"https://a\"", "public_rest is missing"),
+        (
+            "public_rest = \"https://a\"\npublic_rpc = \"a\"",
+            "public_rpc is a,",
+        ),
+    ] {
+        let error = read(&format!("nodes = [\"http://a:1\"]\n{line}")).unwrap_err();
+        assert!(error.to_string().contains(expected), "{line}: {error}");
     }
 }
 

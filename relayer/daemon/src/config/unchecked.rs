@@ -189,11 +189,29 @@ settings! {
     account: Option<u32>, Nothing 1;
 }
 
+settings! {
+    /// Settings that [`UncheckedConfig`] has no field for, as written.
+    #[non_exhaustive]
+    UncheckedOptions, OPTION_SETTINGS;
+    /// The gas limit of a transaction, as a percentage of its simulated gas.
+    gas_percent: u64, Default 150;
+    /// The chain's RPC address for members' wallets. Set it and `public_rest` if Keplr doesn't know the chain: the pages then
+    /// offer to add the chain to Keplr. Everyone who opens the pages can read both addresses.
+    public_rpc: Option<String>, Nothing "https://rpc.example.org";
+    /// The chain's REST address for members' wallets.
+    public_rest: Option<String>, Nothing "https://rest.example.org";
+}
+
+/// Every top-level setting.
+pub(super) fn all_settings() -> impl Iterator<Item = &'static Setting> {
+    // `groups` is the last of `SETTINGS`, and has to stay last in a file.
+    let (plain, tables) = SETTINGS.split_at(SETTINGS.len() - 1);
+    plain.iter().chain(OPTION_SETTINGS).chain(tables)
+}
+
 /// The settings' defaults, in TOML. There is none for `nodes`: a relayer that guesses its node is wrong.
 pub(super) fn defaults() -> String {
-    let defaults = SETTINGS
-        .iter()
-        .filter(|setting| setting.absent == Absent::Default);
+    let defaults = all_settings().filter(|setting| setting.absent == Absent::Default);
     defaults
         .map(|setting| format!("{} = {}\n", setting.key, setting.value))
         .collect()
@@ -202,5 +220,5 @@ pub(super) fn defaults() -> String {
 /// The keys that an environment variable may set. All others with the prefix (the passphrase, a command's own) are none
 /// of the configuration's business.
 pub(super) fn keys() -> Vec<&'static str> {
-    SETTINGS.iter().map(|setting| setting.key).collect()
+    all_settings().map(|setting| setting.key).collect()
 }

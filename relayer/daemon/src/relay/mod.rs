@@ -53,7 +53,7 @@ use tokio::sync::{mpsc, oneshot};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::AbortOnDropHandle;
 
-use crate::config::Config;
+use crate::config::{Config, Options};
 use crate::duty::{Context, Faults, NoFaults};
 use crate::metrics::Metrics;
 pub use accounts::{Accounts, Signers};
@@ -120,8 +120,35 @@ pub async fn start_with(
     clock: Arc<dyn Clock>,
     faults: Arc<dyn Faults>,
 ) -> Result<Relay, RelayError> {
-    let prepared = prepare::prepare(config, signers, clock, faults).await?;
-    prepared.launch(config).await
+    launch(config, &Options::default(), signers, clock, faults).await
+}
+
+/// Like [`start`], which uses the default options.
+///
+/// # Errors
+/// As [`start`].
+pub async fn start_with_options(
+    config: &Config,
+    options: &Options,
+    signers: Signers,
+    clock: Arc<dyn Clock>,
+) -> Result<Relay, RelayError> {
+    launch(config, options, signers, clock, Arc::new(NoFaults)).await
+}
+
+async fn launch(
+    config: &Config,
+    options: &Options,
+    signers: Signers,
+    clock: Arc<dyn Clock>,
+    faults: Arc<dyn Faults>,
+) -> Result<Relay, RelayError> {
+    let prepared = prepare::prepare(config, options, signers, clock, faults).await?;
+    let relay = prepared.launch(config).await?;
+    if let (Some(pages), Some(endpoints)) = (relay.pages(), &options.endpoints) {
+        pages.suggest_chain(endpoints.clone());
+    }
+    Ok(relay)
 }
 
 impl Relay {

@@ -24,7 +24,7 @@ use super::{
     hosting, strays, upkeep,
 };
 use crate::api;
-use crate::config::{Config, Limits};
+use crate::config::{Config, Limits, Options};
 use crate::duty::{Context, Faults};
 use crate::metrics::Metrics;
 use crate::peers::Peers;
@@ -58,6 +58,7 @@ pub(super) struct Listening {
 /// Connects, opens, listens.
 pub(super) async fn prepare(
     config: &Config,
+    options: &Options,
     signers: Signers,
     clock: Arc<dyn Clock>,
     faults: Arc<dyn Faults>,
@@ -72,7 +73,15 @@ pub(super) async fn prepare(
     let store = open(config, &client, clock.as_ref()).await?;
     let head = head(&client, clock.as_ref()).await?;
     let from = cursor(config, &head, &store).await?;
-    let mut context = context(config, client, Arc::new(store), signers, clock, faults)?;
+    let mut context = context(
+        config,
+        options,
+        client,
+        Arc::new(store),
+        signers,
+        clock,
+        faults,
+    )?;
     let operated = context.accounts.operated().into_iter().collect();
     context.pulse = Arc::new(Pulse::starting(head.time, operated));
     let reader = reader(config, &context, from);
@@ -96,6 +105,7 @@ pub(super) async fn prepare(
 /// What duties have at hand.
 pub(super) fn context(
     config: &Config,
+    options: &Options,
     client: Client,
     store: Arc<dyn Store>,
     signers: Signers,
@@ -105,6 +115,7 @@ pub(super) fn context(
     let mut writing = WriterConfig::new(&config.prefix, config.fees.gas_price.clone());
     writing.poll = config.poll_interval.min(MAX_LOOK);
     writing.joined_gas = JOINED_GAS;
+    writing.gas_percent = options.gas_percent.unwrap_or(writing.gas_percent);
     let fees = &config.fees;
     Ok(Context {
         accounts: Accounts::start(client.clone(), Arc::clone(&clock), writing, fees, signers)?,

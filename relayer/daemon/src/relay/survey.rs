@@ -12,7 +12,7 @@ use super::accounts::Signers;
 use super::look::moment;
 use super::views::Views;
 use super::{RelayError, prepare};
-use crate::config::Config;
+use crate::config::{Config, Options};
 use crate::duty::NoFaults;
 
 /// What a relayer would see.
@@ -43,7 +43,15 @@ pub async fn survey(
         true => Arc::new(SqliteStore::open(&config.database).await?),
         false => Arc::new(SqliteStore::in_memory().await?),
     };
-    let context = prepare::context(config, client, store, signers, clock, Arc::new(NoFaults))?;
+    let context = prepare::context(
+        config,
+        &Options::default(),
+        client,
+        store,
+        signers,
+        clock,
+        Arc::new(NoFaults),
+    )?;
     let mut views = Views::default();
     for group in context.accounts.operated() {
         views.follow(&group);

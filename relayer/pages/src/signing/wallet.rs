@@ -46,8 +46,8 @@ pub(crate) fn island(page: &mut Page<'_>, task: &str, form: &str, mut setup: Val
     ] {
         setup[key] = value.into();
     }
-    if let Some((_, node)) = visit.site.playground.get() {
-        setup["demo"] = json!({ "node": node, "prefix": visit.site.settings.prefix, "denom": visit.site.settings.denom });
+    if let Some(endpoints) = &*visit.site.endpoints.borrow() {
+        setup["suggest"] = json!({ "rpc": endpoints.rpc, "rest": endpoints.rest, "prefix": visit.site.settings.prefix, "denom": visit.site.settings.denom });
     }
     page.add(Block::Island(Island {
         setup: setup.to_string(),

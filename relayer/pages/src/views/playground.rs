@@ -17,7 +17,7 @@ const MAX_NAME: usize = 60;
 const MAX_BLOCKS: u64 = 1_000;
 
 pub(crate) async fn show(visit: &Visit) -> Reply {
-    let (asking, _) = visit
+    let asking = visit
         .site
         .playground
         .get()

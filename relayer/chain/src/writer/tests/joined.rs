@@ -19,8 +19,8 @@ fn joining(gas: u64) -> Suite {
 
 #[tokio::test]
 async fn jobs_that_wait_for_each_other_go_together_as_far_as_gas_allows() {
-    // 130,002 a job
-    let suite = joining(15 * 130_002);
+    // 150,002 a job
+    let suite = joining(15 * 150_002);
     let answers = bring(&suite, 20).await;
     let answers: Vec<Included> = answers.into_iter().map(Result::unwrap).collect();
     suite.blocks_hold(&[&answers[0], &answers[15]]);

@@ -15,7 +15,7 @@ use crate::reader::Reader;
 use crate::words;
 
 /// What carrying a vote up takes, with what is allowed on top of it.
-const ROLL_UP_GAS: u64 = 210_000;
+const ROLL_UP_GAS: u64 = 240_000;
 /// Roll-ups that an account should be able to pay for.
 const ENOUGH: u128 = 100;
 

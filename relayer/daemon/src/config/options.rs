@@ -1,0 +1,84 @@
+//! Settings that [`Config`](super::Config) has no field for.
+//!
+//! Programs build `Config` and `UncheckedConfig` with struct literals, so a new field in either would break them. New
+//! settings go here. They share the configuration file and the environment with all others.
+
+use std::path::Path;
+
+use figment::Figment;
+use figment::value::{Dict, Value};
+use folkmoot_pages::ChainEndpoints;
+use serde::de::DeserializeOwned;
+
+use super::check::{HTTP, is_http, wrong};
+use super::unchecked::{OPTION_SETTINGS, UncheckedOptions};
+use super::{ConfigError, Home, UncheckedConfig, environment, file};
+
+/// Further settings for [`start_with_options`](crate::relay::start_with_options).
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Options {
+    /// The gas limit as a percentage of the simulated gas. `None` keeps the writer's default.
+    pub gas_percent: Option<u64>,
+    /// If set, the pages ask wallets to add the chain with these addresses.
+    pub endpoints: Option<ChainEndpoints>,
+}
+
+impl Options {
+    /// Reads the same file and environment as [`Config::read`](super::Config::read).
+    ///
+    /// # Errors
+    /// The file can't be read, or one of these settings is invalid.
+    pub fn read(path: Option<&Path>, home: &Home) -> Result<Self, ConfigError> {
+        Self::of(&file(path, home)?.merge(environment()))
+    }
+
+    pub(super) fn of(figment: &Figment) -> Result<Self, ConfigError> {
+        let written: UncheckedOptions = extract(figment, is_option)?;
+        if !(100..=1_000).contains(&written.gas_percent) {
+            return Err(wrong("gas_percent", written.gas_percent, "100 to 1000"));
+        }
+        let url = |key: &str, url: Option<String>| match url {
+            Some(url) if is_http(&url) => Ok(url),
+            Some(url) => Err(wrong(key, url, HTTP)),
+            None => Err(wrong(key, "missing", "both public_rpc and public_rest")),
+        };
+        let endpoints = match (written.public_rpc, written.public_rest) {
+            (None, None) => None,
+            (rpc, rest) => Some(ChainEndpoints::new(
+                &url("public_rpc", rpc)?,
+                &url("public_rest", rest)?,
+            )),
+        };
+        Ok(Self {
+            gas_percent: Some(written.gas_percent),
+            endpoints,
+        })
+    }
+}
+
+/// Extracts every setting that is not an option. Unknown keys are refused here.
+pub(super) fn extract_config(figment: &Figment) -> Result<UncheckedConfig, ConfigError> {
+    extract(figment, |key| !is_option(key))
+}
+
+fn is_option(key: &str) -> bool {
+    OPTION_SETTINGS.iter().any(|setting| setting.key == key)
+}
+
+fn extract<T: DeserializeOwned>(
+    figment: &Figment,
+    keep: impl Fn(&str) -> bool,
+) -> Result<T, ConfigError> {
+    let shape = |mut error: figment::Error| {
+        // Lets the message name the file or the variable that the value came from.
+        if let Some(key) = error.path.first() {
+            error.metadata = figment.find_metadata(key).cloned();
+            error.profile = Some(figment.profile().clone());
+        }
+        ConfigError::Shape(Box::new(error))
+    };
+    let mut values: Dict = figment.extract().map_err(shape)?;
+    values.retain(|key, _| keep(key));
+    Value::from(values).deserialize().map_err(shape)
+}

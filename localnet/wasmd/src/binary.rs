@@ -12,7 +12,6 @@ use sha2::{Digest, Sha256};
 use crate::error::Error;
 
 const PACKAGE: &str = "github.com/CosmWasm/wasmd/cmd/wasmd";
-const WASMVM: &str = "github.com/CosmWasm/wasmvm/v3";
 /// What chooses the nodes' program.
 const CHOICE: &str = "FOLKMOOT_WASMD";
 
@@ -36,16 +35,19 @@ struct Release {
     version: &'static str,
     /// As in its go.mod.
     go_version: &'static str,
+    /// The Go module that holds the virtual machine's library.
+    wasmvm: &'static str,
     go_mod: &'static str,
     go_sum: &'static str,
 }
 
 /// The first is taken unless another one is chosen.
-static RELEASES: [Release; 2] = [
+static RELEASES: [Release; 3] = [
     Release {
         name: "0.61",
         version: "0.61.14",
         go_version: "1.24",
+        wasmvm: "github.com/CosmWasm/wasmvm/v3",
         go_mod: include_str!("../releases/0.61/go.mod"),
         go_sum: include_str!("../releases/0.61/go.sum"),
     },
@@ -53,12 +55,22 @@ static RELEASES: [Release; 2] = [
         name: "0.70",
         version: "0.70.3",
         go_version: "1.25.9",
+        wasmvm: "github.com/CosmWasm/wasmvm/v3",
         go_mod: include_str!("../releases/0.70/go.mod"),
         go_sum: include_str!("../releases/0.70/go.sum"),
     },
+    // The oldest release that can run the contract.
+    Release {
+        name: "0.53",
+        version: "0.53.4",
+        go_version: "1.24",
+        wasmvm: "github.com/CosmWasm/wasmvm/v2",
+        go_mod: include_str!("../releases/0.53/go.mod"),
+        go_sum: include_str!("../releases/0.53/go.sum"),
+    },
 ];
 
-/// The path of wasmd. `FOLKMOOT_WASMD` chooses it: a release, `0.61` or `0.70`, which is built unless it is cached, or the
+/// The path of wasmd. `FOLKMOOT_WASMD` chooses it: a release, `0.53`, `0.61` or `0.70`, which is built unless it is cached, or the
 /// path of a program. Unless it is set, it is 0.61.
 ///
 /// # Errors
@@ -145,7 +157,7 @@ impl Release {
         let flags = self.flags();
         let flags: Vec<&str> = flags.iter().map(String::as_str).collect();
         go(&[&["build"], &flags[..], &["-o", "wasmd", PACKAGE]].concat())?;
-        let wasmvm = go(&["list", "-m", "-f", "{{.Dir}}", WASMVM])?;
+        let wasmvm = go(&["list", "-m", "-f", "{{.Dir}}", self.wasmvm])?;
         copy_library(Path::new(wasmvm.trim()), &partial)?;
         fs::rename(&partial, folder).map_err(Error::file(folder))?;
         if given.is_none() {
@@ -216,7 +228,7 @@ mod tests {
         let refused = chosen(OsStr::new("0.62")).unwrap_err().to_string();
         assert_eq!(
             refused,
-            "FOLKMOOT_WASMD is 0.62, which is no file and none of the releases 0.61, 0.70"
+            "FOLKMOOT_WASMD is 0.62, which is no file and none of the releases 0.61, 0.70, 0.53"
         );
         let program = env::current_exe().unwrap();
         assert_eq!(chosen(program.as_os_str()).unwrap(), program);
@@ -226,6 +238,7 @@ mod tests {
     fn each_release_has_a_binary_of_its_own() {
         for release in &RELEASES {
             assert!(release.version.starts_with(release.name));
+            assert!(release.go_mod.contains(release.wasmvm));
             assert!(
                 release
                     .go_mod

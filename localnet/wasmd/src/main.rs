@@ -13,7 +13,7 @@ const HOME: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/home");
 
 /// Run networks of real wasmd nodes on this machine
 ///
-/// FOLKMOOT_WASMD=0.70 makes them of wasmd 0.70; unless it is set, they are of 0.61.
+/// FOLKMOOT_WASMD chooses the release of wasmd: 0.53, 0.61 (the default) or 0.70.
 #[derive(Parser)]
 #[command(name = "scripts/wasmd")]
 struct Cli {

@@ -40,6 +40,8 @@ pub struct Follower {
     set_backs: Vec<u64>,
     /// The last block that was gone, until one behind it is there.
     gone: Option<u64>,
+    /// Whether the node was below the cursor when it was last asked.
+    is_ahead: bool,
     /// Searches in a row that have failed.
     failed_searches: u32,
     groups: BTreeMap<String, Followed>,
@@ -69,6 +71,8 @@ struct Trouble {
     failures: u32,
     /// Rounds until the next try.
     rest: u32,
+    /// The chain lost the group's contract in a rollback, so there is nothing to read.
+    is_lost: bool,
 }
 
 impl Follower {
@@ -103,6 +107,7 @@ impl Follower {
             position: 0,
             set_backs: Vec::new(),
             gone: None,
+            is_ahead: false,
             failed_searches: 0,
             groups: BTreeMap::new(),
             troubles: BTreeMap::new(),
@@ -150,6 +155,7 @@ impl Follower {
             unread: self
                 .troubles
                 .iter()
+                .filter(|(_, trouble)| !trouble.is_lost)
                 .map(|(group, trouble)| (group.clone(), trouble.reason.clone()))
                 .collect(),
         }
@@ -181,8 +187,12 @@ impl Follower {
             match self.refresh(&group).await {
                 Ok(()) => drop(self.troubles.remove(&group)),
                 Err(JournalError::Chain(error)) => {
-                    warn!(group, %error, "the journal can't read a group");
+                    let is_lost = !error.is_retry() && self.is_lost(&group).await;
+                    if !is_lost {
+                        warn!(group, %error, "the journal can't read a group");
+                    }
                     let trouble = self.troubles.entry(group).or_default();
+                    trouble.is_lost = is_lost;
                     trouble.reason = error.to_string();
                     trouble.rest = 2_u32.saturating_pow(trouble.failures).min(MAX_REST) - 1;
                     trouble.failures = trouble.failures.saturating_add(1);
@@ -194,6 +204,12 @@ impl Follower {
             }
         }
         Ok(())
+    }
+
+    async fn is_lost(&self, group: &str) -> bool {
+        let was_dropped = |group: &Followed| group.has_past && group.state.is_none();
+        self.groups.get(group).is_some_and(was_dropped)
+            && matches!(self.client.contract_info(group).await, Ok(None))
     }
 
     /// Makes all read models anew, out of the events and the contracts.
@@ -229,6 +245,10 @@ impl Follower {
                     if let Some(kept) = self.store.cursor().await? {
                         self.cursor = serde_json::from_str(&kept)?;
                     }
+                }
+                if event.kind() == "group_founded" {
+                    // A lost group may be founded again at the same address.
+                    self.troubles.remove(&event.stream);
                 }
                 if event.stream.is_empty() {
                     self.groups

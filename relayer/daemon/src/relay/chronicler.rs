@@ -12,6 +12,8 @@ use tokio::sync::{Mutex, watch};
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
 
+use super::SetBack;
+use super::sight::LAGS_FOR;
 use crate::config::Config;
 use crate::duty::Context;
 
@@ -32,8 +34,42 @@ pub(crate) struct Chronicler {
     network: Option<String>,
     dropped: BTreeSet<String>,
     /// Opened at the first round: a long journal takes its time.
-    follower: Arc<Mutex<Option<Follower>>>,
+    follower: Arc<Mutex<Option<(Follower, Rollbacks)>>>,
     model: watch::Sender<Arc<Model>>,
+}
+
+/// Decides when a node that is below the journal has been rolled back, and does not merely lag.
+#[derive(Default)]
+struct Rollbacks {
+    /// The last rollback that the relayer noticed and the journal has followed.
+    followed: Option<SetBack>,
+    /// Since when the journal has been ahead of the node, by the relayer's clock.
+    ahead_since: Option<u64>,
+}
+
+impl Rollbacks {
+    async fn follow(
+        &mut self,
+        follower: &mut Follower,
+        context: &Context,
+    ) -> Result<(), JournalError> {
+        let (noticed, now) = (context.pulse.set_back(), context.clock.now());
+        // The relayer may have noticed before a restart, or may never have read as far as the journal.
+        let has_waited = self
+            .ahead_since
+            .is_some_and(|since| now.saturating_sub(since) >= LAGS_FOR);
+        if noticed != self.followed || has_waited {
+            follower.accept_rollback().await?;
+            (self.followed, self.ahead_since) = (noticed, None);
+        }
+        Ok(())
+    }
+
+    fn observe(&mut self, follower: &Follower, now: u64) {
+        self.ahead_since = follower
+            .is_ahead_of_node()
+            .then(|| self.ahead_since.unwrap_or(now).min(now));
+    }
 }
 
 impl Chronicler {
@@ -78,17 +114,18 @@ impl Chronicler {
     /// Reads what is new, and shows as much as could be read.
     pub(crate) async fn catch_up(&self) -> Result<(), JournalError> {
         let mut kept = self.follower.lock().await;
-        let follower = match &mut *kept {
-            Some(follower) => follower,
+        let (follower, rollbacks) = match &mut *kept {
+            Some(kept) => kept,
             None => {
                 let store = self.location.open().await?;
                 let opened =
                     Follower::open(store, self.context.client.clone(), self.at_once).await?;
-                let follower = kept.insert(opened.without(self.dropped.clone()));
+                let mut follower = opened.without(self.dropped.clone());
                 self.model.send_replace(Arc::new(follower.model()));
-                follower
+                kept.insert((follower, Rollbacks::default()))
             }
         };
+        rollbacks.follow(follower, &self.context).await?;
         let wanted = self.wanted(&self.model.borrow());
         let mut caught_up = follower.catch_up(&wanted).await;
         if self.network.is_some()
@@ -97,6 +134,7 @@ impl Chronicler {
         {
             caught_up = follower.catch_up(&more).await;
         }
+        rollbacks.observe(follower, self.context.clock.now());
         let model = follower.model();
         self.context
             .metrics
@@ -115,6 +153,7 @@ impl Chronicler {
                 let now = Some((
                     pulse.moment().next_height,
                     pulse.groups(),
+                    pulse.set_back(),
                     clock.now() / ANYWAY,
                 ));
                 if now == seen {

@@ -83,6 +83,12 @@ impl Pulse {
             .len()
     }
 
+    /// The last rollback, without a copy of everything else.
+    pub(super) fn set_back(&self) -> Option<SetBack> {
+        let now = self.now.read().unwrap_or_else(PoisonError::into_inner);
+        now.set_back.clone()
+    }
+
     /// How far the chain is, without the groups.
     pub fn moment(&self) -> Moment {
         let now = self.now.read().unwrap_or_else(PoisonError::into_inner);

@@ -26,7 +26,7 @@ const MAX_LOOKS: u32 = 5;
 const CHECKED_EVERY: u64 = 7;
 /// Seconds for which all nodes have to be below what was read until the chain counts as set back: a node that lags
 /// gets there by then.
-const LAGS_FOR: u64 = 15;
+pub(super) const LAGS_FOR: u64 = 15;
 
 /// What is seen of the chain.
 pub(super) struct Sight {

@@ -28,11 +28,37 @@ const INDEXED: [&str; 3] = [
 ];
 
 impl Follower {
+    /// Whether the journal has read blocks above the node's height. Either the node lags, or the chain was rolled back.
+    /// Only a caller with a clock can decide which: see [`Follower::accept_rollback`].
+    pub fn is_ahead_of_node(&self) -> bool {
+        self.is_ahead
+    }
+
+    /// Takes the node's chain as the true one, even if it is shorter. Blocks that it does not have leave the read models at
+    /// once, and the next [`Follower::catch_up`] reads every group again.
+    ///
+    /// # Errors
+    /// The node or the store is unreachable.
+    pub async fn accept_rollback(&mut self) -> Result<(), JournalError> {
+        self.take_in().await?;
+        let head = self.client.status().await?;
+        self.go_back(&head).await?;
+        self.client.set_back_to(head.height);
+        self.is_ahead = false;
+        // Contract state may have been read from a lost block that the cursor had not reached.
+        for group in self.groups.values_mut() {
+            group.stale.all = true;
+        }
+        Ok(())
+    }
+
     /// Reads up to the node's height.
     pub(super) async fn read_blocks(&mut self) -> Result<(), JournalError> {
         let head = self.client.status().await?;
+        self.is_ahead = !head.catching_up && head.height < self.cursor.now().height.0;
         if !self.is_on_the_way(&head).await? {
             self.go_back(&head).await?;
+            self.is_ahead = false;
         }
         let groups = self.groups.iter().filter(|(_, group)| group.has_past);
         let groups: BTreeSet<String> = groups.map(|(address, _)| address.clone()).collect();

@@ -15,7 +15,7 @@ use crate::intake::Intake;
 use crate::locker::Locker;
 use crate::restores::{self, Restore};
 use crate::signing::Paper;
-use crate::talk::{Talk, TalkError};
+use crate::talk::{Talk, TalkError, anchor_older_posts};
 use crate::told::{Mail, Streams};
 
 /// How long somebody stays signed in.
@@ -122,6 +122,7 @@ impl Pages {
     ) -> Result<Self, TalkError> {
         let talk = Talk::open(&settings.talk).await?;
         let restores = restores::read(&talk).await;
+        tokio::spawn(anchor_older_posts(talk.0.clone(), model.clone()));
         Ok(Self(Arc::new(Site {
             restores: restores.map_err(TalkError::at(&settings.talk))?,
             talk,

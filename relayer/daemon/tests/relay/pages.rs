@@ -6,6 +6,8 @@ mod founding;
 mod hostile;
 mod payments;
 mod polls;
+mod restores;
+mod rollbacks;
 mod troubles;
 
 use std::sync::atomic::Ordering;

@@ -132,13 +132,12 @@ pub(crate) async fn download(visit: &Visit) -> Reply {
         return page.done();
     };
     let file = visit.site.talk.get(visit.id()?).await?;
-    let group = visit.model.group(&file.group);
-    if group
-        .and_then(|group| group.state.seats.of(wallet))
-        .is_none()
-        && !super::is_own(visit, &file)
-    {
-        return Err(Refusal::forbidden("not-a-member"));
+    if !super::is_own(visit, &file) {
+        let group = visit.model.group(&file.group);
+        let group = group.filter(|group| group.state.seats.of(wallet).is_some());
+        if !file.belongs_to(group.ok_or_else(|| Refusal::forbidden("not-a-member"))?) {
+            return Err(Refusal::missing("no-such-path"));
+        }
     }
     let content = visit.site.talk.content(file.id).await?;
     Ok(Answer::Download(file.text, content))

@@ -1,5 +1,6 @@
 //! Sharing rounds, threads, drafts, files and polls: for members who have signed in, and neither on a chain nor in a log.
 
+mod anchors;
 pub(crate) mod files;
 pub(crate) mod polls;
 mod store;
@@ -11,6 +12,7 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
+pub(crate) use anchors::anchor_older_posts;
 pub(crate) use store::Talk;
 pub use store::TalkError;
 use store::{Kind, Post};
@@ -69,6 +71,8 @@ fn post(
         text,
         details,
         kind,
+        seat_since: anchors::seat_since(group, seat.seat),
+        opening: anchors::opening(group, thread),
     })
 }
 
@@ -97,7 +101,7 @@ pub(crate) async fn index(visit: &Visit) -> Reply {
         return page.done();
     }
     page.buttons([visit.link("page-polls", paths::below(group.address(), "polls"))]);
-    let topics = visit.site.talk.thread(group.address(), TOPICS).await?;
+    let topics = visit.site.talk.thread(group, TOPICS).await?;
     for (id, kind) in [("drafts", Kind::Draft), ("rounds", Kind::Round)] {
         let shown = topics
             .iter()
@@ -150,7 +154,7 @@ pub(crate) async fn meetings(visit: &Visit, group: &Group) -> Result<Vec<Meeting
     let mut all: Vec<_> = visit
         .site
         .talk
-        .thread(group.address(), MEETINGS)
+        .thread(group, MEETINGS)
         .await?
         .into_iter()
         .filter_map(meeting)
@@ -236,7 +240,7 @@ pub(crate) async fn topic(visit: &Visit) -> Reply {
         return page.done();
     };
     let topic = visit.site.talk.get(visit.id()?).await?;
-    if topic.group != group.address() || topic.thread != TOPICS {
+    if !topic.belongs_to(group) || topic.thread != TOPICS {
         return Err(Refusal::missing("no-such-path"));
     }
     let mut page = Page::new(visit, title(visit, &topic));
@@ -290,7 +294,7 @@ pub(crate) async fn thread(visit: &Visit) -> Reply {
     page.facts([("proposal", visit.proposal_link(group, proposal))]);
     page.say("talk-is-private");
     if let Some(seat) = speaker(&mut page, group)? {
-        let thread = format!("proposal-{}", proposal.view.proposal);
+        let thread = anchors::thread_of(proposal.view.proposal);
         conversation(&mut page, group, seat, &thread, Kind::Remark).await?;
         files::attach(&mut page, group, &thread).await;
     }
@@ -306,7 +310,7 @@ async fn conversation(
 ) -> Result<Vec<Post>, Refusal> {
     let visit = page.visit;
     erase(page).await?;
-    let posts = visit.site.talk.thread(group.address(), thread).await?;
+    let posts = visit.site.talk.thread(group, thread).await?;
     if kind == Kind::Share {
         page.say("how-rounds-go");
     }

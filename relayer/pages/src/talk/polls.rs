@@ -9,7 +9,7 @@ use folkmoot_words::{Words, say};
 use serde::{Deserialize, Serialize};
 
 use super::store::{Kind, Post};
-use super::{add, conversation, is_own, speaker};
+use super::{add, anchors, conversation, is_own, speaker};
 use crate::intake::Refusal;
 use crate::paths;
 use crate::respond::{Answer, Reply};
@@ -36,6 +36,9 @@ struct Choice {
     label: String,
     /// Of a candidate.
     seat: Option<SeatId>,
+    /// When the candidate was admitted. See [`anchors::seat_since`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    seat_since: Option<i64>,
 }
 
 /// A poll with its answers.
@@ -69,10 +72,10 @@ impl Poll {
             .get(id.parse().map_err(|_| missing())?)
             .await?;
         let details =
-            Details::of(&post).filter(|_| post.group == group.address() && post.kind == Kind::Poll);
+            Details::of(&post).filter(|_| post.belongs_to(group) && post.kind == Kind::Poll);
         Ok(Self {
             details: details.ok_or_else(missing)?,
-            answers: visit.site.talk.answers(post.id).await?,
+            answers: visit.site.talk.answers(group, post.id).await?,
             post,
         })
     }
@@ -107,10 +110,12 @@ impl Poll {
         leaders.map(|(choice, _)| choice).collect()
     }
 
-    /// The candidate who has won alone.
-    fn winner(&self) -> Option<SeatId> {
+    /// The candidate who has won alone, unless the chain has lost their seat.
+    fn winner(&self, group: &Group) -> Option<SeatId> {
         match self.leaders()[..] {
-            [only] => only.seat,
+            [only] => only.seat.filter(|seat| {
+                anchors::is_same_seat(group, *seat, only.seat_since.unwrap_or(anchors::UNANCHORED))
+            }),
             _ => None,
         }
     }
@@ -139,7 +144,7 @@ pub(crate) async fn index(visit: &Visit) -> Reply {
     if speaker(&mut page, group)?.is_none() {
         return page.done();
     }
-    let posts = visit.site.talk.thread(group.address(), POLLS).await?;
+    let posts = visit.site.talk.thread(group, POLLS).await?;
     let polls = posts
         .iter()
         .rev()
@@ -217,6 +222,7 @@ fn written(words: &Words, line: &str) -> Result<Choice, String> {
         true => Ok(Choice {
             label: line.to_owned(),
             seat: None,
+            seat_since: None,
         }),
         false => Err(say!(words, "fault-poll-choice", limit = MAX_NAME)),
     }
@@ -242,6 +248,7 @@ fn candidate(words: &Words, group: &Group, line: &str) -> Result<Choice, String>
         [only] => Ok(Choice {
             label: format!("{} ({})", only.name, only.seat),
             seat: Some(only.seat),
+            seat_since: Some(anchors::seat_since(group, only.seat)),
         }),
         _ => Err(say!(words, "fault-candidate", count = found.len())),
     }
@@ -276,7 +283,7 @@ pub(crate) async fn show(visit: &Visit) -> Reply {
         ("ends", visit.when(poll.details.closes_at)),
         ("answered", turnout.into()),
     ]);
-    answer(&mut page, &poll, seat).await;
+    answer(&mut page, group, &poll, seat).await;
     let id = if poll.is_open(visit) {
         "interim"
     } else {
@@ -306,14 +313,15 @@ pub(crate) async fn show(visit: &Visit) -> Reply {
     page.done()
 }
 
-async fn answer(page: &mut Page<'_>, poll: &Poll, seat: SeatId) {
+async fn answer(page: &mut Page<'_>, group: &Group, poll: &Poll, seat: SeatId) {
     let (visit, words) = (page.visit, &page.visit.words);
     let mut form = Form::new(visit, "answer");
     // not that of who had the seat before
     let holds_it = |wallet: &str| {
-        let group = visit.model.group(&poll.post.group);
         group
-            .and_then(|group| group.state.seats.of(wallet))
+            .state
+            .seats
+            .of(wallet)
             .is_some_and(|one| one.seat == seat)
     };
     let mut answers = poll.answers.iter();
@@ -339,7 +347,7 @@ async fn answer(page: &mut Page<'_>, poll: &Poll, seat: SeatId) {
         let kept = visit
             .site
             .talk
-            .answer(poll.post.id, (seat.0, wallet), choice, visit.clock())
+            .answer(group, poll.post.id, (seat, wallet), choice, visit.clock())
             .await;
         page.attempt(kept.map(|()| Answer::at(visit.here())));
     }
@@ -355,11 +363,11 @@ fn outcome(page: &mut Page<'_>, group: &Group, poll: &Poll) {
     }
     let mut roles = group.state.about.roles.iter();
     let is_full = roles.any(|one| one.role.name == poll.post.text && one.vacancies == 0);
-    let (kind, key) = match poll.winner() {
+    let (kind, key) = match poll.winner(group) {
         Some(_) => ("appoint", "propose-the-winner"),
         None => ("statement", "propose-the-result"),
     };
-    if is_full && poll.winner().is_some() {
+    if is_full && poll.winner(group).is_some() {
         page.say("office-is-full");
     }
     // by its number only: what members ask each other stands in no address
@@ -408,7 +416,7 @@ pub(crate) async fn fill_in(
         .collect();
     form.preset("text", text.join("\n"));
     form.preset("title", title);
-    if let Some(seat) = poll.winner() {
+    if let Some(seat) = poll.winner(group) {
         form.preset("seat", seat);
         form.preset("role", &poll.post.text);
     }

@@ -3,9 +3,12 @@
 use std::path::{Path, PathBuf};
 
 use axum::http::StatusCode;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions};
 use sqlx::{FromRow, SqliteExecutor, SqlitePool};
 
+use super::anchors;
 use crate::intake::Refusal;
 
 /// Posts of one seat within a day.
@@ -55,6 +58,10 @@ pub(super) struct Post {
     pub(super) text: String,
     pub(super) details: String,
     pub(super) kind: Kind,
+    /// See [`anchors::seat_since`].
+    pub(super) seat_since: i64,
+    /// See [`anchors::opening`].
+    pub(super) opening: String,
 }
 
 /// What the files of a group take.
@@ -107,7 +114,8 @@ impl Talk {
 
     async fn insert(db: impl SqliteExecutor<'_>, post: &Post) -> Result<i64, Refusal> {
         let added = sqlx::query_scalar(
-            "INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind) SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8 \
+            "INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind, seat_since, opening) \
+             SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?10, ?11 \
              WHERE (SELECT count(*) FROM posts WHERE grp = ?1 AND seat = ?3 AND at > ?5 - 86400) < ?9 RETURNING id",
         );
         let added = added
@@ -122,6 +130,8 @@ impl Talk {
             .bind(&post.details)
             .bind(post.kind)
             .bind(MAX_A_DAY)
+            .bind(post.seat_since)
+            .bind(&post.opening)
             .fetch_all(db)
             .await
         {
@@ -145,14 +155,16 @@ impl Talk {
         let mut db = self.0.begin().await?;
         let id = Self::insert(&mut *db, post).await?;
         let taken = sqlx::query_as(
-            "SELECT 1 + count(*) FILTER (WHERE seat = ?2 AND thread = ?3) AS in_thread, \
-             ?4 + coalesce(sum(length(content)) FILTER (WHERE seat = ?2), 0) AS of_seat, \
+            "SELECT 1 + count(*) FILTER (WHERE seat = ?2 AND seat_since IN (0, ?5) AND thread = ?3 AND opening IN ('', ?6)) AS in_thread, \
+             ?4 + coalesce(sum(length(content)) FILTER (WHERE seat = ?2 AND seat_since IN (0, ?5)), 0) AS of_seat, \
              ?4 + coalesce(sum(length(content)), 0) AS of_group FROM posts JOIN files ON post = id WHERE grp = ?1",
         );
         let taken = taken.bind(&post.group).bind(post.seat).bind(&post.thread);
         has_room(
             taken
                 .bind((content.len() as u64).cast_signed())
+                .bind(post.seat_since)
+                .bind(&post.opening)
                 .fetch_one(&mut *db)
                 .await?,
         )?;
@@ -175,17 +187,19 @@ impl Talk {
     /// Takes the place of the seat's earlier one. A poll that was deleted meanwhile takes none.
     pub(super) async fn answer(
         &self,
+        group: &Group,
         poll: i64,
-        (seat, wallet): (u32, &str),
+        (seat, wallet): (SeatId, &str),
         choice: usize,
         at: u64,
     ) -> Result<(), Refusal> {
         let answer = sqlx::query(
-            "REPLACE INTO answers (poll, seat, wallet, at, choice) SELECT id, ?, ?, ?, ? FROM posts WHERE id = ? AND text != ''",
+            "REPLACE INTO answers (poll, seat, wallet, at, choice, seat_since) SELECT id, ?, ?, ?, ?, ? FROM posts WHERE id = ? AND text != ''",
         );
-        let answer = answer.bind(seat).bind(wallet).bind(at.cast_signed());
+        let answer = answer.bind(seat.0).bind(wallet).bind(at.cast_signed());
         answer
             .bind((choice as u64).cast_signed())
+            .bind(anchors::seat_since(group, seat))
             .bind(poll)
             .execute(&self.0)
             .await?;
@@ -193,15 +207,26 @@ impl Talk {
     }
 
     /// Each seat that has answered, with the place of its choice and the wallet that gave it.
-    pub(super) async fn answers(&self, poll: i64) -> Result<Vec<(u32, u32, String)>, Refusal> {
-        let answers = sqlx::query_as("SELECT seat, choice, wallet FROM answers WHERE poll = ?");
-        Ok(answers.bind(poll).fetch_all(&self.0).await?)
+    pub(super) async fn answers(
+        &self,
+        group: &Group,
+        poll: i64,
+    ) -> Result<Vec<(u32, u32, String)>, Refusal> {
+        let answers =
+            sqlx::query_as("SELECT seat, choice, wallet, seat_since FROM answers WHERE poll = ?");
+        let answers: Vec<(u32, u32, String, i64)> = answers.bind(poll).fetch_all(&self.0).await?;
+        let current = answers
+            .into_iter()
+            .filter(|(seat, .., since)| anchors::is_same_seat(group, SeatId(*seat), *since));
+        Ok(current
+            .map(|(seat, choice, wallet, _)| (seat, choice, wallet))
+            .collect())
     }
 
     /// A wallet's answers as posts: each with its poll's question as text, and the choice as details.
     pub(super) async fn answers_of(&self, wallet: &str) -> Result<Vec<Post>, Refusal> {
         let answers = sqlx::query_as(
-            "SELECT id, grp, thread, a.seat, a.wallet, a.at, text, kind, \
+            "SELECT id, grp, thread, a.seat, a.wallet, a.at, text, kind, a.seat_since, opening, \
              json_object('answer', json_extract(details, '$.choices[' || choice || '].label')) AS details \
              FROM answers a JOIN posts ON id = poll WHERE a.wallet = ? ORDER BY id DESC",
         );
@@ -216,14 +241,16 @@ impl Talk {
         found.ok_or_else(|| Refusal::missing("no-such-path"))
     }
 
-    /// Oldest first, and drafts without their details.
-    pub(super) async fn thread(&self, group: &str, thread: &str) -> Result<Vec<Post>, Refusal> {
-        let posts = "SELECT id, grp, thread, seat, wallet, at, text, iif(kind = 'draft', '', details) AS details, kind FROM posts WHERE grp = ? AND thread = ? ORDER BY id";
-        Ok(sqlx::query_as(posts)
-            .bind(group)
+    /// Oldest first, and drafts without their details. Leaves out posts whose seat or proposal the chain has lost.
+    pub(super) async fn thread(&self, group: &Group, thread: &str) -> Result<Vec<Post>, Refusal> {
+        let posts = "SELECT id, grp, thread, seat, wallet, at, text, iif(kind = 'draft', '', details) AS details, kind, seat_since, opening FROM posts WHERE grp = ? AND thread = ? ORDER BY id";
+        let mut posts: Vec<Post> = sqlx::query_as(posts)
+            .bind(group.address())
             .bind(thread)
             .fetch_all(&self.0)
-            .await?)
+            .await?;
+        posts.retain(|post| post.belongs_to(group));
+        Ok(posts)
     }
 
     /// Newest first.

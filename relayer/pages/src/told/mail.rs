@@ -127,12 +127,13 @@ impl Subscription {
         })
     }
 
-    /// Of each thing that it may be told now: its key, a sentence and a path.
+    /// Of each thing that it may be told now: its key, a sentence and a path. `is_new` gets the key, and the time
+    /// since which there has been something to tell.
     fn due(
         &self,
         words: &Words,
         model: &Model,
-        is_new: impl Fn(&str) -> bool,
+        is_new: impl Fn(&str, u64) -> bool,
     ) -> Vec<(String, (String, String))> {
         let now = model.now.at;
         if self.is_digest {
@@ -140,7 +141,7 @@ impl Subscription {
             let lines = model
                 .needs(&self.wallet)
                 .into_iter()
-                .filter(|need| is_new(&key) && super::is_among(&self.groups, need.group))
+                .filter(|need| is_new(&key, 0) && super::is_among(&self.groups, need.group))
                 .map(|need| {
                     let (what, about) = (
                         words.term("need", need.matter.as_str()),
@@ -168,7 +169,7 @@ impl Subscription {
                 )
         });
         fresh
-            .filter(|one| is_new(&one.key()) && super::is_among(&self.groups, one.group))
+            .filter(|one| is_new(&one.key(), one.at) && super::is_among(&self.groups, one.group))
             .map(|one| (one.key(), super::headline(words, &one)))
             .collect()
     }
@@ -200,20 +201,28 @@ impl Site {
                 self.unsubscribe(&to.token).await?;
                 continue;
             }
-            let noted = sqlx::query_as("SELECT what, under_way FROM mailed WHERE wallet = ?");
-            let noted: Vec<(String, Option<String>)> = noted.bind(&to.wallet).fetch_all(db).await?;
-            let noted: HashMap<_, _> = noted.into_iter().collect();
+            let noted = sqlx::query_as("SELECT what, at, under_way FROM mailed WHERE wallet = ?");
+            let noted: Vec<(String, u64, Option<String>)> =
+                noted.bind(&to.wallet).fetch_all(db).await?;
+            let noted: HashMap<_, _> = noted
+                .into_iter()
+                .map(|(key, at, id)| (key, (at, id)))
+                .collect();
             // news waits behind a mail that is under way, which must not say more under the same id
-            if let Some(id) = noted.values().flatten().next() {
-                let is_in_it =
-                    |key: &str| noted.get(key).is_some_and(|one| one.as_ref() == Some(id));
+            if let Some(id) = noted.values().find_map(|(_, id)| id.as_ref()) {
+                let is_in_it = |key: &str, _| {
+                    noted
+                        .get(key)
+                        .is_some_and(|(_, one)| one.as_ref() == Some(id))
+                };
                 if !self.deliver(&to, &model, id, is_in_it).await? {
                     continue;
                 }
                 self.settle(&to, id).await?;
             }
-            self.deliver(&to, &model, &token(), |key| !noted.contains_key(key))
-                .await?;
+            // A note that is older than its news was about a proposal that the chain has lost, with the same number.
+            let is_new = |key: &str, since| noted.get(key).is_none_or(|(at, _)| *at < since);
+            self.deliver(&to, &model, &token(), is_new).await?;
         }
         sqlx::query("DELETE FROM mailed WHERE at < ?")
             .bind(model.now.at.saturating_sub(2 * FRESH.0).cast_signed())
@@ -232,7 +241,7 @@ impl Site {
         to: &Subscription,
         model: &Model,
         id: &str,
-        is_in_it: impl Fn(&str) -> bool,
+        is_in_it: impl Fn(&str, u64) -> bool,
     ) -> Result<bool, Refusal> {
         let words = to.words();
         let (keys, lines): (Vec<_>, Vec<_>) = to.due(&words, model, is_in_it).into_iter().unzip();

@@ -18,7 +18,7 @@ const DATABASES: [&str; 4] = [PAGES, COMMONS, JOURNAL, RELAYER];
 /// Files that every start creates again.
 const THROWAWAY: [&str; 3] = [SITE_LOCK, "running.json", "setup-link"];
 /// Suffixes of files beside a database. The snapshot includes their contents.
-const SIDECARS: [&str; 4] = ["-wal", "-shm", "-journal", ".lock"];
+const SIDECARS: [&str; 5] = ["-wal", "-shm", "-journal", "-lock", ".lock"];
 
 /// A backup that is complete and on disk.
 #[derive(Debug, Serialize)]

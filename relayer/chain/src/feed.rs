@@ -23,6 +23,7 @@ enum News {
 pub struct BlockFeed {
     news: broadcast::Sender<News>,
     bell: Arc<Notify>,
+    blocked: Arc<Notify>,
 }
 
 impl Default for BlockFeed {
@@ -30,6 +31,7 @@ impl Default for BlockFeed {
         Self {
             news: broadcast::Sender::new(KEPT),
             bell: Arc::default(),
+            blocked: Arc::default(),
         }
     }
 }
@@ -59,6 +61,16 @@ impl BlockFeed {
         self.bell.notify_one();
     }
 
+    /// Resolves when [`super::Writer::jobs_blocked_after`] may have risen for a writer of this feed since the last call. Only
+    /// one task may wait at a time.
+    pub async fn writer_blocked(&self) {
+        self.blocked.notified().await;
+    }
+
+    pub(super) fn notify_blocked(&self) {
+        self.blocked.notify_one();
+    }
+
     /// All blocks that are read from now on.
     pub(super) fn follow(&self) -> Followed {
         Followed(self.news.subscribe())
@@ -82,17 +94,20 @@ pub(super) struct Followed(broadcast::Receiver<News>);
 
 impl Followed {
     /// What became of a transaction that may be in the blocks above `from_height` up to `timeout_height`, once they tell.
+    /// Before each wait, `absent` is given the height up to which no block holds it.
     pub(super) async fn find(
         &mut self,
         hash: TxHash,
         from_height: u64,
         timeout_height: u64,
+        absent: impl Fn(u64),
     ) -> Said {
         let mut row = Row {
             height: from_height,
             hash: None,
         };
         while row.height < timeout_height {
+            absent(row.height);
             let block = match self.0.recv().await {
                 Ok(News::Block(block)) => block,
                 Ok(News::Gap) | Err(RecvError::Lagged(_)) => return Said::Nothing,
@@ -176,7 +191,9 @@ mod tests {
         for block in blocks {
             feed.tell(block);
         }
-        followed.find(TxHash::of(b"ours"), 5, 8).now_or_never()
+        followed
+            .find(TxHash::of(b"ours"), 5, 8, drop)
+            .now_or_never()
     }
 
     #[test]
@@ -211,7 +228,9 @@ mod tests {
         let mut followed = feed.follow();
         feed.tell(&block(6, "a", &[]));
         feed.jump();
-        let said = followed.find(TxHash::of(b"ours"), 5, 8).now_or_never();
+        let said = followed
+            .find(TxHash::of(b"ours"), 5, 8, drop)
+            .now_or_never();
         assert_eq!(said, Some(Said::Nothing));
     }
 }

@@ -27,6 +27,7 @@ mod bundle;
 mod delivery;
 mod error;
 mod prices;
+mod progress;
 #[cfg(test)]
 mod tests;
 
@@ -45,6 +46,7 @@ use super::{BlockFeed, ChainError, Event, GasPrice, Node, Signer, SignerError, T
 use crate::clock::Clock;
 pub use error::WriteError;
 pub use prices::{Prices, TooDear};
+use progress::Progress;
 
 /// Jobs that wait for their turn before whoever brings the next one has to wait, too.
 const QUEUE: usize = 64;
@@ -232,6 +234,7 @@ impl Included {
 pub(super) struct Work {
     job: Job,
     answer: oneshot::Sender<Result<Included, WriteError>>,
+    _counted: Arc<()>,
 }
 
 impl Work {
@@ -248,6 +251,8 @@ impl Work {
 pub struct Writer {
     address: String,
     jobs: mpsc::Sender<Work>,
+    progress: Arc<Progress>,
+    blocks: Option<BlockFeed>,
 }
 
 impl Writer {
@@ -260,9 +265,16 @@ impl Writer {
     ) -> Result<Self, SignerError> {
         let address = signer.address(&config.prefix)?;
         let (jobs, queue) = mpsc::channel(QUEUE);
+        let blocks = config.blocks.clone();
         let actor = actor::Actor::new(node, signer, clock, config, address.clone());
+        let progress = actor.progress();
         tokio::spawn(actor.run(queue));
-        Ok(Self { address, jobs })
+        Ok(Self {
+            address,
+            jobs,
+            progress,
+            blocks,
+        })
     }
 
     /// The account's address.
@@ -270,11 +282,24 @@ impl Writer {
         &self.address
     }
 
+    /// Counts the jobs that can't go on until there is a block after `height`: those in the broadcast transaction, and those
+    /// queued behind it. Returns 0 while the writer is working, or polling because no [`BlockFeed`] reports its blocks.
+    pub fn jobs_blocked_after(&self, height: u64) -> usize {
+        self.progress.jobs_blocked_after(height)
+    }
+
     /// Writes, and answers when it is in a block or can't be any more. Who stops waiting stops nothing: the job goes
     /// on.
     pub async fn write(&self, job: Job) -> Result<Included, WriteError> {
         let (answer, answered) = oneshot::channel();
-        let work = Work { job, answer };
+        let work = Work {
+            job,
+            answer,
+            _counted: self.progress.count_job(),
+        };
+        if let Some(blocks) = &self.blocks {
+            blocks.notify_blocked();
+        }
         self.jobs
             .send(work)
             .await

@@ -13,6 +13,7 @@ use super::super::{
 use super::bundle::{Bundles, Setback, culprit, events_of, parts, places};
 use super::delivery::{Delivered, Delivery};
 use super::error::is_unpaid;
+use super::progress::Progress;
 use super::{Gas, Included, Job, Ticket, TooDear, Work, WriteError, WriterConfig};
 use crate::clock::Clock;
 
@@ -29,6 +30,7 @@ pub(super) struct Actor<N> {
     address: String,
     /// What the next signature covers; `None` when it has to be asked for.
     account: Option<Account>,
+    progress: Arc<Progress>,
 }
 
 impl<N: Node> Actor<N> {
@@ -46,7 +48,12 @@ impl<N: Node> Actor<N> {
             config,
             address,
             account: None,
+            progress: Arc::default(),
         }
+    }
+
+    pub(super) fn progress(&self) -> Arc<Progress> {
+        Arc::clone(&self.progress)
     }
 
     pub(super) async fn run(mut self, mut queue: mpsc::Receiver<Work>) {
@@ -287,6 +294,7 @@ impl<N: Node> Actor<N> {
             clock: self.clock.as_ref(),
             config: &self.config,
             address: &self.address,
+            progress: &self.progress,
             signed,
             ticket,
             sequence,

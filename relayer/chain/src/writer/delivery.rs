@@ -8,6 +8,7 @@ use super::super::fate::search;
 use super::super::feed::{Followed, Said};
 use super::super::{ChainError, Fate, Node, Refusal, Signed, TxResult, fate};
 use super::error::is_unpaid;
+use super::progress::Progress;
 use super::{Ticket, WriteError, WriterConfig};
 use crate::clock::{Backoff, Clock};
 
@@ -36,6 +37,7 @@ pub(super) struct Delivery<'a, N> {
     pub(super) clock: &'a dyn Clock,
     pub(super) config: &'a WriterConfig,
     pub(super) address: &'a str,
+    pub(super) progress: &'a Progress,
     pub(super) signed: &'a Signed,
     pub(super) ticket: Ticket,
     pub(super) sequence: u64,
@@ -72,18 +74,30 @@ impl<N: Node> Delivery<'_, N> {
             self.clock.sleep(SILENCE).await;
             self.look_out(Backoff::new(SILENCE, SILENCE), 1).await
         };
-        let said = tokio::select! {
+        let absent = |height| self.blocked_after(height);
+        let ended = tokio::select! {
             biased;
-            said = blocks.find(hash, from_height, timeout_height) => said,
-            ended = looks => return ended,
+            said = blocks.find(hash, from_height, timeout_height, absent) => match said {
+                Said::Included(found) => Some(Ok(Delivered::Included(found))),
+                Said::Lost => Some(Ok(Delivered::Lost)),
+                Said::Nothing => None,
+            },
+            ended = looks => Some(ended),
         };
-        match said {
-            Said::Included(found) => Ok(Delivered::Included(found)),
-            Said::Lost => Ok(Delivered::Lost),
-            Said::Nothing => {
+        self.progress.resume();
+        match ended {
+            Some(ended) => ended,
+            None => {
                 let pace = Backoff::new(FIRST_LOOK, self.config.poll);
                 self.look_out(pace, LOOKS_PER_SENDING).await
             }
+        }
+    }
+
+    fn blocked_after(&self, height: u64) {
+        self.progress.wait_after(height);
+        if let Some(feed) = &self.config.blocks {
+            feed.notify_blocked();
         }
     }
 

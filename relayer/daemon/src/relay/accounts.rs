@@ -211,6 +211,14 @@ impl Accounts {
         &self.blocks
     }
 
+    /// Counts the jobs of all accounts that wait for a block after `height`.
+    pub(super) fn jobs_blocked_after(&self, height: u64) -> usize {
+        self.read(|writers| {
+            let all = writers.by_address.values();
+            all.map(|writer| writer.jobs_blocked_after(height)).sum()
+        })
+    }
+
     /// What may be spent for a group a day.
     pub fn budget(&self) -> u128 {
         self.budget

@@ -16,6 +16,7 @@ mod contract;
 mod error;
 mod handover;
 mod hosting;
+mod idle;
 mod look;
 mod over;
 mod payers;
@@ -222,6 +223,21 @@ impl Relay {
         let (waiter, settled) = oneshot::channel();
         self.bell.send(Command::Settle(waiter)).await?;
         settled.await.map_err(|_| stopped())
+    }
+
+    /// Returns when only a new block or the clock can make the relayer do more: it has read all blocks, and all that is due is
+    /// done, or waits for a broadcast transaction to be included.
+    ///
+    /// Use this instead of [`Relay::settle`] when the caller makes the blocks. It does not return while the node is unreachable.
+    ///
+    /// # Errors
+    /// The relayer has stopped.
+    pub async fn idle(&self) -> Result<(), RelayError> {
+        let scanned = self.stop.run_until_cancelled(self.porter.scan()).await;
+        scanned.ok_or_else(stopped)?;
+        let (waiter, idle) = oneshot::channel();
+        self.bell.send(Command::Idle(waiter)).await?;
+        idle.await.map_err(|_| stopped())
     }
 
     /// Stops it, letting duties at work end for a moment.

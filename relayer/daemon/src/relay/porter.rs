@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use folkmoot_store::{MAX_PAGE, ReceiptId, SignedOrder as Kept, StoreError};
-use tokio::sync::{Notify, oneshot};
+use tokio::sync::{Notify, oneshot, watch};
 use tokio::task::{Id, JoinError, JoinSet};
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
@@ -27,6 +27,9 @@ const PAUSE: (Duration, Duration) = (Duration::from_secs(5), Duration::from_secs
 pub(crate) struct Porter {
     bell: Arc<Notify>,
     waiters: Arc<Mutex<Vec<oneshot::Sender<()>>>>,
+    /// Callers that wait for the next scan of the queued orders.
+    scans: Arc<Mutex<Vec<oneshot::Sender<()>>>>,
+    running: watch::Sender<usize>,
 }
 
 impl Porter {
@@ -44,6 +47,23 @@ impl Porter {
         let _ = settled.await;
     }
 
+    /// Returns once a task is running for every order that is due now. Never, if it has stopped.
+    pub(super) async fn scan(&self) {
+        let (waiter, scanned) = oneshot::channel();
+        self.scans().push(waiter);
+        self.call();
+        let _ = scanned.await;
+    }
+
+    /// The number of running tasks. A finished task counts until the next scan has started its successor.
+    pub(super) fn running(&self) -> watch::Receiver<usize> {
+        self.running.subscribe()
+    }
+
+    fn scans(&self) -> MutexGuard<'_, Vec<oneshot::Sender<()>>> {
+        self.scans.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     fn waiters(&self) -> MutexGuard<'_, Vec<oneshot::Sender<()>>> {
         self.waiters.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -59,10 +79,13 @@ impl Porter {
             let mut waiters = Vec::new();
             loop {
                 waiters.append(&mut self.waiters());
+                let scans = std::mem::take(&mut *self.scans());
                 match waiting(&context).await {
                     Ok(orders) => work.set_going(&context, orders),
                     Err(error) => warn!(%error, "the orders that wait can't be read"),
                 }
+                self.running.send_replace(work.under_way.len());
+                drop(scans);
                 if work.under_way.is_empty() {
                     waiters.clear();
                 }

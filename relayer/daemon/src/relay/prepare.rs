@@ -149,10 +149,10 @@ impl Prepared {
             commands,
             dropped: Arc::new(config.dropped()),
         };
-        let worker = Worker::new(context.clone(), reader, queue, wishes);
         let door = api::Door::new(limits, context.metrics.clone());
         let (keeper, keeping) = api::Keeper::new(context.clone(), door.clone(), bell.clone());
         let porter = Porter::default();
+        let worker = Worker::new(context.clone(), reader, queue, wishes, &porter);
         let processors = std::thread::available_parallelism().map_or(1, NonZero::get);
         let mut state = api::Shared {
             hub: None,

@@ -12,13 +12,14 @@ use tokio_util::sync::CancellationToken;
 use tracing::{debug, info, warn};
 
 use super::at_work::{AtWork, Ended};
+use super::idle::IdleWaiters;
 use super::sight::{SetBack, Sight};
 use super::stuck::Turns;
 use super::touched::touched;
 use super::undone::Undone;
 use super::views::Views;
 use super::wishes::{Wish, Wishes};
-use super::{book, over};
+use super::{Porter, book, over};
 use crate::duty::{Context, DutyError, Point};
 use crate::peers::{Moment, Rota};
 
@@ -48,6 +49,8 @@ pub(super) enum Command {
     },
     /// Answer when all blocks are read and nothing is due.
     Settle(oneshot::Sender<()>),
+    /// Answer when all blocks are read and every running task waits for the next block.
+    Idle(oneshot::Sender<()>),
 }
 
 /// The worker.
@@ -63,6 +66,7 @@ pub(super) struct Worker {
     wishes: Wishes,
     undone: Undone,
     waiters: Vec<oneshot::Sender<()>>,
+    idle: IdleWaiters,
     trouble: Backoff,
     /// The last setting back of the chain that receipts were opened again for.
     reopened: Option<SetBack>,
@@ -74,11 +78,13 @@ impl Worker {
         reader: BlockReader<Client>,
         commands: mpsc::Receiver<Command>,
         wishes: Wishes,
+        porter: &Porter,
     ) -> Self {
         Self {
             sight: Sight::new(context.clone(), reader),
             at_work: AtWork::new(context.clone()),
             rota: context.peers.rota(),
+            idle: IdleWaiters::new(context.accounts.clone(), porter.running()),
             context,
             commands,
             views: Views::default(),
@@ -118,6 +124,7 @@ impl Worker {
                     None => break,
                 },
                 () = self.views.one_is_read() => {}
+                () = self.idle.changed(), if !self.idle.is_empty() => {}
                 () = clock.sleep(wait) => {}
             }
         }
@@ -201,6 +208,10 @@ impl Worker {
                 self.sight.look_now();
                 self.waiters.push(waiter);
             }
+            Command::Idle(waiter) => {
+                self.sight.look_now();
+                self.idle.push(waiter);
+            }
         }
     }
 
@@ -233,6 +244,9 @@ impl Worker {
         self.trouble.reset();
         if is_idle && !self.waiters.is_empty() {
             self.settle().await?;
+        }
+        if !self.idle.is_empty() {
+            self.report_idle().await?;
         }
         Ok(())
     }
@@ -370,6 +384,19 @@ impl Worker {
         for waiter in self.waiters.drain(..) {
             // who does not wait any more need not be told
             let _ = waiter.send(());
+        }
+        Ok(())
+    }
+
+    /// Must follow a plan: all that is due is running by then.
+    async fn report_idle(&mut self) -> Result<(), DutyError> {
+        let read = self.sight.next_height().saturating_sub(1);
+        if self.views.are_being_read() || !self.idle.are_all_blocked(self.at_work.len(), read) {
+            return Ok(());
+        }
+        match self.sight.is_complete().await? {
+            true => self.idle.notify(),
+            false => self.sight.look_now(),
         }
         Ok(())
     }

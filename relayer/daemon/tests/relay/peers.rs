@@ -8,7 +8,6 @@ use std::time::Duration;
 
 use faults::{Fault, Proxy, Rule};
 use folkmoot_chain::Node;
-use folkmoot_chain::clock::Clock;
 use folkmoot_daemon::config::{Config, Fees};
 use folkmoot_daemon::duty::{Faults, NoFaults, Point};
 use folkmoot_daemon::peers::PeerAddresses;
@@ -222,6 +221,7 @@ async fn an_order_is_kept_by_both_and_paid_for_once() {
         );
         store.cancel().await.unwrap();
         receipts.push(receipt);
+        idle(&both).await;
     }
     for relay in both {
         for receipt in &receipts {
@@ -232,8 +232,9 @@ async fn an_order_is_kept_by_both_and_paid_for_once() {
                     break;
                 }
                 world.clock.advance(Duration::from_secs(BLOCK));
+                idle(&both).await;
                 looks += 1;
-                assert!(looks < 1_000 && found["state"] == "received", "{found}");
+                assert!(looks < 10 && found["state"] == "received", "{found}");
             }
         }
     }
@@ -283,44 +284,32 @@ async fn a_ballot_that_is_handed_over_late_replaces_none() {
     assert_eq!(world.receipt(&relay, &newer).await["state"], "received");
 }
 
-/// Blocks that come whenever the relayers have done what they could: usual ones are slower than relayers too.
-struct SlowBlocks {
-    /// What the relayers have for a node.
-    proxy: Proxy,
+/// Returns when no relayer can do more without a new block.
+async fn idle(relays: &[&Relay]) {
+    for relay in relays {
+        relay.idle().await.unwrap();
+    }
 }
 
-impl SlowBlocks {
-    /// Does something while they come.
-    async fn during<T>(&self, world: &World, relays: &[Relay], act: impl Future<Output = T>) -> T {
-        let mut act = pin!(act);
-        loop {
-            tokio::select! {
-                biased;
-                done = &mut act => return done,
-                () = self.stand_still(world, relays) => {
-                    world.advance(BLOCK).await;
-                    world.clock.advance(Duration::from_secs(BLOCK));
-                }
-            }
-        }
-    }
+/// Makes a block once the relayers are idle, and lets them react to it: real blocks are slower than relayers too.
+async fn slow_block(world: &World, relays: &[&Relay]) {
+    idle(relays).await;
+    world.advance(BLOCK).await;
+    world.clock.advance(Duration::from_secs(BLOCK));
+    idle(relays).await;
+}
 
-    /// Until the relayers wait for a block. They work in this thread, in their databases' and in the chain's: once all have
-    /// answered, and no request has come meanwhile, nobody is at work.
-    async fn stand_still(&self, world: &World, relays: &[Relay]) {
-        let requests = || self.proxy.requests().values().sum::<u64>();
-        let (mut seen, mut quiet) = (requests(), 0);
-        while quiet < 3 {
-            tokio::time::sleep(Duration::from_millis(1)).await;
-            world.client.status().await.unwrap();
-            for relay in relays {
-                let turn = relay.store().begin().await.unwrap();
-                turn.cancel().await.unwrap();
-            }
-            let now = requests();
-            quiet = if now == seen { quiet + 1 } else { 0 };
-            seen = now;
+/// Runs `act`, and makes one block for each transaction that it sends. The relayers must be idle.
+async fn with_slow_blocks<T>(world: &World, relays: &[&Relay], act: impl Future<Output = T>) -> T {
+    let mut act = pin!(act);
+    loop {
+        let before = world.unconfirmed().await;
+        tokio::select! {
+            biased;
+            done = &mut act => return done,
+            () = async { while world.unconfirmed().await == before {} } => {}
         }
+        slow_block(world, relays).await;
     }
 }
 
@@ -328,35 +317,36 @@ impl SlowBlocks {
 async fn fees(relayers: usize) -> u128 {
     const DECISIONS: usize = 25;
     let world = World::with_blocks(&NAMES, BlockMode::Interval(Duration::from_secs(DAY))).await;
-    let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
-    let blocks = SlowBlocks { proxy };
-    let north = blocks.during(&world, &[], found(&world)).await;
+    let north = with_slow_blocks(&world, &[], found(&world)).await;
     let pair = Pair::of(world, north);
     let mut relays = Vec::new();
     for nth in 0..relayers {
         let mut config = pair.config(nth, &format!("{nth}.db"));
         config.peers.others.truncate(relayers - 1);
-        config.nodes = vec![blocks.proxy.url()];
         config.fees = Fees::at(format!("1{DENOM}").parse().unwrap());
         relays.push(pair.start_by(config, Arc::new(NoFaults)).await);
     }
+    let relays: Vec<&Relay> = relays.iter().collect();
     let Pair { world, north, .. } = &pair;
     let payer = world.address("north's relayer");
     let before = world.balance(&payer).await;
-    let deciding = async {
-        for nth in 0..DECISIONS {
-            let id = pair.decided().await;
-            // a last one, which counts though nothing hangs on it
-            let relay = &relays[nth % relayers];
-            let receipt = world.cast(relay, "Eno", north, id, Choice::No).await;
-            while !pair.is_executed(id).await
-                || world.receipt(relay, &receipt).await["state"] == "received"
-            {
-                world.clock.sleep(Duration::from_secs(BLOCK)).await;
-            }
+    idle(&relays).await;
+    for nth in 0..DECISIONS {
+        let id = with_slow_blocks(world, &relays, pair.decided()).await;
+        // a last one, which counts though nothing hangs on it
+        let relay = relays[nth % relayers];
+        let receipt = world.cast(relay, "Eno", north, id, Choice::No).await;
+        let mut blocks = 0;
+        while !pair.is_executed(id).await
+            || world.receipt(relay, &receipt).await["state"] == "received"
+        {
+            slow_block(world, &relays).await;
+            blocks += 1;
+            assert!(blocks <= 4, "proposal {id} is left undone");
         }
-    };
-    blocks.during(world, &relays, deciding).await;
+    }
+    // a duplicate that is still in the mempool must be counted too
+    slow_block(world, &relays).await;
     before - world.balance(&payer).await
 }
 
@@ -364,4 +354,26 @@ async fn fees(relayers: usize) -> u128 {
 async fn two_relayers_pay_no_more_than_one() {
     let (one, two) = (fees(1).await, fees(2).await);
     assert!(one > 0 && two * 100 <= one * 102, "{two} instead of {one}");
+}
+
+#[tokio::test]
+async fn an_idle_relayer_has_broadcast_what_is_due_and_waits_for_its_block() {
+    let world = World::with_blocks(&NAMES, BlockMode::Interval(Duration::from_secs(DAY))).await;
+    let north = with_slow_blocks(&world, &[], found(&world)).await;
+    let pair = Pair::of(world, north);
+    let (world, north) = (&pair.world, &pair.north);
+    let id = with_slow_blocks(world, &[], pair.decided()).await;
+    let relay = world.relay(&[("north", north)]).await;
+    relay.idle().await.unwrap();
+    assert_eq!(world.unconfirmed().await, 1, "the execution");
+    slow_block(world, &[&relay]).await;
+    assert!(pair.is_executed(id).await);
+    assert_eq!(world.unconfirmed().await, 0);
+
+    let proposal = json!({ "title": "A grill" });
+    let receipt = orders::proposes(world, &relay, north, "Eli", proposal).await;
+    relay.idle().await.unwrap();
+    assert_eq!(world.unconfirmed().await, 1, "the order");
+    slow_block(world, &[&relay]).await;
+    assert_eq!(world.receipt(&relay, &receipt).await["state"], "carried");
 }

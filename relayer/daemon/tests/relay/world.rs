@@ -7,7 +7,7 @@ use std::time::Duration;
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{BasicAllowance, MsgGrantAllowance};
 use cosmwasm_std::{CanonicalAddr, instantiate2_address};
-use folkmoot_chain::clock::ManualClock;
+use folkmoot_chain::clock::{self, ManualClock, SystemClock};
 use folkmoot_chain::{
     Client, Included, Job, Node, Prices, Signer, WriteError, Writer, WriterConfig, execute,
     instantiate2, send,
@@ -124,10 +124,15 @@ impl World {
         // people pay whatever the chain asks for
         let price = |number: u32| format!("{number}{DENOM}").parse().unwrap();
         writing.prices = Some(Prices::between(price(0), price(1_000), 100));
+        // people don't wait for the relayers' clock to find a transaction in a block that came later
+        let of_people: Arc<dyn clock::Clock> = match setup.block {
+            BlockMode::PerTransaction => clock.clone(),
+            _ => Arc::new(SystemClock),
+        };
         let mut writers = BTreeMap::new();
         for name in names {
             let signer = Arc::new(account(name));
-            let (client, clock) = (client.clone(), clock.clone());
+            let (client, clock) = (client.clone(), Arc::clone(&of_people));
             let writer = Writer::spawn(client, signer, clock, writing.clone()).unwrap();
             writers.insert((*name).to_owned(), writer);
         }
@@ -160,6 +165,12 @@ impl World {
     pub async fn advance(&self, seconds: u64) {
         self.ask("folkmoot_advance_time", json!({ "seconds": seconds }))
             .await;
+    }
+
+    /// How many transactions are in the mempool.
+    pub async fn unconfirmed(&self) -> u64 {
+        let mempool = self.ask("num_unconfirmed_txs", json!({})).await;
+        mempool["total"].as_str().unwrap().parse().unwrap()
     }
 
     /// Has the chain remember how it is.

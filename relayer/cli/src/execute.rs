@@ -69,6 +69,7 @@ struct Taken {
     group: String,
     step: Step,
     /// As it is afterwards; in a dry run as it is now.
+    #[serde(serialize_with = "crate::former_names::add")]
     proposal: ProposalView,
     #[serde(flatten)]
     transaction: Transaction,

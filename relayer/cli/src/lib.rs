@@ -21,6 +21,7 @@ mod document;
 mod error;
 mod execute;
 mod fees;
+mod former_names;
 mod group;
 mod inbox;
 mod join;

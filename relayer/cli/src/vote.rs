@@ -50,6 +50,7 @@ struct Voted {
     name: String,
     choice: Choice,
     /// The proposal with the ballot in it, also where it would be cast only.
+    #[serde(serialize_with = "crate::former_names::add")]
     proposal: ProposalView,
     #[serde(flatten)]
     transaction: Transaction,

@@ -54,6 +54,22 @@ impl Health {
         let ill = parts.into_iter().filter(|part| !part.ready);
         ill.map(|part| part.detail.as_str())
     }
+
+    /// Keeps only which parts are ready.
+    pub(crate) fn without_details(self) -> Self {
+        let status = |part: Part| match part.ready {
+            true => Part::well("ready".to_owned()),
+            false => Part::ill("not ready".to_owned()),
+        };
+        Self {
+            ready: self.ready,
+            node: status(self.node),
+            database: status(self.database),
+            chain: status(self.chain),
+            groups: status(self.groups),
+            fees: status(self.fees),
+        }
+    }
 }
 
 impl Part {

@@ -88,7 +88,9 @@ macro_rules! figures {
                     let help = $help.trim().trim_end_matches('.');
                     registry.register($name, help, Clone::clone(&$field));
                 )+
-                Self { $($field,)+ registry: Arc::new(registry) }
+                let metrics = Self { $($field,)+ registry: Arc::default() };
+                metrics.register_former_names(&mut registry);
+                Self { registry: Arc::new(registry), ..metrics }
             }
         }
     };
@@ -165,6 +167,12 @@ impl Metrics {
         let mut text = String::new();
         encode(&mut text, &self.registry)?;
         Ok(text)
+    }
+
+    /// Dashboards and alerts that were written for an earlier release still use these.
+    fn register_former_names(&self, registry: &mut Registry) {
+        let help = "The former name of folkmoot_chain_blocks_read";
+        registry.register("blocks_read", help, self.blocks_read.clone());
     }
 
     /// Counts a duty done.

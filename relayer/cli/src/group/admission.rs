@@ -29,6 +29,7 @@ pub struct AdmissionArgs {
 struct Checked {
     by: String,
     #[serde(flatten)]
+    #[serde(serialize_with = "crate::former_names::add")]
     admission: AdmissionView,
     #[serde(skip)]
     candidate: String,

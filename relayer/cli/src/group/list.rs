@@ -24,6 +24,7 @@ pub struct ListArgs {
 #[derive(Debug, Serialize)]
 struct GroupList {
     code_id: u64,
+    #[serde(serialize_with = "crate::former_names::add")]
     groups: Vec<GroupView>,
 }
 

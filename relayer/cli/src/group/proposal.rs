@@ -21,6 +21,7 @@ use crate::{CliError, words};
 #[derive(Debug, Serialize)]
 pub struct ProposalReport {
     now: u64,
+    #[serde(serialize_with = "crate::former_names::add")]
     proposal: ProposalView,
     content: ContentView,
     ballots: Vec<Named<BallotView>>,

@@ -52,6 +52,7 @@ pub struct ShowArgs {
 
 #[derive(Debug, Serialize)]
 struct Shown {
+    #[serde(serialize_with = "crate::former_names::add")]
     group: GroupView,
     charter: CharterView,
     seats: Vec<SeatView>,
@@ -86,6 +87,7 @@ struct Proposals {
 #[derive(Debug, Serialize)]
 struct Listed {
     #[serde(flatten)]
+    #[serde(serialize_with = "crate::former_names::add")]
     view: ProposalView,
     #[serde(skip_serializing_if = "Option::is_none")]
     you: Option<Need>,

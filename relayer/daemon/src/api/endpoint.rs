@@ -25,6 +25,7 @@ pub(super) struct Endpoint {
     name: &'static str,
     summary: &'static str,
     body: Option<Shape>,
+    query: Option<Shape>,
     /// Each with its media type.
     answers: Vec<(StatusCode, &'static str, Shape)>,
 }
@@ -48,6 +49,7 @@ impl Endpoint {
             name: "",
             summary: "",
             body: None,
+            query: None,
             answers: Vec::new(),
         }
     }
@@ -65,6 +67,14 @@ impl Endpoint {
     pub(super) fn takes<T: JsonSchema>(self) -> Self {
         Self {
             body: Some(SchemaGenerator::subschema_for::<T>),
+            ..self
+        }
+    }
+
+    /// Documents each field of `T` as a parameter of the query string.
+    pub(super) fn takes_query<T: JsonSchema>(self) -> Self {
+        Self {
+            query: Some(T::json_schema),
             ..self
         }
     }
@@ -91,10 +101,11 @@ impl Endpoint {
             .path
             .split('/')
             .filter_map(|part| part.strip_prefix('{')?.strip_suffix('}'));
+        let query = self.query.map(|shape| query_parameters(shape(schemas)));
         let mut operation = json!({
             "operationId": self.name,
             "summary": self.summary,
-            "parameters": names.map(parameter).collect::<Value>(),
+            "parameters": names.map(parameter).chain(query.into_iter().flatten()).collect::<Value>(),
             "responses": { "default": { "$ref": "#/components/responses/Problem" } },
         });
         if let Some(body) = self.body {
@@ -118,6 +129,15 @@ fn parameter(name: &str) -> Value {
         _ => ("string", "As it was given out."),
     };
     json!({ "name": name, "in": "path", "required": true, "description": description, "schema": { "type": kind } })
+}
+
+fn query_parameters(fields: Schema) -> Vec<Value> {
+    let fields = fields.into_object().object.unwrap_or_default();
+    let parameters = fields.properties.iter().map(|(name, schema)| {
+        let required = fields.required.contains(name);
+        json!({ "name": name, "in": "query", "required": required, "schema": schema })
+    });
+    parameters.collect()
 }
 
 /// Routes them.

@@ -128,7 +128,7 @@ fn for_members(shared: Shared, pages: Option<Pages>) -> Router {
 }
 
 fn endpoints() -> Router<Shared> {
-    endpoint::router(of_members())
+    endpoint::router(of_members()).merge(probes::public())
 }
 
 fn of_members() -> Vec<Endpoint> {
@@ -147,10 +147,13 @@ fn of_members() -> Vec<Endpoint> {
 fn of_the_operator() -> Vec<Endpoint> {
     vec![
         Endpoint::get("/healthz", probes::alive)
-            .named("alive", "Whether the process lives")
+            .named("alive", "Whether the process lives; also served to members")
             .answers::<probes::Alive>(StatusCode::OK),
         Endpoint::get("/readyz", probes::ready)
-            .named("ready", "Whether the relayer can do its work")
+            .named(
+                "ready",
+                "Whether the relayer can do its work; members get it without details",
+            )
             .answers::<Health>(StatusCode::OK)
             .answers::<Health>(StatusCode::SERVICE_UNAVAILABLE),
         Endpoint::get("/metrics", figures::show)

@@ -1,10 +1,14 @@
 //! `GET /healthz` and `GET /readyz`: whether the process lives, and whether it can do its work.
 
-use axum::Json;
+use std::sync::Arc;
+
 use axum::extract::State;
 use axum::http::StatusCode;
+use axum::routing::get;
+use axum::{Json, Router};
 use schemars::JsonSchema;
 use serde::Serialize;
+use tokio::sync::Mutex;
 
 use super::Shared;
 use crate::health::{Health, examine};
@@ -23,7 +27,38 @@ pub(super) async fn alive() -> Json<Alive> {
 
 /// Whether node and database answer and all blocks are read.
 pub(super) async fn ready(State(shared): State<Shared>) -> (StatusCode, Json<Health>) {
-    let health = examine(&shared.context).await;
+    answer(examine(&shared.context).await)
+}
+
+/// The last public answer, and the second of the relayer's clock in which it was made.
+type Cache = Mutex<Option<(u64, Health)>>;
+
+/// The probes at the members' address, for load balancers and uptime monitors.
+pub(super) fn public() -> Router<Shared> {
+    let cache = Arc::new(Cache::default());
+    let ready = move |State(shared)| status_only(shared, cache);
+    Router::new()
+        .route("/healthz", get(alive))
+        .route("/readyz", get(ready))
+}
+
+/// Anybody may ask, so the node is queried and the database written at most once a second, and no details are given: they name
+/// balances, nodes and files.
+async fn status_only(shared: Shared, cache: Arc<Cache>) -> (StatusCode, Json<Health>) {
+    let asked_at = shared.context.clock.now();
+    let mut cache = cache.lock().await;
+    let now = shared.context.clock.now();
+    if let Some((made_at, health)) = cache.as_ref()
+        && (asked_at..=now).contains(made_at)
+    {
+        return answer(health.clone());
+    }
+    let health = examine(&shared.context).await.without_details();
+    *cache = Some((shared.context.clock.now(), health.clone()));
+    answer(health)
+}
+
+fn answer(health: Health) -> (StatusCode, Json<Health>) {
     let status = match health.ready {
         true => StatusCode::OK,
         false => StatusCode::SERVICE_UNAVAILABLE,

@@ -1,8 +1,11 @@
 //! The interface itself: probes, figures, other sites, wrong paths.
 
-use folkmoot_chain::Node;
+use std::time::Duration;
 
-use super::people::{charter, member};
+use folkmoot_chain::Node;
+use serde_json::{Value, json};
+
+use super::people::{charter, ethereum, member, signer};
 use super::world::World;
 
 async fn group() -> (World, String) {
@@ -46,6 +49,60 @@ async fn the_probes_and_figures_tell_how_the_relayer_is() {
 }
 
 #[tokio::test]
+async fn members_see_whether_the_relayer_is_ready_but_no_details() {
+    let (world, north) = group().await;
+    let relay = world.relay(&[("north", &north)]).await;
+    relay.settle().await.unwrap();
+    let World {
+        chain, http, clock, ..
+    } = world;
+    let ready = async || {
+        let answer = http.get(format!("{}/readyz", relay.api_url()));
+        let answer = answer.send().await.unwrap();
+        (
+            answer.status().as_u16(),
+            answer.json::<Value>().await.unwrap(),
+        )
+    };
+    let well = json!({ "ready": true, "detail": "ready" });
+    let ill = json!({ "ready": false, "detail": "not ready" });
+    let all_well = json!({ "ready": true, "node": well, "database": well, "chain": well, "groups": well, "fees": well });
+    assert_eq!(ready().await, (200, all_well));
+
+    chain.shutdown().await.unwrap();
+    assert_eq!(ready().await.0, 200, "an answer is reused for a second");
+    clock.advance(Duration::from_secs(1));
+    let (status, health) = ready().await;
+    assert_eq!(
+        (status, &health["node"], &health["database"]),
+        (503, &ill, &well)
+    );
+}
+
+#[tokio::test]
+async fn a_ballot_form_is_the_same_by_get_and_by_post() {
+    let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
+    let seats = vec![member("Ann"), signer("Eve")];
+    let north = world.found("north", charter(3), seats).await;
+    let id = world.propose("Ann", &north, "A tent", vec![]).await;
+    let relay = world.relay(&[("north", &north)]).await;
+    relay.settle().await.unwrap();
+    let wallet = ethereum("Eve").address();
+    let wanted = json!({ "choice": "no", "wallet": wallet, "reason": "too small" });
+    let by_post = world.ballot_form(&relay, &north, id, &wanted).await;
+    assert_eq!(by_post.0, 200, "{}", by_post.1);
+    let path = format!("/api/v1/groups/{north}/proposals/{id}/ballot-form?wallet={wallet}");
+    let asked = format!("{path}&choice=no&reason=too+small&_=1");
+    assert_eq!(world.get(&relay, &asked).await, by_post);
+    let (status, problem) = world.get(&relay, &path).await;
+    assert_eq!(status, 400);
+    assert!(
+        problem["detail"].as_str().unwrap().contains("`choice`"),
+        "{problem}"
+    );
+}
+
+#[tokio::test]
 async fn wrong_paths_and_methods_are_problems_and_other_sites_may_ask() {
     let (world, north) = group().await;
     let relay = world.relay(&[("north", &north)]).await;
@@ -61,7 +118,7 @@ async fn wrong_paths_and_methods_are_problems_and_other_sites_may_ask() {
         (status, &answer["type"]),
         (405, &"/problems/no-such-method".into())
     );
-    let wanted = serde_json::json!({ "choice": "yes", "wallet": "0x1" });
+    let wanted = json!({ "choice": "yes", "wallet": "0x1" });
     let path_of_none = format!("/api/v1/groups/{north}/proposals/x/ballot-form");
     let (status, answer) = world.post(&relay, &path_of_none, &wanted).await;
     assert_eq!(

@@ -63,8 +63,8 @@ async fn members_and_the_operator_have_a_door_each() {
         let answer = world.http.get(base + path).send().await.unwrap();
         answer.status().as_u16()
     };
-    for path in ["/healthz", "/readyz", "/metrics"] {
-        assert_eq!(status(relay.api_url(), path).await, 404, "{path}");
+    for (path, for_members) in [("/healthz", 200), ("/readyz", 200), ("/metrics", 404)] {
+        assert_eq!(status(relay.api_url(), path).await, for_members, "{path}");
         assert_eq!(status(relay.admin_url(), path).await, 200, "{path}");
     }
     let ballots = format!("/api/v1/groups/{north}/proposals/1/ballots");

@@ -1,10 +1,12 @@
 //! `POST /api/v1/groups/{address}/proposals/{id}/ballot-form`: what a wallet is to sign. The choice is in the
-//! body, because proxies write down what is in a URL.
+//! body, because proxies write down what is in a URL. `GET` with a query string remains for clients of earlier releases.
 
 use axum::Json;
 use axum::body::Bytes;
-use axum::extract::rejection::PathRejection;
-use axum::extract::{Path, State};
+use axum::extract::rejection::{PathRejection, QueryRejection};
+use axum::extract::{Path, Query, State};
+use axum::http::header;
+use axum::response::IntoResponse;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use folkmoot_group::msg::SignedBallot;
@@ -33,6 +35,16 @@ pub(super) struct Wanted {
     #[serde(default)]
     reason: String,
     /// The proposal's deadline unless it is named.
+    expires: Option<u64>,
+}
+
+/// [`Wanted`] as a query string, in which unknown parameters are ignored.
+#[derive(Deserialize, JsonSchema)]
+pub(super) struct WantedByQuery {
+    choice: Choice,
+    wallet: String,
+    #[serde(default)]
+    reason: String,
     expires: Option<u64>,
 }
 
@@ -73,6 +85,33 @@ pub(super) async fn form(
     let Path((group, proposal)) = path.map_err(|error| Problem::malformed(error.body_text()))?;
     let wanted: Wanted = serde_json::from_slice(&body)
         .map_err(|error| Problem::malformed(format!("the body can't be read: {error}")))?;
+    fill(shared, group, proposal, wanted).await
+}
+
+/// Answers `GET`. The form depends on the seat's earlier ballots, so caches must not keep it.
+pub(super) async fn form_by_query(
+    State(shared): State<Shared>,
+    path: Result<Path<(String, ProposalId)>, PathRejection>,
+    query: Result<Query<WantedByQuery>, QueryRejection>,
+) -> Result<impl IntoResponse, Problem> {
+    let Path((group, proposal)) = path.map_err(|error| Problem::malformed(error.body_text()))?;
+    let Query(query) = query.map_err(|error| Problem::malformed(error.body_text()))?;
+    let wanted = Wanted {
+        choice: query.choice,
+        wallet: query.wallet,
+        reason: query.reason,
+        expires: query.expires,
+    };
+    let form = fill(shared, group, proposal, wanted).await?;
+    Ok(([(header::CACHE_CONTROL, "no-store")], form))
+}
+
+async fn fill(
+    shared: Shared,
+    group: String,
+    proposal: ProposalId,
+    wanted: Wanted,
+) -> Result<Json<Form>, Problem> {
     let wallet = wallet_of(wanted.wallet)?.key().to_owned();
     let booth = Booth::open(&shared, &group, proposal).await?;
     booth.check_open()?;

@@ -15,8 +15,18 @@ pub(super) use body::{WrittenWallet, wallet_of};
 pub(crate) use keeper::Keeper;
 
 /// The paths below a proposal.
-pub(super) fn endpoints() -> [Endpoint; 2] {
+pub(super) fn endpoints() -> [Endpoint; 3] {
     [
+        Endpoint::get(
+            "/api/v1/groups/{group}/proposals/{proposal}/ballot-form",
+            form::form_by_query,
+        )
+        .named(
+            "ballotFormByQuery",
+            "What a wallet signs for a ballot. Prefer POST: proxies log the choice in a URL",
+        )
+        .takes_query::<form::WantedByQuery>()
+        .answers::<form::Form>(StatusCode::OK),
         Endpoint::post(
             "/api/v1/groups/{group}/proposals/{proposal}/ballot-form",
             form::form,

@@ -1,6 +1,7 @@
 //! Asks a group's contract, whole lists where the contract answers in pages.
 
 use folkmoot_chain::{ChainError, Client, Node, Page};
+use folkmoot_daemon::relay::Contract;
 use folkmoot_group::document::DocumentKind;
 use folkmoot_group::msg::{
     AdmissionView, BallotView, CharterView, ClaimKey, ClaimView, ContentView, CycleView,
@@ -54,7 +55,10 @@ impl<'a> Reader<'a> {
             Err(ChainError::Refused { refusal, .. }) => {
                 Err(self.refused(super::transaction::plain(&refusal)).await)
             }
-            Err(error) => Err(error.into()),
+            Err(error) => Err(Contract::new(self.client, self.group)
+                .explain(error)
+                .await
+                .into()),
         }
     }
 

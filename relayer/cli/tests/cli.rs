@@ -29,6 +29,7 @@ mod cli {
     mod public_chain;
     mod reading;
     pub mod relay;
+    mod releases;
     mod steering;
     mod traces;
     mod treasury;

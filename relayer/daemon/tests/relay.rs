@@ -33,6 +33,7 @@ mod relay {
     mod porter;
     mod promises;
     mod questions;
+    mod releases;
     mod restarts;
     mod set_back;
     mod steering;

@@ -90,6 +90,10 @@ pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Cal
             let answer = kept.keep(&call, call.ask(node).await);
             answer.map(|result| told(result, |told| unheard(told, *proposal)))
         }
+        Fault::Reworded(pairs) => {
+            let answer = call.ask(node).await;
+            answer.map(|result| told(result, |told| reworded(told, pairs)))
+        }
         Fault::Exchanged => {
             let answer = call.ask(node).await;
             answer.map(|result| told(result, |told| *told = json!({"count": 1})))
@@ -191,14 +195,22 @@ fn answered<M: Message + Default>(result: &mut Value, change: impl FnOnce(&mut M
     }
 }
 
-/// Changes what a contract tells.
+/// Changes what a contract tells. Other answers about the contract, such as its code and admin, stay as they are.
 fn told(result: &mut Value, change: impl FnOnce(&mut Value)) {
-    answered(result, |answer: &mut QuerySmartContractStateResponse| {
-        if let Ok(mut told) = serde_json::from_slice::<Value>(&answer.data) {
-            change(&mut told);
-            answer.data = told.to_string().into_bytes();
-        }
-    });
+    let (mut changed, mut is_json) = (result.clone(), false);
+    answered(
+        &mut changed,
+        |answer: &mut QuerySmartContractStateResponse| {
+            if let Ok(mut told) = serde_json::from_slice::<Value>(&answer.data) {
+                change(&mut told);
+                answer.data = told.to_string().into_bytes();
+                is_json = true;
+            }
+        },
+    );
+    if is_json {
+        *result = changed;
+    }
 }
 
 fn underestimated(result: &mut Value) {
@@ -226,6 +238,13 @@ fn newer(told: &mut Value) {
     for fields in objects(told) {
         fields.insert(UNKNOWN_FIELD.to_owned(), true.into());
     }
+}
+
+fn reworded(told: &mut Value, pairs: &[(String, String)]) {
+    let text = pairs
+        .iter()
+        .fold(told.to_string(), |text, (from, to)| text.replace(from, to));
+    *told = serde_json::from_str(&text).unwrap_or_default();
 }
 
 /// Another status of one proposal.

@@ -61,6 +61,8 @@ pub enum Fault {
         /// The proposal.
         proposal: u64,
     },
+    /// A contract of another release. In the JSON of its answers, the first text of each pair is replaced by the second.
+    Reworded(Vec<(String, String)>),
     /// An address whose contract was exchanged for one of another trade. Its answers are of a form that nobody here knows.
     Exchanged,
     /// A chain whose state changes between a simulation and the block. Simulations tell half of the gas, so a transaction

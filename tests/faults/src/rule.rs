@@ -161,6 +161,7 @@ impl Fault {
             Self::Refused { .. }
             | Self::Newer
             | Self::Unheard { .. }
+            | Self::Reworded(_)
             | Self::Exchanged
             | Self::Underestimated => method == "abci_query",
             Self::Behind { .. } | Self::CatchingUp { .. } | Self::Rollback { .. } => is_of_blocks,

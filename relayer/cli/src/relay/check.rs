@@ -2,6 +2,7 @@
 
 mod accounts;
 mod grants;
+mod groups;
 mod machine;
 mod nodes;
 
@@ -17,7 +18,8 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     let client = nodes::check(config, &mut found).await;
     if let Some(client) = &client {
         found.push(checks::clock(client).await);
-        accounts::check(config, client, &mut found).await;
+        let unreadable = groups::check(config, client, &mut found).await;
+        accounts::check(config, client, &unreadable, &mut found).await;
     }
     let chain = client.as_ref().map(|client| client.chain_id());
     found.push(checks::database(&config.database, chain).await);

@@ -8,6 +8,8 @@ use folkmoot_group::msg::{
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
+use super::Mismatch;
+
 /// A proposal in a list.
 #[derive(Debug, Clone)]
 pub enum Listed {
@@ -54,9 +56,34 @@ impl<'a> Contract<'a> {
         self.client.smart(self.address, query).await
     }
 
-    /// The group.
+    /// The group. Fails if its contract is too old: such a group answers this query, but none about its proposals can be read.
     pub async fn group(&self) -> Result<GroupView, ChainError> {
-        self.ask(&QueryMsg::Group {}).await
+        let answer: Value = self.ask(&QueryMsg::Group {}).await?;
+        let reason = match (Mismatch::of(&answer), known(answer)) {
+            (Some(older @ Mismatch::Older { .. }), _) => format!("{older}: {}", older.remedy()),
+            (_, Ok(view)) => return Ok(view),
+            (Some(newer), Err(error)) => format!("{error}; {newer}: {}", newer.remedy()),
+            (None, Err(error)) => error.to_string(),
+        };
+        let what = format!("the query `group` of {}", self.address);
+        Err(ChainError::Decode { what, reason })
+    }
+
+    /// Compares the contract's version with those that this release can read. Returns `None` too if the group doesn't answer.
+    pub async fn mismatch(&self) -> Option<Mismatch> {
+        let answer = self.client.smart(self.address, &QueryMsg::Group {}).await;
+        Mismatch::of(&answer.ok()?)
+    }
+
+    /// Adds the cause and the remedy to the error for an unreadable answer, if the contract's version explains it.
+    pub async fn explain(&self, error: ChainError) -> ChainError {
+        let ChainError::Decode { what, mut reason } = error else {
+            return error;
+        };
+        if let Some(mismatch) = self.mismatch().await {
+            reason = format!("{reason}; {mismatch}: {}", mismatch.remedy());
+        }
+        ChainError::Decode { what, reason }
     }
 
     /// The charter in force.

@@ -44,11 +44,22 @@ pub(super) async fn structure(
     height: u64,
 ) -> Result<Structure, ChainError> {
     let view = contract.group().await?;
+    match structure_with(contract, height, &view).await {
+        Err(error) => Err(contract.explain(error).await),
+        read => read,
+    }
+}
+
+async fn structure_with(
+    contract: Contract<'_>,
+    height: u64,
+    view: &GroupView,
+) -> Result<Structure, ChainError> {
     let seats = contract.seats().await?;
     let uplinks = contract.uplinks().await?;
     let houses = linked(contract.houses().await)?;
     let reviewed = linked(contract.reviewed().await)?;
-    let mut structure = structure_of(height, &view, seats, uplinks);
+    let mut structure = structure_of(height, view, seats, uplinks);
     // only group seats are weighed by their members
     if !structure.group.seats.is_empty() {
         let weighting = contract.charter().await?.charter.weighting;

@@ -22,7 +22,7 @@ pub struct Survey {
     pub view: View,
     /// What is due, the most urgent first, whether it was tried before or not.
     pub due: Vec<Duty>,
-    /// Why groups can't be read, by their addresses.
+    /// Why groups can't be read, by their addresses. A group is listed too if only some of its proposals can't be.
     pub unread: BTreeMap<String, String>,
 }
 
@@ -74,9 +74,17 @@ pub async fn survey(
         clock: context.clock.now(),
     };
     let view = views.view(&context);
+    let mut unread = views.unread();
+    for (group, proposals) in views.newer() {
+        let numbers: Vec<String> = proposals.iter().map(ToString::to_string).collect();
+        let numbers = numbers.join(", ");
+        unread.entry(group).or_insert(format!(
+            "these proposals are newer than this relayer, and are left alone: {numbers}; update folkmoot"
+        ));
+    }
     Ok(Survey {
         due: plan(&view, &Book::default(), now),
         view,
-        unread: views.unread(),
+        unread,
     })
 }

@@ -1,6 +1,6 @@
 //! The groups that are signed for, and the accounts that sign.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_chain::Client;
 use folkmoot_chain::keystore::{KeyKind, KeyName, Keystore};
@@ -19,8 +19,13 @@ const ROLL_UP_GAS: u64 = 240_000;
 /// Roll-ups that an account should be able to pay for.
 const ENOUGH: u128 = 100;
 
-/// Checks that groups exist and trust their accounts, and that somebody pays their fees.
-pub async fn check(config: &Config, client: &Client, checks: &mut Vec<Check>) {
+/// Checks that groups exist and trust their accounts, and that somebody pays their fees. `unreadable` groups are already reported.
+pub async fn check(
+    config: &Config,
+    client: &Client,
+    unreadable: &BTreeSet<String>,
+    checks: &mut Vec<Check>,
+) {
     let accounts = Accounts::of(config);
     if config.groups.is_empty() {
         let mend = "add a table [[groups]] with `address` and `key` for each, at the end of the configuration";
@@ -33,7 +38,9 @@ pub async fn check(config: &Config, client: &Client, checks: &mut Vec<Check>) {
     let mut named = BTreeMap::new();
     for group in &config.groups {
         let account = accounts.own(group);
-        checks.push(trusts(client, &group.address, account.as_deref()).await);
+        if !unreadable.contains(&group.address) {
+            checks.push(trusts(client, &group.address, account.as_deref()).await);
+        }
         named.extend(account.map(|account| (account, &group.key)));
     }
     if let Some(key) = &config.carrier {

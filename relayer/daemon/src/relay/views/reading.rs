@@ -345,7 +345,9 @@ pub(super) async fn one(
 ) -> Result<Option<Proposal>, ChainError> {
     match look::proposal(contract, proposal, listed, setting).await {
         // nothing is planned for it, and the others go on
-        Err(error @ ChainError::Decode { .. }) if contract.group().await.is_ok() => {
+        Err(error @ ChainError::Decode { .. }) => {
+            // unless the whole group is unreadable
+            contract.group().await?;
             warn!(group = contract.address(), %proposal, %error, "left alone");
             Ok(None)
         }

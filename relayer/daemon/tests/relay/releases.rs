@@ -1,0 +1,79 @@
+//! Groups whose contract is of another release than the relayer.
+
+use faults::{Fault, Rule};
+use folkmoot_group::contract::CONTRACT_VERSION;
+use folkmoot_rules::{Choice, Status};
+
+use super::blind::Behind;
+
+/// Makes the group `north` answer as another version, with some fields renamed.
+fn as_version(behind: &Behind, version: &str, renamed: &[(&str, &str)]) {
+    let named = |version| format!("folkmoot-group {version}");
+    let fields = renamed.iter();
+    let fields = fields.map(|(from, to)| (format!("\"{from}\""), format!("\"{to}\"")));
+    let pairs = fields.chain([(named(CONTRACT_VERSION), named(version))]);
+    let fault = Fault::Reworded(pairs.collect());
+    behind.proxy.set(Rule::of(fault).about(&behind.north));
+}
+
+/// Checks that `north` is reported and gets no receipts while `south` is served, and returns the report.
+async fn report_on_north(behind: &Behind) -> String {
+    let (world, north) = (&behind.world, &behind.north);
+    let open = world.propose("Ann", north, "A tent", vec![]).await;
+    let decided = behind.decided(&["Bob"], &behind.south).await;
+    let relay = behind.relay().await;
+    relay.settle().await.unwrap();
+    let executed = behind.status(&behind.south, decided).await;
+    assert_eq!(executed, Status::Executed);
+
+    let (status, health) = behind.ready(&relay).await;
+    assert_eq!(status, 503, "{health}");
+    let ballot = world.ballot("Eve", north, open, Choice::Yes).await;
+    let ballot = serde_json::to_value(ballot).unwrap();
+    let (_, problem) = world.hand_in(&relay, north, open, &ballot).await;
+    assert_eq!(problem["type"], "/problems/group-unreadable", "{problem}");
+    let detail = health["groups"]["detail"].as_str().unwrap();
+    assert!(detail.contains(north), "{detail}");
+    detail.to_owned()
+}
+
+#[tokio::test]
+async fn a_group_that_is_too_old_is_called_older() {
+    let behind = Behind::new().await;
+    let renamed = [("max_lead_time", "longest_lead"), ("rounds", "course")];
+    as_version(&behind, "0.2.0", &renamed);
+    let report = report_on_north(&behind).await;
+    assert!(
+        report.contains("is older than") && report.contains("group upgrade"),
+        "{report}"
+    );
+    assert!(!report.contains("newer"), "{report}");
+}
+
+#[tokio::test]
+async fn a_newer_group_that_can_not_be_read_is_called_newer() {
+    for field in ["core_seats", "seat"] {
+        let behind = Behind::new().await;
+        as_version(&behind, "99.0.0", &[(field, "renamed")]);
+        let report = report_on_north(&behind).await;
+        assert!(
+            report.contains("(99.0.0) is newer") && report.contains("update folkmoot"),
+            "{report}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_newer_group_that_can_be_read_is_served() {
+    let behind = Behind::new().await;
+    let (world, north) = (&behind.world, &behind.north);
+    let id = behind.decided(&["Ann"], north).await;
+    as_version(&behind, "99.0.0", &[]);
+    let relay = behind.relay().await;
+    relay.settle().await.unwrap();
+    world.cast(&relay, "Eve", north, id, Choice::Yes).await;
+    relay.settle().await.unwrap();
+    assert_eq!(behind.status(north, id).await, Status::Executed);
+    let (status, health) = behind.ready(&relay).await;
+    assert_eq!(status, 200, "{health}");
+}

@@ -279,7 +279,7 @@ fn arrows_between_the_crates_go_one_way() {
     let named: BTreeSet<&str> = ARROWS
         .iter()
         .map(|(name, _)| *name)
-        .chain(["chaos", "conformance", "stories", "xtask"])
+        .chain(["chaos", "compat", "conformance", "stories", "xtask"])
         .collect();
     assert_eq!(own, named);
 }

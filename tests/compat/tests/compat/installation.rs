@@ -1,0 +1,142 @@
+//! Starts today's chain and relayer on a copy of the home folder that a release left behind.
+//!
+//! Both run in this process, because their clocks must continue from the day of the recording: otherwise proposals, orders and
+//! receipts would expire as the fixtures age.
+
+use std::process::{Command, Output, Stdio};
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::keystore::Keystore;
+use folkmoot_daemon::config::{Config, Home};
+use folkmoot_daemon::relay::{self, Relay, Signers};
+use folkmoot_localnet::Handle;
+use futures::future::BoxFuture;
+use serde_json::json;
+use tempfile::TempDir;
+
+use crate::release::Release;
+
+const PASSPHRASE: &str = "only for fixtures";
+/// The relayer's address during the recording, and the same as `public_url` has it.
+const RECORDED_URL: (&str, &str) = ("http://127.0.0.1:18080", "http://localhost:18080");
+
+pub struct Installation {
+    pub relay: Relay,
+    pub keystore: Keystore,
+    chain: Handle,
+    home: TempDir,
+}
+
+/// Runs at normal speed from the time of the recording.
+#[derive(Debug)]
+struct RecordedClock {
+    start: u64,
+    since: Instant,
+}
+
+impl Clock for RecordedClock {
+    fn now(&self) -> u64 {
+        self.start + self.since.elapsed().as_secs()
+    }
+
+    fn sleep(&self, duration: Duration) -> BoxFuture<'_, ()> {
+        SystemClock.sleep(duration)
+    }
+}
+
+fn unpack(release: &Release) -> TempDir {
+    let home = tempfile::tempdir().unwrap();
+    for file in release.files("home") {
+        let path = home.path().join(file.strip_prefix("home/").unwrap());
+        let folder = path.parent().unwrap();
+        std::fs::create_dir_all(folder).unwrap();
+        std::fs::write(&path, release.bytes(&file)).unwrap();
+        // git doesn't keep the permissions that the keystore insists on
+        #[cfg(unix)]
+        for (path, mode) in [(folder, 0o700), (&path, 0o600)] {
+            std::fs::set_permissions(path, std::os::unix::fs::PermissionsExt::from_mode(mode))
+                .unwrap();
+        }
+    }
+    home
+}
+
+impl Installation {
+    pub async fn start(release: &Release) -> Self {
+        let home = unpack(release);
+        let start = release.text("time.txt").trim().parse().unwrap();
+        let chain = folkmoot_localnet::Config {
+            state: Some(home.path().join("chain.json")),
+            clock: folkmoot_localnet::Clock::Manual {
+                start,
+                step_millis: 100,
+            },
+            accounts: 3,
+            codes: vec![folkmoot_embedded::group_code()],
+            ..Default::default()
+        };
+        let chain = folkmoot_localnet::spawn(chain).await.unwrap();
+        // as `record` does, so that the transaction that was in the mempool times out
+        let mine = json!({ "jsonrpc": "2.0", "id": 1, "method": "folkmoot_mine", "params": { "blocks": 25 } });
+        let mined = chain.caller().unwrap().answer(mine).await.unwrap();
+        assert!(mined.get("error").is_none(), "{mined}");
+
+        let mut config = Config::read(None, &Home::find(Some(home.path())).unwrap()).unwrap();
+        config.nodes = vec![chain.rpc_url()];
+        config.listen.set_port(0);
+        config.admin_listen.set_port(0);
+        let keystore = Keystore::open(&config.keystore, PASSPHRASE.into()).unwrap();
+        let signers = Signers::of_keystore(&config, &keystore).unwrap();
+        let clock = Arc::new(RecordedClock {
+            start,
+            since: Instant::now(),
+        });
+        let relay = relay::start(&config, signers, clock).await.unwrap();
+        Self {
+            relay,
+            keystore,
+            chain,
+            home,
+        }
+    }
+
+    pub async fn settle(&self) {
+        self.relay.settle().await.unwrap();
+        self.relay.refresh_pages().await.unwrap();
+    }
+
+    /// Runs today's command line in the home folder, with `--json`.
+    pub fn run(&self, arguments: &[String]) -> Output {
+        let (node, admin) = (self.chain.rpc_url(), self.relay.admin_url());
+        Command::new(env!("CARGO_BIN_EXE_folkmoot-under-test"))
+            .args(
+                arguments
+                    .iter()
+                    .map(|one| one.replace(RECORDED_URL.0, RECORDED_URL.1)),
+            )
+            .arg("--json")
+            .current_dir(self.home.path())
+            .env_clear()
+            // for scripts/coverage
+            .envs(std::env::vars_os().filter(|(name, _)| name == "LLVM_PROFILE_FILE"))
+            .env("TZ", "UTC")
+            .env("FOLKMOOT_HOME", self.home.path())
+            .env("FOLKMOOT_PASSPHRASE", PASSPHRASE)
+            .env("FOLKMOOT_NODES", format!("[{node:?}]"))
+            .env("FOLKMOOT_NODE", node)
+            .env("FOLKMOOT_ADMIN_LISTEN", admin.trim_start_matches("http://"))
+            // The commons' log names the public URL, so that can't change. Requests for it go to the port that is really in use.
+            .env("HTTP_PROXY", self.relay.api_url())
+            .env("NO_PROXY", "127.0.0.1")
+            .stdin(Stdio::null())
+            .output()
+            .unwrap()
+    }
+
+    pub async fn stop(self) {
+        self.relay.stop().await.unwrap();
+        self.chain.shutdown().await.unwrap();
+    }
+}

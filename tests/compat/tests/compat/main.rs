@@ -1,0 +1,14 @@
+//! Holds today's code against each release that is recorded in `fixtures/`. See docs/development/compatibility.md.
+#![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
+
+mod answers;
+mod browser;
+mod command_line;
+mod installation;
+mod migrations;
+mod release;
+mod rust_items;
+mod rust_program;
+mod schemas;
+mod session;
+mod settings;

@@ -1,0 +1,104 @@
+//! Reads a release's fixtures, and decides which differences from it are allowed.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::io::Read;
+use std::path::{Path, PathBuf};
+
+use flate2::read::GzDecoder;
+
+/// A folder of `fixtures/`, which `record` wrote.
+pub struct Release {
+    pub commit: String,
+    folder: PathBuf,
+}
+
+pub fn repository() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
+}
+
+/// Lists all files below a folder, in order.
+pub fn files_below(folder: &Path) -> Vec<PathBuf> {
+    let mut files = Vec::new();
+    for entry in fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
+        match path.is_dir() {
+            true => files.extend(files_below(&path)),
+            false => files.push(path),
+        }
+    }
+    files.sort();
+    files
+}
+
+impl Release {
+    pub fn all() -> Vec<Self> {
+        let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures");
+        let releases = fs::read_dir(fixtures).unwrap().map(|entry| {
+            let entry = entry.unwrap();
+            Self {
+                commit: entry.file_name().into_string().unwrap(),
+                folder: entry.path(),
+            }
+        });
+        let releases: Vec<Self> = releases.collect();
+        assert!(!releases.is_empty(), "no release is recorded");
+        releases
+    }
+
+    /// Lists the files below a folder by the names that [`Release::bytes`] takes.
+    pub fn files(&self, folder: &str) -> Vec<String> {
+        let files = files_below(&self.folder.join(folder));
+        let names = files.iter().map(|file| {
+            let name = file.strip_prefix(&self.folder).unwrap().to_str().unwrap();
+            name.trim_end_matches(".gz").to_owned()
+        });
+        names.collect()
+    }
+
+    /// Reads `name`, or decompresses `name.gz`.
+    pub fn bytes(&self, name: &str) -> Vec<u8> {
+        let Ok(compressed) = fs::File::open(self.folder.join(format!("{name}.gz"))) else {
+            let read = fs::read(self.folder.join(name));
+            return read.unwrap_or_else(|error| panic!("{}/{name}: {error}", self.commit));
+        };
+        let mut bytes = Vec::new();
+        GzDecoder::new(compressed).read_to_end(&mut bytes).unwrap();
+        bytes
+    }
+
+    pub fn text(&self, name: &str) -> String {
+        let text = String::from_utf8(self.bytes(name)).unwrap();
+        assert!(!text.is_empty(), "{}/{name} is empty", self.commit);
+        text
+    }
+
+    /// Fails on each break that `exceptions.txt` doesn't list, and on each exception that is no longer needed.
+    #[track_caller]
+    pub fn assert_kept(&self, area: &str, breaks: impl IntoIterator<Item = String>) {
+        let breaks: BTreeSet<String> = breaks.into_iter().collect();
+        let prefix = format!("{} {area} ", self.commit);
+        let lines = include_str!("../../exceptions.txt").lines();
+        let exceptions = lines.filter_map(|line| line.strip_prefix(&prefix));
+        let exceptions: Vec<_> = exceptions
+            .map(|text| regex::Regex::new(text).unwrap())
+            .collect();
+        let is_allowed = |found: &&String| exceptions.iter().any(|one| one.is_match(found));
+        let mut wrong: Vec<String> = breaks
+            .iter()
+            .filter(|found| !is_allowed(found))
+            .cloned()
+            .collect();
+        for exception in &exceptions {
+            if !breaks.iter().any(|found| exception.is_match(found)) {
+                wrong.push(format!("exceptions.txt no longer needs: {exception}"));
+            }
+        }
+        assert!(
+            wrong.is_empty(),
+            "{area} of release {}:\n{}",
+            self.commit,
+            wrong.join("\n")
+        );
+    }
+}

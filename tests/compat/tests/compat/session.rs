@@ -1,0 +1,138 @@
+//! Opens a release's chain, keystore, configuration, databases and other files, and repeats what the release itself did next
+//! with them: `use_again` in `scenario.sh`.
+
+use std::collections::BTreeSet;
+
+use regex::Regex;
+use serde::Deserialize;
+use serde_json::Value;
+
+use crate::answers::Compare;
+use crate::browser::Browser;
+use crate::installation::Installation;
+use crate::release::Release;
+
+/// A line of `session.jsonl`.
+#[derive(Deserialize)]
+#[serde(tag = "step", rename_all = "snake_case")]
+enum Step {
+    Run {
+        compare: Compare,
+        arguments: Vec<String>,
+        answer: Value,
+    },
+    Http {
+        compare: Compare,
+        method: String,
+        path: String,
+        body: Value,
+        status: u16,
+        answer: Value,
+    },
+    Page {
+        path: String,
+        text: String,
+    },
+    SignIn {
+        path: String,
+        key: String,
+    },
+    Comment {
+        path: String,
+        text: String,
+    },
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn released_files_open_and_give_the_same_answers() {
+    for release in Release::all() {
+        let installation = Installation::start(&release).await;
+        let mut browser = Browser::new(installation.relay.api_url());
+        let mut breaks = Vec::new();
+        for line in release.text("session.jsonl").lines() {
+            installation.settle().await;
+            let step: Step = serde_json::from_str(line).unwrap();
+            breaks.extend(step.repeat(&installation, &mut browser).await);
+        }
+        installation.settle().await;
+        let metrics = Browser::new(installation.relay.admin_url())
+            .open("/metrics")
+            .await;
+        let gone = &metric_names(&release.text("metrics.txt")) - &metric_names(&metrics.body);
+        breaks.extend(gone.iter().map(|name| format!("metric {name} is gone")));
+        installation.stop().await;
+        release.assert_kept("session", breaks);
+    }
+}
+
+impl Step {
+    /// Returns how today's answer differs from the recorded one.
+    async fn repeat(self, installation: &Installation, browser: &mut Browser) -> Vec<String> {
+        match self {
+            Self::Run {
+                compare,
+                arguments,
+                answer,
+            } => {
+                let command = format!("folkmoot {}: ", arguments.join(" "));
+                let output = installation.run(&arguments);
+                if !output.status.success() {
+                    let said = [output.stdout, output.stderr].concat();
+                    return vec![command + &String::from_utf8_lossy(&said)];
+                }
+                let lines =
+                    serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Value>();
+                compare.differences(&command, &answer, &lines.map(Result::unwrap).collect())
+            }
+            Self::Http {
+                compare,
+                method,
+                path,
+                body,
+                status,
+                answer,
+            } => {
+                let mut request = browser.request(method.parse().unwrap(), &path);
+                if !body.is_null() {
+                    request = request.json(&body);
+                }
+                let (page, route) = (browser.send(request).await, format!("{method} {path}: "));
+                if page.status != status {
+                    return vec![format!(
+                        "{route}{} instead of {status}: {}",
+                        page.status, page.body
+                    )];
+                }
+                compare.differences(&route, &answer, &serde_json::from_str(&page.body).unwrap())
+            }
+            Self::Page { path, text } => {
+                let page = browser.open(&path).await;
+                let is_shown = page.status == 200 && page.body.contains(&text);
+                Vec::from_iter(
+                    (!is_shown).then(|| format!("{path} ({}) lacks {text:?}", page.status)),
+                )
+            }
+            Self::SignIn { path, key } => {
+                let key = installation.keystore.load(&key.parse().unwrap()).unwrap();
+                browser.sign_in(&path, &key).await;
+                Vec::new()
+            }
+            Self::Comment { path, text } => {
+                browser.submit(&path, "post", &[("words", &text)]).await;
+                Vec::new()
+            }
+        }
+    }
+}
+
+/// Lists each metric with its type, and each series with the names of its labels.
+fn metric_names(exposition: &str) -> BTreeSet<String> {
+    let values = Regex::new(r#"="[^"]*"| \S+$"#).unwrap();
+    let names = exposition
+        .lines()
+        .filter_map(|line| match line.strip_prefix('#') {
+            Some(comment) => comment.strip_prefix(" TYPE ").map(str::to_owned),
+            None => Some(values.replace_all(line, "").into_owned()),
+        });
+    names.collect()
+}

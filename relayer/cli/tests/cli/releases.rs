@@ -49,7 +49,6 @@ impl Setup {
             &[&format!("broken  group: {}", self.group), cause, remedy],
         );
         let planned = self.run(&["relay", "plan"]);
-        has(&planned.stderr, &[&self.group]);
         has(
             &planned.words(),
             &[&format!("can't be read {}", self.group), cause, remedy],

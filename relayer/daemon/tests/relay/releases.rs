@@ -51,6 +51,23 @@ async fn a_group_that_is_too_old_is_called_older() {
 }
 
 #[tokio::test]
+async fn proposals_that_were_unreadable_are_read_again_after_a_restart() {
+    let behind = Behind::new().await;
+    let id = behind.decided(&["Bob"], &behind.south).await;
+    let unheard = Rule::of(Fault::Unheard { proposal: id.0 });
+    behind.proxy.set(unheard.about(&behind.south));
+    let relay = behind.relay().await;
+    relay.settle().await.unwrap();
+    relay.stop().await.unwrap();
+    assert_ne!(behind.status(&behind.south, id).await, Status::Executed);
+
+    behind.proxy.clear();
+    let relay = behind.relay().await;
+    relay.settle().await.unwrap();
+    assert_eq!(behind.status(&behind.south, id).await, Status::Executed);
+}
+
+#[tokio::test]
 async fn a_newer_group_that_can_not_be_read_is_called_newer() {
     for field in ["core_seats", "seat"] {
         let behind = Behind::new().await;

@@ -13,8 +13,8 @@ use super::{Known, Views};
 use crate::duty::{Context, DutyError};
 use crate::relay::Roll;
 
-/// Another version may have another idea of what there is to know.
-const PROGRAM: &str = env!("CARGO_PKG_VERSION");
+/// Another version may have another idea of what there is to know. Raise the suffix when that changes within a version.
+const PROGRAM: &str = concat!(env!("CARGO_PKG_VERSION"), "+2");
 /// Groups read of the database at once.
 const PAGE: u32 = 500;
 
@@ -182,8 +182,9 @@ async fn read(context: &Context) -> Result<Vec<Group>, StoreError> {
     Ok(groups)
 }
 
-/// A group as this version of the program has written it.
+/// A group as this version of the program has written it. One with unreadable proposals is read again: this build may
+/// know them.
 fn record(group: &Group) -> Option<Record> {
     let record: Record = serde_json::from_str(&group.knowledge).ok()?;
-    (record.program == PROGRAM).then_some(record)
+    (record.program == PROGRAM && record.known.newer.is_empty()).then_some(record)
 }

@@ -78,8 +78,8 @@ impl Release {
     pub fn assert_kept(&self, area: &str, breaks: impl IntoIterator<Item = String>) {
         let breaks: BTreeSet<String> = breaks.into_iter().collect();
         let prefix = format!("{} {area} ", self.commit);
-        let lines = include_str!("../../exceptions.txt").lines();
-        let exceptions = lines.filter_map(|line| line.strip_prefix(&prefix));
+        let listed = fs::read_to_string(repository().join("tests/compat/exceptions.txt")).unwrap();
+        let exceptions = listed.lines().filter_map(|line| line.strip_prefix(&prefix));
         let exceptions: Vec<_> = exceptions
             .map(|text| regex::Regex::new(text).unwrap())
             .collect();

@@ -43,26 +43,35 @@ enum Step {
     },
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn released_files_open_and_give_the_same_answers() {
-    for release in Release::all() {
-        let installation = Installation::start(&release).await;
-        let mut browser = Browser::new(installation.relay.api_url());
-        let mut breaks = Vec::new();
-        for line in release.text("session.jsonl").lines() {
-            installation.settle().await;
-            let step: Step = serde_json::from_str(line).unwrap();
-            breaks.extend(step.repeat(&installation, &mut browser).await);
+#[test]
+fn released_files_open_and_give_the_same_answers() {
+    // a thread each, so that one release's failure doesn't hide another's
+    std::thread::scope(|scope| {
+        for release in Release::all() {
+            scope.spawn(|| replay(release));
         }
+    });
+}
+
+/// The chain and the relayer need worker threads, because this one blocks while a command runs.
+#[tokio::main(worker_threads = 2)]
+async fn replay(release: Release) {
+    let installation = Installation::start(&release).await;
+    let mut browser = Browser::new(installation.relay.api_url());
+    let mut breaks = Vec::new();
+    for line in release.text("session.jsonl").lines() {
         installation.settle().await;
-        let metrics = Browser::new(installation.relay.admin_url())
-            .open("/metrics")
-            .await;
-        let gone = &metric_names(&release.text("metrics.txt")) - &metric_names(&metrics.body);
-        breaks.extend(gone.iter().map(|name| format!("metric {name} is gone")));
-        installation.stop().await;
-        release.assert_kept("session", breaks);
+        let step: Step = serde_json::from_str(line).unwrap();
+        breaks.extend(step.repeat(&installation, &mut browser).await);
     }
+    installation.settle().await;
+    let metrics = Browser::new(installation.relay.admin_url())
+        .open("/metrics")
+        .await;
+    let gone = &metric_names(&release.text("metrics.txt")) - &metric_names(&metrics.body);
+    breaks.extend(gone.iter().map(|name| format!("metric {name} is gone")));
+    installation.stop().await;
+    release.assert_kept("session", breaks);
 }
 
 impl Step {

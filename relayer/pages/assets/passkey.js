@@ -29,8 +29,8 @@ async function assertion(challenge) {
   return JSON.stringify(Object.fromEntries(parts.map((part) => [part, hex(response[part])])));
 }
 
-export default function ({ task, challenge }, offer) {
-  if (!window.PublicKeyCredential) return;
+export default function ({ task, challenge, noPasskeys }, offer) {
+  if (!window.PublicKeyCredential || noPasskeys) return;
   if (task === 'sign') return offer('passkey-sign', '', async () => ({ signature: await assertion(new Uint8Array(challenge)) }));
   offer('passkey-create', '', create);
   // a passkey tells its key only when it is made; later the server finds it from a signature

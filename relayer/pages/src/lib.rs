@@ -7,12 +7,14 @@
 mod acts;
 mod assets;
 mod commons;
+mod host;
 mod intake;
 mod locker;
 mod paths;
 mod respond;
 mod restores;
 mod routes;
+mod setup;
 mod signing;
 mod site;
 mod talk;
@@ -22,6 +24,7 @@ mod views;
 mod visit;
 mod wizards;
 
+pub use host::{Host, MailSettings};
 pub use intake::{Call, Intake, Refusal};
 pub use restores::record_restore;
 pub use site::{ChainEndpoints, Pages, Settings, Wish, Wishes};

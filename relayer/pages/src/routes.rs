@@ -17,7 +17,7 @@ use crate::views::{
     record, roles, seats, treasury,
 };
 use crate::visit::Visit;
-use crate::{acts, assets, signing, talk, told, wizards};
+use crate::{acts, assets, setup, signing, talk, told, wizards};
 
 /// The most that a problem's JSON has, in bytes.
 const MAX_PROBLEM: usize = 4_096;
@@ -64,6 +64,8 @@ impl Pages {
             .route("/wallet", page!(signing::choose_wallet))
             .route("/preferences", page!(preferences::show))
             .route("/playground", page!(playground::show, await))
+            .route("/setup/{token}", page!(setup::address))
+            .route("/setup/{token}/founder", page!(setup::founder))
             .route("/found", page!(wizards::menu))
             .route("/found/group", page!(wizards::group, await))
             .route("/found/joint", page!(wizards::joint, await))

@@ -11,6 +11,7 @@ use folkmoot_rules::Seconds;
 use folkmoot_words::Denomination;
 use tokio::sync::{mpsc, oneshot, watch};
 
+use crate::host::Host;
 use crate::intake::Intake;
 use crate::locker::Locker;
 use crate::restores::{self, Restore};
@@ -107,6 +108,7 @@ pub(crate) struct Site {
     pub(crate) playground: OnceLock<mpsc::Sender<Asked>>,
     /// Set if wallets are asked to add the chain.
     pub(crate) endpoints: watch::Sender<Option<ChainEndpoints>>,
+    pub(crate) host: OnceLock<Arc<dyn Host>>,
 }
 
 impl Pages {
@@ -135,6 +137,7 @@ impl Pages {
             sessions: Locker::new(SESSION),
             accounts: Locker::new(SESSION),
             planned: Locker::new(PAPER),
+            host: OnceLock::new(),
             playground: OnceLock::new(),
             endpoints: watch::Sender::new(None),
         })))
@@ -143,6 +146,11 @@ impl Pages {
     /// Where they are.
     pub fn url(&self) -> &str {
         &self.0.settings.origin
+    }
+
+    /// Makes them the pages of a site that runs its own chain. Only the first call has an effect.
+    pub fn set_host(&self, host: Arc<dyn Host>) {
+        self.0.host.get_or_init(|| host);
     }
 
     /// Opens the page on which anybody may ask for a seat and move time on the chain of this node. Only the first caller hears of wishes.
@@ -162,6 +170,12 @@ impl Pages {
 }
 
 impl Site {
+    /// The wallets that may create groups, or [`ANYBODY`](crate::ANYBODY).
+    pub(crate) fn founders(&self) -> Vec<String> {
+        let added = self.host.get().map(|host| host.founders());
+        [self.settings.founders.clone(), added.unwrap_or_default()].concat()
+    }
+
     /// The model, once it has a block; or as it is, if that takes too long.
     pub(crate) async fn model_at(&self, height: u64) -> Arc<Model> {
         self.model_once(PATIENCE, |model| model.now.height.0 >= height)

@@ -43,6 +43,9 @@ pub(crate) async fn receipt(visit: &Visit) -> Reply {
                 };
                 page.text(Text::from(say!(words, key, height = height)).styled("success"));
                 page.facts([("transaction", Text::code(said("tx")))]);
+                if receipt.get("proof").is_some() {
+                    page.text(visit.link("receipt-download", format!("/api/v1/receipts/{id}")));
+                }
             }
             ("carried", None) => page.text(visit.say("receipt-carried").styled("success")),
             _ => {

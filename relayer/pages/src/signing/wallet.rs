@@ -49,6 +49,10 @@ pub(crate) fn island(page: &mut Page<'_>, task: &str, form: &str, mut setup: Val
     if let Some(endpoints) = &*visit.site.endpoints.borrow() {
         setup["suggest"] = json!({ "rpc": endpoints.rpc, "rest": endpoints.rest, "prefix": visit.site.settings.prefix, "denom": visit.site.settings.denom });
     }
+    if (visit.site.host.get()).is_some_and(|host| host.public_url().is_none()) {
+        setup["noPasskeys"] = true.into();
+        page.say("no-passkeys-yet");
+    }
     page.add(Block::Island(Island {
         setup: setup.to_string(),
     }));

@@ -46,8 +46,7 @@ impl<'a> Frame<'a> {
                 .map(|_| visit.link("page-playground", "/playground")),
             visit
                 .site
-                .settings
-                .founders
+                .founders()
                 .first()
                 .map(|_| visit.link("page-found", "/found")),
             visit

@@ -167,6 +167,9 @@ impl Visit {
             {
                 self.say("its-relayer")
             }
+            None if (self.site.host.get()).is_some_and(|host| host.is_operator(address)) => {
+                self.say("site-operator")
+            }
             None => return Text::code(address),
         };
         named.noted(address.to_owned())

@@ -42,7 +42,7 @@ pub(crate) fn menu(visit: &Visit) -> Reply {
 
 /// The wallet that founds; none while the page asks it to sign in.
 fn founder<'v>(page: &mut Page<'v>) -> Result<Option<&'v str>, Refusal> {
-    let (founders, wallet) = (&page.visit.site.settings.founders, require_sign_in(page));
+    let (founders, wallet) = (page.visit.site.founders(), require_sign_in(page));
     match founders
         .iter()
         .any(|one| one == ANYBODY || wallet.is_none_or(|wallet| one == wallet))
@@ -60,6 +60,9 @@ async fn founding(
 ) -> Result<Founding, Refusal> {
     let (founder, code) = visit.site.intake.founder().await?;
     group.charter.group_accounts = vec![founder.clone()];
+    if visit.site.host.get().is_some() && group.charter.heir.is_none() {
+        group.charter.heir = folkmoot_words::nobody(&visit.site.settings.prefix);
+    }
     Ok(Founding {
         salt: serde_json::json!([wallet, group]).to_string(),
         group,

@@ -159,6 +159,7 @@ trust-code = Groups with other code than its own may be linked to it if that cod
 ending = How it ends
 ending-sunset = The group ends on { $at }. From then on it opens and takes nothing, and what is open has expired.
 ending-heir = When nobody is left who votes, anybody may have what is in the common fund paid to { $heir }.
+ending-no-heir = The group has named no heir. If it ends with money in its common fund, nobody gets that money.
 ending-heir-at-sunset = Then, or when nobody is left who votes, anybody may have what is in the common fund paid to { $heir }.
 
 ## What follows

@@ -357,7 +357,7 @@ field-budget = Above what amount a payment needs more agreement
 field-heir = Who gets what is left if the group ends
 hint-standing = Only core members vote.
 hint-title = What it is about, in a few words.
-hint-heir = An address of this chain, such as a sister cooperative's. Without one it goes to whoever runs this site.
+hint-heir = An address of this chain, such as a sister cooperative's.
 field-buffer = Spare days
 hint-buffer = Time for asking the groups, and for carrying their votes up.
 field-blocks = Blocks
@@ -382,3 +382,26 @@ outline-minutes = The meeting was on … The minutes were taken by …
 field-payee-name = The payee's name
 hint-payee-name = For somebody outside the group. It goes into the text, as your word.
 payee-is = Payee: { $name }
+
+## Setting up a site
+
+page-setup = Set up your site
+setup-address = Step 1 of 2. Choose the address that members will open. Passkeys work only at this address, so it can't be changed later.
+field-public-url = Public address
+hint-public-url = For example, https://vote.example.coop. Keep the address that is shown if you are only trying Folkmoot on this computer.
+fault-public-url = Enter an address without a path, such as https://vote.example.coop
+field-mail-server = Mail server
+hint-mail-server = For reminders by email. For example, smtps://USER:PASSWORD@mail.example.coop
+fault-mail-server = Enter a mail server such as smtps://USER:PASSWORD@mail.example.coop
+field-mail-from = Send email from
+fault-mail-from = Enter an email address such as vote@example.coop
+submit-setup = Save
+setup-saved = Saved. Your site's address is { $url }
+setup-continue = Continue to step 2
+setup-unreachable = If the next page does not open, check that the address points to this server. To correct the address, open your setup link again.
+setup-founder = Step 2 of 2. Create a passkey or connect a wallet, and sign in with it. You will then be able to create groups on this site.
+submit-finish-setup = Finish setup and create a group
+problem-setup-link = This setup link has expired or was already used. The person who runs the site can make a new one with: folkmoot site setup-link
+no-passkeys-yet = Passkeys are available once this site is set up. The person who runs it has a setup link.
+site-operator = the site's operator
+receipt-download = Download signed receipt

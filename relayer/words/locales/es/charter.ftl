@@ -159,6 +159,7 @@ trust-code = Pueden vincularse grupos con un código distinto del suyo si ese c�
 ending = Cómo termina
 ending-sunset = El grupo termina el { $at }. Desde entonces no abre ni recibe nada, y lo abierto caduca.
 ending-heir = Cuando no quede nadie con voto, cualquiera puede hacer que el fondo común se pague a { $heir }.
+ending-no-heir = El grupo no ha nombrado heredero. Si termina con dinero en el fondo común, nadie recibe ese dinero.
 ending-heir-at-sunset = Entonces, o cuando no quede nadie con voto, cualquiera puede hacer que el fondo común se pague a { $heir }.
 
 ## What follows

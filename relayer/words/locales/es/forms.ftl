@@ -357,7 +357,7 @@ field-budget = A partir de qué importe un pago necesita más acuerdo
 field-heir = Quién recibe lo que quede si el grupo termina
 hint-standing = Solo votan los miembros de pleno derecho.
 hint-title = De qué se trata, en pocas palabras.
-hint-heir = Una dirección de esta cadena, por ejemplo la de una cooperativa hermana. Si no hay ninguna, lo recibe quien gestiona este sitio.
+hint-heir = Una dirección de esta cadena, por ejemplo la de una cooperativa hermana.
 field-buffer = Días de margen
 hint-buffer = Tiempo para consultar a los grupos y elevar sus votos.
 field-blocks = Bloques
@@ -382,3 +382,26 @@ outline-minutes = La reunión fue el … El acta la redactó …
 field-payee-name = Nombre de quien cobra
 hint-payee-name = Para alguien de fuera del grupo. Se añade al texto, bajo tu palabra.
 payee-is = Cobra: { $name }
+
+## Setting up a site
+
+page-setup = Configura tu sitio
+setup-address = Paso 1 de 2. Elige la dirección que abrirán los miembros. Las llaves de acceso solo funcionan en esta dirección, así que no se puede cambiar después.
+field-public-url = Dirección pública
+hint-public-url = Por ejemplo, https://vote.example.coop. Deja la dirección que aparece si solo estás probando Folkmoot en este equipo.
+fault-public-url = Escribe una dirección sin ruta, como https://vote.example.coop
+field-mail-server = Servidor de correo
+hint-mail-server = Para los recordatorios por correo. Por ejemplo, smtps://USUARIO:CLAVE@mail.example.coop
+fault-mail-server = Escribe un servidor de correo como smtps://USUARIO:CLAVE@mail.example.coop
+field-mail-from = Remitente del correo
+fault-mail-from = Escribe una dirección de correo como vote@example.coop
+submit-setup = Guardar
+setup-saved = Guardado. La dirección de tu sitio es { $url }
+setup-continue = Ir al paso 2
+setup-unreachable = Si la página siguiente no se abre, comprueba que la dirección apunta a este servidor. Para corregirla, abre de nuevo tu enlace de configuración.
+setup-founder = Paso 2 de 2. Crea una llave de acceso o conecta una cartera, e inicia sesión con ella. Después podrás crear grupos en este sitio.
+submit-finish-setup = Terminar y crear un grupo
+problem-setup-link = Este enlace de configuración ha caducado o ya se usó. Quien administra el sitio puede crear otro con: folkmoot site setup-link
+no-passkeys-yet = Las llaves de acceso estarán disponibles cuando el sitio esté configurado. Quien lo administra tiene un enlace de configuración.
+site-operator = quien administra el sitio
+receipt-download = Descargar el recibo firmado

@@ -5,6 +5,7 @@ use folkmoot_api::charter::{Admission, Procedure, Refer, RequiredDocument, Upstr
 use folkmoot_rules::{QuorumMissed, ReviewMode, Rule, ThresholdMissed, Translation};
 
 use super::Seated;
+use crate::heir::is_nobody;
 use crate::{Words, say};
 
 impl Words {
@@ -138,7 +139,10 @@ impl Words {
         let sunset = sunset.map(|at| say!(self, "ending-sunset", at = self.instant(at)));
         sunset
             .into_iter()
-            .chain(heir.map(|heir| say!(self, key, heir = self.address(heir))))
+            .chain(heir.map(|heir| match is_nobody(heir) {
+                true => say!(self, "ending-no-heir"),
+                false => say!(self, key, heir = self.address(heir)),
+            }))
             .collect()
     }
 }

@@ -1,0 +1,33 @@
+//! What the web app needs from a site that runs its own chain.
+
+/// The site behind the pages, when `folkmoot serve` runs them.
+pub trait Host: Send + Sync {
+    /// The public address, once it is fixed. No passkey is made before that.
+    fn public_url(&self) -> Option<String>;
+
+    /// The wallets that may create groups, besides those in the configuration.
+    fn founders(&self) -> Vec<String>;
+
+    /// Whether an address is one of the site's own accounts, which issue its coins.
+    fn is_operator(&self, address: &str) -> bool;
+
+    /// Whether this is the secret of a setup link that is unused and has not expired.
+    fn is_setup_token(&self, token: &str) -> bool;
+
+    /// Normalises a public address, if it is a usable one.
+    fn read_address(&self, typed: &str) -> Option<String>;
+
+    /// Saves the public address and the mail settings. The pages then restart with them.
+    fn configure(&self, url: &str, mail: Option<MailSettings>) -> Result<(), String>;
+
+    /// Uses up the setup link, and lets this wallet create groups.
+    fn finish_setup(&self, token: &str, founder: &str) -> Result<(), String>;
+}
+
+/// The arguments of [`Mail::new`](crate::Mail::new), which has accepted them.
+pub struct MailSettings {
+    /// May hold a password.
+    pub server: String,
+    /// An address, with or without a name.
+    pub from: String,
+}

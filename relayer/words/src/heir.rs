@@ -1,0 +1,15 @@
+//! The heir of a group that has named none, on a site whose host must not inherit.
+
+use bech32::{Bech32, Hrp};
+
+/// Nobody knows a key whose hash is these bytes.
+const NOBODY: [u8; 20] = [0; 20];
+
+/// An address whose coins can never be spent. `None` if no address can have this prefix.
+pub fn nobody(prefix: &str) -> Option<String> {
+    bech32::encode::<Bech32>(Hrp::parse(prefix).ok()?, &NOBODY).ok()
+}
+
+pub(crate) fn is_nobody(address: &str) -> bool {
+    bech32::decode(address).is_ok_and(|(_, bytes)| bytes == NOBODY)
+}

@@ -2,14 +2,16 @@
 
 use std::net::{Ipv4Addr, SocketAddr};
 
+use futures::Stream;
 use serde_json::Value;
 use tokio::net::TcpListener;
+use tokio::sync::broadcast::error::RecvError;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use crate::chain::{self, ChainClient, StartError};
 use crate::config::{Config, Options};
-use crate::rpc::{self, RpcError, Source};
+use crate::rpc::{self, Backend, RpcError, Source};
 use crate::wallet::{DevAccount, WalletError, dev_accounts};
 
 /// The chain cannot be started or stopped.
@@ -59,6 +61,20 @@ impl Caller {
     /// Answers a JSON-RPC request as the server would; nothing if it is none, or wants no answer.
     pub async fn answer(&self, request: Value) -> Option<Value> {
         rpc::answer(&self.0, rpc::Request::parse(request).ok()?, Source::Program).await
+    }
+
+    /// Yields after each transaction that created a contract, and whenever one may have been missed.
+    pub fn new_contracts(&self) -> impl Stream<Item = ()> + use<> {
+        futures::stream::unfold(self.0.notices(), async |mut notices| {
+            let is_creation = |(key, _): &(String, String)| key == "instantiate._contract_address";
+            loop {
+                match notices.recv().await {
+                    Ok(notice) if !notice.attributes.iter().any(is_creation) => {}
+                    Ok(_) | Err(RecvError::Lagged(_)) => return Some(((), notices)),
+                    Err(RecvError::Closed) => return None,
+                }
+            }
+        })
     }
 
     /// The RPC and REST routes, without the websocket, for another server to mount. That server

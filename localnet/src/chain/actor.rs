@@ -117,11 +117,10 @@ impl Actor {
 
     /// How long the chain goes without a block at most.
     fn period(&self) -> Option<Duration> {
-        let period = match self.parts.mode {
-            BlockMode::PerTransaction => self.parts.options.idle_blocks?,
-            BlockMode::Interval(interval) => interval,
-        };
-        Some(period.max(Duration::from_millis(1)))
+        match self.parts.mode {
+            BlockMode::PerTransaction => self.parts.options.idle_blocks,
+            BlockMode::Interval(interval) => Some(interval.max(Duration::from_millis(1))),
+        }
     }
 
     /// Makes the block that the clock calls for, and returns when the next one is due.

@@ -22,9 +22,10 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use figment::Figment;
-use figment::providers::{Env, Format, Toml};
+use figment::providers::{Env, Format, Serialized, Toml};
 use folkmoot_chain::keystore::KeyName;
 use folkmoot_journal::Location;
+use serde::Serialize;
 use thiserror::Error;
 
 use crate::log::LogFormat;
@@ -185,8 +186,34 @@ impl Config {
     /// Reads the file, that of the home folder where none is named, and the environment, and checks all of it. Relative
     /// names of files begin at the home folder, those of the environment where one stands.
     pub fn read(path: Option<&Path>, home: &Home) -> Result<Self, ConfigError> {
+        Self::read_layers(path, home, Figment::new(), Figment::new())
+    }
+
+    /// Like [`Config::read`] with no file named, for a program that embeds a relayer. The file and the environment
+    /// override the settings in `defaults`, and the settings in `fixed` override both.
+    pub fn read_between(
+        home: &Home,
+        defaults: &impl Serialize,
+        fixed: &impl Serialize,
+    ) -> Result<Self, ConfigError> {
+        let below = Figment::from(Serialized::defaults(defaults));
+        Self::read_layers(
+            None,
+            home,
+            below,
+            Figment::from(Serialized::defaults(fixed)),
+        )
+    }
+
+    fn read_layers(
+        path: Option<&Path>,
+        home: &Home,
+        below: Figment,
+        above: Figment,
+    ) -> Result<Self, ConfigError> {
         let environment = environment();
-        let mut config = Self::of(&file(path, home)?.merge(&environment))?;
+        let layers = file(below, path, home)?.merge(&environment).merge(above);
+        let mut config = Self::of(&layers)?;
         let place = |key: &str, path: &Path| match environment.contains(key) {
             true => Ok(path.to_owned()),
             false => home.place(path),
@@ -234,8 +261,8 @@ impl Config {
 }
 
 /// The defaults, overridden by the named file or else by the home folder's.
-fn file(path: Option<&Path>, home: &Home) -> Result<Figment, ConfigError> {
-    let figment = Figment::from(Toml::string(&defaults()));
+fn file(below: Figment, path: Option<&Path>, home: &Home) -> Result<Figment, ConfigError> {
+    let figment = Figment::from(Toml::string(&defaults())).merge(below);
     let usual = Some(home.config()).filter(|usual| usual.exists());
     let Some(path) = path.map(Path::to_owned).or(usual) else {
         return Ok(figment);

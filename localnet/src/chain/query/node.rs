@@ -16,9 +16,7 @@ pub fn answer(machine: &Machine, name: &str) -> Result<Vec<u8>, AbciError> {
             // the SDK writes all 18 digits behind the point
             let digits = format!("{atomics:0>19}");
             let (whole, rest) = digits.split_at(digits.len() - 18);
-            // clients assume a usual price where a node names none, so a hosted chain names its zero
-            let is_hosted = machine.terms.admission.is_some();
-            let minimum_gas_price = match price.is_zero() && !is_hosted {
+            let minimum_gas_price = match price.is_zero() {
                 true => String::new(),
                 false => format!("{whole}.{rest}{}", machine.terms.denom),
             };

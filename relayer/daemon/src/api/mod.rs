@@ -14,6 +14,7 @@ mod pages;
 mod probes;
 mod problem;
 mod promise;
+mod proof;
 mod receipts;
 mod recent;
 mod transactions;
@@ -36,16 +37,20 @@ use tower_http::trace::TraceLayer;
 
 use crate::duty::Context;
 use crate::health::Health;
-use crate::relay::Porter;
+use crate::relay::{Hosting, Porter};
 pub(crate) use ballots::Keeper;
 pub(crate) use door::{Door, acceptor};
 use endpoint::Endpoint;
 pub(crate) use pages::Counter;
 pub use problem::Problem;
+pub use proof::{ReceiptProof, SignedReceipt};
 pub(crate) use recent::Recent;
 
 /// The largest body, in bytes: more than a hundred ballots with reasons.
 pub const MAX_BODY: usize = 64 * 1024;
+
+/// The largest request to a site's chain, in bytes: the longest proposal, written in hexadecimal.
+const MAX_CHAIN_BODY: usize = 256 * 1024;
 
 /// What every endpoint has at hand.
 #[derive(Clone)]
@@ -56,6 +61,7 @@ pub(crate) struct Shared {
     pub recent: Recent,
     pub porter: Porter,
     pub hub: Option<Arc<folkmoot_hub::Hub>>,
+    pub hosting: Option<Hosting>,
     /// As many signatures are checked at once as there are processors.
     pub checkers: Arc<Semaphore>,
 }
@@ -113,12 +119,17 @@ fn for_members(shared: Shared, pages: Option<Pages>) -> Router {
             )
         })
     });
+    let chain = shared.hosting.clone().map(|hosting| {
+        let limit = from_fn_with_state(door.clone(), door::limit_chain_requests);
+        limited(hosting.routes.layer(limit), MAX_CHAIN_BODY)
+    });
     let api = endpoints()
         .route("/api/{*rest}", any(problem::no_such_path))
         .method_not_allowed_fallback(problem::no_such_method);
     let api = guarded(api.with_state(shared))
         .merge(commons.unwrap_or_default())
         .layer(cors)
+        .merge(chain.unwrap_or_default())
         .layer(TraceLayer::new_for_http());
     // pages are for no other site, and their addresses for no log
     api.fallback_service(match pages {

@@ -9,6 +9,7 @@ use folkmoot_store::{Ballot, BallotState, ReceiptId, SignedOrder};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::proof::{self, ReceiptProof};
 use super::{Problem, Shared};
 use crate::duty::Said;
 
@@ -16,23 +17,26 @@ use crate::duty::Said;
 #[derive(Serialize, JsonSchema)]
 pub(super) struct Receipt {
     #[schemars(with = "String")]
-    receipt: ReceiptId,
+    pub receipt: ReceiptId,
     state: ReceiptState,
-    group: String,
+    pub group: String,
     /// None for an order.
-    proposal: Option<ProposalId>,
-    seat: Option<u64>,
+    pub proposal: Option<ProposalId>,
+    pub seat: Option<u64>,
     wallet: String,
     /// The hash of the last transaction that was signed to carry it.
-    tx: Option<String>,
+    pub tx: Option<String>,
     /// The block that holds it, where that is known.
-    height: Option<u64>,
+    pub height: Option<u64>,
     /// Why it does not count.
     reason: Option<String>,
     /// Unix seconds.
     received_at: u64,
     /// Unix seconds.
     updated_at: u64,
+    /// Once it is in a block, on a site that runs its own chain.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    proof: Option<ReceiptProof>,
 }
 
 /// How far a ballot or an order has come.
@@ -112,7 +116,10 @@ pub(super) async fn show(
     let order = store.orders().lookup(&id).await?;
     store.cancel().await?;
     let found = ballot.map(of_ballot).or_else(|| order.map(of_order));
-    if let Some(receipt) = found {
+    if let Some(mut receipt) = found {
+        if shared.hosting.is_some() && matches!(receipt.state, ReceiptState::Carried) {
+            receipt.proof = proof::sign(&shared.context, &receipt).await?;
+        }
         return Ok(Json(receipt).into_response());
     }
     let elsewhere = shared.context.peers.receipt(&headers, &id).await;
@@ -142,6 +149,7 @@ fn of_order(order: SignedOrder) -> Receipt {
         reason,
         received_at: order.received_at,
         updated_at: order.updated_at,
+        proof: None,
     }
 }
 
@@ -159,5 +167,6 @@ fn of_ballot(ballot: Ballot) -> Receipt {
         reason,
         received_at: ballot.received_at,
         updated_at: ballot.updated_at,
+        proof: None,
     }
 }

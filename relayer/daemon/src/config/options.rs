@@ -30,7 +30,7 @@ impl Options {
     /// # Errors
     /// The file can't be read, or one of these settings is invalid.
     pub fn read(path: Option<&Path>, home: &Home) -> Result<Self, ConfigError> {
-        Self::of(&file(path, home)?.merge(environment()))
+        Self::of(&file(Figment::new(), path, home)?.merge(environment()))
     }
 
     pub(super) fn of(figment: &Figment) -> Result<Self, ConfigError> {

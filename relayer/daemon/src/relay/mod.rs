@@ -49,7 +49,7 @@ use std::sync::Arc;
 
 use folkmoot_chain::Signer;
 use folkmoot_chain::clock::Clock;
-use folkmoot_pages::Pages;
+use folkmoot_pages::{Host, Pages};
 use folkmoot_store::{Lock, Store};
 use tokio::sync::{mpsc, oneshot};
 use tokio_util::sync::CancellationToken;
@@ -81,6 +81,7 @@ const QUEUE: usize = 256;
 /// A running relayer. Dropping it ends it on the spot, as losing power would.
 pub struct Relay {
     api: String,
+    listen: SocketAddr,
     admin: SocketAddr,
     context: Context,
     bell: Bell,
@@ -123,7 +124,7 @@ pub async fn start_with(
     clock: Arc<dyn Clock>,
     faults: Arc<dyn Faults>,
 ) -> Result<Relay, RelayError> {
-    launch(config, &Options::default(), signers, clock, faults).await
+    launch(config, &Options::default(), signers, clock, faults, None).await
 }
 
 /// Like [`start`], which uses the default options.
@@ -136,7 +137,43 @@ pub async fn start_with_options(
     signers: Signers,
     clock: Arc<dyn Clock>,
 ) -> Result<Relay, RelayError> {
-    launch(config, options, signers, clock, Arc::new(NoFaults)).await
+    launch(config, options, signers, clock, Arc::new(NoFaults), None).await
+}
+
+/// What a site that runs its own chain adds to its relayer. Such a relayer also signs receipts.
+#[derive(Clone)]
+pub struct Hosting {
+    pub(crate) host: Arc<dyn Host>,
+    pub(crate) routes: axum::Router,
+}
+
+impl Hosting {
+    /// The relayer serves `routes` beside its own, with a rate limit that applies to every client.
+    pub fn new(host: Arc<dyn Host>, routes: axum::Router) -> Self {
+        Self { host, routes }
+    }
+}
+
+/// Starts the relayer of a site that runs its own chain.
+///
+/// # Errors
+/// As [`start`].
+pub async fn start_hosted(
+    config: &Config,
+    options: &Options,
+    signers: Signers,
+    clock: Arc<dyn Clock>,
+    hosting: Hosting,
+) -> Result<Relay, RelayError> {
+    launch(
+        config,
+        options,
+        signers,
+        clock,
+        Arc::new(NoFaults),
+        Some(hosting),
+    )
+    .await
 }
 
 async fn launch(
@@ -145,9 +182,10 @@ async fn launch(
     signers: Signers,
     clock: Arc<dyn Clock>,
     faults: Arc<dyn Faults>,
+    hosting: Option<Hosting>,
 ) -> Result<Relay, RelayError> {
     let prepared = prepare::prepare(config, options, signers, clock, faults).await?;
-    let relay = prepared.launch(config).await?;
+    let relay = prepared.launch(config, hosting).await?;
     if let (Some(pages), Some(endpoints)) = (relay.pages(), &options.endpoints) {
         pages.suggest_chain(endpoints.clone());
     }
@@ -163,6 +201,11 @@ impl Relay {
     /// Where the operator is served, such as `http://127.0.0.1:8081`.
     pub fn admin_url(&self) -> String {
         format!("http://{}", self.admin)
+    }
+
+    /// The sockets that it listens on, for members and for the operator.
+    pub fn addresses(&self) -> (SocketAddr, SocketAddr) {
+        (self.listen, self.admin)
     }
 
     /// Its pages, if it has any.

@@ -20,8 +20,8 @@ use super::tasks::Tasks;
 use super::wishes::Wishes;
 use super::worker::Worker;
 use super::{
-    Bell, Chronicler, Porter, Pulse, QUEUE, Relay, RelayError, Rolls, balances, commons, handover,
-    hosting, strays, upkeep,
+    Bell, Chronicler, Hosting, Porter, Pulse, QUEUE, Relay, RelayError, Rolls, balances, commons,
+    handover, hosting, strays, upkeep,
 };
 use crate::api;
 use crate::config::{Config, Limits, Options};
@@ -132,7 +132,11 @@ pub(super) fn context(
 
 impl Prepared {
     /// Sets all tasks going.
-    pub(super) async fn launch(self, config: &Config) -> Result<Relay, RelayError> {
+    pub(super) async fn launch(
+        self,
+        config: &Config,
+        hosting: Option<Hosting>,
+    ) -> Result<Relay, RelayError> {
         let Self {
             context,
             reader,
@@ -156,6 +160,7 @@ impl Prepared {
         let processors = std::thread::available_parallelism().map_or(1, NonZero::get);
         let mut state = api::Shared {
             hub: None,
+            hosting,
             context: context.clone(),
             door,
             keeper,
@@ -184,6 +189,7 @@ impl Prepared {
             site,
             commons,
             api: format!("{}://{api}", scheme(config)),
+            listen: api,
             admin,
             context,
             bell,
@@ -278,6 +284,9 @@ async fn site(
         api::Counter::new(state.clone(), bell.clone(), site.code_id),
     )
     .await?;
+    if let Some(hosting) = &state.hosting {
+        pages.set_host(Arc::clone(&hosting.host));
+    }
     Ok(Some((pages, chronicler)))
 }
 

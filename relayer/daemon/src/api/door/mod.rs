@@ -53,6 +53,8 @@ pub(crate) struct Door(Arc<Inner>);
 struct Inner {
     limits: Limits,
     addresses: Meter<IpAddr>,
+    /// `None` stands for all clients of a proxy that does not name them.
+    chain_requests: Meter<Option<IpAddr>>,
     seats: Meter<(String, SeatId)>,
     transactions: Meter<()>,
     own_transactions: Meter<IpAddr>,
@@ -70,6 +72,7 @@ impl Door {
     pub(crate) fn new(limits: Limits, metrics: Metrics) -> Self {
         Self(Arc::new(Inner {
             addresses: Meter::new(limits.max_requests_per_minute, MINUTE),
+            chain_requests: Meter::new(limits.max_requests_per_minute, MINUTE),
             seats: Meter::new(limits.max_acts_per_day, DAY),
             transactions: Meter::new(TRANSACTIONS, MINUTE),
             own_transactions: Meter::new(OWN_TRANSACTIONS, MINUTE),
@@ -99,14 +102,16 @@ impl Door {
         };
         let requests = u32::try_from(requests).unwrap_or(u32::MAX);
         let taken = self.0.addresses.take(&address, requests);
-        taken.map_err(|wait| {
-            let most = self.0.limits.max_requests_per_minute;
-            let detail = format!("{address} may make {most} requests a minute");
-            let (slug, title) = ("too-many-requests", "Too many requests");
-            self.refuse(StatusCode::TOO_MANY_REQUESTS, slug, title, detail)
-                .with("limit", most.get())
-                .after(wait)
-        })
+        taken.map_err(|wait| self.too_many_requests(&address.to_string(), wait))
+    }
+
+    fn too_many_requests(&self, client: &str, wait: Duration) -> Problem {
+        let most = self.0.limits.max_requests_per_minute;
+        let detail = format!("{client} may make {most} requests a minute");
+        let (slug, title) = ("too-many-requests", "Too many requests");
+        self.refuse(StatusCode::TOO_MANY_REQUESTS, slug, title, detail)
+            .with("limit", most.get())
+            .after(wait)
     }
 
     /// Counts a ballot or an order that is about to be taken for its seat.
@@ -209,4 +214,17 @@ pub(super) async fn admit(
         next.run(Request::from_parts(head, Body::from(body))).await
     };
     timeout(PATIENCE, work).await.map_err(|_| door.busy())
+}
+
+/// Limits requests to a site's chain, after [`admit`]. The chain has one thread, so clients behind a proxy that does
+/// not name them are limited too, all together.
+pub(super) async fn limit_chain_requests(
+    State(door): State<Door>,
+    request: Request,
+    next: Next,
+) -> Result<Response, Problem> {
+    let Client(address) = request.extensions().get().copied().unwrap_or_default();
+    let taken = door.0.chain_requests.take(&address, 1);
+    taken.map_err(|wait| door.too_many_requests("a client of the chain", wait))?;
+    Ok(next.run(request).await)
 }

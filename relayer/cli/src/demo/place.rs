@@ -1,15 +1,18 @@
 //! Where the demo is played, if not on a chain of its own.
 
+use std::io::{IsTerminal, stdin};
+
 use clap::Args;
-use folkmoot_chain::Client;
+use folkmoot_chain::{Client, Node};
 use folkmoot_stories::{Place, Tale, TimeScale};
 use rand::RngCore;
 use rand::rngs::OsRng;
 
-use crate::CliError;
 use crate::args::SignerArgs;
 use crate::code::{CodeArgs, find, stored};
+use crate::output::remark;
 use crate::session::Session;
+use crate::{CliError, words};
 
 /// Bytes that tell two tellings on one chain apart.
 const EDITION: usize = 8;
@@ -24,6 +27,9 @@ pub struct PlaceArgs {
     /// moved]
     #[arg(long, value_name = "N", requires = "node")]
     time_scale: Option<TimeScale>,
+    /// Move the chain's time without asking, even if other groups are on it
+    #[arg(long, requires = "node")]
+    yes: bool,
     /// The prefix of the chain's addresses
     #[arg(long, env = "FOLKMOOT_PREFIX", default_value = "wasm", hide = true)]
     prefix: String,
@@ -41,6 +47,9 @@ impl PlaceArgs {
         }
         let purse = self.signer.signer()?;
         let client = Client::connect_any(&self.node).await?;
+        if !self.yes && client.status().await?.is_embedded {
+            confirm_time_travel(&client).await?;
+        }
         let config = self.signer.writer(&client, &self.prefix).await?;
         let gas_price = config.gas_price.clone();
         let session = Session::with(client, purse.clone(), config)?;
@@ -58,6 +67,34 @@ impl PlaceArgs {
         let code = find(&session.client, &self.code).await?;
         place.code_id = stored(&session, code).await?.id;
         Ok(Some(place))
+    }
+}
+
+/// The story moves an embedded chain's time forward by weeks, which ends every open vote on it.
+async fn confirm_time_travel(client: &Client) -> Result<(), CliError> {
+    let mut groups = 0;
+    for code in client.codes().await? {
+        groups += client.contracts_by_code(code.id).await?.len();
+    }
+    if groups == 0 {
+        return Ok(());
+    }
+    let warning = format!(
+        "chain {} already has {}, and the demo would move its time forward by weeks, ending their open votes",
+        client.chain_id(),
+        words::count(groups as u128, "group")
+    );
+    let mut answer = String::new();
+    if stdin().is_terminal() {
+        remark(&format!("Warning: {warning}. Continue? [y/N]"));
+        let read = stdin().read_line(&mut answer);
+        read.map_err(|error| CliError::other("the answer can't be read", error))?;
+    }
+    match answer.trim().to_lowercase().as_str() {
+        "y" | "yes" => Ok(()),
+        _ => Err(CliError::refused(format!(
+            "{warning}: use another chain, or add --yes"
+        ))),
     }
 }
 

@@ -26,10 +26,8 @@ fn told(net: Net) {
     assert_eq!(last["treasuries"], treasuries);
 
     // another telling has people and groups of its own, and windows as asked
-    let words = net.words(
-        0,
-        &["demo", "--once", "--node", node, "--time-scale", "5760"],
-    );
+    let again = ["demo", "--once", "--node", node, "--time-scale", "5760"];
+    let words = net.words(0, &[&again[..], &["--yes"]].concat());
     assert!(words.contains("Day 3, "), "{words}");
     let error = net.error(0, &["demo", "--node", node, "--key", "nobody"]);
     assert!(error.contains("there is no key nobody"), "{error}");
@@ -46,4 +44,14 @@ fn what_the_demo_needs_is_said_before_it_begins() {
     assert_eq!(said.code, 2);
     let expected = "time scale 7 does not divide the 86400 seconds of a day";
     assert!(said.stderr.contains(expected), "{said:?}");
+}
+
+#[test]
+fn the_demo_does_not_move_the_time_of_other_groups_unasked() {
+    let net = Net::start();
+    net.found("Club", &[format!("Ann={}", net.address(0))], &[]);
+    let node = net.started["rpc"].as_str().unwrap();
+    let error = net.error(0, &["demo", "--once", "--node", node]);
+    assert!(error.contains("already has 1 group"), "{error}");
+    assert!(error.contains("--yes"), "{error}");
 }

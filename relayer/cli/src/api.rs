@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::{no_connection, no_scheme};
+use folkmoot_daemon::api::ReceiptProof;
 use folkmoot_group::msg::ProposalId;
 use reqwest::StatusCode;
 use reqwest::header::RETRY_AFTER;
@@ -48,6 +49,18 @@ pub struct Receipt {
     pub height: Option<u64>,
     /// Why it does not count.
     pub reason: Option<String>,
+    /// What else `folkmoot verify` needs, where a site has signed the receipt.
+    #[serde(flatten)]
+    pub signed: Option<Signed>,
+}
+
+/// A site's proof, and the fields of a receipt that it covers.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Signed {
+    group: String,
+    proposal: Option<ProposalId>,
+    seat: u64,
+    proof: Box<ReceiptProof>,
 }
 
 /// Where ballots on a proposal are handed in.

@@ -9,6 +9,7 @@ use folkmoot_chain::keystore::{
 };
 use folkmoot_chain::{COSMOS_PATH, LocalSigner};
 use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
+use folkmoot_site::{OPERATOR_KEY, SiteHome};
 use secrecy::SecretString;
 
 use super::{CliError, parse};
@@ -52,6 +53,11 @@ impl HomeArgs {
     /// The folder, which may not be there yet.
     pub fn find(&self) -> Result<Home, CliError> {
         Ok(Home::find(self.home.as_deref())?)
+    }
+
+    /// The folder, if `folkmoot serve` keeps a site in it.
+    pub fn site(&self) -> Option<SiteHome> {
+        Some(SiteHome::new(self.find().ok()?)).filter(SiteHome::is_site)
     }
 }
 
@@ -171,10 +177,21 @@ impl KeystoreArgs {
 
     /// The passphrase, if nobody has to be asked for it.
     pub fn given_passphrase(&self) -> Result<Option<SecretString>, CliError> {
+        if let Some(site) = self.site() {
+            return Ok(site.passphrase(self.passphrase_file.as_deref())?);
+        }
         if let Some(path) = &self.passphrase_file {
             return Ok(Some(passphrase_of_file(path)?));
         }
         Ok(passphrase_of_environment()?)
+    }
+
+    /// The site whose keystore this is.
+    pub fn site(&self) -> Option<SiteHome> {
+        let folder = self.folder().ok()?;
+        let home = Home::find(Some(folder.parent()?)).ok()?;
+        let is_its_own = home.keystore().ok()? == std::path::absolute(folder).ok()?;
+        Some(SiteHome::new(home)).filter(|site| is_its_own && site.is_site())
     }
 
     /// All keys; their public part is not encrypted.
@@ -199,7 +216,7 @@ pub fn ask(prompt: &str) -> Result<SecretString, CliError> {
 }
 
 impl SignerArgs {
-    /// Which key signs: the one that was named, or the only one there is.
+    /// Which key signs: the one that was named, a site's operator, or the only one there is.
     pub fn key(&self) -> Result<KeyInfo, CliError> {
         let keys = self.keys.list()?;
         let folder = self.keys.folder()?;
@@ -211,6 +228,10 @@ impl SignerArgs {
                     "there is no key {name} in {folder}: make it with `folkmoot keys new {name}`"
                 ))
             });
+        }
+        let operator = keys.iter().find(|key| key.name.is(OPERATOR_KEY));
+        if let Some(operator) = operator.filter(|_| self.keys.site().is_some()) {
+            return Ok(operator.clone());
         }
         match keys.as_slice() {
             [only] => Ok(only.clone()),
@@ -230,10 +251,12 @@ impl SignerArgs {
 
     /// Whether the key that signs is an Ethereum wallet's, which signs ballots and orders, and no transactions.
     pub fn is_ethereum(&self) -> Result<bool, CliError> {
-        if mnemonic_of_environment().is_some() && self.key.is_none() {
-            return Ok(false);
-        }
-        Ok(self.key()?.kind == KeyKind::Ethereum)
+        Ok(!self.is_mnemonic() && self.key()?.kind == KeyKind::Ethereum)
+    }
+
+    /// Whether the environment's mnemonic signs, and no key of the keystore.
+    pub fn is_mnemonic(&self) -> bool {
+        mnemonic_of_environment().is_some() && self.key.is_none()
     }
 
     /// The key, ready to sign transactions.

@@ -46,7 +46,10 @@ pub struct DeployArgs {
 /// Runs the command.
 pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> {
     let beside = args.file.parent().unwrap_or(Path::new("."));
-    let federation = Federation::of(file::read(&args.file)?, beside)?;
+    let mut federation = Federation::of(file::read(&args.file)?, beside)?;
+    for group in &mut federation.groups {
+        crate::site::adapt_charter(&mut group.charter, &args.sign);
+    }
     let session = Session::open(&args.sign).await?;
     let chain_id = session.client.chain_id();
     rehearsal::rehearse(&federation, &args.sign.chain.prefix, chain_id)?;

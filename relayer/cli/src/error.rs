@@ -109,6 +109,12 @@ impl From<folkmoot_journal::JournalError> for CliError {
     }
 }
 
+impl From<folkmoot_site::SiteError> for CliError {
+    fn from(error: folkmoot_site::SiteError) -> Self {
+        Self::refused(error.to_string())
+    }
+}
+
 impl CliError {
     /// A refusal in these words.
     pub fn refused(text: impl Into<String>) -> Self {

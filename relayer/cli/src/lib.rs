@@ -39,8 +39,10 @@ mod reader;
 mod relay;
 mod role;
 mod seat;
+mod serve;
 mod session;
 mod simulate;
+mod site;
 mod transaction;
 mod treasury;
 mod vote;
@@ -51,7 +53,7 @@ use std::ffi::OsString;
 use std::num::{IntErrorKind, ParseIntError};
 use std::process::ExitCode;
 
-use clap::{CommandFactory, Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use folkmoot_daemon::log::{self, LogFormat};
 
 pub use error::CliError;
@@ -72,6 +74,9 @@ pub struct Cli {
     /// Print JSON, one object a line
     #[arg(long, global = true)]
     json: bool,
+    // commands that keep no files take it too, to find the site that runs there
+    #[arg(long, global = true, hide = true, value_name = "FOLDER")]
+    home: Option<std::path::PathBuf>,
     #[command(subcommand)]
     command: Command,
 }
@@ -80,6 +85,8 @@ pub struct Cli {
 enum Command {
     /// Tell how groups decide together, step by step, on an embedded chain or behind a node
     Demo(demo::Args),
+    Serve(serve::ServeArgs),
+    Site(site::SiteArgs),
     /// Run an embedded chain with funded test accounts
     Localnet(localnet::LocalnetArgs),
     /// Found a whole federation from a file
@@ -150,8 +157,11 @@ pub fn main() -> ExitCode {
 fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let arguments: Vec<OsString> = arguments.into_iter().collect();
     let json = arguments.iter().any(|argument| argument == "--json");
-    let program = Cli::command();
-    let matches = match names::lenient(program.clone()).try_get_matches_from(&arguments) {
+    let read = |program: clap::Command| names::lenient(program).try_get_matches_from(&arguments);
+    let site = read(Cli::command()).map(|matches| site::Discovery::of(&matches));
+    let site = site.unwrap_or_default();
+    let program = site.apply(Cli::command());
+    let matches = match read(program.clone()) {
         Ok(matches) => matches,
         Err(error) => return misread(&error, json),
     };
@@ -160,12 +170,14 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         true => runtime().and_then(|runtime| runtime.block_on(typed.without_names())),
         false => Ok(arguments),
     };
-    let done = match arguments.map(Cli::try_parse_from) {
+    let parse =
+        |arguments| Cli::from_arg_matches(&program.clone().try_get_matches_from(arguments)?);
+    let done = match arguments.map(parse) {
         Ok(Ok(cli)) => dispatch(cli.command, &mut Output::stdout(cli.json)),
         Ok(Err(error)) => return misread(&error, json),
         Err(error) => Err(error),
     };
-    match done.map_err(|error| typed.explained(error)) {
+    match done.map_err(|error| site.explain(typed.explained(error))) {
         Ok(()) | Err(CliError::Closed) => ExitCode::SUCCESS,
         Err(error) => {
             let text = if json {
@@ -214,6 +226,7 @@ fn dispatch(command: Command, output: &mut Output) -> Result<(), CliError> {
         Command::Completions(args) => completions::run(&args, output),
         Command::Verify(args) => orders::verify(args, output),
         Command::Relay(args) => runtime()?.block_on(relay::run(args, output)),
+        Command::Serve(args) => runtime()?.block_on(serve::run(args, output)),
         other => {
             start_log()?;
             words::denominations()?;
@@ -225,6 +238,8 @@ fn dispatch(command: Command, output: &mut Output) -> Result<(), CliError> {
 async fn ask(command: Command, output: &mut Output) -> Result<(), CliError> {
     match command {
         Command::Demo(args) => demo::run(args, output).await,
+        Command::Serve(args) => serve::run(args, output).await,
+        Command::Site(args) => site::run(args, output).await,
         Command::Localnet(args) => localnet::run(args, output).await,
         Command::Deploy(args) => deploy::run(args, output).await,
         Command::Group(args) => group::run(args, output).await,

@@ -7,6 +7,7 @@ mod carry;
 mod file;
 mod forms;
 mod hand_in;
+mod history;
 mod sign;
 mod verify;
 

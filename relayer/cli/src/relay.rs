@@ -18,6 +18,7 @@ use clap::{Args, Subcommand};
 use folkmoot_daemon::config::{Config, ConfigError, Options};
 use folkmoot_daemon::log;
 use folkmoot_daemon::traces::Traces;
+use folkmoot_site::Settings;
 use folkmoot_store::{DutyState, SqliteStore};
 
 use super::args::HomeArgs;
@@ -53,6 +54,11 @@ pub(crate) struct ConfigArgs {
 
 impl ConfigArgs {
     pub(crate) fn read(&self) -> Result<Config, CliError> {
+        if let Some(site) = self.home.site().filter(|_| self.config.is_none())
+            && let Some(running) = site.running()
+        {
+            return Ok(Settings::read(&site)?.relayer_config(&site, &running.node)?);
+        }
         let home = self.home.find()?;
         let is_bare = self.config.is_none() && !home.config().exists();
         Config::read(self.config.as_deref(), &home).map_err(|error| match error {
@@ -157,15 +163,7 @@ pub async fn run(args: RelayArgs, output: &mut Output) -> Result<(), CliError> {
     let Some(command) = args.command else {
         let config = args.config.read()?;
         let options = Options::read(args.config.config.as_deref(), &args.config.home.find()?)?;
-        let traces = config.collector.as_deref().map(Traces::to).transpose();
-        let traces = traces.map_err(|error| CliError::other("spans can't be sent", error))?;
-        let filter = log::filter(&config.log)?;
-        log::start(config.log_format, filter, traces.as_ref())?;
-        let ended = run::run(&config, &options, output).await;
-        if let Some(traces) = traces {
-            traces.end();
-        }
-        return ended;
+        return with_log(&config, run::run(&config, &options, output)).await;
     };
     match command {
         Command::Init(args) => init::run(args, output).await,
@@ -183,6 +181,22 @@ pub async fn run(args: RelayArgs, output: &mut Output) -> Result<(), CliError> {
         Command::Retry { key, config, .. } => retry::run(&config.read()?, key, output).await,
         Command::Replay { from, config } => replay::run(&config.read()?, from, output).await,
     }
+}
+
+/// Runs a server with the log and the traces that its configuration asks for.
+pub(crate) async fn with_log(
+    config: &Config,
+    server: impl Future<Output = Result<(), CliError>>,
+) -> Result<(), CliError> {
+    let traces = config.collector.as_deref().map(Traces::to).transpose();
+    let traces = traces.map_err(|error| CliError::other("spans can't be sent", error))?;
+    let filter = log::filter(&config.log)?;
+    log::start(config.log_format, filter, traces.as_ref())?;
+    let ended = server.await;
+    if let Some(traces) = traces {
+        traces.end();
+    }
+    ended
 }
 
 /// The database, which must be there: looking inside makes none.

@@ -14,7 +14,7 @@ use folkmoot_chain::{
 use folkmoot_group::msg::ExecuteMsg;
 
 use super::api::Receipt;
-use super::args::{ActingArgs, SignArgs, no_transactions};
+use super::args::{ActingArgs, SignArgs};
 use super::orders::ByRelayer;
 use super::reader::Reader;
 use super::{CliError, transaction};
@@ -113,18 +113,25 @@ impl Session {
         })
     }
 
-    /// The same for what a seat does, which an Ethereum key can do too.
+    /// The same for what a seat does. An Ethereum key does that through a relayer, and so does a Cosmos key that has no
+    /// account to send transactions from.
     pub async fn acting(args: &ActingArgs) -> Result<Self, CliError> {
         let sign = &args.sign;
-        if !sign.signer.is_ethereum()? {
+        let (prefix, is_ethereum) = (&sign.chain.prefix, sign.signer.is_ethereum()?);
+        if !is_ethereum && (args.relayer.is_none() || sign.signer.is_mnemonic()) {
             return Self::open(sign).await;
         }
         let key = sign.signer.key()?;
+        let client = Client::connect(&sign.chain.node).await?;
+        let address = super::keys::address_of(&key, prefix)?;
+        if !is_ethereum && client.account(&address).await?.is_some() {
+            return Self::open(sign).await;
+        }
         Ok(Self {
-            client: Client::connect(&sign.chain.node).await?,
-            address: super::keys::address_of(&key, &sign.chain.prefix)?,
+            client,
+            address,
             dry_run: sign.dry_run,
-            way: Way::Relayer(Box::new(ByRelayer::new(key.name, args))),
+            way: Way::Relayer(Box::new(ByRelayer::new(key, args))),
         })
     }
 
@@ -182,7 +189,7 @@ impl Session {
     pub async fn send(&self, messages: Vec<Any>) -> Result<Sent, CliError> {
         let payer = match &self.way {
             Way::Own(payer) => payer,
-            Way::Relayer(relayer) => return Err(no_transactions(relayer.key())),
+            Way::Relayer(relayer) => return Err(relayer.no_transactions()),
         };
         if self.dry_run {
             return Ok(Sent::DryRun(self.attempt(payer, messages).await?));

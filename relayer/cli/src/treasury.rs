@@ -91,17 +91,25 @@ pub async fn run(args: TreasuryArgs, output: &mut Output) -> Result<(), CliError
             group,
             amount,
             sign,
-        } => {
-            let amount = parse::coins(&amount)?;
-            let session = Session::open(&sign).await?;
-            let name = Reader::new(&session.client, &group).group().await?.name;
-            output.tell(&contribute(&session, group, name, amount).await?)
-        }
+        } => give(group, &amount, &sign, output).await,
         Command::Movements(args) => movements::run(args, output).await,
         Command::Dues(args) => dues::run(args, output).await,
         Command::Look(command) => look::run(command, output).await,
         Command::Own(command) => own::run(*command, output).await,
     }
+}
+
+/// Gives coins of the signer to a group's common fund.
+pub async fn give(
+    group: String,
+    amount: &str,
+    sign: &SignArgs,
+    output: &mut Output,
+) -> Result<(), CliError> {
+    let amount = parse::coins(amount)?;
+    let session = Session::open(sign).await?;
+    let name = Reader::new(&session.client, &group).group().await?.name;
+    output.tell(&contribute(&session, group, name, amount).await?)
 }
 
 async fn contribute(

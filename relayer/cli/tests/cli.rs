@@ -30,6 +30,7 @@ mod cli {
     mod reading;
     pub mod relay;
     mod releases;
+    mod serve;
     mod steering;
     mod traces;
     mod treasury;

@@ -105,6 +105,17 @@ const ARROWS: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "folkmoot-site",
+        &[
+            "folkmoot-backup",
+            "folkmoot-chain",
+            "folkmoot-daemon",
+            "folkmoot-embedded",
+            "folkmoot-localnet",
+            "folkmoot-pages",
+        ],
+    ),
+    (
         "folkmoot-stories",
         &[
             "folkmoot-commons",
@@ -139,6 +150,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-plan",
             "folkmoot-presets",
             "folkmoot-rules",
+            "folkmoot-site",
             "folkmoot-store",
             "folkmoot-stories",
             "folkmoot-wallets",

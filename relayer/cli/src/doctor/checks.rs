@@ -179,6 +179,10 @@ async fn keys(client: Option<&Client>, args: &DoctorArgs, checks: &mut Vec<Check
         return;
     }
     checks.push(passphrase(&args.keys, &folder, &keys));
+    if (args.keys.site()).is_some_and(|site| site.running().is_some()) {
+        // gas is free on a site, so no balance is too low
+        return;
+    }
     for key in keys.iter().filter(|key| key.kind == KeyKind::Cosmos) {
         let Some(client) = client else { continue };
         let Ok(address) = address_of(key, &args.chain.prefix) else {

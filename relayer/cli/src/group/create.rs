@@ -83,7 +83,8 @@ struct Created {
 
 /// Runs the command.
 pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> {
-    let group = group_of(&args)?;
+    let mut group = group_of(&args)?;
+    crate::site::adapt_charter(&mut group.charter, &args.sign);
     let session = Session::open(&args.sign).await?;
     let code = match find(&session.client, &args.code).await? {
         missing @ Code::Missing { .. } if session.dry_run => missing.info(),

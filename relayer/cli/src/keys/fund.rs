@@ -4,7 +4,7 @@ use clap::Args;
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use cosmwasm_std::Coin;
 use folkmoot_chain::keystore::KeyKind;
-use folkmoot_chain::{Client, LocalSigner, send};
+use folkmoot_chain::{Client, LocalSigner, Node, send};
 use folkmoot_localnet::dev_accounts;
 use secrecy::SecretString;
 use serde::Serialize;
@@ -44,11 +44,14 @@ pub async fn run(args: FundArgs, output: &mut Output) -> Result<(), CliError> {
     let address = parse::address(&name).or_else(|_| address_of_key(&name, &sign))?;
     parse::of_this_chain(&address, &sign.chain.prefix)?;
     let client = Client::connect(&sign.chain.node).await?;
-    let is_test = client.codes().await?.iter().any(is_native);
-    let mut session = match is_test && sign.signer.key.as_ref().is_none_or(|payer| payer.is(&name))
-    {
+    let is_unnamed = sign.signer.key.as_ref().is_none_or(|payer| payer.is(&name));
+    let tester = match is_unnamed && client.codes().await?.iter().any(is_native) {
         true => test_account(client, &sign).await?,
-        false => Session::open(&sign).await?,
+        false => None,
+    };
+    let mut session = match tester {
+        Some(session) => session,
+        None => Session::open(&sign).await?,
     };
     session.dry_run = sign.dry_run;
     let coins = ProtoCoin {
@@ -82,18 +85,21 @@ fn address_of_key(name: &str, sign: &SignArgs) -> Result<String, CliError> {
     address_of(&key, &sign.chain.prefix)
 }
 
-/// The first test account of an embedded chain.
-async fn test_account(client: Client, sign: &SignArgs) -> Result<Session, CliError> {
+/// The first test account of an embedded chain. A site has none.
+async fn test_account(client: Client, sign: &SignArgs) -> Result<Option<Session>, CliError> {
     let seed = folkmoot_localnet::Config::default().seed;
     let accounts = dev_accounts(seed, 1, &sign.chain.prefix)
         .map_err(|error| CliError::other("the chain has no test account", error))?;
     let Some(first) = accounts.first() else {
         return Err(CliError::refused("the chain has no test account"));
     };
+    if client.account(&first.address).await?.is_none() {
+        return Ok(None);
+    }
     let words = SecretString::from(first.mnemonic.as_str());
     let signer = LocalSigner::from_mnemonic_at(&words, &first.path)?;
     let price = sign.signer.gas_price(&client).await?;
-    Session::of(client, signer, &sign.chain.prefix, price)
+    Session::of(client, signer, &sign.chain.prefix, price).map(Some)
 }
 
 impl Report for Funded {

@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use folkmoot_chain::clock::{Clock, SystemClock};
-use folkmoot_chain::keystore::KeyName;
+use folkmoot_chain::keystore::{KeyInfo, KeyKind};
 use folkmoot_chain::{Client, Event, Node};
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::Seconds;
-use folkmoot_wallets::sign_eip712;
+use folkmoot_wallets::{sign_adr036, sign_eip712};
 
 use super::acts::{ballot_file, order_file};
 use super::file::{Order, SignedFile};
@@ -27,10 +27,11 @@ const ENDS: [&str; 2] = ["wasm-order_carried", "wasm-order_refused"];
 /// The attribute that says whose event it is.
 const CONTRACT: &str = "_contract_address";
 
-/// An Ethereum key, and who carries what it signs.
+/// A key that sends no transactions, and the relayer that submits what it signs.
 #[derive(Debug)]
 pub struct ByRelayer {
-    key: KeyName,
+    key: KeyInfo,
+    prefix: String,
     keys: KeystoreArgs,
     relayer: Option<String>,
     wait: Duration,
@@ -38,18 +39,26 @@ pub struct ByRelayer {
 
 impl ByRelayer {
     /// Neither passphrase nor relayer is needed before something is signed.
-    pub fn new(key: KeyName, args: &ActingArgs) -> Self {
+    pub fn new(key: KeyInfo, args: &ActingArgs) -> Self {
         Self {
             key,
+            prefix: args.sign.chain.prefix.clone(),
             keys: args.sign.signer.keys.clone(),
             relayer: args.relayer.clone(),
             wait: args.wait,
         }
     }
 
-    /// The key that signs.
-    pub fn key(&self) -> &KeyName {
-        &self.key
+    /// The error for something that only a transaction can do.
+    pub fn no_transactions(&self) -> CliError {
+        let name = &self.key.name;
+        match self.key.kind {
+            KeyKind::Ethereum => no_transactions(name),
+            KeyKind::Cosmos => CliError::refused(format!(
+                "this needs a transaction, and key {name} has no account yet: it gets one with its first coins \
+                 (`folkmoot keys fund {name}`)"
+            )),
+        }
     }
 
     /// A message as the ballot or the order of a wallet's seat.
@@ -67,7 +76,7 @@ impl ByRelayer {
             // the wallet that is offered a place has no seat yet
             ExecuteMsg::ConfirmWallet { seat } => *seat,
             ExecuteMsg::Vote { .. } => reader.seat_held(wallet, &group).await?.seat,
-            other if other.ordered().is_none() => return Err(no_transactions(&self.key)),
+            other if other.ordered().is_none() => return Err(self.no_transactions()),
             _ => reader.seat_held(wallet, &group).await?.seat,
         };
         match message {
@@ -93,14 +102,17 @@ impl ByRelayer {
             CliError::refused(format!(
                 "key {} is an Ethereum wallet's: name the relayer that carries its {what} with --relayer or \
                  FOLKMOOT_RELAYER",
-                self.key
+                self.key.name
             ))
         })?;
         let api = Api::at(relayer)?;
         let signable = file.signable();
         let signable = signable.map_err(|error| CliError::refused(error.to_string()))?;
-        let signer = self.keys.open()?.load_ethereum(&self.key)?;
-        let signature = sign_eip712(&signer, &signable.digest)?;
+        let (keys, name) = (self.keys.open()?, &self.key.name);
+        let signature = match self.key.kind {
+            KeyKind::Ethereum => sign_eip712(&keys.load_ethereum(name)?, &signable.digest)?,
+            KeyKind::Cosmos => sign_adr036(&keys.load(name)?, &self.prefix, &signable.text).await?,
+        };
         let number = hand_in_one(&api, file, vec![signature]).await?;
         let receipt = api.receipt(&number, self.wait).await?;
         if let Some(reason) = receipt.refusal() {

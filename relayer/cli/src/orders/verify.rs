@@ -6,26 +6,33 @@ use clap::Args;
 use folkmoot_group::msg::WalletSignature;
 use folkmoot_group::wallet::Wallet;
 use folkmoot_journal::Record;
+use folkmoot_localnet::Replay;
 use folkmoot_wallets::signs_typed_data;
 use serde::Serialize;
 
 use super::file::SignedFile;
+use super::history::{self, Replayed};
 use crate::output::{Report, bad, good, indent};
 use crate::{CliError, Output, words};
 
-/// Check signed orders and ballots offline: what they say, and whether their wallets signed that
+/// Check signed orders, ballots, receipts and decision records offline, and replay a site's chain
 #[derive(Args, Debug)]
 #[command(
-    after_help = "No node is asked: only the chain can say whether these wallets belong to the seat and are as many as it needs.\n\nExample:\n  folkmoot verify order.json ballot.json"
+    after_help = "No node is asked. Only the chain can say whether the wallets of an order belong to its seat.\n\nExample:\n  folkmoot verify order.json ballot.json\n  folkmoot verify --chain chain.jsonl.gz receipt.json"
 )]
 pub struct VerifyArgs {
     /// The files
-    #[arg(required = true, value_name = "FILE")]
+    #[arg(required_unless_present = "chain", value_name = "FILE")]
     files: Vec<PathBuf>,
+    /// A site's exported chain, to replay and to check receipts against
+    #[arg(long, value_name = "FILE")]
+    chain: Option<PathBuf>,
 }
 
 #[derive(Debug, Serialize)]
 struct Verified {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    chain: Option<Replayed>,
     files: Vec<Verdict>,
 }
 
@@ -51,10 +58,19 @@ struct Signed {
 
 /// Runs the command.
 pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
-    let files: Vec<Verdict> = args.files.into_iter().map(verdict).collect();
+    let VerifyArgs { mut files, chain } = args;
+    let export = chain.or_else(|| {
+        let index = files.iter().position(|file| history::is_export(file))?;
+        Some(files.remove(index))
+    });
+    let replay = export.map(|export| history::replay_for(&export, &files));
+    let replay = replay.transpose()?;
+    let verdict = |file| verdict(file, replay.as_ref());
+    let files: Vec<Verdict> = files.into_iter().map(verdict).collect();
     let bad = files.iter().filter(|file| !file.good).count();
     let all = files.len();
-    output.tell(&Verified { files })?;
+    let chain = replay.as_ref().map(Replayed::of);
+    output.tell(&Verified { chain, files })?;
     match bad {
         0 => Ok(()),
         bad => Err(CliError::Failed(format!(
@@ -63,7 +79,7 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
     }
 }
 
-fn verdict(path: PathBuf) -> Verdict {
+fn verdict(path: PathBuf, chain: Option<&Replay>) -> Verdict {
     let mut verdict = Verdict {
         file: path,
         good: false,
@@ -72,7 +88,9 @@ fn verdict(path: PathBuf) -> Verdict {
         signed_by: Vec::new(),
         reason: None,
     };
-    if let Some(checked) = record(&verdict.file) {
+    let receipt = history::read_receipt(&verdict.file);
+    let receipt = receipt.map(|receipt| history::check(&receipt?, chain));
+    if let Some(checked) = receipt.or_else(|| record(&verdict.file)) {
         verdict.good = checked.is_ok();
         (verdict.text, verdict.reason) = (checked.clone().ok(), checked.err());
         return verdict;
@@ -130,8 +148,9 @@ fn format_of(signed: &WalletSignature) -> Signed {
 
 impl Report for Verified {
     fn words(&self) -> String {
-        let files: Vec<String> = self.files.iter().map(Verdict::words).collect();
-        files.join("\n\n")
+        let chain = self.chain.iter().map(Replayed::words);
+        let parts: Vec<String> = chain.chain(self.files.iter().map(Verdict::words)).collect();
+        parts.join("\n\n")
     }
 }
 

@@ -27,7 +27,10 @@ pub async fn check(
     checks: &mut Vec<Check>,
 ) {
     let accounts = Accounts::of(config);
-    if config.groups.is_empty() {
+    // a site works for every group on its chain
+    let is_site = KeystoreArgs::of_config(config).site();
+    let is_site = is_site.is_some_and(|site| site.running().is_some());
+    if config.groups.is_empty() && !is_site {
         let mend = "add a table [[groups]] with `address` and `key` for each, at the end of the configuration";
         checks.push(match config.carrier {
             Some(_) => Check::look("group", "none is signed for", mend),
@@ -45,6 +48,10 @@ pub async fn check(
     }
     if let Some(key) = &config.carrier {
         named.extend(accounts.of_key(key).map(|account| (account, key)));
+    }
+    if is_site {
+        // gas is free there
+        return;
     }
     let granter = config.fees.granter.as_deref();
     if let Some(granter) = granter {

@@ -1,0 +1,135 @@
+//! Checks members' receipts against a site's exported chain.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use cosmwasm_std::Event;
+use folkmoot_daemon::api::SignedReceipt;
+use folkmoot_localnet::{Replay, replay};
+use serde::Serialize;
+
+use crate::CliError;
+
+/// What `verify` reports about an export that replays.
+#[derive(Debug, Serialize)]
+pub struct Replayed {
+    chain_id: String,
+    height: u64,
+    transactions: u64,
+    state_checked: bool,
+}
+
+impl Replayed {
+    pub fn of(replay: &Replay) -> Self {
+        Self {
+            chain_id: replay.chain_id.clone(),
+            height: replay.height,
+            transactions: replay.transactions,
+            state_checked: replay.is_state_checked,
+        }
+    }
+
+    pub fn words(&self) -> String {
+        let Self {
+            chain_id,
+            height,
+            transactions,
+            ..
+        } = self;
+        format!(
+            "Chain {chain_id} replays: {height} blocks with {transactions} transactions, each validly signed and with \
+             the recorded result."
+        )
+    }
+}
+
+/// Whether a file is gzipped, as an exported chain is and nothing else that `verify` reads.
+pub fn is_export(path: &Path) -> bool {
+    let mut start = [0; 2];
+    let read = |mut file| std::io::Read::read_exact(&mut file, &mut start);
+    std::fs::File::open(path).and_then(read).is_ok() && start == [0x1f, 0x8b]
+}
+
+/// Reads a receipt as the REST API answers it, or inside a command's JSON output. Returns `None` for any other file.
+pub fn read_receipt(path: &Path) -> Option<Result<SignedReceipt, String>> {
+    let mut file: serde_json::Value =
+        serde_json::from_str(&folkmoot_chain::read_text(path).ok()?).ok()?;
+    if file.pointer("/receipt/receipt").is_some() {
+        file = file.get_mut("receipt")?.take();
+    }
+    file.get("receipt")?.as_str()?;
+    if file.get("proof").is_none() {
+        let reason = "this receipt has no proof: save it again once it is counted. Only a site that runs its own chain signs receipts";
+        return Some(Err(reason.to_owned()));
+    }
+    Some(serde_json::from_value(file).map_err(|error| error.to_string()))
+}
+
+/// Replays an export, keeping the blocks that the receipts among `files` name.
+pub fn replay_for(export: &Path, files: &[impl AsRef<Path>]) -> Result<Replay, CliError> {
+    let receipts = files.iter();
+    let receipts = receipts.filter_map(|file| read_receipt(file.as_ref())?.ok());
+    let heights: BTreeSet<u64> = receipts.map(|receipt| receipt.height).collect();
+    let file = std::fs::File::open(export).map_err(CliError::file(export))?;
+    replay(file, &[folkmoot_embedded::group_code()], &heights)
+        .map_err(|error| CliError::Failed(format!("{}: {error}", export.display())))
+}
+
+/// Returns what a receipt shows, or what is wrong with it or with the chain.
+pub fn check(receipt: &SignedReceipt, chain: Option<&Replay>) -> Result<String, String> {
+    receipt.check().map_err(|error| error.to_string())?;
+    let SignedReceipt {
+        group,
+        seat,
+        height,
+        proof,
+        ..
+    } = receipt;
+    let signer = proof.signed.wallet.key();
+    let what = match receipt.proposal {
+        Some(id) => format!("the ballot of seat {seat} on proposal {id} of group {group}"),
+        None => format!("an order of seat {seat} in group {group}"),
+    };
+    let claim = format!("{signer} signed that {what} is in block {height}");
+    let Some(chain) = chain else {
+        return Ok(format!(
+            "{claim}.\nTo check that it still is, add the site's export (/chain/export) with --chain."
+        ));
+    };
+    if proof.chain_id != chain.chain_id {
+        let (own, other) = (&proof.chain_id, &chain.chain_id);
+        return Err(format!("it is of chain {own}, and the export of {other}"));
+    }
+    if !chain.operators.iter().any(|operator| operator == signer) {
+        return Err(format!("{claim}, but that is no account of this site"));
+    }
+    let Some(block) = chain.blocks.get(height) else {
+        let last = chain.height;
+        return Err(format!(
+            "{claim}, but the export ends at block {last}. If the export is newer than the receipt, history was cut off"
+        ));
+    };
+    if hex::encode_upper(block.hash) != proof.block_hash {
+        return Err(format!(
+            "history was rewritten: {claim} with hash {}, but that block now has hash {}",
+            proof.block_hash,
+            hex::encode_upper(block.hash)
+        ));
+    }
+    match block.events.iter().any(|event| records(event, receipt)) {
+        true => Ok(format!("{claim}, and it is.")),
+        false => Err(format!("{claim}, but that block does not hold it")),
+    }
+}
+
+fn records(event: &Event, receipt: &SignedReceipt) -> bool {
+    let has = |key: &str, value: &str| {
+        let mut attributes = event.attributes.iter();
+        attributes.any(|attribute| attribute.key == key && attribute.value == value)
+    };
+    let is_subject = match receipt.proposal {
+        Some(id) => event.ty == "wasm-ballot_cast" && has("proposal", &id.to_string()),
+        None => event.ty == "wasm-order_carried",
+    };
+    is_subject && has("_contract_address", &receipt.group) && has("seat", &receipt.seat.to_string())
+}

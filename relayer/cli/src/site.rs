@@ -1,0 +1,133 @@
+//! `folkmoot site`: what only the operator of a site does.
+
+mod discovery;
+
+use std::path::PathBuf;
+
+use clap::{Args, Subcommand};
+use folkmoot_localnet::ChainFile;
+use folkmoot_site::{SetupLink, SiteHome};
+use serde::Serialize;
+
+use crate::args::{HomeArgs, SignArgs};
+use crate::output::Report;
+use crate::{CliError, Output, parse, treasury};
+pub use discovery::{Discovery, adapt_charter};
+
+/// Operate the site that `folkmoot serve` runs: opening balances, setup link, export
+#[derive(Args, Debug)]
+#[command(after_help = "Example:\n  folkmoot site issue wasm1… 500000ustake")]
+pub struct SiteArgs {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Subcommand, Debug)]
+enum Command {
+    /// Issue coins to a group's treasury, where members see that they came from the operator
+    #[command(after_help = "Example:\n  folkmoot site issue wasm1… 500000ustake")]
+    Issue {
+        /// The group, by its address or name
+        #[arg(value_parser = parse::address)]
+        group: String,
+        /// How much, such as 500000ustake
+        amount: String,
+        #[command(flatten)]
+        sign: Box<SignArgs>,
+    },
+    /// Make a new one-time link that lets somebody set the site up and create groups
+    #[command(after_help = "Example:\n  folkmoot site setup-link")]
+    SetupLink {
+        #[command(flatten)]
+        home: HomeArgs,
+    },
+    /// Export the chain for `folkmoot verify`. Members can download the same file at /chain/export
+    #[command(after_help = "Example:\n  folkmoot site export chain.jsonl.gz")]
+    Export {
+        /// The file to create
+        file: PathBuf,
+        #[command(flatten)]
+        home: HomeArgs,
+    },
+}
+
+/// Runs the command.
+pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
+    match args.command {
+        Command::Issue {
+            group,
+            amount,
+            sign,
+        } => {
+            existing(&sign.signer.keys.home)?;
+            treasury::give(group, &amount, &sign, output).await
+        }
+        Command::SetupLink { home } => {
+            let home = existing(&home)?;
+            let running = home.running().ok_or_else(|| not_running(&home))?;
+            let link = SetupLink::renew(&home, &running.url)?;
+            let setup_link = link.url().to_owned();
+            output.tell(&NewLink { setup_link })
+        }
+        Command::Export { file, home } => output.tell(&export(&existing(&home)?, file)?),
+    }
+}
+
+/// The site in the home folder, whether it runs or not.
+fn existing(home: &HomeArgs) -> Result<SiteHome, CliError> {
+    home.site().ok_or_else(|| match home.find() {
+        Ok(home) => CliError::refused(format!(
+            "there is no site in {}: start one with `folkmoot serve`, or name its folder with --home",
+            home.folder().display()
+        )),
+        Err(error) => error,
+    })
+}
+
+fn not_running(home: &SiteHome) -> CliError {
+    CliError::refused(format!(
+        "the site in {} is not running: start it with `folkmoot serve`",
+        home.home().folder().display()
+    ))
+}
+
+fn export(home: &SiteHome, file: PathBuf) -> Result<Exported, CliError> {
+    let failed = |error| CliError::other("the chain can't be exported", error);
+    let chain = ChainFile::open(&home.chain_file()).map_err(failed)?;
+    let target = std::fs::File::create_new(&file).map_err(CliError::file(&file))?;
+    if let Err(error) = chain.export(target) {
+        std::fs::remove_file(&file).map_err(CliError::file(&file))?;
+        return Err(failed(error));
+    }
+    Ok(Exported {
+        chain_id: chain.chain_id().to_owned(),
+        height: chain.height(),
+        file,
+    })
+}
+
+#[derive(Serialize)]
+struct NewLink {
+    setup_link: String,
+}
+
+impl Report for NewLink {
+    fn words(&self) -> String {
+        let link = &self.setup_link;
+        format!("This link works once, within 24 hours. Earlier links no longer work.\n  {link}")
+    }
+}
+
+#[derive(Serialize)]
+struct Exported {
+    chain_id: String,
+    height: u64,
+    file: PathBuf,
+}
+
+impl Report for Exported {
+    fn words(&self) -> String {
+        let (chain, height, file) = (&self.chain_id, self.height, self.file.display());
+        format!("Exported chain {chain} up to block {height} to {file}.")
+    }
+}

@@ -1,0 +1,98 @@
+//! Points commands at the site in their home folder, unless they name a node themselves.
+
+use clap::parser::ValueSource;
+use clap::{Arg, ArgMatches, Command};
+use folkmoot_daemon::config::{HOME_VARIABLE, Home};
+use folkmoot_group::charter::CharterSpec;
+use folkmoot_site::{Running, SiteHome};
+
+use crate::CliError;
+use crate::args::SignArgs;
+
+/// The default node while the site is stopped. Nothing can listen there, so no command falls back
+/// on whichever chain has the usual port.
+const NO_NODE: &str = "http://127.0.0.1:0";
+/// These commands are about a development chain, also when the home folder holds a site.
+const NOT_FOR_SITES: [&str; 2] = ["demo", "localnet"];
+
+/// The site that a command line is about, if any.
+#[derive(Debug, Default)]
+pub struct Discovery {
+    home: Option<SiteHome>,
+    running: Option<Running>,
+}
+
+impl Discovery {
+    /// Looks at a command line that was read with the usual defaults.
+    pub fn of(matches: &ArgMatches) -> Self {
+        let levels = || std::iter::successors(Some(matches), |level| Some(level.subcommand()?.1));
+        let names_node = levels().any(|level| {
+            let has_node = level.ids().any(|id| id == "node");
+            has_node && level.value_source("node") != Some(ValueSource::DefaultValue)
+        });
+        let command = matches.subcommand_name().unwrap_or_default();
+        if names_node || NOT_FOR_SITES.contains(&command) {
+            return Self::default();
+        }
+        let named = levels().filter_map(|level| level.try_get_raw("home").ok()??.next());
+        let named = named.last().map(ToOwned::to_owned);
+        let named = named.or_else(|| std::env::var_os(HOME_VARIABLE));
+        let home = Home::find(named.as_deref().map(std::path::Path::new)).ok();
+        let home = home.map(SiteHome::new).filter(SiteHome::is_site);
+        Self {
+            running: home.as_ref().and_then(SiteHome::running),
+            home,
+        }
+    }
+
+    /// Makes the site's addresses the defaults of `--node` and `--relayer`.
+    pub fn apply(&self, command: Command) -> Command {
+        if self.home.is_none() {
+            return command;
+        }
+        // for `sign`, a relayer is an alternative to a node that can do less
+        let takes_relayer = command.get_name() == "carry";
+        let with_default = |arg: Arg| {
+            let running = self.running.as_ref();
+            let url = match arg.get_id().as_str() {
+                "node" => running.map(|site| &site.node),
+                "relayer" if takes_relayer || arg.get_env().is_some() => {
+                    running.map(|site| &site.api)
+                }
+                _ => return arg,
+            };
+            // clap keeps defaults for the life of the program
+            let url: &'static str = url.map_or(NO_NODE, |url| url.clone().leak());
+            arg.default_value(url)
+        };
+        let command = command.mut_args(with_default);
+        command.mut_subcommands(|command| self.apply(command))
+    }
+
+    /// Replaces a failure to reach a stopped site with what to do about it.
+    pub fn explain(&self, error: CliError) -> CliError {
+        let address = NO_NODE.trim_start_matches("http://");
+        match &self.home {
+            Some(home) if error.chain().contains(address) => super::not_running(home),
+            _ => error,
+        }
+    }
+}
+
+/// Completes the charter of a group that is founded on a site: the site's relayer works for the
+/// group, and the host does not inherit its treasury.
+pub fn adapt_charter(charter: &mut CharterSpec, args: &SignArgs) {
+    let running = args.signer.keys.home.site().and_then(|home| home.running());
+    let is_target = |site: &Running| {
+        let node = args.chain.node.trim_end_matches('/');
+        let mut urls = [&site.api, &site.url].into_iter();
+        node == site.node || urls.any(|url| node == format!("{url}/rpc"))
+    };
+    if let Some(site) = running.filter(is_target) {
+        if !charter.group_accounts.contains(&site.relayer_account) {
+            charter.group_accounts.push(site.relayer_account);
+        }
+        let nobody = || folkmoot_words::nobody(&args.chain.prefix);
+        charter.heir = charter.heir.take().or_else(nobody);
+    }
+}

@@ -1,0 +1,232 @@
+//! `folkmoot serve`, as a host and members use it.
+
+mod crashes;
+mod site;
+
+use serde_json::{Value, json};
+
+use super::program::{Said, has, program};
+use site::{Site, Voter, eventually};
+
+/// Founds a club from a spreadsheet. Its first member has a key in the site's keystore.
+fn club(site: &Site, name: &str, new_key: &[&str], others: &[Voter]) -> String {
+    let secretary = new_key[0];
+    let made = site.json(&[&["keys", "new"], new_key].concat());
+    let mut sheet = format!("name,wallet\r\n{secretary},{}\r\n", text(&made["address"]));
+    for (number, voter) in others.iter().enumerate() {
+        sheet += &format!("Member {number},{}\r\n", voter.address());
+    }
+    std::fs::write(site.folder.path().join("members.csv"), sheet).unwrap();
+    let create = ["group", "create", "--name", name];
+    let more = [
+        "--members-file",
+        "members.csv",
+        "--upstream-preset",
+        "majority",
+    ];
+    text(&site.json(&[create, more].concat())["address"])
+}
+
+fn text(value: &Value) -> String {
+    value.as_str().unwrap().to_owned()
+}
+
+/// The secretary proposes, everybody votes yes, and the site carries it out.
+fn decide(site: &Site, group: &str, secretary: &str, others: &[Voter], propose: &[&str]) {
+    let opened = site.json(&[propose, &["--key", secretary]].concat());
+    let number = opened["proposal"].as_u64().unwrap();
+    site.json(&[
+        "vote",
+        group,
+        &number.to_string(),
+        "yes",
+        "--key",
+        secretary,
+    ]);
+    site.vote(group, number, &others[0]).unwrap();
+    eventually("the decision is carried out", || {
+        let shown = site.words(&["group", "show", group, "--proposal", &number.to_string()]);
+        shown.contains("executed").then_some(())
+    });
+}
+
+#[test]
+fn two_clubs_decide_together_through_a_crash_and_a_restore() {
+    let mut site = Site::start();
+    let members = [[1, 2], [3, 4]].map(|club| club.map(Voter::new));
+    let north = club(&site, "North", &["ann", "--ethereum"], &members[0]);
+    let south = club(&site, "South", &["bob"], &members[1]);
+    let seats = [&north, &south].map(|club| format!("{}=group:{club}@3d", &club[60..]));
+    let create = [
+        "group",
+        "create",
+        "--name",
+        "Joint",
+        "--preset",
+        "equal-partners",
+    ];
+    let seats = ["--member", &seats[0], "--member", &seats[1]];
+    let joint = text(&site.json(&[&create[..], &seats].concat())["address"]);
+    site.words(&["site", "issue", &joint, "900ustake"]);
+    for (club, secretary, others) in [(&north, "ann", &members[0]), (&south, "bob", &members[1])] {
+        let join = ["join", club, &joint, "--lead-time", "3d"];
+        decide(&site, club, secretary, others, &join);
+    }
+    let appoint = ["propose", &north, "--title", "Ann speaks", "--appoint", "1"];
+    decide(&site, &north, "ann", &members[0], &appoint);
+    let pay = format!("{south}:500ustake");
+    let propose = ["propose", &north, "--upstream", &joint, "--key", "ann"];
+    site.json(&[&propose[..], &["--title", "A van", "--contribute", &pay]].concat());
+
+    let mirror = |site: &Site, club: &str| {
+        eventually("the club is asked", || {
+            site.json(&["group", "show", club, "--proposals"])["proposals"][0]["proposal"].as_u64()
+        })
+    };
+    let (in_north, in_south) = (mirror(&site, &north), mirror(&site, &south));
+    let first = site.vote(&north, in_north, &members[0][0]).unwrap();
+    let first = site.counted(&first);
+    site.vote(&south, in_south, &members[1][0]).unwrap();
+    site.kill();
+    site.restart();
+    site.vote(&north, in_north, &members[0][1]).unwrap();
+    site.vote(&south, in_south, &members[1][1]).unwrap();
+    eventually("the treasury pays", || {
+        (site.funds(&joint) == "400").then_some(())
+    });
+
+    site.words(&["backup", "site.backup"]);
+    site.kill();
+    std::fs::rename(
+        site.home().join("passphrase"),
+        site.folder.path().join("kept"),
+    )
+    .unwrap();
+    std::fs::remove_dir_all(site.home()).unwrap();
+    site.words(&["restore", "site.backup", "--passphrase-file", "kept"]);
+    site.restart();
+    assert_eq!([site.funds(&joint), site.funds(&south)], ["400", "500"]);
+    assert_eq!(site.counted(&text(&first["receipt"])), first);
+    eventually("the pages show the history", || {
+        let (_, page) = site.get(&format!("/groups/{joint}/treasury"));
+        (page.contains("the site&#39;s operator") && page.contains("A van")).then_some(())
+    });
+    let charter = site.words(&["charter", "explain", "--group", &north]);
+    has(&charter, &["nobody gets that money"]);
+}
+
+#[test]
+fn a_receipt_proves_that_history_was_rewritten() {
+    let mut site = Site::start();
+    let voters = [1, 2, 3].map(Voter::new);
+    let group = club(&site, "Club", &["ann", "--ethereum"], &voters);
+    let opened = site.json(&["propose", &group, "--title", "A van", "--key", "ann"]);
+    site.words(&["backup", "before.backup"]);
+    let receipt = site.counted(&site.vote(&group, 1, &voters[0]).unwrap());
+    let save = |name: &str, receipt: &Value| {
+        std::fs::write(site.folder.path().join(name), receipt.to_string()).unwrap();
+    };
+    save("opened.json", &opened);
+    save("receipt.json", &receipt);
+    let mut forged = receipt.clone();
+    forged["seat"] = json!(4);
+    save("forged.json", &forged);
+    site.download("/chain/export", "honest.gz");
+    let honest = site.words(&[
+        "verify",
+        "--chain",
+        "honest.gz",
+        "receipt.json",
+        "opened.json",
+    ]);
+    has(&honest, &["replays", "seat 2 on proposal 1", "and it is."]);
+    assert_eq!(site.run(&["verify", "honest.gz", "forged.json"]).code, 1);
+
+    // the host goes back to before the vote, without the passphrase, and others vote
+    site.kill();
+    std::fs::remove_dir_all(site.home()).unwrap();
+    site.words(&["restore", "before.backup"]);
+    site.restart();
+    let height = |receipt: &Value| receipt["height"].as_u64().unwrap();
+    site.counted(&site.vote(&group, 1, &voters[1]).unwrap());
+    while site.json(&["site", "issue", &group, "1ustake"])["height"].as_u64()
+        < Some(height(&receipt))
+    {}
+    site.words(&["site", "export", "rewritten.gz"]);
+    let said = site.run(&["verify", "--chain", "rewritten.gz", "receipt.json"]);
+    assert_eq!(said.code, 1);
+    has(&said.stdout, &["history was rewritten"]);
+}
+
+#[test]
+fn the_public_rpc_steers_nothing_founds_nothing_and_is_rate_limited() {
+    let site = Site::start_with(&[("FOLKMOOT_MAX_REQUESTS_PER_MINUTE", "60")]);
+    assert_eq!(site.get("/rpc/status").0, 200);
+    assert_eq!(site.get("/rpc/folkmoot_advance_time?seconds=60").0, 404);
+
+    let mnemonic = folkmoot_localnet::dev_accounts(0, 1, "wasm")
+        .unwrap()
+        .remove(0);
+    site.json(&["keys", "fund", &mnemonic.address, "5ustake"]);
+    let elsewhere = tempfile::tempdir().unwrap();
+    let member = format!("Eve={}", mnemonic.address);
+    let founding = program(elsewhere.path())
+        .env("FOLKMOOT_MNEMONIC", &mnemonic.mnemonic)
+        .args(["group", "create", "--name", "Mine", "--member", &member])
+        .args(["--node", &text(&site.started["rpc"])])
+        .output();
+    let refusal = Said::of(&founding.unwrap()).error();
+    has(&refusal, &["only this site's operator"]);
+
+    assert!((0..1_000).any(|_| site.get("/rpc/health").0 == 429));
+}
+
+#[test]
+fn a_start_that_would_lose_something_is_refused() {
+    let mut site = Site::start_with(&[("FOLKMOOT_PUBLIC_URL", "Vote.example.coop")]);
+    assert_eq!(site.started["url"], "https://vote.example.coop");
+    let link = std::fs::read_to_string(text(&site.started["setup_link_file"])).unwrap();
+    let token = link.trim().rsplit('/').next().unwrap().to_owned();
+    assert_eq!(site.get(&format!("/setup/{token}")).0, 200);
+    assert_eq!(site.get("/setup/guessed").0, 404);
+    let serve = |site: &Site, more: &[&str]| {
+        let arguments = [&["serve", "--listen", "127.0.0.1:0"], more].concat();
+        site.run(&arguments).error()
+    };
+    has(&serve(&site, &[]), &["already running"]);
+    site.kill();
+    assert!(!site.log().contains(&token) && !site.started.to_string().contains(&token));
+
+    has(&site.run(&["group", "list"]).error(), &["is not running"]);
+    let moved = serve(&site, &["--public-url", "https://other.example"]);
+    has(&moved, &["passkeys would stop working"]);
+    std::fs::remove_file(site.home().join("passphrase")).unwrap();
+    has(&serve(&site, &[]), &["their passphrase is not in"]);
+    std::fs::remove_file(site.home().join("chain.sqlite")).unwrap();
+    has(&serve(&site, &[]), &["chain.sqlite is missing"]);
+}
+
+#[test]
+fn a_deploy_file_needs_no_flags_and_a_deadline_passes_by_the_clock() {
+    let site = Site::start();
+    let ann = text(&site.json(&["keys", "new", "ann"])["address"]);
+    let file = format!(
+        "[[groups]]\nname = 'Club'\ndeposit = '70ustake'\n\
+         charter = {{ preset = 'majority', period = '2s' }}\n\
+         seats = [{{ name = 'Ann', wallet = '{ann}' }}]"
+    );
+    std::fs::write(site.folder.path().join("club.toml"), file).unwrap();
+    site.words(&["deploy", "club.toml"]);
+    assert_eq!(site.funds("Club"), "70");
+    site.words(&["relay", "check"]);
+    let group = text(&site.json(&["group", "list"])["groups"][0]["address"]);
+    site.json(&["propose", &group, "--title", "Nobody votes", "--key", "ann"]);
+    eventually("the deadline passes", || {
+        let open = site.json(&["group", "show", "Club", "--proposals"]);
+        open["proposals"]
+            .as_array()
+            .unwrap()
+            .is_empty()
+            .then_some(())
+    });
+}

@@ -1,0 +1,195 @@
+//! A site as a child process, and members who vote through its REST API.
+
+use std::path::PathBuf;
+use std::process::Command;
+use std::time::{Duration, Instant};
+
+use folkmoot_chain::keystore::EthereumSigner;
+use serde_json::{Value, json};
+use tempfile::TempDir;
+use tokio::runtime::Runtime;
+
+use crate::cli::program::{Daemon, Said, program};
+
+/// Polls until there is a value. The limit only ends a test that has failed.
+pub fn eventually<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
+    let started = Instant::now();
+    loop {
+        if let Some(found) = look() {
+            return found;
+        }
+        assert!(
+            started.elapsed().as_secs() < 180,
+            "it never happened that {what}"
+        );
+        std::thread::sleep(Duration::from_millis(100));
+    }
+}
+
+/// A member with an Ethereum wallet.
+pub struct Voter(EthereumSigner);
+
+impl Voter {
+    pub fn new(number: usize) -> Self {
+        Self(EthereumSigner::from_hex(&format!("{number:064x}").into()).unwrap())
+    }
+
+    pub fn address(&self) -> String {
+        self.0.address()
+    }
+}
+
+pub struct Site {
+    pub folder: TempDir,
+    pub started: Value,
+    environment: Vec<(&'static str, &'static str)>,
+    process: Option<Daemon>,
+    runtime: Runtime,
+    http: reqwest::Client,
+}
+
+impl Site {
+    pub fn start() -> Self {
+        Self::start_with(&[])
+    }
+
+    pub fn start_with(environment: &[(&'static str, &'static str)]) -> Self {
+        let mut site = Self {
+            folder: TempDir::new().unwrap(),
+            started: Value::Null,
+            environment: environment.to_vec(),
+            process: None,
+            runtime: Runtime::new().unwrap(),
+            http: reqwest::Client::new(),
+        };
+        site.restart();
+        site
+    }
+
+    pub fn home(&self) -> PathBuf {
+        self.folder.path().join("home")
+    }
+
+    /// The program with `--home` after its other arguments.
+    fn command(&self, arguments: &[&str]) -> Command {
+        let mut command = program(self.folder.path());
+        command.args(arguments).arg("--home").arg(self.home());
+        command
+    }
+
+    /// The command that starts the site.
+    pub fn serve(&self) -> Command {
+        let mut command = self.command(&["serve", "--listen", "127.0.0.1:0", "--json"]);
+        let log = std::fs::File::create(self.folder.path().join("log")).unwrap();
+        command.envs(self.environment.clone()).stderr(log);
+        command
+    }
+
+    pub fn restart(&mut self) {
+        let (process, started) = Daemon::start(self.serve());
+        (self.process, self.started) = (Some(process), started);
+    }
+
+    /// Sends SIGKILL.
+    pub fn kill(&mut self) {
+        self.process = None;
+    }
+
+    /// The process, for another thread to kill.
+    pub fn take_process(&mut self) -> Option<Daemon> {
+        self.process.take()
+    }
+
+    pub fn log(&self) -> String {
+        std::fs::read_to_string(self.folder.path().join("log")).unwrap()
+    }
+
+    pub fn run(&self, arguments: &[&str]) -> Said {
+        Said::of(&self.command(arguments).output().unwrap())
+    }
+
+    pub fn words(&self, arguments: &[&str]) -> String {
+        self.run(arguments).words()
+    }
+
+    pub fn json(&self, arguments: &[&str]) -> Value {
+        self.run(&[arguments, &["--json"]].concat()).json()
+    }
+
+    pub fn funds(&self, group: &str) -> String {
+        let treasury = self.json(&["treasury", "show", group]);
+        let balance = treasury["sums"][0]["balance"]["amount"].as_str();
+        balance.unwrap_or("nothing").to_owned()
+    }
+
+    /// Sends a GET, or a POST if there is a body. Returns `None` if the site does not answer.
+    pub fn request(&self, path: &str, body: Option<&Value>) -> Option<(u16, Vec<u8>)> {
+        let base = self.started["rpc"].as_str()?.trim_end_matches("/rpc");
+        let request = match body {
+            Some(body) => self.http.post(format!("{base}{path}")).json(body),
+            None => self.http.get(format!("{base}{path}")),
+        };
+        self.runtime.block_on(async {
+            let answer = request.send().await.ok()?;
+            Some((answer.status().as_u16(), answer.bytes().await.ok()?.into()))
+        })
+    }
+
+    pub fn get(&self, path: &str) -> (u16, String) {
+        let (status, body) = self.request(path, None).unwrap();
+        (status, String::from_utf8(body).unwrap())
+    }
+
+    pub fn download(&self, path: &str, name: &str) {
+        let (_, body) = self.request(path, None).unwrap();
+        std::fs::write(self.folder.path().join(name), body).unwrap();
+    }
+
+    /// Posts, and waits while the site says that it is starting.
+    fn post(&self, path: &str, body: &Value) -> Option<Value> {
+        let (status, answer) = eventually("the site takes it", || {
+            let answer = self.request(path, Some(body));
+            (!matches!(answer, Some((503, _)))).then_some(answer)
+        })?;
+        let answer: Value = serde_json::from_slice(&answer).unwrap();
+        assert!(status < 300, "{path}: {answer}\n{}", self.log());
+        Some(answer)
+    }
+
+    /// Signs a yes.
+    pub fn sign(&self, group: &str, proposal: u64, voter: &Voter) -> Option<Value> {
+        let path = format!("/api/v1/groups/{group}/proposals/{proposal}/ballot-form");
+        let form = self.post(&path, &json!({"wallet": voter.address(), "choice": "yes"}))?;
+        let digest = hex::decode(form["digest"].as_str()?.trim_start_matches("0x")).unwrap();
+        let signature = voter.0.sign_digest(&digest.try_into().unwrap()).unwrap();
+        Some(json!({
+            "wallet": voter.address(), "signature": format!("0x{}", hex::encode(signature)),
+            "choice": "yes", "revision": form["revision"], "expires": form["expires"],
+        }))
+    }
+
+    /// Sends a signed ballot and returns its receipt's id.
+    pub fn send(&self, group: &str, proposal: u64, ballot: &Value) -> Option<String> {
+        let path = format!("/api/v1/groups/{group}/proposals/{proposal}/ballots");
+        Some(self.post(&path, ballot)?["receipt"].as_str()?.to_owned())
+    }
+
+    pub fn vote(&self, group: &str, proposal: u64, voter: &Voter) -> Option<String> {
+        self.send(group, proposal, &self.sign(group, proposal, voter)?)
+    }
+
+    pub fn receipt(&self, id: &str) -> Option<Value> {
+        let (status, body) = self.request(&format!("/api/v1/receipts/{id}"), None)?;
+        let receipt: Value = serde_json::from_slice(&body).unwrap();
+        assert!(status == 200 && receipt["state"] != "refused", "{receipt}");
+        Some(receipt)
+    }
+
+    /// Waits until a ballot is counted, and returns its receipt.
+    pub fn counted(&self, id: &str) -> Value {
+        eventually("the ballot is counted", || {
+            self.receipt(id)
+                .filter(|receipt| receipt["state"] == "carried")
+        })
+    }
+}

@@ -1,0 +1,76 @@
+//! The site's two keys, and the passphrase that opens them without anybody typing.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use folkmoot_chain::keystore::{
+    KeyKind, KeyName, Keystore, passphrase_of_environment, passphrase_of_file,
+};
+use folkmoot_chain::{LocalSigner, Signer};
+use folkmoot_daemon::config::Config;
+use secrecy::SecretString;
+
+use crate::home::write_private;
+use crate::{SiteError, SiteHome, random_hex};
+
+/// The key that commands sign with. It creates groups and issues opening balances.
+pub const OPERATOR_KEY: &str = "operator";
+/// The key with which the site submits votes and signs receipts.
+pub const RELAYER_KEY: &str = "relayer";
+/// The cost of scrypt for a generated passphrase, whose 256 random bits need no stretching.
+const LOW_WORK_FACTOR: u8 = 10;
+
+pub(crate) struct Keys {
+    pub operator_address: String,
+    pub relayer_address: String,
+    pub relayer: Arc<dyn Signer>,
+}
+
+impl Keys {
+    /// Opens the keys, and makes those that are missing.
+    pub fn open(home: &SiteHome, config: &Config) -> Result<Self, SiteError> {
+        let keystore = match home.passphrase(config.passphrase_file.as_deref())? {
+            Some(passphrase) => Keystore::open(&config.keystore, passphrase)?,
+            None => with_new_passphrase(home, &config.keystore)?,
+        };
+        let load = |name: &str| -> Result<LocalSigner, SiteError> {
+            let name: KeyName = name.parse()?;
+            if keystore.list()?.iter().all(|key| key.name != name) {
+                keystore.create(&name, KeyKind::Cosmos)?;
+            }
+            Ok(keystore.load(&name)?)
+        };
+        let (operator, relayer) = (load(OPERATOR_KEY)?, load(RELAYER_KEY)?);
+        Ok(Self {
+            operator_address: operator.address(&config.prefix)?,
+            relayer_address: relayer.address(&config.prefix)?,
+            relayer: Arc::new(relayer),
+        })
+    }
+}
+
+impl SiteHome {
+    /// The keystore's passphrase from the first of: the named file, the systemd credential
+    /// `passphrase`, the home's own file, and the environment.
+    pub fn passphrase(&self, named: Option<&Path>) -> Result<Option<SecretString>, SiteError> {
+        let credentials = std::env::var_os("CREDENTIALS_DIRECTORY").map(PathBuf::from);
+        let credential = credentials.map(|folder| folder.join("passphrase"));
+        let mut usual = credential.into_iter().chain([self.passphrase_file()]);
+        let file = named.map(Path::to_owned);
+        Ok(match file.or_else(|| usual.find(|file| file.exists())) {
+            Some(file) => Some(passphrase_of_file(&file)?),
+            None => passphrase_of_environment()?,
+        })
+    }
+}
+
+fn with_new_passphrase(home: &SiteHome, folder: &Path) -> Result<Keystore, SiteError> {
+    let (passphrase, file) = (random_hex(32), home.passphrase_file());
+    let keystore = Keystore::open(folder, passphrase.as_str().into())?;
+    if !keystore.list()?.is_empty() {
+        let keys = folder.to_owned();
+        return Err(SiteError::NoPassphrase { keys, file });
+    }
+    write_private(&file, format!("{passphrase}\n").as_bytes())?;
+    Ok(keystore.with_work_factor(LOW_WORK_FACTOR))
+}

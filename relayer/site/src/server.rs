@@ -1,0 +1,277 @@
+//! Starts a site's parts in order, keeps them running, and stops them.
+
+use std::collections::BTreeSet;
+use std::fs::File;
+use std::net::{Ipv4Addr, SocketAddr};
+use std::num::NonZeroUsize;
+use std::pin::pin;
+use std::sync::{Arc, Mutex};
+
+use folkmoot_backup::Layout;
+use folkmoot_chain::Client;
+use folkmoot_chain::clock::SystemClock;
+use folkmoot_daemon::config::{self, Config, MAX_GROUPS};
+use folkmoot_daemon::relay::{self, Hosting, Relay, Signers};
+use folkmoot_localnet::{ChainFile, Handle, Hosted, Options};
+use folkmoot_pages::ChainEndpoints;
+use futures::StreamExt;
+use tokio::sync::Notify;
+
+use crate::keys::Keys;
+use crate::routes::routes;
+use crate::setup::SiteHost;
+use crate::{Running, Settings, SetupLink, SiteError, SiteHome};
+
+/// The coins from which the operator issues opening balances. No site will run out of them.
+const RESERVE: u128 = 10_u128.pow(24);
+/// Stands in for the chain's address while the configuration is read, before the chain runs.
+const NO_NODE_YET: &str = "http://127.0.0.1:0";
+
+/// The flags of `folkmoot serve`. All but the listen addresses are remembered for later starts.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct ServeOptions {
+    /// Where the web app, the REST API and the public RPC are served.
+    pub listen: Option<SocketAddr>,
+    /// Where health checks and metrics are served.
+    pub admin_listen: Option<SocketAddr>,
+    /// See [`Settings::public_url`].
+    pub public_url: Option<String>,
+    /// See [`Settings::commons`].
+    pub commons: Option<String>,
+    /// See [`Settings::daily_backups`].
+    pub daily_backups: Option<usize>,
+}
+
+impl ServeOptions {
+    /// Checks everything that can be checked without changing the home folder.
+    pub fn relayer_config(&self, home: &SiteHome) -> Result<Config, SiteError> {
+        self.settings(home)?.relayer_config(home, NO_NODE_YET)
+    }
+
+    fn settings(&self, home: &SiteHome) -> Result<Settings, SiteError> {
+        let mut settings = Settings::read_or_new(home)?;
+        if let Some(url) = &self.public_url {
+            settings.fix_address(url, home)?;
+        }
+        settings.commons = self.commons.clone().or(settings.commons);
+        settings.daily_backups = self.daily_backups.or(settings.daily_backups);
+        Ok(settings)
+    }
+}
+
+/// A running site.
+pub struct Site {
+    relay: Relay,
+    parts: Parts,
+    running: Running,
+    setup_link: Option<SetupLink>,
+}
+
+/// What outlives a restart of the relayer.
+struct Parts {
+    host: Arc<SiteHost>,
+    hosting: Hosting,
+    keys: Keys,
+    client: Client,
+    listen: SocketAddr,
+    admin_listen: SocketAddr,
+    /// The groups that the running relayer works for or leaves alone.
+    known_groups: BTreeSet<String>,
+    chain: Handle,
+    _lock: File,
+}
+
+impl Site {
+    /// Starts the site in `home`, creating it if this is the first start.
+    pub async fn start(home: SiteHome, options: &ServeOptions) -> Result<Self, SiteError> {
+        let lock = home.lock().await?;
+        let settings = options.settings(&home)?;
+        let config = settings.relayer_config(&home, NO_NODE_YET)?;
+        let keys = Keys::open(&home, &config)?;
+        let chain = start_chain(&home, &settings, &keys).await?;
+        settings.write(&home)?;
+
+        let chain_file = home.chain_file();
+        let operators = ChainFile::open(&chain_file).and_then(|file| file.operators());
+        let host = Arc::new(SiteHost {
+            operators: operators.map_err(SiteError::file(&chain_file))?,
+            home,
+            settings: Mutex::new(settings),
+            changed: Notify::new(),
+        });
+        let routes = chain.caller().map(|chain| routes(&chain, chain_file));
+        let listen = options.listen.unwrap_or(config.listen);
+        let mut parts = Parts {
+            hosting: Hosting::new(host.clone(), routes.unwrap_or_default()),
+            host,
+            keys,
+            client: Client::connect(&chain.rpc_url()).await?,
+            listen,
+            admin_listen: match options.admin_listen {
+                Some(address) => address,
+                // somebody who asks for any free port runs several sites side by side
+                None if listen.port() == 0 => (Ipv4Addr::LOCALHOST, 0).into(),
+                None => config.admin_listen,
+            },
+            known_groups: BTreeSet::new(),
+            chain,
+            _lock: lock,
+        };
+        let (relay, running, setup_link) = parts.start_relayer().await?;
+        Ok(Self {
+            relay,
+            parts,
+            running,
+            setup_link,
+        })
+    }
+
+    /// Its addresses.
+    pub fn running(&self) -> &Running {
+        &self.running
+    }
+
+    /// The chain that it runs, with its id and the height at which it was found.
+    pub fn chain(&self) -> &Handle {
+        &self.parts.chain
+    }
+
+    /// The link to set it up with, until somebody has done so.
+    pub fn setup_link(&self) -> Option<&SetupLink> {
+        self.setup_link.as_ref()
+    }
+
+    /// Runs until `stop` completes or the relayer fails.
+    pub async fn run(self, stop: impl Future<Output = ()>) -> Result<(), SiteError> {
+        let Self {
+            mut relay,
+            mut parts,
+            ..
+        } = self;
+        let host = Arc::clone(&parts.host);
+        let created = parts.chain.caller().map(|chain| chain.new_contracts());
+        let (mut stop, mut created) = (pin!(stop), pin!(futures::stream::iter(created).flatten()));
+        let mut backups = pin!(daily_backups(&host));
+        loop {
+            for group in parts.new_groups().await? {
+                let signer = Arc::clone(&parts.keys.relayer);
+                relay.operate(&group, signer).await?;
+            }
+            let failed = relay.stopper();
+            tokio::select! {
+                () = &mut stop => break,
+                () = failed.cancelled() => break,
+                error = &mut backups => return Err(error),
+                Some(()) = created.next() => {}
+                () = host.changed.notified() => {
+                    relay.stop().await?;
+                    (relay, ..) = parts.start_relayer().await?;
+                }
+            }
+        }
+        let ended = relay.stop().await;
+        parts.chain.shutdown().await?;
+        Ok(ended?)
+    }
+}
+
+impl Parts {
+    async fn start_relayer(&mut self) -> Result<(Relay, Running, Option<SetupLink>), SiteError> {
+        let (home, settings) = (self.host.home.clone(), self.host.settings().clone());
+        let config = Config {
+            listen: self.listen,
+            admin_listen: self.admin_listen,
+            ..settings.relayer_config(&home, &self.chain.rpc_url())?
+        };
+        let dropped = config.pages.iter().flat_map(|pages| pages.dropped.clone());
+        self.known_groups = dropped.collect();
+        let mut signers = Signers::default().with_carrier(Arc::clone(&self.keys.relayer));
+        for group in self.new_groups().await? {
+            signers = signers.with_group(&group, Arc::clone(&self.keys.relayer));
+        }
+        let (clock, hosting) = (Arc::new(SystemClock), self.hosting.clone());
+        let options = config::Options::read(None, home.home())?;
+        let relay = relay::start_hosted(&config, &options, signers, clock, hosting).await?;
+        (self.listen, self.admin_listen) = relay.addresses();
+
+        let url = relay.pages().map(|pages| pages.url()).unwrap_or_default();
+        if let (Some(pages), None) = (relay.pages(), &options.endpoints) {
+            let rpc = format!("{url}/rpc");
+            pages.suggest_chain(ChainEndpoints::new(&rpc, &rpc));
+        }
+        let running = Running {
+            url: url.to_owned(),
+            api: match config.tls.identity {
+                Some(_) => url.to_owned(),
+                None => local_url(self.listen),
+            },
+            admin: local_url(self.admin_listen),
+            node: self.chain.rpc_url(),
+            relayer_account: self.keys.relayer_address.clone(),
+        };
+        home.announce(&running)?;
+        let setup_link = (settings.founders.is_empty())
+            .then(|| SetupLink::keep_or_renew(&home, url))
+            .transpose()?;
+        Ok((relay, running, setup_link))
+    }
+
+    /// Only the site's own keys and its groups can create a contract, so every one is a group of the site.
+    async fn new_groups(&mut self) -> Result<Vec<String>, SiteError> {
+        let mut groups = Vec::new();
+        for code in self.client.codes().await? {
+            for group in self.client.contracts_by_code(code.id).await? {
+                if self.known_groups.len() >= MAX_GROUPS && !self.known_groups.contains(&group) {
+                    tracing::warn!(%group, "not served: a site has at most {MAX_GROUPS} groups");
+                } else if self.known_groups.insert(group.clone()) {
+                    groups.push(group);
+                }
+            }
+        }
+        Ok(groups)
+    }
+}
+
+/// Ends only if the files to back up can't be found. A backup that fails is logged and tried again.
+async fn daily_backups(host: &SiteHost) -> SiteError {
+    let keep = host.settings().daily_backups.and_then(NonZeroUsize::new);
+    if let Some(keep) = keep {
+        match Layout::read(host.home.home(), None) {
+            Ok(layout) => folkmoot_backup::keep_daily(&layout, keep, &SystemClock).await,
+            Err(error) => return SiteError::file(host.home.home().folder())(error),
+        };
+    }
+    std::future::pending().await
+}
+
+async fn start_chain(
+    home: &SiteHome,
+    settings: &Settings,
+    keys: &Keys,
+) -> Result<Handle, SiteError> {
+    let config = folkmoot_localnet::Config {
+        chain_id: settings.chain_id.clone(),
+        accounts: 0,
+        codes: vec![folkmoot_embedded::group_code()],
+        state: Some(home.chain_file()),
+        ..Default::default()
+    };
+    let mut options = Options::default();
+    options.idle_blocks = Some(Options::USUAL_BLOCK_TIME);
+    options.hosted = Some(Hosted {
+        operators: vec![
+            (keys.operator_address.clone(), RESERVE),
+            (keys.relayer_address.clone(), 0),
+        ],
+    });
+    Ok(folkmoot_localnet::spawn_with(config, options).await?)
+}
+
+/// The address at which a listener is reached from its own machine.
+fn local_url(mut address: SocketAddr) -> String {
+    if address.ip().is_unspecified() {
+        address.set_ip(Ipv4Addr::LOCALHOST.into());
+    }
+    format!("http://{address}")
+}

@@ -1,0 +1,175 @@
+//! What a site remembers about itself, and the relayer configuration that follows from it.
+
+use folkmoot_daemon::config::Config;
+use folkmoot_localnet::{ChainFile, FileError};
+use reqwest::Url;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use crate::home::write_private;
+use crate::{RELAYER_KEY, SiteError, SiteHome, random_hex};
+
+const HEADER: &str = "# Written by `folkmoot serve`. Stop the site before you edit this file.\n\
+                      # All other settings go in relay.toml, or in FOLKMOOT_ variables.\n";
+
+/// The content of `site.toml`.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Settings {
+    /// Chosen at random, so that nothing signed for one site is valid on another.
+    pub chain_id: String,
+    /// The address that members open. Passkeys are bound to its host name.
+    pub public_url: Option<String>,
+    /// An SMTP URL, which may hold a password.
+    pub mail_server: Option<String>,
+    /// The sender of the site's mail.
+    pub mail_from: Option<String>,
+    /// The wallets that may create groups in the web app.
+    #[serde(default)]
+    pub founders: Vec<String>,
+    /// The joint group whose members share resources.
+    pub commons: Option<String>,
+    /// How many daily backups to keep.
+    pub daily_backups: Option<usize>,
+}
+
+impl Settings {
+    /// Reads the settings of an existing site.
+    pub fn read(home: &SiteHome) -> Result<Self, SiteError> {
+        let path = home.settings_file();
+        let text = folkmoot_chain::read_text(&path).map_err(SiteError::file(&path))?;
+        // the error's own text would quote the line, which may hold the mail password
+        toml::from_str(&text).map_err(|error| {
+            let before = error.span().and_then(|span| text.get(..span.start));
+            let line = before.unwrap_or_default().matches('\n').count() + 1;
+            SiteError::file(&path)(format!("line {line}: {}", error.message()))
+        })
+    }
+
+    /// Reads the settings, or makes those of a new site. Never starts over where data would be lost.
+    pub(crate) fn read_or_new(home: &SiteHome) -> Result<Self, SiteError> {
+        let chain = home.chain_file();
+        match (home.is_site(), chain.exists()) {
+            (true, true) => return Self::read(home),
+            (true, false) => return Err(SiteError::ChainMissing(chain)),
+            (false, false) if home.path("folkmoot.sqlite").exists() => {
+                return Err(SiteError::HomeInUse(home.home().folder().to_owned()));
+            }
+            (false, _) => {}
+        }
+        // a first start that was interrupted may have left a chain, with or without a block
+        let chain_id = match chain.exists().then(|| ChainFile::open(&chain)) {
+            Some(Ok(file)) => file.chain_id().to_owned(),
+            None | Some(Err(FileError::Invalid(_))) => format!("folkmoot-{}", random_hex(6)),
+            Some(Err(error)) => return Err(SiteError::file(&chain)(error)),
+        };
+        Ok(Self {
+            chain_id,
+            ..Self::default()
+        })
+    }
+
+    /// Replaces the file in one step.
+    pub fn write(&self, home: &SiteHome) -> Result<(), SiteError> {
+        let path = home.settings_file();
+        let text = toml::to_string(self).map_err(SiteError::file(&path))?;
+        write_private(&path, format!("{HEADER}{text}").as_bytes())
+    }
+
+    /// Sets the public address, unless that would lock out the members' passkeys.
+    pub(crate) fn fix_address(&mut self, given: &str, home: &SiteHome) -> Result<(), SiteError> {
+        let given = public_url(given)?;
+        let host = |url: &str| Some(Url::parse(url).ok()?.host_str()?.to_owned());
+        if let Some(fixed) = self
+            .public_url
+            .clone()
+            .filter(|url| host(url) != host(&given))
+        {
+            let file = home.settings_file();
+            return Err(SiteError::AddressFixed { fixed, given, file });
+        }
+        self.public_url = Some(given);
+        Ok(())
+    }
+
+    /// The relayer's configuration for a site whose chain answers at `node`.
+    ///
+    /// `relay.toml` and the environment can change everything but the chain, its keys and its address.
+    pub fn relayer_config(&self, home: &SiteHome, node: &str) -> Result<Config, SiteError> {
+        let defaults = json!({
+            "mail_server": self.mail_server,
+            "mail_from": self.mail_from,
+            "commons": self.commons,
+        });
+        let fixed = json!({
+            "nodes": [node],
+            "chain_id": self.chain_id,
+            "public_url": self.public_url,
+            "prefix": "wasm",
+            "denom": "ustake",
+            "gas_price": "0",
+            "keystore": home.path("keys"),
+            "carrier": RELAYER_KEY,
+            "code_id": 1,
+            "pages": true,
+        });
+        let [defaults, fixed] = [defaults, fixed].map(without_nulls);
+        Ok(Config::read_between(home.home(), &defaults, &fixed)?)
+    }
+}
+
+fn without_nulls(mut object: Value) -> Value {
+    if let Some(entries) = object.as_object_mut() {
+        entries.retain(|_, value| !value.is_null());
+    }
+    object
+}
+
+/// Normalises an address as browsers do. A bare host name means HTTPS.
+pub(crate) fn public_url(given: &str) -> Result<String, SiteError> {
+    let given = given.trim();
+    let url = match given.contains("://") {
+        true => Url::parse(given),
+        false => Url::parse(&format!("https://{given}")),
+    };
+    let is_usable = |url: &Url| {
+        let is_bare = url.as_str() == format!("{}/", url.origin().ascii_serialization());
+        is_bare && matches!(url.scheme(), "https" | "http")
+    };
+    match url.ok().filter(is_usable) {
+        Some(url) => Ok(url.origin().ascii_serialization()),
+        None => Err(SiteError::PublicUrl {
+            given: given.to_owned(),
+        }),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn addresses_are_written_as_browsers_write_them() {
+        for (typed, origin) in [
+            (" Vote.Example.coop ", "https://vote.example.coop"),
+            (
+                "https://vote.example.coop:443/",
+                "https://vote.example.coop",
+            ),
+            ("http://localhost:8080", "http://localhost:8080"),
+            ("bäckerei.example", "https://xn--bckerei-5wa.example"),
+        ] {
+            assert_eq!(public_url(typed).unwrap(), origin);
+        }
+        for typed in [
+            "",
+            "a.example/vote",
+            "ftp://a.example",
+            "https://me@a.example",
+            "a b",
+        ] {
+            assert!(public_url(typed).is_err(), "{typed}");
+        }
+    }
+}

@@ -1,0 +1,159 @@
+//! The one-time link with which the first person sets a site up, and what that page changes.
+
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_pages::{Host, MailSettings};
+use sha2::{Digest, Sha256};
+use tokio::sync::Notify;
+
+use crate::home::{remove_if_present, write_private};
+use crate::settings::public_url;
+use crate::{Settings, SiteError, SiteHome, random_hex};
+
+/// How long a link works, in seconds.
+const LIFETIME: u64 = 24 * 60 * 60;
+
+/// A link that lets its holder set the site up and create groups. Keep it out of logs.
+///
+/// It lives in a private file, so that a command can renew it while the site runs.
+#[derive(Clone)]
+pub struct SetupLink(String);
+
+impl SetupLink {
+    /// Makes a new link for the site at `url`. Any earlier link stops working.
+    pub fn renew(home: &SiteHome, url: &str) -> Result<Self, SiteError> {
+        let expires = SystemClock.now() + LIFETIME;
+        Self::write(home, url, &format!("{}-{expires}", random_hex(24)))
+    }
+
+    /// Keeps a link that still works, at the site's current address, or else makes a new one.
+    pub(crate) fn keep_or_renew(home: &SiteHome, url: &str) -> Result<Self, SiteError> {
+        match Self::read(home, SystemClock.now()) {
+            Some(link) => Self::write(home, url, link.token()),
+            None => Self::renew(home, url),
+        }
+    }
+
+    /// The secret address to open in a browser.
+    pub fn url(&self) -> &str {
+        &self.0
+    }
+
+    fn write(home: &SiteHome, url: &str, token: &str) -> Result<Self, SiteError> {
+        let link = format!("{url}/setup/{token}");
+        write_private(&home.setup_link_file(), format!("{link}\n").as_bytes())?;
+        Ok(Self(link))
+    }
+
+    /// The link, unless it was used or has expired.
+    fn read(home: &SiteHome, now: u64) -> Option<Self> {
+        let text = std::fs::read_to_string(home.setup_link_file()).ok()?;
+        let link = Self(text.trim().to_owned());
+        let (_, expires) = link.token().rsplit_once('-')?;
+        (now < expires.parse().ok()?).then_some(link)
+    }
+
+    fn token(&self) -> &str {
+        self.0.rsplit('/').next().unwrap_or_default()
+    }
+}
+
+/// The site as its web app sees it.
+pub(crate) struct SiteHost {
+    pub home: SiteHome,
+    pub settings: Mutex<Settings>,
+    /// Everybody who ever was an operator of the chain.
+    pub operators: Vec<String>,
+    /// Signals that the relayer must restart with new settings.
+    pub changed: Notify,
+}
+
+impl SiteHost {
+    pub fn settings(&self) -> MutexGuard<'_, Settings> {
+        self.settings.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Host for SiteHost {
+    fn public_url(&self) -> Option<String> {
+        self.settings().public_url.clone()
+    }
+
+    fn founders(&self) -> Vec<String> {
+        self.settings().founders.clone()
+    }
+
+    fn is_operator(&self, address: &str) -> bool {
+        self.operators.iter().any(|operator| operator == address)
+    }
+
+    fn is_setup_token(&self, token: &str) -> bool {
+        // comparing hashes takes the same time however much of the token is right
+        SetupLink::read(&self.home, SystemClock.now())
+            .is_some_and(|link| Sha256::digest(link.token()) == Sha256::digest(token))
+    }
+
+    fn read_address(&self, typed: &str) -> Option<String> {
+        public_url(typed).ok()
+    }
+
+    fn configure(&self, url: &str, mail: Option<MailSettings>) -> Result<(), String> {
+        let mut current = self.settings();
+        let mut settings = current.clone();
+        if settings.founders.is_empty() {
+            // until setup is complete, a mistyped address can still be corrected
+            settings.public_url = None;
+        }
+        let fixed = settings.fix_address(url, &self.home);
+        fixed.map_err(|error| error.to_string())?;
+        if let Some(MailSettings { server, from }) = mail {
+            (settings.mail_server, settings.mail_from) = (Some(server), Some(from));
+        }
+        let written = settings.write(&self.home);
+        written.map_err(|error| error.to_string())?;
+        if std::mem::replace(&mut *current, settings) != *current {
+            self.changed.notify_one();
+        }
+        Ok(())
+    }
+
+    fn finish_setup(&self, token: &str, founder: &str) -> Result<(), String> {
+        let mut current = self.settings();
+        if !self.is_setup_token(token) {
+            return Err("the link was just used by somebody else".to_owned());
+        }
+        let mut settings = current.clone();
+        settings.founders.retain(|wallet| wallet != founder);
+        settings.founders.push(founder.to_owned());
+        remove_if_present(&self.home.setup_link_file())
+            .and_then(|()| settings.write(&self.home))
+            .map_err(|error| error.to_string())?;
+        *current = settings;
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use folkmoot_daemon::config::Home;
+
+    use super::*;
+
+    #[test]
+    fn a_link_expires_and_a_new_one_replaces_it() {
+        let folder = tempfile::tempdir().unwrap();
+        let home = SiteHome::new(Home::find(Some(folder.path())).unwrap());
+        let first = SetupLink::renew(&home, "http://localhost:1").unwrap();
+        let moved = SetupLink::keep_or_renew(&home, "https://a.example").unwrap();
+        assert_eq!(
+            moved.url(),
+            format!("https://a.example/setup/{}", first.token())
+        );
+        let expires: u64 = first.token().rsplit('-').next().unwrap().parse().unwrap();
+        assert!(SetupLink::read(&home, expires - 1).is_some());
+        assert!(SetupLink::read(&home, expires).is_none());
+        SetupLink::renew(&home, "https://a.example").unwrap();
+        assert_ne!(SetupLink::read(&home, 0).unwrap().token(), first.token());
+    }
+}

@@ -1,0 +1,57 @@
+// The first start of a site, as somebody without a wallet meets it.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { after, test } from 'node:test';
+import { audit } from './lib/audit.mjs';
+import { Person, browser, watched } from './lib/person.mjs';
+import { folkmoot, home } from './lib/site.mjs';
+import { passkey } from './lib/wallets.mjs';
+
+const server = spawn(process.env.FOLKMOOT, ['serve', '--json', '--listen', '127.0.0.1:0', '--home', home], {
+  env: { FOLKMOOT_LOG: 'warn' },
+  stdio: ['ignore', 'pipe', 'inherit'],
+});
+after(() => server.kill('SIGKILL'));
+const [line] = await once(createInterface(server.stdout), 'line');
+const { url: site, setup_link_file: linkFile } = JSON.parse(line);
+
+test('the first person fixes the address, makes a passkey, creates a group and votes', async () => {
+  const link = readFileSync(linkFile, 'utf8').trim().slice(site.length);
+  const wallet = passkey('Ann');
+  const context = await browser.newContext({ baseURL: site, reducedMotion: 'reduce' });
+  const ann = Object.assign(new Person(), { wallet, site, context, page: await watched(context, site) });
+  await wallet.install(context, ann.page);
+
+  await ann.open('/wallet');
+  await ann.sees('Passkeys are available once this site is set up');
+  assert.equal(await ann.control('Create a passkey').count(), 0);
+
+  await audit(ann, { setup: link, 'setup-expired': '/setup/guessed' });
+  await ann.open(link);
+  await ann.fill({ 'public-url': 'example.coop/vote', 'mail-server': 'smtp://localhost:1' });
+  await ann.press('Save');
+  await ann.sees('Enter an address without a path', 'Enter an email address');
+  await ann.fill({ 'public-url': site, 'mail-from': 'vote@example.coop' });
+  await ann.press('Save', 'Continue to step 2');
+  await audit(ann, { 'setup-founder': ann.path });
+  await ann.press('Choose', 'Create a passkey', 'Sign in', 'Sign with my passkey', 'Finish setup');
+
+  await ann.fill({ name: 'Corner Food Co-op' });
+  await ann.press('Show the plan');
+  await ann.sees('nobody gets that money');
+  await ann.press('Found it');
+  const { group } = ann;
+  folkmoot('site', 'issue', group.split('/').at(-1), '5000ustake');
+  await ann.finds(`${group}/treasury`, 's operator');
+  await ann.open(`${group}/propose/statement`);
+  await ann.proposes({ title: 'Open on Sundays' });
+  await ann.votes('yes');
+  await ann.sees('Download signed receipt');
+  await audit(ann, { 'signed-receipt': ann.path });
+
+  await ann.open(link);
+  await ann.sees('has expired or was already used');
+});

@@ -1,9 +1,9 @@
 //! The group contract as the embedded chain runs it: natively, in this process. The embedded chain itself knows no
 //! group, and the contract no chain; here they meet.
 //!
-//! The doors: [`group_code`] is handed to a chain, and [`innermost`] reads the contract's words out of a refusal.
+//! Give a chain [`group_code`] and [`upgrade_state`]. [`innermost`] extracts the contract's own message from an error.
 
-use cosmwasm_std::{DepsMut, Empty, Env, MigrateInfo, Response};
+use cosmwasm_std::{DepsMut, Empty, Env, MigrateInfo, Response, Storage};
 use cw_multi_test::{Contract, ContractWrapper};
 use folkmoot_group::ContractError;
 use folkmoot_group::contract::{
@@ -30,6 +30,15 @@ pub fn group_code() -> NativeCode {
         checksum: checksum.into(),
         contract: group_contract,
     }
+}
+
+/// Converts one contract's storage if it is a group of release 26a1be1, and returns whether it did. Pass it as
+/// [`Options::upgrade`](folkmoot_localnet::Options::upgrade).
+///
+/// # Errors
+/// A record can't be converted. The storage is then unchanged.
+pub fn upgrade_state(storage: &mut dyn Storage) -> Result<bool, String> {
+    folkmoot_upgrade::convert(storage).map_err(|error| innermost(&error.to_string()))
 }
 
 fn group_contract() -> Box<dyn Contract<Empty>> {

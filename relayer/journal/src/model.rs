@@ -10,7 +10,7 @@ use folkmoot_rules::{Moment, ProposalId, SeatId};
 use folkmoot_words::Names;
 
 use crate::history::{History, Timeline};
-use crate::record::hash_of;
+use crate::record::has_hash;
 use crate::state::{Notice, Proposal, State};
 
 /// The read models. It never changes: the follower makes a new one, which shares what is the same.
@@ -144,7 +144,7 @@ impl Model {
             ),
             None => (original.view.version, &original.content),
         };
-        (hash_of(version, &view.title, content)? == view.content_hash).then_some((version, content))
+        has_hash(version, &view.title, content, &view.content_hash).then_some((version, content))
     }
 }
 

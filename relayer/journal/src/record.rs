@@ -1,11 +1,13 @@
 //! The record of a decision: its receipt, with all that the receipt can be worked out from.
 
 use cosmwasm_std::HexBinary;
+use folkmoot_api::action::Action;
 use folkmoot_api::msg::{BallotView, Cast, ContentView, Receipt, TextView};
 use folkmoot_rules::{
     Content, Measure, Outcome, Rule, SeatId, Tally, TallyError, TextRef, UpstreamBallot, Voter,
     content_hash, outcome,
 };
+use folkmoot_upgrade::old_content_hash;
 use serde::{Deserialize, Serialize};
 
 use crate::model::{Group, Model};
@@ -79,9 +81,12 @@ impl Record {
     /// The first of them that is not the receipt's.
     pub fn check(&self) -> Result<(), RecordError> {
         let receipt = &self.receipt;
-        if hash_of(self.version, &self.title, &self.content)
-            .is_none_or(|hash| hash != receipt.content_hash)
-        {
+        if !has_hash(
+            self.version,
+            &self.title,
+            &self.content,
+            &receipt.content_hash,
+        ) {
             return Err(RecordError::Content(receipt.content_hash.clone()));
         }
         if let Some(pair) = self
@@ -140,6 +145,22 @@ impl Record {
 
 /// The content hash of a version; none for what no contract would have taken.
 pub fn hash_of(version: u32, title: &str, content: &ContentView) -> Option<[u8; 32]> {
+    content_hash(&hashed(version, title, content)?).ok()
+}
+
+/// Checks a version against its content hash, which release 26a1be1 may have computed with other field names.
+pub(crate) fn has_hash(version: u32, title: &str, content: &ContentView, hash: &[u8]) -> bool {
+    hashed(version, title, content).is_some_and(|content| {
+        content_hash(&content).is_ok_and(|current| current == hash)
+            || old_content_hash(&content).is_some_and(|old| old == hash)
+    })
+}
+
+fn hashed<'a>(
+    version: u32,
+    title: &'a str,
+    content: &'a ContentView,
+) -> Option<Content<'a, Action>> {
     let text = match &content.text {
         TextView::None {} => TextRef::Text(""),
         TextView::Stored { text } => TextRef::Text(text),
@@ -147,11 +168,10 @@ pub fn hash_of(version: u32, title: &str, content: &ContentView) -> Option<[u8; 
             TextRef::Sha256(sha256.to_array().ok()?)
         }
     };
-    content_hash(&Content {
+    Some(Content {
         version,
         title,
         text,
         actions: &content.actions,
     })
-    .ok()
 }

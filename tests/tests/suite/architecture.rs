@@ -16,6 +16,10 @@ const ARROWS: &[(&str, &[&str])] = &[
         "folkmoot-group",
         &["folkmoot-api", "folkmoot-rules", "folkmoot-wire"],
     ),
+    (
+        "folkmoot-upgrade",
+        &["folkmoot-api", "folkmoot-rules", "folkmoot-wire"],
+    ),
     ("model", &["folkmoot-group", "folkmoot-rules"]),
     ("folkmoot-plan", &["folkmoot-rules"]),
     ("folkmoot-store", &[]),
@@ -51,6 +55,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-api",
             "folkmoot-chain",
             "folkmoot-rules",
+            "folkmoot-upgrade",
             "folkmoot-words",
         ],
     ),
@@ -84,7 +89,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ),
     (
         "folkmoot-embedded",
-        &["folkmoot-group", "folkmoot-localnet"],
+        &["folkmoot-group", "folkmoot-localnet", "folkmoot-upgrade"],
     ),
     (
         "folkmoot-daemon",

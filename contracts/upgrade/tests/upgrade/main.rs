@@ -1,0 +1,13 @@
+//! Opens the contract state that each release wrote, and goes on using it with the current contract.
+
+#![expect(
+    clippy::unwrap_used,
+    reason = "test helpers are not marked as tests themselves"
+)]
+
+mod answers;
+mod batches;
+mod chain;
+mod old_names;
+mod recording;
+mod releases;

@@ -1,0 +1,159 @@
+//! Each release's groups give the same answers under the current contract, and end where the release's own test ended.
+
+use std::collections::BTreeSet;
+
+use crate::chain::{Chain, target};
+use crate::recording::{Recording, recordings};
+
+fn assert_replays(release: &str, prepare: impl Fn(&mut Chain, &Recording)) {
+    let mut differences = Vec::new();
+    for recording in recordings(release) {
+        let mut chain = Chain::load(&recording);
+        prepare(&mut chain, &recording);
+        differences.extend(chain.replay(&recording));
+    }
+    assert!(differences.is_empty(), "{}", differences.join("\n"));
+}
+
+#[test]
+fn groups_of_26a1be1_go_on_after_conversion() {
+    assert_replays("26a1be1", |chain, recording| {
+        for group in &recording.groups {
+            assert!(chain.convert(group).unwrap());
+            assert!(!chain.convert(group).unwrap(), "converted twice");
+        }
+    });
+}
+
+#[test]
+fn groups_of_f30740b_go_on_without_conversion() {
+    assert_replays("f30740b", |chain, recording| {
+        for group in &recording.groups {
+            let before = chain.records(group);
+            assert!(!chain.convert(group).unwrap());
+            assert_eq!(chain.records(group), before);
+        }
+    });
+}
+
+#[test]
+fn groups_of_f30740b_go_on_after_migrate() {
+    assert_replays("f30740b", |chain, recording| {
+        for group in &recording.groups {
+            let code = chain.code_of(group);
+            chain.upgrade(group, code).unwrap();
+        }
+    });
+}
+
+#[test]
+fn migrate_refuses_groups_of_26a1be1_and_changes_nothing() {
+    for recording in recordings("26a1be1") {
+        let mut chain = Chain::load(&recording);
+        let code = chain.store_group_code(target());
+        for group in &recording.groups {
+            let before = (chain.code_of(group), chain.records(group));
+            let error = chain.upgrade(group, code).unwrap_err().to_string();
+            assert!(error.contains("converted by folkmoot-upgrade"), "{error}");
+            assert_eq!((chain.code_of(group), chain.records(group)), before);
+        }
+    }
+}
+
+/// Undoes the conversion of one table at a time.
+#[test]
+fn migrate_notices_any_table_that_was_not_converted() {
+    let mut tried = BTreeSet::new();
+    for recording in recordings("26a1be1") {
+        let mut chain = Chain::load(&recording);
+        let code = chain.store_group_code(target());
+        for group in &recording.groups {
+            let old = chain.records(group);
+            chain.convert(group).unwrap();
+            for (key, value) in old.iter().filter(|(_, value)| value[0] == 2) {
+                if !tried.insert(table_of(key)) {
+                    continue;
+                }
+                let converted = chain.0.contract_storage(group).get(key).unwrap();
+                chain.0.contract_storage_mut(group).set(key, value);
+                assert!(chain.upgrade(group, code).is_err(), "{}", table_of(key));
+                chain.0.contract_storage_mut(group).set(key, &converted);
+            }
+            chain.upgrade(group, code).unwrap();
+        }
+    }
+    assert_eq!(tried.len(), 35);
+}
+
+#[test]
+fn a_damaged_record_stops_the_conversion_before_it_writes() {
+    let recording = &recordings("26a1be1")[0];
+    let group = &recording.groups[0];
+    for (damaged, reason) in [
+        (vec![2, 0xff], "byte"),
+        (vec![1], "its version is 1, not 2"),
+    ] {
+        let mut chain = Chain::load(recording);
+        chain.0.contract_storage_mut(group).set(b"t", &damaged);
+        let before = chain.records(group);
+        let error = chain.convert(group).unwrap_err().to_string();
+        assert!(
+            error.contains("record 74") && error.contains(reason),
+            "{error}"
+        );
+        assert_eq!(chain.records(group), before);
+    }
+}
+
+/// No query shows when a group was created or how many seats it holds. Some tests are therefore recorded twice: from their
+/// first message, which lets the current contract write these records itself, and at their end.
+#[test]
+fn the_conversion_fills_in_what_the_current_contract_would_have_stored() {
+    let all = recordings("26a1be1");
+    let whole = Vec::from_iter(all.iter().filter(|recording| recording.storage.is_empty()));
+    assert!(!whole.is_empty());
+    for whole in whole {
+        let mut native = Chain::load(whole);
+        native.replay(whole);
+        let name = whole.name.replace("@0", &format!("@{}", whole.steps.len()));
+        let end = all.iter().find(|recording| recording.name == name).unwrap();
+        let mut converted = Chain::load(end);
+        for group in &end.groups {
+            converted.convert(group).unwrap();
+            for key in [b"i", b"t"] {
+                let record = |chain: &Chain| chain.0.contract_storage(group).get(key).unwrap();
+                assert_eq!(record(&converted), record(&native), "{name}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_fixtures_fill_every_table() {
+    let releases = [
+        ("26a1be1", "ABCDHJLNOPQRSTUVWXZabcdefghiklmopqstuvwxy"),
+        (
+            "f30740b",
+            "ABCDEFGHJKLNOPQRSTUVWXYZabcdefghijklmnopqstuvwxyz",
+        ),
+    ];
+    for (release, tables) in releases {
+        let mut filled = BTreeSet::new();
+        for recording in recordings(release) {
+            let chain = Chain::load(&recording);
+            let records = recording
+                .groups
+                .iter()
+                .flat_map(|group| chain.records(group));
+            filled.extend(records.map(|(key, _)| table_of(&key)));
+        }
+        assert_eq!(String::from_iter(filled), tables, "{release}");
+    }
+}
+
+fn table_of(key: &[u8]) -> char {
+    match key {
+        [0, 1, table, ..] | [table, ..] => char::from(*table),
+        [] => panic!("an empty key"),
+    }
+}

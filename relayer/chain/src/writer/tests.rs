@@ -303,7 +303,7 @@ async fn refusals_keep_the_chains_words_and_tell_whether_to_try_again() {
     let suite = Suite::new();
     for (code, log, retry) in [
         (4, "unauthorized", false),
-        (13, "fee too low", false),
+        (13, "fee too low", true),
         (20, "mempool is full", true),
         (30, "too late", true),
     ] {

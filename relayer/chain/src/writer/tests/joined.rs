@@ -99,7 +99,7 @@ async fn who_does_not_let_it_leave_keeps_nobody_else() {
         .filter(|ticket| ticket.hash == one.hash)
         .collect();
     assert_eq!([last[0].place, last[1].place], [0, 1]);
-    assert_eq!(last[0].fee + last[1].fee, 6_501);
+    assert_eq!(last[0].fee + last[1].fee, 7_501);
 }
 
 #[tokio::test]

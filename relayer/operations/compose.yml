@@ -1,6 +1,9 @@
-# What scripts/services starts, for those who have a container engine. The relayer runs beside it.
+# The services that scripts/services starts, for a container engine. `--profile site` also starts Folkmoot itself.
 name: folkmoot
 services:
+  folkmoot:
+    extends: {file: compose.site.yml, service: folkmoot}
+    profiles: [site]
   postgres:
     image: postgres:15
     environment: {POSTGRES_USER: folkmoot, POSTGRES_PASSWORD: "${POSTGRES_PASSWORD:?choose one}"}
@@ -25,4 +28,4 @@ services:
     command: [--config.file=/etc/prometheus/prometheus.yml, "--web.listen-address=127.0.0.1:9090"]
     network_mode: host
     volumes: [".:/etc/prometheus:ro"]
-volumes: {postgres: {}, nats: {}, keycloak: {}}
+volumes: {folkmoot: {}, postgres: {}, nats: {}, keycloak: {}}

@@ -15,7 +15,7 @@ pub struct CodeArgs {
     /// The id of the group's code [default: it is looked for]
     #[arg(long, env = "FOLKMOOT_CODE", value_name = "ID", hide_env_values = true)]
     pub code: Option<u64>,
-    /// Its wasm file, to find the code by its checksum, or to store it when a group is founded
+    /// A wasm file to find by its checksum, or to store when a group is founded [default: the built-in one]
     #[arg(
         long,
         env = "FOLKMOOT_WASM",
@@ -67,12 +67,13 @@ pub fn is_native(code: &CodeInfo) -> bool {
     code.checksum.0 == folkmoot_embedded::group_code().checksum
 }
 
-/// The code that was named; else the embedded chain's own; else that of the wasm file; else the only one there is.
+/// Returns the first that applies: `--code`, the embedded chain's own, `--wasm`, the chain's only code, the built-in wasm.
 pub async fn group_code(client: &Client, args: &CodeArgs) -> Result<CodeInfo, CliError> {
     match find(client, args).await? {
         Code::Stored(code) => Ok(code),
         Code::Missing { checksum, .. } => Err(CliError::refused(format!(
-            "chain {} has no code {checksum}: `folkmoot deploy` and `folkmoot group create` store it",
+            "chain {} has no code {checksum}: `folkmoot deploy` and `folkmoot group create` store it; for groups \
+             of another code, name it with --code",
             client.chain_id()
         ))),
     }
@@ -87,10 +88,18 @@ pub async fn find(client: &Client, args: &CodeArgs) -> Result<Code, CliError> {
     if let Some(code) = codes.iter().find(|code| is_native(code)) {
         return Ok(Code::Stored(code.clone()));
     }
-    let Some(path) = &args.wasm else {
-        return only(client, &codes).map(Code::Stored);
+    choose(codes, args.wasm.as_deref())
+}
+
+/// Picks among a real chain's codes.
+fn choose(codes: Vec<CodeInfo>, file: Option<&Path>) -> Result<Code, CliError> {
+    let wasm = match (file, codes.as_slice()) {
+        (Some(path), _) => wasm(path)?,
+        // On a network of one's own, this may be an earlier release of the contract.
+        (None, [only]) => return Ok(Code::Stored(only.clone())),
+        (None, _) => folkmoot_embedded::GROUP_WASM.to_vec(),
     };
-    let (wasm, checksum) = wasm(path)?;
+    let checksum = Checksum(Sha256::digest(&wasm).into());
     let found = codes.into_iter().find(|code| code.checksum == checksum);
     Ok(found.map_or(Code::Missing { wasm, checksum }, Code::Stored))
 }
@@ -101,23 +110,6 @@ async fn named(client: &Client, id: u64) -> Result<CodeInfo, CliError> {
         let chain = client.chain_id();
         CliError::refused(format!("there is no code {id} on chain {chain}"))
     })
-}
-
-fn only(client: &Client, codes: &[CodeInfo]) -> Result<CodeInfo, CliError> {
-    let chain = client.chain_id();
-    match codes {
-        [only] => Ok(only.clone()),
-        [] => Err(CliError::refused(format!(
-            "chain {chain} has no code: name the group's wasm file with --wasm where you found a group"
-        ))),
-        several => {
-            let ids: Vec<String> = several.iter().map(|code| code.id.to_string()).collect();
-            let ids = ids.join(", ");
-            Err(CliError::refused(format!(
-                "name the group's code with --code: chain {chain} has the codes {ids}"
-            )))
-        }
-    }
 }
 
 /// Stores the code unless it is there.
@@ -143,7 +135,7 @@ pub async fn stored(session: &Session, code: Code) -> Result<CodeInfo, CliError>
     }
 }
 
-fn wasm(path: &Path) -> Result<(Vec<u8>, Checksum), CliError> {
+fn wasm(path: &Path) -> Result<Vec<u8>, CliError> {
     const MAGIC: &[u8] = b"\0asm";
     let wasm = std::fs::read(path).map_err(CliError::file(path))?;
     if !wasm.starts_with(MAGIC) {
@@ -153,6 +145,30 @@ fn wasm(path: &Path) -> Result<(Vec<u8>, Checksum), CliError> {
             reason: "it does not begin like one".to_owned(),
         });
     }
-    let checksum = Checksum(Sha256::digest(&wasm).into());
-    Ok((wasm, checksum))
+    Ok(wasm)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_built_in_wasm_is_found_or_stored_when_no_file_is_named() {
+        let built_in = Checksum(Sha256::digest(folkmoot_embedded::GROUP_WASM).into());
+        let other = Checksum([7; 32]);
+        for (stored, id, checksum) in [
+            (vec![], 0, built_in),
+            (vec![other, other], 0, built_in),
+            (vec![other, built_in], 2, built_in),
+            (vec![other], 1, other),
+        ] {
+            let code = |(id, checksum)| CodeInfo {
+                id,
+                creator: String::new(),
+                checksum,
+            };
+            let chosen = choose((1..).zip(stored).map(code).collect(), None).unwrap();
+            assert_eq!((chosen.info().id, chosen.checksum()), (id, checksum));
+        }
+    }
 }

@@ -21,7 +21,7 @@ const WIDTH: usize = 92;
 /// Tell how groups decide together, step by step, on an embedded chain or behind a node
 #[derive(clap::Args, Debug)]
 #[command(
-    after_help = "Example:\n  folkmoot demo --story two-houses --once\n  folkmoot demo --node http://127.0.0.1:26657 --wasm folkmoot_group.wasm --key NAME"
+    after_help = "Example:\n  folkmoot demo --story two-houses --once\n  folkmoot demo --node http://127.0.0.1:26657 --key NAME"
 )]
 pub struct Args {
     /// Which story: a barbecue of two clubs, stakeholders and those who work for them, or groups without leaders

@@ -28,7 +28,7 @@ use steps::Step;
 /// Found a whole federation of groups from a file, and go on where that was interrupted
 #[derive(Args, Debug)]
 #[command(
-    after_help = "Example:\n  folkmoot deploy federation.toml --wasm folkmoot_group.wasm --dry-run"
+    after_help = "Example:\n  folkmoot example joint-venture.toml > federation.toml\n  folkmoot deploy federation.toml --dry-run"
 )]
 pub struct DeployArgs {
     /// The federation: groups with charters, seats, links, representatives and first deposits, as TOML

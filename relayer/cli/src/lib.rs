@@ -19,6 +19,7 @@ mod deploy;
 mod doctor;
 mod document;
 mod error;
+mod example;
 mod execute;
 mod fees;
 mod former_names;
@@ -66,7 +67,7 @@ const QUIET: &str = "warn";
 #[derive(Parser, Debug)]
 #[command(
     name = "folkmoot",
-    version,
+    version = env!("FOLKMOOT_VERSION"),
     disable_help_subcommand = true,
     after_help = "Example:\n  folkmoot demo --once"
 )]
@@ -145,6 +146,7 @@ enum Command {
     Names(names::NamesArgs),
     /// Check everything a member or relayer needs, and say what to fix
     Doctor(doctor::DoctorArgs),
+    Example(example::ExampleArgs),
     /// Print the completions of a shell
     Completions(completions::CompletionsArgs),
 }
@@ -271,6 +273,7 @@ async fn ask(command: Command, output: &mut Output) -> Result<(), CliError> {
         Command::Relay(args) => relay::run(args, output).await,
         Command::Names(args) => names::run(args, output),
         Command::Keys(args) => keys::run_on_chain(args, output).await,
+        Command::Example(args) => example::run(&args, output),
         Command::Completions(args) => completions::run(&args, output),
     }
 }

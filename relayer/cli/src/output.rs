@@ -64,10 +64,15 @@ impl Output {
     pub fn line(&mut self, text: &str) -> Result<(), CliError> {
         writeln!(self.stream, "{text}")
             .and_then(|()| self.stream.flush())
-            .map_err(|error| match error.kind() {
-                io::ErrorKind::BrokenPipe => CliError::Closed,
-                _ => CliError::Stdout(error),
-            })
+            .map_err(write_error)
+    }
+}
+
+/// Converts a failed write to stdout. A closed pipe ends the command quietly.
+pub fn write_error(error: io::Error) -> CliError {
+    match error.kind() {
+        io::ErrorKind::BrokenPipe => CliError::Closed,
+        _ => CliError::Stdout(error),
     }
 }
 

@@ -15,6 +15,7 @@ mod cli {
     mod deciding;
     mod demo;
     mod deploy;
+    mod example;
     mod founding;
     mod houses;
     mod joint_venture;

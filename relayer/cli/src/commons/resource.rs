@@ -15,7 +15,9 @@ use crate::group::read_json;
 #[derive(Debug, Subcommand)]
 pub enum Command {
     /// Offer one, or revise it
-    #[command(after_help = "Example:\n  folkmoot resource offer docs/examples/van.json")]
+    #[command(
+        after_help = "Example:\n  folkmoot example van.json > van.json\n  folkmoot resource offer van.json"
+    )]
     Offer {
         /// The resource, as JSON
         file: PathBuf,

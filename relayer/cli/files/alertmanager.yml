@@ -1,0 +1,1 @@
+../../../relayer/operations/alertmanager.yml

@@ -1,0 +1,1 @@
+../../../relayer/operations/prometheus.yml

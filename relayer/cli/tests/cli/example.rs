@@ -1,0 +1,53 @@
+//! The binary works without a checkout: it prints its example files and its version.
+
+use std::path::Path;
+
+use tempfile::TempDir;
+
+use super::program::{Net, Said, has, program};
+
+fn run(arguments: &[&str]) -> std::process::Output {
+    let folder = TempDir::new().unwrap();
+    program(folder.path()).args(arguments).output().unwrap()
+}
+
+#[test]
+fn every_linked_file_is_listed_and_printed_unchanged() {
+    let listing = Said::of(&run(&["example"])).words();
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("files");
+    for entry in std::fs::read_dir(folder).unwrap() {
+        let entry = entry.unwrap();
+        let name = entry.file_name().into_string().unwrap();
+        has(&listing, &[&name]);
+        let printed = run(&["example", &name]).stdout;
+        assert!(printed == std::fs::read(entry.path()).unwrap(), "{name}");
+    }
+}
+
+#[test]
+fn the_wasm_is_printed_unchanged() {
+    let printed = run(&["example", "folkmoot_group.wasm"]).stdout;
+    assert!(printed == folkmoot_embedded::GROUP_WASM);
+}
+
+#[test]
+fn an_unknown_file_is_refused_with_the_known_ones() {
+    let error = Said::of(&run(&["example", "bus.json"])).error();
+    has(&error, &["no example bus.json", "van.json"]);
+}
+
+#[test]
+fn the_printed_federation_deploys() {
+    let net = Net::start();
+    let text = net.words(0, &["example", "joint-venture.toml"]);
+    std::fs::write(net.folder.path().join("clubs.toml"), text).unwrap();
+    net.words(0, &["deploy", "clubs.toml"]);
+    has(&net.words(0, &["group", "list"]), &["Swim Buddies"]);
+}
+
+#[test]
+fn the_version_names_the_build() {
+    let version = Said::of(&run(&["--version"])).words();
+    let start = concat!("folkmoot ", env!("CARGO_PKG_VERSION"), " (");
+    assert!(version.starts_with(start), "{version}");
+}

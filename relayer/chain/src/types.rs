@@ -24,6 +24,15 @@ pub struct Status {
     pub is_embedded: bool,
 }
 
+impl Status {
+    /// Whether the node's height says nothing about the chain's yet, so that a low height is no sign of a rollback.
+    ///
+    /// A network that waits for its validators reports height 0, whichever height it will start at.
+    pub fn is_starting(&self) -> bool {
+        self.catching_up || self.height == 0
+    }
+}
+
 /// An account's numbers, which a signature covers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Account {
@@ -157,6 +166,15 @@ pub struct BlockView {
     pub txs: Vec<TxResult>,
     /// What happened in it outside of transactions: calls by the chain's own modules, such as governance or a clock.
     pub events: Vec<Event>,
+}
+
+impl BlockView {
+    /// Whether this block can come directly after the block with this hash.
+    ///
+    /// A chain that starts from exported state continues at the next height, and its first block has no parent.
+    pub fn follows(&self, hash: &str) -> bool {
+        self.parent.is_empty() || self.parent == hash
+    }
 }
 
 /// What a transaction would do, tried on the present state.

@@ -327,7 +327,7 @@ impl Sight {
             self.go_back_to(&status);
             return Ok(());
         }
-        if status.catching_up || status.height.saturating_add(1) >= self.reader.next_height() {
+        if status.is_starting() || status.height.saturating_add(1) >= self.reader.next_height() {
             self.below_since = None;
             return Ok(());
         }

@@ -77,7 +77,7 @@ impl Trail {
     pub(super) fn leads_to(&self, block: &BlockView) -> bool {
         let before = self.hash(block.height.saturating_sub(1));
         let same = self.hash(block.height);
-        before.is_none_or(|hash| hash == block.parent) && same.is_none_or(|hash| hash == block.hash)
+        before.is_none_or(|hash| block.follows(hash)) && same.is_none_or(|hash| hash == block.hash)
     }
 
     /// Whether a node can be of the chain that was read.
@@ -178,6 +178,18 @@ mod tests {
         }
         // of heights that were not read nothing can be said
         assert!(trail.agrees(&status(8, "b")) && trail.agrees(&status(11, "b")));
+    }
+
+    #[test]
+    fn a_chain_that_starts_from_exported_state_is_no_rollback_unless_it_replaces_a_block() {
+        let first = |height| BlockView {
+            parent: String::new(),
+            ..block(height, "b", false)
+        };
+        let mut trail = Trail::default();
+        trail.know(9, "a9".to_owned());
+        assert!(trail.leads_to(&first(10)));
+        assert!(!trail.leads_to(&first(9)));
     }
 
     #[test]

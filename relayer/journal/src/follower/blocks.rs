@@ -55,7 +55,7 @@ impl Follower {
     /// Reads up to the node's height.
     pub(super) async fn read_blocks(&mut self) -> Result<(), JournalError> {
         let head = self.client.status().await?;
-        self.is_ahead = !head.catching_up && head.height < self.cursor.now().height.0;
+        self.is_ahead = !head.is_starting() && head.height < self.cursor.now().height.0;
         if !self.is_on_the_way(&head).await? {
             self.go_back(&head).await?;
             self.is_ahead = false;
@@ -82,7 +82,7 @@ impl Follower {
             let mut cursor = self.cursor.clone();
             for block in &blocks {
                 if cursor.marks.last().is_some_and(|last| {
-                    last.height + 1 == block.height && last.hash != block.parent
+                    last.height + 1 == block.height && !block.follows(&last.hash)
                 }) {
                     self.go_back(&head).await?;
                     return Err(JournalError::NoBlock {

@@ -291,7 +291,8 @@ impl Node for Client {
             tx: None,
             tx_bytes: tx,
         };
-        let answer: SimulateResponse = self.query(PATH, &request).await?;
+        let answer = self.query(PATH, &request).await;
+        let answer: SimulateResponse = answer.map_err(explain_missing_simulation)?;
         let gas = answer.gas_info.ok_or_else(|| ChainError::Decode {
             what: PATH.to_owned(),
             reason: "it names no gas".to_owned(),
@@ -394,6 +395,19 @@ impl Node for Client {
         self.learn(height);
         decode::block(height, &found, results).map(Some)
     }
+}
+
+/// The SDK registers its transaction service only if gRPC or the REST API is enabled, even for queries over RPC.
+fn explain_missing_simulation(mut error: ChainError) -> ChainError {
+    if let ChainError::Refused { refusal, .. } = &mut error
+        && refusal.log.starts_with("unknown query path")
+    {
+        refusal.log.push_str(
+            ". The node can't simulate transactions while both gRPC and the REST API are off: \
+             set enable = true under [grpc] in its app.toml, and restart it",
+        );
+    }
+    error
 }
 
 /// What it means that a node gives no block: none yet, none any more, or an error.

@@ -31,8 +31,7 @@ const KEY: &str = "operator";
 
 /// Makes a network of `count` validators in the folder, which must be empty.
 pub(crate) fn create(folder: &Folder, wasmd: &Path, count: usize) -> Result<Description, Error> {
-    let first = accounts::FIRST_VALIDATOR;
-    let validators = accounts::derive(first..first + count, PREFIX)?;
+    let description = init_nodes(folder, wasmd, count)?;
     let accounts = accounts::derive(0..accounts::COUNT, PREFIX)?;
     let homes: Vec<PathBuf> = (0..count).map(|index| folder.node(index)).collect();
     let node = |index: usize| Maker {
@@ -40,9 +39,8 @@ pub(crate) fn create(folder: &Folder, wasmd: &Path, count: usize) -> Result<Desc
         home: &homes[index],
         index,
     };
-    at_once(count, |index| node(index).init())?;
     let mut genesis = read(&genesis_file(&homes[0]))?;
-    let funded: Vec<&Account> = accounts.iter().chain(&validators).collect();
+    let funded: Vec<&Account> = accounts.iter().chain(&description.validators).collect();
     fund(&mut genesis, &funded);
     govern(&mut genesis);
     at_once(count, |index| {
@@ -58,16 +56,55 @@ pub(crate) fn create(folder: &Folder, wasmd: &Path, count: usize) -> Result<Desc
         fs::write(&path, genesis.to_string()).map_err(Error::file(path))?;
     }
     Ok(Description {
+        gas_price: GAS_PRICE.to_owned(),
+        accounts,
+        ..description
+    })
+}
+
+/// Makes the keys and settings of `count` validators, whose genesis file comes from elsewhere.
+pub(crate) fn init_nodes(
+    folder: &Folder,
+    wasmd: &Path,
+    count: usize,
+) -> Result<Description, Error> {
+    let first = accounts::FIRST_VALIDATOR;
+    let homes: Vec<PathBuf> = (0..count).map(|index| folder.node(index)).collect();
+    at_once(count, |index| {
+        let home = &homes[index];
+        Maker { wasmd, home, index }.init()
+    })?;
+    Ok(Description {
         version: binary::version(wasmd)?,
         chain_id: CHAIN_ID.to_owned(),
         prefix: PREFIX.to_owned(),
         denom: DENOM.to_owned(),
-        gas_price: GAS_PRICE.to_owned(),
+        gas_price: "0".to_owned(),
         nodes: nodes(folder, &homes)?,
-        accounts,
-        validators,
+        accounts: Vec::new(),
+        validators: accounts::derive(first..first + count, PREFIX)?,
         mnemonic: MNEMONIC.to_owned(),
     })
+}
+
+/// Copies a genesis file to every node, and takes over its chain id.
+pub(crate) fn install(description: &mut Description, file: &Path) -> Result<(), Error> {
+    let genesis = read(file)?;
+    let chain_id = genesis["chain_id"].as_str();
+    let chain_id = chain_id.ok_or_else(|| Error::content(file, "no chain_id"))?;
+    chain_id.clone_into(&mut description.chain_id);
+    for node in &description.nodes {
+        let path = genesis_file(&node.home);
+        fs::copy(file, &path).map_err(Error::file(path))?;
+    }
+    Ok(())
+}
+
+/// A node's public consensus key, in Base64.
+pub(crate) fn consensus_key(home: &Path) -> Result<String, Error> {
+    let path = home.join("config/priv_validator_key.json");
+    let key = read(&path)?["pub_key"]["value"].as_str().map(str::to_owned);
+    key.ok_or_else(|| Error::content(path, "no public key"))
 }
 
 fn nodes(folder: &Folder, homes: &[PathBuf]) -> Result<Vec<NodeDescription>, Error> {

@@ -118,6 +118,49 @@ impl Network {
         Ok(network)
     }
 
+    /// Makes the nodes of a network whose genesis file comes from elsewhere, and starts none of them. Gas is free.
+    ///
+    /// Pass the file to [`Network::install_genesis`], then start each node with [`Network::restart`].
+    ///
+    /// # Errors
+    /// When the folder is not empty, or wasmd fails.
+    pub fn without_genesis(options: &Options) -> Result<Self, Error> {
+        let count = options.validators;
+        if !(1..=MAX_VALIDATORS).contains(&count) {
+            return Err(Error::Validators(count));
+        }
+        let wasmd = binary::wasmd()?;
+        let folder = Folder::take(&options.home)?;
+        if files::description(&folder.path)?.is_some() {
+            return Err(Error::Foreign(folder.path));
+        }
+        let mut network = Self {
+            description: genesis::init_nodes(&folder, &wasmd, count)?,
+            folder,
+            wasmd,
+            children: (0..count).map(|_| None).collect(),
+            detached: false,
+        };
+        network.configure()?;
+        Ok(network)
+    }
+
+    /// Gives every node this genesis file. Call it before the first node starts.
+    ///
+    /// # Errors
+    /// When the file is not a genesis file, or can't be copied.
+    pub fn install_genesis(&mut self, file: &Path) -> Result<(), Error> {
+        genesis::install(&mut self.description, file)
+    }
+
+    /// A node's public consensus key in Base64, as `wasmd comet show-validator` prints it.
+    ///
+    /// # Errors
+    /// When there is no such node, or its key file can't be read.
+    pub fn consensus_key(&self, index: usize) -> Result<String, Error> {
+        genesis::consensus_key(&self.node(index)?.home)
+    }
+
     /// What the network is.
     pub fn description(&self) -> &Description {
         &self.description

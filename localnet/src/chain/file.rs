@@ -4,7 +4,7 @@ use std::path::Path;
 use std::rc::Rc;
 
 use cosmos_sdk_proto::cosmos::auth::v1beta1::BaseAccount;
-use cosmos_sdk_proto::cosmwasm::wasm::v1::{CodeInfo, ContractInfo};
+use cosmos_sdk_proto::cosmwasm::wasm::v1::{CodeInfo, ContractCodeHistoryEntry, ContractInfo};
 use cosmwasm_std::{Coin, Order, Record, Storage};
 use serde::{Deserialize, Serialize};
 
@@ -110,6 +110,21 @@ impl ChainFile {
         self.ledger.height()
     }
 
+    /// The time of the last block, in nanoseconds since 1970.
+    pub fn time_nanos(&self) -> u64 {
+        self.ledger.last().map_or(0, |block| block.nanos)
+    }
+
+    /// The Bech32 prefix of this chain's addresses.
+    pub fn prefix(&self) -> &str {
+        &self.identity.prefix
+    }
+
+    /// The address of an SDK module's account, or `None` if the file's prefix is invalid.
+    pub fn module_address(&self, module: &str) -> Option<String> {
+        address::encode(self.prefix(), &address::module(module)).ok()
+    }
+
     /// Everybody who ever was an operator of this chain.
     pub fn operators(&self) -> Result<Vec<String>, FileError> {
         let grants = Grant::read(&self.database)?.into_iter();
@@ -118,8 +133,7 @@ impl ChainFile {
 
     /// All accounts except the fee collector, which is a module's account on a real chain.
     pub fn accounts(&self) -> Vec<BaseAccount> {
-        let module = address::module(genesis::FEE_COLLECTOR);
-        let collector = address::encode(&self.identity.prefix, &module).ok();
+        let collector = self.module_address(genesis::FEE_COLLECTOR);
         let mut accounts = auth::all(&self.store);
         accounts.retain(|account| Some(&account.address) != collector.as_ref());
         accounts
@@ -143,6 +157,11 @@ impl ChainFile {
         };
         let addresses = wasm::contracts(&self.store).into_iter();
         addresses.filter_map(with_info).collect()
+    }
+
+    /// A contract's instantiation and migrations, oldest first.
+    pub fn contract_history(&self, address: &str) -> Vec<ContractCodeHistoryEntry> {
+        wasm::history(&self.store, address)
     }
 
     /// A contract's own storage, by key.

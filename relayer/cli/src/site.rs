@@ -1,6 +1,7 @@
 //! `folkmoot site`: what only the operator of a site does.
 
 mod discovery;
+mod genesis;
 
 use std::path::PathBuf;
 
@@ -49,6 +50,7 @@ enum Command {
         #[command(flatten)]
         home: HomeArgs,
     },
+    Genesis(genesis::GenesisArgs),
 }
 
 /// Runs the command.
@@ -70,6 +72,7 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
             output.tell(&NewLink { setup_link })
         }
         Command::Export { file, home } => output.tell(&export(&existing(&home)?, file)?),
+        Command::Genesis(args) => genesis::run(args, output).await,
     }
 }
 

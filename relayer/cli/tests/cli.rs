@@ -24,6 +24,7 @@ mod cli {
     mod localnet;
     mod members;
     mod names;
+    mod network;
     pub mod operator;
     mod orders;
     pub mod program;

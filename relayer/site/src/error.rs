@@ -41,6 +41,12 @@ pub enum SiteError {
         given: String,
         file: PathBuf,
     },
+    #[error(
+        "this site has moved to a network, which continues its chain at block {height}: run `folkmoot relay` instead. \
+         If the network was never used and you want the site back, remove moved_at_height from {file} and follow \
+         \"Go back\" in the manual's page \"Move to a network\""
+    )]
+    Moved { height: u64, file: PathBuf },
     #[error("the chain can't start: {0}")]
     Chain(#[from] folkmoot_localnet::Error),
     #[error(transparent)]

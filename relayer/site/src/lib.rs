@@ -4,6 +4,7 @@
 //! find the running site through [`SiteHome::running`].
 
 mod error;
+pub mod genesis;
 mod home;
 mod keys;
 mod routes;

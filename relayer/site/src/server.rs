@@ -250,6 +250,19 @@ async fn start_chain(
     settings: &Settings,
     keys: &Keys,
 ) -> Result<Handle, SiteError> {
+    let operators = vec![
+        (keys.operator_address.clone(), RESERVE),
+        (keys.relayer_address.clone(), 0),
+    ];
+    let (config, options) = chain_setup(home, settings, operators);
+    Ok(folkmoot_localnet::spawn_with(config, options).await?)
+}
+
+pub(crate) fn chain_setup(
+    home: &SiteHome,
+    settings: &Settings,
+    operators: Vec<(String, u128)>,
+) -> (folkmoot_localnet::Config, Options) {
     let config = folkmoot_localnet::Config {
         chain_id: settings.chain_id.clone(),
         accounts: 0,
@@ -259,13 +272,8 @@ async fn start_chain(
     };
     let mut options = Options::default();
     options.idle_blocks = Some(Options::USUAL_BLOCK_TIME);
-    options.hosted = Some(Hosted {
-        operators: vec![
-            (keys.operator_address.clone(), RESERVE),
-            (keys.relayer_address.clone(), 0),
-        ],
-    });
-    Ok(folkmoot_localnet::spawn_with(config, options).await?)
+    options.hosted = Some(Hosted { operators });
+    (config, options)
 }
 
 /// The address at which a listener is reached from its own machine.

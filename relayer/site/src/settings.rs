@@ -3,8 +3,9 @@
 use folkmoot_daemon::config::Config;
 use folkmoot_localnet::{ChainFile, FileError};
 use reqwest::Url;
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
 use crate::home::write_private;
 use crate::{RELAYER_KEY, SiteError, SiteHome, random_hex};
@@ -32,6 +33,8 @@ pub struct Settings {
     pub commons: Option<String>,
     /// How many daily backups to keep.
     pub daily_backups: Option<usize>,
+    /// The first block of the network that the site has moved to. While it is set, the site does not start.
+    pub moved_at_height: Option<u64>,
 }
 
 impl Settings {
@@ -39,19 +42,23 @@ impl Settings {
     pub fn read(home: &SiteHome) -> Result<Self, SiteError> {
         let path = home.settings_file();
         let text = folkmoot_chain::read_text(&path).map_err(SiteError::file(&path))?;
-        // the error's own text would quote the line, which may hold the mail password
-        toml::from_str(&text).map_err(|error| {
-            let before = error.span().and_then(|span| text.get(..span.start));
-            let line = before.unwrap_or_default().matches('\n').count() + 1;
-            SiteError::file(&path)(format!("line {line}: {}", error.message()))
-        })
+        parse_toml(&text).map_err(SiteError::file(&path))
+    }
+
+    /// Reads the settings of a site that still runs its own chain.
+    fn read_unmoved(home: &SiteHome) -> Result<Self, SiteError> {
+        let (settings, file) = (Self::read(home)?, home.settings_file());
+        match settings.moved_at_height {
+            Some(height) => Err(SiteError::Moved { height, file }),
+            None => Ok(settings),
+        }
     }
 
     /// Reads the settings, or makes those of a new site. Never starts over where data would be lost.
     pub(crate) fn read_or_new(home: &SiteHome) -> Result<Self, SiteError> {
         let chain = home.chain_file();
         match (home.is_site(), chain.exists()) {
-            (true, true) => return Self::read(home),
+            (true, true) => return Self::read_unmoved(home),
             (true, false) => return Err(SiteError::ChainMissing(chain)),
             (false, false) if home.path("folkmoot.sqlite").exists() => {
                 return Err(SiteError::HomeInUse(home.home().folder().to_owned()));
@@ -97,33 +104,54 @@ impl Settings {
     ///
     /// `relay.toml` and the environment can change everything but the chain, its keys and its address.
     pub fn relayer_config(&self, home: &SiteHome, node: &str) -> Result<Config, SiteError> {
+        self.relayer_config_for(home, &[node])
+    }
+
+    pub(crate) fn relayer_config_for(
+        &self,
+        home: &SiteHome,
+        nodes: &[&str],
+    ) -> Result<Config, SiteError> {
+        let [defaults, mut fixed] = self.relayer_layers(nodes);
+        fixed.insert("keystore".to_owned(), json!(home.path("keys")));
+        Ok(Config::read_between(home.home(), &defaults, &fixed)?)
+    }
+
+    /// The relayer settings that `relay.toml` can override, and those that it cannot.
+    pub(crate) fn relayer_layers(&self, nodes: &[&str]) -> [Map<String, Value>; 2] {
         let defaults = json!({
             "mail_server": self.mail_server,
             "mail_from": self.mail_from,
             "commons": self.commons,
         });
         let fixed = json!({
-            "nodes": [node],
+            "nodes": nodes,
             "chain_id": self.chain_id,
             "public_url": self.public_url,
             "prefix": "wasm",
             "denom": "ustake",
             "gas_price": "0",
-            "keystore": home.path("keys"),
             "carrier": RELAYER_KEY,
             "code_id": 1,
             "pages": true,
         });
-        let [defaults, fixed] = [defaults, fixed].map(without_nulls);
-        Ok(Config::read_between(home.home(), &defaults, &fixed)?)
+        [defaults, fixed].map(without_nulls)
     }
 }
 
-fn without_nulls(mut object: Value) -> Value {
-    if let Some(entries) = object.as_object_mut() {
-        entries.retain(|_, value| !value.is_null());
-    }
-    object
+fn without_nulls(object: Value) -> Map<String, Value> {
+    let mut entries = object.as_object().cloned().unwrap_or_default();
+    entries.retain(|_, value| !value.is_null());
+    entries
+}
+
+/// Parses TOML. An error names its line and does not quote it, because the line may hold a secret.
+pub(crate) fn parse_toml<T: DeserializeOwned>(text: &str) -> Result<T, String> {
+    toml::from_str(text).map_err(|error| {
+        let before = error.span().and_then(|span| text.get(..span.start));
+        let line = before.unwrap_or_default().matches('\n').count() + 1;
+        format!("line {line}: {}", error.message())
+    })
 }
 
 /// Normalises an address as browsers do. A bare host name means HTTPS.

@@ -116,8 +116,10 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-chain",
             "folkmoot-daemon",
             "folkmoot-embedded",
+            "folkmoot-journal",
             "folkmoot-localnet",
             "folkmoot-pages",
+            "folkmoot-rules",
         ],
     ),
     (

@@ -2,9 +2,9 @@
 
 use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command};
-use folkmoot_daemon::config::{HOME_VARIABLE, Home};
+use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
 use folkmoot_group::charter::CharterSpec;
-use folkmoot_site::{Running, SiteHome};
+use folkmoot_site::{Running, Settings, SiteHome};
 
 use crate::CliError;
 use crate::args::SignArgs;
@@ -20,6 +20,8 @@ const NOT_FOR_SITES: [&str; 2] = ["demo", "localnet"];
 pub struct Discovery {
     home: Option<SiteHome>,
     running: Option<Running>,
+    /// The relayer's configuration, if the site has moved to a network.
+    moved: Option<Config>,
 }
 
 impl Discovery {
@@ -41,6 +43,7 @@ impl Discovery {
         let home = home.map(SiteHome::new).filter(SiteHome::is_site);
         Self {
             running: home.as_ref().and_then(SiteHome::running),
+            moved: home.as_ref().and_then(moved_config),
             home,
         }
     }
@@ -49,6 +52,9 @@ impl Discovery {
     pub fn apply(&self, command: Command) -> Command {
         if self.home.is_none() {
             return command;
+        }
+        if let Some(config) = &self.moved {
+            return with_network(command, config);
         }
         // for `sign`, a relayer is an alternative to a node that can do less
         let takes_relayer = command.get_name() == "carry";
@@ -77,6 +83,28 @@ impl Discovery {
             _ => error,
         }
     }
+}
+
+fn moved_config(home: &SiteHome) -> Option<Config> {
+    Settings::read(home).ok()?.moved_at_height?;
+    Config::read(None, home.home()).ok()
+}
+
+/// Makes the relayer's first node and its gas price the defaults. A node does not publish a price of 0.
+fn with_network(command: Command, config: &Config) -> Command {
+    let price = &config.fees.gas_price;
+    let command = command.mut_args(|arg| {
+        let default = match arg.get_id().as_str() {
+            "node" => config.nodes.first().cloned(),
+            "gas_price" => (price.to_string().strip_suffix(price.denom())).map(str::to_owned),
+            _ => None,
+        };
+        match default {
+            Some(default) => arg.default_value(&*default.leak()),
+            None => arg,
+        }
+    });
+    command.mut_subcommands(|command| with_network(command, config))
 }
 
 /// Completes the charter of a group that is founded on a site: the site's relayer works for the

@@ -1,0 +1,188 @@
+//! Two clubs and their joint venture move to four real validators in the middle of a vote.
+
+use std::time::Duration;
+
+use folkmoot_wasmd::{Network, Options};
+use serde_json::Value;
+
+use super::eventually;
+use super::home::{Home, JOE, PUBLIC_URL, validator};
+use super::member::Member;
+use crate::cli::program::{Daemon, has};
+use crate::doubles::{Double, Kind};
+
+const COMMENT: &str = "The lake is warm in June";
+/// Longer than the relayer waits for a node that is below the last block that it read.
+const WAIT_FOR_VALIDATORS: Duration = Duration::from_secs(30);
+
+struct Venture {
+    swim: String,
+    hikers: String,
+    committee: String,
+    /// The path of the receipt for Ann's last vote on the site.
+    receipt: String,
+}
+
+#[test]
+#[ignore = "needs wasmd: .ci/full move"]
+fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
+    let home = Home::new();
+    let (site, url) = home.serve();
+    let venture = Venture::start(&home, &url);
+    let mut pia = Member::visit(&url, Kind::Passkey, "Pia");
+    let timeline = venture.picnic_timeline(&mut pia);
+    // Killed and not stopped, so the export has to complete the journal.
+    home.operator(&["site", "issue", &venture.hikers, "77ustake"]);
+    drop(site);
+
+    let mut network = export(&home);
+    // Two of four validators make no block, and the relayer must not take that for a rollback.
+    (0..2).for_each(|node| network.restart(node).unwrap());
+    let (relay, started) = Daemon::start(home.command(&["relay", "--json"]));
+    assert_eq!(started["pages"], PUBLIC_URL);
+    std::thread::sleep(WAIT_FOR_VALIDATORS);
+    assert_eq!(network.progress(0).unwrap().height, 0);
+    (2..4).for_each(|node| network.restart(node).unwrap());
+    assert!(eventually(|| network.progress(3).unwrap().height > 0));
+
+    let url = started["api"].as_str().unwrap();
+    let mut pia = Member::visit(url, Kind::Passkey, "Pia");
+    venture.has_its_past(&mut pia);
+    assert_eq!(venture.picnic_timeline(&mut pia), timeline);
+    // Each validator has a quarter of the power, so the other three go on.
+    network.kill(0).unwrap();
+    venture.finish_the_vote(&home, &network, &mut pia);
+    network.restart(0).unwrap();
+    venture.has_its_past(&mut pia);
+
+    let checked = home.operator(&["journal", "check"]);
+    assert_eq!(checked["differences"], serde_json::json!([]), "{checked}");
+    assert_eq!(checked["incomplete"], serde_json::json!({}), "{checked}");
+    home.found("Choir", "majority", &[format!("Joe={JOE}")]);
+    relay.stop();
+}
+
+/// Each validator makes its own keys, and the export sees only the public ones.
+fn export(home: &Home) -> Network {
+    let options = Options::new(home.path("network")).validators(4);
+    let mut network = Network::without_genesis(&options).unwrap();
+    let entry = |node: usize| {
+        let account = &network.description().validators[node].address;
+        let key = network.consensus_key(node).unwrap();
+        let name = format!("Cooperative {node}");
+        validator(&name, account, &key, &network.nodes()[node].rpc)
+    };
+    home.write("validators.toml", &(0..4).map(entry).collect::<String>());
+    let template = network.nodes()[0].home.join("config/genesis.json");
+    std::fs::copy(template, home.path("template.json")).unwrap();
+    let said = home.export("genesis.json", &[]).words();
+    has(&said, &["3 groups", "2 proposals open"]);
+    network.install_genesis(&home.path("genesis.json")).unwrap();
+    network
+}
+
+impl Venture {
+    /// Founds the groups, pays for one joint proposal, and leaves a second one half voted.
+    fn start(home: &Home, url: &str) -> Self {
+        let seat = |name, kind| format!("{name}={}", Double::new(kind, name).wallet());
+        let club = |name, other| home.found(name, "majority", &[format!("Joe={JOE}"), other]);
+        let swim = club("Swim Buddies", seat("Pia", Kind::Passkey));
+        let hikers = club("Hikers", seat("Ann", Kind::Eip191));
+        let seats = [("Swim Buddies", &swim), ("Hikers", &hikers)];
+        let seats = seats.map(|(name, club)| format!("{name}=group:{club}@3d"));
+        let committee = home.found("Committee", "equal-partners", &seats);
+        home.operator(&["keys", "fund", JOE, "1000000ustake"]);
+        home.operator(&["site", "issue", &committee, "900ustake"]);
+
+        let mut pia = Member::visit(url, Kind::Passkey, "Pia");
+        let mut ann = Member::visit(url, Kind::Eip191, "Ann");
+        for (club, member) in [(&swim, &mut pia), (&hikers, &mut ann)] {
+            home.joe(&["join", club, &committee, "--lead-time", "3d"]);
+            home.joe(&["propose", club, "--title", "Joe speaks", "--appoint", "1"]);
+            for proposal in [1, 2] {
+                both_vote(home, member, club, proposal);
+                waits_until(home, club, proposal, "executed");
+            }
+        }
+        let propose = |title, amount| {
+            let spend = format!("{hikers}:{amount}ustake");
+            let upstream = ["propose", &swim, "--upstream", &committee];
+            home.joe(&[&upstream[..], &["--title", title, "--spend", &spend]].concat());
+        };
+        propose("Spring picnic", 100);
+        both_vote(home, &mut pia, &swim, 3);
+        both_vote(home, &mut ann, &hikers, 3);
+        assert!(eventually(|| home.balance(&committee) == "800"));
+
+        propose("Summer camp", 500);
+        let receipt = both_vote(home, &mut ann, &hikers, 4);
+        waits_until(home, &hikers, 4, "counted");
+        pia.sign_in(&format!("/groups/{swim}/proposals/4/talk"))
+            .send("post", &[("words", COMMENT)]);
+        Self {
+            swim,
+            hikers,
+            committee,
+            receipt,
+        }
+    }
+
+    /// The finished joint proposal's steps, with their blocks and transactions.
+    fn picnic_timeline(&self, pia: &mut Member) -> String {
+        let page = format!("/groups/{}/proposals/1", self.committee);
+        let page = pia.waits_for(&page, "What happened when").main();
+        let (_, timeline) = page.split_once("What happened when").unwrap();
+        let (timeline, _) = timeline.split_once("</table>").unwrap();
+        has(timeline, &["block "]);
+        timeline.to_owned()
+    }
+
+    /// Checks what only the site's databases know: the network has none of these blocks.
+    fn has_its_past(&self, pia: &mut Member) {
+        let Self { swim, hikers, .. } = self;
+        pia.sign_in(&format!("/groups/{swim}/proposals/4/talk"));
+        has(pia.main(), &[COMMENT]);
+        let treasury = pia.open(&format!("/groups/{hikers}/treasury")).main();
+        has(treasury, &[">100<", ">77<"]);
+        has(pia.open(&self.receipt).main(), &["was counted in block"]);
+        pia.sign_out();
+    }
+
+    fn finish_the_vote(&self, home: &Home, network: &Network, pia: &mut Member) {
+        let node = &network.nodes()[1].rpc;
+        pia.votes_yes(&self.swim, 4);
+        home.joe(&[
+            "vote",
+            &self.swim,
+            "4",
+            "yes",
+            "--node",
+            node,
+            "--gas-price",
+            "0",
+        ]);
+        let balance = |group: &str| -> Value {
+            let treasury = home.operator(&["treasury", "show", group, "--node", node]);
+            treasury["sums"][0]["balance"]["amount"].clone()
+        };
+        assert!(eventually(|| balance(&self.committee) == "300"));
+        assert_eq!(balance(&self.hikers), "677");
+        pia.waits_for(&format!("/groups/{}/treasury", self.hikers), ">500<");
+    }
+}
+
+/// The member votes in the web app and Joe by transaction. Returns the path of the member's receipt.
+fn both_vote(home: &Home, member: &mut Member, club: &str, proposal: u64) -> String {
+    let receipt = member.votes_yes(club, proposal);
+    home.joe(&["vote", club, &proposal.to_string(), "yes"]);
+    receipt
+}
+
+/// Waits until the JSON view of a proposal has this state or verdict.
+#[track_caller]
+fn waits_until(home: &Home, group: &str, proposal: u64, word: &str) {
+    let number = proposal.to_string();
+    let view = || home.operator(&["group", "show", group, "--proposal", &number]);
+    let has_word = eventually(|| view().to_string().contains(&format!("{word:?}")));
+    assert!(has_word, "no {word:?} in {}", view());
+}

@@ -1,0 +1,47 @@
+//! Completes the journal. It is the web app's only source for the site's blocks once the site has moved.
+
+use std::collections::BTreeSet;
+
+use folkmoot_chain::Client;
+use folkmoot_daemon::config::Config;
+use folkmoot_journal::{Follower, Model};
+use folkmoot_localnet::ChainFile;
+
+use super::GenesisError;
+use crate::server::chain_setup;
+use crate::{Settings, SiteError, SiteHome};
+
+/// Reads the blocks and groups that the journal missed before the site stopped, and returns its read models.
+///
+/// The chain runs on loopback meanwhile, and makes no empty blocks.
+pub(super) async fn complete(
+    home: &SiteHome,
+    settings: &Settings,
+    config: &Config,
+) -> Result<Model, GenesisError> {
+    let path = home.chain_file();
+    let file = ChainFile::open(&path).map_err(SiteError::file(&path))?;
+    let groups = file.contracts().into_iter().map(|(address, _)| address);
+    let groups: BTreeSet<String> = groups.collect();
+    drop(file);
+
+    let (chain_config, mut options) = chain_setup(home, settings, Vec::new());
+    options.idle_blocks = None;
+    let chain = folkmoot_localnet::spawn_with(chain_config, options).await;
+    let chain = chain.map_err(SiteError::from)?;
+    let model = read(config, &chain.rpc_url(), &groups).await;
+    chain.shutdown().await.map_err(SiteError::from)?;
+    model
+}
+
+async fn read(
+    config: &Config,
+    node: &str,
+    groups: &BTreeSet<String>,
+) -> Result<Model, GenesisError> {
+    let client = Client::connect(node).await.map_err(SiteError::from)?;
+    let store = config.journal().map_err(SiteError::from)?.open().await?;
+    let mut follower = Follower::open(store, client, config.journal_reads()).await?;
+    follower.catch_up(groups).await?;
+    Ok(follower.model())
+}

@@ -1,25 +1,29 @@
 //! The relayer's settings, and the environment variables of all commands.
 
-use folkmoot_daemon::config::{GROUP_SETTINGS, SETTINGS};
+use folkmoot_daemon::config::{Config, Home};
 
 use crate::release::{Release, files_below, repository};
+
+/// Gives the setting a value of the wrong type, and looks at which error results.
+fn is_known(key: &str) -> bool {
+    let folder = tempfile::tempdir().unwrap();
+    let home = Home::find(Some(folder.path())).unwrap();
+    let line = match key.strip_prefix("groups.") {
+        Some(key) => format!("groups = [{{ {key} = [[]] }}]"),
+        None => format!("{key} = [[]]"),
+    };
+    std::fs::write(home.config(), line).unwrap();
+    let error = Config::read(None, &home).unwrap_err();
+    !format!("{error:?}").contains("UnknownField")
+}
 
 /// Each setting is an environment variable too.
 #[test]
 fn released_settings_exist() {
-    let of_groups = GROUP_SETTINGS
-        .iter()
-        .map(|setting| format!("groups.{}", setting.key));
-    let known: Vec<String> = SETTINGS
-        .iter()
-        .map(|setting| setting.key.to_owned())
-        .chain(of_groups)
-        .collect();
+    assert!(!is_known("made_up") && !is_known("groups.made_up"));
     for release in Release::all() {
         let recorded = release.text("settings.txt");
-        let gone = recorded
-            .lines()
-            .filter(|key| !known.iter().any(|known| known == key));
+        let gone = recorded.lines().filter(|key| !is_known(key));
         release.assert_kept("settings", gone.map(|key| format!("{key} is gone")));
     }
 }
@@ -28,13 +32,10 @@ fn released_settings_exist() {
 #[test]
 fn released_environment_variables_are_still_in_the_source() {
     let mut source = String::new();
-    for entry in std::fs::read_dir(repository().join("relayer")).unwrap() {
-        let folder = entry.unwrap().path().join("src");
-        for file in folder
-            .is_dir()
-            .then(|| files_below(&folder))
-            .unwrap_or_default()
-        {
+    let crates = std::fs::read_dir(repository().join("relayer")).unwrap();
+    let folders = crates.map(|entry| entry.unwrap().path().join("src"));
+    for folder in folders.filter(|folder| folder.is_dir()) {
+        for file in files_below(&folder) {
             source += &std::fs::read_to_string(file).unwrap_or_default();
         }
     }

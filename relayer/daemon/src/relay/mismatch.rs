@@ -42,8 +42,8 @@ impl Mismatch {
     pub fn remedy(&self) -> &'static str {
         match self {
             Self::Older { .. } => {
-                "upgrade the group's contract (`folkmoot group upgrade`, using the release that founded the group); \
-                 on the embedded chain, restart the chain with this release"
+                "move the group to the upgrade contract with `folkmoot group upgrade`, as \"Upgrade groups\" in the manual \
+                 describes; on the embedded chain, restart the chain with this release"
             }
             Self::Newer { .. } => "update folkmoot",
         }

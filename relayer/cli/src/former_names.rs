@@ -7,10 +7,14 @@ use serde::{Serialize, Serializer};
 use serde_json::{Map, Value};
 
 /// Today's name and the former one.
-const RENAMED: [(&str, &str); 3] = [
+const RENAMED: [(&str, &str); 7] = [
     ("ballot_options", "slate"),
     ("concerned_objections", "concerned_blocks"),
     ("max_lead_time", "longest_lead"),
+    ("max_objections", "blocks_allowed"),
+    ("max_stand_asides", "stand_asides_allowed"),
+    ("min_seats", "least_seats"),
+    ("min_yes", "least_yes"),
 ];
 
 /// For `#[serde(serialize_with)]` on a view of a proposal, a group or its admission conditions.

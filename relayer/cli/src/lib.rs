@@ -24,6 +24,7 @@ mod execute;
 mod fees;
 mod former_names;
 mod group;
+mod help;
 mod inbox;
 mod join;
 mod journal;
@@ -63,13 +64,13 @@ pub use output::{Output, Report};
 /// How much a command that isn't a daemon logs.
 const QUIET: &str = "warn";
 
-/// Groups that decide, and groups of groups: everything a member, a relayer and a test does
+/// Governance for cooperatives, and for groups of cooperatives
 #[derive(Parser, Debug)]
 #[command(
     name = "folkmoot",
     version = env!("FOLKMOOT_VERSION"),
     disable_help_subcommand = true,
-    after_help = "Example:\n  folkmoot demo --once"
+    after_help = "Every command takes --home FOLDER, and uses the site that runs there.\n\nExample:\n  folkmoot demo --once\n  folkmoot serve"
 )]
 pub struct Cli {
     /// Print JSON, one object a line
@@ -84,20 +85,20 @@ pub struct Cli {
 
 #[derive(Subcommand, Debug)]
 enum Command {
-    /// Tell how groups decide together, step by step, on an embedded chain or behind a node
+    /// Play an example story step by step, then try the web app yourself
     Demo(demo::Args),
     Serve(serve::ServeArgs),
     Site(site::SiteArgs),
-    /// Run an embedded chain with funded test accounts
+    /// Run a development chain with funded test accounts
     Localnet(localnet::LocalnetArgs),
-    /// Found a whole federation from a file
+    /// Create several groups and their joint ventures from a file
     Deploy(deploy::DeployArgs),
     Inbox(inbox::InboxArgs),
-    /// Found groups and look at them
+    /// Create, list and show groups
     Group(group::GroupArgs),
     /// Open a proposal
     Propose(Box<propose::ProposeArgs>),
-    /// Put a new version in the place of a blocked proposal
+    /// Replace a blocked proposal with a new version
     Amend(Box<amend::AmendArgs>),
     /// Take back your proposal before it is decided
     Withdraw(withdraw::WithdrawArgs),
@@ -105,11 +106,11 @@ enum Command {
     Objection(objection::ObjectionArgs),
     /// Cast a ballot
     Vote(vote::VoteArgs),
-    /// Print what a wallet signs for an order or a ballot, and sign it, for anybody to carry
+    /// Sign a vote or another action, for anybody to submit
     Sign(orders::SignArgs),
-    /// Check signed orders and ballots offline
+    /// Check signed votes, receipts and decision records offline, and replay a site's chain
     Verify(orders::VerifyArgs),
-    /// Carry orders and ballots that others signed
+    /// Submit votes and actions that others signed
     Carry(orders::CarryArgs),
     /// Execute a passed proposal, or take any step that is due
     Execute(execute::ExecuteArgs),
@@ -127,7 +128,7 @@ enum Command {
     Seat(seat::SeatArgs),
     /// Look at a group's roles, take one, or propose who has one
     Role(role::RoleArgs),
-    /// Let another seat carry your weight, or look at who does
+    /// Let another member vote for you, or list delegations
     Delegate(delegate::DelegateArgs),
     /// Look at a treasury, or give to it
     Treasury(treasury::TreasuryArgs),
@@ -162,7 +163,7 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let read = |program: clap::Command| names::lenient(program).try_get_matches_from(&arguments);
     let site = read(Cli::command()).map(|matches| site::Discovery::of(&matches));
     let site = site.unwrap_or_default();
-    let program = site.apply(Cli::command());
+    let program = site.apply(help::with_sections(Cli::command()));
     let matches = match read(program.clone()) {
         Ok(matches) => matches,
         Err(error) => return misread(&error, json),

@@ -28,8 +28,26 @@ fn every_help_fits_a_screen_and_has_an_example() {
     for path in found {
         let asked = path.iter().map(String::as_str).chain(["--help"]);
         let help = Cli::try_parse_from(asked).unwrap_err().to_string();
-        assert!(help.lines().count() <= SCREEN, "{path:?}:\n{help}");
+        // the top level has a line for each command, and headings to find them by
+        let fits = path.len() == 1 || help.lines().count() <= SCREEN;
+        assert!(fits, "{path:?}:\n{help}");
         assert!(help.contains("Example:\n  folkmoot "), "{path:?}:\n{help}");
+    }
+}
+
+#[test]
+fn the_top_level_help_lists_every_command_once() {
+    let program = Cli::command();
+    let help = help::with_sections(program.clone())
+        .render_help()
+        .to_string();
+    for name in program.get_subcommands().map(clap::Command::get_name) {
+        let is_its_line = |line: &&str| line.starts_with(&format!("  {name} "));
+        assert_eq!(
+            help.lines().filter(is_its_line).count(),
+            1,
+            "{name}:\n{help}"
+        );
     }
 }
 

@@ -1,0 +1,65 @@
+//! The top-level help, which lists the commands under headings. clap has only one heading for them.
+
+use std::fmt::Write;
+
+use clap::Command;
+
+/// Every command is under exactly one heading.
+const SECTIONS: [(&str, &[&str]); 7] = [
+    ("Try it", &["demo", "example", "localnet", "simulate"]),
+    (
+        "Host a site",
+        &["serve", "site", "backup", "restore", "relay", "journal"],
+    ),
+    (
+        "Propose and vote",
+        &[
+            "inbox",
+            "propose",
+            "vote",
+            "amend",
+            "withdraw",
+            "objection",
+            "delegate",
+            "execute",
+            "concern",
+        ],
+    ),
+    (
+        "Run a group",
+        &[
+            "group", "deploy", "seat", "role", "charter", "treasury", "document", "join", "leave",
+        ],
+    ),
+    (
+        "Share resources",
+        &[
+            "coop", "resource", "booking", "exchange", "aid", "labour", "event",
+        ],
+    ),
+    ("Keys and signatures", &["keys", "sign", "carry", "verify"]),
+    ("Tools", &["names", "doctor", "completions"]),
+];
+
+/// Returns the program with its commands grouped in its help.
+pub fn with_sections(program: Command) -> Command {
+    let styles = program.get_styles();
+    let (header, literal) = (styles.get_header(), styles.get_literal());
+    let mut template = "{about}\n\n{usage-heading} {usage}\n".to_owned();
+    // writing to a string cannot fail
+    for (heading, names) in SECTIONS {
+        let _ = writeln!(template, "\n{header}{heading}:{header:#}");
+        for command in names
+            .iter()
+            .filter_map(|name| program.find_subcommand(name))
+        {
+            let (name, about) = (command.get_name(), command.get_about().unwrap_or_default());
+            let _ = writeln!(template, "  {literal}{name:12}{literal:#} {about}");
+        }
+    }
+    let _ = write!(
+        template,
+        "\n{header}Options:{header:#}\n{{options}}{{after-help}}"
+    );
+    program.help_template(template)
+}

@@ -29,7 +29,7 @@ test('the first person fixes the address, makes a passkey, creates a group and v
   await ann.sees('Passkeys are available once this site is set up');
   assert.equal(await ann.control('Create a passkey').count(), 0);
 
-  await audit(ann, { setup: link, 'setup-expired': '/setup/guessed' });
+  await audit(ann, { setup: link });
   await ann.open(link);
   await ann.fill({ 'public-url': 'example.coop/vote', 'mail-server': 'smtp://localhost:1' });
   await ann.press('Save');
@@ -39,7 +39,7 @@ test('the first person fixes the address, makes a passkey, creates a group and v
   await audit(ann, { 'setup-founder': ann.path });
   await ann.press('Choose', 'Create a passkey', 'Sign in', 'Sign with my passkey', 'Finish setup');
 
-  await ann.fill({ name: 'Corner Food Co-op' });
+  await ann.fill({ name: 'Corner Food Co-op', preset: 'Worker cooperative' });
   await ann.press('Show the plan');
   await ann.sees('nobody gets that money');
   await ann.press('Found it');

@@ -230,3 +230,48 @@ fn a_deploy_file_needs_no_flags_and_a_deadline_passes_by_the_clock() {
             .then_some(())
     });
 }
+
+#[test]
+fn the_commons_and_daily_backups_stay_on_once_asked_for() {
+    let mut site = Site::start();
+    let voters = [1, 2].map(Voter::new);
+    let farm = club(&site, "Farm", &["ann", "--ethereum"], &voters);
+    let seat = format!("Farm=group:{farm}@3d");
+    let create = [
+        "group",
+        "create",
+        "--name",
+        "Valley",
+        "--preset",
+        "federation",
+    ];
+    let valley = text(&site.json(&[&create[..], &["--member", &seat]].concat())["address"]);
+    let join = ["join", &farm, &valley, "--lead-time", "3d"];
+    decide(&site, &farm, "ann", &voters, &join);
+    site.kill();
+    site.restart_with(&["--commons", &valley, "--daily-backups", "2"]);
+    site.kill();
+    site.restart();
+
+    let register = format!(
+        "coop register {farm} --name Farm --domain farm.coop --key ann --currency EUR --coin 1ustake --steward 1 --json"
+    );
+    let registered = eventually("the commons take the registration", || {
+        let said = site.run(&register.split(' ').collect::<Vec<_>>());
+        (said.code == 0).then(|| said.json())
+    });
+    let id = text(&registered["aggregate_id"]);
+    site.words(&["coop", "put-to-vote", &id, "--key", "ann"]);
+    for voter in &voters {
+        site.vote(&farm, 2, voter).unwrap();
+    }
+    eventually("the cooperative is registered", || {
+        let shown = site.words(&["coop", "show", &id, "--key", "ann"]);
+        shown.contains("active").then_some(())
+    });
+    eventually("there is a daily backup", || {
+        let backups = std::fs::read_dir(site.home().join("backups")).ok()?;
+        let mut names = backups.map(|entry| entry.unwrap().file_name());
+        names.find(|name| name.to_string_lossy().starts_with("folkmoot-daily-"))
+    });
+}

@@ -77,16 +77,18 @@ impl Site {
         command
     }
 
-    /// The command that starts the site.
-    pub fn serve(&self) -> Command {
-        let mut command = self.command(&["serve", "--listen", "127.0.0.1:0", "--json"]);
-        let log = std::fs::File::create(self.folder.path().join("log")).unwrap();
-        command.envs(self.environment.clone()).stderr(log);
-        command
+    pub fn restart(&mut self) {
+        self.restart_with(&[]);
     }
 
-    pub fn restart(&mut self) {
-        let (process, started) = Daemon::start(self.serve());
+    pub fn restart_with(&mut self, flags: &[&str]) {
+        let mut command = self.command(&["serve", "--listen", "127.0.0.1:0", "--json"]);
+        let log = std::fs::File::create(self.folder.path().join("log")).unwrap();
+        command
+            .args(flags)
+            .envs(self.environment.clone())
+            .stderr(log);
+        let (process, started) = Daemon::start(command);
         (self.process, self.started) = (Some(process), started);
     }
 

@@ -262,6 +262,9 @@ fn the_commons_and_daily_backups_stay_on_once_asked_for() {
     });
     let id = text(&registered["aggregate_id"]);
     site.words(&["coop", "put-to-vote", &id, "--key", "ann"]);
+    eventually("the registration is proposed", || {
+        (site.run(&["group", "show", &farm, "--proposal", "2"]).code == 0).then_some(())
+    });
     for voter in &voters {
         site.vote(&farm, 2, voter).unwrap();
     }

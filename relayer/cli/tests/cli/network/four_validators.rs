@@ -44,6 +44,7 @@ fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
     assert_eq!(network.progress(0).unwrap().height, 0);
     (2..4).for_each(|node| network.restart(node).unwrap());
     assert!(eventually(|| network.progress(3).unwrap().height > 0));
+    wait_until_ready(started["admin"].as_str().unwrap());
 
     let url = started["api"].as_str().unwrap();
     let mut pia = Member::visit(url, Kind::Passkey, "Pia");
@@ -53,6 +54,9 @@ fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
     network.kill(0).unwrap();
     venture.finish_the_vote(&home, &network, &mut pia);
     network.restart(0).unwrap();
+    // A restarted node can't simulate until it has a new block.
+    let height = network.progress(1).unwrap().height;
+    assert!(eventually(|| network.progress(0).unwrap().height > height));
     venture.has_its_past(&mut pia);
 
     let checked = home.operator(&["journal", "check"]);
@@ -60,6 +64,12 @@ fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
     assert_eq!(checked["incomplete"], serde_json::json!({}), "{checked}");
     home.found("Choir", "majority", &[format!("Joe={JOE}")]);
     relay.stop();
+}
+
+fn wait_until_ready(admin: &str) {
+    let runtime = tokio::runtime::Runtime::new().unwrap();
+    let ask = || runtime.block_on(async { reqwest::get(format!("{admin}/readyz")).await });
+    assert!(eventually(|| ask().unwrap().status().is_success()));
 }
 
 /// Each validator makes its own keys, and the export sees only the public ones.

@@ -1,6 +1,6 @@
 //! Arguments that commands share: where the chain is, where the keys are, who signs.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
@@ -224,9 +224,12 @@ impl SignerArgs {
         if let Some(name) = &self.key {
             let found = keys.into_iter().find(|key| &key.name == name);
             return found.ok_or_else(|| {
-                CliError::refused(format!(
-                    "there is no key {name} in {folder}: make it with `folkmoot keys new {name}`"
-                ))
+                let locked = Path::new(&format!("{folder}.locked")).join(format!("{name}.age"));
+                let remedy = match locked.exists() {
+                    true => "it was restored without its passphrase, so import its recovery words with `folkmoot keys import",
+                    false => "make it with `folkmoot keys new",
+                };
+                CliError::refused(format!("there is no key {name} in {folder}: {remedy} {name}`"))
             });
         }
         let operator = keys.iter().find(|key| key.name.is(OPERATOR_KEY));

@@ -189,6 +189,9 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
                 words::aside(&error.chain())
             };
             complain(&text, json);
+            if let Some(hint) = site.hint(&error).filter(|_| !json) {
+                output::remark(&format!("hint: {hint}"));
+            }
             ExitCode::FAILURE
         }
     }

@@ -159,7 +159,8 @@ fn about_keys(keys: &Keys) -> Option<String> {
         Keys::Locked { folder } => format!(
             "{}\n  \
              If you have the passphrase, empty the home folder and restore again with --passphrase-file.\n  \
-             Otherwise `folkmoot serve` makes new keys and continues the same chain. This has two costs:\n  \
+             Otherwise `folkmoot serve` makes new keys and continues the same chain. This has these costs:\n  \
+             - Members' keys that were made in this folder must be imported again from their recovery words.\n  \
              - Groups' rules still name the old relayer account. Each group has to vote to name the new one.\n  \
              - Members' keys in the commons were encrypted for the old account, so their profiles can't be read.",
             warn(&format!(

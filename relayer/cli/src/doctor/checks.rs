@@ -106,7 +106,12 @@ async fn node(args: &DoctorArgs, checks: &mut Vec<Check>) -> Option<Client> {
     let client = match Client::connect(url).await {
         Ok(client) => client,
         Err(error) => {
-            let mend = "start a node or name another one with --node; `folkmoot localnet` runs one for tests";
+            let mend = match args.keys.site() {
+                Some(site) if site.running().is_none() => "start the site with `folkmoot serve`",
+                _ => {
+                    "start a node or name another one with --node; `folkmoot localnet` runs one for tests"
+                }
+            };
             checks.push(Check::broken("node", error.to_string(), mend));
             return None;
         }

@@ -1,7 +1,10 @@
 //! Points commands at the site in their home folder, unless they name a node themselves.
 
+use std::path::{Path, PathBuf};
+
 use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command};
+use folkmoot_chain::ChainError;
 use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_site::{Running, Settings, SiteHome};
@@ -19,6 +22,10 @@ const NOT_FOR_SITES: [&str; 2] = ["demo", "localnet"];
 #[derive(Debug, Default)]
 pub struct Discovery {
     home: Option<SiteHome>,
+    /// The home folder, if it was searched in vain.
+    searched: Option<PathBuf>,
+    /// Whether the command signs with the operator's key, because it names no other.
+    is_operator: bool,
     running: Option<Running>,
     /// The relayer's configuration, if the site has moved to a network.
     moved: Option<Config>,
@@ -39,9 +46,12 @@ impl Discovery {
         let named = levels().filter_map(|level| level.try_get_raw("home").ok()??.next());
         let named = named.last().map(ToOwned::to_owned);
         let named = named.or_else(|| std::env::var_os(HOME_VARIABLE));
-        let home = Home::find(named.as_deref().map(std::path::Path::new)).ok();
+        let home = Home::find(named.as_deref().map(Path::new)).ok();
+        let folder = home.as_ref().map(|home| home.folder().to_owned());
         let home = home.map(SiteHome::new).filter(SiteHome::is_site);
         Self {
+            searched: folder.filter(|_| home.is_none()),
+            is_operator: levels().any(|level| matches!(level.try_get_raw("key"), Ok(None))),
             running: home.as_ref().and_then(SiteHome::running),
             moved: home.as_ref().and_then(moved_config),
             home,
@@ -82,6 +92,30 @@ impl Discovery {
             Some(home) if error.chain().contains(address) => super::not_running(home),
             _ => error,
         }
+    }
+
+    /// A likely remedy for an error that the site, or the lack of one, explains.
+    pub fn hint(&self, error: &CliError) -> Option<String> {
+        let (text, is_site) = (error.chain(), self.running.is_some());
+        let hint = match (error, &self.searched) {
+            (CliError::Chain(ChainError::TurnedAway { node, .. }), _)
+                if !node.ends_with("/rpc") =>
+            {
+                "if this is a Folkmoot site, its node is at its address followed by /rpc"
+            }
+            (CliError::Chain(_), Some(folder)) if text.contains("does not answer") => {
+                let folder = folder.display();
+                return Some(format!(
+                    "there is no site in {folder}: name a site's folder with --home, or a node with --node"
+                ));
+            }
+            _ if is_site && self.is_operator && text.contains("holds no seat") => {
+                "that is the site's operator, who is not a member: name a member's key with --key"
+            }
+            _ if is_site && text.contains("spendable balance 0") => "the site's coin is ustake",
+            _ => return None,
+        };
+        Some(hint.to_owned())
     }
 }
 

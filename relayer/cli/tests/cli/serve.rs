@@ -147,6 +147,10 @@ fn a_receipt_proves_that_history_was_rewritten() {
     std::fs::remove_dir_all(site.home()).unwrap();
     site.words(&["restore", "before.backup"]);
     site.restart();
+    let locked = site
+        .run(&["vote", &group, "1", "yes", "--key", "ann"])
+        .error();
+    has(&locked, &["import its recovery words"]);
     let height = |receipt: &Value| receipt["height"].as_u64().unwrap();
     site.counted(&site.vote(&group, 1, &voters[1]).unwrap());
     while site.json(&["site", "issue", &group, "1ustake"])["height"].as_u64()
@@ -198,6 +202,7 @@ fn a_start_that_would_lose_something_is_refused() {
     assert!(!site.log().contains(&token) && !site.started.to_string().contains(&token));
 
     has(&site.run(&["group", "list"]).error(), &["is not running"]);
+    has(&site.run(&["doctor"]).stdout, &["start the site with"]);
     let moved = serve(&site, &["--public-url", "https://other.example"]);
     has(&moved, &["passkeys would stop working"]);
     std::fs::remove_file(site.home().join("passphrase")).unwrap();
@@ -220,6 +225,12 @@ fn a_deploy_file_needs_no_flags_and_a_deadline_passes_by_the_clock() {
     assert_eq!(site.funds("Club"), "70");
     site.words(&["relay", "check"]);
     let group = text(&site.json(&["group", "list"])["groups"][0]["address"]);
+    let as_operator = site.run(&["propose", &group, "--title", "Mine"]).error();
+    has(&as_operator, &["name a member's key with --key"]);
+    let euros = site.run(&["site", "issue", &group, "50EUR"]).error();
+    has(&euros, &["the site's coin is ustake"]);
+    let without_rpc = site.run(&["group", "list", "--node", &text(&site.started["url"])]);
+    has(&without_rpc.error(), &["followed by /rpc"]);
     site.json(&["propose", &group, "--title", "Nobody votes", "--key", "ann"]);
     eventually("the deadline passes", || {
         let open = site.json(&["group", "show", "Club", "--proposals"]);

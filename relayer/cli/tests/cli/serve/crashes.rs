@@ -80,7 +80,6 @@ impl Election {
 }
 
 #[test]
-#[expect(clippy::print_stdout, reason = "the seed repeats a failure")]
 fn nothing_acknowledged_is_lost_or_doubled() {
     let (kills, seed) = (setting("FOLKMOOT_KILLS", 8), setting("FOLKMOOT_SEED", 1));
     println!("FOLKMOOT_KILLS={kills} FOLKMOOT_SEED={seed}");

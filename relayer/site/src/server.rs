@@ -24,8 +24,6 @@ use crate::{Running, Settings, SetupLink, SiteError, SiteHome};
 
 /// The coins from which the operator issues opening balances. No site will run out of them.
 const RESERVE: u128 = 10_u128.pow(24);
-/// The relayer pays no fees here. This only keeps the alert about a low balance quiet.
-const RELAYER_BALANCE: u128 = 1_000_000;
 /// Stands in for the chain's address while the configuration is read, before the chain runs.
 const NO_NODE_YET: &str = "http://127.0.0.1:0";
 
@@ -254,7 +252,7 @@ async fn start_chain(
 ) -> Result<Handle, SiteError> {
     let operators = vec![
         (keys.operator_address.clone(), RESERVE),
-        (keys.relayer_address.clone(), RELAYER_BALANCE),
+        (keys.relayer_address.clone(), 0),
     ];
     let (config, options) = chain_setup(home, settings, operators);
     Ok(folkmoot_localnet::spawn_with(config, options).await?)

@@ -31,7 +31,7 @@ pub struct ServeArgs {
     #[arg(long, env = "FOLKMOOT_PUBLIC_URL", value_name = "URL")]
     public_url: Option<String>,
     /// Let the members of this joint group share resources, from now on
-    #[arg(long, value_name = "GROUP_ADDRESS", value_parser = parse::address)]
+    #[arg(long, value_name = "GROUP", value_parser = parse::address)]
     commons: Option<String>,
     /// Make a backup every day and keep this many, from now on; 0 stops it
     #[arg(long, value_name = "N")]

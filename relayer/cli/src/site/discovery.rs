@@ -4,7 +4,6 @@ use std::path::{Path, PathBuf};
 
 use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command};
-use folkmoot_chain::ChainError;
 use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_site::{Running, Settings, SiteHome};
@@ -98,9 +97,7 @@ impl Discovery {
     pub fn hint(&self, error: &CliError) -> Option<String> {
         let (text, is_site) = (error.chain(), self.running.is_some());
         let hint = match (error, &self.searched) {
-            (CliError::Chain(ChainError::TurnedAway { node, .. }), _)
-                if !node.ends_with("/rpc") =>
-            {
+            (CliError::Chain(_), _) if text.contains("HTTP status 403") => {
                 "if this is a Folkmoot site, its node is at its address followed by /rpc"
             }
             (CliError::Chain(_), Some(folder)) if text.contains("does not answer") => {

@@ -502,9 +502,9 @@ async fn a_form_only_lacks_the_signature() {
         let expected = format!("/problems/{slug}");
         assert_eq!(answer["type"], expected, "{wanted}: {answer}");
     }
-    // a URL is written down by proxies: it holds no choice
+    // the GET form of 26a1be1 needs a wallet too
     let path = format!("/api/v1/groups/{north}/proposals/{id}/ballot-form?choice=yes");
-    assert_eq!(world.get(&relay, &path).await.0, 405);
+    assert_eq!(world.get(&relay, &path).await.0, 400);
 }
 
 /// The verdict of the chain: its recovery, as the contract uses it.

@@ -1,6 +1,6 @@
 //! What a chain that keeps every block costs: votes a second, a restart, and an idle year.
 //!
-//! `cargo bench -p folkmoot-embedded --bench durable -- votes [COUNT]`, or `-- idle [DAYS]`.
+//! `cargo bench -p durability -- votes [COUNT]`, or `-- idle [DAYS]`.
 //! The chain's file goes in the temporary folder, so `TMPDIR` chooses the disk.
 #![expect(clippy::print_stdout, reason = "the figures are this program's output")]
 

@@ -298,7 +298,14 @@ fn arrows_between_the_crates_go_one_way() {
     let named: BTreeSet<&str> = ARROWS
         .iter()
         .map(|(name, _)| *name)
-        .chain(["chaos", "compat", "conformance", "stories", "xtask"])
+        .chain([
+            "chaos",
+            "compat",
+            "conformance",
+            "durability",
+            "stories",
+            "xtask",
+        ])
         .collect();
     assert_eq!(own, named);
 }

@@ -17,7 +17,7 @@ use std::path::Path;
 
 /// Unpacks a file that a release wrote.
 fn fixture(release: &str, name: &str) -> Vec<u8> {
-    let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compat/fixtures");
+    let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures");
     let file = File::open(fixtures.join(release).join(name)).unwrap();
     let mut bytes = Vec::new();
     flate2::read::GzDecoder::new(file)

@@ -123,6 +123,9 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
         QueryMsg::Weight { proposal, seat } => {
             binary(&proposals::queries::weight(deps, env, proposal, seat)?)
         }
+        QueryMsg::SeatVotes { proposal, seats } => binary(&proposals::queries::seat_votes(
+            deps, env, proposal, &seats,
+        )?),
         QueryMsg::Asks {
             proposal,
             start_after,

@@ -59,7 +59,7 @@ pub use treasury::{
 };
 pub use view::{
     AnnouncedWeight, AskState, AskView, BallotView, CarriedSeat, Cast, CharterView, DelegationView,
-    DroppingWallet, GroupView, LinkState, Receipt, SeatView, UplinkView, WeightView,
+    DroppingWallet, GroupView, LinkState, Receipt, SeatView, SeatVoteView, UplinkView, WeightView,
 };
 pub use warning::{Hindrance, Warning};
 

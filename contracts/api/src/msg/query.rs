@@ -9,8 +9,8 @@ use super::{
     AdmissionView, AllowanceSpendView, AskView, BallotView, CharterView, ClaimKey, ClaimView,
     ConcernView, ContentView, CycleView, DelegationView, DocumentView, GroupView, HouseView,
     KeysView, NoticeView, ObjectionRef, ObjectionView, PayOutView, ProposalId, ProposalView,
-    Receipt, RoleView, SeatId, SeatView, StakeView, SubgroupView, TreasurySum, TreasuryView,
-    UplinkView, VersionView, WeightView, cw3, cw4,
+    Receipt, RoleView, SeatId, SeatView, SeatVoteView, StakeView, SubgroupView, TreasurySum,
+    TreasuryView, UplinkView, VersionView, WeightView, cw3, cw4,
 };
 use crate::document::DocumentKind;
 
@@ -163,6 +163,14 @@ pub enum QueryMsg {
         proposal: ProposalId,
         /// The seat's number.
         seat: SeatId,
+    },
+    /// Returns the weight and the latest ballot of several seats on a proposal, in the order given: `Vec<SeatVoteView>`.
+    #[answer(Vec<SeatVoteView>)]
+    SeatVotes {
+        /// The proposal's number in this group.
+        proposal: ProposalId,
+        /// The seats' numbers, 100 at most.
+        seats: Vec<SeatId>,
     },
     /// Lists the member groups that can vote on a proposal, in seat order, and whether each has been asked: `Vec<AskView>`.
     #[answer(Vec<AskView>)]

@@ -229,6 +229,16 @@ pub struct WeightView {
     pub carries: Vec<CarriedSeat>,
 }
 
+/// A seat's weight on one proposal, and its latest ballot there.
+#[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub struct SeatVoteView {
+    /// The seat's own number of votes, or 0 if it isn't in the electorate.
+    pub weight: u64,
+    /// Null if the seat has no ballot.
+    pub ballot: Option<BallotView>,
+}
+
 /// A seat that a delegate represents on a proposal.
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Copy, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]

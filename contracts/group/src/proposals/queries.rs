@@ -7,9 +7,10 @@ use crate::ballots::vote::OpenProposal;
 use crate::charter::LaterStage;
 use crate::error::{ContractError, ProposalError};
 use crate::joint::asks::{Ask, Asks};
+use crate::limits::MAX_PAGE;
 use crate::msg::{
     AskState, AskView, BallotView, CarriedSeat, ConsentView, ContentView, Origin, ProposalId,
-    ProposalView, Receipt, RollUpView, SeatId, StageView, TextView, WeightView,
+    ProposalView, Receipt, RollUpView, SeatId, SeatVoteView, StageView, TextView, WeightView,
 };
 use crate::proposals::book;
 use crate::proposals::decision::{assess, taken_back};
@@ -272,6 +273,35 @@ pub(crate) fn weight(
         weight,
         carries: carries.collect(),
     })
+}
+
+pub(crate) fn seat_votes(
+    deps: Deps,
+    env: &Env,
+    id: ProposalId,
+    seats: &[SeatId],
+) -> Result<Vec<SeatVoteView>, ContractError> {
+    if seats.len() > MAX_PAGE as usize {
+        return Err(ProposalError::TooManyInACall {
+            what: "seats",
+            limit: MAX_PAGE as usize,
+            found: seats.len(),
+        }
+        .into());
+    }
+    let (proposal, turn) = (book::load(deps.storage, id)?, turn(deps, env, id)?);
+    let mut votes = Vec::new();
+    for &seat in seats {
+        let holder = registry::load(deps.storage, seat)?;
+        let ballot = book::ballot(deps.storage, id, seat)?;
+        votes.push(SeatVoteView {
+            weight: proposal.weight_of(deps.storage, seat, &holder)?,
+            ballot: ballot
+                .map(|ballot| ballot_view(deps.api, seat, ballot, turn))
+                .transpose()?,
+        });
+    }
+    Ok(votes)
 }
 
 pub(crate) fn asks(

@@ -455,6 +455,20 @@ fn queries_of_unknown_things_name_them() {
             "there is no seat 99",
         ),
         (
+            QueryMsg::SeatVotes {
+                proposal: ProposalId(1),
+                seats: vec![SeatId(1), SeatId(99)],
+            },
+            "there is no seat 99",
+        ),
+        (
+            QueryMsg::SeatVotes {
+                proposal: ProposalId(1),
+                seats: vec![SeatId(1); 101],
+            },
+            "a call names at most 100 seats, not 101",
+        ),
+        (
             QueryMsg::Asks {
                 proposal: ProposalId(proposal),
                 start_after: None,

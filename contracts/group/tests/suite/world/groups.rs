@@ -595,10 +595,17 @@ impl Proposal {
 
     /// What a seat weighs in its electorate, and for whom it speaks there.
     pub fn weight_view(&self, seat: impl Into<SeatId>) -> WeightView {
-        self.group.ask(&QueryMsg::Weight {
-            proposal: self.id,
-            seat: seat.into(),
-        })
+        let (proposal, seat) = (self.id, seat.into());
+        let view: WeightView = self.group.ask(&QueryMsg::Weight { proposal, seat });
+        // Every story that reads a weight also checks that the combined query agrees with the two single ones.
+        let seats = vec![seat; 2];
+        let combined: Vec<SeatVoteView> = self.group.ask(&QueryMsg::SeatVotes { proposal, seats });
+        let expected = SeatVoteView {
+            weight: view.weight,
+            ballot: self.ballot_of(seat),
+        };
+        assert_eq!(combined, [expected.clone(), expected]);
+        view
     }
 
     /// How its group seats were asked.

@@ -65,7 +65,11 @@ type Recovered = Result<Vec<u8>, RecoverPubkeyError>;
 
 impl Api for CachingApi {
     fn secp256k1_verify(&self, hash: &[u8], signature: &[u8], key: &[u8]) -> Verified {
-        let verify = || (self.inner.secp256k1_verify(hash, signature, key)).map(as_bytes);
+        // After a failure, the slower check supplies the error that a chain gives.
+        let verify = || match folkmoot_ecdsa::verify(hash, signature, key) {
+            true => Ok(as_bytes(true)),
+            false => (self.inner.secp256k1_verify(hash, signature, key)).map(as_bytes),
+        };
         Ok(self.cached([b"k1 verify", hash, signature, key], verify)? == as_bytes(true))
     }
 
@@ -75,7 +79,10 @@ impl Api for CachingApi {
     }
 
     fn secp256k1_recover_pubkey(&self, hash: &[u8], signature: &[u8], parity: u8) -> Recovered {
-        let recover = || self.inner.secp256k1_recover_pubkey(hash, signature, parity);
+        let recover = || match folkmoot_ecdsa::recover(hash, signature, parity) {
+            Some(key) => Ok(key),
+            None => self.inner.secp256k1_recover_pubkey(hash, signature, parity),
+        };
         self.cached([b"k1 recover", hash, signature, &[parity]], recover)
     }
 

@@ -23,7 +23,8 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("model", &["folkmoot-group", "folkmoot-rules"]),
     ("folkmoot-plan", &["folkmoot-rules"]),
     ("folkmoot-store", &[]),
-    ("folkmoot-localnet", &[]),
+    ("folkmoot-ecdsa", &[]),
+    ("folkmoot-localnet", &["folkmoot-ecdsa"]),
     ("folkmoot-wasmd", &[]),
     ("faults", &[]),
     ("folkmoot-chain", &[]),
@@ -92,7 +93,12 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("folkmoot-presets", &["folkmoot-group", "folkmoot-rules"]),
     (
         "folkmoot-wallets",
-        &["folkmoot-chain", "folkmoot-group", "folkmoot-rules"],
+        &[
+            "folkmoot-chain",
+            "folkmoot-ecdsa",
+            "folkmoot-group",
+            "folkmoot-rules",
+        ],
     ),
     (
         "folkmoot-embedded",

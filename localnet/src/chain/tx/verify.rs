@@ -6,8 +6,6 @@ use cosmos_sdk_proto::cosmos::crypto::secp256k1::PubKey;
 use cosmos_sdk_proto::cosmos::tx::signing::v1beta1::SignMode;
 use cosmos_sdk_proto::cosmos::tx::v1beta1::mode_info::Sum;
 use cosmos_sdk_proto::cosmos::tx::v1beta1::{SignDoc, SignerInfo};
-use k256::ecdsa::signature::hazmat::PrehashVerifier;
-use k256::ecdsa::{Signature, VerifyingKey};
 use prost::Message;
 use sha2::{Digest, Sha256};
 
@@ -128,24 +126,14 @@ fn direct_bytes(tx: &DecodedTx, chain_id: &str, account_number: u64) -> Vec<u8> 
 }
 
 fn holds(key: &[u8], signed: &[u8], signature: &[u8]) -> bool {
-    let (Ok(key), Ok(signature)) = (
-        VerifyingKey::from_sec1_bytes(key),
-        Signature::from_slice(signature),
-    ) else {
-        return false;
-    };
-    // a signature with a high S is a second form of the same one: no chain of the SDK takes it
-    signature.normalize_s().is_none()
-        && key
-            .verify_prehash(&Sha256::digest(signed), &signature)
-            .is_ok()
+    folkmoot_ecdsa::verify_low_s(&Sha256::digest(signed), signature, key)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use k256::ecdsa::SigningKey;
     use k256::ecdsa::signature::hazmat::PrehashSigner;
+    use k256::ecdsa::{Signature, SigningKey};
 
     #[test]
     fn high_s_and_garbage_do_not_hold() {

@@ -1,5 +1,6 @@
 //! Signed ballots that were handed in, and what became of them.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
 use async_trait::async_trait;
@@ -168,6 +169,17 @@ pub struct Waiting {
     pub mark: i64,
 }
 
+/// One seat on one proposal.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub struct VoterKey {
+    /// The group's address.
+    pub group: String,
+    /// The proposal's number in that group.
+    pub proposal: u64,
+    /// The seat's number in that group.
+    pub seat: u64,
+}
+
 /// Which ballots to list; an empty filter lists all.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct BallotFilter {
@@ -207,6 +219,15 @@ pub trait BallotRepository: Send {
         seat: u64,
     ) -> Result<Vec<Ballot>, StoreError>;
 
+    /// Returns those of the voters who have no stored ballot in any state. It only saves the caller from looking up each one,
+    /// so an implementation may leave voters out.
+    async fn without_ballots(
+        &mut self,
+        _voters: &[VoterKey],
+    ) -> Result<BTreeSet<VoterKey>, StoreError> {
+        Ok(BTreeSet::new())
+    }
+
     /// Writes down the signed transaction that carries these; to be saved before it is sent.
     async fn signed(
         &mut self,
@@ -222,6 +243,24 @@ pub trait BallotRepository: Send {
         result: &str,
         now: u64,
     ) -> Result<(), StoreError>;
+
+    /// Like [`BallotRepository::carried`] for each receipt and result, but skips ballots that are unknown or have a result.
+    /// Returns the number that it changed.
+    async fn carried_all(
+        &mut self,
+        results: &[(ReceiptId, String)],
+        now: u64,
+    ) -> Result<u64, StoreError> {
+        let mut changed = 0;
+        for (receipt, result) in results {
+            match self.carried(receipt, result, now).await {
+                Ok(()) => changed += 1,
+                Err(StoreError::Conflict { .. } | StoreError::Unknown { .. }) => {}
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(changed)
+    }
 
     /// received → refused, with the reason.
     async fn refused(

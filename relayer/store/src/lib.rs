@@ -25,7 +25,8 @@ mod skip;
 mod sqlite;
 
 pub use ballot::{
-    Ballot, BallotFilter, BallotRepository, BallotState, NewBallot, ReceiptId, Received, Waiting,
+    Ballot, BallotFilter, BallotRepository, BallotState, NewBallot, ReceiptId, Received, VoterKey,
+    Waiting,
 };
 pub use cursor::CursorRepository;
 pub use duty::{Duty, DutyFilter, DutyRepository, DutyState, NewDuty, Planned, Setback};

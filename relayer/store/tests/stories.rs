@@ -50,6 +50,11 @@ async fn a_ballot_is_received_once_and_settled_once() {
 }
 
 #[tokio::test]
+async fn many_ballots_are_looked_up_and_settled_in_one_step() {
+    told(story::ballot::in_bulk).await;
+}
+
+#[tokio::test]
 async fn groups_are_learned_once() {
     told(story::group::told).await;
 }

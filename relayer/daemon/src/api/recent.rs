@@ -51,8 +51,7 @@ impl Recent {
         let mut asked = None;
         let found = answer
             .get_or_try_init(|| async {
-                let _room = self.room.acquire().await;
-                let fresh = ask.await?;
+                let fresh = self.limited(ask).await?;
                 asked = Some(fresh.clone());
                 Ok::<_, ChainError>(Arc::new(fresh) as Arc<dyn Any + Send + Sync>)
             })
@@ -64,6 +63,12 @@ impl Recent {
                 reason: "it is of another type".to_owned(),
             }),
         }
+    }
+
+    /// Runs a query within the limit on concurrent queries, without caching its answer.
+    pub(super) async fn limited<T>(&self, query: impl Future<Output = T>) -> T {
+        let _room = self.room.acquire().await;
+        query.await
     }
 
     fn answer(&self, height: u64, question: String) -> Answer {

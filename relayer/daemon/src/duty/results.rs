@@ -176,20 +176,20 @@ pub(crate) async fn settle(
         return Ok(());
     }
     let now = context.stamp();
-    let (mut carried, mut refused) = (0, 0);
+    let (mut cast, mut refused) = (Vec::new(), 0);
     let mut store = context.store.begin().await?;
     for (receipt, said) in results {
         let (mut ballots, text) = (store.ballots(), said.text());
-        let (written, count) = match said {
-            Said::Cast { .. } => (ballots.carried(&receipt, &text, now).await, &mut carried),
-            Said::Refused { .. } => (ballots.refused(&receipt, &text, now).await, &mut refused),
-        };
-        match written {
-            Ok(()) => *count += 1,
-            Err(StoreError::Conflict { .. } | StoreError::Unknown { .. }) => {}
-            Err(error) => return Err(error.into()),
+        match said {
+            Said::Cast { .. } => cast.push((receipt, text)),
+            Said::Refused { .. } => match ballots.refused(&receipt, &text, now).await {
+                Ok(()) => refused += 1,
+                Err(StoreError::Conflict { .. } | StoreError::Unknown { .. }) => {}
+                Err(error) => return Err(error.into()),
+            },
         }
     }
+    let carried = store.ballots().carried_all(&cast, now).await?;
     store.save().await?;
     context.metrics.ballots_carried.inc_by(carried);
     context.metrics.ballots_refused.inc_by(refused);

@@ -3,7 +3,7 @@
 use folkmoot_chain::{ChainError, Client, known};
 use folkmoot_group::msg::{
     AskView, BallotView, CharterView, ContentView, GroupView, HouseView, KeysView, NoticeView,
-    ProposalId, ProposalView, QueryMsg, SeatId, SeatView, UplinkView, WeightView,
+    ProposalId, ProposalView, QueryMsg, SeatId, SeatView, SeatVoteView, UplinkView, WeightView,
 };
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -239,6 +239,15 @@ impl<'a> Contract<'a> {
         seat: SeatId,
     ) -> Result<Option<BallotView>, ChainError> {
         self.ask(&QueryMsg::Ballot { proposal, seat }).await
+    }
+
+    /// The weights and ballots of up to 100 seats, in the order given. Contracts before version 0.4.0 refuse this query.
+    pub async fn seat_votes(
+        &self,
+        proposal: ProposalId,
+        seats: Vec<SeatId>,
+    ) -> Result<Vec<SeatVoteView>, ChainError> {
+        self.ask(&QueryMsg::SeatVotes { proposal, seats }).await
     }
 
     /// All ballots on a proposal.

@@ -1,5 +1,7 @@
 //! The ballots handed in, in SQLite.
 
+use std::collections::BTreeSet;
+
 use async_trait::async_trait;
 use sqlx::query_builder::QueryBuilder;
 use sqlx::sqlite::SqliteRow;
@@ -10,7 +12,7 @@ use super::columns::{
 };
 use crate::{
     Ballot, BallotFilter, BallotRepository, BallotState, MAX_PAGE, NewBallot, Page, PageRequest,
-    ReceiptId, Received, SignedTx, StoreError, Waiting,
+    ReceiptId, Received, SignedTx, StoreError, VoterKey, Waiting,
 };
 
 pub(super) struct Ballots<'a> {
@@ -179,6 +181,24 @@ impl BallotRepository for Ballots<'_> {
         rows.iter().map(ballot).collect()
     }
 
+    async fn without_ballots(
+        &mut self,
+        voters: &[VoterKey],
+    ) -> Result<BTreeSet<VoterKey>, StoreError> {
+        let known: Vec<u32> = sqlx::query_scalar(
+            "SELECT key FROM json_each(?) WHERE EXISTS (SELECT 1 FROM ballots INDEXED BY ballots_of_seat \
+             WHERE group_address = value ->> 'group' AND proposal = value ->> 'proposal' AND seat = value ->> 'seat')",
+        )
+        .bind(serde_json::json!(voters).to_string())
+        .fetch_all(&mut *self.db)
+        .await?;
+        let mut new: BTreeSet<VoterKey> = voters.iter().cloned().collect();
+        for voter in known.iter().filter_map(|index| voters.get(*index as usize)) {
+            new.remove(voter);
+        }
+        Ok(new)
+    }
+
     async fn signed(
         &mut self,
         receipts: &[ReceiptId],
@@ -215,6 +235,25 @@ impl BallotRepository for Ballots<'_> {
     ) -> Result<(), StoreError> {
         self.settle(receipt, BallotState::Carried, result, now)
             .await
+    }
+
+    async fn carried_all(
+        &mut self,
+        results: &[(ReceiptId, String)],
+        now: u64,
+    ) -> Result<u64, StoreError> {
+        let results: serde_json::Map<_, _> = (results.iter())
+            .map(|(receipt, result)| (receipt.to_string(), result.as_str().into()))
+            .collect();
+        let done = sqlx::query(
+            "UPDATE ballots SET state = 'carried', result = given.value, updated_at = ? \
+             FROM json_each(?) AS given WHERE receipt = given.key AND +state = 'received'",
+        )
+        .bind(stored("now", now)?)
+        .bind(serde_json::Value::from(results).to_string())
+        .execute(&mut *self.db)
+        .await?;
+        Ok(done.rows_affected())
     }
 
     async fn refused(

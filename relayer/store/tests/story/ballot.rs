@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use folkmoot_store::{
     BallotFilter, BallotState, NewBallot, PageRequest, ReceiptId, Received, SignedTx, Store,
-    StoreError,
+    StoreError, VoterKey,
 };
 use serde_json::json;
 
@@ -152,4 +152,41 @@ pub async fn told(store: Arc<dyn Store>) {
         ann.receipt.as_str().parse::<ReceiptId>().unwrap(),
         ann.receipt
     );
+}
+
+pub async fn in_bulk(store: Arc<dyn Store>) {
+    let (ann, bob, cem) = (of("ann", 1), of("bob", 2), of("cem", 3));
+    let mut book = store.begin().await.unwrap();
+    let mut ballots = book.ballots();
+    ballots.receive(ann.clone(), 10).await.unwrap();
+    ballots.receive(bob.clone(), 10).await.unwrap();
+    ballots.refused(&bob.receipt, "late", 11).await.unwrap();
+
+    let key = |group: &str, proposal, seat| VoterKey {
+        group: group.to_owned(),
+        proposal,
+        seat,
+    };
+    let known = [key("wasm1cell", 1, 3), key("wasm1cell", 2, 3)];
+    let new = [
+        key("wasm1cell", 1, 4),
+        key("wasm1cell", 3, 3),
+        key("wasm1house", 1, 3),
+    ];
+    let all = [&new[..], &known[..], &known[..]].concat();
+    assert_eq!(ballots.without_ballots(&all).await.unwrap(), new.into());
+
+    let result = r#"{"cast":{"seat":3}}"#;
+    let results = [&ann, &bob, &cem].map(|one| (one.receipt.clone(), result.to_owned()));
+    assert_eq!(ballots.carried_all(&results, 12).await.unwrap(), 1);
+    for (ballot, state, result, at) in [
+        (ann, BallotState::Carried, result, 12),
+        (bob, BallotState::Refused, "late", 11),
+    ] {
+        let found = ballots.lookup(&ballot.receipt).await.unwrap().unwrap();
+        assert_eq!(
+            (found.state, found.result.as_deref(), found.updated_at),
+            (state, Some(result), at)
+        );
+    }
 }

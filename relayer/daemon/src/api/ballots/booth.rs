@@ -7,7 +7,7 @@ use axum::http::StatusCode;
 use folkmoot_chain::ChainError;
 use folkmoot_group::limits::MAX_REASON;
 use folkmoot_group::msg::{
-    BallotView, Cast, ProposalView, SeatView, SignedBallot, WalletSignature,
+    BallotView, Cast, ProposalView, SeatView, SeatVoteView, SignedBallot, WalletSignature,
 };
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::{BallotFields, ProofError, ProposalId, SeatId, Status, check_lines};
@@ -15,6 +15,7 @@ use folkmoot_store::ReceiptId;
 use folkmoot_wallets::{SignatureError, check_and_mark_signature};
 
 use super::super::{Problem, Shared, lookup, promise};
+use super::seat_votes::SeatVotes;
 use crate::relay::{Contract, Moment, Roll, next_ballot};
 
 /// A proposal that ballots are checked for.
@@ -222,16 +223,18 @@ impl<'a> Booth<'a> {
     pub(super) async fn voter(&self, wallets: &[&str]) -> Result<Voter, Problem> {
         let (seat, signatures) = self.seat(wallets)?;
         let seat = seat.clone();
-        let (weight, before) = tokio::join!(self.weight(seat.seat), self.before(seat.seat));
-        let (weight, before) = (weight?, before?);
+        let SeatVoteView { weight, ballot } = self.seat_vote(seat.seat).await?;
+        if weight == 0 {
+            return Err(no_vote(seat.seat, self.proposal.proposal));
+        }
         let resolving = matches!(self.proposal.status, Status::Resolving { .. });
         Ok(Voter {
             seat,
             signatures,
             weight,
-            next_revision: next_ballot(&self.proposal, before.as_ref()),
+            next_revision: next_ballot(&self.proposal, ballot.as_ref()),
             // what a delegate said for the seat is not its own
-            before: before
+            before: ballot
                 .filter(|ballot| !ballot.lapsed && !matches!(ballot.cast, Cast::Carried { .. })),
             may_change: self.proposal.revoting || resolving,
         })
@@ -261,29 +264,28 @@ impl<'a> Booth<'a> {
         recent.ask(self.now.next_height, question, answer).await
     }
 
-    /// The seat's last ballot on the chain.
-    async fn before(&self, seat: SeatId) -> Result<Option<BallotView>, ChainError> {
-        let proposal = self.proposal.proposal;
-        let question = self.since_carried(format!("ballot {}/{proposal}/{seat}", self.group));
-        let answer = self.contract.ballot(proposal, seat);
-        self.ask(question, answer).await
+    async fn seat_vote(&self, seat: SeatId) -> Result<SeatVoteView, ChainError> {
+        let (contract, proposal) = (self.contract, self.proposal.proposal);
+        let key = self.since_carried(format!("votes {}/{proposal}", self.group));
+        let empty = async { Ok(Arc::new(SeatVotes::default())) };
+        let votes = self.ask(key.clone(), empty).await?;
+        let recent = &self.shared.recent;
+        let query = |seats| recent.limited(contract.seat_votes(proposal, seats));
+        if let Some(vote) = votes.get(seat, query).await? {
+            return Ok(vote);
+        }
+        let separately = async {
+            let weight = contract.weight(proposal, seat).await?;
+            let ballot = contract.ballot(proposal, seat).await?;
+            Ok(SeatVoteView { weight, ballot })
+        };
+        self.ask(format!("{key}, seat {seat}"), separately).await
     }
 
     /// A question whose answer changes when ballots are carried.
     fn since_carried(&self, question: String) -> String {
         let carried = self.shared.context.metrics.ballots_carried.get();
         format!("{question} after {carried}")
-    }
-
-    async fn weight(&self, seat: SeatId) -> Result<u64, Problem> {
-        let proposal = self.proposal.proposal;
-        let question = format!("weight {}/{proposal}/{seat}", self.group);
-        let weight = self.contract.weight(proposal, seat);
-        let weight = self.ask(question, weight).await?;
-        if weight > 0 {
-            return Ok(weight);
-        }
-        Err(no_vote(seat, proposal))
     }
 }
 

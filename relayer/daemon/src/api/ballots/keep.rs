@@ -3,7 +3,7 @@
 use axum::http::StatusCode;
 use folkmoot_group::msg::{Cast, SignedBallot};
 use folkmoot_rules::ProposalId;
-use folkmoot_store::{Ballot, BallotState, NewBallot, ReceiptId, Repository};
+use folkmoot_store::{Ballot, BallotState, NewBallot, ReceiptId, Repository, VoterKey};
 
 use super::super::{Door, Problem};
 use super::booth::Voter;
@@ -21,23 +21,34 @@ pub(super) struct Checked {
 }
 
 impl Checked {
+    pub(super) fn voter_key(&self) -> VoterKey {
+        VoterKey {
+            group: self.group.clone(),
+            proposal: self.proposal.0,
+            seat: self.voter.seat.seat.0.into(),
+        }
+    }
+
     /// Keeps it, unless its revision is not the seat's next. One that stands in the group already is carried, one that
-    /// was kept before is left as it is.
+    /// was kept before is left as it is. `is_first` says that the store has no ballot of this voter, which saves two queries.
     pub(super) async fn keep(
         self,
         store: &mut dyn Repository,
         door: &Door,
         now: u64,
+        is_first: bool,
     ) -> Result<ReceiptId, Problem> {
-        let known = store.ballots().lookup(&self.receipt).await?;
-        if let Some(known) = known {
+        if !is_first && let Some(known) = lookup(store, &self.receipt).await? {
             self.keep_again(&known, store, now).await?;
             return Ok(self.receipt);
         }
         let stands = self.stands();
         let mut replaced = Vec::new();
         if !stands {
-            let waiting = self.waiting(store).await?;
+            let waiting = match is_first {
+                true => Vec::new(),
+                false => self.waiting(store).await?,
+            };
             self.check_revision(&waiting)?;
             door.count_for_seat(&self.group, self.voter.seat.seat)?;
             replaced.extend(waiting.into_iter().filter(|ballot| !is_on_its_way(ballot)));
@@ -136,6 +147,13 @@ impl Checked {
         }
         Ok(())
     }
+}
+
+async fn lookup(
+    store: &mut dyn Repository,
+    receipt: &ReceiptId,
+) -> Result<Option<Ballot>, Problem> {
+    Ok(store.ballots().lookup(receipt).await?)
 }
 
 /// Whether a ballot may be in a block already, so that none can take its place.

@@ -107,10 +107,13 @@ impl Keeping {
         let now = self.context.stamp();
         let mut results = Vec::with_capacity(batches.len());
         let mut store = self.context.store.begin().await?;
+        let voters: Vec<_> = batches.iter().flatten().map(Checked::voter_key).collect();
+        let mut new_voters = store.ballots().without_ballots(&voters).await?;
         for batch in batches {
             let mut kept = Vec::with_capacity(batch.len());
             for ballot in batch {
-                kept.push(ballot.keep(store.as_mut(), &self.door, now).await);
+                let is_first = new_voters.remove(&ballot.voter_key());
+                kept.push(ballot.keep(store.as_mut(), &self.door, now, is_first).await);
             }
             results.push(kept);
         }

@@ -5,6 +5,7 @@ mod booth;
 mod form;
 mod keep;
 mod keeper;
+mod seat_votes;
 mod submit;
 
 use axum::http::StatusCode;

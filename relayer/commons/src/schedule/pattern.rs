@@ -6,6 +6,7 @@ use std::ops::RangeInclusive;
 
 use chrono::{Datelike, NaiveDate};
 use rrule::{Frequency, NWeekday, RRule, Unvalidated};
+use smallvec::SmallVec;
 
 /// A local date, as days since 1 January 1970.
 pub(super) type Day = i32;
@@ -46,21 +47,28 @@ pub(super) struct Pattern {
     last: Day,
     /// The number of the day, week, month or year that `start` is in.
     first_cycle: i32,
-    /// None for most daily and weekly rules.
-    filters: Option<Box<Filters>>,
-    /// Whether the filters limit months, weeks or days of the month or year.
+    /// One bit for each month in which a date can fall.
+    months: u16,
+    /// The first and the last excluded date.
+    excluded_within: (Day, Day),
+    /// The highest position in `BYSETPOS`, from either end. It is 0 without one.
+    set_depth: u16,
+    /// Whether the filters limit weeks, or days of the month or year.
     needs_calendar: bool,
+    /// None for most daily and weekly rules. Following this pointer is the slowest part of a search, so the fields above
+    /// say when it is needed.
+    filters: Option<Box<Filters>>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Filters {
-    /// One bit for each month that is left out.
-    skipped_months: u16,
     month_days: Positions,
     year_days: Positions,
     weeks: Positions,
-    /// By weekday, if any is numbered, as in `2TU`.
-    numbered: Vec<Positions>,
+    /// Weekdays and their numbers, as in `2TU`. Sorted.
+    numbered: SmallVec<[(u8, i16); 4]>,
+    /// One bit for each weekday that the rule names only with a number.
+    numbered_weekdays: u8,
     is_numbered_by_month: bool,
     set_positions: Positions,
     excluded: Vec<Day>,
@@ -68,11 +76,11 @@ struct Filters {
 
 /// A sorted list in which 1 means the first and -1 the last. An empty list allows everything.
 #[derive(Clone, Debug, Default, PartialEq)]
-struct Positions(Vec<i32>);
+struct Positions(SmallVec<[i32; 4]>);
 
 impl Positions {
     fn of<T: Copy + Into<i32>>(list: &[T]) -> Self {
-        let mut all: Vec<i32> = list.iter().map(|one| (*one).into()).collect();
+        let mut all: SmallVec<[i32; 4]> = list.iter().map(|one| (*one).into()).collect();
         all.sort_unstable();
         all.dedup();
         Self(all)
@@ -96,7 +104,8 @@ impl Pattern {
         if rule.get_interval() == 0 || rule.get_count() == Some(0) {
             return (None, 0);
         }
-        let (weekdays, filters) = Filters::of(rule, start);
+        let (weekdays, months, filters) = Filters::of(rule, start);
+        let depths = filters.set_positions.0.iter().map(|at| at.unsigned_abs());
         let mut pattern = Self {
             frequency: rule.get_freq(),
             interval: rule.get_interval(),
@@ -105,6 +114,9 @@ impl Pattern {
             start: day_of(start),
             last: until.map_or(HORIZON, day_of).min(HORIZON),
             first_cycle: 0,
+            months,
+            excluded_within: (HORIZON, HORIZON),
+            set_depth: depths.max().unwrap_or_default() as u16,
             needs_calendar: filters.needs_calendar(),
             filters: (filters != Filters::default()).then(|| Box::new(filters)),
         };
@@ -118,6 +130,7 @@ impl Pattern {
             let days = &mut pattern.filters.get_or_insert_default().excluded;
             days.extend(excluded.iter().copied().map(day_of));
             days.sort_unstable();
+            pattern.excluded_within = (days[0], days[days.len() - 1]);
         }
         let first = pattern.all().next();
         let reached = first.filter(|_| rule.get_count().is_none());
@@ -135,16 +148,19 @@ impl Pattern {
         let mut candidates = Vec::new();
         (from.max(self.start)..to.min(self.last) + 1).filter(move |day| {
             self.is_candidate(*day)
-                && (self.filters.as_ref())
-                    .is_none_or(|filters| self.is_selected(filters, *day, &mut candidates))
+                && !self.is_excluded(*day)
+                && match (self.set_depth, from == to) {
+                    (0, _) => true,
+                    (_, true) => self.has_set_position(*day),
+                    (_, false) => self.has_set_position_cached(*day, &mut candidates),
+                }
         })
     }
 
     /// The most days outside a range that [`Pattern::between`] examines.
     pub fn lookaround(&self) -> usize {
-        match (&self.filters, self.frequency) {
-            (None, _) => 0,
-            (Some(filters), _) if filters.set_positions.0.is_empty() => 0,
+        match (self.set_depth, self.frequency) {
+            (0, _) => 0,
             (_, Frequency::Yearly) => 366,
             _ => 31,
         }
@@ -154,25 +170,40 @@ impl Pattern {
         self.weekdays & (1 << weekday(day)) != 0
             && (self.interval == 1
                 || (self.cycle(day) - self.first_cycle) % i32::from(self.interval) == 0)
+            && (self.months == EVERY_MONTH || self.months & (1 << date_of(day).month0()) != 0)
             && (!self.needs_calendar
                 || (self.filters.as_ref()).is_none_or(|filters| filters.allow(day, self.week(day))))
     }
 
-    /// Applies `EXDATE` and `BYSETPOS`. `candidates` caches the candidates of the latest cycle.
-    fn is_selected(&self, filters: &Filters, day: Day, candidates: &mut Vec<Day>) -> bool {
-        if filters.excluded.binary_search(&day).is_ok() {
-            return false;
-        }
-        if filters.set_positions.0.is_empty() {
-            return true;
-        }
+    fn is_excluded(&self, day: Day) -> bool {
+        let is_listed = |filters: &Filters| filters.excluded.binary_search(&day).is_ok();
+        let (first, last) = self.excluded_within;
+        (first..=last).contains(&day) && self.filters.as_deref().is_some_and(is_listed)
+    }
+
+    /// Applies `BYSETPOS` to one day, counting outwards only as far as any position reaches.
+    fn has_set_position(&self, day: Day) -> bool {
+        let (first, last) = self.cycle_days(day).into_inner();
+        let (depth, is_candidate) = (self.set_depth.into(), |day: &Day| self.is_candidate(*day));
+        let before = (first..day).rev().filter(is_candidate).take(depth).count();
+        let after = (day + 1..last + 1).filter(is_candidate).take(depth).count();
+        before.min(after) < depth && self.allows_position(before, before + 1 + after)
+    }
+
+    /// Applies `BYSETPOS` to days in ascending order. `candidates` holds the candidates of the latest cycle.
+    fn has_set_position_cached(&self, day: Day, candidates: &mut Vec<Day>) -> bool {
         if candidates.last().is_none_or(|last| *last < day) {
             candidates.clear();
             candidates.reserve(self.lookaround());
             candidates.extend(self.cycle_days(day).filter(|day| self.is_candidate(*day)));
         }
         let index = candidates.partition_point(|earlier| *earlier < day);
-        (filters.set_positions).allows(index as i32, candidates.len() as i32)
+        self.allows_position(index, candidates.len())
+    }
+
+    fn allows_position(&self, index: usize, count: usize) -> bool {
+        let allows = |filters: &Filters| filters.set_positions.allows(index as i32, count as i32);
+        self.filters.as_deref().is_none_or(allows)
     }
 
     /// Returns the first day of the week that contains a day.
@@ -207,36 +238,33 @@ impl Pattern {
 }
 
 impl Filters {
-    /// Also returns the weekdays. A rule that names no days takes them from its start.
-    fn of(rule: &RRule<Unvalidated>, start: NaiveDate) -> (u8, Self) {
+    /// Also returns the weekdays and the months. A rule that names no days takes them from its start.
+    fn of(rule: &RRule<Unvalidated>, start: NaiveDate) -> (u8, u16, Self) {
         let (frequency, months) = (rule.get_freq(), rule.get_by_month());
-        let (mut weekdays, mut every, mut numbered) = (0_u8, 0_u8, <[Vec<i16>; 7]>::default());
+        let (mut weekdays, mut every, mut numbered) = (0_u8, 0_u8, SmallVec::new());
         for one in rule.get_by_weekday() {
             let (NWeekday::Every(day) | NWeekday::Nth(_, day)) = one;
-            let day = day.num_days_from_monday() as usize;
+            let day = day.num_days_from_monday() as u8;
             weekdays |= 1 << day;
             match (one, frequency) {
                 (NWeekday::Nth(nth, _), Frequency::Monthly | Frequency::Yearly) => {
-                    numbered[day].push(*nth);
+                    numbered.push((day, *nth));
                 }
                 _ => every |= 1 << day,
             }
         }
+        numbered.sort_unstable();
         let mut filters = Self {
             month_days: Positions::of(rule.get_by_month_day()),
             year_days: Positions::of(rule.get_by_year_day()),
             weeks: Positions::of(rule.get_by_week_no()),
+            is_numbered_by_month: !numbered.is_empty()
+                && (frequency == Frequency::Monthly || !months.is_empty()),
+            numbered,
+            numbered_weekdays: weekdays & !every,
             set_positions: Positions::of(rule.get_by_set_pos()),
-            ..Self::default()
+            excluded: Vec::new(),
         };
-        if every != weekdays {
-            let positions = |day: usize| match every & (1 << day) {
-                0 => Positions::of(&numbered[day]),
-                _ => Positions::default(),
-            };
-            filters.numbered = (0..7).map(positions).collect();
-            filters.is_numbered_by_month = frequency == Frequency::Monthly || !months.is_empty();
-        }
         let mut months = (months.iter()).fold(0_u16, |all, month| all | (1 << (month - 1)));
         let lists = [&filters.month_days, &filters.year_days, &filters.weeks];
         if weekdays == 0 && lists.iter().all(|list| list.0.is_empty()) {
@@ -245,48 +273,51 @@ impl Filters {
             }
             match frequency {
                 Frequency::Yearly | Frequency::Monthly => {
-                    filters.month_days = Positions(vec![start.day() as i32]);
+                    filters.month_days = Positions::of(&[start.day() as i32]);
                 }
                 Frequency::Weekly => weekdays = 1 << start.weekday().num_days_from_monday(),
                 _ => {}
             }
         }
-        if months != 0 {
-            filters.skipped_months = EVERY_MONTH & !months;
-        }
-        match weekdays {
-            0 => (EVERY_WEEKDAY, filters),
-            _ => (weekdays, filters),
-        }
+        let weekdays = if weekdays == 0 {
+            EVERY_WEEKDAY
+        } else {
+            weekdays
+        };
+        let months = if months == 0 { EVERY_MONTH } else { months };
+        (weekdays, months, filters)
     }
 
     fn needs_calendar(&self) -> bool {
         let lists = [&self.month_days, &self.year_days, &self.weeks];
-        self.skipped_months != 0
-            || !self.numbered.is_empty()
-            || lists.iter().any(|list| !list.0.is_empty())
+        !self.numbered.is_empty() || lists.iter().any(|list| !list.0.is_empty())
     }
 
     fn allow(&self, day: Day, week: Day) -> bool {
         let date = date_of(day);
         let in_month = (date.day0() as i32, i32::from(date.num_days_in_month()));
         let in_year = (date.ordinal0() as i32, year_length(date));
-        let is_nth = |positions: &Positions, (index, length): (i32, i32)| {
-            positions.allows(index / 7, index / 7 + (length - 1 - index) / 7 + 1)
-        };
+        // the number of this weekday in its month or year, from the start and from the end
+        let ordinals =
+            |(index, length): (i32, i32)| [index / 7 + 1, -((length - 1 - index) / 7 + 1)];
         // a week belongs to the year of its fourth day
         let is_in_weeks = || {
             let fourth = date_of(week + 3);
-            is_nth(&self.weeks, (fourth.ordinal0() as i32, year_length(fourth)))
+            let numbers = ordinals((fourth.ordinal0() as i32, year_length(fourth)));
+            numbers
+                .iter()
+                .any(|nth| self.weeks.0.binary_search(nth).is_ok())
         };
         let counted = match self.is_numbered_by_month {
             true => in_month,
             false => in_year,
         };
-        self.skipped_months & (1 << date.month0()) == 0
-            && self.month_days.allows(in_month.0, in_month.1)
+        let weekday = weekday(day) as u8;
+        let is_numbered = |nth: i32| self.numbered.binary_search(&(weekday, nth as i16)).is_ok();
+        self.month_days.allows(in_month.0, in_month.1)
             && self.year_days.allows(in_year.0, in_year.1)
-            && (self.numbered.get(weekday(day) as usize)).is_none_or(|nth| is_nth(nth, counted))
+            && (self.numbered_weekdays & (1 << weekday) == 0
+                || ordinals(counted).into_iter().any(is_numbered))
             && (self.weeks.0.is_empty() || is_in_weeks())
     }
 }

@@ -170,6 +170,17 @@ proptest! {
             .filter(|one| one.overlaps(year))
             .map(|one| Period { start: one.start.max(year.start), end: one.end.min(year.end) })
             .collect();
+        // A search for one hour takes shortcuts of its own.
+        for day in asked..asked + 366 {
+            let day = hours(day * 24, (day + 1) * 24);
+            let local = day.start.with_timezone(&zone).date_naive() + TimeDelta::days(1);
+            let start = zone.from_local_datetime(&local.and_time(start.time())).unwrap().to_utc();
+            let hour = Period { start, end: start + TimeDelta::hours(1) };
+            if hour.end <= year.end {
+                let is_open = expected.iter().any(|one| one.overlaps(hour));
+                prop_assert_eq!(hall.free(hour, []) == [hour], is_open, "{} {}", rule, hour);
+            }
+        }
         prop_assert_eq!(hall.free(year, []), expected, "{}", rule);
     }
 }

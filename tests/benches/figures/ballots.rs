@@ -15,7 +15,7 @@ use folkmoot_localnet::{BlockMode, Handle};
 use folkmoot_rules::ProposalId;
 use tokio::task::JoinSet;
 
-use crate::common::{Failure, config, digits, found, say, yes};
+use crate::common::{Failure, config, digits, found, say, varied_ballots};
 
 const VOTERS: usize = 2_000;
 /// More than go into one transaction, or one block.
@@ -124,7 +124,7 @@ async fn start(
     Ok(relay::start(&config, signers, Arc::new(SystemClock)).await?)
 }
 
-/// Each voter's yes to a proposal.
+/// Each voter's ballot on a proposal.
 pub async fn sign(
     client: &Client,
     group: &str,
@@ -133,9 +133,7 @@ pub async fn sign(
 ) -> Result<Vec<SignedBallot>, Failure> {
     let query = QueryMsg::ProposalView { proposal };
     let view: ProposalView = client.smart(group, &query).await?;
-    let ballots = voters.iter();
-    let ballots = ballots.map(|voter| yes(client, group, &view, voter));
-    ballots.collect()
+    varied_ballots(client, group, &view, voters)
 }
 
 /// Hands ballots to the relayer with this address. Gives the time until all were answered, that until the contract had
@@ -174,7 +172,8 @@ pub async fn carry(
     loop {
         let query = QueryMsg::ProposalView { proposal };
         let view: ProposalView = client.smart(group, &query).await?;
-        if view.tally.seats.yes == count {
+        let cast = view.tally.seats;
+        if cast.yes + cast.no + cast.abstain == count {
             let blocks = client.status().await?.height - height;
             return Ok((taken_in, begun.elapsed(), blocks));
         }

@@ -42,6 +42,14 @@ pub fn digits(index: usize) -> String {
     format!("{:064x}", index + 1)
 }
 
+/// A repeatable pseudorandom number below `limit` (SplitMix64). Different `salt`s are independent.
+pub fn pick(nth: usize, salt: u64, limit: usize) -> usize {
+    let mut bits = (nth as u64 + (salt << 32)).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+    ((bits ^ (bits >> 31)) % limit as u64) as usize
+}
+
 fn charter() -> CharterSpec {
     let mut charter = CharterSpec::simple(Rule::majority(), Seconds::days(3));
     charter.upstream.round.rule = Rule::three_quarters();
@@ -114,7 +122,32 @@ pub fn yes(
     view: &ProposalView,
     voter: &EthereumSigner,
 ) -> Result<SignedBallot, Failure> {
-    ballot(client, group, view, voter, Choice::Yes)
+    ballot(client, group, view, voter, Choice::Yes, "")
+}
+
+/// The voters' ballots in random order. Six in ten are yes, three are no, and one in five has a reason.
+pub fn varied_ballots(
+    client: &Client,
+    group: &str,
+    view: &ProposalView,
+    voters: &[EthereumSigner],
+) -> Result<Vec<SignedBallot>, Failure> {
+    let salt = view.proposal.0 * 4;
+    let mut voters: Vec<_> = voters.iter().enumerate().collect();
+    voters.sort_by_key(|(nth, _)| pick(*nth, salt, usize::MAX));
+    let cast = |(nth, voter)| {
+        let choice = match pick(nth, salt + 1, 10) {
+            0..6 => Choice::Yes,
+            6..9 => Choice::No,
+            _ => Choice::Abstain,
+        };
+        let reason = match pick(nth, salt + 2, 5) {
+            0 => format!("As member {nth} said at the meeting.").repeat(1 + pick(nth, salt + 3, 5)),
+            _ => String::new(),
+        };
+        ballot(client, group, view, voter, choice, &reason)
+    };
+    voters.into_iter().map(cast).collect()
 }
 
 pub fn ballot(
@@ -123,6 +156,7 @@ pub fn ballot(
     view: &ProposalView,
     voter: &EthereumSigner,
     choice: Choice,
+    reason: &str,
 ) -> Result<SignedBallot, Failure> {
     let fields = BallotFields {
         chain: client.chain_id(),
@@ -131,7 +165,7 @@ pub fn ballot(
         title: &view.title,
         content_hash: view.content_hash.as_slice().try_into()?,
         choice: choice.as_str(),
-        reason: "",
+        reason,
         revision: 1,
         expires: view.deadline,
     };
@@ -141,7 +175,7 @@ pub fn ballot(
     };
     Ok(SignedBallot {
         choice,
-        reason: String::new(),
+        reason: reason.to_owned(),
         revision: fields.revision,
         expires: fields.expires,
         signatures: vec![signature],

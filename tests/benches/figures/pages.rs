@@ -14,7 +14,7 @@ use folkmoot_localnet::{BlockMode, Config, Handle, spawn};
 use folkmoot_rules::wallet_formats::eip191_digest;
 use tokio::task::JoinSet;
 
-use crate::common::{Failure, config, digits, found, say, send, yes};
+use crate::common::{Failure, config, digits, found, pick, say, send, varied_ballots};
 use crate::process::{Process, Task, accounts, seal};
 
 /// Those who read pages at the same moment.
@@ -69,7 +69,10 @@ impl Town {
         for proposal in (2..proposals + 2).map(ProposalId) {
             let spec = ProposalSpec {
                 title: format!("Proposal {proposal}"),
-                text: Text::None,
+                text: Text::Stored(
+                    format!("Paragraph of proposal {proposal}.\n\n")
+                        .repeat(1 + pick(proposal.0 as usize, 0, 100)),
+                ),
                 actions: vec![],
                 parties: vec![],
             };
@@ -87,11 +90,11 @@ impl Town {
             let view = client
                 .smart(&group, &QueryMsg::ProposalView { proposal })
                 .await?;
-            let ballots = members
-                .iter()
-                .take(MAX_BATCH)
-                .map(|one| yes(client, &group, &view, one))
-                .collect::<Result<_, _>>()?;
+            let voters = members
+                .chunks_exact(MAX_BATCH)
+                .cycle()
+                .nth(proposal.0 as usize);
+            let ballots = varied_ballots(client, &group, &view, voters.ok_or("too few members")?)?;
             send(
                 client,
                 founder,

@@ -5,6 +5,8 @@ use std::time::Duration;
 use folkmoot_commons::Period;
 use serde_json::{Value, json};
 
+use crate::common::pick;
+
 pub const THINGS: [&str; 8] = [
     "van", "oven", "press", "kitchen", "ladder", "tractor", "hall", "lathe",
 ];
@@ -34,14 +36,6 @@ const DAY: u64 = 24 * HOUR;
 const FIRST_DAY: u64 = 1_577_836_800;
 /// Midnight UTC on 8 June 2026, a week after the story starts.
 const NEXT_WEEK: u64 = 1_780_876_800;
-
-/// A repeatable pseudorandom number below `limit` (SplitMix64). Different `salt`s are independent.
-pub fn pick(nth: usize, salt: u64, limit: usize) -> usize {
-    let mut bits = (nth as u64 + (salt << 32)).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-    bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-    ((bits ^ (bits >> 31)) % limit as u64) as usize
-}
 
 fn period(start: u64, seconds: u64) -> Period {
     let [start, end] =

@@ -7,9 +7,9 @@ use folkmoot_commons::{Kind, MAX_LIST, Period, Rule, Search};
 use futures::future::join_all;
 use serde_json::json;
 
-use super::resources::{THINGS, TRAITS, pick, upcoming};
+use super::resources::{THINGS, TRAITS, upcoming};
 use super::{Bench, event, percentile, tell};
-use crate::common::Failure;
+use crate::common::{Failure, pick};
 
 const SEARCHES: usize = 200;
 

@@ -172,6 +172,7 @@ impl Bench {
                 &view,
                 &EthereumSigner::from_hex(&key)?,
                 choice,
+                "",
             )?);
         }
         let origin = &self.hub.settings.origin;

@@ -253,6 +253,23 @@ impl Client {
             }
         }
     }
+
+    /// The number of transactions that [`Client::heights_with`] would have to fetch.
+    ///
+    /// # Errors
+    /// No node answers, or none keeps an index.
+    pub async fn count_with(
+        &self,
+        attribute: &str,
+        value: &str,
+        stretch: &RangeInclusive<u64>,
+    ) -> Result<u64, ChainError> {
+        let query = Query::eq(attribute, value)
+            .and_gte("tx.height", *stretch.start())
+            .and_lte("tx.height", *stretch.end());
+        let request = tx_search::Request::new(query, false, 1, 1, Order::Ascending);
+        Ok(self.ask(request).await?.total_count.into())
+    }
 }
 
 impl Node for Client {

@@ -42,8 +42,8 @@ pub struct Follower {
     position: u64,
     /// That event's hash.
     hash: Hash,
-    /// Events taken in since the last snapshot.
-    unsaved_events: u64,
+    /// The position of the last snapshot.
+    snapshot_position: u64,
     /// Whether the ballots of decided proposals are archived.
     archives: bool,
     /// The heights that the chain was set back to, in order.
@@ -133,7 +133,7 @@ impl Follower {
             cursor,
             position: 0,
             hash: Hash::default(),
-            unsaved_events: 0,
+            snapshot_position: 0,
             archives: false,
             set_backs: Vec::new(),
             gone: None,
@@ -269,7 +269,6 @@ impl Follower {
                         .apply(entry.position, &event);
                 }
                 (self.position, self.hash) = (entry.position, entry.hash);
-                self.unsaved_events += 1;
             }
             if self.archives {
                 self.groups.values_mut().for_each(Followed::archive);

@@ -149,7 +149,9 @@ impl Chronicler {
             .set(model.now.height.0.cast_signed());
         self.model.send_replace(Arc::new(model));
         if follower.events_since_snapshot() >= SNAPSHOT_EVERY {
-            self.write_snapshot(follower.snapshot()).await;
+            let snapshot = follower.snapshot();
+            drop(kept);
+            self.write_snapshot(snapshot).await;
         }
         caught_up
     }

@@ -16,14 +16,17 @@ use crate::event::{Event, names};
 
 /// Blocks for each group that are read rather than searched.
 const READ_ALL: u64 = 20;
+/// From this many blocks on, it is worth asking how many transactions a search would find.
+const COUNT_FIRST: u64 = 10_000;
 /// The most blocks that are read where a node has no index.
 const MAX_UNINDEXED: u64 = 10_000;
 /// How often a search or a block may fail before it is done without.
 const TRIES: u32 = 3;
+const CALLED: &str = "execute._contract_address";
 /// Attributes by which a node finds what a transaction did with a group.
 const INDEXED: [&str; 3] = [
     "instantiate._contract_address",
-    "execute._contract_address",
+    CALLED,
     "transfer.recipient",
 ];
 
@@ -150,7 +153,10 @@ impl Follower {
         stretch: &RangeInclusive<u64>,
     ) -> Result<Vec<u64>, JournalError> {
         let (first, last) = (*stretch.start(), *stretch.end());
-        if stretch.is_empty() || last - first < READ_ALL.saturating_mul(groups.len() as u64) {
+        if stretch.is_empty()
+            || last - first < READ_ALL.saturating_mul(groups.len() as u64)
+            || last - first >= COUNT_FIRST && self.is_busy(groups, stretch).await
+        {
             return Ok(stretch.clone().collect());
         }
         // an index is written behind its blocks; and where the first is gone, the index may have lost as much
@@ -174,6 +180,19 @@ impl Follower {
         }
         self.failed_searches = 0;
         Ok(heights.into_iter().collect())
+    }
+
+    /// Whether the groups have so many transactions that reading every block is faster than searching.
+    async fn is_busy(&self, groups: &BTreeSet<String>, stretch: &RangeInclusive<u64>) -> bool {
+        let mut calls = 0;
+        for group in groups {
+            match self.client.count_with(CALLED, group, stretch).await {
+                Ok(count) => calls += count,
+                // The search reports the error.
+                Err(_) => return false,
+            }
+        }
+        calls > (stretch.end() - stretch.start()) / 2
     }
 
     async fn without_index(

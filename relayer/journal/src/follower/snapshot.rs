@@ -70,6 +70,7 @@ impl Snapshot {
     /// # Errors
     /// The file can't be written.
     pub fn write(&self, path: &Path) -> io::Result<()> {
+        // A fixed name, so that the next write replaces what a crash left behind.
         let unfinished = path.with_added_extension("tmp");
         let written = File::create(&unfinished).and_then(|file| {
             let mut file = BufWriter::new(file);
@@ -101,7 +102,7 @@ fn write_line(file: &mut impl Write, value: &impl Serialize) -> io::Result<()> {
 impl Follower {
     /// Takes a snapshot for [`Follower::resume`]. It shares its memory with the follower.
     pub fn snapshot(&mut self) -> Snapshot {
-        self.unsaved_events = 0;
+        self.snapshot_position = self.position;
         let saved = |group: &Followed| Saved {
             has_past: group.has_past,
             history: group.history.clone(),
@@ -124,7 +125,7 @@ impl Follower {
 
     /// The number of events that a start from the last snapshot would have to replay.
     pub fn events_since_snapshot(&self) -> u64 {
-        self.unsaved_events
+        self.position - self.snapshot_position
     }
 
     /// Continues from a snapshot, unless it is of other events than the store's, as after a backup was restored.
@@ -150,7 +151,7 @@ impl Follower {
             }
         }
         (self.position, self.hash) = (header.position, header.hash);
-        self.set_backs = header.set_backs;
+        (self.snapshot_position, self.set_backs) = (header.position, header.set_backs);
         Ok(())
     }
 }

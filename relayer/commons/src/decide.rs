@@ -76,6 +76,7 @@ pub fn decide(state: &State, command: &Command, now: DateTime<Utc>) -> Result<De
 /// A dispute holds its dealing, and the bookings under an exchange that have not begun.
 fn check_disputes(state: &State, command: &Command, after: &Aggregate) -> Result<(), Refusal> {
     let (head, request) = (&after.head, after.booking().map(|booking| &booking.request));
+    let is_by_owner = command.actor.cooperative == head.home;
     let exchange = match command.fact {
         // a treasury that has paid has paid, and a hold must not outlast its time
         Fact::PaymentMade(_)
@@ -84,14 +85,11 @@ fn check_disputes(state: &State, command: &Command, after: &Aggregate) -> Result
         | Fact::Lapsed(_)
         | Fact::BookingOffered(_) => return Ok(()),
         // by disputing nobody keeps an owner from their resource, or from claiming a fee before the booking lapses
-        Fact::BookingCancelled(_) if command.actor.cooperative == head.home => return Ok(()),
+        Fact::BookingCancelled(_) if is_by_owner => return Ok(()),
+        Fact::Withdrawn(_) if after.exchange().is_some() && is_by_owner => return Ok(()),
         Fact::BookingCancelled(_) | Fact::BookingReturned(_) => None,
         // what has changed hands must be able to come back
-        Fact::BookingHandedOver(_)
-            if head.status == Status::InUse && command.actor.cooperative != head.home =>
-        {
-            None
-        }
+        Fact::BookingHandedOver(_) if head.status == Status::InUse && !is_by_owner => None,
         _ => request.and_then(|request| state.get(request.exchange_id?)),
     };
     if let Some(Head { id, status, .. }) = exchange.map(|one| &one.head) {

@@ -128,12 +128,9 @@ impl BookingRequest {
             time_in(zone, step.now)
         );
         // the owner's server decides this, and earlier releases read some rules differently
-        ensure!(
-            step.mode != Mode::Command || step.state.is_open(self.resource_id, period),
-            Closed,
-            "{name} is not offered all the time {}",
-            period.in_zone(zone)
-        );
+        if step.mode == Mode::Command && !step.state.is_open(self.resource_id, period) {
+            return Err(closed(resource, period));
+        }
         ensure!(
             self.meets_requirements || resource.requirements.is_empty(),
             Invalid,
@@ -142,6 +139,24 @@ impl BookingRequest {
         );
         Ok(())
     }
+}
+
+/// The refusal of a period outside the opening hours. It names the opening that is under way or comes next.
+fn closed(resource: &Resource, period: Period) -> Refusal {
+    let (name, zone) = (&resource.name, resource.zone());
+    let around = Period {
+        start: period.start - TimeDelta::days(1),
+        end: period.start + TimeDelta::days(62),
+    };
+    let mut openings = resource.free(around, []).into_iter();
+    let (asked, next) = (
+        period.in_zone(zone),
+        openings.find(|open| open.end > period.start),
+    );
+    Rule::Closed.because(match next.map(|open| open.in_zone(zone)) {
+        Some(open) => format!("{name} is not offered all the time {asked}; it is open {open}"),
+        None => format!("{name} is not offered all the time {asked}"),
+    })
 }
 
 impl Booking {

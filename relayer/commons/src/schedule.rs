@@ -11,7 +11,8 @@ use chrono::{
     DateTime, Datelike, NaiveDate, NaiveDateTime, NaiveTime, SecondsFormat, TimeDelta, Utc,
 };
 use chrono_tz::Tz;
-use serde::{Deserialize, Serialize};
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 
 pub(crate) use self::clock::{ByZone, days_begun, local, midnight, zone};
@@ -98,15 +99,27 @@ impl fmt::Display for Period {
 pub struct Recurrence {
     /// When the first begins, in local time.
     #[schema(value_type = String, example = "2027-01-04T09:00:00")]
+    #[serde(deserialize_with = "local_time")]
     pub start: NaiveDateTime,
     /// When the first ends, in local time.
     #[schema(value_type = String, example = "2027-01-04T17:00:00")]
+    #[serde(deserialize_with = "local_time")]
     pub end: NaiveDateTime,
     /// An IANA name, such as `Europe/Madrid`.
     pub time_zone: String,
     /// A rule of RFC 5545 with at most one occurrence a day, such as `FREQ=WEEKLY;BYDAY=MO,TU`. It can have
     /// `DTSTART`, `DTEND` and `EXDATE` lines.
     pub rrule: String,
+}
+
+fn local_time<'de, D: Deserializer<'de>>(deserializer: D) -> Result<NaiveDateTime, D::Error> {
+    let text = String::deserialize(deserializer)?;
+    let without_seconds = |_| NaiveDateTime::parse_from_str(&text, "%Y-%m-%dT%H:%M");
+    text.parse().or_else(without_seconds).map_err(|_| {
+        D::Error::custom(format!(
+            "{text:?} is not a local time such as 2027-01-04T09:00, without an offset and before 24:00"
+        ))
+    })
 }
 
 impl Recurrence {

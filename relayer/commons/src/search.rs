@@ -109,6 +109,12 @@ impl Search {
             "q has {} bytes, at most {MAX_NAME} are allowed",
             asked.len()
         );
-        Ok(words::Query::of(asked))
+        let query = words::Query::of(asked);
+        ensure!(
+            !query.is_empty() || matches!(asked.trim(), "" | "*"),
+            Invalid,
+            "the search {asked:?} has no letters or digits"
+        );
+        Ok(query)
     }
 }

@@ -46,7 +46,7 @@ pub enum Command {
         #[arg(long, num_args = 2, value_names = ["LAT", "LON"], allow_negative_numbers = true)]
         near: Vec<f64>,
         /// The maximum distance from --near, in kilometres
-        #[arg(long, default_value_t = 25)]
+        #[arg(long, default_value_t = 25, requires = "near")]
         km: u32,
         /// At most so dear, such as 50EUR
         #[arg(long, value_name = "AMOUNT", value_parser = crate::parse::money)]

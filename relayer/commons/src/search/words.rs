@@ -15,6 +15,9 @@ const PLURALS: [(&str, &str); 6] = [
 /// Shorter singulars would match too many unrelated words.
 const MIN_SINGULAR: usize = 3;
 
+/// People often leave these out of a word, and search for `wifi` or `obrien`.
+const JOINERS: [char; 7] = ['-', '\u{2010}', '\u{2011}', '\'', '’', 'ʻ', 'ʼ'];
+
 /// The searchable words of a resource.
 #[derive(Clone, Debug)]
 pub(super) struct Text {
@@ -27,6 +30,9 @@ pub(super) struct Text {
 impl Text {
     pub fn of(text: &str) -> Self {
         let mut all = words(text);
+        if text.contains(JOINERS) {
+            all.extend(words(&text.replace(JOINERS, "")));
+        }
         if let Some(spelled_out) = spell_out(text) {
             all.extend(words(&spelled_out));
         }
@@ -53,6 +59,10 @@ impl Query {
         all.sort_unstable();
         all.dedup();
         Self(all.iter().map(|word| forms(word)).collect())
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
     }
 
     /// Adds the number of bytes that it reads to `read`.

@@ -109,6 +109,11 @@ fn a_search_counts_only_what_the_caller_may_see() {
         [secret, oven, gone].map(|id| scene.book(1, id, hours(7, 9), json!({}))),
         [Rule::Unknown, Rule::Closed, Rule::Closed].map(Err)
     );
+    let early = json!({ "resource_id": oven, "period": hours(7, 9) });
+    let command = scene.command(1, "booking_requested", None, early);
+    let refusal = folkmoot_commons::decide(&scene.state, &command, scene.now).unwrap_err();
+    let opening = "; it is open from 2027-03-01T09:00:00+01:00 to 2027-03-01T17:00:00+01:00";
+    assert!(refusal.detail.ends_with(opening), "{refusal}");
     let free =
         |from, to| json!({ "free_from": hours(from, to).start, "free_until": hours(from, to).end });
     // Madrid is 322 km away
@@ -417,6 +422,25 @@ fn a_dispute_does_not_keep_a_resource_from_its_owner() {
         [1, 0].map(|by| scene.step(by, "booking_cancelled", id)),
         [Err(Rule::Disputed), Ok("cancelled")]
     );
+}
+
+#[test]
+fn a_disputed_exchange_does_not_keep_its_days_against_the_owner() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({ "cost_model": null })).unwrap();
+    let year =
+        json!({ "requested_period": { "start_date": "2027-03-02", "end_date": "2027-12-31" } });
+    let id = scene.exchange(1, van, year).unwrap();
+    dispute(&mut scene, id);
+    assert_eq!(
+        scene.book(0, van, hours(50, 51), json!({})),
+        Err(Rule::Taken)
+    );
+    assert_eq!(
+        [1, 0].map(|by| scene.step(by, "withdrawn", id)),
+        [Err(Rule::Disputed), Ok("withdrawn")]
+    );
+    scene.book(0, van, hours(50, 51), json!({})).unwrap();
 }
 
 #[test]

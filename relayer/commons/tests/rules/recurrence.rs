@@ -184,3 +184,23 @@ proptest! {
         prop_assert_eq!(hall.free(year, []), expected, "{}", rule);
     }
 }
+
+#[test]
+fn local_times_need_no_seconds_and_wrong_ones_are_quoted() {
+    let ending = |end: &str| {
+        let mut rule = office_hours("FREQ=DAILY");
+        rule["end"] = end.into();
+        serde_json::from_value::<Recurrence>(rule).map_err(|error| error.to_string())
+    };
+    assert_eq!(
+        ending("2027-03-01T17:00").unwrap(),
+        ending("2027-03-01T17:00:00").unwrap()
+    );
+    for wrong in ["2027-03-01T24:00:00", "2027-03-01T17:00:00Z", "17:00"] {
+        let error = ending(wrong).unwrap_err();
+        assert!(
+            error.starts_with(&format!("{wrong:?} is not a local time such as")),
+            "{error}"
+        );
+    }
+}

@@ -14,6 +14,11 @@ fn search(scene: &Scene, filters: Value) -> Result<Found, Refusal> {
 fn words_are_found_in_other_spellings_plurals_and_unspaced_scripts() {
     let cases = [
         ("Łódź loom", &["lodz", "ŁÓDŹ", "looms"][..]),
+        (
+            "O’Brien’s e-bike",
+            &["obrien", "o'brien", "ebike", "e-bike"],
+        ),
+        ("Hawaiʻi Wi-Fi", &["hawaii", "wifi", "wi fi"]),
         ("Smørrebrød oven", &["smorrebrod", "smoerrebroed"]),
         ("Große Straßenwalze", &["grosse", "STRASSEN", "große"]),
         ("Kırıcı", &["kirici", "KIRICI"]),

@@ -181,9 +181,13 @@ impl Member {
         let name = parts.join(" ");
         if self.wallet.is_none() && self.email.is_none() {
             Err(Fault::NoWallet)
-        } else if values::emails(&name).next().is_some() {
+        } else if values::has_email(&name) {
             Err(Fault::EmailInName)
-        } else if name.is_empty() || name.len() > MAX_NAME || check_line("name", &name).is_err() {
+        } else if name.is_empty()
+            || values::is_error(&name)
+            || name.len() > MAX_NAME
+            || check_line("name", &name).is_err()
+        {
             Err(Fault::Name)
         } else {
             Ok(Self { name, ..self })

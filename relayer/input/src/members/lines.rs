@@ -8,6 +8,7 @@ use super::{Fault, Member, MemberList, Notice};
 const TAKEN: char = '\0';
 /// Separates cells in the rest of a row. It is whitespace that [`clean`](crate::clean()) never leaves in a text.
 const CELL_BREAK: &str = "\u{c}";
+const MIN_PHONE_DIGITS: usize = 9;
 
 /// Whether the first line that isn't a comment has the form `NAME=WALLET`.
 pub fn is_pairs(text: &str) -> bool {
@@ -127,7 +128,7 @@ fn with_name(member: Member, texts: &[String], is_prose: bool) -> Result<Member,
     let is_words = |text: &String| text.contains(char::is_alphabetic) && !has_wallet(text);
     let has_digits = |text: &String| text.contains(|character: char| character.is_ascii_digit());
     let is_name = match texts.len() {
-        0 | 1 => true,
+        0 | 1 => !texts.iter().any(|text| has_details(text)),
         _ if is_prose => texts.iter().all(is_words),
         2 => texts.iter().all(is_words) && !texts.iter().any(has_digits),
         _ => false,
@@ -138,4 +139,12 @@ fn with_name(member: Member, texts: &[String], is_prose: bool) -> Result<Member,
     }
     let name = texts.join(if is_prose { ", " } else { " " });
     Ok(Member { name, ..member })
+}
+
+/// Whether a name that only spaces separate from the rest of its row ends in a standing, or has a phone number in it.
+fn has_details(text: &str) -> bool {
+    let last_word = text.rsplit_once(' ').map_or("", |(_, word)| word);
+    let is_standing =
+        last_word.starts_with(char::is_lowercase) && values::standing(last_word).is_some();
+    is_standing || text.chars().filter(char::is_ascii_digit).count() >= MIN_PHONE_DIGITS
 }

@@ -34,7 +34,7 @@ pub fn has_wallet(line: &str) -> bool {
 /// Finds the email addresses in a text.
 pub fn emails(text: &str) -> impl Iterator<Item = &str> {
     let is_email = |word: &&str| {
-        word.rsplit_once('@').is_some_and(|(user, host)| {
+        word.rsplit_once(['@', '＠']).is_some_and(|(user, host)| {
             let ending = host.rsplit_once('.').map_or("", |(_, ending)| ending);
             !user.is_empty() && ending.len() >= 2 && ending.starts_with(char::is_alphabetic)
         })
@@ -42,6 +42,29 @@ pub fn emails(text: &str) -> impl Iterator<Item = &str> {
     text.split(|character: char| character.is_whitespace() || "<>()[],;:|\"".contains(character))
         .map(|word| word.trim_end_matches('.'))
         .filter(is_email)
+}
+
+/// Whether a name has an email address in it, even one that lacks its ending, such as `ann@example`.
+pub fn has_email(name: &str) -> bool {
+    let is_lower_case = |part: &str| {
+        let is_allowed = |character: char| {
+            character.is_ascii_lowercase()
+                || character.is_ascii_digit()
+                || "._-+".contains(character)
+        };
+        part.len() >= 3 && part.chars().all(is_allowed)
+    };
+    let words =
+        name.split(|character: char| character.is_whitespace() || "<>(),;".contains(character));
+    let mut parts = words.filter_map(|word| word.split_once('@'));
+    emails(name).next().is_some()
+        || parts.any(|(user, host)| is_lower_case(user) && is_lower_case(host))
+}
+
+/// Whether a cell is a spreadsheet's error value, such as `#REF!`, `#¿NOMBRE?` or `#N/A`.
+pub fn is_error(cell: &str) -> bool {
+    let is_code = |code: &str| code.ends_with(['!', '?']) || ["N/A", "N/D", "NV"].contains(&code);
+    cell.strip_prefix('#').is_some_and(is_code) && !cell.contains(char::is_lowercase)
 }
 
 pub fn standing(cell: &str) -> Option<Standing> {

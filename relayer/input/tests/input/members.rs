@@ -167,6 +167,16 @@ fn a_doubtful_row_is_refused_with_its_line() {
         ("Ann $1 owes rent", 1, Fault::NeedsHeadings),
         ("Ann\tann@example.org\tLeeds\t$1", 1, Fault::NeedsHeadings),
         ("Ann, $1, $2", 1, Fault::NeedsHeadings),
+        ("Bob observer $1", 1, Fault::NeedsHeadings),
+        ("Bob +44 7700 900123 $1", 1, Fault::NeedsHeadings),
+        (
+            "name,wallet\nBob bob＠example.org,$1",
+            2,
+            Fault::EmailInName,
+        ),
+        ("name,wallet\nBob bob@example,$1", 2, Fault::EmailInName),
+        ("wallet,name\n$1,#REF!", 2, Fault::Name),
+        ("wallet,name\n$1,#N/A", 2, Fault::Name),
         ("wallet,name\n$1,Lee, Ann", 2, Fault::ExtraCells),
         (
             "name,wallet\nAnn (ann@example.org),$1",

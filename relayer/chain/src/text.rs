@@ -6,10 +6,25 @@ use std::path::Path;
 use unicode_normalization::UnicodeNormalization;
 use zeroize::Zeroizing;
 
-/// A name in the form in which it is compared: the same whatever its case, and however its accents are composed.
+/// A name in the form in which it is compared: the same whatever its case, its style of quotes, and however its accents are composed.
 pub fn folded(name: &str) -> String {
     // by way of capitals, so that the two small sigmas are one
-    name.to_uppercase().to_lowercase().nfc().collect()
+    name.to_uppercase()
+        .to_lowercase()
+        .nfc()
+        .map(as_typed)
+        .collect()
+}
+
+/// Undoes the substitutions that phones and word processors make.
+fn as_typed(character: char) -> char {
+    match character {
+        '’' | '‘' | 'ʼ' | '´' => '\'',
+        '“' | '”' => '"',
+        '\u{2010}' | '\u{2011}' | '–' => '-',
+        '\u{a0}' | '\u{202f}' => ' ',
+        other => other,
+    }
 }
 
 /// Reads UTF-8, without its byte order mark and with line feeds for CRLF.
@@ -33,4 +48,18 @@ pub fn read_text(path: impl AsRef<Path>) -> Result<String, Error> {
         ErrorKind::InvalidData,
         format!("it is {encoding}: save it as UTF-8"),
     ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::folded;
+
+    #[test]
+    fn a_name_from_a_phone_equals_the_typed_one() {
+        assert_eq!(
+            folded("Seán\u{a0}O’Neil‑Day"),
+            folded("SEA\u{301}N o'neil-day")
+        );
+        assert_ne!(folded("O’Neil"), folded("ONeil"));
+    }
 }

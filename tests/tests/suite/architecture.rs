@@ -67,7 +67,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-pages",
         &[
-            // Only for the `Signer` that signs downloads. Pages never query a node.
+            // Only for signing downloads and comparing names. Pages never query a node.
             "folkmoot-chain",
             "folkmoot-commons",
             "folkmoot-hub",

@@ -3,6 +3,7 @@
 
 use axum::http::StatusCode;
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
+use folkmoot_chain::folded;
 use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, check_line};
 use folkmoot_words::{Words, say};
@@ -230,7 +231,7 @@ fn written(words: &Words, line: &str) -> Result<Choice, String> {
 
 /// By the number of their seat, or by a name that only one has. A group can hold no office.
 fn candidate(words: &Words, group: &Group, line: &str) -> Result<Choice, String> {
-    let (number, name) = (line.parse::<SeatId>().ok(), line.to_lowercase());
+    let (number, name) = (line.parse::<SeatId>().ok(), folded(line));
     let people = group
         .state
         .seats
@@ -238,10 +239,7 @@ fn candidate(words: &Words, group: &Group, line: &str) -> Result<Choice, String>
         .filter(|seat| !seat.holder.is_group());
     let found: Vec<_> = people
         .filter(|seat| {
-            number.map_or_else(
-                || seat.name.to_lowercase() == name,
-                |number| seat.seat == number,
-            )
+            number.map_or_else(|| folded(&seat.name) == name, |number| seat.seat == number)
         })
         .collect();
     match found[..] {

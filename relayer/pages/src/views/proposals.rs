@@ -1,5 +1,6 @@
 //! A group's proposals.
 
+use folkmoot_chain::folded;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 
@@ -19,10 +20,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         &["open", "unvoted", "passed", "failed", "joint"],
         |word| word,
     );
-    let sought = form
-        .line("search", usize::MAX)
-        .unwrap_or_default()
-        .to_lowercase();
+    let sought = folded(&form.line("search", usize::MAX).unwrap_or_default());
     if !page.filter(form) {
         return page.done();
     }
@@ -42,7 +40,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         .proposals()
         .rev()
         .filter(is_wanted)
-        .filter(|one| one.view.title.to_lowercase().contains(&sought));
+        .filter(|one| folded(&one.view.title).contains(&sought));
     table(&mut page, "proposals", group, found);
     page.done()
 }

@@ -38,6 +38,8 @@ struct Item {
     group: String,
     group_name: String,
     until: u64,
+    #[serde(skip)]
+    has_deadline: bool,
     /// The command that shows it.
     command: String,
 }
@@ -67,11 +69,15 @@ pub async fn run(args: InboxArgs, output: &mut Output) -> Result<(), CliError> {
     output.tell(&Inbox {
         now: model.now.at,
         groups: model.groups.keys().cloned().collect(),
-        needs: model.needs(&wallet).iter().map(item).collect(),
+        needs: model
+            .needs(&wallet)
+            .iter()
+            .map(|need| item(need, model.now.at))
+            .collect(),
     })
 }
 
-fn item(need: &Need<'_>) -> Item {
+fn item(need: &Need<'_>, now: u64) -> Item {
     let group = need.group.address();
     let command = match need.matter {
         Matter::Vote(one) | Matter::Amend(one) | Matter::Objection(one) => {
@@ -93,6 +99,7 @@ fn item(need: &Need<'_>) -> Item {
         group: group.to_owned(),
         group_name: need.group.name().to_owned(),
         until: need.until,
+        has_deadline: need.deadline(now).is_some(),
         command: format!("folkmoot {command}"),
     }
 }
@@ -111,11 +118,14 @@ impl Report for Inbox {
                 words::here().term("need", one.what),
                 words::line(&one.about)
             );
+            let until = match one.has_deadline {
+                true => format!(", until {}", words::until(one.until, self.now)),
+                false => String::new(),
+            };
             format!(
-                "{}\n  in {}, until {}\n  {}",
+                "{}\n  in {}{until}\n  {}",
                 bold(&head),
                 words::line(&one.group_name),
-                words::until(one.until, self.now),
                 one.command
             )
         });

@@ -20,6 +20,12 @@ pub struct Need<'a> {
 }
 
 impl Need<'_> {
+    /// The same as `until`, but `None` for a matter that waits indefinitely, and for one that is already due.
+    pub fn deadline(&self, now: u64) -> Option<u64> {
+        let is_frozen = matches!(self.matter, Matter::Recovery(one) if one.is_contested());
+        (self.until > now && !is_frozen).then_some(self.until)
+    }
+
     /// What it is about, as members wrote it.
     pub fn subject(&self) -> String {
         match self.matter {

@@ -77,14 +77,24 @@ impl Subscription {
                         words.term("need", need.matter.as_str()),
                         subject(words, &need),
                     );
-                    let said = say!(
-                        words,
-                        "digest-line",
-                        group = words.foreign(need.group.name()),
-                        what = what,
-                        about = about.text,
-                        at = words.instant(need.until)
-                    );
+                    let (group, text) = (words.foreign(need.group.name()), about.text);
+                    let said = match need.deadline(model.now.at).map(|at| words.instant(at)) {
+                        Some(at) => say!(
+                            words,
+                            "digest-line",
+                            group = group,
+                            what = what,
+                            about = text,
+                            at = at
+                        ),
+                        None => say!(
+                            words,
+                            "digest-line-open",
+                            group = group,
+                            what = what,
+                            about = text
+                        ),
+                    };
                     (key.clone(), (said, about.href))
                 });
             return lines.collect();

@@ -34,7 +34,8 @@ pub(crate) fn show(visit: &Visit) -> Reply {
                     visit.words.term("need", need.matter.as_str()).into(),
                     subject(&visit.words, &need),
                     visit.group_link(need.group.address()),
-                    visit.when(need.until),
+                    (need.deadline(visit.model.now.at).map(|at| visit.when(at)))
+                        .unwrap_or_default(),
                 ]
             },
         );

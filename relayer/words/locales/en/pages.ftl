@@ -477,6 +477,7 @@ news-closing = { $group }: you have not voted on { $title }, which closes on { $
 news-decided = { $group }: { $title } is decided: { $outcome }
 news-vetoed = { $group }: { $title } was vetoed
 news-office = { $group }: your term as { $role } ends on { $at }
+digest-line-open = { $group }. { $what }: { $about }
 digest-line = { $group }. { $what }: { $about }, until { $at }
 by-mail = By mail
 no-mail = This site sends no mail.

@@ -477,6 +477,7 @@ news-closing = { $group }: no has votado { $title }, que se cierra el { $at }
 news-decided = { $group }: { $title } está decidida: { $outcome }
 news-vetoed = { $group }: { $title } ha sido vetada
 news-office = { $group }: tu mandato como { $role } termina el { $at }
+digest-line-open = { $group }. { $what }: { $about }
 digest-line = { $group }. { $what }: { $about }, hasta el { $at }
 by-mail = Por correo
 no-mail = Este sitio no envía correo.

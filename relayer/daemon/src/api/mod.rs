@@ -8,6 +8,7 @@ mod ballots;
 mod door;
 mod endpoint;
 mod figures;
+mod json;
 mod lookup;
 mod orders;
 mod pages;

@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use super::super::{Problem, signatures};
+use super::super::{Problem, json, signatures};
 use axum::http::StatusCode;
 
 /// A passkey's compressed key in hexadecimal.
@@ -97,7 +97,7 @@ pub(super) enum Handed {
 
 /// Reads a body.
 pub(super) fn read(body: &[u8]) -> Result<Handed, Problem> {
-    let body: Value = serde_json::from_slice(body)
+    let body: Value = json::from_body(body)
         .map_err(|error| Problem::malformed(format!("the body is not JSON: {error}")))?;
     if body.get("ballots").is_none() {
         return Ok(Handed::One(ballot(body)));

@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use super::super::{Problem, Shared};
+use super::super::{Problem, Shared, json};
 use super::body::wallet_of;
 use super::booth::Booth;
 use super::keep::next_revision;
@@ -83,7 +83,7 @@ pub(super) async fn form(
     body: Bytes,
 ) -> Result<Json<Form>, Problem> {
     let Path((group, proposal)) = path.map_err(|error| Problem::malformed(error.body_text()))?;
-    let wanted: Wanted = serde_json::from_slice(&body)
+    let wanted: Wanted = json::from_body(&body)
         .map_err(|error| Problem::malformed(format!("the body can't be read: {error}")))?;
     fill(shared, group, proposal, wanted).await
 }

@@ -15,7 +15,7 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use super::super::ballots::wallet_of;
-use super::super::{Problem, Shared};
+use super::super::{Problem, Shared, json};
 use super::desk::{Desk, Signable};
 
 /// How long an order is good where nothing is said, in seconds.
@@ -106,7 +106,7 @@ pub(super) async fn form(
     body: Bytes,
 ) -> Result<Json<Form>, Problem> {
     let Path(group) = path.map_err(|error| Problem::malformed(error.body_text()))?;
-    let wanted: Wanted = serde_json::from_slice(&body)
+    let wanted: Wanted = json::from_body(&body)
         .map_err(|error| Problem::malformed(format!("the body can't be read: {error}")))?;
     let wallet = wallet_of(wanted.wallet)?;
     let desk = Desk::open(&shared, &group).await?;

@@ -20,7 +20,7 @@ use serde_json::Value;
 
 use super::super::ballots::{WrittenWallet, wallet_of};
 use super::super::door::Client;
-use super::super::{Problem, Shared, promise, receipts, signatures};
+use super::super::{Problem, Shared, json, promise, receipts, signatures};
 use super::desk::{Desk, Signable, ToSign, refuse};
 use crate::duty::CARRY_ORDERS;
 use crate::peers;
@@ -101,7 +101,7 @@ enum Handed {
 }
 
 fn read(body: &[u8]) -> Result<Handed, Problem> {
-    let mut body: Value = serde_json::from_slice(body)
+    let mut body: Value = json::from_body(body)
         .map_err(|error| Problem::malformed(format!("the body is not JSON: {error}")))?;
     let Some(batch) = body.get_mut("orders").map(Value::take) else {
         return Ok(Handed::One(body));

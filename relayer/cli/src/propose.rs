@@ -228,9 +228,19 @@ async fn actions(args: ActionArgs, reader: &Reader<'_>) -> Result<Vec<Action>, C
     actions.extend(args.appoint.into_iter().map(Action::appoint));
     actions.extend(args.release.into_iter().map(Action::release));
     if let Some(path) = args.amend_charter {
+        let (current, mut charter) = (
+            reader.charter(None).await?,
+            super::group::read_charter(&path)?,
+        );
+        // Without an heir, the contract falls back on the founder, who on a site is the host.
+        let nobody = current
+            .charter
+            .heir
+            .filter(|heir| folkmoot_words::is_nobody(heir));
+        charter.heir = charter.heir.or(nobody);
         actions.push(Action::AmendCharter {
-            version: reader.charter(None).await?.version,
-            charter: Box::new(super::group::read_charter(&path)?),
+            version: current.version,
+            charter: Box::new(charter),
         });
     }
     for path in args.adopt_document {

@@ -15,7 +15,8 @@ mod status;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use folkmoot_daemon::config::{Config, ConfigError, Options};
+use folkmoot_chain::Client;
+use folkmoot_daemon::config::{Config, ConfigError, GroupAccount, Options};
 use folkmoot_daemon::log;
 use folkmoot_daemon::traces::Traces;
 use folkmoot_site::Settings;
@@ -68,6 +69,33 @@ impl ConfigArgs {
             )),
             error => error.into(),
         })
+    }
+
+    /// Like [`ConfigArgs::read`], but a site's groups are filled in. A site works for every contract on its chain.
+    async fn read_with_groups(&self) -> Result<Config, CliError> {
+        let mut config = self.read()?;
+        let site = self.home.site().filter(|_| self.config.is_none());
+        if let Some((running, key)) = site
+            .and_then(|site| site.running())
+            .zip(config.carrier.clone())
+        {
+            let client = Client::connect(&running.node).await?;
+            let dropped: Vec<_> = config
+                .pages
+                .iter()
+                .flat_map(|pages| pages.dropped.clone())
+                .collect();
+            for code in client.codes().await? {
+                let addresses = client.contracts_by_code(code.id).await?.into_iter();
+                let served = addresses.filter(|address| !dropped.contains(address));
+                config.groups.extend(served.map(|address| GroupAccount {
+                    address,
+                    key: key.clone(),
+                    account: None,
+                }));
+            }
+        }
+        Ok(config)
     }
 }
 
@@ -167,9 +195,11 @@ pub async fn run(args: RelayArgs, output: &mut Output) -> Result<(), CliError> {
     };
     match command {
         Command::Init(args) => init::run(args, output).await,
-        Command::Check { config } => check::run(&config.read()?, output).await,
-        Command::Plan { config } => plan::run(&config.read()?, output).await,
-        Command::Explain { key, config } => explain::run(&config.read()?, &key, output).await,
+        Command::Check { config } => check::run(&config.read_with_groups().await?, output).await,
+        Command::Plan { config } => plan::run(&config.read_with_groups().await?, output).await,
+        Command::Explain { key, config } => {
+            explain::run(&config.read_with_groups().await?, &key, output).await
+        }
         Command::Skip { key, undo, config } => skip::run(&config.read()?, &key, undo, output).await,
         Command::Status { config } => status::run(&config.read()?, output).await,
         Command::Duties {

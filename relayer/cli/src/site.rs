@@ -28,7 +28,7 @@ enum Command {
     /// Issue coins to a group's treasury. Members can see that they came from the operator
     #[command(after_help = "Example:\n  folkmoot site issue wasm1… 500000ustake")]
     Issue {
-        /// The group's address or name
+        /// The group's address, or its name in your address book
         #[arg(value_parser = parse::address)]
         group: String,
         /// The amount, such as 500000ustake

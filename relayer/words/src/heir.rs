@@ -10,6 +10,7 @@ pub fn nobody(prefix: &str) -> Option<String> {
     bech32::encode::<Bech32>(Hrp::parse(prefix).ok()?, &NOBODY).ok()
 }
 
-pub(crate) fn is_nobody(address: &str) -> bool {
+/// Whether an address is the one from [`nobody`].
+pub fn is_nobody(address: &str) -> bool {
     bech32::decode(address).is_ok_and(|(_, bytes)| bytes == NOBODY)
 }

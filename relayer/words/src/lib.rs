@@ -23,7 +23,7 @@ pub use jiff::tz::TimeZone;
 pub use catalog::{Argument, Language};
 pub use change::{Change, changes};
 pub use explain::{Seated, Section};
-pub use heir::nobody;
+pub use heir::{is_nobody, nobody};
 pub use money::{Denomination, DenominationError};
 pub use needs::Test;
 pub use sheet::{csv, csv_with_columns, read_csv, spreadsheet_time};

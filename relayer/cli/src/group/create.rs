@@ -37,7 +37,7 @@ pub struct CreateArgs {
     /// A JSON file with `name`, `charter` and `seats` in the contract's format. Each field is optional
     #[arg(long, value_name = "FILE")]
     file: Option<PathBuf>,
-    /// The group's name
+    /// The group's name [default: the name of the members file, without its extension]
     #[arg(long)]
     name: Option<String>,
     /// A core (voting) member: NAME=WALLET, NAME=group:ADDRESS@LEAD-TIME or NAME=contract:ADDRESS; may be repeated
@@ -193,7 +193,16 @@ fn group_of(args: &CreateArgs) -> Result<InstantiateMsg, CliError> {
         Some(path) => read_json(path, "group: name, charter and seats")?,
         None => GroupFile::default(),
     };
-    let name = args.name.clone().or(file.name);
+    let stem = || {
+        Some(
+            args.members_file
+                .as_ref()?
+                .file_stem()?
+                .to_str()?
+                .to_owned(),
+        )
+    };
+    let name = args.name.clone().or(file.name).or_else(stem);
     let name = name.filter(|name| !name.trim().is_empty());
     let name = name.ok_or_else(|| CliError::refused("name the group with --name"))?;
     check_line("group's name", &name).map_err(|error| CliError::refused(error.to_string()))?;

@@ -234,8 +234,12 @@ fn a_deploy_file_needs_no_flags_and_a_deadline_passes_by_the_clock() {
     std::fs::write(site.folder.path().join("club.toml"), file).unwrap();
     site.words(&["deploy", "club.toml"]);
     assert_eq!(site.funds("Club"), "70");
-    site.words(&["relay", "check"]);
     let group = text(&site.json(&["group", "list"])["groups"][0]["address"]);
+    has(
+        &site.words(&["relay", "check"]),
+        &[&format!("Club, {group}, names")],
+    );
+    has(&site.words(&["relay", "plan"]), &["1 group"]);
     let as_operator = site.run(&["propose", &group, "--title", "Mine"]).error();
     has(&as_operator, &["name a member's key with --key"]);
     let euros = site.run(&["site", "issue", &group, "50EUR"]).error();
@@ -310,4 +314,36 @@ fn commands_use_the_currency_of_their_site() {
     site.words(&["site", "issue", &group, "12,50EUR"]);
     assert_eq!(site.funds(&group), "1250");
     has(&site.words(&["treasury", "show", &group]), &["12.50 EUR"]);
+}
+
+#[test]
+fn new_rules_from_a_file_keep_the_heir() {
+    let site = Site::start();
+    let ann = text(&site.json(&["keys", "new", "ann"])["address"]);
+    std::fs::write(
+        site.folder.path().join("Bread club.csv"),
+        format!("name,wallet\nAnn,{ann}"),
+    )
+    .unwrap();
+    let created = site.json(&["group", "create", "--members-file", "Bread club.csv"]);
+    assert_eq!(created["name"], "Bread club");
+    let group = text(&created["address"]);
+    let mut charter = site.json(&["charter", "show", &group])["charter"].clone();
+    let heir = text(&charter.as_object_mut().unwrap().remove("heir").unwrap());
+    std::fs::write(site.folder.path().join("rules.json"), charter.to_string()).unwrap();
+    let amend = [
+        "--title",
+        "Rules",
+        "--amend-charter",
+        "rules.json",
+        "--key",
+        "ann",
+    ];
+    site.words(&[&["propose", &group], &amend[..]].concat());
+    has(
+        &site
+            .json(&["group", "show", &group, "--proposal", "1"])
+            .to_string(),
+        &[&heir],
+    );
 }

@@ -11,7 +11,6 @@
     reason = "a run ends at the first surprise, as a test does"
 )]
 
-#[path = "../../../relayer/wallets/tests/doubles/mod.rs"]
 mod doubles;
 mod draw;
 mod machine;

@@ -1,0 +1,1 @@
+../../../relayer/wallets/tests/doubles/mod.rs

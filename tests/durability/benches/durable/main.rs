@@ -29,6 +29,8 @@ type Result<T> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>
 const GROUPS: usize = 25;
 const MEMBERS: usize = 200;
 const CONNECTIONS: usize = 32;
+/// Long enough for a round, and short enough that old proposals are closed, as they are on a site that has run for years.
+const VOTING_PERIOD: Seconds = Seconds(120);
 
 #[tokio::main]
 async fn main() -> Result<()> {
@@ -179,7 +181,7 @@ async fn found(client: &Client, members: &mut [Member]) -> Result<Vec<String>> {
         };
         let group = InstantiateMsg {
             name: format!("Cooperative {number}"),
-            charter: CharterSpec::simple(Rule::majority(), Seconds::days(3)),
+            charter: CharterSpec::simple(Rule::majority(), VOTING_PERIOD),
             seats: members.iter().enumerate().map(seat).collect(),
             founded: true,
         };

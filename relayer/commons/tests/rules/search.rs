@@ -15,8 +15,8 @@ fn words_are_found_in_other_spellings_plurals_and_unspaced_scripts() {
     let cases = [
         ("Łódź loom", &["lodz", "ŁÓDŹ", "looms"][..]),
         (
-            "O’Brien’s e-bike",
-            &["obrien", "o'brien", "ebike", "e-bike"],
+            "O’Brien’s e-reader",
+            &["obrien", "o'brien", "ereader", "e-reader"],
         ),
         ("Hawaiʻi Wi-Fi", &["hawaii", "wifi", "wi fi"]),
         ("Smørrebrød oven", &["smorrebrod", "smoerrebroed"]),

@@ -92,7 +92,7 @@ async fn graphql_refuses_deep_brackets_before_parsing() {
         assert!(error.contains("32 levels"), "{level}: {error:.200}");
     }
     let words = "[".repeat(100);
-    let harmless = format!(r#"{{ resources(words: "\"{words}") {{ id }} }} # {words}"#);
+    let harmless = format!(r#"{{ resources(words: "van\"{words}") {{ id }} }} # {words}"#);
     assert_eq!(graphql_error(&baker, &harmless).await, "");
 }
 

@@ -72,7 +72,7 @@ test('a resource is offered, found, booked once, handed over and returned', asyn
   await joiner.sees('That time is taken', '11:00–17:00');
   assert.match(await auditSent(joiner, 'commons-taken'), /Lathe.*09:00:00 CEST.*lista de espera/);
   await does(joiner, booking, 'Confirm the booking');
-  assert.match(await (await baker.context.request.get('/commons/bookings.ics')).text(), /DTSTART:\d+T070000Z\r\nDTEND:\d+T090000Z\r\nSUMMARY:Lathe/);
+  assert.match(await (await baker.context.request.get('/commons/bookings.ics')).text(), /DTSTART:\d+T070000Z\r\nDTEND:\d+T090000Z\r\nSTATUS:CONFIRMED\r\nSUMMARY:Lathe/);
   await baker.forward(3);
   for (const button of ['Confirm the hand-over', 'Confirm the return']) await both((person) => does(person, booking, button));
   await baker.press('Costs');

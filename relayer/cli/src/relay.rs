@@ -58,7 +58,11 @@ impl ConfigArgs {
         if let Some(site) = self.home.site().filter(|_| self.config.is_none())
             && let Some(running) = site.running()
         {
-            return Ok(Settings::read(&site)?.relayer_config(&site, &running.node)?);
+            let mut config = Settings::read(&site)?.relayer_config(&site, &running.node)?;
+            // A site may have chosen any free port.
+            let admin = running.admin.trim_start_matches("http://").parse();
+            config.admin_listen = admin.unwrap_or(config.admin_listen);
+            return Ok(config);
         }
         let home = self.home.find()?;
         let is_bare = self.config.is_none() && !home.config().exists();

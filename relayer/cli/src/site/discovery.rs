@@ -70,7 +70,7 @@ impl Discovery {
         let home = home.map(SiteHome::new).filter(SiteHome::is_site);
         Self {
             searched: folder.filter(|_| home.is_none()),
-            is_operator: levels().any(|level| matches!(level.try_get_raw("key"), Ok(None))),
+            is_operator: !levels().any(|level| level.ids().any(|id| id == "key")),
             running: home.as_ref().and_then(SiteHome::running),
             moved: home.as_ref().and_then(moved_config),
             home,

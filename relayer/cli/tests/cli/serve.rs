@@ -240,6 +240,7 @@ fn a_deploy_file_needs_no_flags_and_a_deadline_passes_by_the_clock() {
         &[&format!("Club, {group}, names")],
     );
     has(&site.words(&["relay", "plan"]), &["1 group"]);
+    assert_eq!(site.json(&["relay", "status"])["running"], true);
     let as_operator = site.run(&["propose", &group, "--title", "Mine"]).error();
     has(&as_operator, &["name a member's key with --key"]);
     let euros = site.run(&["site", "issue", &group, "50EUR"]).error();

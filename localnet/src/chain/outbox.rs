@@ -45,9 +45,10 @@ impl Outbox {
 
     pub fn release(&mut self) {
         for block in self.blocks.drain(..) {
-            let notices = [render::new_block(&block), render::new_header(&block)]
+            let notices = [render::new_block, render::new_header]
+                .map(|notice| notice(Arc::clone(&block)))
                 .into_iter()
-                .chain(block.txs.iter().map(|tx| render::tx_notice(tx)));
+                .chain(block.txs.iter().cloned().map(render::tx_notice));
             for notice in notices {
                 drop(self.notices.send(Arc::new(notice)));
             }

@@ -19,12 +19,11 @@ pub trait Backend: Send + Sync + 'static {
 }
 
 /// Something that happened, for subscribers whose query it matches.
-#[derive(Debug, Clone)]
 pub struct Notice {
     /// CometBFT's name of the data, such as `tendermint/event/Tx`.
     pub kind: &'static str,
-    /// The data.
-    pub value: Value,
+    /// Builds the data. It is large, and most notices match no subscription.
+    pub render: Box<dyn Fn() -> Value + Send + Sync>,
     /// What queries look at: composite keys such as `tm.event` with their values, in order.
     pub attributes: Vec<(String, String)>,
 }

@@ -110,10 +110,16 @@ pub fn unreadable(error: &serde_json::Error) -> RpcError {
     RpcError::parse(format!("error unmarshaling request: {error}"))
 }
 
+/// Moves a value into an object. `json!` would make a deep copy of it.
+pub fn with_field(mut object: Value, name: &str, value: Value) -> Value {
+    object[name] = value;
+    object
+}
+
 /// Writes the response to the request with this id. What could not be read has none.
 pub fn response(id: Option<&Id>, result: Result<Value, RpcError>) -> Value {
     let mut response = match result {
-        Ok(result) => json!({"jsonrpc": "2.0", "result": result}),
+        Ok(result) => with_field(json!({"jsonrpc": "2.0"}), "result", result),
         Err(error) => {
             let mut told = json!({"code": error.code, "message": error.message});
             if !error.data.is_empty() {

@@ -18,7 +18,7 @@ mod uri;
 
 pub use backend::{Backend, Notice};
 pub(crate) use envelope::Request;
-pub use envelope::RpcError;
+pub use envelope::{RpcError, with_field};
 pub(crate) use http::answer;
 pub use method::Method;
 pub use params::{Bytes, Count, Hex, Number, Page, part_size};

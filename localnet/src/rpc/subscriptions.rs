@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::backend::Notice;
-use super::envelope::{Id, RpcError, response};
+use super::envelope::{Id, RpcError, response, with_field};
 use super::query::Query;
 
 /// CometBFT's limit on subscriptions of one client.
@@ -78,11 +78,9 @@ fn message(subscription: &Subscription, notice: &Notice) -> Value {
             values.push(Value::from(value.as_str()));
         }
     }
-    let result = json!({
-        "query": subscription.text,
-        "data": {"type": notice.kind, "value": notice.value},
-        "events": events,
-    });
+    let mut result = json!({"query": subscription.text});
+    result["data"] = with_field(json!({"type": notice.kind}), "value", (notice.render)());
+    result["events"] = events.into();
     response(Some(&subscription.id), Ok(result))
 }
 
@@ -107,7 +105,7 @@ mod tests {
         assert!(subscriptions.add(Id::none(), "nonsense".into()).is_err());
         let notice = Notice {
             kind: "tendermint/event/Tx",
-            value: json!({}),
+            render: Box::new(|| json!({})),
             attributes: vec![("tm.event".into(), "Tx".into())],
         };
         let told = subscriptions.messages(&notice);

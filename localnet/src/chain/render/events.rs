@@ -1,11 +1,13 @@
 //! What subscribers are told.
 
+use std::sync::Arc;
+
 use serde_json::{Value, json};
 
 use super::node::updated_params;
 use super::{base64, blocks, hash, results};
 use crate::chain::block::{Block, TxRecord};
-use crate::rpc::Notice;
+use crate::rpc::{Notice, with_field};
 
 type Attributes = Vec<(String, String)>;
 
@@ -29,23 +31,26 @@ pub fn attributes(tx: &TxRecord) -> Attributes {
 }
 
 /// A transaction was executed.
-pub fn tx_notice(tx: &TxRecord) -> Notice {
+pub fn tx_notice(tx: Arc<TxRecord>) -> Notice {
     let mut all = of_event("Tx");
-    all.extend(attributes(tx));
-    let mut result = json!({
+    all.extend(attributes(&tx));
+    Notice {
+        kind: "tendermint/event/Tx",
+        render: Box::new(move || tx_data(&tx)),
+        attributes: all,
+    }
+}
+
+fn tx_data(tx: &TxRecord) -> Value {
+    let mut data = json!({
         "height": tx.height.to_string(),
         "index": tx.index,
         "tx": base64(&tx.bytes),
-        "result": results::tx_result(&tx.result),
     });
-    leave_out_zeros(&mut result);
-    leave_out_zeros(&mut result["result"]);
-    let value = json!({"TxResult": result});
-    Notice {
-        kind: "tendermint/event/Tx",
-        value,
-        attributes: all,
-    }
+    data["result"] = results::tx_result(&tx.result);
+    leave_out_zeros(&mut data);
+    leave_out_zeros(&mut data["result"]);
+    with_field(json!({}), "TxResult", data)
 }
 
 /// In this event, and nowhere else, CometBFT leaves out numbers that are 0 and texts that are empty.
@@ -56,37 +61,33 @@ fn leave_out_zeros(value: &mut Value) {
 }
 
 /// A block was made.
-pub fn new_block(block: &Block) -> Notice {
-    let mut value = blocks::block(block);
-    let tx_results: Value = block
-        .txs
-        .iter()
-        .map(|tx| results::tx_result(&tx.result))
-        .collect();
-    if let Value::Object(fields) = &mut value {
-        let mut result = json!({
-            "events": [],
-            "validator_updates": [],
-            "consensus_param_updates": updated_params(),
-            "app_hash": base64(&block.app_hash),
-        });
-        if !block.txs.is_empty() {
-            result["tx_results"] = tx_results;
-        }
-        fields.insert("result_finalize_block".to_owned(), result);
-    }
+pub fn new_block(block: Arc<Block>) -> Notice {
     Notice {
         kind: "tendermint/event/NewBlock",
-        value,
+        render: Box::new(move || block_data(&block)),
         attributes: of_event("NewBlock"),
     }
 }
 
+fn block_data(block: &Block) -> Value {
+    let mut result = json!({
+        "events": [],
+        "validator_updates": [],
+        "consensus_param_updates": updated_params(),
+        "app_hash": base64(&block.app_hash),
+    });
+    if !block.txs.is_empty() {
+        let txs = block.txs.iter();
+        result["tx_results"] = txs.map(|tx| results::tx_result(&tx.result)).collect();
+    }
+    with_field(blocks::block(block), "result_finalize_block", result)
+}
+
 /// A block was made, without its contents.
-pub fn new_header(block: &Block) -> Notice {
+pub fn new_header(block: Arc<Block>) -> Notice {
     Notice {
         kind: "tendermint/event/NewBlockHeader",
-        value: json!({"header": blocks::header(block)}),
+        render: Box::new(move || json!({"header": blocks::header(&block)})),
         attributes: of_event("NewBlockHeader"),
     }
 }

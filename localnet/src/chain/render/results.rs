@@ -8,13 +8,18 @@ use super::{base64, hash};
 use crate::chain::block::{Block, TxRecord};
 use crate::chain::error::AbciError;
 use crate::chain::machine::TxResult;
+use crate::rpc::with_field;
 
 fn event(event: &Event) -> Value {
     let attributes = event
         .attributes
         .iter()
         .map(|attribute| json!({"key": attribute.key, "value": attribute.value, "index": true}));
-    json!({"type": event.ty, "attributes": attributes.collect::<Value>()})
+    with_field(
+        json!({"type": event.ty}),
+        "attributes",
+        attributes.collect(),
+    )
 }
 
 fn data(bytes: &[u8]) -> Value {
@@ -26,16 +31,16 @@ fn data(bytes: &[u8]) -> Value {
 
 /// The result of a transaction.
 pub fn tx_result(result: &TxResult) -> Value {
-    json!({
+    let fields = json!({
         "code": result.code,
         "data": data(&result.data),
         "log": result.log,
         "info": "",
         "gas_wanted": result.gas_wanted.to_string(),
         "gas_used": result.gas_used.to_string(),
-        "events": result.events.iter().map(event).collect::<Value>(),
         "codespace": result.codespace,
-    })
+    });
+    with_field(fields, "events", result.events.iter().map(event).collect())
 }
 
 /// The result of a transaction that was not executed.
@@ -53,26 +58,29 @@ pub fn no_result() -> Value {
 
 /// A transaction with its result.
 pub fn tx(record: &TxRecord) -> Value {
-    json!({
+    let fields = json!({
         "hash": hash(&record.hash),
         "height": record.height.to_string(),
         "index": record.index,
-        "tx_result": tx_result(&record.result),
         "tx": base64(&record.bytes),
-    })
+    });
+    with_field(fields, "tx_result", tx_result(&record.result))
 }
 
 /// The results of a block.
 pub fn block_results(block: &Block) -> Value {
-    let results: Value = block.txs.iter().map(|tx| tx_result(&tx.result)).collect();
-    json!({
+    let results = match block.txs.as_slice() {
+        [] => Value::Null,
+        txs => txs.iter().map(|tx| tx_result(&tx.result)).collect(),
+    };
+    let fields = json!({
         "height": block.height.to_string(),
-        "txs_results": if block.txs.is_empty() { Value::Null } else { results },
         "finalize_block_events": [],
         "validator_updates": null,
         "consensus_param_updates": updated_params(),
         "app_hash": base64(&block.app_hash),
-    })
+    });
+    with_field(fields, "txs_results", results)
 }
 
 /// The answer to a transaction that was taken.

@@ -79,11 +79,11 @@ impl Api for CachingApi {
     }
 
     fn secp256k1_recover_pubkey(&self, hash: &[u8], signature: &[u8], parity: u8) -> Recovered {
-        let recover = || match folkmoot_ecdsa::recover(hash, signature, parity) {
+        // This one has a cache of its own.
+        match folkmoot_ecdsa::recover(hash, signature, parity) {
             Some(key) => Ok(key),
             None => self.inner.secp256k1_recover_pubkey(hash, signature, parity),
-        };
-        self.cached([b"k1 recover", hash, signature, &[parity]], recover)
+        }
     }
 
     forward! {

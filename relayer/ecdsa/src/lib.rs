@@ -2,14 +2,35 @@
 //!
 //! Signature checks limit how many votes a site can count. A signature is 64 bytes, `r` and then `s`, over a 32-byte hash.
 
+use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
+
 use secp256k1::ecdsa::{RecoverableSignature, RecoveryId, Signature};
 use secp256k1::{Message, PublicKey, SECP256K1};
 
+/// Enough for the ballots that wait for the next few blocks. A full cache is emptied.
+const CACHED_KEYS: usize = 4_096;
+
+type Signed = (Message, [u8; 64], u8);
+
+/// A site recovers each ballot's key three times: on arrival, in a simulation and in a block.
+static RECOVERED: Mutex<BTreeMap<Signed, PublicKey>> = Mutex::new(BTreeMap::new());
+
 /// Returns the signer's uncompressed key, like a contract's `secp256k1_recover_pubkey`. The parity is 0 or 1.
 pub fn recover(hash: &[u8], signature: &[u8], parity: u8) -> Option<Vec<u8>> {
+    let cache = || RECOVERED.lock().unwrap_or_else(PoisonError::into_inner);
+    let signed = (message(hash)?, signature.try_into().ok()?, parity);
+    if let Some(key) = cache().get(&signed) {
+        return Some(key.serialize_uncompressed().to_vec());
+    }
     let id = *[RecoveryId::Zero, RecoveryId::One].get(usize::from(parity))?;
     let signature = RecoverableSignature::from_compact(signature, id).ok()?;
-    let key = SECP256K1.recover_ecdsa(message(hash)?, &signature).ok()?;
+    let key = SECP256K1.recover_ecdsa(signed.0, &signature).ok()?;
+    let mut cache = cache();
+    if cache.len() >= CACHED_KEYS {
+        cache.clear();
+    }
+    cache.insert(signed, key);
     Some(key.serialize_uncompressed().to_vec())
 }
 

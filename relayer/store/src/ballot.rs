@@ -197,6 +197,14 @@ pub trait BallotRepository: Send {
     /// Keeps a ballot, unless the very same is kept already.
     async fn receive(&mut self, ballot: NewBallot, now: u64) -> Result<Received, StoreError>;
 
+    /// Like [`BallotRepository::receive`] for each ballot, in order.
+    async fn receive_all(&mut self, ballots: Vec<NewBallot>, now: u64) -> Result<(), StoreError> {
+        for ballot in ballots {
+            self.receive(ballot, now).await?;
+        }
+        Ok(())
+    }
+
     /// A ballot by its receipt.
     async fn lookup(&mut self, receipt: &ReceiptId) -> Result<Option<Ballot>, StoreError>;
 

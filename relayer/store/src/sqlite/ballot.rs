@@ -114,6 +114,33 @@ impl BallotRepository for Ballots<'_> {
         }
     }
 
+    async fn receive_all(&mut self, ballots: Vec<NewBallot>, now: u64) -> Result<(), StoreError> {
+        if ballots.is_empty() {
+            return Ok(());
+        }
+        let mut rows = Vec::with_capacity(ballots.len());
+        for ballot in ballots {
+            rows.push(serde_json::json!([
+                ballot.receipt.as_str(),
+                ballot.group,
+                stored("proposal", ballot.proposal)?,
+                stored_option("seat", ballot.seat)?,
+                ballot.wallet,
+                ballot.payload.to_string(),
+            ]));
+        }
+        sqlx::query(
+            "INSERT INTO ballots (receipt, group_address, proposal, seat, wallet, payload, state, received_at, updated_at) \
+             SELECT value ->> 0, value ->> 1, value ->> 2, value ->> 3, value ->> 4, value ->> 5, 'received', ?2, ?2 \
+             FROM json_each(?1) WHERE true ON CONFLICT DO NOTHING",
+        )
+        .bind(serde_json::Value::from(rows).to_string())
+        .bind(stored("now", now)?)
+        .execute(&mut *self.db)
+        .await?;
+        Ok(())
+    }
+
     async fn lookup(&mut self, receipt: &ReceiptId) -> Result<Option<Ballot>, StoreError> {
         let row = sqlx::query("SELECT * FROM ballots WHERE receipt = ?")
             .bind(receipt.as_str())

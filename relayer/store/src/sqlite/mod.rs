@@ -13,12 +13,12 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use sqlx::Sqlite;
 use sqlx::pool::PoolConnection;
 use sqlx::sqlite::{
     SqliteConnectOptions, SqliteConnection, SqliteJournalMode, SqlitePool, SqlitePoolOptions,
     SqliteSynchronous,
 };
+use sqlx::{AssertSqlSafe, SqlSafeStr, SqlStr, Sqlite};
 use tracing::warn;
 
 use crate::{
@@ -30,8 +30,11 @@ use crate::{
 const BUSY_TIMEOUT: Duration = Duration::from_secs(10);
 /// Connections for those who only read. Writers take turns on one of their own, so readers never keep them waiting.
 const READERS: u32 = 4;
-/// Pages of the log after which it is moved into the database: few, so that a small disk is not filled by the log.
-const LOG_PAGES: &str = "32";
+/// Pages of the log after which it is moved into the database. Each move costs two more disk syncs.
+const LOG_PAGES: u32 = 512;
+/// The same on a disk with less than [`LOW_ROOM`] bytes free, so that the log doesn't fill it.
+const LOG_PAGES_ON_LOW_ROOM: u32 = 32;
+const LOW_ROOM: u64 = 64 * 1024 * 1024;
 /// What is written to see whether anything can be, in bytes: as much as a ballot changes.
 const PROBE_BYTES: u32 = 32 * 1024;
 /// Room that is left on the disk for what becomes of ballots and duties, in bytes.
@@ -60,7 +63,7 @@ impl SqliteStore {
             .synchronous(SqliteSynchronous::Full)
             .foreign_keys(true)
             .busy_timeout(BUSY_TIMEOUT)
-            .pragma("wal_autocheckpoint", LOG_PAGES);
+            .pragma("wal_autocheckpoint", LOG_PAGES_ON_LOW_ROOM.to_string());
         let writer = connect(options.clone(), 1, path).await?;
         migrate(&writer, path).await?;
         let readers = connect(options.pragma("query_only", "1"), READERS, path).await?;
@@ -93,6 +96,18 @@ impl SqliteStore {
     pub async fn close(&self) {
         self.readers.close().await;
         self.writer.close().await;
+    }
+
+    async fn begin_writing(&self, synchronous: &str) -> Result<Box<dyn Repository>, StoreError> {
+        let log_pages = match self.path.as_deref().and_then(free_room) {
+            Some(LOW_ROOM..) => LOG_PAGES,
+            _ => LOG_PAGES_ON_LOW_ROOM,
+        };
+        // IMMEDIATE: the write lock is taken now, so a read can't grow stale before the write that relies on it
+        let begin = format!(
+            "PRAGMA synchronous = {synchronous}; PRAGMA wal_autocheckpoint = {log_pages}; BEGIN IMMEDIATE"
+        );
+        transaction(&self.writer, AssertSqlSafe(begin).into_sql_str()).await
     }
 }
 
@@ -135,33 +150,25 @@ async fn is_clean(connection: &mut SqliteConnection) -> Result<bool, sqlx::Error
     })
 }
 
-async fn transaction(
-    pool: &SqlitePool,
-    begin: &[&'static str],
-) -> Result<Box<dyn Repository>, StoreError> {
+async fn transaction(pool: &SqlitePool, begin: SqlStr) -> Result<Box<dyn Repository>, StoreError> {
     // plain statements: sqlx counts a transaction as open for ever once its COMMIT has failed
     let mut connection = pool.acquire().await?;
-    for statement in begin {
-        sqlx::query(*statement).execute(&mut *connection).await?;
-    }
+    sqlx::query(begin).execute(&mut *connection).await?;
     Ok(Box::new(SqliteRepository { connection }))
 }
 
 #[async_trait]
 impl Store for SqliteStore {
     async fn begin(&self) -> Result<Box<dyn Repository>, StoreError> {
-        // IMMEDIATE: the write lock is taken now, so a read can't grow stale before the write that relies on it
-        let begin = ["PRAGMA synchronous = FULL", "BEGIN IMMEDIATE"];
-        transaction(&self.writer, &begin).await
+        self.begin_writing("FULL").await
     }
 
     async fn begin_light(&self) -> Result<Box<dyn Repository>, StoreError> {
-        let begin = ["PRAGMA synchronous = NORMAL", "BEGIN IMMEDIATE"];
-        transaction(&self.writer, &begin).await
+        self.begin_writing("NORMAL").await
     }
 
     async fn read(&self) -> Result<Box<dyn Repository>, StoreError> {
-        transaction(&self.readers, &["BEGIN DEFERRED"]).await
+        transaction(&self.readers, "BEGIN DEFERRED".into_sql_str()).await
     }
 
     async fn bind(&self, chain_id: &str) -> Result<(), StoreError> {

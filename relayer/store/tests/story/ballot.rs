@@ -158,8 +158,11 @@ pub async fn in_bulk(store: Arc<dyn Store>) {
     let (ann, bob, cem) = (of("ann", 1), of("bob", 2), of("cem", 3));
     let mut book = store.begin().await.unwrap();
     let mut ballots = book.ballots();
-    ballots.receive(ann.clone(), 10).await.unwrap();
-    ballots.receive(bob.clone(), 10).await.unwrap();
+    let twice = vec![ann.clone(), bob.clone(), ann.clone()];
+    ballots.receive_all(twice, 10).await.unwrap();
+    let waiting = ballots.waiting_of_seat("wasm1cell", 1, 3).await.unwrap();
+    let stored = waiting.iter().map(|one| (&one.wallet, &one.payload));
+    assert!(stored.eq([(&ann.wallet, &ann.payload)]), "{waiting:?}");
     ballots.refused(&bob.receipt, "late", 11).await.unwrap();
 
     let key = |group: &str, proposal, seat| VoterKey {

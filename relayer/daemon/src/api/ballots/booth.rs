@@ -9,7 +9,7 @@ use folkmoot_group::limits::MAX_REASON;
 use folkmoot_group::msg::{
     BallotView, Cast, ProposalView, SeatView, SeatVoteView, SignedBallot, WalletSignature,
 };
-use folkmoot_group::wallet::Holder;
+use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_rules::{BallotFields, ProofError, ProposalId, SeatId, Status, check_lines};
 use folkmoot_store::ReceiptId;
 use folkmoot_wallets::{SignatureError, check_and_mark_signature};
@@ -294,26 +294,32 @@ fn no_vote(seat: SeatId, proposal: ProposalId) -> Problem {
     forbidden("not-in-electorate", detail).with("seat", seat.0)
 }
 
-/// Checks signatures over the typed data of this digest, or this text, where nothing else has to wait for it. Returns them in the
-/// form that the contract takes.
+/// Checks signatures over the typed data of this digest, or this text. Returns them in the form that the contract takes.
 async fn check_all(
     shared: &Shared,
     signatures: &[WalletSignature],
     digest: [u8; 32],
     text: String,
 ) -> Result<Vec<WalletSignature>, Problem> {
+    let is_quick = matches!(signatures, [one] if !matches!(one.wallet, Wallet::Passkey(_)));
     let mut signatures = signatures.to_vec();
+    let check = move || {
+        for signature in &mut signatures {
+            check_and_mark_signature(signature, &digest, &text).map_err(bad_signature)?;
+        }
+        Ok(signatures)
+    };
+    if is_quick {
+        // One secp256k1 check takes about 0.1 ms, too little to be worth a thread. A batch must still let other tasks run.
+        tokio::task::yield_now().await;
+        return check();
+    }
     let turn = Arc::clone(&shared.checkers).acquire_owned().await;
     let checking = tokio::task::spawn_blocking(move || {
         let _turn = turn;
-        let mut all = signatures.iter_mut();
-        all.try_for_each(|signature| check_and_mark_signature(signature, &digest, &text))
-            .map(|()| signatures)
+        check()
     });
-    match checking.await {
-        Ok(checked) => checked.map_err(bad_signature),
-        Err(_) => Err(Problem::starting()),
-    }
+    checking.await.map_err(|_| Problem::starting())?
 }
 
 fn forbidden(slug: &str, detail: String) -> Problem {

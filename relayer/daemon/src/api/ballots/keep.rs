@@ -29,42 +29,51 @@ impl Checked {
         }
     }
 
+    /// Admits the ballot of a voter who has none in the store. The caller stores it.
+    pub(super) fn admit_first(&self, door: &Door) -> Result<NewBallot, Problem> {
+        self.admit(door, &[])?;
+        self.row()
+    }
+
+    fn admit(&self, door: &Door, waiting: &[Ballot]) -> Result<(), Problem> {
+        self.check_revision(waiting)?;
+        door.count_for_seat(&self.group, self.voter.seat.seat)
+    }
+
+    fn row(&self) -> Result<NewBallot, Problem> {
+        let payload = serde_json::to_value(&self.ballot)
+            .map_err(|error| Problem::malformed(error.to_string()))?;
+        Ok(NewBallot {
+            receipt: self.receipt.clone(),
+            group: self.group.clone(),
+            proposal: self.proposal.0,
+            seat: Some(self.voter.seat.seat.0.into()),
+            wallet: signers(&self.ballot),
+            payload,
+        })
+    }
+
     /// Keeps it, unless its revision is not the seat's next. One that stands in the group already is carried, one that
-    /// was kept before is left as it is. `is_first` says that the store has no ballot of this voter, which saves two queries.
+    /// was kept before is left as it is.
     pub(super) async fn keep(
         self,
         store: &mut dyn Repository,
         door: &Door,
         now: u64,
-        is_first: bool,
     ) -> Result<ReceiptId, Problem> {
-        if !is_first && let Some(known) = lookup(store, &self.receipt).await? {
+        let known = store.ballots().lookup(&self.receipt).await?;
+        if let Some(known) = known {
             self.keep_again(&known, store, now).await?;
             return Ok(self.receipt);
         }
-        let stands = self.stands();
+        let (seat, stands) = (self.voter.seat.seat, self.stands());
         let mut replaced = Vec::new();
         if !stands {
-            let waiting = match is_first {
-                true => Vec::new(),
-                false => self.waiting(store).await?,
-            };
-            self.check_revision(&waiting)?;
-            door.count_for_seat(&self.group, self.voter.seat.seat)?;
+            let waiting = self.waiting(store).await?;
+            self.admit(door, &waiting)?;
             replaced.extend(waiting.into_iter().filter(|ballot| !is_on_its_way(ballot)));
         }
-        let seat = self.voter.seat.seat;
-        let payload = serde_json::to_value(&self.ballot)
-            .map_err(|error| Problem::malformed(error.to_string()))?;
-        let new = NewBallot {
-            receipt: self.receipt.clone(),
-            group: self.group,
-            proposal: self.proposal.0,
-            seat: Some(seat.0.into()),
-            wallet: signers(&self.ballot),
-            payload,
-        };
-        store.ballots().receive(new, now).await?;
+        store.ballots().receive(self.row()?, now).await?;
         for before in replaced {
             let said = Said::Refused {
                 reason: format!(
@@ -105,7 +114,7 @@ impl Checked {
     }
 
     /// Whether exactly this ballot stands in the group: it was carried, and this relayer has forgotten it.
-    fn stands(&self) -> bool {
+    pub(super) fn stands(&self) -> bool {
         self.voter.before.as_ref().is_some_and(|before| {
             before.revision == self.ballot.revision
                 && before.cast == Cast::Choice(self.ballot.choice)
@@ -147,13 +156,6 @@ impl Checked {
         }
         Ok(())
     }
-}
-
-async fn lookup(
-    store: &mut dyn Repository,
-    receipt: &ReceiptId,
-) -> Result<Option<Ballot>, Problem> {
-    Ok(store.ballots().lookup(receipt).await?)
 }
 
 /// Whether a ballot may be in a block already, so that none can take its place.

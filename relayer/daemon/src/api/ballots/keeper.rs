@@ -109,14 +109,23 @@ impl Keeping {
         let mut store = self.context.store.begin().await?;
         let voters: Vec<_> = batches.iter().flatten().map(Checked::voter_key).collect();
         let mut new_voters = store.ballots().without_ballots(&voters).await?;
+        // Most ballots are their voter's first. Those need no lookups, and share one statement.
+        let mut firsts = Vec::new();
         for batch in batches {
             let mut kept = Vec::with_capacity(batch.len());
             for ballot in batch {
-                let is_first = new_voters.remove(&ballot.voter_key());
-                kept.push(ballot.keep(store.as_mut(), &self.door, now, is_first).await);
+                if new_voters.remove(&ballot.voter_key()) && !ballot.stands() {
+                    let row = ballot.admit_first(&self.door);
+                    kept.push(row.map(|row| firsts.push(row)).map(|()| ballot.receipt));
+                } else {
+                    let earlier = std::mem::take(&mut firsts);
+                    store.ballots().receive_all(earlier, now).await?;
+                    kept.push(ballot.keep(store.as_mut(), &self.door, now).await);
+                }
             }
             results.push(kept);
         }
+        store.ballots().receive_all(firsts, now).await?;
         store.save().await?;
         Ok(results)
     }

@@ -129,7 +129,8 @@ impl BookingRequest {
         );
         // the owner's server decides this, and earlier releases read some rules differently
         if step.mode == Mode::Command && !step.state.is_open(self.resource_id, period) {
-            return Err(closed(resource, period));
+            let next = step.state.next_opening(self.resource_id, period);
+            return Err(closed(resource, period, next));
         }
         ensure!(
             self.meets_requirements || resource.requirements.is_empty(),
@@ -142,17 +143,9 @@ impl BookingRequest {
 }
 
 /// The refusal of a period outside the opening hours. It names the opening that is under way or comes next.
-fn closed(resource: &Resource, period: Period) -> Refusal {
+fn closed(resource: &Resource, period: Period, next: Option<Period>) -> Refusal {
     let (name, zone) = (&resource.name, resource.zone());
-    let around = Period {
-        start: period.start - TimeDelta::days(1),
-        end: period.start + TimeDelta::days(62),
-    };
-    let mut openings = resource.free(around, []).into_iter();
-    let (asked, next) = (
-        period.in_zone(zone),
-        openings.find(|open| open.end > period.start),
-    );
+    let asked = period.in_zone(zone);
     Rule::Closed.because(match next.map(|open| open.in_zone(zone)) {
         Some(open) => format!("{name} is not offered all the time {asked}; it is open {open}"),
         None => format!("{name} is not offered all the time {asked}"),

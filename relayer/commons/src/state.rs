@@ -263,6 +263,10 @@ impl State {
             .is_some_and(|one| one.hours.cover(period))
     }
 
+    pub(crate) fn next_opening(&self, resource: Uuid, period: Period) -> Option<Period> {
+        self.listing(resource)?.hours.next_opening(period.start)
+    }
+
     pub(crate) fn zone(&self, resource: Uuid) -> Tz {
         let found = self.get(resource).and_then(Aggregate::resource);
         found.map_or(Tz::UTC, Resource::zone)

@@ -1,6 +1,6 @@
 //! Opening hours, compiled so that checking a period costs the same in any year.
 
-use chrono::{DateTime, Timelike};
+use chrono::{DateTime, TimeDelta, Timelike, Utc};
 use chrono_tz::Tz;
 use smallvec::SmallVec;
 
@@ -8,6 +8,9 @@ use super::Recurrence;
 use super::clock::{ByZone, DAY, Offsets};
 use super::pattern::{Day, Pattern};
 use crate::Period;
+
+/// The most that a zone's clocks change at once, in seconds.
+const MAX_CLOCK_CHANGE: i64 = 2 * 3_600;
 
 /// A resource's whole schedule.
 #[derive(Clone, Debug)]
@@ -17,6 +20,8 @@ pub(crate) struct Hours {
     /// The days that the rules examine outside any period.
     overhead: u32,
     is_always_open: bool,
+    /// Whether it closes at some time of every day, which rules out longer periods without a look at the rules.
+    closes_daily: bool,
 }
 
 /// One rule of a schedule. Times are seconds in local time.
@@ -45,6 +50,7 @@ impl Hours {
         Self {
             overhead: rules.iter().map(overhead).sum::<usize>() as u32,
             is_always_open: schedule.is_empty(),
+            closes_daily: closes_daily(&rules),
             rules,
         }
     }
@@ -65,9 +71,27 @@ impl Hours {
         open.collect()
     }
 
+    /// Returns the opening that is under way or comes next, if there is one within two months.
+    pub fn next_opening(&self, at: DateTime<Utc>) -> Option<Period> {
+        let openings = self.within(Period {
+            start: at - TimeDelta::days(1),
+            end: at + TimeDelta::days(62),
+        });
+        openings.into_iter().find(|open| open.end > at)
+    }
+
     pub fn cover(&self, period: Period) -> bool {
         self.is_always_open || Window::new(period).is_covered_by(self)
     }
+}
+
+/// Checks that the rules leave a time of day closed, for longer than a clock change could skip.
+fn closes_daily(rules: &[Opening]) -> bool {
+    let opens = rules.iter().map(|rule| rule.time_of_day).min();
+    let closes = rules.iter().map(|rule| rule.time_of_day + rule.length);
+    let is_short = |(opens, closes)| i64::from(closes - opens) + MAX_CLOCK_CHANGE < DAY;
+    rules.windows(2).all(|pair| pair[0].zone == pair[1].zone)
+        && opens.zip(closes.max()).is_some_and(is_short)
 }
 
 /// A period that many schedules are checked against. It keeps each zone's offsets, and allocates only once.
@@ -95,8 +119,9 @@ impl Window {
     }
 
     pub fn is_covered_by(&mut self, hours: &Hours) -> bool {
-        let whole = [self.bounds];
-        self.openings(hours) == whole
+        let (from, until) = self.bounds;
+        let spans_closing = hours.closes_daily && until - from >= DAY;
+        !spans_closing && self.openings(hours) == [(from, until)]
     }
 
     fn openings(&mut self, hours: &Hours) -> &[(i64, i64)] {

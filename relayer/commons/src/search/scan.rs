@@ -48,7 +48,7 @@ struct Filter {
     max_cost: Option<Money>,
     cooperative: Option<Uuid>,
     time: Option<Period>,
-    /// The period. A long one comes after its first hour and its first day, which rule out most schedules cheaply.
+    /// The period. A long one comes after its first day, which rules out most schedules cheaply.
     windows: Vec<Window>,
     days: ByZone<i64>,
     steps: usize,
@@ -99,13 +99,16 @@ impl Search {
 }
 
 fn windows(time: Period) -> Vec<Window> {
-    let beginnings = [TimeDelta::hours(1), TimeDelta::days(1)].map(|length| Period {
-        end: time.start + length,
+    let first_day = Period {
+        end: time.start + TimeDelta::days(1),
         ..time
-    });
-    let is_long = time.end - time.start > TimeDelta::days(1);
-    let beginnings = beginnings.into_iter().filter(|_| is_long);
-    beginnings.chain([time]).map(Window::new).collect()
+    };
+    let first_day = Some(first_day).filter(|day| day.end < time.end);
+    first_day
+        .into_iter()
+        .chain([time])
+        .map(Window::new)
+        .collect()
 }
 
 impl Scan {

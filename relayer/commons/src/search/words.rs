@@ -23,7 +23,7 @@ const JOINERS: [char; 7] = ['-', '\u{2010}', '\u{2011}', '\'', '’', 'ʻ', 'ʼ'
 pub(super) struct Text {
     /// Each word has a space before and after it.
     words: Box<str>,
-    /// One bit for the start of each word, so that most texts are ruled out without being read.
+    /// A Bloom filter of the words' starts, so that most texts are ruled out without being read.
     starts: u128,
 }
 
@@ -39,7 +39,7 @@ impl Text {
         all.sort_unstable();
         all.dedup();
         Self {
-            starts: all.iter().fold(0, |bits, word| bits | start_bit(word)),
+            starts: all.iter().fold(0, |bits, word| bits | start_bits(word)),
             words: format!(" {} ", all.join(" ")).into(),
         }
     }
@@ -87,7 +87,7 @@ fn forms(word: &str) -> Vec<Form> {
     }
     let form = |word: &str, end: &str| Form {
         text: format!(" {word}{end}"),
-        start: start_bit(word),
+        start: start_bits(word),
     };
     let mut forms = vec![form(word, "")];
     for (plural, singular) in PLURALS {
@@ -101,10 +101,12 @@ fn forms(word: &str) -> Vec<Form> {
     forms
 }
 
-fn start_bit(word: &str) -> u128 {
+fn start_bits(word: &str) -> u128 {
     word.as_bytes().get(..3).map_or(0, |start| {
-        let hash = (start.iter()).fold(0, |hash, byte| hash * 31 + u32::from(*byte));
-        1 << (hash % u128::BITS)
+        let bytes = (start.iter()).fold(0, |bytes, byte| bytes << 8 | u32::from(*byte));
+        // Fibonacci hashing, whose high bits are well mixed.
+        let hash = bytes.wrapping_mul(0x9e37_79b9);
+        1 << (hash >> 25) | 1 << ((hash >> 18) % u128::BITS)
     })
 }
 

@@ -89,6 +89,21 @@ fn a_search_by_time_follows_bookings_revisions_and_the_clocks() {
 }
 
 #[test]
+fn an_opening_outlasts_a_day_when_the_clocks_skip_its_closed_hour() {
+    let mut scene = Scene::new();
+    let rule = json!({ "start": "2020-01-01T03:00:00", "end": "2020-01-02T02:00:00", "time_zone": "Europe/Madrid", "rrule": "FREQ=DAILY" });
+    let van = json!({ "availability_schedule": [rule] });
+    scene.van(van).unwrap();
+    // The clocks go forward on day 27.
+    let free = [25, 26, 27].map(|day| {
+        let time = hours(day * 24 + 12, day * 24 + 42);
+        let filters = json!({ "free_from": time.start, "free_until": time.end });
+        search(&scene, filters).unwrap().total
+    });
+    assert_eq!(free, [0, 1, 0]);
+}
+
+#[test]
 fn a_search_lists_at_most_a_thousand_types() {
     let mut scene = Scene::new();
     for nth in (0..1_001).chain([1_000]) {

@@ -13,7 +13,7 @@ use folkmoot_rules::{ProposalId, SeatId};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use crate::state::State;
+use crate::state::{Proposal, State};
 
 /// The most patterns of one seat that a new ballot is compared with. It bounds the cost for a seat whose weight keeps changing.
 const RECENT_PATTERNS: usize = 8;
@@ -49,7 +49,13 @@ impl Patterns {
 }
 
 impl Ballots {
-    pub(crate) fn insert(&mut self, id: ProposalId, all: Vec<BallotView>, patterns: &mut Patterns) {
+    /// Moves a proposal's ballots here, if it is decided.
+    pub(crate) fn take_from(&mut self, proposal: &mut Arc<Proposal>, patterns: &mut Patterns) {
+        if proposal.is_undecided() || proposal.ballots.is_empty() {
+            return;
+        }
+        let id = proposal.view.proposal;
+        let all = std::mem::take(&mut Arc::make_mut(proposal).ballots);
         let (mut ballots, mut reasons) = (Vec::with_capacity(all.len()), Vec::new());
         for mut ballot in all {
             let (at, reason) = (ballot.at, std::mem::take(&mut ballot.reason));

@@ -281,10 +281,7 @@ impl Follower {
 
     async fn followed(&mut self, group: &str) -> Result<&mut Followed, JournalError> {
         if !self.groups.contains_key(group) {
-            let mut new = Followed::new(rows::state(&self.store.rows(group).await?));
-            if self.archives {
-                new.archive();
-            }
+            let new = Followed::load(self.store.rows(group).await?, self.archives);
             self.groups.insert(group.to_owned(), new);
         }
         Ok(self.groups.entry(group.to_owned()).or_default())

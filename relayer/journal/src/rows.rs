@@ -75,22 +75,29 @@ fn row<T: Serialize + Eq>(
     (before != Some(now)).then(written)
 }
 
-/// None where a row is missing or has another form: then the group is read anew.
-pub(crate) fn state(rows: &[Row]) -> Option<(State, Stamp)> {
+/// None where a row is missing or has another form: then the group is read anew. Each proposal goes through `shrink` before
+/// the next is parsed, so that a long history is never in memory whole.
+pub(crate) fn state(
+    rows: Vec<Row>,
+    mut shrink: impl FnMut(&mut Arc<Proposal>),
+) -> Option<(State, Stamp)> {
+    let is_proposal = |row: &Row| row.part.starts_with(PROPOSALS);
+    let (of_proposals, rows): (Vec<_>, Vec<_>) = rows.into_iter().partition(is_proposal);
     let mut proposals = BTreeMap::new();
-    for row in rows.iter().filter(|row| row.part.starts_with(PROPOSALS)) {
-        let proposal: Proposal = serde_json::from_str(&row.body).ok()?;
-        proposals.insert(proposal.view.proposal, Arc::new(proposal));
+    for row in of_proposals {
+        let mut proposal = Arc::new(serde_json::from_str(&row.body).ok()?);
+        shrink(&mut proposal);
+        proposals.insert(proposal.view.proposal, proposal);
     }
     let state = State {
-        about: part(rows, ABOUT)?,
-        seats: part(rows, "seats")?,
-        treasury: part(rows, "treasury")?,
-        notices: part(rows, "notices")?,
+        about: part(&rows, ABOUT)?,
+        seats: part(&rows, "seats")?,
+        treasury: part(&rows, "treasury")?,
+        notices: part(&rows, "notices")?,
         proposals,
-        unreadable: part(rows, "unreadable")?,
+        unreadable: part(&rows, "unreadable")?,
     };
-    Some((state, *part(rows, STAMP)?))
+    Some((state, *part(&rows, STAMP)?))
 }
 
 impl About {

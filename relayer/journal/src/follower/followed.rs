@@ -6,9 +6,10 @@ use crate::archive::Patterns;
 use crate::event::{Event, names};
 use crate::history::History;
 use crate::model::Group;
-use crate::rows::Stamp;
+use crate::rows::{self, Stamp};
 use crate::stale::Stale;
 use crate::state::State;
+use crate::store::Row;
 
 #[derive(Default)]
 pub(super) struct Followed {
@@ -29,21 +30,29 @@ pub(super) struct Followed {
 
 impl Followed {
     /// Starts from the state that the store has, if it has one.
-    pub(super) fn new(stored: Option<(State, Stamp)>) -> Self {
-        let (state, stamp) = stored.unzip();
+    pub(super) fn load(rows: Vec<Row>, archives: bool) -> Self {
+        let (mut history, mut patterns) = (History::default(), Patterns::default());
+        let stored = rows::state(rows, |proposal| {
+            if archives {
+                history.ballots.take_from(proposal, &mut patterns);
+            }
+        });
+        let Some((state, stamp)) = stored else {
+            return Self::default();
+        };
         let stale = Stale {
             // Calls without an event are not in the journal.
             notices: true,
             // This program may be newer than the one that could not read them.
-            proposals: (state.iter())
-                .flat_map(|state| state.unreadable.iter().copied())
-                .collect(),
+            proposals: state.unreadable.iter().copied().collect(),
             ..Stale::default()
         };
         Self {
-            state,
-            stamp: stamp.unwrap_or_default(),
+            history,
+            state: Some(state),
+            stamp,
             stale,
+            patterns,
             ..Self::default()
         }
     }
@@ -84,10 +93,7 @@ impl Followed {
         } = &mut self.history;
         let proposals = state.proposals.iter_mut();
         for (id, proposal) in proposals.filter(|(_, proposal)| !proposal.is_undecided()) {
-            if !proposal.ballots.is_empty() {
-                let cast = std::mem::take(&mut Arc::make_mut(proposal).ballots);
-                ballots.insert(*id, cast, &mut self.patterns);
-            }
+            ballots.take_from(proposal, &mut self.patterns);
             if let Some(timeline) = timelines.get_mut(id).filter(|one| !one.ballots.is_empty()) {
                 let cast = std::mem::take(&mut Arc::make_mut(timeline).ballots);
                 transactions.entry(*id).or_default().extend(cast);

@@ -1,7 +1,8 @@
 //! What a chain that keeps every block costs: votes a second, a restart, and an idle year.
 //!
 //! `cargo bench -p durability -- votes [COUNT]`, `-- site COUNT BINARY`, or `-- idle [DAYS]`.
-//! The chain's file goes in the temporary folder, so `TMPDIR` chooses the disk.
+//! The chain's file goes in the temporary folder, so `TMPDIR` chooses the disk. `site` keeps its folder, and
+//! `-- site-restarts FOLDER BINARY` measures that site again.
 #![expect(clippy::print_stdout, reason = "the figures are this program's output")]
 
 mod site;
@@ -26,6 +27,8 @@ use tokio::task::JoinSet;
 
 type Result<T> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>>;
 
+const USAGE: &str =
+    "say: votes [COUNT], site COUNT BINARY, site-restarts FOLDER BINARY, or idle [DAYS]";
 const GROUPS: usize = 25;
 const MEMBERS: usize = 200;
 const CONNECTIONS: usize = 32;
@@ -37,6 +40,7 @@ async fn main() -> Result<()> {
     let words = std::env::args().skip(1);
     let words: Vec<String> = words.filter(|word| !word.starts_with("--")).collect();
     let number = |default| words.get(1).map_or(Ok(default), |text| text.parse());
+    let binary = || words.get(2).map(Path::new).ok_or(USAGE);
     let folder = tempfile::tempdir()?;
     let path = folder.path().join("chain.sqlite");
     match (words.first().map(String::as_str), words.get(1)) {
@@ -44,10 +48,12 @@ async fn main() -> Result<()> {
         (Some("idle"), _) => idle(&path, number(365)?).await,
         (Some("votes") | None, _) => votes(&path, number(50_000)?, None).await,
         (Some("site"), _) => {
-            let binary = words.get(2).ok_or("name the folkmoot binary")?;
-            votes(&path, number(0)?, Some(binary.as_ref())).await
+            let (count, binary) = (number(0)?, binary()?);
+            println!("the site's folder is {}", folder.keep().display());
+            votes(&path, count, Some(binary)).await
         }
-        _ => Err("say: votes [COUNT], site COUNT BINARY, or idle [DAYS]".into()),
+        (Some("site-restarts"), Some(home)) => site::restarts(binary()?, home.as_ref()).await,
+        _ => Err(USAGE.into()),
     }
 }
 
@@ -166,7 +172,7 @@ async fn votes(path: &Path, count: u64, binary: Option<&Path>) -> Result<()> {
     assert!(again.arg("restart").arg(path).status()?.success());
     if let Some(binary) = binary {
         site::follow(binary, path).await?;
-        site::restarts(binary, path, &groups).await?;
+        site::restarts(binary, path.parent().ok_or("no folder")?).await?;
     }
     Ok(())
 }

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use folkmoot_chain::{Client, Node};
 use serde_json::Value;
 
-use crate::{Result, memory};
+use crate::{GROUPS, Result, memory};
 
 const RUNS: usize = 5;
 
@@ -93,11 +93,14 @@ pub async fn follow(binary: &Path, chain: &Path) -> Result<()> {
     Ok(())
 }
 
-pub async fn restarts(binary: &Path, chain: &Path, groups: &[String]) -> Result<()> {
+pub async fn restarts(binary: &Path, home: &Path) -> Result<()> {
     for _ in 0..RUNS {
         let started = Instant::now();
-        let site = Site::start(binary, chain.parent().ok_or("no folder")?).await?;
+        let site = Site::start(binary, home).await?;
         let ready = started.elapsed();
+        let client = Client::connect(site.address("node")).await?;
+        let groups = client.contracts_by_code(1).await?;
+        assert_eq!(groups.len(), GROUPS);
         site.wait_for_journal(Duration::from_millis(20)).await?;
         for group in groups {
             let page = format!("/groups/{group}/proposals/1");

@@ -14,6 +14,11 @@ if [[ -z ${CARGO_TARGET_DIR:-} ]]; then
     echo "$CARGO_TARGET_DIR is larger than 30 GiB: starting with an empty cache"
     rm -rf "$CARGO_TARGET_DIR"
   fi
+  # Cargo tells checkouts apart only by their files' times, so an older checkout would run the tests of a newer one.
+  if [[ ! -f $cache/checkout || $(< "$cache/checkout") != "$PWD" ]]; then
+    find contracts localnet relayer scripts tests \( -name lib.rs -o -name main.rs \) -exec touch {} +
+    echo "$PWD" > "$cache/checkout"
+  fi
 fi
 CARGO_TARGET_DIR=$(realpath -m "$CARGO_TARGET_DIR")
 

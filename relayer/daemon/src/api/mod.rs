@@ -22,6 +22,7 @@ mod signatures;
 mod transactions;
 
 use std::sync::{Arc, LazyLock};
+use std::time::Duration;
 
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
@@ -34,13 +35,15 @@ use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
 use tokio_rustls::TlsAcceptor;
 use tokio_util::sync::CancellationToken;
+use tower_http::classify::ServerErrorsFailureClass;
 use tower_http::cors::{Any, CorsLayer};
 use tower_http::trace::TraceLayer;
+use tracing::{Span, debug, error};
 
 use crate::duty::Context;
 use crate::health::Health;
 use crate::relay::{Hosting, Porter};
-pub(crate) use ballots::Keeper;
+pub(crate) use ballots::{Keeper, ReadAhead};
 pub(crate) use door::{Door, acceptor};
 use endpoint::Endpoint;
 pub(crate) use pages::Counter;
@@ -61,6 +64,7 @@ pub(crate) struct Shared {
     pub door: Door,
     pub keeper: Keeper,
     pub recent: Recent,
+    pub read_ahead: ReadAhead,
     pub porter: Porter,
     pub hub: Option<Arc<folkmoot_hub::Hub>>,
     pub hosting: Option<Hosting>,
@@ -137,12 +141,22 @@ fn for_members(shared: Shared, pages: Option<Pages>) -> Router {
         .merge(commons.unwrap_or_default())
         .layer(cors)
         .merge(chain.unwrap_or_default())
-        .layer(TraceLayer::new_for_http());
+        .layer(TraceLayer::new_for_http().on_failure(log_failure));
     // pages are for no other site, and their addresses for no log
     api.fallback_service(match pages {
         Some(pages) => pages.routes(guarded),
         None => guarded(Router::new().fallback(problem::no_such_path)),
     })
+}
+
+/// A 503 is the expected answer during a start or an outage, and its cause is logged where it arises.
+fn log_failure(failure: ServerErrorsFailureClass, latency: Duration, _: &Span) {
+    match failure {
+        ServerErrorsFailureClass::StatusCode(StatusCode::SERVICE_UNAVAILABLE) => {
+            debug!(?latency, "not available");
+        }
+        failure => error!(%failure, ?latency, "response failed"),
+    }
 }
 
 fn endpoints() -> Router<Shared> {

@@ -165,6 +165,7 @@ impl Prepared {
             door,
             keeper,
             recent,
+            read_ahead: api::ReadAhead::default(),
             porter: porter.clone(),
             checkers: Arc::new(Semaphore::new(processors)),
         };

@@ -57,6 +57,11 @@ impl Roll {
         self.seats.iter().find(|found| found.seat == seat)
     }
 
+    /// The numbers of all seats.
+    pub(crate) fn seat_ids(&self) -> impl Iterator<Item = SeatId> {
+        self.seats.iter().map(|seat| seat.seat)
+    }
+
     /// The seat that a wallet or contract holds.
     pub fn seat_of(&self, holder: &str) -> Option<&SeatView> {
         let place = self.places.get(&holder.to_ascii_lowercase())?;

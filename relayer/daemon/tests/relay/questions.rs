@@ -8,8 +8,9 @@ use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, Status};
 
 use super::blind::Behind;
-use super::people::account;
+use super::people::{account, charter, member, signer};
 use super::venture::Venture;
+use super::world::World;
 
 #[tokio::test]
 async fn a_start_reads_only_what_has_changed_since_the_last() {
@@ -130,4 +131,58 @@ async fn a_roll_up_takes_six_requests() {
     let spent = after.values().sum::<u64>() - before.values().sum::<u64>();
     assert!(spent <= 6, "{spent} requests: {before:?}, {after:?}");
     assert_eq!(after.get("tx"), None, "nobody asks for a transaction");
+}
+
+#[tokio::test]
+async fn a_crowd_of_voters_shares_queries_and_each_seat_still_counts_once() {
+    let names: Vec<String> = (0..60).map(|number| format!("Voter {number}")).collect();
+    let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
+    let mut seats = vec![member("Ann")];
+    seats.extend(names.iter().map(|name| signer(name)));
+    let north = world.found("north", charter(3), seats).await;
+    let id = world.propose("Ann", &north, "A tent", vec![]).await;
+    let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
+    let mut config = world.config("relay.db");
+    config.nodes = vec![proxy.url()];
+    let relay = world.relay_by(&config, &[("north", &north)]).await;
+    relay.settle().await.unwrap();
+    let vote_elsewhere = async |name: &str| {
+        let ballots = vec![world.ballot(name, &north, id, Choice::No).await];
+        let cast = ExecuteMsg::CastBallots {
+            proposal: id,
+            ballots,
+        };
+        world.call("founder", &north, &cast).await.unwrap();
+    };
+    let vote_here = async |name: &str, choice| {
+        let ballot = world.ballot(name, &north, id, choice).await;
+        let body = serde_json::to_value(ballot).unwrap();
+        world.hand_in(&relay, &north, id, &body).await
+    };
+    vote_elsewhere("Voter 58").await;
+
+    let mut ballots = Vec::new();
+    for (name, choice) in names[..50].iter().zip([Choice::Yes, Choice::No].repeat(25)) {
+        ballots.push(world.ballot(name, &north, id, choice).await);
+    }
+    let batch = serde_json::json!({ "ballots": ballots });
+    let before = proxy.requests()["abci_query"];
+    assert_eq!(world.hand_in(&relay, &north, id, &batch).await.0, 202);
+    let queries = proxy.requests()["abci_query"] - before;
+    assert!(queries < 50, "{queries} queries for 50 ballots");
+    relay.settle().await.unwrap();
+
+    for name in ["Voter 58", "Voter 20"] {
+        let (_, answer) = vote_here(name, Choice::Abstain).await;
+        assert_eq!(answer["type"], "/problems/already-voted", "{name}");
+    }
+    // This vote is newer than the page, so the contract may have to be the one that refuses the second ballot.
+    vote_elsewhere("Voter 59").await;
+    let (_, answer) = vote_here("Voter 59", Choice::Yes).await;
+    match answer["receipt"].as_str() {
+        Some(receipt) => assert_eq!(world.ended(&relay, receipt).await["state"], "refused"),
+        None => assert_eq!(answer["type"], "/problems/already-voted"),
+    }
+    let seats = world.proposal(&north, id).await.tally.seats;
+    assert_eq!((seats.yes, seats.no, seats.abstain), (25, 27, 0));
 }

@@ -63,6 +63,8 @@ impl SqliteStore {
             .synchronous(SqliteSynchronous::Full)
             .foreign_keys(true)
             .busy_timeout(BUSY_TIMEOUT)
+            // A statement that writes many rows would otherwise keep its undo log in a temporary file.
+            .pragma("temp_store", "MEMORY")
             .pragma("wal_autocheckpoint", LOG_PAGES_ON_LOW_ROOM.to_string());
         let writer = connect(options.clone(), 1, path).await?;
         migrate(&writer, path).await?;

@@ -1,6 +1,7 @@
 //! A proposal as far as a ballot on it has to be checked: by the chain's word and the contract's rules.
 
 use std::future::Future;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use axum::http::StatusCode;
@@ -15,7 +16,6 @@ use folkmoot_store::ReceiptId;
 use folkmoot_wallets::{SignatureError, check_and_mark_signature};
 
 use super::super::{Problem, Shared, lookup, promise};
-use super::seat_votes::SeatVotes;
 use crate::relay::{Contract, Moment, Roll, next_ballot};
 
 /// A proposal that ballots are checked for.
@@ -220,10 +220,10 @@ impl<'a> Booth<'a> {
 
     /// The seat that all these wallets act for, if it has a vote, with what stands in the group for it. Asks the chain about the
     /// seat: for those who have signed.
-    pub(super) async fn voter(&self, wallets: &[&str]) -> Result<Voter, Problem> {
+    pub(super) async fn voter(&self, wallets: &[&str], revision: u32) -> Result<Voter, Problem> {
         let (seat, signatures) = self.seat(wallets)?;
         let seat = seat.clone();
-        let SeatVoteView { weight, ballot } = self.seat_vote(seat.seat).await?;
+        let SeatVoteView { weight, ballot } = self.seat_vote(seat.seat, revision).await?;
         if weight == 0 {
             return Err(no_vote(seat.seat, self.proposal.proposal));
         }
@@ -264,22 +264,39 @@ impl<'a> Booth<'a> {
         recent.ask(self.now.next_height, question, answer).await
     }
 
-    async fn seat_vote(&self, seat: SeatId) -> Result<SeatVoteView, ChainError> {
-        let (contract, proposal) = (self.contract, self.proposal.proposal);
-        let key = self.since_carried(format!("votes {}/{proposal}", self.group));
-        let empty = async { Ok(Arc::new(SeatVotes::default())) };
-        let votes = self.ask(key.clone(), empty).await?;
-        let recent = &self.shared.recent;
-        let query = |seats| recent.limited(contract.seat_votes(proposal, seats));
-        if let Some(vote) = votes.get(seat, query).await? {
-            return Ok(vote);
+    async fn seat_vote(&self, seat: SeatId, revision: u32) -> Result<SeatVoteView, ChainError> {
+        if revision == next_ballot(&self.proposal, None)
+            && let Some(weight) = self.unused_weight(seat).await?
+        {
+            let ballot = None;
+            return Ok(SeatVoteView { weight, ballot });
         }
-        let separately = async {
+        let (contract, proposal) = (self.contract, self.proposal.proposal);
+        let vote = async {
             let weight = contract.weight(proposal, seat).await?;
             let ballot = contract.ballot(proposal, seat).await?;
             Ok(SeatVoteView { weight, ballot })
         };
-        self.ask(format!("{key}, seat {seat}"), separately).await
+        let question = self.since_carried(format!("vote {}/{proposal}/{seat}", self.group));
+        self.ask(question, vote).await
+    }
+
+    async fn unused_weight(&self, seat: SeatId) -> Result<Option<u64>, ChainError> {
+        let view = &self.proposal;
+        let phase = view.consent.map(|consent| consent.phase);
+        let round = format!(
+            "{}/{}/{} {phase:?}",
+            self.group, view.proposal, view.version
+        );
+        let query = async |page: RangeInclusive<SeatId>| {
+            let seats = self.roll.seat_ids().filter(|seat| page.contains(seat));
+            let seats: Vec<SeatId> = seats.collect();
+            let votes = self.contract.seat_votes(view.proposal, seats.clone());
+            let votes = self.shared.recent.limited(votes).await?;
+            Ok(seats.into_iter().zip(votes).collect())
+        };
+        let pages = &self.shared.read_ahead;
+        pages.unused_weight(self.now.time, round, seat, query).await
     }
 
     /// A question whose answer changes when ballots are carried.

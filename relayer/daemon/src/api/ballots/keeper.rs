@@ -115,8 +115,13 @@ impl Keeping {
             let mut kept = Vec::with_capacity(batch.len());
             for ballot in batch {
                 if new_voters.remove(&ballot.voter_key()) && !ballot.stands() {
-                    let row = ballot.admit_first(&self.door);
-                    kept.push(row.map(|row| firsts.push(row)).map(|()| ballot.receipt));
+                    match ballot.admit_first(&self.door) {
+                        Ok(row) => {
+                            firsts.push(row);
+                            kept.push(Ok(ballot.receipt));
+                        }
+                        Err(problem) => kept.push(Err(problem)),
+                    }
                 } else {
                     let earlier = std::mem::take(&mut firsts);
                     store.ballots().receive_all(earlier, now).await?;

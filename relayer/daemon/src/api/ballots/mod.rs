@@ -5,7 +5,7 @@ mod booth;
 mod form;
 mod keep;
 mod keeper;
-mod seat_votes;
+mod read_ahead;
 mod submit;
 
 use axum::http::StatusCode;
@@ -14,6 +14,7 @@ use super::Endpoint;
 use super::receipts::Accepted;
 pub(super) use body::{WrittenWallet, wallet_of};
 pub(crate) use keeper::Keeper;
+pub(crate) use read_ahead::ReadAhead;
 
 /// The paths below a proposal.
 pub(super) fn endpoints() -> [Endpoint; 3] {

@@ -139,7 +139,7 @@ async fn check(
         .collect();
     let keys: Vec<&str> = keys.iter().map(String::as_str).collect();
     booth.check_time(&ballot)?;
-    let voter = booth.voter(&keys).await?;
+    let voter = booth.voter(&keys, ballot.revision).await?;
     voter.check_count(keys.len())?;
     let until = ballot.expires.min(booth.proposal.deadline);
     promise::check_payer(shared, group, Kind::CarryBallots.as_str(), until).await?;

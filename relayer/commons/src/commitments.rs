@@ -83,7 +83,14 @@ fn check_change(
         let next = lost.partition_point(|lost| lost.end <= period.start);
         lost.get(next).is_some_and(|lost| lost.overlaps(period))
     };
-    let broken = promised.into_iter().filter(|(_, period)| is_lost(*period));
+    // An exchange holds local days, which are other hours in another time zone.
+    let is_shifted = |one: &Aggregate| {
+        let days = one.held_days().zip(revised);
+        days.is_some_and(|((_, days), new)| days.period(old.zone()) != days.period(new.zone()))
+    };
+    let broken = promised
+        .into_iter()
+        .filter(|(one, period)| is_lost(*period) || is_shifted(one));
     let broken: Vec<_> = broken.map(|(one, _)| one.head.id).collect();
     let named: Vec<_> = broken.iter().take(MAX_NAMED).map(Uuid::to_string).collect();
     ensure!(
@@ -118,9 +125,13 @@ fn promised(
     all
 }
 
+/// Removing the location counts as a move, or a second revision could put the resource anywhere.
 fn has_moved(old: &Resource, new: &Resource) -> bool {
-    let places = old.location.as_ref().zip(new.location.as_ref());
-    places.is_some_and(|(old, new)| {
-        !Location::is_within(old.direction(), new.direction(), Location::chord(MOVED_KM))
-    })
+    match (&old.location, &new.location) {
+        (Some(old), Some(new)) => {
+            !Location::is_within(old.direction(), new.direction(), Location::chord(MOVED_KM))
+        }
+        (Some(_), None) => true,
+        (None, _) => false,
+    }
 }

@@ -211,6 +211,10 @@ fn a_resource_with_bookings_is_not_withdrawn_closed_or_moved() {
         ("withdrawn", json!({})),
         ("resource_revised", revised(&scene, van, mornings)),
         ("resource_revised", revised(&scene, van, madrid)),
+        (
+            "resource_revised",
+            revised(&scene, van, json!({ "location": null })),
+        ),
     ] {
         let refused = refusal(&scene, 0, name, Some(van), data);
         assert_eq!(refused.rule, Rule::Taken);
@@ -222,6 +226,20 @@ fn a_resource_with_bookings_is_not_withdrawn_closed_or_moved() {
     scene.step(0, "booking_cancelled", booking).unwrap();
     assert!(scene.owed(booking).is_empty());
     assert_eq!(scene.step(0, "withdrawn", van), Ok("withdrawn"));
+}
+
+#[test]
+fn a_new_time_zone_does_not_move_the_days_of_an_exchange() {
+    let mut scene = Scene::new();
+    let van = scene.van(always_open_in("Europe/Madrid")).unwrap();
+    let weekend = days("2027-04-03", "2027-04-04");
+    let exchange = scene.exchange(1, van, weekend).unwrap();
+    scene.adopt(exchange, &[0, 1]).unwrap();
+    let west = revised(&scene, van, always_open_in("America/Los_Angeles"));
+    let refused = refusal(&scene, 0, "resource_revised", Some(van), west);
+    assert!(refused.detail.contains(&exchange.to_string()), "{refused}");
+    let same_hours = revised(&scene, van, always_open_in("Europe/Paris"));
+    scene.tell(0, "resource_revised", van, same_hours).unwrap();
 }
 
 #[test]

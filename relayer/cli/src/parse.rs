@@ -14,7 +14,7 @@ use folkmoot_group::limits::MAX_WALLETS;
 use folkmoot_group::msg::{Claimant, Standing};
 use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_input::document::Format;
-use folkmoot_input::members::split_wallets;
+use folkmoot_input::members::{has_email, split_wallets};
 use folkmoot_presets::{House, Preset, UnknownPreset};
 use folkmoot_rules::{
     self as rules, AddressError, Choice, ChoiceError, ProposalId, Rule, Seconds, ethereum_account,
@@ -257,7 +257,16 @@ pub fn member(text: &str) -> Result<(String, Holder), ParseError> {
     if name.trim().is_empty() {
         return Err(wrong("member", text, expected));
     }
-    Ok((name.trim().to_owned(), holder(rest.trim())?))
+    Ok((public_name(name.trim())?, holder(rest.trim())?))
+}
+
+/// A member's name, which anyone can read on the chain.
+pub fn public_name(text: &str) -> Result<String, ParseError> {
+    if has_email(text) {
+        let expected = "names are public, so leave out the email address";
+        return Err(wrong("name", text, expected));
+    }
+    Ok(text.to_owned())
 }
 
 /// An address and coins as `ADDRESS:500ustake`.

@@ -91,7 +91,7 @@ struct Changes {
     /// The member's number or name
     seat: SeatId,
     /// The member's new name
-    #[arg(long)]
+    #[arg(long, value_parser = parse::public_name)]
     name: Option<String>,
     /// The new standing: core, contributor or observer
     #[arg(long, value_parser = parse::standing)]

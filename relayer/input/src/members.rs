@@ -18,7 +18,7 @@ use folkmoot_rules::check_line;
 
 use crate::clean;
 use headings::Headings;
-pub use values::split_wallets;
+pub use values::{has_email, split_wallets};
 
 /// A list as it was read. Use [`MemberList::seats`] or [`MemberList::members`] to get its rows.
 #[derive(Debug, Clone, Default)]

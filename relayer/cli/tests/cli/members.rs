@@ -413,3 +413,24 @@ fn delegating(net: Net) {
         "{explained}"
     );
 }
+
+#[test]
+fn no_command_puts_an_email_address_into_a_name() {
+    let Group { net, address } = swim_buddies(Net::start());
+    let (name, wallet) = ("Eve eve@example.org", net.address(4));
+    let member = format!("{name}={wallet}");
+    let file = format!(
+        "[[groups]]\nname = 'Hikers'\ncharter.preset = 'majority'\n[[groups.seats]]\nname = '{name}'\nwallet = '{wallet}'\n"
+    );
+    std::fs::write(net.folder.path().join("hikers.toml"), file).unwrap();
+    for command in [
+        &["group", "create", "--name", "Hikers", "--member", &member][..],
+        &["propose", &address, "--title", "Eve", "--admit", &member],
+        &["seat", "change", &address, "Sam", "--name", name],
+        &["deploy", "hikers.toml"],
+    ] {
+        let said = net.run(0, command);
+        assert_ne!(said.code, 0, "{said:?}");
+        assert!(said.stderr.contains("names are public"), "{said:?}");
+    }
+}

@@ -256,7 +256,7 @@ fn weight(form: &mut Form<'_>, group: &Group) -> Option<u64> {
 }
 
 fn admit(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let (name, wallet) = (form.line("name", MAX_NAME), form.wallet());
+    let (name, wallet) = (form.member_name(), form.wallet());
     if let Some(seat) = wallet
         .as_ref()
         .and_then(|wallet| group.state.seats.of(wallet.key()))
@@ -280,7 +280,7 @@ fn admit(form: &mut Form<'_>, group: &Group) -> Option<Action> {
 
 fn admit_group(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let (name, other) = (
-        form.line("name", MAX_NAME),
+        form.member_name(),
         form.other_group(group).zip(form.days("lead-time")),
     );
     admitted(
@@ -316,7 +316,7 @@ fn change(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let seat = form.seat(group, |_| true);
     form.optional(|form| {
         let (name, standing) = (
-            form.line("name", MAX_NAME),
+            form.member_name(),
             form.term("standing", &STANDINGS, Standing::as_str),
         );
         let (holder, weight) = (

@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use cosmwasm_std::{Coin, HexBinary};
+use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::SeatView;
 use folkmoot_api::wallet::Wallet;
+use folkmoot_input::members::has_email;
 use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, Seconds, visible};
 use folkmoot_words::say;
@@ -24,7 +26,17 @@ impl Form<'_> {
         self.written(name, Control::Line(Vec::new()), limit)
     }
 
-    /// Several.
+    /// A member's name, which anyone can read on the chain.
+    pub(crate) fn member_name(&mut self) -> Option<String> {
+        let name = self.line("name", MAX_NAME)?;
+        if has_email(&name) {
+            self.fault("name", say!(self.visit.words, "fault-email-in-name"));
+            return None;
+        }
+        Some(name)
+    }
+
+    /// Several lines.
     pub(crate) fn lines(&mut self, name: &'static str, limit: usize) -> Option<String> {
         self.written(name, Control::Area, limit)
     }

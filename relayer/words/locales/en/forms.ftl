@@ -108,6 +108,7 @@ fault-hash = Write 64 hexadecimal digits.
 fault-address = This is no address that begins with { $prefix }, or it has a typing error: its checksum does not hold.
 fault-other-chain = This address is of another chain: it begins with { $found }, not with { $prefix }.
 fault-wallet = This is no wallet (0x…, { $prefix }…, or a passkey's 02… or 03…), or it has a typing error: its checksum does not hold.
+fault-email-in-name = Names are public, so leave out the email address.
 fault-seated = This wallet has seat { $seat } already.
 fault-block = Say why you are in the way.
 fault-zone = There is no time zone of this name.

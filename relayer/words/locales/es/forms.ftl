@@ -108,6 +108,7 @@ fault-hash = Escribe 64 dígitos hexadecimales.
 fault-address = No es una dirección que empiece por { $prefix }, o tiene una errata: su suma de control no cuadra.
 fault-other-chain = Esta dirección es de otra cadena: empieza por { $found }, no por { $prefix }.
 fault-wallet = No es una cartera (0x…, { $prefix }…, o el 02… o 03… de una llave de acceso), o tiene una errata: su suma de control no cuadra.
+fault-email-in-name = Los nombres son públicos, así que quita la dirección de correo.
 fault-seated = Esta cartera ya tiene el puesto { $seat }.
 fault-block = Di por qué te opones.
 fault-zone = No existe una zona horaria con ese nombre.

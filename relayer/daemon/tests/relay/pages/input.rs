@@ -133,3 +133,20 @@ async fn exports_keep_their_columns_and_add_some_for_spreadsheets() {
         )
         .says(200, ",10000,10000");
 }
+
+#[tokio::test]
+async fn a_new_member_is_not_named_by_an_email_address() {
+    let club = Club::open().await;
+    let wallet = ethereum("Jo").address();
+    let filled = [
+        ("title", "Jo"),
+        ("name", "jo@example.org"),
+        ("wallet", &wallet),
+    ];
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.open(&club.at("propose/admit"))
+        .await
+        .send("review", &filled)
+        .await
+        .says(422, "Names are public");
+}

@@ -328,6 +328,11 @@ pub async fn open(
                 "{why}. For a group that sits in it: `folkmoot propose YOUR_GROUP --upstream {group}`"
             )));
         }
+        Err(CliError::Refused(why)) if why.contains("is not a representative") => {
+            return Err(CliError::refused(format!(
+                "{why}. Add --by-decision to have your group vote on opening it, or propose a representative with --appoint"
+            )));
+        }
         sent => sent?,
     };
     let (number, deadline) = number_and_deadline(&sent, &view)?;

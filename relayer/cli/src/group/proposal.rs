@@ -6,7 +6,7 @@ use folkmoot_group::msg::{
     AskState, AskView, BallotView, ContentView, ProposalId, ProposalView, SeatView, TextView,
 };
 use folkmoot_journal::Notice;
-use folkmoot_rules::{SeatId, visible};
+use folkmoot_rules::{SeatId, Status, visible};
 use folkmoot_words::{Names, Words, csv};
 use serde::Serialize;
 
@@ -207,6 +207,15 @@ pub fn summary(named: &Words, view: &ProposalView, now: u64) -> String {
     lines.join("\n")
 }
 
+const fn effects_heading(status: Status) -> &'static str {
+    match status {
+        Status::Executed => "What it did",
+        Status::Passed | Status::ExecutionFailed => "When it is executed",
+        _ if status.is_final() => "What it would have done",
+        _ => "If it passes",
+    }
+}
+
 fn ask(named: &Words, ask: &AskView) -> String {
     let state = match &ask.state {
         AskState::Waiting {} => "not asked yet".to_owned(),
@@ -277,7 +286,7 @@ impl Report for ProposalReport {
             ))
         });
         let parts = [
-            ("If it passes", self.effects()),
+            (effects_heading(self.proposal.status), self.effects()),
             ("Houses", notices.collect()),
             (
                 "Group seats",

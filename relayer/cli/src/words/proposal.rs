@@ -76,8 +76,9 @@ Status::Referred { until: end } if end <= now => "passed; a house's time for it 
         Status::ExecutionFailed => {
             let reason = view.failure.as_deref().unwrap_or("no reason was kept");
             format!(
-                "passed, but its execution failed and moved nothing: {}",
-                super::line(&here().reason(reason))
+                "passed, but its execution failed and moved nothing: {}. Anyone can retry it until it expires. To prevent that, propose --rescind {}",
+                super::line(&here().reason(reason)),
+                view.proposal
             )
         }
         Status::Expired => "passed, but not executed in time".to_owned(),

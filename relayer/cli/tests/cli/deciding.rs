@@ -85,6 +85,16 @@ fn above(net: Net) {
         ("65".into(), "35".into())
     );
     let upstream = ["--upstream", committee, "--by-decision"];
+    let alone = [
+        "propose",
+        swim,
+        "--title",
+        "A race",
+        "--upstream",
+        committee,
+    ];
+    let error = net.error(0, &alone);
+    assert!(error.contains("Add --by-decision"), "{error}");
     let propose = [&["propose", swim, "--title", "A race"], &upstream[..]].concat();
     let opened = net.json(0, &propose);
     agreed(&net, &[0], swim, &opened);
@@ -95,6 +105,8 @@ fn above(net: Net) {
     agreed(&net, &[0], swim, &opened);
     let shown = net.words(1, &["group", "show", committee, "--proposal", "1"]);
     assert!(shown.contains("withdrawn"), "{shown}");
+    let shown = net.words(0, &["group", "show", swim, "--proposal", "1"]);
+    assert!(shown.contains("What it did"), "{shown}");
     let error = net.error(0, &["propose", committee, "--title", "Cake"]);
     assert!(
         error.contains(&format!("--upstream {committee}")),

@@ -89,7 +89,11 @@ fn item(need: &Need<'_>, now: u64) -> Item {
         ),
         Matter::Nomination(_) => format!("role list {group}"),
         Matter::Wallet => format!("group show {group} --seats"),
-        Matter::Offer(_) | Matter::PayOut(_) | Matter::RecoveryPlan | Matter::Recovery(_) => {
+        Matter::Offer(_)
+        | Matter::PayOut(_)
+        | Matter::RecoveryPlan
+        | Matter::Recovery(_)
+        | Matter::Approval(_) => {
             format!("recovery show {group} {}", need.seat)
         }
     };

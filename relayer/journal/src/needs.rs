@@ -1,6 +1,8 @@
 //! What waits for a member.
 
-use folkmoot_api::msg::{Origin, PendingChange, Recovery, SeatView};
+use std::collections::BTreeSet;
+
+use folkmoot_api::msg::{Approval, Origin, PendingChange, Recovery, SeatView};
 use folkmoot_rules::{ReviewMode, SeatId, Status};
 
 use crate::model::{Group, Model};
@@ -36,6 +38,7 @@ impl Need<'_> {
             Matter::Nomination(role) => role.to_owned(),
             Matter::Offer(key) | Matter::PayOut(key) => key.to_owned(),
             Matter::Recovery(one) => one.wallet.key().to_owned(),
+            Matter::Approval(one) => one.wallet.key().to_owned(),
             Matter::Wallet | Matter::RecoveryPlan => self
                 .group
                 .state
@@ -70,6 +73,8 @@ pub enum Matter<'a> {
     RecoveryPlan,
     /// Another wallet will replace all of the seat's wallets.
     Recovery(&'a Recovery),
+    /// Another member has approved a new wallet for the seat. Enough approvals start a recovery.
+    Approval(&'a Approval),
 }
 
 impl Matter<'_> {
@@ -87,6 +92,7 @@ impl Matter<'_> {
             Self::RecoveryPlan => "recovery-plan",
             Self::Recovery(one) if one.is_contested() => "recovery-contested",
             Self::Recovery(_) => "recovery",
+            Self::Approval(_) => "recovery-approval",
         }
     }
 }
@@ -178,6 +184,10 @@ fn key_matters<'a>(group: &'a Group, own: &'a SeatView, now: u64) -> Vec<(Matter
             all.push((Matter::Offer(key), now));
         }
     }
+    let mut approved = BTreeSet::new();
+    let approvals = (keys.into_iter().flat_map(|keys| &keys.approvals))
+        .filter(|one| one.until > now && approved.insert(one.wallet.key()));
+    all.extend(approvals.map(|one| (Matter::Approval(one), one.until)));
     let recovery = keys.and_then(|keys| keys.recovery.as_ref());
     all.extend(recovery.map(|one| (Matter::Recovery(one), one.from.max(now))));
     all

@@ -3,7 +3,7 @@
 use clap::{Args, Subcommand};
 use folkmoot_chain::Client;
 use folkmoot_group::msg::{
-    ClaimView, Claimant, CycleView, PayOutView, SeatId, StakeView, TreasurySum,
+    ClaimView, Claimant, CycleView, Initiator, PayOutView, SeatId, StakeView, TreasurySum,
 };
 use folkmoot_words::Words;
 use serde::Serialize;
@@ -89,6 +89,8 @@ struct Stakes {
     stakes: Vec<StakeView>,
     pay_out: PayOutView,
     #[serde(skip)]
+    is_frozen: bool,
+    #[serde(skip)]
     named: Words,
 }
 
@@ -156,29 +158,35 @@ async fn stakes(
     output: &mut Output,
 ) -> Result<(), CliError> {
     let name = reader.group().await?.name;
-    let of = |seat, stakes, pay_out| Stakes {
-        named: named.clone(),
-        group: reader.address().to_owned(),
-        name: name.clone(),
-        seat,
-        stakes,
-        pay_out,
+    let of = async |seat, stakes| {
+        Ok::<_, CliError>(Stakes {
+            named: named.clone(),
+            group: reader.address().to_owned(),
+            name: name.clone(),
+            seat,
+            stakes,
+            pay_out: reader.pay_out(seat).await?,
+            is_frozen: is_frozen(reader, seat).await,
+        })
     };
     if let Some(seat) = seat {
-        return output.tell(&of(
-            seat,
-            reader.stakes(seat).await?,
-            reader.pay_out(seat).await?,
-        ));
+        return output.tell(&of(seat, reader.stakes(seat).await?).await?);
     }
     let mut seats = Vec::new();
     for view in reader.seats(usize::MAX).await? {
         let stakes = reader.stakes(view.seat).await?;
         if !stakes.is_empty() {
-            seats.push(of(view.seat, stakes, reader.pay_out(view.seat).await?));
+            seats.push(of(view.seat, stakes).await?);
         }
     }
     output.tell(&AllStakes { seats })
+}
+
+/// Contracts before version 0.4.0 refuse the query, and freeze nothing.
+async fn is_frozen(reader: &Reader<'_>, seat: SeatId) -> bool {
+    let keys = reader.keys(seat).await.ok().flatten();
+    let recovery = keys.and_then(|keys| keys.recovery);
+    recovery.is_some_and(|recovery| recovery.initiator != Initiator::AllOthers)
 }
 
 async fn cycles(reader: &Reader<'_>, denom: Option<String>) -> Result<Vec<CycleView>, CliError> {
@@ -248,6 +256,9 @@ impl Report for Stakes {
         let mut lines: Vec<String> = self.stakes.iter().map(stake).collect();
         if lines.is_empty() {
             lines.push("no stake".to_owned());
+        }
+        if self.is_frozen {
+            lines.push("frozen while the seat is being recovered".to_owned());
         }
         lines.push(match &self.pay_out.address {
             Some(address) => format!("paid to {address}"),

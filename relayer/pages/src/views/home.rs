@@ -106,7 +106,8 @@ pub(crate) fn subject(words: &Words, need: &Need<'_>) -> Text {
         | Matter::Offer(_)
         | Matter::PayOut(_)
         | Matter::RecoveryPlan
-        | Matter::Recovery(_) => paths::seat(group, need.seat),
+        | Matter::Recovery(_)
+        | Matter::Approval(_) => paths::seat(group, need.seat),
     };
     Text::link(words.foreign(&need.subject()), path)
 }

@@ -127,6 +127,18 @@ fn pending(page: &mut Page<'_>, group: &Group, keys: &KeysView) {
             page.buttons(own.map(|_| visit.doing(group, "contest-recovery", &[])));
         }
     }
+    for approval in &keys.approvals {
+        let (seat, wallet) = (
+            words.seat(approval.seat),
+            words.foreign(approval.wallet.key()),
+        );
+        page.warning(say!(
+            words,
+            "recovery-approved",
+            seat = seat,
+            wallet = wallet
+        ));
+    }
     for change in &keys.pending {
         page.warning(words.pending_change(change));
         page.buttons(own.map(|_| match change {

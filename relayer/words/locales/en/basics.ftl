@@ -159,6 +159,7 @@ recovery-by-charter_guardians = the group's guardians
 recovery-by-own_guardians = the member's guardians
 recovery-by-code = the recovery code
 recovery-by-all_others = all other members
+recovery-approved = Seat { $seat } has approved wallet { $wallet } for this seat. Enough approvals start a recovery.
 recovery-announced = A recovery was started by { $by }. From { $at }, wallet { $wallet } can replace all wallets of this seat, unless one of them contests it.
 recovery-contested = A recovery to wallet { $wallet } was started by { $by } and is contested. The seat's money is frozen until the group settles it.
 recovery-upheld = The group has settled the recovery. From { $at }, wallet { $wallet } can replace all wallets of this seat.

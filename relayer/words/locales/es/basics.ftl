@@ -159,6 +159,7 @@ recovery-by-charter_guardians = las personas de confianza del grupo
 recovery-by-own_guardians = las personas de confianza de su titular
 recovery-by-code = el código de recuperación
 recovery-by-all_others = todos los demás miembros
+recovery-approved = El puesto { $seat } ha aprobado la cartera { $wallet } para este puesto. Con suficientes aprobaciones se inicia una recuperación.
 recovery-announced = Se ha iniciado una recuperación mediante { $by }. A partir del { $at }, la cartera { $wallet } puede sustituir a todas las carteras de este puesto, salvo que una de ellas lo impugne.
 recovery-contested = La recuperación hacia la cartera { $wallet }, iniciada mediante { $by }, está impugnada. El dinero del puesto queda congelado hasta que el grupo lo resuelva.
 recovery-upheld = El grupo ha resuelto la recuperación. A partir del { $at }, la cartera { $wallet } puede sustituir a todas las carteras de este puesto.

@@ -259,9 +259,8 @@ pub(crate) fn change(
         }
         .into());
     }
-    if let Some(name) = change.name {
-        check_name("seat's name", &name)?;
-        seat.name = name;
+    if let Some(name) = &change.name {
+        check_name("seat's name", name)?;
     }
     if let Some(weight) = change.weight {
         check_weight(weight)?;
@@ -283,6 +282,8 @@ pub(crate) fn change(
         seat.contributed = seat.contributed.map(|_| 0);
         seat.occupant = holder.into();
     }
+    // After the handover, so that the former holder's claims stay under their own name.
+    seat.name = change.name.unwrap_or(seat.name);
     seat.standing = change.standing.unwrap_or(seat.standing);
     seat.revision = seat.revision.saturating_add(1);
     let seat = rewrite(deps.storage, env, id, seat)?;

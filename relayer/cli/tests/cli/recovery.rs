@@ -48,6 +48,7 @@ fn a_contested_recovery_is_settled_and_the_stake_stays() {
         &net.error(1, &["treasury", "take", group, "500ustake"]),
         &["frozen"],
     );
+    has(&net.words(1, &["treasury", "stakes", group]), &["frozen"]);
     // A simulation runs in the last block, and a settlement must be younger than the contest.
     forward(&net, "1d");
     net.json(2, &["recovery", "settle", group, "Ann", "--give-to", new]);
@@ -89,6 +90,10 @@ fn guardians_recover_a_seat_and_everything_pending_is_in_the_inbox() {
         &net.words(2, &["recovery", "approve", group, "Ann", new]),
         &["approves wallet"],
     );
+    has(
+        &inbox(&net, 1),
+        &["approved a new wallet for your seat", new],
+    );
     net.json(3, &["recovery", "approve", group, "Ann", new]);
     has(
         &net.words(0, &["recovery", "show", group, "Ann"]),
@@ -109,11 +114,19 @@ fn proposer_and_voters_are_warned_when_a_seat_with_money_changes_hands() {
         "500",
         &format!("will be paid to {}", net.address(1)),
     ];
-    let change = ["seat", "change", group, "Ann", "--holder", &net.address(4)];
+    let eve = net.address(4);
+    let change = [
+        "seat", "change", group, "Ann", "--holder", &eve, "--name", "Eve",
+    ];
     has(&net.words(2, &change), &warning);
     has(
         &net.words(3, &["group", "show", group, "--proposal", "1"]),
         &warning,
+    );
+    pass(&net, group, "1");
+    has(
+        &net.words(3, &["treasury", "claims", group]),
+        &["(Ann): 500"],
     );
 }
 

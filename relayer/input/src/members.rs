@@ -181,7 +181,7 @@ impl Member {
         let name = parts.join(" ");
         if self.wallet.is_none() && self.email.is_none() {
             Err(Fault::NoWallet)
-        } else if values::has_email(&name) {
+        } else if has_email(&name) {
             Err(Fault::EmailInName)
         } else if name.is_empty()
             || values::is_error(&name)

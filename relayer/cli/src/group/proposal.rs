@@ -197,7 +197,7 @@ pub fn summary(named: &Words, view: &ProposalView, now: u64) -> String {
         format!("  {}", words::status(view, now)),
         indent(&words::tally(&view.rule, &view.electorate, &view.tally)),
     ];
-    if view.status == folkmoot_rules::Status::Open {
+    if view.status == Status::Open {
         let missing = words::here().missing_yes(&view.rule, &view.electorate, &view.tally);
         lines.extend(missing.map(|missing| format!("  {missing}")));
         let procedure = words::line(&view.procedure);

@@ -1,9 +1,9 @@
 //! Links aggregates to the proposals that decide them.
 
-use folkmoot_api::msg::ContentView;
+use folkmoot_api::msg::{ContentView, ProposalView};
 use folkmoot_commons::wire::{Decision, DecisionState, Results};
 use folkmoot_commons::{Caller, Head, Motion, Refusal};
-use folkmoot_rules::Status;
+use folkmoot_rules::{Outcome, Status};
 use uuid::Uuid;
 
 use crate::chain::motion_of;
@@ -24,12 +24,9 @@ impl Hub {
             let group = self.group_of(cooperative).ok();
             Decision {
                 cooperative,
-                state: match status {
-                    None | Some(Status::Withdrawn) => DecisionState::NotProposed,
-                    Some(Status::Executed) => DecisionState::Approved,
-                    Some(status) if status.is_final() => DecisionState::Rejected,
-                    Some(_) => DecisionState::Pending,
-                },
+                state: proposal
+                    .as_ref()
+                    .map_or(DecisionState::NotProposed, |one| state_of(&one.view)),
                 proposal_id: proposal
                     .zip(group)
                     .map(|(one, group)| proposal_id(&group, one.view.proposal.0)),
@@ -80,5 +77,16 @@ impl Hub {
             let (_, document) = open.chain(paid).find(|(sha256, _)| **sha256 == hash)?;
             event_of(document)
         })
+    }
+}
+
+fn state_of(proposal: &ProposalView) -> DecisionState {
+    match (proposal.status, proposal.outcome) {
+        (Status::Withdrawn, _) => DecisionState::NotProposed,
+        (Status::Executed, _) => DecisionState::Approved,
+        // A lost vote stays open until its deadline, but no ballot can change it.
+        (Status::Open, Outcome::Rejected | Outcome::NoQuorum) => DecisionState::Rejected,
+        (status, _) if status.is_final() => DecisionState::Rejected,
+        _ => DecisionState::Pending,
     }
 }

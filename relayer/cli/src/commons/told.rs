@@ -122,6 +122,9 @@ impl Shown<'_> {
             match (one.state, one.proposal_status.as_deref().map(words::line)) {
                 (DecisionState::Approved, _) => format!("{name} has approved"),
                 (DecisionState::Pending, Some(status)) => format!("{name} is deciding ({status})"),
+                (DecisionState::Rejected, Some(status)) if status == "open" => {
+                    format!("{name} has said no")
+                }
                 (DecisionState::Rejected, Some(status)) => format!("{name} has said no ({status})"),
                 _ => format!("{name} has not put it to a vote"),
             }

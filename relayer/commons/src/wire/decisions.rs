@@ -18,7 +18,7 @@ crate::words! {
         Pending = "pending",
         /// A proposal was executed.
         Approved = "approved",
-        /// The latest proposal ended without being executed. The cooperative may open another.
+        /// The latest proposal can no longer pass, or ended without being executed. The cooperative may open another.
         Rejected = "rejected",
     }
 }

@@ -50,12 +50,17 @@ async fn half_approved(valley: &Valley) -> Uuid {
     id
 }
 
-async fn vote_down(valley: &Valley) {
+async fn vote_no(valley: &Valley) {
     let (world, group) = (&valley.world, &valley.groups[1]);
     world
         .vote("couriers", group, ProposalId(NEXT), Choice::No)
         .await;
-    world.advance(4 * DAY).await;
+    valley.settle().await;
+}
+
+async fn vote_down(valley: &Valley) {
+    vote_no(valley).await;
+    valley.world.advance(4 * DAY).await;
     valley.settle().await;
 }
 
@@ -131,7 +136,10 @@ async fn a_record_shows_that_one_party_said_no() {
         })
     };
     assert_eq!(states().await, ["approved", "pending"]);
-    vote_down(&valley).await;
+    vote_no(&valley).await;
+    assert_eq!(states().await, ["approved", "rejected"], "already certain");
+    valley.world.advance(4 * DAY).await;
+    valley.settle().await;
     assert_eq!(states().await, ["approved", "rejected"]);
     let listed = get(&baker, &format!("{path}/proposals")).await;
     let mut outcomes: Vec<_> = listed.as_array().unwrap().iter().collect();

@@ -1,8 +1,9 @@
 //! Who belongs.
 
-use folkmoot_api::msg::{KeysView, PendingChange, RecoveryState, SeatView};
+use folkmoot_api::msg::{Initiator, KeysView, PendingChange, Recovery, RecoveryState, SeatView};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::home::holdings;
@@ -91,10 +92,10 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         ));
         page.buttons([visit.doing(group, "keep-wallet", &[("wallet", dropping.wallet.key())])]);
     }
-    if visit
+    let is_own = visit
         .seat_in(group)
-        .is_some_and(|own| own.seat == seat.seat)
-    {
+        .is_some_and(|own| own.seat == seat.seat);
+    if is_own && !is_frozen(group, seat.seat, visit.now()) {
         page.buttons(
             [
                 "add-wallet",
@@ -116,6 +117,40 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     page.done()
 }
 
+/// Whether a recovery makes the contract refuse changes to the seat's money and wallets.
+fn is_frozen(group: &Group, seat: SeatId, now: u64) -> bool {
+    let sunset = group.state.about.charter.charter.sunset;
+    let has_closed = sunset.is_some_and(|at| at <= now);
+    let keys = group.state.seats.keys(seat);
+    keys.and_then(|keys| keys.recovery.as_ref())
+        .is_some_and(|recovery| {
+            let is_released = has_closed && recovery.is_contested();
+            recovery.initiator != Initiator::AllOthers && !is_released
+        })
+}
+
+/// Says whether a recovery freezes the seat, and how it is settled or completed.
+fn next_step(page: &mut Page<'_>, group: &Group, seat: SeatId, recovery: &Recovery) {
+    let (visit, address) = (page.visit, group.address());
+    let is_seat_frozen = is_frozen(group, seat, visit.now());
+    if is_seat_frozen {
+        page.warning(say!(visit.words, "seat-frozen"));
+    }
+    if !recovery.is_contested() {
+        page.say("recovery-how-to-complete");
+        page.text(Text::code(format!(
+            "folkmoot recovery complete {address} {seat} --key NEW_KEY"
+        )));
+    } else if is_seat_frozen {
+        page.say("recovery-how-to-settle");
+        page.list(["--end", "--give-to WALLET"].map(|outcome| {
+            Text::code(format!(
+                "folkmoot recovery settle {address} {seat} {outcome}"
+            ))
+        }));
+    }
+}
+
 /// Shows the recovery plan and the pending changes. The member gets a button to stop each change.
 fn pending(page: &mut Page<'_>, group: &Group, keys: &KeysView) {
     let visit = page.visit;
@@ -126,6 +161,7 @@ fn pending(page: &mut Page<'_>, group: &Group, keys: &KeysView) {
         if !recovery.contested_by_seat && recovery.state != RecoveryState::Upheld {
             page.buttons(own.map(|_| visit.doing(group, "contest-recovery", &[])));
         }
+        next_step(page, group, keys.seat, recovery);
     }
     for approval in &keys.approvals {
         let (seat, wallet) = (
@@ -138,6 +174,13 @@ fn pending(page: &mut Page<'_>, group: &Group, keys: &KeysView) {
             seat = seat,
             wallet = wallet
         ));
+    }
+    if !keys.approvals.is_empty() {
+        let (address, seat) = (group.address(), keys.seat);
+        page.say("recovery-how-to-approve");
+        page.text(Text::code(format!(
+            "folkmoot recovery approve {address} {seat} WALLET"
+        )));
     }
     for change in &keys.pending {
         page.warning(words.pending_change(change));

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use folkmoot_api::msg::{Approval, Origin, PendingChange, Recovery, SeatView};
+use folkmoot_api::msg::{Approval, Origin, PendingChange, SeatView};
 use folkmoot_rules::{ReviewMode, SeatId, Status};
 
 use crate::model::{Group, Model};
+use crate::recoveries::{self, RecoveryNeed};
 use crate::state::{Notice, Proposal};
 
 /// Something that a seat can still do something about.
@@ -13,7 +14,7 @@ use crate::state::{Notice, Proposal};
 pub struct Need<'a> {
     /// Where.
     pub group: &'a Group,
-    /// Who.
+    /// The reader's seat. For a recovery, it is the seat that is being recovered.
     pub seat: SeatId,
     /// What.
     pub matter: Matter<'a>,
@@ -24,12 +25,15 @@ pub struct Need<'a> {
 impl Need<'_> {
     /// The same as `until`, but `None` for a matter that waits indefinitely, and for one that is already due.
     pub fn deadline(&self, now: u64) -> Option<u64> {
-        let is_frozen = matches!(self.matter, Matter::Recovery(one) if one.is_contested());
+        let is_frozen =
+            matches!(self.matter, Matter::Recovery(RecoveryNeed::Own(one)) if one.is_contested());
         (self.until > now && !is_frozen).then_some(self.until)
     }
 
     /// What it is about, as members wrote it.
     pub fn subject(&self) -> String {
+        let seat = self.group.state.seats.get(self.seat);
+        let name = seat.map_or("", |seat| seat.name.as_str());
         match self.matter {
             Matter::Vote(one) | Matter::Amend(one) | Matter::Objection(one) => {
                 format!("#{} {}", one.view.proposal, one.view.title)
@@ -37,15 +41,12 @@ impl Need<'_> {
             Matter::Notice(one) => one.view.title.clone(),
             Matter::Nomination(role) => role.to_owned(),
             Matter::Offer(key) | Matter::PayOut(key) => key.to_owned(),
-            Matter::Recovery(one) => one.wallet.key().to_owned(),
+            Matter::Recovery(RecoveryNeed::Own(one)) => one.wallet.key().to_owned(),
             Matter::Approval(one) => one.wallet.key().to_owned(),
-            Matter::Wallet | Matter::RecoveryPlan => self
-                .group
-                .state
-                .seats
-                .get(self.seat)
-                .map(|seat| seat.name.clone())
-                .unwrap_or_default(),
+            Matter::Recovery(RecoveryNeed::Approve(one)) => {
+                format!("{name} ({})", one.wallet.key())
+            }
+            Matter::Wallet | Matter::RecoveryPlan | Matter::Recovery(_) => name.to_owned(),
         }
     }
 }
@@ -71,8 +72,8 @@ pub enum Matter<'a> {
     PayOut(&'a str),
     /// The seat's guardians or recovery code will change.
     RecoveryPlan,
-    /// Another wallet will replace all of the seat's wallets.
-    Recovery(&'a Recovery),
+    /// Another wallet may replace all of the seat's wallets.
+    Recovery(RecoveryNeed<'a>),
     /// Another member has approved a new wallet for the seat. Enough approvals start a recovery.
     Approval(&'a Approval),
 }
@@ -90,8 +91,7 @@ impl Matter<'_> {
             Self::Offer(_) => "offer",
             Self::PayOut(_) => "pay-out",
             Self::RecoveryPlan => "recovery-plan",
-            Self::Recovery(one) if one.is_contested() => "recovery-contested",
-            Self::Recovery(_) => "recovery",
+            Self::Recovery(one) => one.as_str(),
             Self::Approval(_) => "recovery-approval",
         }
     }
@@ -120,6 +120,9 @@ impl Model {
                     until,
                 }),
             );
+        }
+        for group in self.groups.values() {
+            all.extend(recoveries::tasks(group, wallet, self.now.at));
         }
         all.sort_by_key(|need| need.until);
         all
@@ -189,6 +192,6 @@ fn key_matters<'a>(group: &'a Group, own: &'a SeatView, now: u64) -> Vec<(Matter
         .filter(|one| one.until > now && approved.insert(one.wallet.key()));
     all.extend(approvals.map(|one| (Matter::Approval(one), one.until)));
     let recovery = keys.and_then(|keys| keys.recovery.as_ref());
-    all.extend(recovery.map(|one| (Matter::Recovery(one), one.from.max(now))));
+    all.extend(recovery.map(|one| (Matter::Recovery(RecoveryNeed::Own(one)), one.from.max(now))));
     all
 }

@@ -19,26 +19,18 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         .map(ToString::to_string)
         .unwrap_or_default();
     let mine: Vec<_> = visit.model.seats_of(&key).collect();
+    let needs = visit.model.needs(&key);
     if mine.is_empty() {
+        // the new wallet of a recovery has no seat yet
+        if !needs.is_empty() {
+            inbox(&mut page, needs);
+        }
         welcome(&mut page);
     } else {
         for (group, _) in &mine {
             super::proposals::unreadable(&mut page, group);
         }
-        page.table(
-            "needs",
-            ["what", "about", "group", "until"],
-            visit.model.needs(&key),
-            |need| {
-                [
-                    visit.words.term("need", need.matter.as_str()).into(),
-                    subject(&visit.words, &need),
-                    visit.group_link(need.group.address()),
-                    (need.deadline(visit.model.now.at).map(|at| visit.when(at)))
-                        .unwrap_or_default(),
-                ]
-            },
-        );
+        inbox(&mut page, needs);
         decided(&mut page, &mine);
         let held = mine.iter().flat_map(|(group, seat)| {
             holdings(visit, group, seat)
@@ -72,6 +64,23 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         ]
     });
     page.done()
+}
+
+fn inbox(page: &mut Page<'_>, needs: Vec<Need<'_>>) {
+    let visit = page.visit;
+    page.table(
+        "needs",
+        ["what", "about", "group", "until"],
+        needs,
+        |need| {
+            [
+                visit.words.term("need", need.matter.as_str()).into(),
+                subject(&visit.words, &need),
+                visit.group_link(need.group.address()),
+                (need.deadline(visit.model.now.at).map(|at| visit.when(at))).unwrap_or_default(),
+            ]
+        },
+    );
 }
 
 fn welcome(page: &mut Page<'_>) {

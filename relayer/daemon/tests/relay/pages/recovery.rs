@@ -1,11 +1,12 @@
 //! A member sees a recovery of their seat and contests it, and sees what a payment pays before signing.
 
 use folkmoot_group::action::Action;
+use folkmoot_group::charter::{Filling, GUARDIAN_ROLE, Role};
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::SeatId;
 
-use super::{Browser, Club, ethereum};
+use super::{Browser, Club, DAY, charter, ethereum};
 
 /// The name of the wallet that Eve's seat is recovered to.
 const NEW: &str = "Eve's new phone";
@@ -137,4 +138,86 @@ async fn a_payment_with_a_long_text_is_signed_with_payee_and_amount() {
     eve.says(200, &format!("Pay: 987ustake to {ann}"));
     club.meanwhile(eve.sign()).await;
     assert_eq!(club.actions_of(2).await, [super::spend(&ann, 987)]);
+}
+
+async fn inbox_has(club: &Club, name: &'static str, text: &str) -> bool {
+    let mut browser = Browser::of(&club.relay, name).await;
+    browser.open("/").await.says(200, "").html.contains(text)
+}
+
+#[tokio::test]
+async fn only_the_other_guardians_are_asked_for_their_approval() {
+    let mut rules = charter(3);
+    rules.roles.push(Role {
+        name: GUARDIAN_ROLE.to_owned(),
+        duties: String::new(),
+        commitment: String::new(),
+        term: None,
+        places: 2,
+        filling: Filling::Decision,
+        apprentice: false,
+        allowance: None,
+    });
+    let club = Club::under(rules).await;
+    let actions = [1, 3]
+        .map(|seat| Action::Appoint {
+            seat: SeatId(seat),
+            role: Some(GUARDIAN_ROLE.to_owned()),
+            apprentice: false,
+        })
+        .to_vec();
+    let decision = club
+        .world
+        .propose("Ann", &club.group, "Guardians", actions)
+        .await;
+    club.settles().await;
+    club.passes(decision).await;
+    let asked = "A recovery needs your approval";
+    assert!(!inbox_has(&club, "Fay", asked).await);
+    ann_approves(&club).await;
+    for (name, is_asked) in [("Fay", true), ("Bea", false), ("Eve", false)] {
+        assert_eq!(inbox_has(&club, name, asked).await, is_asked, "{name}");
+    }
+    let about = format!("Eve ({})", ethereum(NEW).address());
+    assert!(inbox_has(&club, "Fay", &about).await);
+}
+
+#[tokio::test]
+async fn without_guardians_the_other_members_of_a_small_group_are_asked() {
+    let club = Club::open().await;
+    ann_approves(&club).await;
+    let asked = "A recovery needs your approval";
+    for (name, is_asked) in [("Fay", true), ("Bea", true), ("Eve", false)] {
+        assert_eq!(inbox_has(&club, name, asked).await, is_asked, "{name}");
+    }
+}
+
+#[tokio::test]
+async fn members_are_asked_to_settle_a_contest_until_a_settlement_is_proposed() {
+    let club = recovering().await;
+    let asked = "A contested recovery needs a decision";
+    assert!(!inbox_has(&club, "Fay", asked).await);
+    eve_contests(&club).await;
+    assert!(inbox_has(&club, "Fay", asked).await);
+    assert!(!inbox_has(&club, "Eve", asked).await);
+    let actions = vec![Action::SettleRecovery {
+        seat: SeatId(2),
+        wallet: None,
+    }];
+    club.world
+        .propose("Ann", &club.group, "End it", actions)
+        .await;
+    club.settles().await;
+    assert!(!inbox_has(&club, "Fay", asked).await);
+}
+
+#[tokio::test]
+async fn the_new_wallet_is_asked_to_complete_the_recovery_after_the_notice() {
+    let club = recovering().await;
+    let asked = "complete your recovery";
+    assert!(!inbox_has(&club, NEW, asked).await);
+    club.world.advance(8 * DAY).await;
+    club.settles().await;
+    assert!(inbox_has(&club, NEW, asked).await);
+    assert!(!inbox_has(&club, "Fay", asked).await);
 }

@@ -1,0 +1,123 @@
+//! The inbox entries of a recovery: for the member, the guardians, the other members and the new wallet.
+
+use std::collections::BTreeSet;
+
+use folkmoot_api::action::Action;
+use folkmoot_api::charter::GUARDIAN_ROLE;
+use folkmoot_api::limits::MAX_GUARDIANS;
+use folkmoot_api::msg::{Approval, KeysView, Recovery, RecoveryState, SeatView};
+use folkmoot_rules::SeatId;
+
+use crate::model::Group;
+use crate::needs::{Matter, Need};
+
+/// The part that the reader of an inbox has in a recovery.
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub enum RecoveryNeed<'a> {
+    /// The reader's own seat is being recovered.
+    Own(&'a Recovery),
+    /// Another member has approved a new wallet, and the reader's approval would count too.
+    Approve(&'a Approval),
+    /// The recovery of another seat is contested, and nobody has proposed a settlement.
+    Settle(&'a Recovery),
+    /// The reader is the new wallet, and the notice has ended.
+    Complete(&'a Recovery),
+}
+
+impl RecoveryNeed<'_> {
+    pub(crate) const fn as_str(&self) -> &'static str {
+        match self {
+            Self::Own(one) if one.is_contested() => "recovery-contested",
+            Self::Own(_) => "recovery",
+            Self::Approve(_) => "recovery-approve",
+            Self::Settle(_) => "recovery-settle",
+            Self::Complete(_) => "recovery-complete",
+        }
+    }
+}
+
+/// Returns a wallet's tasks in the recoveries of a group. The wallet doesn't need a seat in it.
+pub(crate) fn tasks<'a>(group: &'a Group, wallet: &str, now: u64) -> Vec<Need<'a>> {
+    let mut all = Vec::new();
+    let reader = group.state.seats.of(wallet);
+    for keys in &group.state.seats.keys {
+        let mut add = |task: RecoveryNeed<'a>, until: u64| {
+            all.push(Need {
+                group,
+                seat: keys.seat,
+                matter: Matter::Recovery(task),
+                until,
+            });
+        };
+        let other = reader.filter(|reader| reader.seat != keys.seat);
+        if let Some(recovery) = &keys.recovery {
+            if recovery.is_contested() {
+                let can_vote = other.is_some_and(|other| other.standing.is_core());
+                if can_vote && !is_being_settled(group, keys.seat) {
+                    add(RecoveryNeed::Settle(recovery), now);
+                }
+            } else if recovery.from <= now && recovery.wallet.key() == wallet {
+                add(RecoveryNeed::Complete(recovery), now);
+            }
+        }
+        if let Some(other) = other {
+            for approval in awaiting(group, keys, other, now) {
+                add(RecoveryNeed::Approve(approval), approval.until);
+            }
+        }
+    }
+    all
+}
+
+fn is_being_settled(group: &Group, recovered: SeatId) -> bool {
+    group
+        .proposals()
+        .filter(|one| !one.view.status.is_final())
+        .flat_map(|one| &one.content.actions)
+        .any(|action| matches!(action, Action::SettleRecovery { seat, .. } if *seat == recovered))
+}
+
+/// Returns one approval for each wallet that still waits for the reader's approval.
+fn awaiting<'a>(
+    group: &Group,
+    keys: &'a KeysView,
+    reader: &SeatView,
+    now: u64,
+) -> Vec<&'a Approval> {
+    let state = keys.recovery.as_ref().map(|one| one.state);
+    if keys.approvals.is_empty()
+        || state == Some(RecoveryState::Upheld)
+        || !is_asked(group, keys, reader, now)
+    {
+        return Vec::new();
+    }
+    let current = || keys.approvals.iter().filter(move |one| one.until > now);
+    let own = current().filter(|one| one.seat == reader.seat);
+    let mut done: BTreeSet<&str> = own.map(|one| one.wallet.key()).collect();
+    let announced = keys.recovery.as_ref().filter(|one| !one.is_contested());
+    done.extend(announced.map(|one| one.wallet.key()));
+    current()
+        .filter(|one| done.insert(one.wallet.key()))
+        .collect()
+}
+
+/// Whether the reader is a guardian of the seat. With fewer than 2 guardians, a small group needs all its other core members.
+fn is_asked(group: &Group, keys: &KeysView, reader: &SeatView, now: u64) -> bool {
+    let mut guardians = keys.plan.guardians.clone();
+    if guardians.is_empty() {
+        let roles = group.state.about.roles.iter();
+        guardians = roles
+            .filter(|one| one.role.name == GUARDIAN_ROLE)
+            .flat_map(|one| &one.holders)
+            .filter(|holder| holder.seat != keys.seat && holder.until.is_none_or(|at| at > now))
+            .map(|holder| holder.seat)
+            .collect();
+    }
+    if guardians.len() >= 2 {
+        return guardians.contains(&reader.seat);
+    }
+    let seats = group.state.seats.held();
+    let others = seats.filter(|one| one.seat != keys.seat && one.standing.is_core());
+    reader.standing.is_core() && others.count() <= MAX_GUARDIANS
+}

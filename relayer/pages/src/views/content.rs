@@ -7,7 +7,7 @@ use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::{ContentView, ProposalSpec, Text as Written, TextView};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::Outcome;
+use folkmoot_rules::{Outcome, Status};
 use folkmoot_words::{Change, Words, changes, say};
 
 use super::group::{explain, seated};
@@ -64,6 +64,32 @@ pub(crate) fn effects(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
             page.warning(words.departure(one.seat, &one.coins, one.address.as_deref()));
         }
         what_is_left(page, home, &content.actions);
+    }
+    if original.view.status == Status::Executed {
+        pending_recoveries(page, home, &content.actions);
+    }
+}
+
+/// A recovery proposal counts as carried out when the notice begins. Says so while its wallet still waits for the seat.
+fn pending_recoveries(page: &mut Page<'_>, group: &Group, actions: &[Action]) {
+    let visit = page.visit;
+    for action in actions {
+        let (Action::RecoverSeat { seat, wallet }
+        | Action::SettleRecovery {
+            seat,
+            wallet: Some(wallet),
+        }) = action
+        else {
+            continue;
+        };
+        let keys = group.state.seats.keys(*seat);
+        if let Some(recovery) = keys.and_then(|keys| keys.recovery.as_ref())
+            && recovery.wallet.key().eq_ignore_ascii_case(wallet.key())
+        {
+            page.warning(say!(visit.words, "recovery-not-in-effect"));
+            page.text(visit.words.recovery(recovery));
+            page.text(visit.seat_link(group, *seat));
+        }
     }
 }
 

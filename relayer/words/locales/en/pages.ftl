@@ -224,6 +224,7 @@ seat-frozen = This seat is frozen until its recovery is completed or ended. It c
 recovery-how-to-approve = Before you approve a new wallet, ask the member in person or by phone for its address. Then approve it on the command line:
 recovery-how-to-complete = After the notice, the new wallet completes the recovery on the command line:
 recovery-how-to-settle = A decision of the group settles a contested recovery. The group can end the recovery, or give the seat to a new wallet. Propose either on the command line:
+recovery-not-in-effect = The new wallet doesn't have the seat yet. It takes effect only after the notice, when it completes the recovery.
 nominated = Seat { $seat } is nominated by seat { $by }. Objections until { $until }.
 delegations-graph = Each arrow leads from a member to their delegate. The table below says the same.
 all-procedures = all of the group's own

@@ -224,6 +224,7 @@ seat-frozen = Este puesto está congelado hasta que su recuperación se complete
 recovery-how-to-approve = Antes de aprobar una nueva cartera, pide su dirección al miembro en persona o por teléfono. Después apruébala en la línea de comandos:
 recovery-how-to-complete = Tras el plazo, la nueva cartera completa la recuperación en la línea de comandos:
 recovery-how-to-settle = Una recuperación impugnada se resuelve con una decisión del grupo. El grupo puede terminar la recuperación o dar el puesto a una nueva cartera. Propón una de las dos opciones en la línea de comandos:
+recovery-not-in-effect = La nueva cartera aún no tiene el puesto. Solo surte efecto tras el plazo, cuando completa la recuperación.
 nominated = El puesto { $by } ha propuesto al puesto { $seat }. Se puede objetar hasta el { $until }.
 delegations-graph = Cada flecha va de un miembro a su delegado. La tabla siguiente dice lo mismo.
 all-procedures = todos los del propio grupo

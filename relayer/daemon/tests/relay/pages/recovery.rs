@@ -221,3 +221,13 @@ async fn the_new_wallet_is_asked_to_complete_the_recovery_after_the_notice() {
     assert!(inbox_has(&club, NEW, asked).await);
     assert!(!inbox_has(&club, "Fay", asked).await);
 }
+
+#[tokio::test]
+async fn a_recovery_proposal_that_is_carried_out_says_that_the_wallet_still_waits() {
+    let club = recovering().await;
+    let mut fay = Browser::of(&club.relay, "Fay").await;
+    fay.open(&club.at("proposals/2"))
+        .await
+        .says(200, "carried out")
+        .says(200, "It takes effect only after the notice");
+}

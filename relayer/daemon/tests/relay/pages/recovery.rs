@@ -1,5 +1,8 @@
 //! A member sees a recovery of their seat and contests it, and sees what a payment pays before signing.
 
+use std::sync::Arc;
+
+use folkmoot_chain::{Job, Writer, WriterConfig, coin, execute};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Filling, GUARDIAN_ROLE, Role};
 use folkmoot_group::msg::ExecuteMsg;
@@ -7,6 +10,7 @@ use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::SeatId;
 
 use super::{Browser, Club, DAY, charter, ethereum};
+use crate::relay::people::account;
 
 /// The name of the wallet that Eve's seat is recovered to.
 const NEW: &str = "Eve's new phone";
@@ -230,4 +234,24 @@ async fn a_recovery_proposal_that_is_carried_out_says_that_the_wallet_still_wait
         .await
         .says(200, "carried out")
         .says(200, "It takes effect only after the notice");
+}
+
+#[tokio::test]
+async fn the_warning_of_a_departure_formats_the_amount_and_says_whose_address_is_paid() {
+    let club = Club::open().await;
+    let (world, ann) = (&club.world, club.world.address("Ann"));
+    let actions = vec![Action::RemoveSeat { seat: SeatId(1) }];
+    world.propose("Ann", &club.group, "Goodbye", actions).await;
+    let config = WriterConfig::new("wasm", "0ustake".parse().unwrap());
+    let signer = Arc::new(account("Ann"));
+    let writer = Writer::spawn(world.client.clone(), signer, world.clock.clone(), config).unwrap();
+    let funds = vec![coin(1_250, "ustake")];
+    let stake = execute(&ann, &club.group, &ExecuteMsg::Stake {}, funds).unwrap();
+    writer.write(Job::of(vec![stake])).await.unwrap();
+    club.settles().await;
+    let mut fay = Browser::of(&club.relay, "Fay").await;
+    fay.open(&club.at("proposals/2"))
+        .await
+        .says(200, &format!("owns 12.50 EUR, which will be paid to {ann}"))
+        .says(200, "belongs to the member who gives up the seat");
 }

@@ -3,7 +3,9 @@
 use chrono::{DateTime, Utc};
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_commons::wire::{Personal, Request, Reservation};
-use folkmoot_commons::{Aggregate, Caller, Currency, Head, Kind, Money, Period, Status, Uuid};
+use folkmoot_commons::{
+    Aggregate, Caller, Currency, ExchangeProposal, Head, Kind, Money, Period, Status, Uuid,
+};
 use folkmoot_hub::Hub;
 use folkmoot_words::spreadsheet_time;
 
@@ -196,6 +198,19 @@ impl Visit {
         ))
         .exported("utc", utc(start))
         .exported("end_utc", utc(end))
+    }
+
+    /// Shows the days that an exchange holds. They are days in the resource's time zone, whatever the visitor's is.
+    pub(super) fn exchange_days(&self, proposal: &ExchangeProposal) -> Text {
+        let Some(days) = proposal.requested_period else {
+            return self.say("commons-no-days");
+        };
+        let id = proposal.resource_id;
+        let zone = self.in_commons(|state| state.get(id)?.resource()?.time_zone());
+        Text::from(format!("{} – {}", days.start_date, days.end_date))
+            .noted(zone.unwrap_or("UTC").to_owned())
+            .exported("date", days.start_date)
+            .exported("end_date", days.end_date)
     }
 
     pub(super) fn stage(&self, Head { status, .. }: &Head) -> Text {

@@ -54,6 +54,10 @@ pub(super) fn table(desk: &mut Desk<'_>, id: &'static str, all: Vec<Aggregate>) 
                     visit.period(booking.request.period),
                     visit.money(one.head.amount),
                 ),
+                Body::Exchange(exchange) => (
+                    visit.exchange_days(&exchange.proposal),
+                    visit.money(one.head.amount),
+                ),
                 Body::Labour(labour) => (
                     Text::of(labour.date).exported("date", labour.date),
                     Text::from(say!(

@@ -365,11 +365,11 @@ fn reservation(
     let weeks = form.optional(|form| form.number("weeks", 1..=MAX_LIST as u64));
     let sharer = form.optional(|form| form.cooperative("sharer", |id| id != own));
     let exchanges = exchanges.iter().map(|one| {
-        (
-            one.head.id,
-            one.head.id.to_string(),
-            visit.time(one.head.created_at).text,
-        )
+        let label = match one.exchange() {
+            Some(it) if it.proposal.requested_period.is_some() => visit.exchange_days(&it.proposal),
+            _ => visit.time(one.head.created_at),
+        };
+        (one.head.id, one.head.id.to_string(), label.text)
     });
     let exchange_id = if exchanges.len() > 0 {
         form.optional(|form| form.choice("under", exchanges))

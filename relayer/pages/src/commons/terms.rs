@@ -168,14 +168,7 @@ fn of_exchange(
             "asked-by",
             visit.aggregate_link(proposal.requesting_cooperative),
         ),
-        (
-            "when",
-            proposal
-                .requested_period
-                .map(|days| format!("{} – {}", days.start_date, days.end_date))
-                .unwrap_or_default()
-                .into(),
-        ),
+        ("when", visit.exchange_days(proposal)),
         ("purpose", Text::quote(&proposal.purpose)),
         ("barter", Text::quote(&terms.barter_offered)),
         ("hours", Text::of(terms.labor_exchange_hours)),

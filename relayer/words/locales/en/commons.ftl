@@ -28,6 +28,7 @@ commons-profile = Only you, your stewards and whoever runs this server read this
 commons-calendar = Download for your calendar
 commons-minutes = { $minutes } min
 commons-free = Free of charge
+commons-no-days = No set days
 commons-later = The two weeks after
 commons-late = Free until { $hours } h before, then { $percent } % of the price
 commons-no-mandate = none

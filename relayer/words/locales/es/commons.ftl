@@ -28,6 +28,7 @@ commons-profile = Solo lo leen tú, tus responsables y quien lleva este servidor
 commons-calendar = Descargar para tu calendario
 commons-minutes = { $minutes } min
 commons-free = Gratis
+commons-no-days = Sin días fijados
 commons-later = Las dos semanas siguientes
 commons-late = Gratis hasta { $hours } h antes; después, el { $percent } % del precio
 commons-no-mandate = ninguna

@@ -272,3 +272,32 @@ async fn each_change_of_a_booking_is_a_revision_in_its_calendar() {
     let cancelled = revision("STATUS:CANCELLED").await;
     assert!(held < confirmed && confirmed < cancelled);
 }
+
+#[tokio::test]
+async fn an_exchange_is_listed_with_the_days_that_it_holds() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let schedule = [folkmoot_commons::Recurrence::always("Pacific/Auckland")];
+    let van = json!({ "name": "Van", "resource_type": "tool", "access_model": "open", "availability_schedule": schedule });
+    let van = valley.record(1, "resource_registered", None, van).await;
+    let [first, last] = [24, 72].map(|nth| hour(nth).start.date_naive());
+    let terms = json!({
+        "resource_id": van.unwrap(),
+        "requesting_cooperative": valley.ids[0],
+        "offering_cooperative": valley.ids[1],
+        "requested_period": { "start_date": first, "end_date": last },
+    });
+    let proposed = valley.record(0, "resource_exchange_proposed", None, terms);
+    proposed.await.unwrap();
+    valley.exchange(0, 1).await;
+    let mut hand = Browser::of(valley.relay(0), "bakery's hand").await;
+    hand.sign_in("/commons").await;
+    hand.open("/commons/exchanges?zone=America/Los_Angeles")
+        .await
+        .says(200, &format!("{first} – {last}"))
+        .says(200, "Auckland")
+        .says(200, "No set days");
+    hand.open("/commons/exchanges?table=dealings&format=csv")
+        .await
+        .says(200, r#""when_date","when_end_date""#)
+        .says(200, &format!(r#""{first}","{last}""#));
+}

@@ -46,8 +46,24 @@ impl Form<'_> {
     /// In the visitor's zone.
     pub(super) fn minute(&mut self, name: &'static str) -> Option<DateTime<Utc>> {
         let words = &self.visit.words;
-        self.read_by(name, Control::Minute, |text| {
-            DateTime::from_timestamp(words.read_date(text)?.cast_signed(), 0)
+        self.field(name, Control::Minute, |text| {
+            (words.read_date(text))
+                .and_then(|at| DateTime::from_timestamp(at.cast_signed(), 0))
+                .ok_or_else(|| say!(words, "fault-minute", value = words.quoted(text)))
+        })
+    }
+
+    /// Reads a latitude and a longitude, separated by a comma.
+    pub(super) fn coordinates(&mut self, name: &'static str) -> Option<(f64, f64)> {
+        let words = &self.visit.words;
+        let degrees = |text: &str, most: f64| {
+            let read = text.trim().parse::<f64>().ok();
+            read.filter(|degrees| degrees.abs() <= most)
+        };
+        self.field(name, line(), |text| {
+            text.split_once(',')
+                .and_then(|(north, east)| degrees(north, 90.0).zip(degrees(east, 180.0)))
+                .ok_or_else(|| say!(words, "fault-coordinates", value = words.quoted(text)))
         })
     }
 

@@ -4,6 +4,7 @@ pub(crate) mod account;
 mod calendar;
 mod desk;
 mod fields;
+mod filter;
 mod lists;
 pub(crate) mod motion;
 mod network;

@@ -11,6 +11,7 @@ use folkmoot_words::say;
 
 use super::desk::{Desk, Wish, path};
 use super::fields::line;
+use super::filter;
 use crate::intake::Refusal;
 use crate::paths;
 use crate::ui::{Control, Form, Text};
@@ -41,13 +42,6 @@ fn today(desk: &Desk<'_>) -> Result<NaiveDate, Refusal> {
     Ok(local.parse().unwrap_or(now.date_naive()))
 }
 
-fn coordinates(form: &mut Form<'_>, name: &'static str) -> Option<(f64, f64)> {
-    form.read_by(name, line(), |text| {
-        text.split_once(',')
-            .and_then(|(north, east)| north.trim().parse().ok().zip(east.trim().parse().ok()))
-    })
-}
-
 pub(super) fn price(visit: &Visit, resource: &Resource) -> Text {
     resource.cost_model.map_or_else(
         || visit.say("commons-free"),
@@ -71,19 +65,10 @@ pub(super) fn find(desk: &mut Desk<'_>) -> Result<(), Refusal> {
     desk.section("find");
     let (visit, mut form) = (desk.visit, Form::filter(desk.visit));
     let currency = (desk.caller.cooperative()).and_then(|own| visit.currency_of(own));
-    let mut search = Search {
-        q: form.line("sought", MAX_NAME),
-        resource_type: form.line("resource-type", MAX_NAME),
-        free_from: form.minute("begins"),
-        free_until: form.minute("ends"),
-        max_cost: (form.money("max-cost", currency)).map(|most| most.to_string()),
-        access: form.term("access", Access::ALL, Access::as_str),
-        after: visit.asked("after").parse().ok(),
-        ..Search::default()
-    };
-    (search.latitude, search.longitude) = coordinates(&mut form, "near").unzip();
-    search.within_km = form.parsed("km", Control::Number);
-    if !desk.page.filter(form) {
+    let search = filter::read(&mut form, currency);
+    let is_readable = desk.page.filter(form);
+    filter::check_parameters(visit)?;
+    if !is_readable {
         return Ok(());
     }
     if desk.caller.may(Permission::Offer) {
@@ -185,9 +170,9 @@ pub(super) fn offer(desk: &mut Desk<'_>, revised: Option<&Aggregate>) -> Result<
         );
         let address = form.optional(|form| form.line("street", MAX_NAME));
         let place = if address.is_some() {
-            coordinates(form, "coordinates")
+            form.coordinates("coordinates")
         } else {
-            form.optional(|form| coordinates(form, "coordinates"))
+            form.optional(|form| form.coordinates("coordinates"))
         };
         let days = form.optional(|form| form.term("open-on", &OPEN_ON, |(name, _)| name));
         form.preset("opens", "09:00");

@@ -309,4 +309,8 @@ why-commons-departed = { $name } has left the network
 why-commons-seal-expired = the command was good until { $until }, it is { $now }; send it again
 why-commons-terms-changed = the terms of { $title } have changed; look at them, and book again
 why-commons-too-many-to-export = { $found } resources were found, and a file has at most { $most }; narrow the search
+why-commons-unknown-filter = the address has the unknown filter { $name }; remove it, or use one of { $known }
+why-commons-parameter-unreadable = the address has { $name }={ $value }; remove it, or set it to { $allowed }
+why-commons-resource-id = the ID of a resource
+why-commons-csv-or-json = csv or json
 why-commons-account-missing = this server lacks the account that your profile is encrypted with; tell its operator, or erase the profile

@@ -309,4 +309,8 @@ why-commons-departed = { $name } ha dejado la red
 why-commons-seal-expired = la orden valía hasta { $until }, y ahora es { $now }; envíala de nuevo
 why-commons-terms-changed = las condiciones de { $title } han cambiado; revísalas y reserva de nuevo
 why-commons-too-many-to-export = se encontraron { $found } recursos, y un archivo tiene { $most } como máximo; acota la búsqueda
+why-commons-unknown-filter = la dirección tiene el filtro desconocido { $name }; quítalo, o usa uno de estos: { $known }
+why-commons-parameter-unreadable = la dirección tiene { $name }={ $value }; quítalo, o pon { $allowed }
+why-commons-resource-id = el ID de un recurso
+why-commons-csv-or-json = csv o json
 why-commons-account-missing = a este servidor le falta la cuenta con la que está cifrado tu perfil; avisa a quien lo opera, o borra el perfil

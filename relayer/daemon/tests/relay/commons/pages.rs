@@ -301,3 +301,33 @@ async fn an_exchange_is_listed_with_the_days_that_it_holds() {
         .says(200, r#""when_date","when_end_date""#)
         .says(200, &format!(r#""{first}","{last}""#));
 }
+
+#[tokio::test]
+async fn an_incomplete_unreadable_or_unknown_filter_is_reported() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    valley.offer(0, "Lathe", "open").await;
+    let mut hand = Browser::of(valley.relay(0), "bakery's hand").await;
+    hand.sign_in("/commons").await;
+    for (query, fault) in [
+        ("km=5", "or clear “Within kilometres”"),
+        ("near=43,-2", "or clear “Near (latitude, longitude)”"),
+        ("near=NaN,0&km=5", "“NaN,0” is not a pair of coordinates"),
+        ("near=43,-2&km=far", "a whole number from 0 to"),
+        ("begins=&ends=2027-03-31T18:00", "or clear “Until”"),
+        ("begins=soon", "“soon” is not a date and time"),
+        ("sougth=van", "or use one of sought, resource-type"),
+        ("after=7", "set it to the ID of a resource"),
+        ("table=resources&format=xml", "set it to csv or json"),
+    ] {
+        let path = format!("/commons/find?{query}");
+        hand.open(&path).await.says(422, fault);
+        assert!(!hand.html.contains("Lathe"), "{query}");
+    }
+    for query in [
+        "sought=&resource-type=&begins=&ends=&max-cost=&access=&near=&km=",
+        "language=en&zone=UTC&resources=0&utm_source=mail&fbclid=1",
+    ] {
+        let path = format!("/commons/find?{query}");
+        hand.open(&path).await.says(200, "Lathe");
+    }
+}

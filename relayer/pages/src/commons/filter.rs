@@ -1,0 +1,101 @@
+//! Reads the search on the page Find and book.
+
+use folkmoot_commons::{Access, Currency, MAX_NAME, Refusal, Search, Uuid, ensure};
+use folkmoot_words::say;
+
+use crate::ui::Form;
+use crate::visit::Visit;
+
+/// About half of the Earth's circumference.
+const MAX_KM: u64 = 20_000;
+const FILTERS: [&str; 8] = [
+    "sought",
+    "resource-type",
+    "begins",
+    "ends",
+    "max-cost",
+    "access",
+    "near",
+    "km",
+];
+/// Parameters for paging and export, and those that any page accepts.
+const SETTINGS: [&str; 9] = [
+    "after",
+    "resources",
+    "table",
+    "format",
+    "language",
+    "zone",
+    "back",
+    "recorded",
+    "shown",
+];
+/// Other sites and mail programs add parameters with these prefixes to links, or with the suffix `clid`, such as `fbclid`.
+const TRACKING: [&str; 7] = ["utm_", "mtm_", "pk_", "mc_", "igsh", "_ga", "_hs"];
+
+/// Adds the filters to the form and reads them. The result is incomplete if the form has faults.
+pub(super) fn read(form: &mut Form<'_>, currency: Option<Currency>) -> Search {
+    let mut search = Search {
+        q: form.line("sought", MAX_NAME),
+        resource_type: form.line("resource-type", MAX_NAME),
+        free_from: form.minute("begins"),
+        free_until: form.minute("ends"),
+        max_cost: (form.money("max-cost", currency)).map(|most| most.to_string()),
+        access: form.term("access", Access::ALL, Access::as_str),
+        after: form.visit.asked("after").parse().ok(),
+        ..Search::default()
+    };
+    (search.latitude, search.longitude) = form.coordinates("near").unzip();
+    let km = form.number("km", 0..=MAX_KM);
+    search.within_km = km.and_then(|km| u32::try_from(km).ok());
+    for (given, needed) in [
+        ("begins", "ends"),
+        ("ends", "begins"),
+        ("near", "km"),
+        ("km", "near"),
+    ] {
+        if !form.text(given).is_empty() && form.text(needed).is_empty() {
+            let words = &form.visit.words;
+            let fault = say!(
+                words,
+                "fault-needed-with",
+                other = words.quoted(&words.term("field", given))
+            );
+            form.fault(needed, fault);
+        }
+    }
+    search
+}
+
+/// Refuses a parameter that would otherwise be ignored, such as a misspelt filter.
+pub(super) fn check_parameters(visit: &Visit) -> Result<(), Refusal> {
+    for (name, value) in &visit.query {
+        let name = name.as_str();
+        let is_tracking =
+            name.ends_with("clid") || TRACKING.iter().any(|prefix| name.starts_with(*prefix));
+        ensure!(
+            is_tracking || FILTERS.contains(&name) || SETTINGS.contains(&name),
+            Invalid,
+            "the address has the unknown filter {:?}; remove it, or use one of {}",
+            shortened(name),
+            FILTERS.join(", ")
+        );
+        let (is_readable, allowed) = match name {
+            "after" => (value.parse::<Uuid>().is_ok(), "the ID of a resource"),
+            "table" => (value == "resources", "resources"),
+            "format" => (matches!(value.as_str(), "csv" | "json"), "csv or json"),
+            _ => continue,
+        };
+        ensure!(
+            is_readable || value.is_empty(),
+            Invalid,
+            "the address has {name}={:?}; remove it, or set it to {allowed}",
+            shortened(value)
+        );
+    }
+    Ok(())
+}
+
+fn shortened(text: &str) -> String {
+    text.chars().take(MAX_NAME).collect()
+}

@@ -148,9 +148,10 @@ impl FromStr for Money {
         let unreadable =
             || Rule::Invalid.because(format!("{text:?} is no amount such as 12.50EUR"));
         let (number, code) = text.split_at(text.find(char::is_alphabetic).ok_or_else(unreadable)?);
-        let (number, currency) = (number.trim(), code.parse::<Currency>()?);
+        let number = number.trim();
         let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
         whole.parse::<i64>().map_err(|_| unreadable())?;
+        let currency = code.parse::<Currency>()?;
         let decimals = currency.decimals();
         ensure!(
             fraction.len() <= decimals,

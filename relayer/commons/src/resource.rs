@@ -106,9 +106,14 @@ pub struct Location {
 
 impl Location {
     pub(crate) fn check(&self) -> Result<(), Refusal> {
+        Self::check_degrees(self.latitude.into(), self.longitude.into())
+    }
+
+    /// Takes plain numbers, because [`Degrees`] can't hold a huge value or NaN for the refusal to quote.
+    pub(crate) fn check_degrees(latitude: f64, longitude: f64) -> Result<(), Refusal> {
         for (what, degrees, most) in [
-            ("latitude", f64::from(self.latitude), 90.0),
-            ("longitude", self.longitude.into(), 180.0),
+            ("latitude", latitude, 90.0),
+            ("longitude", longitude, 180.0),
         ] {
             ensure!(
                 degrees.abs() <= most,

@@ -13,7 +13,9 @@ use uuid::Uuid;
 
 pub(crate) use self::index::{Index, Listing, Taken};
 pub use self::scan::{Matches, Scan};
-use crate::{Access, Aggregate, Caller, Location, MAX_NAME, Period, Refusal, Rule, State, ensure};
+use crate::{
+    Access, Aggregate, Caller, Location, MAX_NAME, Money, Period, Refusal, Rule, State, ensure,
+};
 
 /// What is looked for. All that is given must hold.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
@@ -89,16 +91,42 @@ impl Search {
         match (self.latitude, self.longitude, self.within_km) {
             (None, None, None) => Ok(None),
             (Some(latitude), Some(longitude), Some(km)) => {
+                Location::check_degrees(latitude, longitude)?;
                 let middle = Location {
                     address: String::new(),
                     latitude: latitude.into(),
                     longitude: longitude.into(),
                 };
-                middle.check()?;
                 Ok(Some((middle.direction(), Location::chord(km))))
             }
-            _ => Err(Rule::Invalid.because("latitude, longitude and within_km go together")),
+            (latitude, longitude, km) => {
+                let missing = [
+                    latitude.is_none().then_some("latitude"),
+                    longitude.is_none().then_some("longitude"),
+                    km.is_none().then_some("within_km"),
+                ];
+                let missing: Vec<_> = missing.into_iter().flatten().collect();
+                Err(Rule::Invalid.because(format!(
+                    "latitude, longitude and within_km go together; add {}",
+                    missing.join(", ")
+                )))
+            }
         }
+    }
+
+    fn cost_limit(&self) -> Result<Option<Money>, Refusal> {
+        let Some(text) = &self.max_cost else {
+            return Ok(None);
+        };
+        let most = text
+            .parse::<Money>()
+            .map_err(|reason| Rule::Invalid.because(format!("max_cost can't be read: {reason}")))?;
+        ensure!(
+            most.cents >= 0,
+            Invalid,
+            "max_cost is {most}, and must be 0 or more"
+        );
+        Ok(Some(most))
     }
 
     fn words(&self) -> Result<words::Query, Refusal> {

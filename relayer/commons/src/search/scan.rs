@@ -10,7 +10,7 @@ use super::index::Listing;
 use super::words::Query;
 use super::{Found, Search};
 use crate::schedule::{ByZone, Window, days_begun};
-use crate::wire::page_size;
+use crate::wire::checked_page_size;
 use crate::{Access, Caller, Location, Money, Period, Permission, Refusal, State, ensure};
 
 /// The most work of one search. A step checks one rule against one date, or one booking, or reads [`STEP_BYTES`] of text.
@@ -79,7 +79,7 @@ impl Search {
             resource_type: (self.resource_type.as_ref()).map(|one| number(one).unwrap_or(u32::MAX)),
             access: self.access,
             circle: self.circle()?,
-            max_cost: self.max_cost.as_deref().map(str::parse).transpose()?,
+            max_cost: self.cost_limit()?,
             cooperative: caller.cooperative(),
             time,
             windows: time.map(windows).unwrap_or_default(),
@@ -93,7 +93,7 @@ impl Search {
             filter,
             types: index.types.values.len(),
             after: after.and_then(|one| state.place(one.head.id)),
-            limit: page_size(self.limit),
+            limit: checked_page_size(self.limit)?,
         })
     }
 }

@@ -1,9 +1,9 @@
 //! The parts of a request. Whatever is wrong with one is a problem that names it.
 
 use axum::body::Bytes;
-use axum::extract::{FromRequest, FromRequestParts, Path, Request};
+use axum::extract::{FromRequest, FromRequestParts, Path, Query, Request};
 use axum::http::request::Parts;
-use axum::http::{HeaderMap, StatusCode, header};
+use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use folkmoot_commons::wire::Problem;
 use folkmoot_commons::{Caller, Refusal, Rule};
@@ -94,11 +94,39 @@ impl<T: DeserializeOwned, S: Sync> FromRequestParts<S> for Asked<T> {
 
     async fn from_request_parts(head: &mut Parts, _: &S) -> Reply<Self> {
         Ok(Self(
-            axum::extract::Query::try_from_uri(&head.uri)
-                .map_err(|error| Rule::Invalid.because(error.body_text()))?
+            Query::try_from_uri(&head.uri)
+                .map_err(|error| unreadable_query(&head.uri, &error.body_text()))?
                 .0,
         ))
     }
+}
+
+/// Adds the value and the allowed values to axum's error, which names only the parameter.
+fn unreadable_query(uri: &Uri, error: &str) -> Refusal {
+    let error = error.trim_start_matches("Failed to deserialize query string: ");
+    let (name, reason) = error.split_once(": ").unwrap_or_default();
+    let pairs = Query::<Vec<(String, String)>>::try_from_uri(uri);
+    let pairs = pairs.map(|query| query.0).unwrap_or_default();
+    let given = pairs.iter().find(|pair| pair.0 == name);
+    let Some((_, value)) = given.filter(|_| !reason.starts_with("unknown field")) else {
+        return Rule::Invalid.because(format!("the query can't be read: {error}"));
+    };
+    let value: String = value.chars().take(100).collect();
+    let allowed = match name {
+        "limit" => "a whole number from 1 to 200",
+        "within_km" => "a whole number of kilometres, such as 25",
+        "latitude" => "a number between -90 and 90",
+        "longitude" => "a number between -180 and 180",
+        "owner" | "aggregate_id" => "a UUID",
+        "free_from" | "free_until" | "start" | "end" => {
+            "a time such as 2027-03-31T18:00:00Z, with %2B for the + of an offset"
+        }
+        _ => {
+            let detail = format!("{name} is {value:?}, which can't be read: {reason}");
+            return Rule::Invalid.because(detail);
+        }
+    };
+    Rule::Invalid.because(format!("{name} is {value:?}, and must be {allowed}"))
 }
 
 /// Somebody who has signed in.

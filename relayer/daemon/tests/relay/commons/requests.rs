@@ -127,3 +127,62 @@ async fn a_server_is_not_ready_until_it_has_read_the_networks_group() {
         folkmoot_commons::Rule::Unavailable
     );
 }
+
+#[tokio::test]
+async fn a_bad_parameter_is_refused_with_its_name_its_value_and_what_is_allowed() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let baker = valley.client("bakery").await;
+    let searches = [
+        (
+            "latitude=NaN&longitude=0&within_km=5",
+            "latitude is NaN, and must be between -90 and 90",
+        ),
+        (
+            "latitude=0&longitude=99999&within_km=5",
+            "longitude is 99999, and must be between -180 and 180",
+        ),
+        (
+            "latitude=north",
+            r#"latitude is "north", and must be a number between"#,
+        ),
+        ("within_km=5", "go together; add latitude, longitude"),
+        (
+            "max_cost=abc",
+            r#"max_cost can't be read: "abc" is no amount such as"#,
+        ),
+        (
+            "max_cost=-5EUR",
+            "max_cost is -5.00 EUR, and must be 0 or more",
+        ),
+        (
+            "limit=-1",
+            r#"limit is "-1", and must be a whole number from 1 to 200"#,
+        ),
+        (
+            "free_from=soon",
+            r#"free_from is "soon", and must be a time such as"#,
+        ),
+    ];
+    let searches = searches.map(|(query, reason)| (format!("resources/search?{query}"), reason));
+    let lists = [
+        "resources/search?",
+        "aggregates?kind=booking&",
+        "events?",
+        "governance/events?",
+        "proposals?",
+        "refusals?",
+    ];
+    let lists = lists.map(|list| {
+        (
+            format!("{list}limit=0"),
+            "limit is 0, and must be 1 or more",
+        )
+    });
+    for (path, reason) in searches.into_iter().chain(lists) {
+        let response = baker.request(Method::GET, &path).send().await.unwrap();
+        assert_eq!(response.status(), 422, "{path}");
+        let problem: Value = response.json().await.unwrap();
+        let detail = problem["detail"].as_str().unwrap();
+        assert!(detail.contains(reason), "{path}: {detail}");
+    }
+}

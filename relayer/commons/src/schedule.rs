@@ -162,13 +162,24 @@ impl Recurrence {
         let (zone, pattern) = self.compile()?;
         let days = pattern.all().take(MAX_LIST + 1);
         let all: Vec<_> = days.filter_map(|day| self.on(zone, date_of(day))).collect();
-        ensure!(
-            all.len() <= MAX_LIST,
-            Invalid,
-            "the series {} has more than {MAX_LIST} dates; end it with COUNT or UNTIL",
-            self.rrule
-        );
-        Ok(all)
+        if all.len() <= MAX_LIST {
+            return Ok(all);
+        }
+        let parsed = Reader { of: self, zone }.read()?;
+        let last = local(zone, all[MAX_LIST - 1].start).date();
+        Err(match (parsed.rule.get_count(), parsed.until) {
+            (Some(count), _) => Rule::Invalid.because(format!(
+                "COUNT is {count}, and a series has at most {MAX_LIST} dates; lower COUNT, and book the later dates as another series"
+            )),
+            (None, Some(_)) => Rule::Invalid.because(format!(
+                "the series {} has more than {MAX_LIST} dates; set UNTIL to {last} or earlier, and book the later dates as another series",
+                self.rrule
+            )),
+            (None, None) => Rule::Invalid.because(format!(
+                "the series {} has more than {MAX_LIST} dates; end it with COUNT or UNTIL",
+                self.rrule
+            )),
+        })
     }
 
     pub(crate) fn check(&self) -> Result<(), Refusal> {

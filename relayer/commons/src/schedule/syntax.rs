@@ -147,21 +147,33 @@ impl Reader<'_> {
         let start = self.of.start;
         let frequency = rule.get_freq();
         let is_numbered = |day: &rrule::NWeekday| matches!(day, rrule::NWeekday::Nth(..));
-        // some programs repeat the start's time of day in the rule
-        let times = [
-            (rule.get_by_hour(), start.hour()),
-            (rule.get_by_minute(), start.minute()),
-            (rule.get_by_second(), start.second()),
-        ];
         ensure!(
             !matches!(
                 frequency,
                 Frequency::Hourly | Frequency::Minutely | Frequency::Secondly
-            ) && (times.iter()).all(|(list, own)| list.iter().all(|one| u32::from(*one) == *own)),
+            ),
             Invalid,
-            "the rule {} is finer than a day; give one rule for each time of day",
-            self.of.rrule
+            "FREQ is {frequency}, and must be DAILY, WEEKLY, MONTHLY or YEARLY; give one rule for each time of day"
         );
+        // some programs repeat the start's time of day in the rule
+        for (part, given, own) in [
+            ("BYHOUR", rule.get_by_hour(), start.hour()),
+            ("BYMINUTE", rule.get_by_minute(), start.minute()),
+            ("BYSECOND", rule.get_by_second(), start.second()),
+        ] {
+            ensure!(
+                given.iter().all(|one| u32::from(*one) == own),
+                Invalid,
+                "{part} is {}, and must be {own} because the first period starts at {} in {}; remove it or change the start, and give one rule for each time of day",
+                given
+                    .iter()
+                    .map(u8::to_string)
+                    .collect::<Vec<_>>()
+                    .join(","),
+                start.time(),
+                self.zone
+            );
+        }
         ensure!(
             matches!(frequency, Frequency::Monthly | Frequency::Yearly)
                 || !rule.get_by_weekday().iter().any(is_numbered),

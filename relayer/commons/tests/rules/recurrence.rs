@@ -84,7 +84,15 @@ fn a_rule_that_cannot_be_followed_is_refused_by_name() {
         ("FREQ=WEEKLY;BYDAY=MO-FR;COUNT=3", "BYDAY"),
         ("FREQ=WEEKLY;BYDAY=2MO;COUNT=3", "BYDAY"),
         ("FREQ=WEEKLY;UNTIL=15/03/2027", "UNTIL"),
-        ("FREQ=WEEKLY;COUNT=3;BYHOUR=10", "finer than a day"),
+        (
+            "FREQ=WEEKLY;COUNT=3;BYHOUR=10",
+            "BYHOUR is 10, and must be 9 because the first period starts at 09:00:00 in Europe/Madrid; remove it",
+        ),
+        (
+            "FREQ=DAILY;COUNT=3;BYMINUTE=0,30",
+            "BYMINUTE is 0,30, and must be 0",
+        ),
+        ("FREQ=HOURLY;COUNT=3", "FREQ is HOURLY, and must be DAILY"),
         ("FREQ=WEEKLY;COUNT=3;RSCALE=HEBREW", "RSCALE"),
         ("FREQ=MONTHLY;BYDAY=MO;BYSETPOS=6", "no date"),
     ];
@@ -100,6 +108,30 @@ fn a_rule_that_cannot_be_followed_is_refused_by_name() {
         })
         .collect();
     assert!(unnamed.is_empty(), "{unnamed:#?}");
+}
+
+#[test]
+fn a_series_with_too_many_dates_is_refused_with_a_remedy_that_works() {
+    for (rule, reason) in [
+        (
+            "FREQ=DAILY;COUNT=61",
+            "COUNT is 61, and a series has at most 60 dates; lower COUNT",
+        ),
+        (
+            "FREQ=DAILY;UNTIL=20271231",
+            "more than 60 dates; set UNTIL to 2027-04-29 or earlier",
+        ),
+        (
+            "FREQ=DAILY",
+            "more than 60 dates; end it with COUNT or UNTIL",
+        ),
+    ] {
+        let refused = dates(rule).unwrap_err();
+        assert!(refused.detail.contains(reason), "{refused}");
+    }
+    for rule in ["FREQ=DAILY;COUNT=60", "FREQ=DAILY;UNTIL=2027-04-29"] {
+        assert_eq!(dates(rule).unwrap().split(' ').count(), 60, "{rule}");
+    }
 }
 
 #[test]

@@ -140,6 +140,8 @@ why-commons-period-longer-than-days = the period { $period } is longer than { $m
 why-commons-period-not-in-whole-seconds = the period { $period } is not in whole seconds
 why-commons-from-to = from { $start } to { $end }
 why-commons-series-has-more-than-dates = the series { $rule } has more than { $max_list } dates; end it with COUNT or UNTIL
+why-commons-series-count-too-high = COUNT is { $count }, and a series has at most { $max_list } dates; lower COUNT, and book the later dates as another series
+why-commons-series-until-too-late = the series { $rule } has more than { $max_list } dates; set UNTIL to { $last } or earlier, and book the later dates as another series
 why-commons-rule-has-no-date = the rule { $rule } has no date
 why-commons-rule-cant-be-used = the rule { $rule } can't be used: { $error }
 why-commons-rule-not-in-ascii = the rule { $rule } is not in ASCII
@@ -150,7 +152,8 @@ why-commons-rule-start-differs = { $name } is { $given } in { $zone }, and the f
 why-commons-rule-exdate-misses = EXDATE { $value } excludes nothing, because each period starts at { $start } in { $zone }
 why-commons-rule-time-unreadable = { $name } has { $value }, and needs a date or time such as 20270331 or 20270331T170000, with a Z for UTC
 why-commons-rule-day-unreadable = BYDAY has { $value }, and needs a list such as MO,TU,WE or 2TU,-1FR
-why-commons-rule-finer-than-day-give = the rule { $rule } is finer than a day; give one rule for each time of day
+why-commons-rule-too-frequent = FREQ is { $frequency }, and must be DAILY, WEEKLY, MONTHLY or YEARLY; give one rule for each time of day
+why-commons-rule-time-differs = { $part } is { $given }, and must be { $own } because the first period starts at { $start } in { $zone }; remove it or change the start, and give one rule for each time of day
 why-commons-no-time-zone-such-as = { $name } is no time zone such as Europe/Madrid
 
 ## relayer/commons/src/search.rs

@@ -140,6 +140,8 @@ why-commons-period-longer-than-days = el periodo { $period } dura más de { $max
 why-commons-period-not-in-whole-seconds = el periodo { $period } no está en segundos enteros
 why-commons-from-to = del { $start } al { $end }
 why-commons-series-has-more-than-dates = la serie { $rule } tiene más de { $max_list } fechas; ponle fin con COUNT o UNTIL
+why-commons-series-count-too-high = COUNT es { $count }, y una serie tiene como máximo { $max_list } fechas; reduce COUNT y reserva las fechas posteriores en otra serie
+why-commons-series-until-too-late = la serie { $rule } tiene más de { $max_list } fechas; pon UNTIL en { $last } o antes, y reserva las fechas posteriores en otra serie
 why-commons-rule-has-no-date = la regla { $rule } no tiene ninguna fecha
 why-commons-rule-cant-be-used = no se puede usar la regla { $rule }: { $error }
 why-commons-rule-not-in-ascii = la regla { $rule } no está en ASCII
@@ -150,7 +152,8 @@ why-commons-rule-start-differs = { $name } es { $given } en { $zone }, y el prim
 why-commons-rule-exdate-misses = EXDATE { $value } no excluye nada, porque cada periodo empieza a las { $start } en { $zone }
 why-commons-rule-time-unreadable = { $name } tiene { $value }, y necesita una fecha u hora como 20270331 o 20270331T170000, con una Z para UTC
 why-commons-rule-day-unreadable = BYDAY tiene { $value }, y necesita una lista como MO,TU,WE o 2TU,-1FR
-why-commons-rule-finer-than-day-give = la regla { $rule } se repite más de una vez al día; indica una regla para cada hora del día
+why-commons-rule-too-frequent = FREQ es { $frequency }, y debe ser DAILY, WEEKLY, MONTHLY o YEARLY; indica una regla para cada hora del día
+why-commons-rule-time-differs = { $part } es { $given }, y debe ser { $own } porque el primer periodo empieza a las { $start } en { $zone }; quítalo o cambia el inicio, e indica una regla para cada hora del día
 why-commons-no-time-zone-such-as = { $name } no es una zona horaria como Europe/Madrid
 
 ## relayer/commons/src/search.rs

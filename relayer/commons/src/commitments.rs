@@ -8,7 +8,6 @@ use uuid::Uuid;
 use crate::schedule::{Hours, without};
 use crate::{
     Aggregate, Body, Command, Fact, Location, Period, Refusal, Resource, Rule, State, Status,
-    ensure,
 };
 
 /// A resource that moves by less than this has only had its coordinates corrected.
@@ -91,17 +90,38 @@ fn check_change(
     let broken = promised
         .into_iter()
         .filter(|(one, period)| is_lost(*period) || is_shifted(one));
-    let broken: Vec<_> = broken.map(|(one, _)| one.head.id).collect();
-    let named: Vec<_> = broken.iter().take(MAX_NAMED).map(Uuid::to_string).collect();
-    ensure!(
-        broken.is_empty(),
-        Taken,
-        "this change to {} affects {} of its bookings and exchanges, starting with {}; end them first, which costs the bookers nothing",
+    let mut broken: Vec<_> = broken.map(|(one, _)| one).collect();
+    // An approved exchange is the hardest to end, so the owner hears of it before cancelling anything.
+    broken.sort_by_key(|one| one.head.status != Status::Approved);
+    let Some(first) = broken.first() else {
+        return Ok(());
+    };
+    let named = broken.iter().take(MAX_NAMED);
+    let named: Vec<_> = named.map(|one| one.head.id.to_string()).collect();
+    Err(Rule::Taken.because(format!(
+        "this change to {} affects {} of its bookings and exchanges, starting with {}; {}",
         old.name,
         broken.len(),
-        named.join(", ")
-    );
-    Ok(())
+        named.join(", "),
+        how_to_end(first)
+    )))
+}
+
+/// Returns the step by which the owner ends a booking or an exchange.
+fn how_to_end(one: &Aggregate) -> String {
+    let id = one.head.id;
+    match one.held_days() {
+        Some((_, days)) if one.head.status == Status::Approved => format!(
+            "exchange {id} is approved, and ends after {} or when both cooperatives confirm its last step; to end it sooner, raise a dispute on its page or with `folkmoot exchange dispute {id} REASON`, then propose a resolution that ends the dealing, which both cooperatives must approve",
+            days.end_date
+        ),
+        Some(_) => format!(
+            "first withdraw the proposed exchange on its page or with `folkmoot exchange withdraw {id}`"
+        ),
+        None => format!(
+            "first cancel the booking on its page or with `folkmoot booking cancel {id}`, which costs the booker nothing"
+        ),
+    }
 }
 
 /// Returns the bookings and exchanges that still rely on a resource, soonest first.

@@ -229,6 +229,31 @@ fn a_resource_with_bookings_is_not_withdrawn_closed_or_moved() {
 }
 
 #[test]
+fn a_refused_withdrawal_says_how_to_end_the_booking_or_exchange() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({})).unwrap();
+    let assert_says = |scene: &Scene, remedy: String| {
+        let refused = refusal(scene, 0, "withdrawn", Some(van), json!({}));
+        assert_eq!(refused.rule, Rule::Taken);
+        assert!(refused.detail.contains(&remedy), "{refused}");
+    };
+    let week = days("2027-03-03", "2027-03-07");
+    let exchange = scene.exchange(1, van, week).unwrap();
+    assert_says(&scene, format!("`folkmoot exchange withdraw {exchange}`"));
+    let booking = scene.book(2, van, hours(20, 21), json!({})).unwrap();
+    assert_says(&scene, format!("`folkmoot booking cancel {booking}`"));
+    scene.adopt(exchange, &[0, 1]).unwrap();
+    assert_says(
+        &scene,
+        format!("exchange {exchange} is approved, and ends after 2027-03-07"),
+    );
+    assert_says(
+        &scene,
+        format!("`folkmoot exchange dispute {exchange} REASON`"),
+    );
+}
+
+#[test]
 fn a_new_time_zone_does_not_move_the_days_of_an_exchange() {
     let mut scene = Scene::new();
     let van = scene.van(always_open_in("Europe/Madrid")).unwrap();

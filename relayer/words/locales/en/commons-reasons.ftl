@@ -34,7 +34,10 @@ why-commons-damage-deposit-raise-dispute-for = damage is { $damage }, and the de
 ## relayer/commons/src/commitments.rs
 
 why-commons-reserved = { $title } is reserved { $period }; choose another time, or book under the exchange that reserves it
-why-commons-change-affects-bookings = this change to { $name } affects { $count } of its bookings and exchanges, starting with { $ids }; end them first, which costs the bookers nothing
+why-commons-change-affects-bookings = this change to { $name } affects { $count } of its bookings and exchanges, starting with { $ids }; { $remedy }
+why-commons-end-approved-exchange = exchange { $id } is approved, and ends after { $last } or when both cooperatives confirm its last step; to end it sooner, raise a dispute on its page or with `folkmoot exchange dispute { $exchange } REASON`, then propose a resolution that ends the dealing, which both cooperatives must approve
+why-commons-end-proposed-exchange = first withdraw the proposed exchange on its page or with `folkmoot exchange withdraw { $id }`
+why-commons-end-booking = first cancel the booking on its page or with `folkmoot booking cancel { $id }`, which costs the booker nothing
 
 ## relayer/commons/src/cooperative.rs
 

@@ -315,7 +315,7 @@ async fn an_incomplete_unreadable_or_unknown_filter_is_reported() {
         ("near=43,-2&km=far", "a whole number from 0 to"),
         ("begins=&ends=2027-03-31T18:00", "or clear “Until”"),
         ("begins=soon", "“soon” is not a date and time"),
-        ("sougth=van", "or use one of sought, resource-type"),
+        ("max_cost=5", "or use one of sought, resource-type"),
         ("after=7", "set it to the ID of a resource"),
         ("table=resources&format=xml", "set it to csv or json"),
     ] {

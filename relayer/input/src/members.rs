@@ -18,7 +18,7 @@ use folkmoot_rules::check_line;
 
 use crate::clean;
 use headings::Headings;
-pub use values::{has_email, split_wallets};
+pub use values::{has_email, has_full_email, split_wallets};
 
 /// A list as it was read. Use [`MemberList::seats`] or [`MemberList::members`] to get its rows.
 #[derive(Debug, Clone, Default)]
@@ -179,9 +179,11 @@ impl Member {
         let parts = self.name.split(['\n', '\t']).map(str::trim);
         let parts: Vec<&str> = parts.filter(|part| !part.is_empty()).collect();
         let name = parts.join(" ");
+        let holder = self.wallet.as_deref().unwrap_or_default();
+        let is_person = !holder.starts_with("group:") && !holder.starts_with("contract:");
         if self.wallet.is_none() && self.email.is_none() {
             Err(Fault::NoWallet)
-        } else if has_email(&name) {
+        } else if has_full_email(&name) || is_person && has_email(&name) {
             Err(Fault::EmailInName)
         } else if name.is_empty()
             || values::is_error(&name)

@@ -16,6 +16,8 @@ pub const NAME: &[&str] = &[
     "nombrecompleto",
     "nombreyapellidos",
 ];
+/// The headings in [`NAME`] that mean the first name if the list also has a last name.
+pub const SHORT_NAME: &[&str] = &["name", "names"];
 /// Used only if there is no other name column, because such a column may hold member numbers.
 pub const PERSON: &[&str] = &["member", "members", "person", "miembro", "socio", "socia"];
 pub const FIRST_NAME: &[&str] = &[
@@ -33,7 +35,11 @@ pub const LAST_NAME: &[&str] = &[
     "last",
     "apellidos",
     "apellido",
+    "primerapellido",
+    "apellido1",
+    "apellidopaterno",
 ];
+pub const SECOND_LAST_NAME: &[&str] = &["segundoapellido", "apellido2", "apellidomaterno"];
 pub const WALLET: &[&str] = &[
     "wallet",
     "wallets",

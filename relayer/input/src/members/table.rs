@@ -7,7 +7,7 @@ use folkmoot_api::msg::Standing;
 use super::cells::{is_blank, is_declaration};
 use super::headings::{
     EMAIL, FIRST_NAME, Headings, LAST_NAME, MAYBE_STANDING, MAYBE_WALLET, MAYBE_WEIGHT, NAME,
-    PERSON, STANDING, WALLET, WEIGHT,
+    PERSON, SECOND_LAST_NAME, SHORT_NAME, STANDING, WALLET, WEIGHT,
 };
 use super::values::{self, emails, has_wallet, is_wallet};
 use super::{Fault, Member, MemberList, Notice};
@@ -21,7 +21,7 @@ struct Row {
 
 /// The position of each column that is read.
 struct Columns {
-    /// One column, or the first and the last name.
+    /// One column, or the first name and the last names.
     name: Vec<usize>,
     wallet: Option<usize>,
     email: Option<usize>,
@@ -105,10 +105,14 @@ impl Columns {
         };
         let has_no_vote = |cell: &str| values::standing(cell).is_some_and(|one| !one.is_core());
         let is_weight = |cell: &str| values::weight(cell).is_some();
+        let second_last = named(SECOND_LAST_NAME);
         let name = match (named(NAME), named(FIRST_NAME), named(LAST_NAME)) {
+            (Some(name), None, Some(last)) if named(SHORT_NAME) == Some(name) => {
+                [name, last].into_iter().chain(second_last).collect()
+            }
             (Some(name), ..) => vec![name],
             (None, None, None) => named(PERSON).into_iter().collect(),
-            (None, first, last) => first.into_iter().chain(last).collect(),
+            (None, first, last) => first.into_iter().chain(last).chain(second_last).collect(),
         };
         Self {
             name,
@@ -141,8 +145,7 @@ impl Columns {
         if (row.cells.iter()).any(|cell| self.swallows_rows(cell, headings.delimiter)) {
             return Err(Fault::OpenQuote);
         }
-        let width = headings.cells.len();
-        if self.name.contains(&(width - 1)) && row.cell(width).is_some() {
+        if self.may_have_split_name(row, headings.cells.len()) {
             return Err(Fault::ExtraCells);
         }
         let cell = |column: Option<usize>| row.cell(column?);
@@ -160,14 +163,34 @@ impl Columns {
             .iter()
             .filter_map(|column| row.cell(*column))
             .collect();
+        let name = match name[..] {
+            // The first column already holds the whole name.
+            [whole, last] if whole.ends_with(&format!(" {last}")) => whole.to_owned(),
+            _ => name.join(" "),
+        };
         Ok(Member {
             line: row.line,
-            name: name.join(" "),
+            name,
             wallet: cell(self.wallet).map(str::to_owned),
             email: cell(self.email).map(str::to_owned),
             standing,
             weight,
         })
+    }
+
+    /// Whether a row is wider than the headings because of a delimiter in its name, as in an unquoted `Lee, Ann`.
+    fn may_have_split_name(&self, row: &Row, width: usize) -> bool {
+        let is_after_name = |column: &usize| self.name.iter().all(|name| name < column);
+        let holds_wallet = |column: usize| row.cell(column).is_some_and(is_wallet);
+        let holds_email = |column: usize| row.cell(column).is_some_and(values::has_full_email);
+        let wallet = self.wallet.filter(is_after_name);
+        // A cell that is under its own heading shows that the cells before it haven't moved.
+        let is_aligned = wallet.is_some_and(holds_wallet)
+            || self.email.filter(is_after_name).is_some_and(holds_email);
+        let end = row.cells.len();
+        let has_overflow = (width..end).any(|column| row.cell(column).is_some());
+        let has_moved_wallet = wallet.is_some_and(|column| (column + 1..end).any(holds_wallet));
+        end > width && !is_aligned && (has_overflow || has_moved_wallet)
     }
 
     /// Whether two stray quotes have turned other members' rows into one cell.

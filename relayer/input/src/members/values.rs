@@ -44,6 +44,22 @@ pub fn emails(text: &str) -> impl Iterator<Item = &str> {
         .filter(is_email)
 }
 
+/// Whether a name has a complete email address in it, even one with stray spaces, such as `ann@example .org`.
+///
+/// Use this check for the name of a group, which may be called `bikes@work`. Use [`has_email`] for a person.
+pub fn has_full_email(name: &str) -> bool {
+    let words: Vec<&str> = name.split_whitespace().collect();
+    let closed = words.join(" ").replace(" .", ".");
+    // Capitals suggest an ordinary name, such as `Ann @ St. Mary`.
+    let joined = closed
+        .replace(". ", ".")
+        .replace(" @", "@")
+        .replace("@ ", "@");
+    emails(name).next().is_some()
+        || emails(&closed).next().is_some()
+        || emails(&joined).any(|address| !address.contains(char::is_uppercase))
+}
+
 /// Whether a name has an email address in it, even one that lacks its ending, such as `ann@example`.
 pub fn has_email(name: &str) -> bool {
     let is_lower_case = |part: &str| {
@@ -57,8 +73,7 @@ pub fn has_email(name: &str) -> bool {
     let words =
         name.split(|character: char| character.is_whitespace() || "<>(),;".contains(character));
     let mut parts = words.filter_map(|word| word.split_once('@'));
-    emails(name).next().is_some()
-        || parts.any(|(user, host)| is_lower_case(user) && is_lower_case(host))
+    has_full_email(name) || parts.any(|(user, host)| is_lower_case(user) && is_lower_case(host))
 }
 
 /// Whether a cell is a spreadsheet's error value, such as `#REF!`, `#¿NOMBRE?` or `#N/A`.

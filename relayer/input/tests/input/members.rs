@@ -102,8 +102,8 @@ fn whatever_is_left_out_or_assumed_is_reported() {
             ignored(&["address"]),
         ),
         (
-            "name,surname,wallet\nAnn,Lee,$1",
-            "Ann",
+            "full name,surname,wallet\nAnn Lee,Lee,$1",
+            "Ann Lee",
             ignored(&["surname"]),
         ),
         (
@@ -224,4 +224,64 @@ fn a_list_may_have_email_addresses_instead_of_wallets() {
         assert_eq!(read, [("Ann Lee", Some("ann@example.org"))], "{list:?}");
         assert_eq!(notices, []);
     }
+}
+
+#[test]
+fn a_surname_is_joined_to_the_name_once() {
+    for (list, name) in [
+        ("name,surname,wallet\nAnn,Lee,$1", "Ann Lee"),
+        ("Last name,Name,Wallet\nLee,Ann,$1", "Ann Lee"),
+        ("name,surname,wallet\nAnn Lee,Lee,$1", "Ann Lee"),
+        ("nombre,apellidos,cartera\nAna,Gil Paz,$1", "Ana Gil Paz"),
+        (
+            "Nombre;Apellido 1;Apellido 2;Cartera\nAna;Gil;Gil;$1",
+            "Ana Gil Gil",
+        ),
+    ] {
+        check(list, &[name], &[]);
+    }
+}
+
+#[test]
+fn an_unquoted_comma_in_a_name_is_reported_as_extra_cells() {
+    for list in [
+        "name,wallet\nLee, Ann,$1",
+        "name,address\nLee, Ann,$1",
+        "name,email,wallet\nLee, Ann,ann@example.org,$1",
+        "name,wallet,standing\nLee, Ann,$1,",
+        "wallet,name,note\n$1,Lee, Ann,new",
+        "name,email\nLee, Ann,ann@example.org",
+    ] {
+        assert_eq!(read(list), Err(vec![(2, Fault::ExtraCells)]), "{list:?}");
+    }
+    check("name,wallet\n\"Lee, Ann\",$1,", &["Lee, Ann"], &[]);
+    check("wallet,name\n$1,Ann,", &["Ann"], &[]);
+}
+
+#[test]
+fn spaces_do_not_hide_an_email_address() {
+    for name in [
+        "Ann ann@x .org",
+        "Ann ann@x. org",
+        "Ann ann @ x.org",
+        "Ann@X .org",
+    ] {
+        let list = format!("name,wallet\n{name},$1");
+        assert_eq!(read(&list), Err(vec![(2, Fault::EmailInName)]), "{name}");
+    }
+    for name in ["Ann @ St. Mary", "Ann @ann.example.org"] {
+        check(&format!("name,wallet\n{name},$1"), &[name], &[]);
+    }
+}
+
+#[test]
+fn a_member_group_may_have_an_at_sign_in_its_name() {
+    let is_read = |name: &str, holder: &str| {
+        let list = format!("name,wallet\n{name},{holder}");
+        MemberList::parse(&list).members().is_ok()
+    };
+    let group = format!("group:{}@3d", wallet(1));
+    assert!(is_read("bikes@work", &group));
+    assert!(!is_read("bikes@work.org", &group));
+    assert!(!is_read("bikes@work", &wallet(1)));
 }

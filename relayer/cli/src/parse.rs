@@ -14,7 +14,7 @@ use folkmoot_group::limits::MAX_WALLETS;
 use folkmoot_group::msg::{Claimant, Standing};
 use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_input::document::Format;
-use folkmoot_input::members::{has_email, split_wallets};
+use folkmoot_input::members::{has_email, has_full_email, split_wallets};
 use folkmoot_presets::{House, Preset, UnknownPreset};
 use folkmoot_rules::{
     self as rules, AddressError, Choice, ChoiceError, ProposalId, Rule, Seconds, ethereum_account,
@@ -257,12 +257,25 @@ pub fn member(text: &str) -> Result<(String, Holder), ParseError> {
     if name.trim().is_empty() {
         return Err(wrong("member", text, expected));
     }
-    Ok((public_name(name.trim())?, holder(rest.trim())?))
+    let holder = holder(rest.trim())?;
+    Ok((seat_name(name.trim(), &holder)?, holder))
 }
 
-/// A member's name, which anyone can read on the chain.
+/// The name of any kind of member, which anyone can read on the chain.
 pub fn public_name(text: &str) -> Result<String, ParseError> {
-    if has_email(text) {
+    without_email(text, has_full_email)
+}
+
+/// Like [`public_name`], but also refuses an address without its ending, such as `ann@example`, if the holder is a person.
+pub fn seat_name(text: &str, holder: &Holder) -> Result<String, ParseError> {
+    match holder {
+        Holder::Keys { .. } => without_email(text, has_email),
+        _ => public_name(text),
+    }
+}
+
+fn without_email(text: &str, has_address: fn(&str) -> bool) -> Result<String, ParseError> {
+    if has_address(text) {
         let expected = "names are public, so leave out the email address";
         return Err(wrong("name", text, expected));
     }

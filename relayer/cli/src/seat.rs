@@ -216,6 +216,9 @@ async fn change(changes: Changes, sign: &ActingArgs, output: &mut Output) -> Res
     }
     let session = Session::acting(sign).await?;
     let before = Reader::new(&session.client, &group).seat(seat).await?;
+    if let Some(name) = &name {
+        parse::seat_name(name, holder.as_ref().unwrap_or(&before.holder))?;
+    }
     let title = format!("Change seat {seat}, {}", words::line(&before.name));
     let action = Action::ChangeSeat {
         seat,

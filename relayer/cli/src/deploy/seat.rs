@@ -40,7 +40,8 @@ pub enum Sitter {
 pub fn seat(words: &SeatWords, names: &BTreeSet<String>) -> Result<Seat, CliError> {
     let sitter = sitter(words, names)?;
     let name = match (&words.name, &sitter) {
-        (Some(name), _) => parse::public_name(name)?,
+        (Some(name), Sitter::Known(holder)) => parse::seat_name(name, holder)?,
+        (Some(name), Sitter::Group { .. }) => parse::public_name(name)?,
         (None, Sitter::Group { name, .. }) => name.clone(),
         (None, Sitter::Known(_)) => return Err(CliError::refused("it has no name")),
     };

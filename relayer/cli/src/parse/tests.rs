@@ -272,3 +272,19 @@ fn a_pledge_may_be_nothing() {
     assert!(coin("0ustake").is_err());
     assert!(coin_or_none("ustake").is_err());
 }
+
+#[test]
+fn only_a_person_is_refused_a_name_like_bikes_at_work() {
+    for holder in [
+        format!("group:{CONTRACT}@3d"),
+        format!("contract:{CONTRACT}"),
+    ] {
+        assert_eq!(
+            member(&format!("bikes@work={holder}")).unwrap().0,
+            "bikes@work"
+        );
+        assert!(member(&format!("info@bikes.coop={holder}")).is_err());
+    }
+    let error = member(&format!("ann@example={ACCOUNT}")).unwrap_err();
+    assert!(error.to_string().contains("names are public"), "{error}");
+}

@@ -71,6 +71,9 @@ pub fn remedy(format: Format, text: &str, line: usize, message: &str) -> Option<
     Some(match (format, value) {
         _ if text.trim().is_empty() => "the file is empty",
         _ if message.contains("duplicate key") => "keep only one of them",
+        _ if has_nested_quotes(line) => {
+            "the text has quotes inside it, so put straight double quotes (\") around it and use curly quotes or \\\" inside"
+        }
         _ if line.contains(DOUBLE_QUOTES) || line.contains(SINGLE_QUOTES) => {
             "use straight quotes (\") around text"
         }
@@ -99,6 +102,33 @@ pub fn remedy(format: Format, text: &str, line: usize, message: &str) -> Option<
         }
         _ => return None,
     })
+}
+
+/// Whether a quote ends a string in the middle of its text, as in `"The "Mill" group"` or `'Ann's'`.
+fn has_nested_quotes(line: &str) -> bool {
+    if line.contains("= \"\"\"") || line.contains("= '''") {
+        return false;
+    }
+    let is_text = |next: &char| !next.is_whitespace() && !",;:=.]}#".contains(*next);
+    let (mut characters, mut open, mut previous) = (line.chars().peekable(), None, ' ');
+    while let Some(character) = characters.next() {
+        match (open, character) {
+            (None, '#') => break,
+            (None, '"' | '\'') if !previous.is_alphanumeric() => open = Some(character),
+            (Some('"'), '\\') => {
+                characters.next();
+            }
+            (Some(quote), _) if quote == character => {
+                if characters.peek().is_some_and(is_text) {
+                    return true;
+                }
+                open = None;
+            }
+            _ => {}
+        }
+        previous = character;
+    }
+    false
 }
 
 /// Suggests how to fix a value of the wrong type.

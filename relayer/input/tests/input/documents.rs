@@ -88,6 +88,11 @@ fn errors_name_the_line_and_the_remedy() {
         (Toml, "\nname = Mill", 2, "put text in double quotes"),
         (Toml, "name = \"Mill”", 1, "straight quotes"),
         (Toml, "name = \"C:\\Users\\ann\"", 1, "each backslash twice"),
+        (Toml, "name = “The “Mill” group”", 1, "quotes inside it"),
+        (Toml, "name = ““Mill” group”", 1, "quotes inside it"),
+        (Toml, "name = ‘Ann’s’", 1, "quotes inside it"),
+        (Toml, "name = \"The \"Mill\"\"", 1, "quotes inside it"),
+        (Json, "{“name”: “The “Mill””}", 1, "quotes inside it"),
         (Toml, "name: Mill", 1, "write key = value"),
         (Toml, "name = 'A'\nseats = 'Ann'", 2, "square brackets"),
         (

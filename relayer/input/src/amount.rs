@@ -15,6 +15,14 @@ const SYMBOLS: [(char, &[&str]); 4] = [
     ),
 ];
 
+/// Returns the currency codes that a symbol such as `€` may stand for. Any other text has none.
+pub fn currencies_of_symbol(text: &str) -> &'static [&'static str] {
+    let found = SYMBOLS
+        .into_iter()
+        .find(|(symbol, _)| text.chars().eq([*symbol]));
+    found.map(|(_, codes)| codes).unwrap_or_default()
+}
+
 /// What an amount is counted in, and how its writer marks decimals.
 ///
 /// `12.50`, `12,50`, `1,234.50`, `1.234,50` and `1 234,50` are read in every language. `1,500` could be either 1500 or 1.5.

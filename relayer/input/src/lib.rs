@@ -8,7 +8,7 @@ pub mod document;
 mod file;
 pub mod members;
 
-pub use amount::{AmountError, AmountFormat};
+pub use amount::{AmountError, AmountFormat, currencies_of_symbol};
 pub use clean::clean;
 pub use file::{DecodeError, Decoded, decode, read_file};
 

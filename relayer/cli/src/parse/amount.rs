@@ -4,19 +4,27 @@ use cosmwasm_std::Coin;
 use folkmoot_chain::is_denom;
 use folkmoot_commons::{Currency, Money};
 use folkmoot_group::limits::MAX_COINS;
-use folkmoot_input::{AmountError, AmountFormat};
+use folkmoot_input::{AmountError, AmountFormat, currencies_of_symbol};
+use folkmoot_words::Words;
 
 use super::{ParseError, wrong};
 use crate::words;
 
 const WHOLE_UNITS: &str = "write a whole number and a denomination, such as 500ustake";
+const NAME_A_COIN: &str =
+    "To write 12.50EUR, name the coin first, such as FOLKMOOT_DENOMINATIONS=ueur:6:EUR";
 
-/// Reads coins such as `500ustake,3uatom`. A comma separates coins only after a unit.
+/// Reads coins such as `500ustake,3uatom`. A comma separates coins only after a number and its unit.
 pub fn coins(text: &str) -> Result<Vec<Coin>, ParseError> {
-    let mut has_unit = false;
+    let (mut has_number, mut has_unit) = (false, false);
     let ends_coin = |character: char| {
-        has_unit |= !is_numeric(character);
-        character == ',' && std::mem::take(&mut has_unit)
+        has_number |= character.is_numeric();
+        has_unit |= has_number && !is_numeric(character);
+        let is_end = character == ',' && has_unit;
+        if is_end {
+            (has_number, has_unit) = (false, false);
+        }
+        is_end
     };
     let coins = text
         .split(ends_coin)
@@ -48,19 +56,57 @@ pub fn coin(text: &str) -> Result<Coin, ParseError> {
 
 /// Like [`coin`], but allows zero.
 pub fn coin_or_none(text: &str) -> Result<Coin, ParseError> {
+    coin_in(words::here(), text)
+}
+
+/// Splits `12,50 €` or `€12,50` into the number and the unit.
+fn split_unit(text: &str) -> (&str, &str) {
     let (number, unit) = text.split_at(text.find(|character| !is_numeric(character)).unwrap_or(0));
-    let (words, unit) = (words::here(), unit.trim_end());
+    let (symbol, rest) = text.split_at(text.find(is_numeric).unwrap_or(0));
+    match currencies_of_symbol(symbol) {
+        [] => (number, unit.trim_end()),
+        _ => (rest, symbol),
+    }
+}
+
+/// Returns the denomination that a unit is the display name or the symbol of.
+fn named_denom<'a>(words: &'a Words, number: &str, unit: &str) -> Option<&'a str> {
     // An amount in the chain's own denomination is always in its smallest unit.
-    if let Some(denom) = words.denom_called(unit).filter(|denom| *denom != unit) {
+    let called = |name: &str| {
+        words
+            .denom_called(name)
+            .filter(|denom| *denom != name && *denom != unit)
+    };
+    let codes = currencies_of_symbol(unit).iter();
+    let of_symbol: Vec<&str> = codes.copied().filter_map(called).collect();
+    // `500atom` could be a denomination of the chain, but `12,5atom` can only mean ATOM.
+    let has_decimals =
+        number.contains(['.', ',']) && AmountFormat::new(unit, 0, '.').read(number).is_err();
+    match of_symbol[..] {
+        [denom] => Some(denom),
+        _ if has_decimals => called(unit).or_else(|| called(&unit.to_uppercase())),
+        _ => called(unit),
+    }
+}
+
+fn coin_in(words: &Words, text: &str) -> Result<Coin, ParseError> {
+    let (number, unit) = split_unit(text);
+    if let Some(denom) = named_denom(words, number, unit) {
         return words
             .parse_coin(number, denom)
             .map_err(|fault| wrong("amount", text, fault));
     }
     let expected = match AmountFormat::new(unit, 0, '.').read(number) {
+        _ if !currencies_of_symbol(unit).is_empty() => {
+            format!("it isn't clear which coin {unit} means, so {WHOLE_UNITS}. {NAME_A_COIN}")
+        }
         _ if !is_denom(unit) => WHOLE_UNITS.to_owned(),
         Ok(amount) => return Ok(Coin::new(amount, unit)),
         Err(AmountError::TooPrecise) if number.trim_matches(['0', '.']).is_empty() => {
             return Ok(Coin::new(0_u128, unit));
+        }
+        Err(AmountError::TooPrecise) => {
+            format!("{unit} has no decimals here, so {WHOLE_UNITS}. {NAME_A_COIN}")
         }
         Err(AmountError::TooLarge) => format!("at most {}", u128::MAX),
         Err(AmountError::Ambiguous { thousands, .. }) => {
@@ -71,11 +117,16 @@ pub fn coin_or_none(text: &str) -> Result<Coin, ParseError> {
     Err(wrong("amount", text, expected))
 }
 
-/// Reads an amount of an ISO 4217 currency, such as `12.50EUR`, `12,50 eur` or `EUR 12.50`.
+/// Reads an amount of an ISO 4217 currency, such as `12.50EUR`, `12,50 eur`, `12,50 €` or `EUR 12.50`.
 pub fn money(text: &str) -> Result<Money, ParseError> {
-    let code = text
-        .trim_matches(|character: char| !character.is_alphabetic())
-        .to_uppercase();
+    let symbol =
+        text.trim_matches(|character: char| is_numeric(character) || "+-−".contains(character));
+    let code = match currencies_of_symbol(symbol) {
+        [code] => (*code).to_owned(),
+        _ => text
+            .trim_matches(|character: char| !character.is_alphabetic())
+            .to_uppercase(),
+    };
     let currency: Currency = code.parse().map_err(|_| {
         wrong(
             "amount",
@@ -89,4 +140,41 @@ pub fn money(text: &str) -> Result<Money, ParseError> {
 
 fn is_numeric(character: char) -> bool {
     character.is_numeric() || character.is_whitespace() || ".,'’".contains(character)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn naming(denominations: &[&str]) -> Words {
+        Words {
+            denominations: denominations
+                .iter()
+                .map(|one| one.parse().unwrap())
+                .collect(),
+            ..Words::default()
+        }
+    }
+
+    #[test]
+    fn a_symbol_or_a_name_in_lower_case_is_read_if_it_has_one_meaning() {
+        let words = naming(&["ueur:2:EUR", "uusd:2:USD", "ucad:2:CAD"]);
+        let read = |text: &str| coin_in(&words, text).map(|coin| coin.to_string());
+        for text in ["12,5eur", "12,50 €", "€12,50", "12.50EUR"] {
+            assert_eq!(read(text).unwrap(), "1250ueur", "{text}");
+        }
+        assert_eq!(read("12eur").unwrap(), "12eur");
+        let error = read("$12").unwrap_err().to_string();
+        assert!(error.contains("which coin $ means"), "{error}");
+        assert_eq!(money("12,50 €").unwrap(), money("12.50EUR").unwrap());
+    }
+
+    #[test]
+    fn an_unknown_unit_with_decimals_names_the_setting() {
+        for text in ["12,5eur", "12,50 €", "€12,50"] {
+            let error = coins(text).unwrap_err().to_string();
+            assert!(error.starts_with(&format!("amount {text:?}")), "{error}");
+            assert!(error.contains("FOLKMOOT_DENOMINATIONS="), "{error}");
+        }
+    }
 }

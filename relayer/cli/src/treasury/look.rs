@@ -3,7 +3,7 @@
 use clap::{Args, Subcommand};
 use folkmoot_chain::Client;
 use folkmoot_group::msg::{
-    ClaimView, Claimant, CycleView, Initiator, PayOutView, SeatId, StakeView, TreasurySum,
+    ClaimView, Claimant, CycleView, PayOutView, SeatId, StakeView, TreasurySum,
 };
 use folkmoot_words::Words;
 use serde::Serialize;
@@ -166,7 +166,7 @@ async fn stakes(
             seat,
             stakes,
             pay_out: reader.pay_out(seat).await?,
-            is_frozen: is_frozen(reader, seat).await,
+            is_frozen: reader.is_frozen(seat).await?,
         })
     };
     if let Some(seat) = seat {
@@ -180,13 +180,6 @@ async fn stakes(
         }
     }
     output.tell(&AllStakes { seats })
-}
-
-/// Contracts before version 0.4.0 refuse the query, and freeze nothing.
-async fn is_frozen(reader: &Reader<'_>, seat: SeatId) -> bool {
-    let keys = reader.keys(seat).await.ok().flatten();
-    let recovery = keys.and_then(|keys| keys.recovery);
-    recovery.is_some_and(|recovery| recovery.initiator != Initiator::AllOthers)
 }
 
 async fn cycles(reader: &Reader<'_>, denom: Option<String>) -> Result<Vec<CycleView>, CliError> {

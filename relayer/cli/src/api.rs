@@ -22,6 +22,8 @@ const ANSWER_TIMEOUT: Duration = Duration::from_secs(15);
 const MAX_PAUSE: Duration = Duration::from_secs(10);
 /// How often that is done in a row.
 const MAX_PAUSES: u32 = 6;
+/// Marks the errors in which the relayer itself says no.
+const REFUSED: &str = "refused it (";
 
 /// A relayer.
 #[derive(Debug, Clone)]
@@ -190,7 +192,10 @@ impl Api {
         let url = &self.url;
         if !status.is_success() {
             let problem = problem(body);
-            let text = format!("relayer {url} refused it ({status}): {problem}");
+            let text = match status.is_server_error() {
+                true => format!("relayer {url} is unavailable ({status}): {problem}"),
+                false => format!("relayer {url} {REFUSED}{status}): {problem}"),
+            };
             return Err(CliError::refused(text));
         }
         serde_json::from_str(body).map_err(|error| {
@@ -198,6 +203,11 @@ impl Api {
             CliError::other(what, error)
         })
     }
+}
+
+/// Whether the relayer refused a request, as opposed to being down or giving an unreadable answer.
+pub fn is_refusal(error: &CliError) -> bool {
+    matches!(error, CliError::Refused(text) if text.contains(REFUSED))
 }
 
 /// The words of a problem document (RFC 9457), or the whole body.
@@ -232,6 +242,14 @@ fn unreachable(relayer: &str, error: &reqwest::Error) -> CliError {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_server_error_is_not_a_refusal() {
+        let api = Api::at("http://127.0.0.1:1").unwrap();
+        let error = |status| api.read::<Value>(status, "no").unwrap_err();
+        assert!(is_refusal(&error(StatusCode::CONFLICT)));
+        assert!(!is_refusal(&error(StatusCode::BAD_GATEWAY)));
+    }
 
     #[test]
     fn a_problem_is_told_in_its_own_words() {

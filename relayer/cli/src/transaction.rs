@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use folkmoot_chain::{ChainError, Event, Refusal, WriteError};
+use folkmoot_group::msg::SeatId;
 use serde::Serialize;
 
 use super::CliError;
@@ -177,6 +178,15 @@ pub fn refusals(events: &[Event], group: &str, event: &str) -> BTreeMap<usize, S
             Some((index, event.attribute("reason")?.to_owned()))
         })
         .collect()
+}
+
+/// Whether the group cancelled a seat's order, as it does when it refuses a correctly signed payment.
+pub fn is_cancelled(events: &[Event], group: &str, seat: SeatId, number: u64) -> bool {
+    let (seat, number) = (seat.0.to_string(), number.to_string());
+    of_contract(events, group, "order_cancelled").any(|event| {
+        event.attribute("seat") == Some(seat.as_str())
+            && event.attribute("number") == Some(number.as_str())
+    })
 }
 
 /// The chain's no in the contract's own words, without what the chain wraps around them.

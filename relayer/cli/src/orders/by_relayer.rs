@@ -11,12 +11,14 @@ use folkmoot_rules::Seconds;
 use folkmoot_wallets::{sign_adr036, sign_eip712};
 
 use super::acts::{ballot_file, order_file};
+use super::carry::CANCELLED;
 use super::file::SignedFile;
 use super::hand_in::hand_in_one;
 use crate::api::{Api, Receipt};
 use crate::args::{ActingArgs, KeystoreArgs, no_transactions};
 use crate::reader::Reader;
 use crate::session::Sent;
+use crate::transaction::is_cancelled;
 use crate::{CliError, words};
 
 /// How long an order may be carried: whoever was told that it failed must not find it done next week.
@@ -114,9 +116,14 @@ impl ByRelayer {
         let receipt = api.receipt(&number, self.wait).await?;
         if let Some(reason) = receipt.refusal() {
             let reason = words::here().reason(reason);
-            return Err(CliError::refused(format!(
-                "the {what} was refused: {reason}"
-            )));
+            let mut text = format!("the {what} was refused: {reason}");
+            if let Some(order) = file.order.as_ref().filter(|order| order.act.pays())
+                && let Some(events) = transaction_events(client, &receipt).await
+                && is_cancelled(&events, &file.group, order.seat, order.number)
+            {
+                text = format!("{text}. {CANCELLED}");
+            }
+            return Err(CliError::refused(text));
         }
         let events = match &file.order {
             None => Vec::new(),

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
-use folkmoot_chain::execute;
+use folkmoot_chain::{WriteError, execute};
 use folkmoot_group::limits::MAX_BATCH;
 use folkmoot_group::msg::{ExecuteMsg, ProposalId, WalletSignature};
 use serde::Serialize;
@@ -15,9 +15,11 @@ use super::hand_in::hand_in;
 use crate::args::SignArgs;
 use crate::output::{Report, bad, good, warn};
 use crate::reader::Reader;
-use crate::session::Session;
-use crate::transaction::{Transaction, refusals};
+use crate::session::{Sent, Session};
+use crate::transaction::{Transaction, is_cancelled, refusals};
 use crate::{CliError, Output, parse, words};
+
+pub(super) const CANCELLED: &str = "The payment is cancelled. To pay, sign a new one.";
 
 /// Submit votes and actions that others signed. You pay the fee, and each counts as its signer's
 #[derive(Args, Debug)]
@@ -59,6 +61,21 @@ pub(super) struct Fate {
     /// The relayer's, by which it can be asked later.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub receipt: Option<String>,
+    #[serde(skip)]
+    pub detail: Option<Detail>,
+}
+
+/// An outcome that "carried" or "refused" alone would misstate.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Detail {
+    /// The relayer or the node failed, so the file may or may not have arrived.
+    Unconfirmed,
+    /// The ballot was carried, but the seat has voted again.
+    Replaced,
+    /// The group refused the payment and cancelled it.
+    Cancelled,
+    /// A relayer reports that the group refused the payment in a block.
+    ProbablyCancelled,
 }
 
 /// A file whose signatures are good, and its place among the files.
@@ -82,17 +99,28 @@ pub async fn run(args: CarryArgs, output: &mut Output) -> Result<(), CliError> {
         }
         None => send_all(&args.sign, good, &mut files).await?,
     };
-    let refused = files.iter().filter(|file| file.reason.is_some()).count();
+    let failed = files.iter().filter(|file| file.reason.is_some()).count();
+    let unconfirmed = files
+        .iter()
+        .filter(|file| file.detail == Some(Detail::Unconfirmed))
+        .count();
     let all = files.len();
     output.tell(&Carried {
         files,
         transactions,
         dry_run: args.sign.dry_run,
     })?;
-    match refused {
-        0 => Ok(()),
-        refused => Err(CliError::Failed(format!("{refused} of {all} were refused"))),
-    }
+    let retry = format!(
+        "{unconfirmed} of {all} were not confirmed. Run the command again: no file counts twice"
+    );
+    Err(CliError::Failed(
+        match (failed - unconfirmed, unconfirmed) {
+            (0, 0) => return Ok(()),
+            (0, _) => retry,
+            (refused, 0) => format!("{refused} of {all} were refused"),
+            (refused, _) => format!("{refused} of {all} were refused, and {retry}"),
+        },
+    ))
 }
 
 /// Sends them in transactions of one's own.
@@ -110,12 +138,13 @@ async fn send_all(
             let message = message(proposal, &batch);
             let places: Vec<usize> = batch.iter().map(|good| good.place).collect();
             match send(&session, &group, &message).await {
-                Ok((transaction, refused)) => {
-                    transactions.push(transaction);
+                Ok((sent, refused)) => {
+                    transactions.push(Transaction::from(&sent));
                     settle(files, &places, &refused);
+                    add_details(files, &batch, &sent);
                 }
                 // the whole message, such as ballots on a proposal that is closed; the others are told of all the same
-                Err(error) => refuse_all(files, &places, &error.chain()),
+                Err(error) => fail_all(files, &places, &error),
             }
         }
     }
@@ -149,6 +178,7 @@ fn read(paths: Vec<PathBuf>) -> (Vec<Fate>, Vec<Good>) {
             carried: false,
             reason,
             receipt: None,
+            detail: None,
         });
     }
     (fates, good)
@@ -215,7 +245,7 @@ async fn send(
     session: &Session,
     group: &str,
     message: &ExecuteMsg,
-) -> Result<(Transaction, BTreeMap<usize, String>), CliError> {
+) -> Result<(Sent, BTreeMap<usize, String>), CliError> {
     let call = execute(&session.address, group, message, Vec::new())?;
     let sent = session.send(vec![call]).await?;
     let event = match message {
@@ -223,7 +253,7 @@ async fn send(
         _ => "order_refused",
     };
     let refused = refusals(sent.events(), group, event);
-    Ok((Transaction::from(&sent), refused))
+    Ok((sent, refused))
 }
 
 fn settle(files: &mut [Fate], places: &[usize], refused: &BTreeMap<usize, String>) {
@@ -231,6 +261,51 @@ fn settle(files: &mut [Fate], places: &[usize], refused: &BTreeMap<usize, String
         if let Some(fate) = files.get_mut(*place) {
             fate.reason = refused.get(&index).cloned();
             fate.carried = fate.reason.is_none();
+        }
+    }
+}
+
+/// Marks the payments that a transaction cancelled, and the ballots that a later ballot in it replaced.
+fn add_details(files: &mut [Fate], batch: &[Good], sent: &Sent) {
+    let is_carried = |good: &&Good| files.get(good.place).is_some_and(|fate| fate.carried);
+    let carried: Vec<&Good> = batch.iter().filter(is_carried).collect();
+    for good in batch {
+        let Some(fate) = files.get_mut(good.place) else {
+            continue;
+        };
+        if let Some(order) = &good.file.order {
+            let cancelled = is_cancelled(sent.events(), &good.file.group, order.seat, order.number);
+            fate.detail = (cancelled && !fate.carried).then_some(Detail::Cancelled);
+        } else if fate.carried && carried.iter().any(|later| replaces(later, good)) {
+            fate.detail = Some(Detail::Replaced);
+        }
+    }
+}
+
+/// Compares two ballots on the same proposal.
+fn replaces(later: &Good, earlier: &Good) -> bool {
+    let revision = |good: &Good| good.file.ballot.as_ref().map(|ballot| ballot.revision);
+    let signed_earlier = |one: &WalletSignature| {
+        earlier
+            .signed
+            .iter()
+            .any(|other| other.wallet == one.wallet)
+    };
+    revision(later) > revision(earlier) && later.signed.iter().any(signed_earlier)
+}
+
+fn fail_all(files: &mut [Fate], places: &[usize], error: &CliError) {
+    let is_unconfirmed = matches!(
+        error,
+        CliError::Chain(_)
+            | CliError::Write(
+                WriteError::Chain(_) | WriteError::TimedOut { .. } | WriteError::Unknown { .. }
+            )
+    );
+    for place in places {
+        if let Some(fate) = files.get_mut(*place) {
+            fate.reason = Some(error.chain());
+            fate.detail = is_unconfirmed.then_some(Detail::Unconfirmed);
         }
     }
 }
@@ -245,9 +320,9 @@ fn refuse_all(files: &mut [Fate], places: &[usize], reason: &str) {
 
 impl Report for Carried {
     fn words(&self) -> String {
-        let (did, not) = match self.dry_run {
-            true => ("would be carried", "would be refused"),
-            false => ("carried", "refused"),
+        let (did, not, replaced) = match self.dry_run {
+            true => ("would be carried", "would be refused", "would be replaced"),
+            false => ("carried", "refused", "replaced"),
         };
         let mut lines: Vec<String> = Vec::new();
         for fate in &self.files {
@@ -258,12 +333,30 @@ impl Report for Carried {
                     let state = warn("the relayer has it and will carry it");
                     format!("{path}: {state}, receipt {receipt}. {what}")
                 }
+                (None, _) if fate.detail == Some(Detail::Replaced) => {
+                    format!(
+                        "{path}: {} by a later ballot of the same member. {what}",
+                        warn(replaced)
+                    )
+                }
                 (None, _) => format!("{path}: {}. {what}", good(did)),
+                (Some(reason), _) if fate.detail == Some(Detail::Unconfirmed) => {
+                    let reason = words::line(reason);
+                    format!("{path}: {}: {reason}. {what}", warn("not confirmed"))
+                }
                 (Some(reason), _) => {
                     let reason = words::line(reason);
                     format!("{path}: {}: {reason}. {what}", bad(not))
                 }
             });
+            match fate.detail {
+                Some(Detail::Cancelled) if self.dry_run => lines.push("  The payment would be cancelled.".to_owned()),
+                Some(Detail::Cancelled) => lines.push(format!("  {CANCELLED}")),
+                Some(Detail::ProbablyCancelled) => lines.push(format!(
+                    "  The payment is probably cancelled. To be sure, run `folkmoot cancel {path}` before you sign a new one."
+                )),
+                _ => {}
+            }
         }
         lines.extend(self.transactions.iter().map(Transaction::words));
         lines.join("\n")

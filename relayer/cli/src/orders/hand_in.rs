@@ -4,10 +4,14 @@ use std::time::Duration;
 
 use folkmoot_group::msg::WalletSignature;
 
-use super::carry::{Fate, Good};
+use super::carry::{Detail, Fate, Good};
 use super::file::{FileError, SignedFile};
+use super::forms::Asking;
 use crate::CliError;
 use crate::api::{self, Api};
+
+/// How long to spend, in total, on finding out which ballots were replaced.
+const REVISIONS_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Hands them in one by one, then looks what became of each, all in all for so long.
 ///
@@ -20,29 +24,72 @@ pub async fn hand_in(
     files: &mut [Fate],
 ) -> Result<(), CliError> {
     let api = Api::at(relayer)?;
-    for found in good {
+    for found in &good {
         let Some(fate) = files.get_mut(found.place) else {
             continue;
         };
-        match hand_in_one(&api, &found.file, found.signed).await {
+        match hand_in_one(&api, &found.file, found.signed.clone()).await {
             Ok(receipt) => fate.receipt = Some(receipt),
-            Err(error) => fate.reason = Some(error.chain()),
+            Err(error) => {
+                fate.reason = Some(error.chain());
+                fate.detail = (!api::is_refusal(&error)).then_some(Detail::Unconfirmed);
+            }
         }
     }
     let looking = async {
-        for fate in files.iter_mut() {
+        for found in &good {
+            let Some(fate) = files.get_mut(found.place) else {
+                continue;
+            };
             let Some(number) = &fate.receipt else {
                 continue;
             };
             if let Ok(receipt) = api.receipt(number, wait).await {
                 fate.reason = receipt.refusal().map(str::to_owned);
                 fate.carried = receipt.state == "carried";
+                let pays = found
+                    .file
+                    .order
+                    .as_ref()
+                    .is_some_and(|order| order.act.pays());
+                // The receipt doesn't say whether the group got as far as trying the payment.
+                if pays && fate.reason.is_some() && receipt.height.is_some() {
+                    fate.detail = Some(Detail::ProbablyCancelled);
+                }
             }
         }
     };
     // what isn't known by then has its receipt, and is carried all the same
     drop(tokio::time::timeout(wait, looking).await);
+    drop(tokio::time::timeout(REVISIONS_TIMEOUT, mark_replaced(&api, &good, files)).await);
     Ok(())
+}
+
+/// Marks the ballots whose seats have voted again. Their receipts still say `carried`.
+async fn mark_replaced(api: &Api, good: &[Good], files: &mut [Fate]) {
+    for found in good {
+        let (Some(fate), Some(ballot), Some(signature)) = (
+            files.get_mut(found.place).filter(|fate| fate.carried),
+            &found.file.ballot,
+            found.signed.first(),
+        ) else {
+            continue;
+        };
+        let asking = Asking {
+            api,
+            group: &found.file.group,
+            wallet: signature.wallet.key(),
+            expires: None,
+        };
+        // The form for a new ballot has the seat's next revision. There is no form once voting has closed.
+        let form = asking
+            .ballot(ballot.proposal, ballot.choice, ballot.reason.clone())
+            .await;
+        let next = form.ok().and_then(|file| file.ballot);
+        if next.is_some_and(|next| next.revision > ballot.revision.saturating_add(1)) {
+            fate.detail = Some(Detail::Replaced);
+        }
+    }
 }
 
 /// Hands one in with its signatures. Gives the receipt's number.

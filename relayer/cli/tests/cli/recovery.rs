@@ -224,6 +224,32 @@ fn a_payment_that_the_relayer_reports_as_refused_can_not_be_made_later() {
         String::from_utf8(output.unwrap().stdout).unwrap()
     };
     let relayer = ["--relayer", started["api"].as_str().unwrap()];
-    has(&carry(&relayer), &["refused", "the free stake of seat 2"]);
+    has(
+        &carry(&relayer),
+        &[
+            "refused",
+            "the free stake of seat 2",
+            "is probably cancelled",
+        ],
+    );
     has(&carry(&[]), &["was cancelled"]);
+
+    let signed = command(&net, &[&sign[..], &["--out", "again.json"]].concat()).output();
+    Said::of(&signed.unwrap()).words();
+    let again = |more: &[&str]| net.run(0, &[&["carry", "again.json"][..], more].concat());
+    let down = again(&["--relayer", "http://127.0.0.1:1"]);
+    assert_eq!(down.code, 1, "{down:?}");
+    has(
+        &down.stdout,
+        &["again.json: not confirmed: ", "does not answer"],
+    );
+    has(&down.stderr, &["1 of 1 were not confirmed"]);
+    has(
+        &again(&["--dry-run"]).stdout,
+        &["The payment would be cancelled."],
+    );
+    has(
+        &again(&[]).stdout,
+        &["refused", "The payment is cancelled."],
+    );
 }

@@ -70,7 +70,7 @@ pub(super) struct Fate {
 pub(super) enum Detail {
     /// The relayer or the node failed, so the file may or may not have arrived.
     Unconfirmed,
-    /// The ballot was carried, but the seat has voted again.
+    /// The ballot was carried, but the seat has voted again or a fallback vote has begun.
     Replaced,
     /// The group refused the payment and cancelled it.
     Cancelled,
@@ -335,7 +335,7 @@ impl Report for Carried {
                 }
                 (None, _) if fate.detail == Some(Detail::Replaced) => {
                     format!(
-                        "{path}: {} by a later ballot of the same member. {what}",
+                        "{path}: {} by a later ballot or a new round of voting. {what}",
                         warn(replaced)
                     )
                 }

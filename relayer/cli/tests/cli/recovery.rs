@@ -253,3 +253,29 @@ fn a_payment_that_the_relayer_reports_as_refused_can_not_be_made_later() {
         &["refused", "The payment is cancelled."],
     );
 }
+
+#[test]
+fn a_contest_stops_freezing_a_stake_when_the_group_ends() {
+    let net = Net::start();
+    let mut charter = net.json(0, &["charter", "show", &trio(&net)])["charter"].clone();
+    let now = std::time::UNIX_EPOCH.elapsed().unwrap().as_secs();
+    charter["sunset"] = (now + 60 * 86_400).into();
+    charter["heir"] = net.address(5).into();
+    let file = serde_json::json!({ "charter": charter });
+    std::fs::write(net.folder.path().join("group.json"), file.to_string()).unwrap();
+    let members = [("Ann", 1), ("Ben", 2), ("Cleo", 3)];
+    let members = members.map(|(name, account)| format!("{name}={}", net.address(account)));
+    let group = &net.found("Season", &members, &["--file", "group.json"]);
+    net.json(1, &["treasury", "stake", group, "500ustake"]);
+    net.json(2, &["recovery", "propose", group, "Ann", &net.address(4)]);
+    pass(&net, group, "1");
+    net.json(1, &["recovery", "contest", group]);
+    let stakes = || net.words(1, &["treasury", "stakes", group]);
+    has(&stakes(), &["frozen"]);
+    forward(&net, "60d");
+    let ended = stakes();
+    assert!(
+        ended.contains("500") && !ended.contains("frozen"),
+        "{ended}"
+    );
+}

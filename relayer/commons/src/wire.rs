@@ -25,19 +25,6 @@ pub fn page_size(limit: Option<u32>) -> usize {
     limit.unwrap_or(50).clamp(1, 200) as usize
 }
 
-/// Returns the [`page_size`] for a request. A limit above 200 gives a full page, and the client follows `next`.
-///
-/// # Errors
-/// The limit is 0.
-pub fn checked_page_size(limit: Option<u32>) -> Result<usize, Refusal> {
-    ensure!(
-        limit != Some(0),
-        Invalid,
-        "limit is 0, and must be 1 or more; a page has at most 200 items"
-    );
-    Ok(page_size(limit))
-}
-
 /// A command as a member sends it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Request {

@@ -95,15 +95,6 @@ fn cost(first: Option<u32>, each: usize) -> usize {
     DEAR + page_size(first) * each.min(MAX_COST)
 }
 
-/// Refuses an empty page under the name that the limit has in GraphQL.
-fn limit(first: Option<u32>) -> Result<Option<u32>> {
-    if first == Some(0) {
-        let reason = "first is 0, and must be 1 or more; a page has at most 200 items";
-        return Err(refused(commons::Rule::Invalid.because(reason)));
-    }
-    Ok(first)
-}
-
 /// What the caller may read.
 pub(crate) struct Query;
 
@@ -130,7 +121,6 @@ impl Query {
         first: Option<u32>,
     ) -> Result<Vec<Aggregate>> {
         let (hub, caller) = asker(context)?;
-        let first = limit(first)?;
         let query: AggregateQuery =
             arguments(json!({ "kind": kind, "status": status, "after": after, "limit": first }))?;
         Ok(listed(
@@ -151,7 +141,7 @@ impl Query {
         let search: Search = arguments(filter.map_or_else(|| json!({}), |filter| filter.0))?;
         let search = Search {
             q: words.or(search.q),
-            limit: limit(first)?,
+            limit: first,
             ..search
         };
         Ok(listed(hub.search(caller, &search).map_err(refused)?.items))
@@ -174,7 +164,7 @@ impl Query {
         first: Option<u32>,
     ) -> Result<Vec<Proposal>> {
         let (hub, caller) = asker(context)?;
-        let page = hub.proposals(caller, after.unwrap_or(0), page_size(limit(first)?));
+        let page = hub.proposals(caller, after.unwrap_or(0), page_size(first));
         Ok(page.map_err(refused)?.into_iter().map(Into::into).collect())
     }
 
@@ -189,7 +179,6 @@ impl Query {
         first: Option<u32>,
     ) -> Result<GovernanceEvents> {
         let (hub, caller) = asker(context)?;
-        let first = limit(first)?;
         let query = json!({ "type": event_type, "aggregate_id": aggregate_id, "after": after, "limit": first });
         let page = hub.governance_events(caller, &arguments(query)?).await;
         Ok(page.map_err(refused)?.into())
@@ -210,7 +199,7 @@ impl Query {
                 event_type,
                 aggregate_id: None,
                 after,
-                limit: limit(first)?,
+                limit: first,
             },
         );
         Ok(hub

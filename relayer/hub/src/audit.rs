@@ -1,7 +1,7 @@
 //! Who was refused what.
 
 use chrono::{DateTime, Utc};
-use folkmoot_commons::wire::checked_page_size;
+use folkmoot_commons::wire::page_size;
 use folkmoot_commons::{Caller, Permission, Refusal, Rule};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -179,10 +179,7 @@ impl Hub {
         query: &RefusalQuery,
     ) -> Result<(Vec<Refused>, Option<String>), Refusal> {
         let scope = crate::queries::scope(caller, Permission::Audit)?.map(|id| id.to_string());
-        let (limit, (at, id)) = (
-            checked_page_size(query.limit.or(Some(u32::MAX)))?,
-            query.cursor()?,
-        );
+        let (limit, (at, id)) = (page_size(query.limit.or(Some(u32::MAX))), query.cursor()?);
         self.keep_refusals().await?;
         let rows = sqlx::query_as(
             "SELECT at, id, body FROM refusals WHERE $1 IN ('', readers) AND body LIKE $2 \

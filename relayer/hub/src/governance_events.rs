@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use folkmoot_commons::wire::{
-    EventQuery, GovernanceEvent, GovernanceEvents, LoggedGovernanceEvent, checked_page_size,
+    EventQuery, GovernanceEvent, GovernanceEvents, LoggedGovernanceEvent, page_size,
 };
 use folkmoot_commons::{Caller, Permission, Refusal, Rule, ensure};
 use folkmoot_journal::Model;
@@ -45,7 +45,7 @@ impl Hub {
                 && query.aggregate_id.is_none_or(is_about)
                 && self.is_of_the_network(&event.group)
         };
-        let (model, limit) = (self.model_with_network()?, checked_page_size(query.limit)?);
+        let (model, limit) = (self.model_with_network()?, page_size(query.limit));
         let (mut items, mut after) = (Vec::new(), query.after.unwrap_or(0));
         for _ in 0..MAX_BATCHES {
             if items.len() > limit || after >= model.position {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_commons::wire::{
-    AggregateQuery, Aggregates, EventQuery, Events, GovernanceEvent, Logged, checked_page_size,
+    AggregateQuery, Aggregates, EventQuery, Events, GovernanceEvent, Logged, page_size,
 };
 use folkmoot_commons::{
     Aggregate, Caller, Fact, Found, Period, Permission, Refusal, Rule, Search, Status, ensure,
@@ -46,7 +46,6 @@ impl Hub {
         query: &AggregateQuery,
     ) -> Result<Aggregates, Refusal> {
         caller.needs(Permission::Read)?;
-        checked_page_size(query.limit)?;
         self.read(|state| {
             if let Some(after) = query.after {
                 ensure!(
@@ -131,7 +130,7 @@ impl Hub {
     /// # Errors
     /// The caller may not read, or there is no such type.
     pub async fn events(&self, caller: &Caller, query: &EventQuery) -> Result<Events, Refusal> {
-        let limit = checked_page_size(query.limit)?;
+        let limit = page_size(query.limit);
         let mut found = self.entries(caller, query, limit + 1).await?.into_iter();
         let items: Vec<Logged> = found
             .by_ref()

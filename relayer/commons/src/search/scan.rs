@@ -10,7 +10,7 @@ use super::index::Listing;
 use super::words::Query;
 use super::{Found, Search};
 use crate::schedule::{ByZone, Window, days_begun};
-use crate::wire::checked_page_size;
+use crate::wire::page_size;
 use crate::{Access, Caller, Location, Money, Period, Permission, Refusal, State, ensure};
 
 /// The most work of one search. A step checks one rule against one date, or one booking, or reads [`STEP_BYTES`] of text.
@@ -93,7 +93,7 @@ impl Search {
             filter,
             types: index.types.values.len(),
             after: after.and_then(|one| state.place(one.head.id)),
-            limit: checked_page_size(self.limit)?,
+            limit: page_size(self.limit),
         })
     }
 }

@@ -3,7 +3,7 @@
 use axum::extract::State;
 use axum::http::{StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
-use folkmoot_commons::wire::{NewProposal, NewVote, Results, Signing, checked_page_size};
+use folkmoot_commons::wire::{NewProposal, NewVote, Results, Signing, page_size};
 use folkmoot_hub::DownloadSignature;
 use serde::Deserialize;
 use serde_json::Value;
@@ -42,7 +42,7 @@ pub(super) async fn proposals(
     uri: Uri,
     Asked(page): Asked<Page>,
 ) -> Reply {
-    let limit = checked_page_size(page.limit)?;
+    let limit = page_size(page.limit);
     let mut found = hub.proposals(&caller, page.after.unwrap_or(0), limit + 1)?;
     let last = found.get(limit).and(found.get(limit - 1));
     let next = last.map(|last| last.proposal.to_string());

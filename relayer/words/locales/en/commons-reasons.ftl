@@ -165,7 +165,6 @@ why-commons-free-from-free-until-go = free_from and free_until go together
 why-commons-latitude-longitude-within-km-go = latitude, longitude and within_km go together; add { $missing }
 why-commons-max-cost-unreadable = max_cost can't be read: { $reason }
 why-commons-max-cost-negative = max_cost is { $amount }, and must be 0 or more
-why-commons-limit-zero = limit is 0, and must be 1 or more; a page has at most 200 items
 why-commons-q-has-bytes-at-most = q has { $bytes } bytes, at most { $max_name } are allowed
 why-commons-search-too-slow = the search takes more than { $most } steps; choose a shorter time, a type, an owner or a place
 

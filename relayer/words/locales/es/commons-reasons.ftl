@@ -165,7 +165,6 @@ why-commons-free-from-free-until-go = «Desde» y «Hasta» deben indicarse junt
 why-commons-latitude-longitude-within-km-go = latitude, longitude y within_km deben indicarse juntos; añade { $missing }
 why-commons-max-cost-unreadable = no se puede leer max_cost: { $reason }
 why-commons-max-cost-negative = max_cost es { $amount }, y debe ser 0 o más
-why-commons-limit-zero = limit es 0, y debe ser 1 o más; una página tiene como máximo 200 elementos
 why-commons-q-has-bytes-at-most = la búsqueda ocupa { $bytes } bytes, y el máximo es { $max_name }
 why-commons-search-too-slow = la búsqueda necesita más de { $most } pasos; elige un periodo más corto, un tipo, una cooperativa o un lugar
 

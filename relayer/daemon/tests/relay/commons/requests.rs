@@ -163,22 +163,8 @@ async fn a_bad_parameter_is_refused_with_its_name_its_value_and_what_is_allowed(
             r#"free_from is "soon", and must be a time such as"#,
         ),
     ];
-    let searches = searches.map(|(query, reason)| (format!("resources/search?{query}"), reason));
-    let lists = [
-        "resources/search?",
-        "aggregates?kind=booking&",
-        "events?",
-        "governance/events?",
-        "proposals?",
-        "refusals?",
-    ];
-    let lists = lists.map(|list| {
-        (
-            format!("{list}limit=0"),
-            "limit is 0, and must be 1 or more",
-        )
-    });
-    for (path, reason) in searches.into_iter().chain(lists) {
+    for (query, reason) in searches {
+        let path = format!("resources/search?{query}");
         let response = baker.request(Method::GET, &path).send().await.unwrap();
         assert_eq!(response.status(), 422, "{path}");
         let problem: Value = response.json().await.unwrap();

@@ -149,7 +149,9 @@ impl Warned {
     pub fn words(&self) -> String {
         let (action, reason) = (self.action, crate::words::here().reason(&self.reason));
         match self.what == folkmoot_group::msg::Hindrance::Stake.as_str() {
-            true => format!("Warning: action {action} moves money: {reason}."),
+            true => {
+                format!("Warning: action {action} affects the current holder's money: {reason}.")
+            }
             false => format!("Warning: action {action} could not be done today: {reason}."),
         }
     }

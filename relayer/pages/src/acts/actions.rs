@@ -280,7 +280,7 @@ fn admit(form: &mut Form<'_>, group: &Group) -> Option<Action> {
 
 fn admit_group(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let (name, other) = (
-        form.member_name(),
+        form.member_group_name(),
         form.other_group(group).zip(form.days("lead-time")),
     );
     admitted(

@@ -7,7 +7,7 @@ use cosmwasm_std::{Coin, HexBinary};
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::SeatView;
 use folkmoot_api::wallet::Wallet;
-use folkmoot_input::members::has_email;
+use folkmoot_input::members::{has_email, has_full_email};
 use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, Seconds, visible};
 use folkmoot_words::say;
@@ -28,8 +28,17 @@ impl Form<'_> {
 
     /// A member's name, which anyone can read on the chain.
     pub(crate) fn member_name(&mut self) -> Option<String> {
+        self.public_name(has_email)
+    }
+
+    /// The name of a member group, which may be something like `bikes@work`.
+    pub(crate) fn member_group_name(&mut self) -> Option<String> {
+        self.public_name(has_full_email)
+    }
+
+    fn public_name(&mut self, has_address: fn(&str) -> bool) -> Option<String> {
         let name = self.line("name", MAX_NAME)?;
-        if has_email(&name) {
+        if has_address(&name) {
             self.fault("name", say!(self.visit.words, "fault-email-in-name"));
             return None;
         }

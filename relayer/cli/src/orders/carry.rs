@@ -78,26 +78,26 @@ pub(super) enum Detail {
     ProbablyCancelled,
 }
 
-/// A file whose signatures are good, and its place among the files.
-pub(super) struct Good {
+/// A file whose signatures are valid, and its place among the files.
+pub(super) struct ValidFile {
     pub place: usize,
     pub file: SignedFile,
     pub signed: Vec<WalletSignature>,
 }
 
 /// What goes into one message: a group's orders, or its ballots on a proposal.
-type Batches = BTreeMap<(String, Option<ProposalId>), Vec<Good>>;
+type Batches = BTreeMap<(String, Option<ProposalId>), Vec<ValidFile>>;
 
 /// Runs the command.
 pub async fn run(args: CarryArgs, output: &mut Output) -> Result<(), CliError> {
-    let (mut files, good) = read(args.files);
+    let (mut files, valid) = read(args.files);
     let transactions = match &args.relayer {
-        _ if good.is_empty() => Vec::new(),
+        _ if valid.is_empty() => Vec::new(),
         Some(relayer) => {
-            hand_in(relayer, args.wait, good, &mut files).await?;
+            hand_in(relayer, args.wait, valid, &mut files).await?;
             Vec::new()
         }
-        None => send_all(&args.sign, good, &mut files).await?,
+        None => send_all(&args.sign, valid, &mut files).await?,
     };
     let failed = files.iter().filter(|file| file.reason.is_some()).count();
     let unconfirmed = files
@@ -126,17 +126,17 @@ pub async fn run(args: CarryArgs, output: &mut Output) -> Result<(), CliError> {
 /// Sends them in transactions of one's own.
 async fn send_all(
     sign: &SignArgs,
-    good: Vec<Good>,
+    valid: Vec<ValidFile>,
     files: &mut [Fate],
 ) -> Result<Vec<Transaction>, CliError> {
     let mut transactions = Vec::new();
     let session = Session::open(sign).await?;
-    let batches = batches(&session, good, files).await?;
+    let batches = batches(&session, valid, files).await?;
     for ((group, proposal), mut rest) in batches {
         while !rest.is_empty() {
             let batch = rest.drain(..rest.len().min(MAX_BATCH)).collect::<Vec<_>>();
             let message = message(proposal, &batch);
-            let places: Vec<usize> = batch.iter().map(|good| good.place).collect();
+            let places: Vec<usize> = batch.iter().map(|found| found.place).collect();
             match send(&session, &group, &message).await {
                 Ok((sent, refused)) => {
                     transactions.push(Transaction::from(&sent));
@@ -151,9 +151,9 @@ async fn send_all(
     Ok(transactions)
 }
 
-/// The files, and those of them that are good as far as can be said offline.
-fn read(paths: Vec<PathBuf>) -> (Vec<Fate>, Vec<Good>) {
-    let (mut fates, mut good) = (Vec::new(), Vec::new());
+/// Returns an entry for each file, and the files that pass the offline checks.
+fn read(paths: Vec<PathBuf>) -> (Vec<Fate>, Vec<ValidFile>) {
+    let (mut fates, mut valid) = (Vec::new(), Vec::new());
     for (place, path) in paths.into_iter().enumerate() {
         let read = SignedFile::read(&path).map_err(|error| error.chain());
         let what = read.as_ref().ok().map(SignedFile::words);
@@ -163,7 +163,7 @@ fn read(paths: Vec<PathBuf>) -> (Vec<Fate>, Vec<Good>) {
         });
         let reason = match checked {
             Ok((file, signed)) => {
-                good.push(Good {
+                valid.push(ValidFile {
                     place,
                     file,
                     signed,
@@ -181,23 +181,23 @@ fn read(paths: Vec<PathBuf>) -> (Vec<Fate>, Vec<Good>) {
             detail: None,
         });
     }
-    (fates, good)
+    (fates, valid)
 }
 
 /// Sorts them into messages. One for another chain, or signed for a group of another name, is refused here.
 async fn batches(
     session: &Session,
-    good: Vec<Good>,
+    valid: Vec<ValidFile>,
     files: &mut [Fate],
 ) -> Result<Batches, CliError> {
     let chain = session.client.chain_id();
     let mut batches = Batches::new();
     let mut names: BTreeMap<String, String> = BTreeMap::new();
-    for found in good {
+    for found in valid {
         let (place, file) = (found.place, &found.file);
         if file.chain != chain {
             let reason = format!("it is for chain {}, the node's is {chain}", file.chain);
-            refuse_all(files, &[place], &reason);
+            refuse(files, place, reason);
             continue;
         }
         if !names.contains_key(&file.group) {
@@ -205,7 +205,7 @@ async fn batches(
             match reader.group().await {
                 Ok(view) => names.insert(file.group.clone(), view.name),
                 Err(CliError::Refused(reason)) => {
-                    refuse_all(files, &[place], &reason);
+                    refuse(files, place, reason);
                     continue;
                 }
                 Err(error) => return Err(error),
@@ -217,7 +217,7 @@ async fn batches(
                 "it is for a group called {}, but that one is called {name}",
                 file.group_name
             );
-            refuse_all(files, &[place], &reason);
+            refuse(files, place, reason);
             continue;
         }
         let proposal = file.ballot.as_ref().map(|ballot| ballot.proposal);
@@ -227,9 +227,11 @@ async fn batches(
     Ok(batches)
 }
 
-fn message(proposal: Option<ProposalId>, batch: &[Good]) -> ExecuteMsg {
-    let signed_ballot = |good: &Good| Some(good.file.ballot.as_ref()?.signed(good.signed.clone()));
-    let signed_order = |good: &Good| Some(good.file.order.as_ref()?.signed(good.signed.clone()));
+fn message(proposal: Option<ProposalId>, batch: &[ValidFile]) -> ExecuteMsg {
+    let signed_ballot =
+        |found: &ValidFile| Some(found.file.ballot.as_ref()?.signed(found.signed.clone()));
+    let signed_order =
+        |found: &ValidFile| Some(found.file.order.as_ref()?.signed(found.signed.clone()));
     match proposal {
         Some(proposal) => ExecuteMsg::CastBallots {
             proposal,
@@ -266,25 +268,26 @@ fn settle(files: &mut [Fate], places: &[usize], refused: &BTreeMap<usize, String
 }
 
 /// Marks the payments that a transaction cancelled, and the ballots that a later ballot in it replaced.
-fn add_details(files: &mut [Fate], batch: &[Good], sent: &Sent) {
-    let is_carried = |good: &&Good| files.get(good.place).is_some_and(|fate| fate.carried);
-    let carried: Vec<&Good> = batch.iter().filter(is_carried).collect();
-    for good in batch {
-        let Some(fate) = files.get_mut(good.place) else {
+fn add_details(files: &mut [Fate], batch: &[ValidFile], sent: &Sent) {
+    let is_carried = |found: &&ValidFile| files.get(found.place).is_some_and(|fate| fate.carried);
+    let carried: Vec<&ValidFile> = batch.iter().filter(is_carried).collect();
+    for found in batch {
+        let Some(fate) = files.get_mut(found.place) else {
             continue;
         };
-        if let Some(order) = &good.file.order {
-            let cancelled = is_cancelled(sent.events(), &good.file.group, order.seat, order.number);
+        if let Some(order) = &found.file.order {
+            let cancelled =
+                is_cancelled(sent.events(), &found.file.group, order.seat, order.number);
             fate.detail = (cancelled && !fate.carried).then_some(Detail::Cancelled);
-        } else if fate.carried && carried.iter().any(|later| replaces(later, good)) {
+        } else if fate.carried && carried.iter().any(|later| replaces(later, found)) {
             fate.detail = Some(Detail::Replaced);
         }
     }
 }
 
 /// Compares two ballots on the same proposal.
-fn replaces(later: &Good, earlier: &Good) -> bool {
-    let revision = |good: &Good| good.file.ballot.as_ref().map(|ballot| ballot.revision);
+fn replaces(later: &ValidFile, earlier: &ValidFile) -> bool {
+    let revision = |found: &ValidFile| found.file.ballot.as_ref().map(|ballot| ballot.revision);
     let signed_earlier = |one: &WalletSignature| {
         earlier
             .signed
@@ -310,11 +313,9 @@ fn fail_all(files: &mut [Fate], places: &[usize], error: &CliError) {
     }
 }
 
-fn refuse_all(files: &mut [Fate], places: &[usize], reason: &str) {
-    for place in places {
-        if let Some(fate) = files.get_mut(*place) {
-            fate.reason = Some(reason.to_owned());
-        }
+fn refuse(files: &mut [Fate], place: usize, reason: String) {
+    if let Some(fate) = files.get_mut(place) {
+        fate.reason = Some(reason);
     }
 }
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use folkmoot_group::msg::WalletSignature;
 
-use super::carry::{Detail, Fate, Good};
+use super::carry::{Detail, Fate, ValidFile};
 use super::file::{FileError, SignedFile};
 use super::forms::Asking;
 use crate::CliError;
@@ -20,11 +20,11 @@ const REVISIONS_TIMEOUT: Duration = Duration::from_secs(5);
 pub async fn hand_in(
     relayer: &str,
     wait: Duration,
-    good: Vec<Good>,
+    valid: Vec<ValidFile>,
     files: &mut [Fate],
 ) -> Result<(), CliError> {
     let api = Api::at(relayer)?;
-    for found in &good {
+    for found in &valid {
         let Some(fate) = files.get_mut(found.place) else {
             continue;
         };
@@ -37,7 +37,7 @@ pub async fn hand_in(
         }
     }
     let looking = async {
-        for found in &good {
+        for found in &valid {
             let Some(fate) = files.get_mut(found.place) else {
                 continue;
             };
@@ -61,13 +61,13 @@ pub async fn hand_in(
     };
     // what isn't known by then has its receipt, and is carried all the same
     drop(tokio::time::timeout(wait, looking).await);
-    drop(tokio::time::timeout(REVISIONS_TIMEOUT, mark_replaced(&api, &good, files)).await);
+    drop(tokio::time::timeout(REVISIONS_TIMEOUT, mark_replaced(&api, &valid, files)).await);
     Ok(())
 }
 
 /// Marks the ballots whose seats have voted again. Their receipts still say `carried`.
-async fn mark_replaced(api: &Api, good: &[Good], files: &mut [Fate]) {
-    for found in good {
+async fn mark_replaced(api: &Api, valid: &[ValidFile], files: &mut [Fate]) {
+    for found in valid {
         let (Some(fate), Some(ballot), Some(signature)) = (
             files.get_mut(found.place).filter(|fate| fate.carried),
             &found.file.ballot,

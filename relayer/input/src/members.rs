@@ -181,9 +181,10 @@ impl Member {
         let name = parts.join(" ");
         let holder = self.wallet.as_deref().unwrap_or_default();
         let is_person = !holder.starts_with("group:") && !holder.starts_with("contract:");
+        let has_address = if is_person { has_email } else { has_full_email };
         if self.wallet.is_none() && self.email.is_none() {
             Err(Fault::NoWallet)
-        } else if has_full_email(&name) || is_person && has_email(&name) {
+        } else if has_address(&name) {
             Err(Fault::EmailInName)
         } else if name.is_empty()
             || values::is_error(&name)

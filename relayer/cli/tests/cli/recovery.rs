@@ -237,7 +237,10 @@ fn a_payment_that_the_relayer_reports_as_refused_can_not_be_made_later() {
     let signed = command(&net, &[&sign[..], &["--out", "again.json"]].concat()).output();
     Said::of(&signed.unwrap()).words();
     let again = |more: &[&str]| net.run(0, &[&["carry", "again.json"][..], more].concat());
-    let down = again(&["--relayer", "http://127.0.0.1:1"]);
+    let broken = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let url = format!("http://{}", broken.local_addr().unwrap());
+    std::thread::spawn(move || broken.incoming().for_each(drop));
+    let down = again(&["--relayer", &url]);
     assert_eq!(down.code, 1, "{down:?}");
     has(
         &down.stdout,
@@ -258,8 +261,8 @@ fn a_payment_that_the_relayer_reports_as_refused_can_not_be_made_later() {
 fn a_contest_stops_freezing_a_stake_when_the_group_ends() {
     let net = Net::start();
     let mut charter = net.json(0, &["charter", "show", &trio(&net)])["charter"].clone();
-    let now = std::time::UNIX_EPOCH.elapsed().unwrap().as_secs();
-    charter["sunset"] = (now + 60 * 86_400).into();
+    let block = net.json(0, &["localnet", "time", "forward", "1d"]);
+    charter["sunset"] = (block["time"].as_u64().unwrap() + 60 * 86_400).into();
     charter["heir"] = net.address(5).into();
     let file = serde_json::json!({ "charter": charter });
     std::fs::write(net.folder.path().join("group.json"), file.to_string()).unwrap();

@@ -97,17 +97,7 @@ async fn the_page_of_a_seat_shows_who_approved_which_wallet() {
 
 #[tokio::test]
 async fn a_member_sees_a_recovery_on_the_home_page_and_contests_it() {
-    let club = Club::open().await;
-    let recover = Action::RecoverSeat {
-        seat: SeatId(2),
-        wallet: Wallet::Ethereum(ethereum("a stranger").address()),
-    };
-    let decision = club
-        .world
-        .propose("Ann", &club.group, "Eve", vec![recover])
-        .await;
-    club.settles().await;
-    club.passes(decision).await;
+    let club = recovering().await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open("/")
         .await

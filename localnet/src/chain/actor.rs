@@ -18,12 +18,16 @@ use super::ledger::Ledger;
 use super::machine::Machine;
 use super::outbox::Outbox;
 use super::snapshot::Snapshots;
+use super::syncer::Syncer;
 use super::tx::DecodedTx;
 use crate::config::{BlockMode, Options};
 use crate::rpc::RpcError;
 
-/// Requests that are already queued share one commit, and so one disk sync, for at most this long.
-const MAX_BATCH: Duration = Duration::from_millis(20);
+/// Requests that are already queued share one commit for at most this long. With longer batches
+/// all clients wait for the same sync, and the chain has nothing to do until it ends.
+const MAX_BATCH: Duration = Duration::from_micros(2_500);
+
+type StopReply = oneshot::Sender<Result<(), RpcError>>;
 
 /// A transaction that waits for a block.
 pub struct Pending {
@@ -56,6 +60,8 @@ pub struct Actor {
     pub(super) parts: Parts,
     pub(super) ledger: Ledger,
     pub(super) outbox: Outbox,
+    /// Without one, a commit does its own syncing.
+    syncer: Option<Syncer>,
     pub(super) snapshots: Snapshots,
     pub(super) pending: Vec<Pending>,
     pub(super) pending_hashes: HashSet<Hash>,
@@ -69,6 +75,7 @@ impl Actor {
             ledger: Ledger::open(Rc::clone(&parts.database), chain_id),
             parts,
             outbox,
+            syncer: None,
             snapshots: Snapshots::default(),
             pending: Vec::new(),
             pending_hashes: HashSet::new(),
@@ -77,11 +84,23 @@ impl Actor {
         actor
     }
 
+    /// Leaves the syncing of later commits to another thread, if the chain has a file.
+    pub fn sync_in_background(&mut self) -> Result<(), FileError> {
+        let log = self.parts.database.defer_syncs()?;
+        self.syncer = log.map(Syncer::spawn).transpose()?;
+        Ok(())
+    }
+
     /// Works until it is told to stop or nobody is left to ask. Returns who waits for the end.
-    pub fn run(
-        mut self,
-        commands: &Receiver<Command>,
-    ) -> Option<oneshot::Sender<Result<(), RpcError>>> {
+    pub fn run(mut self, commands: &Receiver<Command>) -> Option<StopReply> {
+        let waiting = self.serve(commands);
+        if let Some(syncer) = self.syncer {
+            syncer.finish();
+        }
+        waiting
+    }
+
+    fn serve(&mut self, commands: &Receiver<Command>) -> Option<StopReply> {
         let mut due = self.tick();
         self.commit_or_log();
         loop {
@@ -133,15 +152,20 @@ impl Actor {
         Some(due)
     }
 
-    /// Makes the new blocks durable and then sends the replies. If that fails, the chain goes back
-    /// to its last durable block and every reply becomes an error.
+    /// Commits the new blocks, and sends the replies once they are durable. If the commit fails, the
+    /// chain goes back to the one before and every reply becomes an error.
     pub(super) fn commit(&mut self) -> Result<(), FileError> {
-        let outcome = self.parts.database.commit();
-        match &outcome {
-            Ok(()) => self.outbox.release(),
-            Err(error) => {
-                let detail = format!("the chain can't use its database: {error}");
-                self.outbox.fail(&RpcError::internal(detail));
+        let database = &self.parts.database;
+        let has_writes = database.has_uncommitted_writes();
+        let outcome = match self.syncer.as_ref().map_or(Ok(()), Syncer::check) {
+            Ok(()) => database.commit(),
+            Err(error) => database.roll_back().and(Err(error)),
+        };
+        match (&outcome, &self.syncer) {
+            (Ok(()), Some(syncer)) => syncer.send(self.outbox.take(), has_writes),
+            (Ok(()), None) => self.outbox.release(),
+            (Err(error), _) => {
+                self.outbox.fail(error);
                 self.drop_waiting();
                 self.parts.machine.reload();
                 self.ledger.reload();

@@ -1,6 +1,6 @@
 //! The SQLite database that holds blocks and state, in a file or in memory.
 //!
-//! Writes collect in one open transaction until [`Database::commit`] makes them durable together.
+//! Writes collect in one open transaction until [`Database::commit`] keeps them together.
 //! Contracts read through [`cosmwasm_std::Storage`], which cannot fail, so a failed statement does not
 //! return its error. The database remembers it, and the next commit rolls back and reports it.
 
@@ -135,6 +135,8 @@ impl Database {
         let connection = Connection::open_with_flags(path, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
         connection.execute_batch("BEGIN")?;
         check_format(&connection)?;
+        // The running chain may not have synced the last commit that this connection sees.
+        synced_log(&connection)?;
         Ok(Self::of(connection))
     }
 
@@ -144,8 +146,9 @@ impl Database {
         if !is_new {
             check_format(&connection)?;
         }
+        // The page cache is small because SQLite scans all of it after a commit that split a page.
         connection.execute_batch(
-            "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA cache_size = -32768;
+            "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA cache_size = -4096;
              PRAGMA wal_autocheckpoint = 4096; PRAGMA journal_size_limit = 16777216;",
         )?;
         if is_new {
@@ -189,16 +192,34 @@ impl Database {
         !self.connection.is_autocommit()
     }
 
-    /// Makes all writes since the last commit durable, or none of them.
+    /// Keeps all writes since the last commit, or none of them. They are then durable, unless
+    /// [syncs are deferred](Self::defer_syncs).
     pub fn commit(&self) -> Result<(), FileError> {
         if self.has_uncommitted_writes() {
             self.read(|connection| connection.execute_batch("COMMIT"));
         }
         let outcome = self.check();
+        self.roll_back().and(outcome)
+    }
+
+    /// Discards all writes since the last commit.
+    pub fn roll_back(&self) -> Result<(), FileError> {
         if self.has_uncommitted_writes() {
             self.connection.execute_batch("ROLLBACK")?;
         }
-        outcome
+        Ok(())
+    }
+
+    /// Stops commits from syncing, and returns the write-ahead log, which the caller must sync in
+    /// their place. A database without a file is left as it is.
+    pub fn defer_syncs(&self) -> Result<Option<File>, FileError> {
+        // This sync covers a process that was killed between a commit and its own.
+        let log = synced_log(&self.connection)?;
+        if log.is_some() {
+            self.connection
+                .execute_batch("PRAGMA synchronous = NORMAL")?;
+        }
+        Ok(log)
     }
 
     /// Returns the first failure since the last check or commit.
@@ -220,6 +241,24 @@ impl Database {
         let insert = "INSERT OR REPLACE INTO meta VALUES (?, ?)";
         self.write(|connection| connection.execute(insert, [key, &text]).map(drop));
         Ok(())
+    }
+}
+
+/// Opens and syncs the write-ahead log, if there is one. SQLite holds no locks on that file, so it
+/// is safe to close.
+fn synced_log(connection: &Connection) -> Result<Option<File>, FileError> {
+    let Some(path) = connection.path().filter(|path| !path.is_empty()) else {
+        return Ok(None);
+    };
+    let path = sibling(Path::new(path), "-wal");
+    // Windows syncs only files that are open for writing.
+    match File::options().read(true).write(cfg!(windows)).open(path) {
+        Ok(log) => {
+            log.sync_data()?;
+            Ok(Some(log))
+        }
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
+        Err(error) => Err(error.into()),
     }
 }
 
@@ -252,5 +291,25 @@ mod tests {
         assert_eq!(database.meta("kept").unwrap(), Some(1));
         assert_eq!(database.meta::<u8>("lost").unwrap(), None);
         database.commit().unwrap();
+    }
+
+    #[test]
+    fn deferring_syncs_hands_over_the_file_that_commits_go_to() {
+        assert!(
+            Database::in_memory()
+                .unwrap()
+                .defer_syncs()
+                .unwrap()
+                .is_none()
+        );
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("chain.sqlite");
+        drop(Database::open(&path).unwrap());
+        let database = Database::open(&path).unwrap();
+        let log = database.defer_syncs().unwrap().unwrap();
+        let before = log.metadata().unwrap().len();
+        database.set_meta("key", &1).unwrap();
+        database.commit().unwrap();
+        assert!(log.metadata().unwrap().len() > before);
     }
 }

@@ -3,8 +3,8 @@
 //! A transaction is decoded and its signatures are checked where the request is handled
 //! (`client`), then the actor executes it (`actor`, `machine`) against the state (`store`) with the
 //! modules (`auth`, `bank`, `wasm`) and puts it into a block (`ledger`). Replies wait in the
-//! `outbox` until the `database` has committed. What clients are shown is
-//! written in `render` and `query`.
+//! `outbox` until the `database` has committed and the `syncer` has synced it. What clients are
+//! shown is written in `render` and `query`.
 
 mod actor;
 mod address;
@@ -38,6 +38,7 @@ mod search;
 mod snapshot;
 mod start;
 mod store;
+mod syncer;
 mod tx;
 mod unwinding;
 mod wasm;

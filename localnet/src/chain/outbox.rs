@@ -5,11 +5,12 @@ use std::sync::Arc;
 use tokio::sync::{broadcast, oneshot};
 
 use super::block::Block;
+use super::database::FileError;
 use super::render;
 use crate::rpc::{Notice, RpcError};
 
 /// Sends a reply, or the given error in its place.
-type Reply = Box<dyn FnOnce(Option<&RpcError>)>;
+type Reply = Box<dyn FnOnce(Option<&RpcError>) + Send>;
 
 pub struct Outbox {
     replies: Vec<Reply>,
@@ -26,7 +27,12 @@ impl Outbox {
         }
     }
 
-    pub fn hold<T: 'static>(
+    /// Moves everything that waits into a new outbox.
+    pub fn take(&mut self) -> Self {
+        std::mem::replace(self, Self::new(self.notices.clone()))
+    }
+
+    pub fn hold<T: Send + 'static>(
         &mut self,
         reply: oneshot::Sender<Result<T, RpcError>>,
         answer: Result<T, RpcError>,
@@ -56,8 +62,9 @@ impl Outbox {
         self.replies.drain(..).for_each(|reply| reply(None));
     }
 
-    pub fn fail(&mut self, error: &RpcError) {
+    pub fn fail(&mut self, error: &FileError) {
+        let error = RpcError::internal(format!("the chain can't use its database: {error}"));
         self.blocks.clear();
-        self.replies.drain(..).for_each(|reply| reply(Some(error)));
+        self.replies.drain(..).for_each(|reply| reply(Some(&error)));
     }
 }

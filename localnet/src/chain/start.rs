@@ -161,6 +161,7 @@ impl Actor {
         }
         self.fund_new_operators(config)?;
         self.commit().map_err(failed)?;
+        self.sync_in_background().map_err(failed)?;
         Ok(found)
     }
 

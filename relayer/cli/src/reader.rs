@@ -6,11 +6,11 @@ use folkmoot_daemon::relay::Contract;
 use folkmoot_group::document::DocumentKind;
 use folkmoot_group::msg::{
     AdmissionView, BallotView, CharterView, ClaimKey, ClaimView, ContentView, CycleView,
-    DelegationView, DocumentView, GroupView, HouseView, Initiator, KeysView, NoticeView,
-    ObjectionRef, ObjectionView, PayOutView, ProposalId, ProposalView, QueryMsg, RoleView, SeatId,
-    SeatView, StakeView, SubgroupView, TreasurySum, TreasuryView, UplinkView, WeightView,
+    DelegationView, DocumentView, GroupView, HouseView, KeysView, NoticeView, ObjectionRef,
+    ObjectionView, PayOutView, ProposalId, ProposalView, QueryMsg, RoleView, SeatId, SeatView,
+    StakeView, SubgroupView, TreasurySum, TreasuryView, UplinkView, WeightView,
 };
-use folkmoot_journal::Treasury;
+use folkmoot_journal::{Treasury, freezes_seat};
 use serde::de::DeserializeOwned;
 
 use super::CliError;
@@ -147,20 +147,12 @@ impl<'a> Reader<'a> {
             Err(error) if error.is_unknown_query() => None,
             answer => self.told(answer).await?,
         };
-        Ok(match keys.and_then(|keys| keys.recovery) {
-            None => false,
-            Some(recovery) if recovery.initiator == Initiator::AllOthers => false,
-            // A group that has ended can't settle a contest.
-            Some(recovery) => !(recovery.is_contested() && self.has_ended().await?),
-        })
-    }
-
-    /// Whether the group has passed its sunset, or has no voting member left.
-    async fn has_ended(&self) -> Result<bool, CliError> {
+        let Some(recovery) = keys.and_then(|keys| keys.recovery) else {
+            return Ok(false);
+        };
         let (group, now) = (self.group().await?, self.now().await?);
         let sunset = self.charter(None).await?.charter.sunset;
-        let is_deserted = group.founded_at.is_some() && group.electorate.seats == 0;
-        Ok(is_deserted || sunset.is_some_and(|sunset| now >= sunset))
+        Ok(freezes_seat(&recovery, &group, sunset, now))
     }
 
     /// Whether the group's contract accepts orders in the payment format.

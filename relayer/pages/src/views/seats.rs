@@ -1,6 +1,6 @@
 //! Who belongs.
 
-use folkmoot_api::msg::{Initiator, KeysView, PendingChange, Recovery, RecoveryState, SeatView};
+use folkmoot_api::msg::{KeysView, PendingChange, Recovery, RecoveryState, SeatView};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
@@ -95,7 +95,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     let is_own = visit
         .seat_in(group)
         .is_some_and(|own| own.seat == seat.seat);
-    if is_own && !is_frozen(group, seat.seat, visit.now()) {
+    if is_own && !group.is_frozen(seat.seat, visit.now()) {
         page.buttons(
             [
                 "add-wallet",
@@ -117,22 +117,10 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// Whether a recovery makes the contract refuse changes to the seat's money and wallets.
-fn is_frozen(group: &Group, seat: SeatId, now: u64) -> bool {
-    let sunset = group.state.about.charter.charter.sunset;
-    let has_closed = sunset.is_some_and(|at| at <= now);
-    let keys = group.state.seats.keys(seat);
-    keys.and_then(|keys| keys.recovery.as_ref())
-        .is_some_and(|recovery| {
-            let is_released = has_closed && recovery.is_contested();
-            recovery.initiator != Initiator::AllOthers && !is_released
-        })
-}
-
 /// Says whether a recovery freezes the seat, and how it is settled or completed.
 fn next_step(page: &mut Page<'_>, group: &Group, seat: SeatId, recovery: &Recovery) {
     let (visit, address) = (page.visit, group.address());
-    let is_seat_frozen = is_frozen(group, seat, visit.now());
+    let is_seat_frozen = group.is_frozen(seat, visit.now());
     if is_seat_frozen {
         page.warning(say!(visit.words, "seat-frozen"));
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use folkmoot_chain::{Job, Writer, WriterConfig, coin, execute};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Filling, GUARDIAN_ROLE, Role};
-use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_group::msg::{ExecuteMsg, Standing};
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::SeatId;
 
@@ -39,16 +39,26 @@ async fn eve_contests(club: &Club) {
         .await;
 }
 
+async fn decide(club: &Club, actions: Vec<Action>) {
+    let decision = club
+        .world
+        .propose("Ann", &club.group, "Change", actions)
+        .await;
+    club.settles().await;
+    club.passes(decision).await;
+}
+
+async fn ann_sends(club: &Club, message: &ExecuteMsg) {
+    club.world.call("Ann", &club.group, message).await.unwrap();
+    club.settles().await;
+}
+
 async fn ann_approves(club: &Club) {
     let approval = ExecuteMsg::ApproveRecovery {
         seat: SeatId(2),
         wallet: new_wallet(),
     };
-    club.world
-        .call("Ann", &club.group, &approval)
-        .await
-        .unwrap();
-    club.settles().await;
+    ann_sends(club, &approval).await;
 }
 
 #[tokio::test]
@@ -244,4 +254,26 @@ async fn the_warning_of_a_departure_formats_the_amount_and_says_whose_address_is
         .await
         .says(200, &format!("owns 12.50 EUR, which will be paid to {ann}"))
         .says(200, "belongs to the member who gives up the seat");
+}
+
+#[tokio::test]
+async fn a_contest_stops_freezing_a_seat_when_the_last_voter_leaves() {
+    let club = recovering().await;
+    eve_contests(&club).await;
+    let actions = [2, 3, 4].map(|seat| Action::ChangeSeat {
+        seat: SeatId(seat),
+        revision: 1,
+        name: None,
+        standing: Some(Standing::Contributor),
+        holder: None,
+        weight: None,
+    });
+    decide(&club, actions.to_vec()).await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.open(&club.at("seats/2"))
+        .await
+        .says(200, "This seat is frozen");
+    ann_sends(&club, &ExecuteMsg::Leave {}).await;
+    eve.open(&club.at("seats/2")).await.says(200, "/do/leave");
+    assert!(!eve.html.contains("This seat is frozen"));
 }

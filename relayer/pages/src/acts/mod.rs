@@ -30,8 +30,26 @@ const TEMPLATES: [(&str, &str); 4] = [
     ("newcomer", "admit"),
     ("minutes", "document"),
 ];
+/// The forms whose messages the contract refuses from a frozen seat.
+const REFUSED_WHEN_FROZEN: [&str; 9] = [
+    "add-wallet",
+    "delegate",
+    "drop-wallet",
+    "leave",
+    "pay-out",
+    "pledge",
+    "resign",
+    "spend-allowance",
+    "take-stake",
+];
 
 impl Visit {
+    /// Whether a recovery freezes the visitor's seat.
+    pub(crate) fn is_frozen_in(&self, group: &Group) -> bool {
+        self.seat_in(group)
+            .is_some_and(|own| group.is_frozen(own.seat, self.now()))
+    }
+
     /// A link to the form for a proposal, with some fields filled in.
     pub(crate) fn proposing(&self, group: &Group, kind: &str, filled: &[(&str, &str)]) -> Text {
         Text::link(
@@ -43,8 +61,11 @@ impl Visit {
         )
     }
 
-    /// The same for what a seat does by itself.
+    /// The same for what a seat does by itself. The text is empty if the visitor's seat is frozen and can't do it.
     pub(crate) fn doing(&self, group: &Group, kind: &str, filled: &[(&str, &str)]) -> Text {
+        if REFUSED_WHEN_FROZEN.contains(&kind) && self.is_frozen_in(group) {
+            return Text::default();
+        }
         Text::link(
             self.words.term("act", kind),
             paths::with(

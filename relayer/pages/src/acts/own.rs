@@ -8,7 +8,7 @@ use folkmoot_words::say;
 
 use super::actions::{notice, proposal};
 use crate::ui::Form;
-use crate::views::treasury::claimant;
+use crate::views::treasury::{claimant, is_payable};
 
 /// Its name in a path, and what reads it.
 pub(super) type Kind = (&'static str, fn(&mut Form<'_>, &Group) -> Option<Act>);
@@ -170,7 +170,9 @@ fn settle(form: &mut Form<'_>, group: &Group) -> Option<Act> {
 
 fn pay_claim(form: &mut Form<'_>, group: &Group) -> Option<Act> {
     let visit = form.visit;
-    let options = group.state.treasury.claims.iter().map(|claim| {
+    let claims = group.state.treasury.claims.iter();
+    let payable = claims.filter(|claim| is_payable(visit, group, claim));
+    let options = payable.map(|claim| {
         let (whose, denom) = (claim.claimant.clone(), claim.amount.denom.clone());
         let (value, label) = (
             format!("{whose} {denom}"),

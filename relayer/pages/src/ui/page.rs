@@ -135,7 +135,16 @@ impl<'v> Page<'v> {
         self.several(items.into_iter().map(Into::into), Block::List);
     }
 
+    /// Tells a member whose seat is frozen why some buttons are missing.
+    pub(crate) fn warn_if_frozen(&mut self, group: &Group) {
+        if self.visit.is_frozen_in(group) {
+            self.warning(say!(self.visit.words, "own-seat-frozen"));
+        }
+    }
+
+    /// Empty links are left out.
     pub(crate) fn buttons(&mut self, links: impl IntoIterator<Item = Text>) {
+        let links = links.into_iter().filter(|link| !link.text.is_empty());
         self.several(links, Block::Buttons);
     }
 

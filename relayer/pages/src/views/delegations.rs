@@ -9,6 +9,7 @@ use crate::visit::Visit;
 pub(crate) fn show(visit: &Visit) -> Reply {
     let (group, words) = (visit.group()?, &visit.words);
     let mut page = Page::named(visit, "delegations");
+    page.warn_if_frozen(group);
     page.say("delegating");
     let mut given: Vec<_> = group
         .state

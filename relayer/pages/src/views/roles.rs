@@ -14,6 +14,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     let (group, words) = (visit.group()?, &visit.words);
     let roles = &group.state.about.roles;
     let mut page = Page::named(visit, "roles");
+    page.warn_if_frozen(group);
     let mut open: Vec<_> = roles.iter().filter(|role| role.vacancies > 0).collect();
     open.sort_by_key(|one| &one.role.commitment);
     page.table(

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use cosmwasm_std::{Coin, Uint256};
-use folkmoot_api::msg::{Claimant, TreasurySum};
+use folkmoot_api::msg::{ClaimView, Claimant, TreasurySum};
 use folkmoot_journal::{Group, Movement, Treasury};
 use folkmoot_rules::Outcome;
 use folkmoot_words::say;
@@ -23,6 +23,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     let (group, words) = (visit.group()?, &visit.words);
     let treasury = &group.state.treasury;
     let mut page = Page::named(visit, "treasury");
+    page.warn_if_frozen(group);
     page.text(say!(words, "how-to-give", address = group.address()));
     let has_stake = visit
         .seat_in(group)
@@ -268,12 +269,16 @@ fn claims(page: &mut Page<'_>, group: &Group) {
             ]
         },
     );
-    page.buttons(
-        treasury
-            .claims
-            .first()
-            .map(|_| visit.doing(group, "pay-claim", &[])),
-    );
+    let can_pay = treasury
+        .claims
+        .iter()
+        .any(|claim| is_payable(visit, group, claim));
+    page.buttons(can_pay.then(|| visit.doing(group, "pay-claim", &[])));
+}
+
+/// The contract refuses to pay a frozen seat, whoever asks.
+pub(crate) fn is_payable(visit: &Visit, group: &Group, claim: &ClaimView) -> bool {
+    !matches!(claim.claimant, Claimant::Seat(seat) if group.is_frozen(seat, visit.now()))
 }
 
 pub(crate) fn claimant(visit: &Visit, group: &Group, claimant: &Claimant) -> Text {

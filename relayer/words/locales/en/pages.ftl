@@ -221,6 +221,7 @@ last-change = What the last amendment changed
 wallet-is-offered = Wallet { $wallet } is offered a place in this seat, and has to confirm it.
 wallet-is-dropped = Wallet { $wallet } will be dropped on { $at }.
 seat-frozen = This seat is frozen until its recovery is completed or ended. It can still vote and propose. It can't move money, leave, or change its wallets or payout address.
+own-seat-frozen = Your seat is frozen until its recovery is completed or ended. Until then you can't take out or pledge your stake, be paid a claim, change your payout address, spend an allowance, resign a role or choose a delegate.
 recovery-how-to-approve = Before you approve a new wallet, ask the member in person or by phone for its address. Then approve it on the command line:
 recovery-how-to-complete = After the notice, the new wallet completes the recovery on the command line:
 recovery-how-to-settle = A decision of the group settles a contested recovery. The group can end the recovery, or give the seat to a new wallet. Propose either on the command line:

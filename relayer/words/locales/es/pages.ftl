@@ -221,6 +221,7 @@ last-change = Qué cambió la última reforma
 wallet-is-offered = Se ha ofrecido a la cartera { $wallet } un lugar en este puesto, y tiene que confirmarlo.
 wallet-is-dropped = La cartera { $wallet } se quitará el { $at }.
 seat-frozen = Este puesto está congelado hasta que su recuperación se complete o se termine. Aún puede votar y proponer. No puede mover dinero, darse de baja ni cambiar sus carteras o su dirección de cobro.
+own-seat-frozen = Tu puesto está congelado hasta que su recuperación se complete o se termine. Hasta entonces no puedes retirar ni comprometer tu aportación, cobrar lo que se te debe, cambiar tu dirección de cobro, gastar una asignación, renunciar a un cargo ni delegar tu voto.
 recovery-how-to-approve = Antes de aprobar una nueva cartera, pide su dirección al miembro en persona o por teléfono. Después apruébala en la línea de comandos:
 recovery-how-to-complete = Tras el plazo, la nueva cartera completa la recuperación en la línea de comandos:
 recovery-how-to-settle = Una recuperación impugnada se resuelve con una decisión del grupo. El grupo puede terminar la recuperación o dar el puesto a una nueva cartera. Propón una de las dos opciones en la línea de comandos:

@@ -53,6 +53,17 @@ async fn ann_sends(club: &Club, message: &ExecuteMsg) {
     club.settles().await;
 }
 
+async fn ann_stakes(club: &Club) {
+    let (world, ann) = (&club.world, club.world.address("Ann"));
+    let config = WriterConfig::new("wasm", "0ustake".parse().unwrap());
+    let signer = Arc::new(account("Ann"));
+    let writer = Writer::spawn(world.client.clone(), signer, world.clock.clone(), config).unwrap();
+    let funds = vec![coin(1_250, "ustake")];
+    let stake = execute(&ann, &club.group, &ExecuteMsg::Stake {}, funds).unwrap();
+    writer.write(Job::of(vec![stake])).await.unwrap();
+    club.settles().await;
+}
+
 async fn ann_approves(club: &Club) {
     let approval = ExecuteMsg::ApproveRecovery {
         seat: SeatId(2),
@@ -242,13 +253,7 @@ async fn the_warning_of_a_departure_formats_the_amount_and_says_whose_address_is
     let (world, ann) = (&club.world, club.world.address("Ann"));
     let actions = vec![Action::RemoveSeat { seat: SeatId(1) }];
     world.propose("Ann", &club.group, "Goodbye", actions).await;
-    let config = WriterConfig::new("wasm", "0ustake".parse().unwrap());
-    let signer = Arc::new(account("Ann"));
-    let writer = Writer::spawn(world.client.clone(), signer, world.clock.clone(), config).unwrap();
-    let funds = vec![coin(1_250, "ustake")];
-    let stake = execute(&ann, &club.group, &ExecuteMsg::Stake {}, funds).unwrap();
-    writer.write(Job::of(vec![stake])).await.unwrap();
-    club.settles().await;
+    ann_stakes(&club).await;
     let mut fay = Browser::of(&club.relay, "Fay").await;
     fay.open(&club.at("proposals/2"))
         .await
@@ -276,4 +281,62 @@ async fn a_contest_stops_freezing_a_seat_when_the_last_voter_leaves() {
     ann_sends(&club, &ExecuteMsg::Leave {}).await;
     eve.open(&club.at("seats/2")).await.says(200, "/do/leave");
     assert!(!eve.html.contains("This seat is frozen"));
+}
+
+#[tokio::test]
+async fn the_roles_and_delegation_pages_hide_what_a_frozen_seat_cannot_do() {
+    let club = Club::with_a_treasurer().await;
+    let appoint = Action::Appoint {
+        seat: SeatId(2),
+        role: Some("treasurer".to_owned()),
+        apprentice: false,
+    };
+    decide(&club, vec![appoint]).await;
+    let offers = [
+        ("roles", "/do/spend-allowance"),
+        ("roles", "/do/resign"),
+        ("delegations", "/do/delegate"),
+    ];
+    let (mut eve, why) = (Browser::of(&club.relay, "Eve").await, "Your seat is frozen");
+    for (page, link) in offers {
+        eve.open(&club.at(page)).await.says(200, link);
+        assert!(!eve.html.contains(why), "{page}");
+    }
+    let recover = Action::RecoverSeat {
+        seat: SeatId(2),
+        wallet: new_wallet(),
+    };
+    decide(&club, vec![recover]).await;
+    for (page, link) in offers {
+        eve.open(&club.at(page)).await.says(200, why);
+        assert!(!eve.html.contains(link), "{link}");
+    }
+}
+
+#[tokio::test]
+async fn the_treasury_page_hides_what_a_frozen_seat_cannot_do() {
+    let club = Club::open().await;
+    ann_stakes(&club).await;
+    let mut ann = Browser::of(&club.relay, "Ann").await;
+    let wallet = club.world.address("Ann");
+    ann.open("/wallet")
+        .await
+        .send("wallet", &[("wallet", &wallet)])
+        .await;
+    let links = ["/do/pledge", "/do/take-stake"];
+    for link in links {
+        ann.open(&club.at("treasury")).await.says(200, link);
+    }
+    let recover = Action::RecoverSeat {
+        seat: SeatId(1),
+        wallet: new_wallet(),
+    };
+    decide(&club, vec![recover]).await;
+    ann.open(&club.at("treasury"))
+        .await
+        .says(200, "Your seat is frozen")
+        .says(200, "/do/contribute");
+    for link in links {
+        assert!(!ann.html.contains(link), "{link}");
+    }
 }

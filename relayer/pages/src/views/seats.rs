@@ -163,7 +163,7 @@ fn pending(page: &mut Page<'_>, group: &Group, keys: &KeysView) {
             wallet = wallet
         ));
     }
-    if !keys.approvals.is_empty() {
+    if own.is_none() && !keys.approvals.is_empty() {
         let (address, seat) = (group.address(), keys.seat);
         page.say("recovery-how-to-approve");
         page.text(Text::code(format!(

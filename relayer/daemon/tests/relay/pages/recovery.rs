@@ -86,6 +86,7 @@ async fn a_frozen_seat_says_what_settles_it_and_offers_nothing_that_is_refused()
         .says(200, "This seat is frozen")
         .says(200, "A decision of the group settles")
         .says(200, &format!("recovery settle {} 2 --end", club.group));
+    assert_eq!(eve.html.matches("frozen").count(), 1);
     let mut fay = Browser::of(&club.relay, "Fay").await;
     fay.open(&club.at("seats/3")).await;
     assert!(!fay.html.contains("frozen"));
@@ -111,9 +112,12 @@ async fn the_page_of_a_seat_shows_who_approved_which_wallet() {
     eve.open(&club.at("seats/2"))
         .await
         .says(200, &format!("Seat 1 (Ann) has approved wallet {wallet}"))
-        .says(200, &format!("recovery approve {} 2", club.group))
         .says(200, "/do/add-wallet");
     assert!(!eve.html.contains("frozen"));
+    let command = format!("recovery approve {} 2", club.group);
+    assert!(!eve.html.contains(&command));
+    let mut fay = Browser::of(&club.relay, "Fay").await;
+    fay.open(&club.at("seats/2")).await.says(200, &command);
 }
 
 #[tokio::test]

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cosmwasm_std::{Coin, Uint256};
-use folkmoot_api::msg::ContentView;
+use folkmoot_api::msg::{ContentView, Initiator};
 use folkmoot_chain::TxHash;
 use folkmoot_rules::{ProposalId, SeatId};
 use serde::de::Error;
@@ -22,6 +22,8 @@ pub struct History {
     pub movements: Arc<Vec<Movement>>,
     /// When announced pay-out addresses come into force, unix seconds.
     pub(crate) pay_out_changes: Vec<u64>,
+    /// Announcements and cancellations of recovery plans, oldest first.
+    pub(crate) plan_changes: Vec<PlanChange>,
     /// The paths of the differences about movements that checks have told.
     pub(crate) told: BTreeSet<String>,
     /// The height up to which something may be missing, if so.
@@ -31,6 +33,16 @@ pub struct History {
     /// Ballots that were moved out of the state. Snapshots leave them out, because the read models have them.
     #[serde(skip)]
     pub(crate) ballots: Ballots,
+}
+
+/// An event that replaces or cancels a seat's pending recovery plan.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct PlanChange {
+    seat: SeatId,
+    height: u64,
+    at: u64,
+    /// When the new plan applies, unix seconds. `None` for a cancellation.
+    from: Option<u64>,
 }
 
 /// A proposal's past.
@@ -134,6 +146,11 @@ impl History {
                 self.told.insert(event.text("path").to_owned());
             }
             "pay_out_announced" => self.pay_out_changes.extend(event.number::<u64>("from")),
+            "recovery_plan_announced" => self.plan_changed(event, event.number("from")),
+            "recovery_plan_kept" => self.plan_changed(event, None),
+            "recovery_announced" if event.text("initiator") != Initiator::AllOthers.as_str() => {
+                self.plan_changed(event, None);
+            }
             names::BLOCKS_MISSING => self.missing_to = self.missing_to.max(event.number("to")),
             names::CHAIN_SET_BACK => self.set_back(event.number("to").unwrap_or_default()),
             _ => {
@@ -153,6 +170,30 @@ impl History {
             .find(|one| one.coin.denom == denom);
         last.map_or(Some(Uint256::zero()), |last| last.balance)
             .filter(|_| self.missing_to.is_none())
+    }
+
+    /// Returns the height at which a seat announced the recovery plan that is in force, if the journal has that event.
+    pub(crate) fn plan_height(&self, seat: SeatId, now: u64) -> Option<u64> {
+        let mut pending_until = now;
+        let latest_first = self.plan_changes.iter().rev();
+        for change in latest_first.filter(|one| one.seat == seat) {
+            if change.from.is_some_and(|from| from <= pending_until) {
+                return Some(change.height);
+            }
+            pending_until = change.at;
+        }
+        None
+    }
+
+    fn plan_changed(&mut self, event: &Event, from: Option<u64>) {
+        if let Some(seat) = event.number("seat") {
+            self.plan_changes.push(PlanChange {
+                seat,
+                height: event.height,
+                at: event.at,
+                from,
+            });
+        }
     }
 
     fn coins_moved(&mut self, event: &Event) {
@@ -201,6 +242,7 @@ impl History {
 
     fn set_back(&mut self, to: u64) {
         Arc::make_mut(&mut self.movements).retain(|movement| movement.height <= to);
+        self.plan_changes.retain(|change| change.height <= to);
         self.missing_to = self
             .missing_to
             .map(|missing| missing.min(to))

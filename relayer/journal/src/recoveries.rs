@@ -102,7 +102,7 @@ fn awaiting<'a>(
         .collect()
 }
 
-/// Whether the reader is a guardian of the seat. With fewer than 2 guardians, a small group needs all its other core members.
+/// Whether the reader is a guardian of the seat. If too few guardians can approve, a small group needs all its other core members.
 fn is_asked(group: &Group, keys: &KeysView, reader: &SeatView, now: u64) -> bool {
     let mut guardians = keys.plan.guardians.clone();
     if guardians.is_empty() {
@@ -114,10 +114,30 @@ fn is_asked(group: &Group, keys: &KeysView, reader: &SeatView, now: u64) -> bool
             .map(|holder| holder.seat)
             .collect();
     }
-    if guardians.len() >= 2 {
+    let needed = (guardians.len() / 2 + 1).max(2);
+    if !keys.plan.guardians.is_empty()
+        && let Some(named) = group.history.plan_height(keys.seat, now)
+    {
+        guardians.retain(|guardian| !changed_holder_since(group, *guardian, named));
+    }
+    if guardians.len() >= needed {
         return guardians.contains(&reader.seat);
     }
     let seats = group.state.seats.held();
     let others = seats.filter(|one| one.seat != keys.seat && one.standing.is_core());
     reader.standing.is_core() && others.count() <= MAX_GUARDIANS
+}
+
+/// Whether a decision gave the seat to another person at this height or later. No query or event says so directly.
+fn changed_holder_since(group: &Group, guardian: SeatId, height: u64) -> bool {
+    let hands_over = |action: &Action| match action {
+        Action::ChangeSeat { seat, holder, .. } => *seat == guardian && holder.is_some(),
+        _ => false,
+    };
+    group
+        .proposals()
+        .filter(|one| one.content.actions.iter().any(hands_over))
+        .filter_map(|one| group.timeline(one.view.proposal))
+        .flat_map(|timeline| &timeline.steps)
+        .any(|step| step.kind == "proposal_executed" && step.height >= height)
 }

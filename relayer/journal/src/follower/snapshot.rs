@@ -17,7 +17,7 @@ use crate::history::History;
 use crate::stale::Stale;
 
 /// Raise it whenever [`History::apply`] or [`Stale::by_event`] gives another result for the same events.
-const VERSION: u32 = 1;
+const VERSION: u32 = 2;
 
 /// What a [`Follower`] has computed from the events up to one position.
 #[derive(Debug)]

@@ -5,12 +5,12 @@ use std::sync::Arc;
 use folkmoot_chain::{Job, Writer, WriterConfig, coin, execute};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Filling, GUARDIAN_ROLE, Role};
-use folkmoot_group::msg::{ExecuteMsg, Standing};
-use folkmoot_group::wallet::Wallet;
+use folkmoot_group::msg::{ExecuteMsg, RecoveryPlan, Standing};
+use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_rules::SeatId;
 
 use super::{Browser, Club, DAY, charter, ethereum};
-use crate::relay::people::account;
+use crate::relay::people::{account, member};
 
 /// The name of the wallet that Eve's seat is recovered to.
 const NEW: &str = "Eve's new phone";
@@ -342,5 +342,41 @@ async fn the_treasury_page_hides_what_a_frozen_seat_cannot_do() {
         .says(200, "/do/contribute");
     for link in links {
         assert!(!ann.html.contains(link), "{link}");
+    }
+}
+
+#[tokio::test]
+async fn the_new_holder_of_a_guardians_seat_is_asked_only_once_named_again() {
+    let club = Club::open().await;
+    let plan = RecoveryPlan {
+        guardians: [2, 3, 4].map(SeatId).to_vec(),
+        code: None,
+    };
+    let name_guardians = ExecuteMsg::SetRecoveryPlan { plan };
+    ann_sends(&club, &name_guardians).await;
+    let gil = Wallet::Ethereum(ethereum("Gil").address());
+    let hand_over = Action::ChangeSeat {
+        seat: SeatId(3),
+        revision: 1,
+        name: None,
+        standing: None,
+        holder: Some(Holder::person(vec![gil])),
+        weight: None,
+    };
+    // The founder has an account, and so can send the first approval.
+    let seat = member("founder");
+    decide(&club, vec![hand_over, Action::AdmitSeat { seat }]).await;
+    let approval = ExecuteMsg::ApproveRecovery {
+        seat: SeatId(1),
+        wallet: new_wallet(),
+    };
+    let (world, asked) = (&club.world, "A recovery needs your approval");
+    for is_named in [false, true] {
+        world.advance(8 * DAY).await;
+        world.call("founder", &club.group, &approval).await.unwrap();
+        // This plan names Gil, and applies only in the next round.
+        ann_sends(&club, &name_guardians).await;
+        assert!(inbox_has(&club, "Eve", asked).await);
+        assert_eq!(inbox_has(&club, "Gil", asked).await, is_named);
     }
 }

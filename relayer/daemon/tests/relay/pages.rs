@@ -7,6 +7,7 @@ mod founding;
 mod hostile;
 mod input;
 mod mail;
+mod names;
 mod new_wallets;
 mod payments;
 mod polls;

@@ -314,18 +314,20 @@ fn admitted(
 
 fn change(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let seat = form.seat(group, |_| true);
+    let chosen = seat.and_then(|seat| group.state.seats.get(seat));
     form.optional(|form| {
-        let (name, standing) = (
-            form.member_name(),
-            form.term("standing", &STANDINGS, Standing::as_str),
-        );
+        let name = match chosen {
+            Some(one) if one.holder.is_group() => form.member_group_name(),
+            _ => form.member_name(),
+        };
+        let standing = form.term("standing", &STANDINGS, Standing::as_str);
         let (holder, weight) = (
             form.wallet().map(|wallet| Holder::person(vec![wallet])),
             weight(form, group),
         );
         Some(Action::ChangeSeat {
             seat: seat?,
-            revision: group.state.seats.get(seat?)?.revision,
+            revision: chosen?.revision,
             name,
             standing,
             holder,

@@ -125,7 +125,21 @@ pub fn yes(
     ballot(client, group, view, voter, Choice::Yes, "")
 }
 
-/// The voters' ballots in random order. Six in ten are yes, three are no, and one in five has a reason.
+/// A voter's choice and reason. Six in ten are yes, three are no, and one in five has a reason. The other reasons are empty.
+pub fn varied_vote(nth: usize, salt: u64) -> (Choice, String) {
+    let choice = match pick(nth, salt + 1, 10) {
+        0..6 => Choice::Yes,
+        6..9 => Choice::No,
+        _ => Choice::Abstain,
+    };
+    let reason = match pick(nth, salt + 2, 5) {
+        0 => format!("As member {nth} said at the meeting.").repeat(1 + pick(nth, salt + 3, 5)),
+        _ => String::new(),
+    };
+    (choice, reason)
+}
+
+/// The voters' ballots in random order, each with a [`varied_vote`].
 pub fn varied_ballots(
     client: &Client,
     group: &str,
@@ -136,15 +150,7 @@ pub fn varied_ballots(
     let mut voters: Vec<_> = voters.iter().enumerate().collect();
     voters.sort_by_key(|(nth, _)| pick(*nth, salt, usize::MAX));
     let cast = |(nth, voter)| {
-        let choice = match pick(nth, salt + 1, 10) {
-            0..6 => Choice::Yes,
-            6..9 => Choice::No,
-            _ => Choice::Abstain,
-        };
-        let reason = match pick(nth, salt + 2, 5) {
-            0 => format!("As member {nth} said at the meeting.").repeat(1 + pick(nth, salt + 3, 5)),
-            _ => String::new(),
-        };
+        let (choice, reason) = varied_vote(nth, salt);
         ballot(client, group, view, voter, choice, &reason)
     };
     voters.into_iter().map(cast).collect()

@@ -7,10 +7,10 @@ use folkmoot_chain::{Client, LocalSigner, Node, Signed, Signer, execute};
 use folkmoot_group::msg::{ExecuteMsg, ProposalView, QueryMsg};
 use folkmoot_group::wallet::Wallet;
 use folkmoot_localnet::Handle;
-use folkmoot_rules::{Choice, ProposalId};
+use folkmoot_rules::ProposalId;
 use tokio::task::JoinSet;
 
-use crate::common::{Failure, config, digits, found, say, sign};
+use crate::common::{Failure, config, digits, found, say, sign, varied_vote};
 
 const VOTERS: usize = 5_000;
 const CONNECTIONS: usize = 32;
@@ -51,11 +51,12 @@ async fn sign_votes(
     addresses: &[String],
 ) -> Result<Vec<Signed>, Failure> {
     let mut signed = Vec::with_capacity(voters.len());
-    for (voter, address) in voters.iter().zip(addresses) {
+    for (nth, (voter, address)) in voters.iter().zip(addresses).enumerate() {
+        let (choice, reason) = varied_vote(nth, 0);
         let msg = ExecuteMsg::Vote {
             proposal: ProposalId(1),
-            choice: Choice::Yes,
-            reason: None,
+            choice,
+            reason: Some(reason).filter(|reason| !reason.is_empty()),
         };
         signed.push(sign(client, voter, execute(address, group, &msg, vec![])?).await?);
     }
@@ -93,7 +94,8 @@ async fn cast(
             proposal: ProposalId(1),
         };
         let view: ProposalView = client.smart(group, &query).await?;
-        if view.tally.seats.yes == VOTERS as u128 {
+        let seats = view.tally.seats;
+        if seats.yes + seats.no + seats.abstain == VOTERS as u128 {
             return Ok(begun.elapsed());
         }
         tokio::time::sleep(Duration::from_millis(5)).await;

@@ -228,3 +228,48 @@ impl Filter {
             })
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+    use uuid::Uuid;
+
+    use super::{MAX_STEPS, STEP_BYTES};
+    use crate::{Caller, Recurrence, Resource, Role, Rule, Search, State};
+
+    /// Reaching the limit takes thousands of resources, so the scan starts with its steps spent.
+    #[test]
+    fn a_search_is_refused_once_it_exceeds_its_steps() {
+        let van: Resource = serde_json::from_value(json!({
+            "name": "Van",
+            "resource_type": "vehicle",
+            "access_model": "open",
+            "description": "x".repeat(STEP_BYTES),
+            "availability_schedule": [Recurrence::always("UTC")],
+        }))
+        .unwrap();
+        let mut state = State::default();
+        state.index.insert(0, Uuid::nil(), &van, Vec::new());
+        let auditor = Caller {
+            wallet: String::new(),
+            actor: None,
+            roles: [Role::Auditor].into(),
+        };
+        let run = |search: &Search, spent: usize| {
+            let mut scan = search.prepare(&state, &auditor, &[]).unwrap();
+            scan.filter.steps = spent;
+            scan.run().map(|matches| matches.page)
+        };
+        assert_eq!(run(&Search::default(), MAX_STEPS).unwrap(), [0]);
+        for filters in [
+            json!({ "q": "van" }),
+            json!({ "free_from": "2027-03-01T09:00:00Z", "free_until": "2027-03-01T10:00:00Z" }),
+        ] {
+            let search: Search = serde_json::from_value(filters).unwrap();
+            assert_eq!(run(&search, 0).unwrap(), [0]);
+            let refused = run(&search, MAX_STEPS).unwrap_err();
+            assert_eq!(refused.rule, Rule::Invalid);
+            assert!(refused.detail.contains("20000000 steps"), "{refused}");
+        }
+    }
+}

@@ -111,13 +111,61 @@ async fn a_batch_of_slow_schedules_is_refused() {
 }
 
 #[tokio::test]
-async fn grpc_counts_a_batch_before_decoding_it() {
+async fn a_batch_has_at_most_sixty_bookings() {
     let valley = Valley::shared().await;
+    let van = valley.offer(0, "Van", "open").await;
+    let (hub, courier) = (valley.hub(1), valley.caller(1, "couriers"));
+    let booking = |nth: i64| {
+        let data = json!({ "resource_id": van, "period": hour(nth) });
+        (nth.to_string(), request("booking_requested", None, data))
+    };
+    let too_many = hub.submit_all(&courier, (0..61).map(booking).collect());
+    let refused = too_many.await.map(drop).unwrap_err();
+    assert_eq!(refused.rule, Rule::Invalid);
+    assert_eq!(refused.detail, "a batch has at most 60 bookings, not 61");
+    let allowed = hub.submit_all(&courier, (0..60).map(booking).collect());
+    allowed.await.unwrap();
+}
+
+async fn event_store(valley: &Valley) -> icn::event_store_client::EventStoreClient<Channel> {
     let address = valley.relay(0).commons().unwrap().grpc.unwrap();
     let tls = ClientTlsConfig::new().ca_certificate(Certificate::from_pem(&valley.certificate));
     let endpoint = Channel::from_shared(format!("https://{address}")).unwrap();
     let channel = endpoint.tls_config(tls).unwrap().connect().await.unwrap();
-    let mut store = icn::event_store_client::EventStoreClient::new(channel);
+    icn::event_store_client::EventStoreClient::new(channel)
+}
+
+#[tokio::test]
+async fn grpc_takes_at_most_128_kib_of_event_data() {
+    let valley = Valley::shared().await;
+    let mut store = event_store(&valley).await;
+    let bearer = format!("Bearer {}", valley.token("bakery").await);
+    let padded = |bytes: usize| {
+        let mut event_data = br#"{ "need": "Flour" }"#.to_vec();
+        event_data.resize(bytes, b' ');
+        let mut sent = tonic::Request::new(icn::EconomicEvent {
+            event_id: bytes.to_string(),
+            event_type: "mutual_aid_requested".to_owned(),
+            event_data,
+            ..Default::default()
+        });
+        sent.metadata_mut()
+            .insert("authorization", bearer.parse().unwrap());
+        sent
+    };
+    store.append_event(padded(131_072)).await.unwrap();
+    let refused = store.append_event(padded(131_073)).await.unwrap_err();
+    assert_eq!(refused.code(), Code::InvalidArgument);
+    assert_eq!(
+        refused.message(),
+        "event_data has 131073 bytes, at most 131072 are allowed"
+    );
+}
+
+#[tokio::test]
+async fn grpc_counts_a_batch_before_decoding_it() {
+    let valley = Valley::shared().await;
+    let mut store = event_store(&valley).await;
     for (events, code) in [
         (1_000, Code::Unauthenticated),
         (10_001, Code::InvalidArgument),

@@ -331,3 +331,19 @@ async fn an_incomplete_unreadable_or_unknown_filter_is_reported() {
         hand.open(&path).await.says(200, "Lathe");
     }
 }
+
+#[tokio::test]
+async fn the_network_page_shows_the_charters_rule_and_not_the_registered_model() {
+    let valley = Valley::of(2, 1, |_| {}).await;
+    let couriers = valley.get(1, valley.ids[1]).unwrap();
+    let registration = &couriers.cooperative().unwrap().registration;
+    assert_eq!(registration.governance_model.as_str(), "consensus");
+    let mut hand = Browser::of(valley.relay(0), "bakery's hand").await;
+    hand.sign_in("/commons").await;
+    hand.open("/commons/network")
+        .await
+        .says(200, "couriers.example");
+    let row = between(&hand.html, "couriers.example", "</tr>");
+    assert!(row.contains("It passes with the yes of"), "{row}");
+    assert!(!row.contains("Consensus"), "{row}");
+}

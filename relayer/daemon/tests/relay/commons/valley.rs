@@ -259,7 +259,9 @@ impl Valley {
         for (nth, (name, group)) in NAMES.iter().zip(self.groups.clone()).enumerate() {
             let arrangements = json!({ "server": self.hub(nth).settings.origin, "stewards": [1], "mandate": { "cents": 5_000, "currency": "EUR" } });
             let tender = json!({ "currency": "EUR", "denom": DENOM, "units_per_cent": 10 });
-            let data = json!({ "legal_name": name, "domain": format!("{name}.example"), "governance_model": "majority", "group": group, "tender": tender, "arrangements": arrangements });
+            // Every group decides by majority, whatever its registration says.
+            let model = if nth == 1 { "consensus" } else { "majority" };
+            let data = json!({ "legal_name": name, "domain": format!("{name}.example"), "governance_model": model, "group": group, "tender": tender, "arrangements": arrangements });
             self.ids.push(
                 self.record(nth, "cooperative_proposed", None, data)
                     .await

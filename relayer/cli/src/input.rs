@@ -42,7 +42,18 @@ pub fn read_exact(path: &Path) -> Result<String, CliError> {
 
 /// Reads a JSON file that a person may have written. `what` names its content in errors.
 pub fn read_json<T: DeserializeOwned>(path: &Path, what: &'static str) -> Result<T, CliError> {
-    read_document(path, Format::Json, what, Document::read)
+    read_document(path, Format::Json, what, read_checked)
+}
+
+/// Like [`read_json`], for JSON in an argument.
+pub fn parse_json<T: DeserializeOwned>(text: &str) -> Result<T, DocumentError> {
+    read_checked(&Document::parse(Format::Json, text)?)
+}
+
+fn read_checked<T: DeserializeOwned>(document: &Document) -> Result<T, DocumentError> {
+    let content = document.read()?;
+    document.check_member_names()?;
+    Ok(content)
 }
 
 /// Reads a TOML or JSON file that a person may have written.

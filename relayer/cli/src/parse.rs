@@ -13,7 +13,6 @@ use folkmoot_group::document::{Answer, DocumentKind};
 use folkmoot_group::limits::MAX_WALLETS;
 use folkmoot_group::msg::{Claimant, Standing};
 use folkmoot_group::wallet::{Holder, Wallet};
-use folkmoot_input::document::Format;
 use folkmoot_input::members::{has_email, has_full_email, split_wallets};
 use folkmoot_presets::{House, Preset, UnknownPreset};
 use folkmoot_rules::{
@@ -398,8 +397,7 @@ pub fn rule(text: &str) -> Result<Rule, ParseError> {
 
 /// An action as JSON, as the contract takes it.
 pub fn action(text: &str) -> Result<Action, ParseError> {
-    folkmoot_input::document::parse(Format::Json, text)
-        .map_err(|error| wrong("action", text, error.to_string()))
+    crate::input::parse_json(text).map_err(|error| wrong("action", text, error.to_string()))
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@
 //! a password.
 
 mod lenient;
+mod names;
 mod syntax;
 mod walk;
 

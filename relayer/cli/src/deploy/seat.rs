@@ -42,7 +42,7 @@ pub fn seat(words: &SeatWords, names: &BTreeSet<String>) -> Result<Seat, CliErro
     let name = match (&words.name, &sitter) {
         (Some(name), Sitter::Known(holder)) => parse::seat_name(name, holder)?,
         (Some(name), Sitter::Group { .. }) => parse::public_name(name)?,
-        (None, Sitter::Group { name, .. }) => name.clone(),
+        (None, Sitter::Group { name, .. }) => parse::public_name(name)?,
         (None, Sitter::Known(_)) => return Err(CliError::refused("it has no name")),
     };
     let standing = match words.standing.as_deref() {

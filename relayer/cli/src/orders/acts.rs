@@ -8,7 +8,6 @@ use cosmwasm_std::HexBinary;
 use folkmoot_daemon::relay::next_ballot;
 use folkmoot_group::msg::{ExecuteMsg, ProposalId, SeatId, Subject};
 use folkmoot_group::wallet::Wallet;
-use folkmoot_input::document::{self, Format};
 use folkmoot_rules::{Choice, Seconds, Status};
 use rand::RngCore;
 use rand::rngs::OsRng;
@@ -51,7 +50,7 @@ impl ActArgs {
     /// It can't be read, or no order carries it.
     pub fn act(self) -> Result<ExecuteMsg, CliError> {
         let act = if let Some(text) = self.act {
-            document::parse(Format::Json, &text)
+            input::parse_json(&text)
                 .map_err(|error| CliError::refused(format!("act {text:?}: {error}")))?
         } else if let Some(path) = self.act_file {
             input::read_json(&path, "act of a seat")?

@@ -423,11 +423,18 @@ fn no_command_puts_an_email_address_into_a_name() {
         "[[groups]]\nname = 'Hikers'\ncharter.preset = 'majority'\n[[groups.seats]]\nname = '{name}'\nwallet = '{wallet}'\n"
     );
     std::fs::write(net.folder.path().join("hikers.toml"), file).unwrap();
+    let holder = format!(r#"{{"keys":{{"wallets":[{{"cosmos":"{wallet}"}}],"signatures":1}}}}"#);
+    let seat = format!(r#"{{"name":"{name}","holder":{holder}}}"#);
+    let file = format!(r#"{{"name":"Hikers","seats":[{seat}]}}"#);
+    std::fs::write(net.folder.path().join("hikers.json"), file).unwrap();
+    let admit = format!(r#"{{"admit_seat":{{"seat":{seat}}}}}"#);
     for command in [
         &["group", "create", "--name", "Hikers", "--member", &member][..],
         &["propose", &address, "--title", "Eve", "--admit", &member],
         &["seat", "change", &address, "Sam", "--name", name],
         &["deploy", "hikers.toml"],
+        &["group", "create", "--file", "hikers.json"],
+        &["propose", &address, "--title", "Eve", "--action", &admit],
     ] {
         let said = net.run(0, command);
         assert_ne!(said.code, 0, "{said:?}");

@@ -136,3 +136,39 @@ fn a_choice_may_be_in_any_case_and_inside_a_code_fence() {
     assert_eq!(read, Ok(vec![Standing::Observer, Standing::Core]));
     assert!(parse::<Standing>(Json, "\"guest\"").is_err());
 }
+
+#[test]
+fn an_email_address_is_found_in_any_member_name() {
+    let check = |text: &str| {
+        let checked = Document::parse(Json, text).unwrap().check_member_names();
+        checked.map_err(|error| error.to_string())
+    };
+    for (text, path) in [
+        (
+            r#"{"seats":[{"name":"ann@example","holder":{"keys":{}}}]}"#,
+            "seats.0.name",
+        ),
+        (
+            r#"{"seat":{"name":"bikes@work.org","holder":{"group":{}}}}"#,
+            "seat.name",
+        ),
+        (
+            r#"{"actions":[{"change_seat":{"name":"a@example.org"}}]}"#,
+            "actions.0.change_seat.name",
+        ),
+    ] {
+        let error = check(text).unwrap_err();
+        assert!(
+            error.contains(&format!("(at {path}): names are public")),
+            "{error}"
+        );
+    }
+    for text in [
+        r#"{"seat":{"name":"bikes@work","holder":{"group":{}}}}"#,
+        r#"{"change_seat":{"name":"bikes@work"}}"#,
+        r#"{"msg":{"name":"a@example.org","holder":{}}}"#,
+        r#"{"name":"a@example.org"}"#,
+    ] {
+        assert_eq!(check(text), Ok(()), "{text}");
+    }
+}

@@ -87,6 +87,29 @@ pub enum Fault {
     Standing(String),
     /// This cell isn't a weight.
     Weight(String),
+    /// The headings start a second table beside the first.
+    SecondTable {
+        /// The second table's name column, counted from 1.
+        name: usize,
+        /// The second table's column of wallets or email addresses, counted from 1.
+        wallet: usize,
+    },
+    /// A column without a heading says that this member doesn't vote.
+    StandingWithoutHeading {
+        /// Counted from 1.
+        column: usize,
+        /// The cell as written.
+        value: String,
+    },
+}
+
+/// How a message refers to a column.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Column {
+    /// The heading as written.
+    Heading(String),
+    /// The position of a column without a heading, counted from 1.
+    Number(usize),
 }
 
 /// Something that the reader left out or assumed. Show every notice to the user.
@@ -95,8 +118,19 @@ pub enum Fault {
 pub enum Notice {
     /// These lines were skipped as titles, comments or repeated headings.
     SkippedLines(Vec<usize>),
-    /// The columns with these headings weren't read. A column without a heading is given by its number.
-    IgnoredColumns(Vec<String>),
+    /// These lines have a wallet, but were skipped because they start with `#`.
+    SkippedWallets(Vec<usize>),
+    /// These columns weren't read.
+    IgnoredColumns(Vec<Column>),
+    /// Every member votes, although an ignored column names a contributor or an observer.
+    IgnoredStanding {
+        /// The first line with such a cell.
+        line: usize,
+        /// The column's heading.
+        column: String,
+        /// The cell as written.
+        value: String,
+    },
     /// The column with this heading was read as the standing.
     ReadAsStanding(String),
     /// The column with this heading was read as the fixed weight.

@@ -1,7 +1,7 @@
 //! Explains the problems and notices of a member list.
 
 use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT};
-use folkmoot_input::members::{Fault, Notice, Problem};
+use folkmoot_input::members::{Column, Fault, Notice, Problem};
 
 use crate::{Words, say};
 
@@ -36,9 +36,24 @@ impl Words {
             Notice::SkippedLines(lines) => say!(self, "list-skipped-lines", rows = rows(lines)),
             Notice::JoinedNames(lines) => say!(self, "list-joined-names", rows = rows(lines)),
             Notice::IgnoredColumns(columns) => {
-                let columns = self.abridged(columns, |heading| self.quoted(heading));
+                let columns = self.abridged(columns, |column| match column {
+                    Column::Heading(heading) => self.quoted(heading),
+                    Column::Number(number) => say!(self, "list-column", number = number),
+                });
                 say!(self, "list-ignored-columns", columns = columns)
             }
+            Notice::SkippedWallets(lines) => say!(self, "list-skipped-wallets", rows = rows(lines)),
+            Notice::IgnoredStanding {
+                line,
+                column,
+                value,
+            } => say!(
+                self,
+                "list-ignored-standing",
+                row = line,
+                column = self.quoted(column),
+                value = self.quoted(value)
+            ),
             Notice::ReadAsStanding(column) => {
                 say!(self, "list-read-as-standing", column = self.quoted(column))
             }
@@ -68,6 +83,18 @@ impl Words {
                 "list-weight",
                 value = self.quoted(value),
                 limit = MAX_WEIGHT
+            ),
+            Fault::SecondTable { name, wallet } => say!(
+                self,
+                "list-second-table",
+                first = name.min(wallet),
+                second = name.max(wallet)
+            ),
+            Fault::StandingWithoutHeading { column, value } => say!(
+                self,
+                "list-standing-without-heading",
+                column = column,
+                value = self.quoted(value)
             ),
             _ => say!(self, "list-unreadable"),
         }

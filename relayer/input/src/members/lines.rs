@@ -19,12 +19,14 @@ pub fn is_pairs(text: &str) -> bool {
 
 pub fn read(text: &str, is_pairs: bool, list: &mut MemberList) {
     let (mut cursor, mut skipped, mut joined) = (Cursor::new(text), Vec::new(), Vec::new());
+    let mut commented = Vec::new();
     while let Some(text) = cursor.peek_line().map(str::trim) {
         let line = cursor.line;
         if text.starts_with('#') {
             match has_wallet(text) || emails(text).next().is_some() {
-                true if is_pairs || pair(text).is_some() => skipped.push(line),
-                true => list.add(line, Err(Fault::Commented)),
+                true if !is_pairs && pair(text).is_none() => list.add(line, Err(Fault::Commented)),
+                true if has_wallet(text) => commented.push(line),
+                true => skipped.push(line),
                 false => {}
             }
         } else if let Some(member) = pair(text) {
@@ -43,6 +45,7 @@ pub fn read(text: &str, is_pairs: bool, list: &mut MemberList) {
         cursor.skip_line();
     }
     list.note(Notice::SkippedLines, skipped);
+    list.note(Notice::SkippedWallets, commented);
     list.note(Notice::JoinedNames, joined);
 }
 

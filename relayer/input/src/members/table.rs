@@ -10,7 +10,7 @@ use super::headings::{
     PERSON, SECOND_LAST_NAME, SHORT_NAME, STANDING, WALLET, WEIGHT,
 };
 use super::values::{self, emails, has_wallet, is_wallet};
-use super::{Fault, Member, MemberList, Notice};
+use super::{Column, Fault, Member, MemberList, Notice};
 
 struct Row {
     line: usize,
@@ -34,28 +34,84 @@ pub fn read(text: &str, headings: &Headings<'_>, list: &mut MemberList) {
     let rows = rows(headings, &mut skipped, list);
     list.note(Notice::SkippedLines, skipped);
     let columns = Columns::of(headings, &rows, &mut list.notices);
-    list.note(Notice::IgnoredColumns, columns.ignored(headings, &rows));
+    let ignored = columns.ignored(&rows);
+    if let Some(fault) = columns.second_table(headings, &rows, &ignored) {
+        list.add(headings.line, Err(fault));
+        return;
+    }
+    let named = ignored.iter().map(|column| name_column(headings, *column));
+    list.note(Notice::IgnoredColumns, named.collect());
+    if columns.standing.is_none() {
+        let mut rows = rows.iter();
+        list.notices
+            .extend(rows.find_map(|row| ignored_standing(headings, row, &ignored)));
+    }
     // `#1`, `#2` and so on in a column of their own are member numbers.
     let is_numbered = !columns.name.contains(&0) && rows.iter().all(|row| row.has_hash);
     for row in &rows {
         let member = match row.has_hash && !is_numbered {
             true => Err(Fault::Commented),
-            false => columns.member(headings, row),
+            false => columns
+                .member(headings, row)
+                .and_then(|member| check_standing(member, headings, row)),
         };
         list.add(row.line, member);
     }
 }
 
+fn name_column(headings: &Headings<'_>, column: usize) -> Column {
+    match headings.cells.get(column) {
+        Some(heading) if !heading.is_empty() => Column::Heading(heading.clone()),
+        _ => Column::Number(column + 1),
+    }
+}
+
+/// Warns about a contributor or an observer under a heading that may mean something else, such as `notes`.
+fn ignored_standing(
+    headings: &Headings<'_>,
+    row: &Row,
+    ignored: &BTreeSet<usize>,
+) -> Option<Notice> {
+    let mut cells = row
+        .non_voting()
+        .filter(|(column, _)| ignored.contains(column));
+    cells.find_map(|(column, value)| match name_column(headings, column) {
+        Column::Heading(column) => Some(Notice::IgnoredStanding {
+            line: row.line,
+            column,
+            value: value.to_owned(),
+        }),
+        Column::Number(_) => None,
+    })
+}
+
+/// Refuses to give a vote to a member who is called a contributor or an observer in a column without a heading.
+fn check_standing(member: Member, headings: &Headings<'_>, row: &Row) -> Result<Member, Fault> {
+    let unheaded = row
+        .non_voting()
+        .find(|(column, _)| headings.cells.get(*column).is_none_or(String::is_empty));
+    match unheaded {
+        Some((column, value)) if member.standing.is_core() => Err(Fault::StandingWithoutHeading {
+            column: column + 1,
+            value: value.to_owned(),
+        }),
+        _ => Ok(member),
+    }
+}
+
 /// Returns the lines above the headings that are skipped.
 fn titles(text: &str, headings_line: usize, list: &mut MemberList) -> Vec<usize> {
-    let mut skipped = Vec::new();
+    let (mut skipped, mut commented) = (Vec::new(), Vec::new());
     for (number, line) in (1..headings_line).zip(text.lines()) {
         if has_wallet(line) && !line.trim_start().starts_with('#') {
             list.add(number, Err(Fault::AboveHeadings));
+        } else if has_wallet(line) {
+            commented.push(number);
         } else if !is_blank(line) && !is_declaration(line) {
             skipped.push(number);
         }
     }
+    list.note(Notice::SkippedWallets, commented);
     skipped
 }
 
@@ -87,6 +143,12 @@ impl Row {
         let cell = self.cells.get(column).map(String::as_str);
         cell.filter(|cell| !cell.is_empty())
     }
+
+    /// Returns the cells that name a contributor or an observer, with their columns.
+    fn non_voting(&self) -> impl Iterator<Item = (usize, &str)> {
+        let cells = self.cells.iter().map(String::as_str).enumerate();
+        cells.filter(|(_, cell)| values::is_non_voting(cell))
+    }
 }
 
 impl Columns {
@@ -103,7 +165,6 @@ impl Columns {
             notices.extend(column.map(|column| notice(headings.cells[column].clone())));
             column
         };
-        let has_no_vote = |cell: &str| values::standing(cell).is_some_and(|one| !one.is_core());
         let is_weight = |cell: &str| values::weight(cell).is_some();
         let second_last = named(SECOND_LAST_NAME);
         let name = match (named(NAME), named(FIRST_NAME), named(LAST_NAME)) {
@@ -118,27 +179,65 @@ impl Columns {
             name,
             wallet: named(WALLET).or_else(|| holding(MAYBE_WALLET, is_wallet)),
             email: named(EMAIL),
-            standing: named(STANDING)
-                .or_else(|| assumed(holding(MAYBE_STANDING, has_no_vote), Notice::ReadAsStanding)),
+            standing: named(STANDING).or_else(|| {
+                assumed(
+                    holding(MAYBE_STANDING, values::is_non_voting),
+                    Notice::ReadAsStanding,
+                )
+            }),
             weight: named(WEIGHT)
                 .or_else(|| assumed(holding(MAYBE_WEIGHT, is_weight), Notice::ReadAsWeight)),
         }
     }
 
-    /// Returns the headings of the columns that have content but aren't read.
-    fn ignored(&self, headings: &Headings<'_>, rows: &[Row]) -> Vec<String> {
+    /// Returns the columns that have content but aren't read.
+    fn ignored(&self, rows: &[Row]) -> BTreeSet<usize> {
         let read = [self.wallet, self.email, self.standing, self.weight];
         let filled = rows
             .iter()
             .flat_map(|row| (0..row.cells.len()).filter(move |column| row.cell(*column).is_some()));
-        let ignored: BTreeSet<usize> = filled
+        filled
             .filter(|column| !self.name.contains(column) && !read.contains(&Some(*column)))
-            .collect();
-        let heading = |column: usize| match headings.cells.get(column) {
-            Some(heading) if !heading.is_empty() => heading.clone(),
-            _ => (column + 1).to_string(),
+            .collect()
+    }
+
+    /// Looks to the right of the table for a repeated name heading and for more wallets.
+    fn second_table(
+        &self,
+        headings: &Headings<'_>,
+        rows: &[Row],
+        ignored: &BTreeSet<usize>,
+    ) -> Option<Fault> {
+        // Spreadsheets number repeated headings, as in `Name 2`.
+        let letters = |column: usize| {
+            let heading = headings.cells.get(column).map_or("", String::as_str);
+            heading
+                .to_lowercase()
+                .replace(|letter: char| !letter.is_alphabetic(), "")
         };
-        ignored.into_iter().map(heading).collect()
+        let is_name = |column: &usize| {
+            self.name
+                .iter()
+                .any(|name| letters(*name) == letters(*column))
+        };
+        let identifies_member = |cell: &str| match self.wallet {
+            Some(_) => is_wallet(cell),
+            None => values::has_full_email(cell),
+        };
+        let has_members = |column: &usize| {
+            let mut cells = rows.iter().filter_map(|row| row.cell(*column));
+            cells.any(identifies_member)
+        };
+        let last = self
+            .name
+            .iter()
+            .copied()
+            .chain(self.wallet.or(self.email))
+            .max()?;
+        Some(Fault::SecondTable {
+            name: ignored.range(last..).copied().find(is_name)? + 1,
+            wallet: ignored.range(last..).copied().find(has_members)? + 1,
+        })
     }
 
     fn member(&self, headings: &Headings<'_>, row: &Row) -> Result<Member, Fault> {
@@ -150,7 +249,9 @@ impl Columns {
         }
         let cell = |column: Option<usize>| row.cell(column?);
         let standing = match cell(self.standing) {
-            Some(cell) => values::standing(cell).ok_or_else(|| Fault::Standing(cell.to_owned()))?,
+            Some(cell) => {
+                values::standing_in_table(cell).ok_or_else(|| Fault::Standing(cell.to_owned()))?
+            }
             None => Standing::Core,
         };
         let weight = match cell(self.weight) {

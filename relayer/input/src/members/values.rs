@@ -91,6 +91,18 @@ pub fn standing(cell: &str) -> Option<Standing> {
     }
 }
 
+/// Like [`standing`], but also reads plurals such as `Observers`. Outside a table, a plural could be part of a name.
+pub fn standing_in_table(cell: &str) -> Option<Standing> {
+    let cell = cell.to_lowercase();
+    let mut endings = ["", "s", "es"].into_iter();
+    endings.find_map(|ending| standing(cell.strip_suffix(ending)?))
+}
+
+/// Whether a cell of a table names a contributor or an observer.
+pub fn is_non_voting(cell: &str) -> bool {
+    standing_in_table(cell).is_some_and(|standing| !standing.is_core())
+}
+
 /// Reads a whole number, which a spreadsheet may have written as `5.0` or `5,00`.
 pub fn weight(cell: &str) -> Option<u64> {
     let whole = match cell.split_once(['.', ',']) {

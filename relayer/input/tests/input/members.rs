@@ -1,6 +1,6 @@
 use folkmoot_api::msg::{SeatSpec, Standing};
 use folkmoot_api::wallet::{Holder, Wallet};
-use folkmoot_input::members::{Fault, MemberList, Notice};
+use folkmoot_input::members::{Column, Fault, MemberList, Notice};
 
 type Read = Result<(Vec<SeatSpec>, Vec<Notice>), Vec<(usize, Fault)>>;
 
@@ -43,7 +43,11 @@ fn check(list: &str, names: &[&str], notices: &[Notice]) {
 }
 
 fn ignored(headings: &[&str]) -> Notice {
-    Notice::IgnoredColumns(headings.iter().map(|&heading| heading.to_owned()).collect())
+    let column = |heading: &&str| match heading.parse() {
+        Ok(number) => Column::Number(number),
+        Err(_) => Column::Heading((*heading).to_owned()),
+    };
+    Notice::IgnoredColumns(headings.iter().map(column).collect())
 }
 
 #[test]
@@ -83,14 +87,19 @@ fn punctuation_in_names_is_kept() {
 
 #[test]
 fn whatever_is_left_out_or_assumed_is_reported() {
-    use Notice::{JoinedNames, SkippedLines, UnusedEmails};
+    use Notice::{JoinedNames, SkippedLines, SkippedWallets, UnusedEmails};
     for (list, name, notice) in [
         (
             "Members 2027,\n,\nname,wallet\nAnn,$1\n# left\nname,wallet",
             "Ann",
             SkippedLines(vec![1, 5, 6]),
         ),
-        ("Ann=$1\n#Bob=$2", "Ann", SkippedLines(vec![2])),
+        ("Ann=$1\n#Bob=$2", "Ann", SkippedWallets(vec![2])),
+        (
+            "#1 Fan=$2\nname,wallet\nAnn,$1",
+            "Ann",
+            SkippedWallets(vec![1]),
+        ),
         (
             "#,name,wallet,status\n#1,Ann,$1,paid,late",
             "Ann",
@@ -284,4 +293,47 @@ fn a_member_group_may_have_an_at_sign_in_its_name() {
     assert!(is_read("bikes@work", &group));
     assert!(!is_read("bikes@work.org", &group));
     assert!(!is_read("bikes@work", &wallet(1)));
+}
+
+#[test]
+fn a_second_table_beside_the_first_is_refused() {
+    for (list, name, wallet) in [
+        ("name,wallet,,name,wallet\nAnn,$1,,Bob,$2", 4, 5),
+        ("Wallet;Name;Wallet 2;Name 2\n$1;Ann;$2;Bob", 4, 3),
+    ] {
+        let fault = Fault::SecondTable { name, wallet };
+        assert_eq!(read(list), Err(vec![(1, fault)]), "{list:?}");
+    }
+    check("name,wallet,,name,wallet\nAnn,$1,,,", &["Ann"], &[]);
+    check(
+        "name,wallet,old wallet\nAnn,$1,$2",
+        &["Ann"],
+        &[ignored(&["old wallet"])],
+    );
+}
+
+#[test]
+fn an_observer_never_gets_a_vote_unnoticed() {
+    let fault = Fault::StandingWithoutHeading {
+        column: 3,
+        value: "observer".to_owned(),
+    };
+    assert_eq!(
+        read("name,wallet,\nAnn,$1,\nBob,$2,observer"),
+        Err(vec![(3, fault)])
+    );
+    assert_eq!(
+        read("name,wallet,status\nAnn,$1,Observers\nBob,$2,left"),
+        Err(vec![(3, Fault::Standing("left".to_owned()))])
+    );
+    let notice = Notice::IgnoredStanding {
+        line: 2,
+        column: "notes".to_owned(),
+        value: "Observer".to_owned(),
+    };
+    check(
+        "name,wallet,notes\nAnn,$1,Observer",
+        &["Ann"],
+        &[ignored(&["notes"]), notice],
+    );
 }

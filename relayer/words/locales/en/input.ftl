@@ -26,12 +26,17 @@ list-email-in-name = The name contains an email address, and names are public. R
 list-no-wallet = This row has no wallet. Add one, or delete the row. If it holds the headings, call the columns “name” and “wallet”.
 list-standing = { $value } isn't a standing. Write core, contributor or observer, or rename the column to ignore it.
 list-weight = { $value } isn't a weight. Write a whole number from 1 to { $limit } in digits only, or rename the column to ignore it.
+list-second-table = Columns { $first } and { $second } hold a second table of members. Move its rows below the first table, or delete those columns.
+list-standing-without-heading = Column { $column } says { $value }, but has no heading, so this member would get a vote. Give the column the heading “standing”, or another heading to ignore it.
 list-unreadable = This row can't be read.
 
 ## Notices about a list of members
 
 list-skipped-lines = These rows were skipped as titles, comments or repeated headings: { $rows }.
 list-ignored-columns = These columns were ignored: { $columns }.
+list-skipped-wallets = These rows have a wallet, but were skipped because they start with #: { $rows }. To add these members, remove the #.
+list-column = column { $number }
+list-ignored-standing = Row { $row } says { $value } in the ignored column { $column }, but every member will get a vote. If that column says who votes, change its heading to “standing”.
 list-read-as-standing = The column { $column } was read as each member's standing. Contributors and observers don't vote.
 list-read-as-weight = The column { $column } was read as each member's weight, which counts only in a group with fixed weights.
 list-joined-names = In these rows, several cells were joined into the public name: { $rows }. To choose the columns yourself, add a first row of headings.

@@ -26,12 +26,17 @@ list-email-in-name = El nombre contiene una dirección de correo, y los nombres 
 list-no-wallet = Esta fila no tiene cartera. Añade una o borra la fila. Si contiene los encabezados, llama a las columnas «nombre» y «cartera».
 list-standing = { $value } no es una categoría. Escribe core, colaborador u observador, o cambia el nombre de la columna para ignorarla.
 list-weight = { $value } no es un peso. Escribe un número entero entre 1 y { $limit }, solo con cifras, o cambia el nombre de la columna para ignorarla.
+list-second-table = Las columnas { $first } y { $second } contienen una segunda tabla de miembros. Mueve sus filas debajo de la primera tabla o borra esas columnas.
+list-standing-without-heading = La columna { $column } dice { $value }, pero no tiene encabezado, así que este miembro tendría voto. Ponle el encabezado «standing», u otro distinto para ignorarla.
 list-unreadable = No se puede leer esta fila.
 
 ## Notices about a list of members
 
 list-skipped-lines = Se han omitido estas filas por ser títulos, comentarios o encabezados repetidos: { $rows }.
 list-ignored-columns = Se han ignorado estas columnas: { $columns }.
+list-skipped-wallets = Estas filas tienen una cartera, pero se han omitido porque empiezan por #: { $rows }. Para añadir a estos miembros, quita el #.
+list-column = columna { $number }
+list-ignored-standing = La fila { $row } dice { $value } en la columna ignorada { $column }, pero todos los miembros tendrán voto. Si esa columna indica quién vota, cambia su encabezado a «standing».
 list-read-as-standing = La columna { $column } se ha leído como la categoría de cada miembro. Los colaboradores y los observadores no votan.
 list-read-as-weight = La columna { $column } se ha leído como el peso de cada miembro, que solo cuenta en un grupo con pesos fijos.
 list-joined-names = En estas filas se han unido varias celdas para formar el nombre público: { $rows }. Para elegir las columnas, añade una primera fila de encabezados.

@@ -119,6 +119,16 @@ impl FromStr for Span {
     }
 }
 
+/// A latitude or longitude with either decimal mark. A comma may follow it, as in `43.06, -2.49` copied from a map.
+pub fn degrees(text: &str) -> Result<f64, ParseError> {
+    let number = text.trim().trim_end_matches([',', '°']);
+    let number = number.replace(',', ".").replace('−', "-");
+    let expected = "write a number of degrees, such as 43.06 or -2.49";
+    number
+        .parse()
+        .map_err(|_| wrong("coordinate", text, expected))
+}
+
 /// The address of an account or a contract. One in capitals, as QR codes have it, is brought into the form that the chain
 /// knows.
 pub fn address(text: &str) -> Result<String, ParseError> {

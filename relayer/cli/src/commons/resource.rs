@@ -1,16 +1,23 @@
 //! `folkmoot resource`.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use chrono::{DateTime, Utc};
 use clap::Subcommand;
 use folkmoot_commons::wire::Request;
-use folkmoot_commons::{Fact, Kind, Search, Uuid};
+use folkmoot_commons::{Fact, Kind, Money, Search, Uuid};
 
 use super::visit::{Any, Visit, time};
 use super::zone::located;
 use crate::CliError;
 use crate::input::read_json;
+use crate::output::remark;
+
+/// The largest page that a search returns.
+const MAX_PAGE: u32 = 200;
+/// How many types or currencies a hint suggests.
+const MAX_SUGGESTED: usize = 20;
 
 /// What can be done with resources.
 #[derive(Debug, Subcommand)]
@@ -43,14 +50,14 @@ pub enum Command {
         #[arg(long, value_parser = time, requires = "from")]
         until: Option<DateTime<Utc>>,
         /// Only resources near this latitude and longitude
-        #[arg(long, num_args = 2, value_names = ["LAT", "LON"], allow_negative_numbers = true)]
+        #[arg(long, num_args = 2, value_names = ["LAT", "LON"], allow_hyphen_values = true, value_parser = crate::parse::degrees)]
         near: Vec<f64>,
         /// The maximum distance from --near, in kilometres
         #[arg(long, default_value_t = 25, requires = "near")]
         km: u32,
         /// At most so dear, such as 50EUR
         #[arg(long, value_name = "AMOUNT", value_parser = crate::parse::money)]
-        max_cost: Option<folkmoot_commons::Money>,
+        max_cost: Option<Money>,
     },
     #[command(flatten)]
     Any(Any),
@@ -104,6 +111,9 @@ impl Command {
                 loop {
                     let found = visit.client.search(&search).await?;
                     visit.show(&found.items, false).await?;
+                    if found.total == 0 {
+                        return explain_no_match(&visit, search.resource_type, max_cost).await;
+                    }
                     search.after = found.next;
                     if search.after.is_none() {
                         return Ok(());
@@ -113,4 +123,51 @@ impl Command {
             Self::Any(command) => visit.any(Kind::Resource, command).await,
         }
     }
+}
+
+/// Prints a hint if a search asked for a type or a currency that no resource has.
+async fn explain_no_match(
+    visit: &Visit<'_>,
+    resource_type: Option<String>,
+    max_cost: Option<Money>,
+) -> Result<(), CliError> {
+    if resource_type.is_none() && max_cost.is_none() {
+        return Ok(());
+    }
+    let everything = Search {
+        limit: Some(MAX_PAGE),
+        ..Search::default()
+    };
+    let all = visit.client.search(&everything).await?;
+    // The counts leave out the rarest types if there are very many.
+    let has_all_types = all.types.values().sum::<u64>() == all.total;
+    if let Some(wanted) = resource_type.filter(|_| has_all_types) {
+        let types = all.types.into_keys().collect();
+        hint_if_unused("no resource has the type", &wanted.to_lowercase(), &types);
+    }
+    if let Some(most) = max_cost.filter(|_| all.next.is_none()) {
+        let costs = all
+            .items
+            .iter()
+            .filter_map(|one| one.resource()?.cost_model.as_ref());
+        let currencies = costs.map(|cost| cost.rate.currency.to_string()).collect();
+        hint_if_unused(
+            "no resource has a price in",
+            &most.currency.to_string(),
+            &currencies,
+        );
+    }
+    Ok(())
+}
+
+fn hint_if_unused(problem: &str, wanted: &str, used: &BTreeSet<String>) {
+    if used.is_empty() || used.contains(wanted) {
+        return;
+    }
+    let words = crate::words::here();
+    let others = used.iter().take(MAX_SUGGESTED).map(|one| words.quoted(one));
+    let (wanted, others) = (words.quoted(wanted), words.list(others));
+    remark(&format!(
+        "hint: {problem} {wanted}. Resources here use {others}."
+    ));
 }

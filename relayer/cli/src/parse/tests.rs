@@ -288,3 +288,12 @@ fn only_a_person_is_refused_a_name_like_bikes_at_work() {
     let error = member(&format!("ann@example={ACCOUNT}")).unwrap_err();
     assert!(error.to_string().contains("names are public"), "{error}");
 }
+
+#[test]
+fn degrees_take_either_decimal_mark() {
+    for typed in ["-2.5", "-2,5", "−2,5°", "-2.5,"] {
+        assert_eq!(degrees(typed), Ok(-2.5), "{typed}");
+    }
+    let error = degrees("north").unwrap_err().to_string();
+    assert!(error.contains("such as 43.06"), "{error}");
+}

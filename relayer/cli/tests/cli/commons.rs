@@ -80,6 +80,15 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
         says("resource search cargo --near 43 -2.5", "Cargo van"),
         van
     );
+    says("resource search --near 43,0 -2,5 --km 25", "Cargo van");
+    says(
+        "resource search --type vehicel",
+        "no resource has the type “vehicel”",
+    );
+    says(
+        "resource search --max-cost 5CHF",
+        "no resource has a price in “CHF”",
+    );
     let book = format!("booking request {van} 2026-07-06T09:00 2026-07-06T11:00");
     says(&book, "requires: A driving licence");
     let [booking, again] = [(); 2].map(|()| {

@@ -68,6 +68,16 @@ impl Words {
         Some(&known.denom)
     }
 
+    /// Shows how to type an amount of the first named denomination, such as `12.50EUR`.
+    pub fn example_amount(&self) -> Option<String> {
+        let known = self
+            .denominations
+            .iter()
+            .find(|known| known.name != known.denom)?;
+        let number = if known.decimals < 2 { "12" } else { "12.50" };
+        Some(format!("{number}{}", self.foreign(&known.name)))
+    }
+
     /// So many of its smallest units, without its name: `12.50`.
     pub fn amount(&self, amount: impl Into<Uint256>, denom: &str) -> String {
         self.decimal(&amount.into().to_string(), self.decimals(denom), 2)

@@ -80,8 +80,8 @@ fn named_denom<'a>(words: &'a Words, number: &str, unit: &str) -> Option<&'a str
     let codes = currencies_of_symbol(unit).iter();
     let of_symbol: Vec<&str> = codes.copied().filter_map(called).collect();
     // `500atom` could be a denomination of the chain, but `12,5atom` can only mean ATOM.
-    let has_decimals =
-        number.contains(['.', ',']) && AmountFormat::new(unit, 0, '.').read(number).is_err();
+    let has_decimals = number.contains(['.', ',', '．', '，'])
+        && AmountFormat::new(unit, 0, '.').read(number).is_err();
     match of_symbol[..] {
         [denom] => Some(denom),
         _ if has_decimals => called(unit).or_else(|| called(&unit.to_uppercase())),
@@ -96,11 +96,15 @@ fn coin_in(words: &Words, text: &str) -> Result<Coin, ParseError> {
             .parse_coin(number, denom)
             .map_err(|fault| wrong("amount", text, fault));
     }
+    let how_to_write = || match words.example_amount() {
+        Some(example) => format!("write the number and then its unit, such as {example}"),
+        None => WHOLE_UNITS.to_owned(),
+    };
     let expected = match AmountFormat::new(unit, 0, '.').read(number) {
         _ if !currencies_of_symbol(unit).is_empty() => {
             format!("it isn't clear which coin {unit} means, so {WHOLE_UNITS}. {NAME_A_COIN}")
         }
-        _ if !is_denom(unit) => WHOLE_UNITS.to_owned(),
+        _ if !is_denom(unit) => how_to_write(),
         Ok(amount) => return Ok(Coin::new(amount, unit)),
         Err(AmountError::TooPrecise) if number.trim_matches(['0', '.']).is_empty() => {
             return Ok(Coin::new(0_u128, unit));
@@ -112,7 +116,7 @@ fn coin_in(words: &Words, text: &str) -> Result<Coin, ParseError> {
         Err(AmountError::Ambiguous { thousands, .. }) => {
             format!("if you mean {thousands}{unit}, write it without a thousands separator")
         }
-        Err(_) => WHOLE_UNITS.to_owned(),
+        Err(_) => how_to_write(),
     };
     Err(wrong("amount", text, expected))
 }
@@ -139,7 +143,7 @@ pub fn money(text: &str) -> Result<Money, ParseError> {
 }
 
 fn is_numeric(character: char) -> bool {
-    character.is_numeric() || character.is_whitespace() || ".,'’".contains(character)
+    character.is_numeric() || character.is_whitespace() || ".,'’．，".contains(character)
 }
 
 #[cfg(test)]
@@ -160,13 +164,22 @@ mod tests {
     fn a_symbol_or_a_name_in_lower_case_is_read_if_it_has_one_meaning() {
         let words = naming(&["ueur:2:EUR", "uusd:2:USD", "ucad:2:CAD"]);
         let read = |text: &str| coin_in(&words, text).map(|coin| coin.to_string());
-        for text in ["12,5eur", "12,50 €", "€12,50", "12.50EUR"] {
+        for text in ["12,5eur", "12,50 €", "€12,50", "12.50EUR", "１２．５０EUR"] {
             assert_eq!(read(text).unwrap(), "1250ueur", "{text}");
         }
         assert_eq!(read("12eur").unwrap(), "12eur");
         let error = read("$12").unwrap_err().to_string();
         assert!(error.contains("which coin $ means"), "{error}");
         assert_eq!(money("12,50 €").unwrap(), money("12.50EUR").unwrap());
+    }
+
+    #[test]
+    fn a_malformed_amount_gets_an_example_in_the_named_unit() {
+        let words = naming(&["ustake:2:EUR"]);
+        for text in ["12,50", "12,-EUR", "12€50"] {
+            let error = coin_in(&words, text).unwrap_err().to_string();
+            assert!(error.ends_with("its unit, such as 12.50EUR"), "{error}");
+        }
     }
 
     #[test]

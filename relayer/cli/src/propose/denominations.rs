@@ -19,6 +19,12 @@ pub async fn check_exist(reader: &Reader<'_>, denoms: BTreeSet<&str>) -> Result<
         if may_exist(reader.client(), denom).await? {
             continue;
         }
+        let name = denom.to_uppercase();
+        if name != denom && words::here().denom_called(&name).is_some() {
+            return Err(CliError::refused(format!(
+                "this chain has no coins of the denomination {denom}. If you mean {name}, write it in capitals"
+            )));
+        }
         let sums = reader.treasury().await?.sums;
         let held = sums
             .iter()
@@ -26,7 +32,7 @@ pub async fn check_exist(reader: &Reader<'_>, denoms: BTreeSet<&str>) -> Result<
             .map(|sum| words::line(&sum.balance.denom));
         return Err(CliError::refused(format!(
             "this chain has no coins of the denomination {denom}, so check its spelling. The treasury has {}. To use a \
-             name such as EUR, set FOLKMOOT_DENOMINATIONS. To propose it anyway, use --action",
+             name such as EUR, add it to FOLKMOOT_DENOMINATIONS. To propose it anyway, use --action",
             words::here().list(held)
         )));
     }

@@ -231,6 +231,14 @@ fn a_misspelt_denomination_is_refused_before_the_proposal_opens() {
         &["denomination ustak,", "The treasury has ustake."],
     );
     has(&propose("5ibc/AB12").words(), &["#1 Lamp"]);
+    let spend = format!("{}:12eur", net.address(1));
+    let mut command = net.command(0);
+    command.env("FOLKMOOT_DENOMINATIONS", "ustake:2:EUR");
+    command.args(["propose", &group, "--title", "Lamp", "--spend", &spend]);
+    has(
+        &Said::of(&command.output().unwrap()).error(),
+        &["If you mean EUR, write it in capitals"],
+    );
 }
 
 #[test]

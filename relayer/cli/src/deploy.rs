@@ -46,7 +46,9 @@ pub struct DeployArgs {
 /// Runs the command.
 pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> {
     let beside = args.file.parent().unwrap_or(Path::new("."));
-    let mut federation = Federation::of(file::read(&args.file)?, beside)?;
+    let mut federation = Federation::of(file::read(&args.file)?, beside).map_err(|error| {
+        CliError::refused(format!("{}: {}", args.file.display(), error.chain()))
+    })?;
     for group in &mut federation.groups {
         crate::site::adapt_charter(&mut group.charter, &args.sign);
     }

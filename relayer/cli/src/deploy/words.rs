@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use clap::Parser;
+use clap::error::{ContextKind, ErrorKind};
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::SeatSpec;
 use folkmoot_group::wallet::Holder;
@@ -23,7 +24,7 @@ struct Words {
 pub fn charter_of(words: &BTreeMap<String, Word>, seats: &[Seat]) -> Result<CharterSpec, CliError> {
     let mut options = Vec::new();
     for (key, word) in words {
-        let option = format!("--{}", key.replace('_', "-"));
+        let option = option_of(key);
         match word {
             Word::Switch(true) => options.push(option),
             Word::Switch(false) => {}
@@ -31,15 +32,43 @@ pub fn charter_of(words: &BTreeMap<String, Word>, seats: &[Seat]) -> Result<Char
             Word::Text(text) => options.push(format!("{option}={text}")),
         }
     }
-    let words = Words::try_parse_from(options).map_err(|error| {
-        let text = error.to_string();
-        let first = text.lines().next().unwrap_or_default();
-        let first = first.trim_start_matches("error: ");
-        CliError::refused(format!("charter: {first}"))
-    })?;
+    let words = Words::try_parse_from(options)
+        .map_err(|error| CliError::refused(format!("charter: {}", explain(&error, words))))?;
     words
         .preset
         .charter(&seats.iter().map(spec).collect::<Vec<_>>())
+}
+
+fn option_of(key: &str) -> String {
+    format!("--{}", key.replace('_', "-"))
+}
+
+/// Rewrites an error about an option as an error about the key in the file.
+fn explain(error: &clap::Error, words: &BTreeMap<String, Word>) -> String {
+    let text = error.to_string();
+    let first = text.lines().next().unwrap_or_default();
+    let mut first = first.trim_start_matches("error: ").to_owned();
+    for key in words.keys() {
+        let option = option_of(key);
+        if error.kind() == ErrorKind::UnknownArgument && first.contains(&format!("'{option}'")) {
+            let similar = error.get(ContextKind::SuggestedArg).map(|similar| {
+                let similar = similar.to_string();
+                format!(
+                    ": did you mean `{}`?",
+                    similar.trim_start_matches('-').replace('-', "_")
+                )
+            });
+            return format!("unknown key `{key}`{}", similar.unwrap_or_default());
+        }
+        // An option appears as `'--switch'` or `'--option <VALUE>'`.
+        if let Some((before, rest)) = first.split_once(&format!("'{option}"))
+            && let Some((value_name, after)) = rest.split_once('\'')
+            && (value_name.is_empty() || value_name.starts_with(' '))
+        {
+            first = format!("{before}`{key}`{after}");
+        }
+    }
+    first
 }
 
 /// As far as a charter's periods depend on a seat: on its lead time.

@@ -305,7 +305,11 @@ fn what_can_not_be_deployed_is_named_before_anything_is_sent() {
         ),
         (
             group("A", "[groups.charter]\nspeed = \"high\"", &seat),
-            "charter: unexpected argument '--speed'",
+            ".toml: group A: charter: unknown key `speed`",
+        ),
+        (
+            group("A", "[groups.charter]\nupsteam_period = \"3d\"", &seat),
+            "unknown key `upsteam_period`",
         ),
         (
             group("A", "[groups.charter]\nperiod = \"400d\"", &seat),

@@ -61,7 +61,7 @@ enum Command {
         #[command(flatten)]
         paper: InFile,
         /// The document's title
-        #[arg(long)]
+        #[arg(long, value_parser = parse::title)]
         title: String,
         /// A link to the document
         #[arg(long)]

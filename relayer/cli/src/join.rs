@@ -25,7 +25,7 @@ pub struct JoinArgs {
     #[arg(long, value_name = "DURATION", value_parser = parse::period)]
     lead_time: Seconds,
     /// The proposal's title [default: a title that names the joint group]
-    #[arg(long)]
+    #[arg(long, value_parser = parse::title)]
     title: Option<String>,
     #[command(flatten)]
     sign: ActingArgs,

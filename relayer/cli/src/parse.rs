@@ -3,6 +3,7 @@
 
 mod amount;
 
+use std::convert::Infallible;
 use std::str::FromStr;
 use std::time::Duration;
 
@@ -289,6 +290,12 @@ fn without_email(text: &str, has_address: fn(&str) -> bool) -> Result<String, Pa
         return Err(wrong("name", text, expected));
     }
     Ok(text.to_owned())
+}
+
+/// A title, without the spaces around it. Line breaks, which come along with pasted text, become spaces.
+pub fn title(text: &str) -> Result<String, Infallible> {
+    let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
+    Ok(lines.collect::<Vec<_>>().join(" "))
 }
 
 /// An address and coins as `ADDRESS:500ustake`.

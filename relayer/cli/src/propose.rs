@@ -50,7 +50,7 @@ pub struct ProposeArgs {
 #[derive(Args, Debug)]
 pub struct ContentArgs {
     /// The proposal's title
-    #[arg(long)]
+    #[arg(long, value_parser = parse::title)]
     title: String,
     /// The proposal's text
     #[arg(long, conflicts_with = "text_file")]

@@ -33,7 +33,7 @@ pub struct ChangeArgs {
     #[arg(long, value_parser = parse::period)]
     period: Option<Seconds>,
     /// The proposal's title
-    #[arg(long, default_value = "Change the charter")]
+    #[arg(long, default_value = "Change the charter", value_parser = parse::title)]
     title: String,
     #[command(flatten)]
     sign: ActingArgs,

@@ -204,6 +204,17 @@ fn invisible_characters_are_removed_from_arguments_but_not_from_file_names() {
 }
 
 #[test]
+fn a_pasted_title_is_trimmed_and_put_on_one_line() {
+    let net = Net::start();
+    let group = club(&net);
+    let opened = net.json(
+        0,
+        &["propose", &group, "--title", " New\u{2028}lamp\u{a0} "],
+    );
+    assert_eq!(opened["title"], "New lamp");
+}
+
+#[test]
 fn a_plain_transfer_shows_in_the_treasury() {
     let net = Net::start();
     let group = club(&net);

@@ -2,7 +2,7 @@
 
 use clap::Args;
 use folkmoot_chain::Client;
-use folkmoot_journal::{Matter, Model, Need};
+use folkmoot_journal::{InboxItem, Matter, Model, Topic};
 use serde::Serialize;
 
 use crate::args::ChainArgs;
@@ -70,35 +70,27 @@ pub async fn run(args: InboxArgs, output: &mut Output) -> Result<(), CliError> {
         now: model.now.at,
         groups: model.groups.keys().cloned().collect(),
         needs: model
-            .needs(&wallet)
+            .inbox(&wallet)
             .iter()
             .map(|need| item(need, model.now.at))
             .collect(),
     })
 }
 
-fn item(need: &Need<'_>, now: u64) -> Item {
+fn item(need: &InboxItem<'_>, now: u64) -> Item {
     let group = need.group.address();
-    let command = match need.matter {
-        Matter::Vote(one) | Matter::Amend(one) | Matter::Objection(one) => {
-            format!("group show {group} --proposal {}", one.view.proposal)
-        }
-        Matter::Notice(one) => format!(
+    let command = match (need.proposal(), need.topic) {
+        (Some(one), _) => format!("group show {group} --proposal {}", one.view.proposal),
+        (_, Topic::Matter(Matter::Notice(one))) => format!(
             "group show {} --proposal {}",
             one.view.group, one.view.proposal
         ),
-        Matter::Nomination(_) => format!("role list {group}"),
-        Matter::Wallet => format!("group show {group} --seats"),
-        Matter::Offer(_)
-        | Matter::PayOut(_)
-        | Matter::RecoveryPlan
-        | Matter::Recovery(_)
-        | Matter::Approval(_) => {
-            format!("recovery show {group} {}", need.seat)
-        }
+        (_, Topic::Matter(Matter::Nomination(_))) => format!("role list {group}"),
+        (_, Topic::WalletRemoval(_)) => format!("group show {group} --seats"),
+        _ => format!("recovery show {group} {}", need.seat),
     };
     Item {
-        what: need.matter.as_str(),
+        what: need.topic.as_str(),
         about: need.subject(),
         group: group.to_owned(),
         group_name: need.group.name().to_owned(),

@@ -8,8 +8,8 @@ use folkmoot_api::limits::MAX_GUARDIANS;
 use folkmoot_api::msg::{Approval, KeysView, Recovery, RecoveryState, SeatView};
 use folkmoot_rules::SeatId;
 
+use crate::inbox::{InboxItem, Topic};
 use crate::model::Group;
-use crate::needs::{Matter, Need};
 
 /// The part that the reader of an inbox has in a recovery.
 #[derive(Debug, Clone, Copy)]
@@ -38,15 +38,15 @@ impl RecoveryNeed<'_> {
 }
 
 /// Returns a wallet's tasks in the recoveries of a group. The wallet doesn't need a seat in it.
-pub(crate) fn tasks<'a>(group: &'a Group, wallet: &str, now: u64) -> Vec<Need<'a>> {
+pub(crate) fn tasks<'a>(group: &'a Group, wallet: &str, now: u64) -> Vec<InboxItem<'a>> {
     let mut all = Vec::new();
     let reader = group.state.seats.of(wallet);
     for keys in &group.state.seats.keys {
         let mut add = |task: RecoveryNeed<'a>, until: u64| {
-            all.push(Need {
+            all.push(InboxItem {
                 group,
                 seat: keys.seat,
-                matter: Matter::Recovery(task),
+                topic: Topic::Recovery(task),
                 until,
             });
         };

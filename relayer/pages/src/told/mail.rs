@@ -69,12 +69,12 @@ impl Subscription {
         if self.is_digest {
             let key = format!("digest/{}", now / DAY);
             let lines = model
-                .needs(&self.wallet)
+                .inbox(&self.wallet)
                 .into_iter()
                 .filter(|need| is_new(&key, 0) && super::is_among(&self.groups, need.group))
                 .map(|need| {
                     let (what, about) = (
-                        words.term("need", need.matter.as_str()),
+                        words.term("need", need.topic.as_str()),
                         subject(words, &need),
                     );
                     let (group, text) = (words.foreign(need.group.name()), about.text);

@@ -2,7 +2,7 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_api::msg::{Claimant, SeatView};
-use folkmoot_journal::{Group, Matter, Need};
+use folkmoot_journal::{Group, InboxItem, Matter, Topic};
 use folkmoot_words::{Words, say};
 
 use crate::paths;
@@ -19,7 +19,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         .map(ToString::to_string)
         .unwrap_or_default();
     let mine: Vec<_> = visit.model.seats_of(&key).collect();
-    let needs = visit.model.needs(&key);
+    let needs = visit.model.inbox(&key);
     if mine.is_empty() {
         // the new wallet of a recovery has no seat yet
         if !needs.is_empty() {
@@ -66,7 +66,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     page.done()
 }
 
-fn inbox(page: &mut Page<'_>, needs: Vec<Need<'_>>) {
+fn inbox(page: &mut Page<'_>, needs: Vec<InboxItem<'_>>) {
     let visit = page.visit;
     page.table(
         "needs",
@@ -74,7 +74,7 @@ fn inbox(page: &mut Page<'_>, needs: Vec<Need<'_>>) {
         needs,
         |need| {
             [
-                visit.words.term("need", need.matter.as_str()).into(),
+                visit.words.term("need", need.topic.as_str()).into(),
                 subject(&visit.words, &need),
                 visit.group_link(need.group.address()),
                 (need.deadline(visit.model.now.at).map(|at| visit.when(at))).unwrap_or_default(),
@@ -103,20 +103,13 @@ fn welcome(page: &mut Page<'_>) {
 }
 
 /// What a need is about, and where it is met.
-pub(crate) fn subject(words: &Words, need: &Need<'_>) -> Text {
+pub(crate) fn subject(words: &Words, need: &InboxItem<'_>) -> Text {
     let group = need.group.address();
-    let path = match need.matter {
-        Matter::Vote(one) | Matter::Amend(one) | Matter::Objection(one) => {
-            paths::proposal(group, one.view.proposal)
-        }
-        Matter::Notice(_) => paths::below(group, "house"),
-        Matter::Nomination(_) => paths::below(group, "roles"),
-        Matter::Wallet
-        | Matter::Offer(_)
-        | Matter::PayOut(_)
-        | Matter::RecoveryPlan
-        | Matter::Recovery(_)
-        | Matter::Approval(_) => paths::seat(group, need.seat),
+    let path = match (need.proposal(), need.topic) {
+        (Some(one), _) => paths::proposal(group, one.view.proposal),
+        (_, Topic::Matter(Matter::Notice(_))) => paths::below(group, "house"),
+        (_, Topic::Matter(Matter::Nomination(_))) => paths::below(group, "roles"),
+        _ => paths::seat(group, need.seat),
     };
     Text::link(words.foreign(&need.subject()), path)
 }

@@ -23,6 +23,7 @@ use folkmoot_daemon::config::{Config, Fees};
 use folkmoot_daemon::duty::{Faults, Point};
 use folkmoot_daemon::relay::{Contract, Signers, start_with, survey};
 use folkmoot_founding::Founding;
+use folkmoot_journal::{Matter, Model, Need};
 use folkmoot_localnet::{BlockMode, Handle};
 use folkmoot_presets::{Preset, Setting};
 use folkmoot_rules::{
@@ -320,4 +321,28 @@ fn a_program_counts_votes_and_stores_a_charter() {
         serde_json::from_slice::<CharterSpec>(&json).unwrap(),
         charter
     );
+}
+
+/// Has no wildcard, so that a new variant of `Matter` or a new field of `Need` fails to compile.
+fn label(need: Need<'_>) -> String {
+    let Need {
+        group,
+        seat,
+        matter,
+        until,
+    } = need;
+    let what = match matter {
+        Matter::Vote(one) | Matter::Amend(one) | Matter::Objection(one) => one.view.title.as_str(),
+        Matter::Notice(one) => one.view.title.as_str(),
+        Matter::Nomination(role) => role,
+        Matter::Wallet => "wallet",
+    };
+    format!("{}, seat {seat}: {what} until {until}", group.name())
+}
+
+#[test]
+fn a_program_matches_on_every_kind_of_need() {
+    let model = Model::default();
+    let labels: Vec<String> = model.needs("wasm1nobody").into_iter().map(label).collect();
+    assert!(labels.is_empty());
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use folkmoot_api::action::Action;
 use folkmoot_api::msg::{Approval, Origin, PendingChange, SeatView};
 use folkmoot_rules::{ReviewMode, SeatId, Status};
 
@@ -38,6 +39,7 @@ impl<'a> InboxItem<'a> {
         let name = seat.map_or("", |seat| seat.name.as_str());
         match self.topic {
             Topic::Matter(matter) => self.need(matter).subject(),
+            Topic::SeatProposal(one, _) => format!("#{} {}", one.view.proposal, one.view.title),
             Topic::WalletRemoval(key) => format!("{name} ({key})"),
             Topic::Offer(key) | Topic::PayOut(key) => key.to_owned(),
             Topic::Recovery(RecoveryNeed::Own(one)) => one.wallet.key().to_owned(),
@@ -52,9 +54,8 @@ impl<'a> InboxItem<'a> {
     /// Returns the proposal of this group that the item is about, if any.
     pub const fn proposal(&self) -> Option<&'a Proposal> {
         match self.topic {
-            Topic::Matter(Matter::Vote(one) | Matter::Amend(one) | Matter::Objection(one)) => {
-                Some(one)
-            }
+            Topic::Matter(Matter::Vote(one) | Matter::Amend(one) | Matter::Objection(one))
+            | Topic::SeatProposal(one, _) => Some(one),
             _ => None,
         }
     }
@@ -75,6 +76,8 @@ impl<'a> InboxItem<'a> {
 pub enum Topic<'a> {
     /// A part to take in a decision. It is never [`Matter::Wallet`], which [`Topic::WalletRemoval`] replaces.
     Matter(Matter<'a>),
+    /// A proposal that is undecided, or passed and not yet executed, would affect the reader's seat.
+    SeatProposal(&'a Proposal, SeatEffect),
     /// The wallet with this key will be removed from the seat, unless a wallet of the seat keeps it.
     WalletRemoval(&'a str),
     /// The wallet with this key can join the seat.
@@ -89,11 +92,63 @@ pub enum Topic<'a> {
     Approval(&'a Approval),
 }
 
+/// What a proposal would do to a seat, from the least to the most serious.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum SeatEffect {
+    /// Change its name, standing or weight.
+    Change,
+    /// Start or uphold a recovery, which replaces its wallets.
+    Recovery,
+    /// Give it to another person.
+    Handover,
+    /// End it.
+    Removal,
+}
+
+impl SeatEffect {
+    fn of(action: &Action, own: &SeatView) -> Option<Self> {
+        let (seat, effect) = match action {
+            Action::RemoveSeat { seat } => (seat, Self::Removal),
+            // Another decision has changed the seat since, so this action can't be executed.
+            Action::ChangeSeat { revision, .. } if *revision < own.revision => return None,
+            Action::ChangeSeat {
+                seat,
+                holder: Some(_),
+                ..
+            } => (seat, Self::Handover),
+            Action::ChangeSeat { seat, .. } => (seat, Self::Change),
+            Action::RecoverSeat { seat, .. }
+            | Action::SettleRecovery {
+                seat,
+                wallet: Some(_),
+            } => (seat, Self::Recovery),
+            _ => return None,
+        };
+        (*seat == own.seat).then_some(effect)
+    }
+
+    const fn as_str(self, status: Status) -> &'static str {
+        let is_undecided = matches!(status, Status::Open | Status::Resolving { .. });
+        match (self, is_undecided) {
+            (Self::Change, true) => "seat-change",
+            (Self::Change, false) => "seat-change-passed",
+            (Self::Recovery, true) => "seat-recovery",
+            (Self::Recovery, false) => "seat-recovery-passed",
+            (Self::Handover, true) => "seat-handover",
+            (Self::Handover, false) => "seat-handover-passed",
+            (Self::Removal, true) => "seat-removal",
+            (Self::Removal, false) => "seat-removal-passed",
+        }
+    }
+}
+
 impl Topic<'_> {
     /// Returns the kind as it appears in JSON, and in catalog keys after `need-`.
     pub const fn as_str(&self) -> &'static str {
         match self {
             Self::Matter(matter) => matter.as_str(),
+            Self::SeatProposal(one, effect) => effect.as_str(one.view.status),
             Self::WalletRemoval(_) => "wallet",
             Self::Offer(_) => "offer",
             Self::PayOut(_) => "pay-out",
@@ -114,6 +169,7 @@ impl Model {
         {
             let topics = matters(group, own, now)
                 .map(|(matter, until)| (Topic::Matter(matter), until))
+                .chain(seat_proposals(group, own, now))
                 .chain(key_changes(group, own, now));
             all.extend(topics.map(|(topic, until)| InboxItem {
                 group,
@@ -164,6 +220,21 @@ fn matters<'a>(
         .map(|one| (Matter::Notice(one), one.view.ends.at))
         .chain(nominations);
     proposals.chain(of_the_core.filter(|_| own.standing.is_core()))
+}
+
+/// Unfinished proposals that affect a seat, each with its most serious effect. A proposal that can be executed is due now.
+fn seat_proposals<'a>(group: &'a Group, own: &SeatView, now: u64) -> Vec<(Topic<'a>, u64)> {
+    group
+        .proposals()
+        .filter(|one| !one.view.status.is_final() && one.mirrors().is_none())
+        .filter_map(|one| {
+            let actions = one.content.actions.iter();
+            let effect = actions
+                .filter_map(|action| SeatEffect::of(action, own))
+                .max()?;
+            Some((Topic::SeatProposal(one, effect), one.until().unwrap_or(now)))
+        })
+        .collect()
 }
 
 /// Pending changes to a seat's keys and money. A change without a deadline, or past it, is due now.

@@ -45,7 +45,7 @@ pub use event::{Entry, Event, Hash, Place, names};
 pub use follower::{Follower, Snapshot};
 pub use freeze::freezes_seat;
 pub use history::{History, Movement, Step, Timeline};
-pub use inbox::{InboxItem, Topic};
+pub use inbox::{InboxItem, SeatEffect, Topic};
 pub use location::Location;
 pub use model::{Group, Model};
 pub use needs::{Matter, Need};

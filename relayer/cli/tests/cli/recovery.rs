@@ -282,3 +282,40 @@ fn a_contest_stops_freezing_a_stake_when_the_group_ends() {
         "{ended}"
     );
 }
+
+#[test]
+fn a_proposal_about_a_seat_is_in_its_inbox_until_it_is_executed() {
+    let net = Net::start();
+    let (group, dan) = (&trio(&net), &net.address(4));
+    net.json(2, &["seat", "change", group, "Ann", "--holder", dan]);
+    has(
+        &inbox(&net, 1),
+        &[
+            "Vote: #1",
+            "A proposal would give your seat to another person: #1",
+        ],
+    );
+    assert!(!inbox(&net, 3).contains("your seat"));
+    for account in [2, 3] {
+        net.json(account, &["vote", group, "1", "yes"]);
+    }
+    forward(&net, "8d");
+    has(
+        &inbox(&net, 1),
+        &[
+            "A proposal has passed to give your seat to another person: #1",
+            "--proposal 1",
+        ],
+    );
+    net.json(2, &["execute", group, "1"]);
+    has(&inbox(&net, 4), &["Nothing waits for you"]);
+    net.json(2, &["seat", "change", group, "3", "--name", "Clio"]);
+    net.json(2, &["recovery", "propose", group, "3", &net.address(5)]);
+    has(
+        &inbox(&net, 3),
+        &[
+            "would change your seat: #2",
+            "would give your seat a new wallet: #3",
+        ],
+    );
+}

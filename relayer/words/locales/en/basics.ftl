@@ -195,3 +195,14 @@ document-requirements = the requirements
 document-cell_state = the cell state
 document-other = the document "{ $name }"
 answered-by = requirement { $requirement } is answered by { $agreement }
+
+## Inbox: proposals about a seat
+
+need-seat-change = A proposal would change your seat
+need-seat-change-passed = A proposal has passed to change your seat
+need-seat-recovery = A proposal would give your seat a new wallet
+need-seat-recovery-passed = A proposal has passed to give your seat a new wallet
+need-seat-handover = A proposal would give your seat to another person
+need-seat-handover-passed = A proposal has passed to give your seat to another person
+need-seat-removal = A proposal would remove you from the group
+need-seat-removal-passed = A proposal has passed to remove you from the group

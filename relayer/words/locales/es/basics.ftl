@@ -195,3 +195,14 @@ document-requirements = los requisitos
 document-cell_state = el estado de la célula
 document-other = el documento «{ $name }»
 answered-by = al requisito { $requirement } responde { $agreement }
+
+## Inbox: proposals about a seat
+
+need-seat-change = Hay una propuesta para cambiar tu puesto
+need-seat-change-passed = Se ha aprobado una propuesta para cambiar tu puesto
+need-seat-recovery = Hay una propuesta para dar una nueva cartera a tu puesto
+need-seat-recovery-passed = Se ha aprobado una propuesta para dar una nueva cartera a tu puesto
+need-seat-handover = Hay una propuesta para dar tu puesto a otra persona
+need-seat-handover-passed = Se ha aprobado una propuesta para dar tu puesto a otra persona
+need-seat-removal = Hay una propuesta para sacarte del grupo
+need-seat-removal-passed = Se ha aprobado una propuesta para sacarte del grupo

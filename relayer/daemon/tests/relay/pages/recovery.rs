@@ -380,3 +380,16 @@ async fn the_new_holder_of_a_guardians_seat_is_asked_only_once_named_again() {
         assert_eq!(inbox_has(&club, "Gil", asked).await, is_named);
     }
 }
+
+#[tokio::test]
+async fn the_home_page_shows_a_proposal_to_remove_the_member() {
+    let club = Club::open().await;
+    let actions = vec![Action::RemoveSeat { seat: SeatId(2) }];
+    club.world
+        .propose("Ann", &club.group, "Tidy up", actions)
+        .await;
+    club.settles().await;
+    let warning = "A proposal would remove you from the group";
+    assert!(inbox_has(&club, "Eve", warning).await);
+    assert!(!inbox_has(&club, "Fay", warning).await);
+}

@@ -11,6 +11,7 @@ mod show;
 mod surroundings;
 mod upgrade;
 mod viewer;
+mod warnings;
 mod wind_up;
 
 use clap::{Args, Subcommand};
@@ -61,3 +62,4 @@ pub use members::{members_csv, members_of};
 pub use preset::PresetArgs;
 use surroundings::Surroundings;
 pub use viewer::ViewerArgs;
+pub use warnings::warn_voter;

@@ -10,6 +10,7 @@ use folkmoot_rules::{Choice, Counted, SeatId, Status};
 use serde::Serialize;
 
 use super::args::ActingArgs;
+use super::group::warn_voter;
 use super::names::Called;
 use super::output::{Report, bold, indent};
 use super::reader::Reader;
@@ -66,6 +67,7 @@ pub async fn run(args: VoteArgs, output: &mut Output) -> Result<(), CliError> {
     let group = format!("group {}", args.group);
     let seat = reader.seat_held(&session.address, &group).await?;
     let would = with_ballot(&reader, &before, &seat, args.choice).await?;
+    warn_voter(&reader, &before).await;
     let message = ExecuteMsg::Vote {
         proposal: args.proposal,
         choice: args.choice,

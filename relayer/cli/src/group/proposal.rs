@@ -175,17 +175,8 @@ impl ProposalReport {
                     .map(|action| self.around.called.action(home, action)),
             ),
         }
-        if let Some(group) = model.group(home) {
-            let actions = &self.original.as_ref().unwrap_or(&self.content).actions;
-            let departures = actions
-                .iter()
-                .filter_map(|one| group.state.seats.departure(one));
-            let words = self.around.words(home);
-            lines.extend(departures.map(|one| {
-                let warning = words.departure(one.seat, &one.coins, one.address.as_deref());
-                format!("Warning: {warning}")
-            }));
-        }
+        let actions = &self.original.as_ref().unwrap_or(&self.content).actions;
+        lines.extend(self.around.money_warnings(home, actions));
         lines
     }
 }

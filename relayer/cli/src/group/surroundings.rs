@@ -69,6 +69,22 @@ impl Surroundings {
         self.called.words(group)
     }
 
+    /// Says where the money goes of each seat that these actions would remove or hand to another person.
+    pub fn money_warnings(&self, group: &str, actions: &[Action]) -> Vec<String> {
+        let Some(read) = self.model.group(group) else {
+            return Vec::new();
+        };
+        let words = self.words(group);
+        actions
+            .iter()
+            .filter_map(|action| read.state.seats.departure(action))
+            .map(|one| {
+                let warning = words.departure(one.seat, &one.coins, one.address.as_deref());
+                format!("Warning: {warning}")
+            })
+            .collect()
+    }
+
     /// A house's notice with its concerns and its veto.
     pub fn notice(&self, house: &Group, notice: &Notice) -> String {
         let (words, view, now) = (self.words(house.address()), &notice.view, self.model.now);

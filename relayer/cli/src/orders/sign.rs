@@ -18,6 +18,7 @@ use super::file::{Signable, Signature, SignedFile, wrong};
 use super::forms::Asking;
 use crate::api::Api;
 use crate::args::{ChainArgs, KeystoreArgs};
+use crate::group::warn_voter;
 use crate::output::{Report, indent};
 use crate::reader::Reader;
 use crate::{CliError, Output, keys, parse, words};
@@ -244,6 +245,7 @@ async fn ballot(args: BallotArgs, output: &mut Output) -> Result<(), CliError> {
         .await?;
     let said = (args.choice, args.reason);
     let file = ballot_file(&reader, seat, args.proposal, said, args.good_for).await?;
+    warn_voter(&reader, &reader.proposal(args.proposal).await?).await;
     finish(file, args.how, &args.from.chain.prefix, output).await
 }
 

@@ -123,7 +123,17 @@ fn proposer_and_voters_are_warned_when_a_seat_with_money_changes_hands() {
         &net.words(3, &["group", "show", group, "--proposal", "1"]),
         &warning,
     );
-    pass(&net, group, "1");
+    let vote = net.run(3, &["vote", group, "1", "yes", "--dry-run", "--json"]);
+    has(&vote.stderr, &warning);
+    assert_eq!(vote.json()["dry_run"], true);
+    for account in [2, 3] {
+        has(
+            &net.run(account, &["vote", group, "1", "yes"]).stderr,
+            &warning,
+        );
+    }
+    forward(&net, "8d");
+    net.json(2, &["execute", group, "1"]);
     has(
         &net.words(3, &["treasury", "claims", group]),
         &["(Ann): 500"],

@@ -42,6 +42,9 @@ struct Item {
     has_deadline: bool,
     /// The command that shows it.
     command: String,
+    /// The command that cancels the pending change.
+    #[serde(skip)]
+    remedy: Option<String>,
 }
 
 /// Runs the command.
@@ -89,6 +92,10 @@ fn item(need: &InboxItem<'_>, now: u64) -> Item {
         (_, Topic::WalletRemoval(_)) => format!("group show {group} --seats"),
         _ => format!("recovery show {group} {}", need.seat),
     };
+    let remedy = match need.topic {
+        Topic::WalletRemoval(wallet) => Some(format!("folkmoot seat keep-wallet {group} {wallet}")),
+        _ => None,
+    };
     Item {
         what: need.topic.as_str(),
         about: need.subject(),
@@ -97,6 +104,7 @@ fn item(need: &InboxItem<'_>, now: u64) -> Item {
         until: need.until,
         has_deadline: need.deadline(now).is_some(),
         command: format!("folkmoot {command}"),
+        remedy,
     }
 }
 
@@ -118,8 +126,12 @@ impl Report for Inbox {
                 true => format!(", until {}", words::until(one.until, self.now)),
                 false => String::new(),
             };
+            let remedy = match &one.remedy {
+                Some(command) => format!("\n  If you didn't ask for this, cancel it: {command}"),
+                None => String::new(),
+            };
             format!(
-                "{}\n  in {}{until}\n  {}",
+                "{}\n  in {}{until}\n  {}{remedy}",
                 bold(&head),
                 words::line(&one.group_name),
                 one.command

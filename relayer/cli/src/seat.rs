@@ -170,7 +170,8 @@ async fn tell(
     let reader = Reader::new(&session.client, &args.group);
     let group_name = reader.group().await?.name;
     let own = reader.seat_held(&session.address, &group_name).await?;
-    let sent = session.act(&args.group, message).await?;
+    let sent = session.act(&args.group, message).await;
+    let sent = sent.map_err(|error| suggest_keeping(error, &args, &own))?;
     output.tell(&Told {
         // whoever dropped the wallet that signed is found by its number only
         seat: reader.seat(own.seat).await?,
@@ -179,6 +180,19 @@ async fn tell(
         transaction: Transaction::from(&sent),
         what,
     })
+}
+
+/// Adds the remedy to a refusal that the pending removal of another wallet may have caused.
+fn suggest_keeping(error: CliError, args: &WalletArgs, own: &SeatView) -> CliError {
+    let mut removed = own.dropping.iter().map(|one| one.wallet.key());
+    match (error, removed.find(|key| *key != args.wallet.key())) {
+        (CliError::Refused(reason), Some(wallet)) => CliError::refused(format!(
+            "{reason}. Wallet {wallet} is being removed from your seat. If you didn't ask for that, run \
+             `folkmoot seat keep-wallet {} {wallet}` and try again",
+            args.group
+        )),
+        (error, _) => error,
+    }
 }
 
 async fn about(

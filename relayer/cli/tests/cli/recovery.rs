@@ -329,3 +329,23 @@ fn a_proposal_about_a_seat_is_in_its_inbox_until_it_is_executed() {
         ],
     );
 }
+
+#[test]
+fn a_member_whose_wallet_is_being_removed_is_told_how_to_keep_it() {
+    let net = Net::start();
+    let (group, ann, thief) = (&trio(&net), &net.address(1), &net.address(4));
+    net.json(1, &["seat", "add-wallet", group, thief]);
+    net.json(4, &["seat", "confirm-wallet", group, "1"]);
+    net.json(4, &["seat", "drop-wallet", group, ann]);
+    let remedy = format!("folkmoot seat keep-wallet {group} {ann}");
+    has(
+        &inbox(&net, 1),
+        &[&format!("is being dropped: Ann ({ann})"), &remedy],
+    );
+    has(
+        &net.error(1, &["seat", "drop-wallet", group, thief]),
+        &[&remedy],
+    );
+    net.json(1, &["seat", "keep-wallet", group, ann]);
+    net.json(1, &["seat", "drop-wallet", group, thief]);
+}

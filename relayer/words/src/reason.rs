@@ -14,6 +14,9 @@ const MARK: &str = " (unix seconds)";
 /// What stands before its other times.
 const LEADS: [&str; 3] = ["it is ", "after ", "not at "];
 
+/// All that a contract learns, and can report, when the bank refuses a payment for lack of funds.
+const INSUFFICIENT_FUNDS: &str = "codespace: sdk, code: 5";
+
 /// Those with the most words of their own first.
 static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| {
     let mut all: Vec<_> = Language::English
@@ -143,7 +146,10 @@ fn unwrapped(text: &str) -> String {
                 .unwrap_or(text.len()),
         );
     }
-    text
+    match text.strip_suffix(INSUFFICIENT_FUNDS) {
+        Some(before) => format!("{before}there are not enough funds for this payment"),
+        None => text,
+    }
 }
 
 fn dated(text: &str, date: impl Fn(u64) -> String) -> String {
@@ -249,6 +255,27 @@ mod tests {
                 .unwrap(),
             "open ha dejado la red"
         );
+    }
+
+    #[test]
+    fn the_code_for_insufficient_funds_is_explained() {
+        let words = |language| Words {
+            language,
+            ..Words::default()
+        };
+        assert_eq!(
+            words(Language::English).reason(INSUFFICIENT_FUNDS),
+            "there are not enough funds for this payment"
+        );
+        assert_eq!(
+            words(Language::Spanish)
+                .translated_reason(INSUFFICIENT_FUNDS)
+                .unwrap(),
+            "no hay fondos suficientes para este pago"
+        );
+        for other in ["codespace: wasm, code: 5", "codespace: sdk, code: 50"] {
+            assert_eq!(words(Language::English).reason(other), other);
+        }
     }
 
     #[test]

@@ -346,7 +346,7 @@ impl Report for Carried {
                     format!("{path}: {}: {reason}. {what}", warn("not confirmed"))
                 }
                 (Some(reason), _) => {
-                    let reason = words::line(reason);
+                    let reason = words::line(&words::here().reason(reason));
                     format!("{path}: {}: {reason}. {what}", bad(not))
                 }
             });
@@ -361,5 +361,29 @@ impl Report for Carried {
         }
         lines.extend(self.transactions.iter().map(Transaction::words));
         lines.join("\n")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_payment_that_the_bank_refuses_says_that_funds_are_short() {
+        let fate = Fate {
+            file: "pay.json".into(),
+            what: None,
+            carried: false,
+            reason: Some("codespace: sdk, code: 5".to_owned()),
+            receipt: None,
+            detail: None,
+        };
+        let report = Carried {
+            files: vec![fate],
+            transactions: Vec::new(),
+            dry_run: false,
+        };
+        let said = report.words();
+        assert!(said.contains("not enough funds"), "{said}");
     }
 }

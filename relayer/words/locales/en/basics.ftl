@@ -206,3 +206,7 @@ need-seat-handover = A proposal would give your seat to another person
 need-seat-handover-passed = A proposal has passed to give your seat to another person
 need-seat-removal = A proposal would remove you from the group
 need-seat-removal-passed = A proposal has passed to remove you from the group
+
+## relayer/words/src/reason.rs
+
+why-bank-funds-short = there are not enough funds for this payment

@@ -206,3 +206,7 @@ need-seat-handover = Hay una propuesta para dar tu puesto a otra persona
 need-seat-handover-passed = Se ha aprobado una propuesta para dar tu puesto a otra persona
 need-seat-removal = Hay una propuesta para sacarte del grupo
 need-seat-removal-passed = Se ha aprobado una propuesta para sacarte del grupo
+
+## relayer/words/src/reason.rs
+
+why-bank-funds-short = no hay fondos suficientes para este pago

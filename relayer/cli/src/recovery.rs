@@ -2,7 +2,7 @@
 
 use clap::{Args, Subcommand};
 use folkmoot_group::action::Action;
-use folkmoot_group::msg::{ExecuteMsg, KeysView, RecoveryPlan, SeatId};
+use folkmoot_group::msg::{ExecuteMsg, Initiator, KeysView, RecoveryPlan, SeatId};
 use folkmoot_group::wallet::Wallet;
 use folkmoot_words::Words;
 use serde::Serialize;
@@ -17,6 +17,8 @@ use crate::{CliError, Output, parse, propose, words};
 
 const NOT_STARTED: &str = "No recovery has started yet. It takes the same wallet from more than half of the guardians \
                            and at least 2, or from all other core members if there are at most 10.";
+const ENDED: &str = "The recovery has ended. Your seat keeps its wallets.";
+const WOULD_END: &str = "The recovery would end. Your seat would keep its wallets.";
 const HOW_TO_SETTLE: &str = "Any member can propose a settlement with `folkmoot recovery settle`.";
 
 /// Get a seat back after losing its keys, prepare for that, or contest it
@@ -232,10 +234,25 @@ async fn send(
 ) -> Result<(), CliError> {
     let reader = Reader::new(&session.client, &target.group);
     // This fails early, with the remedy, if the group's contract has no recovery.
-    reader.keys(target.seat).await?;
+    let before = reader.keys(target.seat).await?;
+    // A contest ends a recovery that all other members started, and freezes any other.
+    let ends_recovery = matches!(message, ExecuteMsg::ContestRecovery {})
+        && before
+            .and_then(|keys| keys.recovery)
+            .is_some_and(|recovery| recovery.initiator == Initiator::AllOthers);
     let sent = session.act(&target.group, message).await?;
     let transaction = Some(Transaction::from(&sent));
-    output.tell(&Status::read(&reader, target.seat, transaction).await?)
+    let mut status = Status::read(&reader, target.seat, transaction).await?;
+    let is_gone = status
+        .keys
+        .as_ref()
+        .is_none_or(|keys| keys.recovery.is_none());
+    if ends_recovery && session.dry_run {
+        status.lines.push(WOULD_END.to_owned());
+    } else if ends_recovery && is_gone {
+        status.lines.push(ENDED.to_owned());
+    }
+    output.tell(&status)
 }
 
 async fn open(

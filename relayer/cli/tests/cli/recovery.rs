@@ -349,3 +349,20 @@ fn a_member_whose_wallet_is_being_removed_is_told_how_to_keep_it() {
     net.json(1, &["seat", "keep-wallet", group, ann]);
     net.json(1, &["seat", "drop-wallet", group, thief]);
 }
+
+#[test]
+fn a_contest_in_a_group_of_two_says_that_the_recovery_has_ended() {
+    let net = Net::start();
+    let members = [("Ann", 1), ("Ben", 2)];
+    let members = members.map(|(name, account)| format!("{name}={}", net.address(account)));
+    let group = &net.found("Pair", &members, &[]);
+    net.json(2, &["recovery", "approve", group, "Ann", &net.address(4)]);
+    has(
+        &net.words(1, &["recovery", "contest", group, "--dry-run"]),
+        &["The recovery would end"],
+    );
+    has(
+        &net.words(1, &["recovery", "contest", group]),
+        &["The recovery has ended"],
+    );
+}

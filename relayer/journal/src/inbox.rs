@@ -40,14 +40,13 @@ impl<'a> InboxItem<'a> {
         match self.topic {
             Topic::Matter(matter) => self.need(matter).subject(),
             Topic::SeatProposal(one, _) => format!("#{} {}", one.view.proposal, one.view.title),
-            Topic::WalletRemoval(key) => format!("{name} ({key})"),
             Topic::Offer(key) | Topic::PayOut(key) => key.to_owned(),
             Topic::Recovery(RecoveryNeed::Own(one)) => one.wallet.key().to_owned(),
             Topic::Approval(one) => one.wallet.key().to_owned(),
             Topic::Recovery(RecoveryNeed::Approve(one)) => {
                 format!("{name} ({})", one.wallet.key())
             }
-            Topic::RecoveryPlan | Topic::Recovery(_) => name.to_owned(),
+            Topic::WalletRemoval(_) | Topic::RecoveryPlan | Topic::Recovery(_) => name.to_owned(),
         }
     }
 

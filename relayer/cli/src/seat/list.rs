@@ -46,7 +46,7 @@ pub struct AdmitArgs {
     #[arg(long, value_name = "FILE")]
     members_file: PathBuf,
     /// The proposal's title
-    #[arg(long, default_value = "Admit new members")]
+    #[arg(long, default_value = "Admit new members", value_parser = parse::title)]
     title: String,
     #[command(flatten)]
     sign: ActingArgs,

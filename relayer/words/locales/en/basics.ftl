@@ -207,6 +207,6 @@ need-seat-handover-passed = A proposal has passed to give your seat to another p
 need-seat-removal = A proposal would remove you from the group
 need-seat-removal-passed = A proposal has passed to remove you from the group
 
-## relayer/words/src/reason.rs
+## Refusals by the bank
 
 why-bank-funds-short = there are not enough funds for this payment

@@ -9,7 +9,7 @@ use folkmoot_commons::wire::Request;
 use folkmoot_commons::{Fact, Kind, Money, Search, Uuid};
 
 use super::visit::{Any, Visit, time};
-use super::zone::located;
+use super::zone::{located, revised};
 use crate::CliError;
 use crate::input::read_json;
 use crate::output::remark;
@@ -80,12 +80,10 @@ impl Command {
                 file,
                 revises: Some(id),
             } => {
-                visit
-                    .submit(Request::about(
-                        id,
-                        Fact::ResourceRevised(located(read_json(&file, "resource")?)),
-                    ))
-                    .await
+                let new = read_json(&file, "resource")?;
+                let old = visit.client.aggregate(id).await?;
+                let fact = Fact::ResourceRevised(revised(new, old.resource()));
+                visit.submit(Request::about(id, fact)).await
             }
             Self::Search {
                 words,

@@ -15,6 +15,15 @@ pub(super) fn located(mut resource: Resource) -> Resource {
     resource
 }
 
+/// Gives a revision without opening hours the time zone that the resource has now, wherever this computer is.
+pub(super) fn revised(mut resource: Resource, old: Option<&Resource>) -> Resource {
+    if resource.availability_schedule.is_empty() {
+        let zone = old.and_then(Resource::time_zone);
+        resource.availability_schedule = zone.map(Recurrence::always).into_iter().collect();
+    }
+    resource
+}
+
 /// Returns the zone in which a series keeps its time of day: the resource's, or else this computer's.
 pub(super) fn of_series(
     resource: Option<&Resource>,

@@ -167,6 +167,10 @@ fn counts_local_days(home: &Path, says: impl Fn(&str, &str, &str) -> String) {
     std::fs::write(home.join("trailer.json"), trailer.to_string()).unwrap();
     let offer = "resource offer trailer.json --key baker";
     let [local, zoneless] = [madrid, "UTC"].map(|zone| says(zone, offer, "resource_registered"));
+    // A revision keeps the resource's zone, or its lack of one.
+    for (zone, id) in [("UTC", &local), (madrid, &zoneless)] {
+        says(zone, &format!("{offer} --revises {id}"), "resource_revised");
+    }
     let night = format!("booking request {local} 2026-10-24T10:00 2026-10-25T10:00 --key farmer");
     says(madrid, &night, "50.00 EUR");
 

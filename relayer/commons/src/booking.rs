@@ -115,13 +115,13 @@ impl BookingRequest {
     fn check(&self, step: &Step<'_>, resource: &Resource) -> Result<(), Refusal> {
         let (name, period, zone) = (&resource.name, self.period, resource.zone());
         ensure!(
-            (period.start - step.now).num_days() <= MAX_DAYS_AHEAD,
+            !period.is_too_far_ahead(step.now),
             Invalid,
             "the period {} is more than {MAX_DAYS_AHEAD} days ahead",
             period.in_zone(zone)
         );
         ensure!(
-            period.start + TimeDelta::hours(1) > step.now && period.end > step.now,
+            !period.is_past(step.now),
             Invalid,
             "the period {} is past, it is {}",
             period.in_zone(zone),

@@ -75,6 +75,22 @@ impl Period {
         Ok(self)
     }
 
+    /// Returns the part that is neither past nor too far ahead for a booking to start in it.
+    pub fn bookable_part(self, now: DateTime<Utc>) -> Option<Self> {
+        let start = self.start.max(now);
+        let end = self.end.min(now + TimeDelta::days(MAX_DAYS_AHEAD + 1));
+        (start < end).then_some(Self { start, end })
+    }
+
+    /// A booking can start up to an hour ago, as long as it has not ended.
+    pub(crate) fn is_past(self, now: DateTime<Utc>) -> bool {
+        self.start + TimeDelta::hours(1) <= now || self.end <= now
+    }
+
+    pub(crate) fn is_too_far_ahead(self, now: DateTime<Utc>) -> bool {
+        (self.start - now).num_days() > MAX_DAYS_AHEAD
+    }
+
     /// Formats it like `Display`, but in local time with the UTC offset.
     pub(crate) fn in_zone(self, zone: Tz) -> String {
         let [start, end] = [self.start, self.end].map(|at| time_in(zone, at));

@@ -72,6 +72,10 @@ impl Hub {
     /// The caller may not read, or the search is out of bounds.
     pub fn search(&self, caller: &Caller, search: &Search) -> Result<Found, Refusal> {
         let scan = self.read(|state| search.prepare(state, caller, &self.departed(state)))?;
+        let scan = match search.free_from {
+            Some(_) => scan.as_of(self.now()?),
+            None => scan,
+        };
         let matches = offload(|| scan.run())?;
         Ok(self.read(|state| matches.found(state)))
     }
@@ -90,10 +94,10 @@ impl Hub {
         let resource = found
             .resource()
             .ok_or_else(|| Rule::Unknown.because(format!("there is no resource {id}")))?;
-        let time = time.check()?;
-        if found.head.status != Status::Active {
+        let time = time.check()?.bookable_part(self.now()?);
+        let Some(time) = time.filter(|_| found.head.status == Status::Active) else {
             return Ok(Vec::new());
-        }
+        };
         let taken: Vec<_> =
             self.read(|state| state.unavailable(id, caller.cooperative()).collect());
         Ok(resource.free(time, taken))

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use chrono::TimeDelta;
+use chrono::{DateTime, TimeDelta, Utc};
 use uuid::Uuid;
 
 use super::index::Listing;
@@ -112,6 +112,16 @@ fn windows(time: Period) -> Vec<Window> {
 }
 
 impl Scan {
+    /// Makes a search by time find nothing if a booking of that time would be refused as past or too far ahead.
+    #[must_use]
+    pub fn as_of(mut self, now: DateTime<Utc>) -> Self {
+        let time = self.filter.time;
+        if time.is_some_and(|time| time.is_past(now) || time.is_too_far_ahead(now)) {
+            self.chunks.clear();
+        }
+        self
+    }
+
     /// Finds the page, and counts all matches.
     ///
     /// # Errors

@@ -1,10 +1,11 @@
 //! Parts of a request that must not be ignored, and pages of lists.
 
 use folkmoot_client::Client;
+use folkmoot_commons::{Period, Search};
 use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::valley::Valley;
+use super::valley::{Valley, hour};
 
 #[tokio::test]
 async fn an_unknown_field_or_parameter_is_refused_by_name() {
@@ -171,4 +172,26 @@ async fn a_bad_parameter_is_refused_with_its_name_its_value_and_what_is_allowed(
         let detail = problem["detail"].as_str().unwrap();
         assert!(detail.contains(reason), "{path}: {detail}");
     }
+}
+
+#[tokio::test]
+async fn a_time_that_is_past_or_too_far_ahead_is_not_free() {
+    let valley = Valley::shared().await;
+    let van = valley.offer(0, "Van", "open").await;
+    let (hub, caller) = (valley.hub(0), valley.caller(1, "couriers"));
+    let (past, soon, far) = (hour(-30 * 24), hour(1), hour(800 * 24));
+    for (time, is_free) in [(past, false), (soon, true), (far, false)] {
+        let search = Search {
+            free_from: Some(time.start),
+            free_until: Some(time.end),
+            ..Search::default()
+        };
+        let found = hub.search(&caller, &search).unwrap().items;
+        assert_eq!(found.iter().any(|one| one.head.id == van), is_free, "{time}");
+        let free = hub.availability(&caller, van, time).unwrap();
+        assert_eq!(!free.is_empty(), is_free, "{time}");
+    }
+    let (before, start, end) = (hub.now().unwrap(), past.start, soon.end);
+    let free = hub.availability(&caller, van, Period { start, end }).unwrap();
+    assert!(free[0].start >= before && free[0].end == end, "{free:?}");
 }

@@ -6,6 +6,7 @@ use chrono::{DateTime, Utc};
 use uuid::Uuid;
 
 use crate::schedule::{Hours, without};
+use crate::search::Taken;
 use crate::{
     Aggregate, Body, Command, Fact, Location, Period, Refusal, Resource, Rule, State, Status,
 };
@@ -26,7 +27,8 @@ pub(crate) fn check(
         (Fact::BookingRequested(_) | Fact::BookingOffered(_), Body::Booking(booking)) => {
             let request = &booking.request;
             let held = state.held_against(request);
-            held.map_or(Ok(()), |held| Err(taken(state, request.resource_id, held)))
+            let booker = after.head.initiator.cooperative;
+            held.map_or(Ok(()), |held| Err(reserved(state, request.resource_id, held, Some(booker))))
         }
         (Fact::ExchangeProposed(proposal), _) => {
             let id = proposal.resource_id;
@@ -35,7 +37,7 @@ pub(crate) fn check(
                 .and_then(|(_, days)| days.period(state.zone(id)));
             let mut all = state.taken(id).iter();
             match days.and_then(|days| all.find(|one| one.period.overlaps(days))) {
-                Some(one) => Err(taken(state, id, one.period)),
+                Some(one) => Err(reserved(state, id, one, None)),
                 None => Ok(()),
             }
         }
@@ -50,12 +52,21 @@ pub(crate) fn check(
     }
 }
 
-fn taken(state: &State, resource: Uuid, period: Period) -> Refusal {
+/// Suggests only what the booker can do, and names an exchange only to its participants. A new exchange has no booker.
+fn reserved(state: &State, resource: Uuid, taken: &Taken, booker: Option<Uuid>) -> Refusal {
     let title = state.get(resource).map_or("", |one| &one.head.title);
-    Rule::Taken.because(format!(
-        "{title} is reserved {}; choose another time, or book under the exchange that reserves it",
-        period.in_zone(state.zone(resource))
-    ))
+    let period = taken.period.in_zone(state.zone(resource));
+    let head = state.all().get(taken.place).map(|one| &one.head);
+    let own = head.filter(|head| booker.is_some_and(|id| head.participants.contains(&id)));
+    Rule::Taken.because(match own.map(|head| (head.id, head.status)) {
+        Some((id, Status::Proposed)) => format!(
+            "{title} is reserved {period} for exchange {id}, which is not approved; these days can't be booked until it is approved or withdrawn"
+        ),
+        Some(_) if taken.held_for == booker => format!(
+            "{title} is reserved {period}; choose another time, or book under the exchange that reserves it"
+        ),
+        _ => format!("{title} is reserved {period}; choose another time"),
+    })
 }
 
 /// Refuses a revision, or else a withdrawal, that takes away a time which was promised.

@@ -69,10 +69,12 @@ fn reserved_resource(one: &Aggregate) -> Option<Uuid> {
 
 fn taken_by(place: usize, one: &Aggregate, zone: Tz) -> Option<Taken> {
     let booked = one.slot().map(|(_, period)| period);
+    let approved = one.exchange().filter(|_| one.head.status == Status::Approved);
     Some(Taken {
         place,
         period: booked.or_else(|| one.held_days()?.1.period(zone))?,
-        held_for: one.exchange().map(|it| it.proposal.requesting_cooperative),
+        is_exchange: one.exchange().is_some(),
+        held_for: approved.map(|it| it.proposal.requesting_cooperative),
     })
 }
 
@@ -236,7 +238,7 @@ impl State {
             .filter_map(|one| Some(one.slot()?.1))
     }
 
-    /// Returns the times that a cooperative can't book: all bookings, and the days that exchanges reserve for others.
+    /// Returns the times that a cooperative can't book: all bookings, and the days of exchanges other than its own approved ones.
     pub fn unavailable(&self, resource: Uuid, to: Option<Uuid>) -> impl Iterator<Item = Period> {
         let taken = self.taken(resource).iter();
         (taken.filter(move |taken| taken.excludes(to))).map(|taken| taken.period)
@@ -247,14 +249,13 @@ impl State {
     }
 
     /// Returns days that an exchange reserves and that a booking would take away.
-    pub(crate) fn held_against(&self, request: &BookingRequest) -> Option<Period> {
+    pub(crate) fn held_against(&self, request: &BookingRequest) -> Option<&Taken> {
         // exchanges of earlier releases can overlap, and then each can book its own days
         let own = request.exchange_id.and_then(|id| self.get(id)?.held_days());
         let mut held = self.taken(request.resource_id).iter();
         held.find(|one| {
-            own.is_none() && one.held_for.is_some() && one.period.overlaps(request.period)
+            own.is_none() && one.is_exchange && one.period.overlaps(request.period)
         })
-        .map(|one| one.period)
     }
 
     /// Whether a resource is offered, and its opening hours cover a period.

@@ -35,7 +35,8 @@ pub(crate) struct Taken {
     /// The place of that booking or exchange in the state.
     pub place: usize,
     pub period: Period,
-    /// For an exchange, the cooperative that can still book the time.
+    pub is_exchange: bool,
+    /// For an approved exchange, the cooperative that can still book the time.
     pub held_for: Option<Uuid>,
 }
 

@@ -94,6 +94,28 @@ fn an_exchange_holds_its_days_from_its_proposal() {
 }
 
 #[test]
+fn only_the_receiver_of_an_approved_exchange_is_offered_its_days() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({})).unwrap();
+    let week = days("2027-03-03", "2027-03-07");
+    let exchange = scene.exchange(1, van, week).unwrap();
+    let assert_told = |scene: &Scene, by: usize, ending: &str, is_free: bool| {
+        let request = json!({ "resource_id": van, "period": hours(50, 51) });
+        let refused = refusal(scene, by, "booking_requested", None, request);
+        assert!(refused.detail.ends_with(ending), "{refused}");
+        let taken = scene.state.unavailable(van, Some(IDS[by])).count();
+        assert_eq!(taken == 0, is_free);
+    };
+    assert_told(&scene, 0, "until it is approved or withdrawn", false);
+    assert_told(&scene, 1, "until it is approved or withdrawn", false);
+    assert_told(&scene, 2, "choose another time", false);
+    scene.adopt(exchange, &[0, 1]).unwrap();
+    assert_told(&scene, 0, "choose another time", false);
+    assert_told(&scene, 1, "the exchange that reserves it", true);
+    assert_told(&scene, 2, "choose another time", false);
+}
+
+#[test]
 fn the_waiting_list_moves_up_when_an_exchange_is_withdrawn() {
     let mut scene = Scene::new();
     let van = scene.van(json!({})).unwrap();

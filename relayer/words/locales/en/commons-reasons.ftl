@@ -34,6 +34,8 @@ why-commons-damage-deposit-raise-dispute-for = damage is { $damage }, and the de
 ## relayer/commons/src/commitments.rs
 
 why-commons-reserved = { $title } is reserved { $period }; choose another time, or book under the exchange that reserves it
+why-commons-reserved-for-others = { $title } is reserved { $period }; choose another time
+why-commons-reserved-not-approved = { $title } is reserved { $period } for exchange { $id }, which is not approved; these days can't be booked until it is approved or withdrawn
 why-commons-change-affects-bookings = this change to { $name } affects { $count } of its bookings and exchanges, starting with { $ids }; { $remedy }
 why-commons-end-approved-exchange = exchange { $id } is approved, and ends after { $last } or when both cooperatives confirm its last step; to end it sooner, raise a dispute on its page or with `folkmoot exchange dispute { $exchange } REASON`, then propose a resolution that ends the dealing, which both cooperatives must approve
 why-commons-end-proposed-exchange = first withdraw the proposed exchange on its page or with `folkmoot exchange withdraw { $id }`

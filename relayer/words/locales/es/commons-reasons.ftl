@@ -34,6 +34,8 @@ why-commons-damage-deposit-raise-dispute-for = los daños son de { $damage }, y 
 ## relayer/commons/src/commitments.rs
 
 why-commons-reserved = { $title } tiene una reserva { $period }; elige otro momento, o reserva con el intercambio que lo ocupa
+why-commons-reserved-for-others = { $title } tiene una reserva { $period }; elige otro momento
+why-commons-reserved-not-approved = { $title } tiene una reserva { $period } para el intercambio { $id }, que no está aprobado; esos días no se pueden reservar hasta que se apruebe o se retire
 why-commons-change-affects-bookings = este cambio en { $name } afecta a { $count } de sus reservas e intercambios, empezando por { $ids }; { $remedy }
 why-commons-end-approved-exchange = el intercambio { $id } está aprobado, y termina después del { $last } o cuando ambas cooperativas confirmen su último paso; para terminarlo antes, abre una disputa en su página o con `folkmoot exchange dispute { $exchange } MOTIVO`, y luego propón una solución que ponga fin al trato, que ambas cooperativas deben aprobar
 why-commons-end-proposed-exchange = retira primero el intercambio propuesto en su página o con `folkmoot exchange withdraw { $id }`

@@ -206,7 +206,7 @@ async fn availability_leaves_out_held_days_and_withdrawn_resources() {
         let caller = valley.caller(by, name);
         valley.hub(0).availability(&caller, van, time).unwrap()
     };
-    assert_eq!((free(1, "couriers"), free(2, "farm")), (vec![time], vec![]));
+    assert_eq!((free(1, "couriers"), free(2, "farm")), (vec![], vec![]));
     for id in [exchange, van] {
         let withdrawn = valley.record(0, "withdrawn", Some(id), json!({}));
         withdrawn.await.unwrap();

@@ -241,7 +241,7 @@ impl Site {
             .rows_affected())
     }
 
-    /// Takes the place of the wallet's earlier one, and asks its address to confirm it.
+    /// Sends the confirmation link, and then replaces the wallet's earlier subscription. If sending fails, that one stays.
     pub(super) async fn subscribe(&self, new: &Subscription) -> Result<(), Refusal> {
         let (day, mut nth) = (self.intake.now() / DAY, 1);
         while self
@@ -255,18 +255,6 @@ impl Site {
             }
             nth += 1;
         }
-        let keep = sqlx::query(
-            "REPLACE INTO subscriptions (token, wallet, address, language, zone, is_digest, groups) VALUES (?, ?, ?, ?, ?, ?, ?)",
-        );
-        keep.bind(&new.token)
-            .bind(&new.wallet)
-            .bind(&new.address)
-            .bind(&new.language)
-            .bind(&new.zone)
-            .bind(new.is_digest)
-            .bind(&new.groups)
-            .execute(&self.talk.0)
-            .await?;
         let words = new.words();
         let line = (
             say!(words, "mail-please-confirm"),
@@ -282,10 +270,24 @@ impl Site {
         .await
         .map_err(|failure| match failure {
             Failure::Rejected => Refusal::new(StatusCode::CONFLICT, "mail-rejected"),
+            Failure::NeedsUtf8 => Refusal::new(StatusCode::CONFLICT, "mail-needs-utf8"),
             Failure::Server | Failure::Deferred => {
-                Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "try-later")
+                Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "mail-not-sent")
             }
-        })
+        })?;
+        let keep = sqlx::query(
+            "REPLACE INTO subscriptions (token, wallet, address, language, zone, is_digest, groups) VALUES (?, ?, ?, ?, ?, ?, ?)",
+        );
+        keep.bind(&new.token)
+            .bind(&new.wallet)
+            .bind(&new.address)
+            .bind(&new.language)
+            .bind(&new.zone)
+            .bind(new.is_digest)
+            .bind(&new.groups)
+            .execute(&self.talk.0)
+            .await?;
+        Ok(())
     }
 
     /// Forgets the address.

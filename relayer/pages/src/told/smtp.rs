@@ -62,6 +62,8 @@ pub(super) enum Failure {
     Server,
     /// This message may be accepted later.
     Deferred,
+    /// The recipient has non-ASCII characters before the `@`, and the server lacks SMTPUTF8 (RFC 6531).
+    NeedsUtf8,
     /// This message will never be accepted.
     Rejected,
 }
@@ -89,7 +91,12 @@ impl Mail {
             // a server's own words may name the member's address
             let code = error.status().map(|code| code.to_string());
             let reason = code.unwrap_or_else(|| error.to_string());
-            let failure = classify(&error, &transport);
+            // lettre has no error kind for this. If the sender is the cause, another recipient won't help.
+            let lacks_utf8 = error.is_client() && reason.contains("SMTPUTF8");
+            let failure = match lacks_utf8 && self.from.email.user().is_ascii() {
+                true => Failure::NeedsUtf8,
+                false => classify(&error, &transport),
+            };
             warn!(reason, ?failure, "a mail was not sent");
             failure
         })

@@ -61,6 +61,24 @@ async fn an_international_domain_is_sent_in_its_ascii_form() {
 }
 
 #[tokio::test]
+async fn a_confirmation_that_was_not_sent_leaves_the_subscription_as_it_was() {
+    let club = Club::open().await;
+    club.subscribe("Eve", "eve@example.org").await;
+    club.mailbox.refuse("RCPT", "451 4.7.1 greylisted");
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.sign_in("/notifications").await;
+    for (address, status, problem) in [
+        ("new@example.org", 503, "Wait 15 minutes"),
+        ("josé@valley.example", 409, "Use another address"),
+    ] {
+        let fields = [("mail", address), ("often", "each")];
+        eve.send("subscribe", &fields).await.says(status, problem);
+        let page = eve.open("/notifications").await;
+        page.says(200, "Mail goes to");
+    }
+}
+
+#[tokio::test]
 async fn a_failed_login_ends_the_round_and_the_waits_grow() {
     let club = Club::with_mail_due().await;
     club.mailbox.refuse("AUTH", "535 5.7.8 wrong password");

@@ -253,8 +253,10 @@ impl Visit<'_> {
         if all.is_empty() && !self.output.is_json() {
             self.output.line("There are none.")?;
         }
+        // They cost a request for each record. A list in JSON doesn't say who has yet to decide, so it needs none.
+        let needs_decisions = is_whole || !self.output.is_json();
         for one in all {
-            let decisions = match is_whole && one.head.motion.is_some() {
+            let decisions = match needs_decisions && one.head.motion.is_some() {
                 true => {
                     self.client
                         .aggregate_with_decisions(one.head.id)

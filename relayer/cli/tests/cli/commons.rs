@@ -154,9 +154,21 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
     );
     says("event list --type governance", "consensus_reached");
     checks_downloads(home, &site, &exchange, says);
+    lists_decisions(&exchange, says);
     import("farmer", "Farm 1");
     gives_back_with_damage(home, says);
     counts_local_days(home, says_in);
+}
+
+/// The Bakery has put the exchange to a vote, and the Workshop has not.
+fn lists_decisions(exchange: &str, says: impl Fn(&str, &str) -> String) {
+    let show = format!("exchange show {exchange} --key baker --json");
+    let is_proposed = (0..100).any(|_| {
+        std::thread::sleep(std::time::Duration::from_millis(100));
+        says(&show, "\"decisions\":").contains("\"proposal_id\":\"")
+    });
+    assert!(is_proposed);
+    says("exchange list --key baker", "Workshop has not put it to a vote");
 }
 
 /// The clocks in Madrid go back on 25 October 2026.

@@ -154,8 +154,9 @@ fn closed(resource: &Resource, period: Period, next: Option<Period>) -> Refusal 
 
 impl Booking {
     pub(crate) fn open(step: &mut Step<'_>, request: &BookingRequest) -> Result<Self, Refusal> {
-        let (booker, period, mut request) = (step.side(), request.period.check()?, request.clone());
+        let (booker, mut request) = (step.side(), request.clone());
         let (offer, resource) = step.state.resource(request.resource_id, booker)?;
+        let period = request.period.check_in(resource.zone())?;
         let (name, owner) = (&resource.name, offer.home);
         request.check(step, resource)?;
         if request.shares.is_empty() {

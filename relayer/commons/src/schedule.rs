@@ -48,22 +48,33 @@ impl Period {
     /// # Errors
     /// It is empty, longer than a year, far away, or has fractions of a second.
     pub fn check(self) -> Result<Self, Refusal> {
+        self.check_in(Tz::UTC)
+    }
+
+    /// Like [`Period::check`], but a refusal gives local times.
+    pub(crate) fn check_in(self, zone: Tz) -> Result<Self, Refusal> {
+        // converting an extreme date to local time can overflow
+        let is_usual = |at: DateTime<Utc>| (1970..9999).contains(&at.year());
+        let shown = || match is_usual(self.start) && is_usual(self.end) {
+            true => self.in_zone(zone),
+            false => self.to_string(),
+        };
         ensure!(
             self.start < self.end,
             Invalid,
-            "the period {self} does not end after its start"
+            "the period {} does not end after its start", shown()
         );
         ensure!(
             YEARS.contains(&self.start.year()),
             Invalid,
-            "the period {self} does not start in the years {} to {}",
+            "the period {} does not start in the years {} to {}", shown(),
             YEARS.start(),
             YEARS.end()
         );
         ensure!(
             self.end - self.start <= TimeDelta::days(MAX_DAYS),
             Invalid,
-            "the period {self} is longer than {MAX_DAYS} days"
+            "the period {} is longer than {MAX_DAYS} days", shown()
         );
         ensure!(
             [self.start, self.end]
@@ -144,7 +155,8 @@ impl Recurrence {
     /// # Errors
     /// The zone or the period is wrong.
     pub fn of(first: Period, time_zone: &str, rrule: &str) -> Result<Self, Refusal> {
-        let (first, zone) = (first.check()?, zone(time_zone)?);
+        let zone = zone(time_zone)?;
+        let first = first.check_in(zone)?;
         let [start, end] = [first.start, first.end].map(|at| local(zone, at));
         Ok(Self {
             start,

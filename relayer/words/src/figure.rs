@@ -121,6 +121,17 @@ impl Words {
         start.as_second().try_into().ok()
     }
 
+    /// Whether a local time such as `2027-03-28T02:30` doesn't exist for the reader, because the clocks go forward.
+    /// [`Words::read_date`] moves such a time forward too. A date without a time is never skipped.
+    pub fn is_skipped_time(&self, text: &str) -> bool {
+        let is_local = text.contains(':') && text.parse::<Timestamp>().is_err();
+        let civil = text.parse::<DateTime>().ok().filter(|_| is_local);
+        civil.is_some_and(|civil| {
+            let zoned = civil.to_zoned_datetime(self.zone.clone());
+            zoned.is_ok_and(|zoned| zoned.time() != civil.time())
+        })
+    }
+
     /// The first unix second behind a day such as `2026-11-28`, for the reader.
     pub fn read_end_of_day(&self, text: &str) -> Option<u64> {
         let next = text.parse::<Date>().ok()?.tomorrow().ok()?;
@@ -151,6 +162,10 @@ mod tests {
             assert_eq!(words.read_date(nine_utc), Some(1_800_003_600), "{nine_utc}");
         }
         assert_eq!(words.read_date("2027-01-15T10:00[America/Chicago]"), None);
+        assert!(words.is_skipped_time("2027-03-28T02:30"));
+        for exists in ["2027-03-28T03:00", "2027-03-28T02:30+01:00", "2027-10-31T02:30"] {
+            assert!(!words.is_skipped_time(exists), "{exists}");
+        }
         // the day on which the clocks go forward
         let short = words.read_date("2027-03-28").unwrap();
         assert_eq!(

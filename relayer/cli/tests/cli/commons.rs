@@ -185,6 +185,8 @@ fn counts_local_days(home: &Path, says: impl Fn(&str, &str, &str) -> String) {
     }
     let night = format!("booking request {local} 2026-10-24T10:00 2026-10-25T10:00 --key farmer");
     says(madrid, &night, "50.00 EUR");
+    let skipped = format!("booking request {local} 2027-03-28T02:30 2027-03-28T03:15");
+    says(madrid, &skipped, "the clocks go forward");
 
     let series = |id: &str| {
         format!(

@@ -170,6 +170,17 @@ fn the_days_of_an_exchange_are_those_where_the_resource_is() {
     assert_replays(&scene);
 }
 
+#[test]
+fn a_period_that_is_too_long_or_reversed_is_refused_in_local_time() {
+    let mut scene = Scene::new();
+    let van = scene.van(always_open_in("Europe/Madrid")).unwrap();
+    for time in [hours(9, 400 * 24), hours(9, 8)] {
+        let request = json!({ "resource_id": van, "period": time });
+        let refused = refusal(&scene, 1, "booking_requested", None, request);
+        assert!(refused.detail.contains("2027-03-01T10:00:00+01:00"), "{refused}");
+    }
+}
+
 fn daily_van(scene: &mut Scene) -> Uuid {
     let cost = json!({ "cost_model": { "rate": eur(5_000), "per": "day" } });
     let van = with(always_open_in("Europe/Madrid"), cost);

@@ -47,6 +47,9 @@ impl Form<'_> {
     pub(super) fn minute(&mut self, name: &'static str) -> Option<DateTime<Utc>> {
         let words = &self.visit.words;
         self.field(name, Control::Minute, |text| {
+            if words.is_skipped_time(text) {
+                return Err(say!(words, "fault-skipped-time", value = words.quoted(text)));
+            }
             (words.read_date(text))
                 .and_then(|at| DateTime::from_timestamp(at.cast_signed(), 0))
                 .ok_or_else(|| say!(words, "fault-minute", value = words.quoted(text)))

@@ -225,6 +225,7 @@ aside-erase = Erase email address and skills
 submit-act-for = Switch
 fault-unreadable = This can't be read. Write it as its label or hint says.
 fault-minute = { $value } is not a date and time. Write it like 2027-03-31T18:00.
+fault-skipped-time = { $value } doesn't exist in your time zone, because the clocks go forward then. Choose a time before or after the change.
 fault-coordinates = { $value } is not a pair of coordinates. Write a latitude from -90 to 90 and a longitude from -180 to 180, such as 43.06, -2.49.
 fault-needed-with = Fill this in too, or clear { $other }.
 field-act-for = Act for

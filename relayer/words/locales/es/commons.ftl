@@ -225,6 +225,7 @@ aside-erase = Borrar correo y habilidades
 submit-act-for = Cambiar
 fault-unreadable = No se puede leer. Escríbelo como indica su etiqueta o su ayuda.
 fault-minute = { $value } no es una fecha con hora. Escríbela como 2027-03-31T18:00.
+fault-skipped-time = { $value } no existe en tu zona horaria, porque a esa hora se adelantan los relojes. Elige una hora anterior o posterior al cambio.
 fault-coordinates = { $value } no es un par de coordenadas. Escribe una latitud de -90 a 90 y una longitud de -180 a 180, como 43.06, -2.49.
 fault-needed-with = Rellena también este campo, o borra { $other }.
 field-act-for = Actuar por

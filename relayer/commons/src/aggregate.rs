@@ -176,6 +176,17 @@ impl Aggregate {
         .then_some((request.resource_id, request.period))
     }
 
+    /// Returns the amount to show to members: `None` for a booking that was cancelled or lapsed without a fee.
+    /// `head.amount` can still hold its price, because stored events repeat that amount.
+    pub fn effective_amount(&self) -> Option<Money> {
+        let head = &self.head;
+        let is_called_off =
+            self.kind() == Kind::Booking && matches!(head.status, Status::Cancelled | Status::Lapsed);
+        // only the proof of a payment has no document version
+        let is_paid = head.proofs.iter().any(|one| one.document_version.is_none());
+        head.amount.filter(|_| !is_called_off || is_paid || !head.owed().is_empty())
+    }
+
     /// Returns the resource and the days that an exchange reserves.
     pub(crate) fn held_days(&self) -> Option<(Uuid, Days)> {
         let proposal = &self.exchange()?.proposal;

@@ -1,7 +1,7 @@
 //! The commons in words.
 
 use folkmoot_commons::wire::{Accepted, Decision, DecisionState, Logged, LoggedGovernanceEvent};
-use folkmoot_commons::{Aggregate, Body, Complaint, Status, Unit, Uuid};
+use folkmoot_commons::{Aggregate, Body, Complaint, Event, Fact, Status, Unit, Uuid};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -23,6 +23,29 @@ fn when(at: chrono::DateTime<chrono::Utc>) -> String {
     words::instant(at.timestamp().cast_unsigned())
 }
 
+/// Lists the dates of a series with their prices, and the total. Returns nothing for other commands.
+fn series(events: &[Event]) -> Vec<String> {
+    let date = |event: &Event| {
+        let period = match &event.fact {
+            Fact::BookingRequested(request) | Fact::BookingQueued(request) => request.period,
+            _ => return None,
+        };
+        let price = event.amount.map(|price| format!(" · {price}"));
+        let (start, end) = (when(period.start), when(period.end));
+        Some(format!("  {start} to {end}{}", price.unwrap_or_default()))
+    };
+    let mut lines: Vec<_> = events.iter().filter_map(date).collect();
+    if lines.len() < 2 {
+        return Vec::new();
+    }
+    let prices = events.iter().filter_map(|event| event.amount);
+    let total = prices.reduce(|sum, one| sum.currency.cents(sum.cents.saturating_add(one.cents)));
+    let total = total.map(|total| format!(", {total} in total"));
+    let heading = format!("{} dates{}:", lines.len(), total.unwrap_or_default());
+    lines.insert(0, heading);
+    lines
+}
+
 /// What a command has come to, and the cooperative of its `--as`.
 #[derive(Serialize)]
 #[serde(transparent)]
@@ -36,6 +59,7 @@ impl Report for Done<'_> {
             .iter()
             .map(|event| format!("{} {}", good(event.fact.name()), event.aggregate_id))
             .collect();
+        lines.extend(series(&accepted.events));
         if accepted.requires_voting {
             lines.push(format!(
                 "It waits for {}. Open your group's: folkmoot coop put-to-vote {}{}",
@@ -160,7 +184,7 @@ impl Report for Shown<'_> {
         };
         let names = |ids: &[Uuid]| ids.iter().map(name).collect::<Vec<_>>().join(", ");
         let mut facts = vec![head.status.to_string(), names(&head.participants)];
-        facts.extend(head.amount.map(|amount| amount.to_string()));
+        facts.extend(self.one.effective_amount().map(|amount| amount.to_string()));
         facts.extend(match &self.one.body {
             Body::Cooperative(one) => Some(one.registration.domain.clone()),
             Body::Resource(one) => one

@@ -195,6 +195,10 @@ fn counts_local_days(home: &Path, says: impl Fn(&str, &str, &str) -> String) {
     };
     says(posix, &series(&local), "2026-10-27T09:00:00Z");
     says(posix, &series(&zoneless), "set TZ to a name");
+    let weekly = format!(
+        "booking request {local} 2026-11-03T10:00 2026-11-03T11:00 --repeat FREQ=WEEKLY;COUNT=2 --key baker"
+    );
+    says(madrid, &weekly, "2 dates, 100.00 EUR in total");
 }
 
 /// Results and a trail verify until they are changed.

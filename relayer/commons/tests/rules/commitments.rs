@@ -181,6 +181,20 @@ fn a_period_that_is_too_long_or_reversed_is_refused_in_local_time() {
     }
 }
 
+#[test]
+fn a_cancelled_booking_shows_an_amount_only_if_it_has_a_fee() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({})).unwrap();
+    for (hold, shown) in [(true, Value::Null), (false, eur(500))] {
+        let id = scene.book(1, van, hours(20, 21), json!({ "hold": hold }));
+        let id = id.unwrap();
+        scene.step(1, "booking_cancelled", id).unwrap();
+        let amount = scene.state.get(id).unwrap().effective_amount();
+        assert_eq!(json!(amount), shown);
+    }
+    assert_replays(&scene);
+}
+
 fn daily_van(scene: &mut Scene) -> Uuid {
     let cost = json!({ "cost_model": { "rate": eur(5_000), "per": "day" } });
     let van = with(always_open_in("Europe/Madrid"), cost);

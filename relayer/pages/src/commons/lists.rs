@@ -52,7 +52,7 @@ pub(super) fn table(desk: &mut Desk<'_>, id: &'static str, all: Vec<Aggregate>) 
             let (when, amount) = match &one.body {
                 Body::Booking(booking) => (
                     visit.period(booking.request.period),
-                    visit.money(one.head.amount),
+                    visit.money(one.effective_amount()),
                 ),
                 Body::Exchange(exchange) => (
                     visit.exchange_days(&exchange.proposal),

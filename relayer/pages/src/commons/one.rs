@@ -47,7 +47,7 @@ pub(super) fn facts(desk: &Desk<'_>, one: &Aggregate) -> Vec<(&'static str, Text
     let first = [
         ("status", visit.stage(head)),
         ("between", visit.cooperatives(&head.participants)),
-        ("amount", visit.money(head.amount)),
+        ("amount", visit.money(one.effective_amount())),
     ];
     let last = [
         ("awaiting", visit.cooperatives(&head.awaiting)),

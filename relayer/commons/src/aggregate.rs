@@ -182,9 +182,8 @@ impl Aggregate {
         let head = &self.head;
         let is_called_off =
             self.kind() == Kind::Booking && matches!(head.status, Status::Cancelled | Status::Lapsed);
-        // only the proof of a payment has no document version
-        let is_paid = head.proofs.iter().any(|one| one.document_version.is_none());
-        head.amount.filter(|_| !is_called_off || is_paid || !head.owed().is_empty())
+        let is_charged = !head.paid.is_empty() || !head.owed().is_empty();
+        head.amount.filter(|_| is_charged || !is_called_off)
     }
 
     /// Returns the resource and the days that an exchange reserves.

@@ -180,8 +180,8 @@ impl Aggregate {
     /// `head.amount` can still hold its price, because stored events repeat that amount.
     pub fn effective_amount(&self) -> Option<Money> {
         let head = &self.head;
-        let is_called_off =
-            self.kind() == Kind::Booking && matches!(head.status, Status::Cancelled | Status::Lapsed);
+        let is_called_off = self.kind() == Kind::Booking
+            && matches!(head.status, Status::Cancelled | Status::Lapsed);
         let is_charged = !head.paid.is_empty() || !head.owed().is_empty();
         head.amount.filter(|_| is_charged || !is_called_off)
     }

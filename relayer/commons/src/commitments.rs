@@ -28,7 +28,9 @@ pub(crate) fn check(
             let request = &booking.request;
             let held = state.held_against(request);
             let booker = after.head.initiator.cooperative;
-            held.map_or(Ok(()), |held| Err(reserved(state, request.resource_id, held, Some(booker))))
+            held.map_or(Ok(()), |held| {
+                Err(reserved(state, request.resource_id, held, Some(booker)))
+            })
         }
         (Fact::ExchangeProposed(proposal), _) => {
             let id = proposal.resource_id;

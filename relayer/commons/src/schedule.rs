@@ -62,19 +62,22 @@ impl Period {
         ensure!(
             self.start < self.end,
             Invalid,
-            "the period {} does not end after its start", shown()
+            "the period {} does not end after its start",
+            shown()
         );
         ensure!(
             YEARS.contains(&self.start.year()),
             Invalid,
-            "the period {} does not start in the years {} to {}", shown(),
+            "the period {} does not start in the years {} to {}",
+            shown(),
             YEARS.start(),
             YEARS.end()
         );
         ensure!(
             self.end - self.start <= TimeDelta::days(MAX_DAYS),
             Invalid,
-            "the period {} is longer than {MAX_DAYS} days", shown()
+            "the period {} is longer than {MAX_DAYS} days",
+            shown()
         );
         ensure!(
             [self.start, self.end]

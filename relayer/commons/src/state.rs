@@ -69,7 +69,9 @@ fn reserved_resource(one: &Aggregate) -> Option<Uuid> {
 
 fn taken_by(place: usize, one: &Aggregate, zone: Tz) -> Option<Taken> {
     let booked = one.slot().map(|(_, period)| period);
-    let approved = one.exchange().filter(|_| one.head.status == Status::Approved);
+    let approved = one
+        .exchange()
+        .filter(|_| one.head.status == Status::Approved);
     Some(Taken {
         place,
         period: booked.or_else(|| one.held_days()?.1.period(zone))?,
@@ -253,9 +255,7 @@ impl State {
         // exchanges of earlier releases can overlap, and then each can book its own days
         let own = request.exchange_id.and_then(|id| self.get(id)?.held_days());
         let mut held = self.taken(request.resource_id).iter();
-        held.find(|one| {
-            own.is_none() && one.is_exchange && one.period.overlaps(request.period)
-        })
+        held.find(|one| own.is_none() && one.is_exchange && one.period.overlaps(request.period))
     }
 
     /// Whether a resource is offered, and its opening hours cover a period.

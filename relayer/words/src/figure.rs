@@ -163,7 +163,11 @@ mod tests {
         }
         assert_eq!(words.read_date("2027-01-15T10:00[America/Chicago]"), None);
         assert!(words.is_skipped_time("2027-03-28T02:30"));
-        for exists in ["2027-03-28T03:00", "2027-03-28T02:30+01:00", "2027-10-31T02:30"] {
+        for exists in [
+            "2027-03-28T03:00",
+            "2027-03-28T02:30+01:00",
+            "2027-10-31T02:30",
+        ] {
             assert!(!words.is_skipped_time(exists), "{exists}");
         }
         // the day on which the clocks go forward

@@ -374,7 +374,9 @@ impl Visit<'_> {
 /// A time in RFC 3339, or a local one.
 pub(super) fn time(text: &str) -> Result<DateTime<Utc>, &'static str> {
     if words::here().is_skipped_time(text) {
-        return Err("this time doesn't exist in your time zone, because the clocks go forward then; choose a time before or after the change");
+        return Err(
+            "this time doesn't exist in your time zone, because the clocks go forward then; choose a time before or after the change",
+        );
     }
     let local = || DateTime::from_timestamp(words::here().read_date(text)?.cast_signed(), 0);
     text.parse()

@@ -168,7 +168,10 @@ fn lists_decisions(exchange: &str, says: impl Fn(&str, &str) -> String) {
         says(&show, "\"decisions\":").contains("\"proposal_id\":\"")
     });
     assert!(is_proposed);
-    says("exchange list --key baker", "Workshop has not put it to a vote");
+    says(
+        "exchange list --key baker",
+        "Workshop has not put it to a vote",
+    );
 }
 
 /// The clocks in Madrid go back on 25 October 2026.

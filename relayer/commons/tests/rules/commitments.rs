@@ -177,7 +177,10 @@ fn a_period_that_is_too_long_or_reversed_is_refused_in_local_time() {
     for time in [hours(9, 400 * 24), hours(9, 8)] {
         let request = json!({ "resource_id": van, "period": time });
         let refused = refusal(&scene, 1, "booking_requested", None, request);
-        assert!(refused.detail.contains("2027-03-01T10:00:00+01:00"), "{refused}");
+        assert!(
+            refused.detail.contains("2027-03-01T10:00:00+01:00"),
+            "{refused}"
+        );
     }
 }
 

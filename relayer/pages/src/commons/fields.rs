@@ -48,7 +48,11 @@ impl Form<'_> {
         let words = &self.visit.words;
         self.field(name, Control::Minute, |text| {
             if words.is_skipped_time(text) {
-                return Err(say!(words, "fault-skipped-time", value = words.quoted(text)));
+                return Err(say!(
+                    words,
+                    "fault-skipped-time",
+                    value = words.quoted(text)
+                ));
             }
             (words.read_date(text))
                 .and_then(|at| DateTime::from_timestamp(at.cast_signed(), 0))

@@ -35,7 +35,9 @@ impl Retries {
         }
         let backoff = match sent {
             Err(Failure::Server) => &mut self.server,
-            Err(Failure::Deferred | Failure::NeedsUtf8) => self.by_wallet.entry(wallet.to_owned()).or_default(),
+            Err(Failure::Deferred | Failure::NeedsUtf8) => {
+                self.by_wallet.entry(wallet.to_owned()).or_default()
+            }
             Ok(()) | Err(Failure::Rejected) => {
                 self.by_wallet.remove(wallet);
                 return false;

@@ -187,11 +187,17 @@ async fn a_time_that_is_past_or_too_far_ahead_is_not_free() {
             ..Search::default()
         };
         let found = hub.search(&caller, &search).unwrap().items;
-        assert_eq!(found.iter().any(|one| one.head.id == van), is_free, "{time}");
+        assert_eq!(
+            found.iter().any(|one| one.head.id == van),
+            is_free,
+            "{time}"
+        );
         let free = hub.availability(&caller, van, time).unwrap();
         assert_eq!(!free.is_empty(), is_free, "{time}");
     }
     let (before, start, end) = (hub.now().unwrap(), past.start, soon.end);
-    let free = hub.availability(&caller, van, Period { start, end }).unwrap();
+    let free = hub
+        .availability(&caller, van, Period { start, end })
+        .unwrap();
     assert!(free[0].start >= before && free[0].end == end, "{free:?}");
 }

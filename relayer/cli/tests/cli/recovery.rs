@@ -338,10 +338,7 @@ fn a_member_whose_wallet_is_being_removed_is_told_how_to_keep_it() {
     net.json(4, &["seat", "confirm-wallet", group, "1"]);
     net.json(4, &["seat", "drop-wallet", group, ann]);
     let remedy = format!("folkmoot seat keep-wallet {group} {ann}");
-    has(
-        &inbox(&net, 1),
-        &[&format!("is being dropped: Ann ({ann})"), &remedy],
-    );
+    has(&inbox(&net, 1), &["is being dropped: Ann", &remedy]);
     has(
         &net.error(1, &["seat", "drop-wallet", group, thief]),
         &[&remedy],

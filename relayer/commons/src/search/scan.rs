@@ -112,11 +112,11 @@ fn windows(time: Period) -> Vec<Window> {
 }
 
 impl Scan {
-    /// Makes a search by time find nothing if a booking of that time would be refused as past or too far ahead.
+    /// Makes a search by time find nothing if that time is over, or too far ahead to be booked.
     #[must_use]
     pub fn as_of(mut self, now: DateTime<Utc>) -> Self {
         let time = self.filter.time;
-        if time.is_some_and(|time| time.is_past(now) || time.is_too_far_ahead(now)) {
+        if time.is_some_and(|time| time.end <= now || time.is_too_far_ahead(now)) {
             self.chunks.clear();
         }
         self

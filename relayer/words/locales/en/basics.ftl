@@ -207,6 +207,6 @@ need-seat-handover-passed = A proposal has passed to give your seat to another p
 need-seat-removal = A proposal would remove you from the group
 need-seat-removal-passed = A proposal has passed to remove you from the group
 
-## Refusals by the bank
+## relayer/words/src/reason.rs
 
 why-bank-funds-short = there are not enough funds for this payment

@@ -207,6 +207,6 @@ need-seat-handover-passed = Se ha aprobado una propuesta para dar tu puesto a ot
 need-seat-removal = Hay una propuesta para sacarte del grupo
 need-seat-removal-passed = Se ha aprobado una propuesta para sacarte del grupo
 
-## Refusals by the bank
+## relayer/words/src/reason.rs
 
 why-bank-funds-short = no hay fondos suficientes para este pago

@@ -324,7 +324,7 @@ fn a_program_counts_votes_and_stores_a_charter() {
 }
 
 /// Has no wildcard, so that a new variant of `Matter` or a new field of `Need` fails to compile.
-fn label(need: Need<'_>) -> String {
+fn inbox_line(need: Need<'_>) -> String {
     let Need {
         group,
         seat,
@@ -343,6 +343,10 @@ fn label(need: Need<'_>) -> String {
 #[test]
 fn a_program_matches_on_every_kind_of_need() {
     let model = Model::default();
-    let labels: Vec<String> = model.needs("wasm1nobody").into_iter().map(label).collect();
+    let labels: Vec<String> = model
+        .needs("wasm1nobody")
+        .into_iter()
+        .map(inbox_line)
+        .collect();
     assert!(labels.is_empty());
 }

@@ -86,7 +86,7 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
         "no resource has the type “vehicel”",
     );
     says(
-        "resource search --max-cost 5CHF",
+        "resource search cargo --max-cost 5CHF",
         "no resource has a price in “CHF”",
     );
     let book = format!("booking request {van} 2026-07-06T09:00 2026-07-06T11:00");

@@ -19,7 +19,7 @@ const NOT_STARTED: &str = "No recovery has started yet. It takes the same wallet
                            and at least 2, or from all other core members if there are at most 10.";
 const ENDED: &str = "The recovery has ended. Your seat keeps its wallets.";
 const WOULD_END: &str = "The recovery would end. Your seat would keep its wallets.";
-const HOW_TO_SETTLE: &str = "Any member can propose a settlement with `folkmoot recovery settle`.";
+const HOW_TO_SETTLE: &str = "The seat's money is frozen until a decision settles this. Any member can propose a settlement with `folkmoot recovery settle`.";
 
 /// Get a seat back after losing its keys, prepare for that, or contest it
 #[derive(Args, Debug)]

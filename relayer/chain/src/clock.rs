@@ -1,4 +1,4 @@
-//! Time comes in as a parameter: the system's in a daemon, one that is set by hand in a test.
+//! An injectable clock and exponential backoff. Production code uses the system clock, and tests use a manual one.
 
 use std::fmt;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
@@ -6,22 +6,22 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use futures::future::BoxFuture;
 use tokio::sync::watch;
 
-/// Tells the time and waits.
+/// A source of time that can also sleep.
 pub trait Clock: fmt::Debug + Send + Sync {
-    /// The time, in unix seconds.
+    /// Returns the current Unix time in seconds.
     fn now(&self) -> u64;
 
-    /// Waits.
+    /// Resolves when `duration` has passed on this clock.
     fn sleep(&self, duration: Duration) -> BoxFuture<'_, ()>;
 }
 
-/// The system's clock.
+/// The operating system's wall clock, with Tokio's timer for sleeping.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct SystemClock;
 
 impl Clock for SystemClock {
     fn now(&self) -> u64 {
-        // a clock before 1970 is as good as none
+        // A clock that is set before 1970 reads as 0.
         SystemTime::now()
             .duration_since(UNIX_EPOCH)
             .map_or(0, |since| since.as_secs())
@@ -32,7 +32,8 @@ impl Clock for SystemClock {
     }
 }
 
-/// A clock that goes only when told to, or, if eager, as far as each sleeper asks: then nobody ever waits.
+/// A clock for tests that moves only when it is advanced. An eager clock advances itself on each sleep, so nothing
+/// waits.
 #[derive(Debug)]
 pub struct ManualClock {
     now: watch::Sender<Duration>,
@@ -40,7 +41,7 @@ pub struct ManualClock {
 }
 
 impl ManualClock {
-    /// A clock that stands at `seconds` until [`ManualClock::advance`].
+    /// Creates a clock that stays at `seconds` until [`ManualClock::advance`] is called.
     pub fn at(seconds: u64) -> Self {
         Self {
             now: watch::Sender::new(Duration::from_secs(seconds)),
@@ -48,7 +49,7 @@ impl ManualClock {
         }
     }
 
-    /// A clock that jumps ahead by what a sleeper asks for.
+    /// Creates a clock that starts at `seconds` and jumps forward by the duration of each sleep.
     pub fn eager(seconds: u64) -> Self {
         Self {
             eager: true,
@@ -56,18 +57,18 @@ impl ManualClock {
         }
     }
 
-    /// Lets time pass and wakes who waited for it.
+    /// Moves the clock forward and wakes the sleepers that are due.
     pub fn advance(&self, duration: Duration) {
         self.now
             .send_modify(|now| *now = now.saturating_add(duration));
     }
 
-    /// Sets the clock, back too, as a machine's may be.
+    /// Sets the time. It may move backwards, as a real clock can.
     pub fn set(&self, since_epoch: Duration) {
         self.now.send_replace(since_epoch);
     }
 
-    /// The time since the epoch, finer than seconds.
+    /// Returns the time since the Unix epoch, with sub-second precision.
     pub fn elapsed(&self) -> Duration {
         *self.now.borrow()
     }
@@ -82,18 +83,18 @@ impl Clock for ManualClock {
         Box::pin(async move {
             if self.eager {
                 self.advance(duration);
-                // others get their turn, as in a real sleep
+                // Let other tasks run, as a real sleep would.
                 tokio::task::yield_now().await;
                 return;
             }
             let until = self.elapsed().saturating_add(duration);
-            // an error means that the clock is gone, which `&self` rules out
+            // This fails only if the clock was dropped, which `&self` rules out.
             let _ = self.now.subscribe().wait_for(|now| *now >= until).await;
         })
     }
 }
 
-/// Waiting times that double from `first` up to `most`.
+/// Exponential backoff: delays that double up to a maximum.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Backoff {
     first: Duration,
@@ -102,7 +103,7 @@ pub struct Backoff {
 }
 
 impl Backoff {
-    /// Waiting times from `first`, doubling, up to `most`.
+    /// Creates a backoff that starts at `first` and doubles up to `most`.
     pub fn new(first: Duration, most: Duration) -> Self {
         Self {
             first: first.min(most),
@@ -111,14 +112,14 @@ impl Backoff {
         }
     }
 
-    /// The next waiting time.
+    /// Returns the next delay, and doubles the one after it.
     pub fn step(&mut self) -> Duration {
         let now = self.next;
         self.next = now.saturating_mul(2).min(self.most);
         now
     }
 
-    /// All is well again: start over.
+    /// Starts again from the first delay. Call it after a success.
     pub fn reset(&mut self) {
         self.next = self.first;
     }

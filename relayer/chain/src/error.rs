@@ -1,25 +1,25 @@
-//! What can go wrong between here and a node.
+//! Errors from requests to a node, and their classification for retries and failover.
 
 use std::fmt;
 
 use tendermint_rpc::error::ErrorDetail;
 use thiserror::Error;
 
-use super::address::{discreet, no_connection};
+use crate::node_url::{no_connection, redact_urls};
 
-/// The chain's own no: code and codespace as the ABCI has them, the text as it was sent.
+/// An error returned by the chain's application, with its ABCI code, codespace and log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Refusal {
-    /// The code, not 0.
+    /// The error code within the codespace. It is never 0.
     pub code: u32,
-    /// Who gave the code: `sdk`, `wasm`, ….
+    /// The module that defines the code, such as `sdk` or `wasm`.
     pub codespace: String,
-    /// The text.
+    /// The error message, exactly as the chain sent it.
     pub log: String,
 }
 
 impl Refusal {
-    /// Whether it is this error of the chain's core.
+    /// Returns whether this is the Cosmos SDK error with this code.
     pub fn is_sdk(&self, code: u32) -> bool {
         self.codespace == "sdk" && self.code == code
     }
@@ -30,7 +30,7 @@ impl Refusal {
         self.is_sdk(INSUFFICIENT_FEE)
     }
 
-    /// The sequence that the chain expects, if the refusal is about a wrong one.
+    /// Returns the sequence that the chain expects, if this is a sequence mismatch.
     pub fn expected_sequence(&self) -> Option<u64> {
         let (_, rest) = self
             .log
@@ -39,7 +39,7 @@ impl Refusal {
         digits.parse().ok()
     }
 
-    /// The message of the transaction that the refusal is about, if it says so.
+    /// Returns the index of the message that failed, if the log names one.
     pub fn message(&self) -> Option<usize> {
         let (_, rest) = self
             .log
@@ -55,103 +55,103 @@ impl fmt::Display for Refusal {
     }
 }
 
-/// An error of the chain. [`ChainError::is_retry`] tells "no answer" from "the answer is no".
+/// A failed request to the chain. [`ChainError::is_retry`] separates transient failures from definite answers.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum ChainError {
-    /// The node did not answer, or what stands in front of it did.
+    /// The node didn't respond, or a proxy responded in its place.
     #[error("node {node} does not answer: {reason}")]
     Transport {
-        /// The node's address.
+        /// The node's redacted URL.
         node: String,
-        /// Why.
+        /// The underlying error.
         reason: String,
     },
-    /// What stands before the node, or the node itself, turned the request away unread.
+    /// The node or its proxy rejected the request without processing it.
     #[error("node {node} turns requests away: {reason}")]
     TurnedAway {
-        /// The node's address.
+        /// The node's redacted URL.
         node: String,
-        /// Whether it takes fewer requests than it gets.
+        /// Whether the cause is a rate limit (HTTP 429).
         is_limit: bool,
-        /// Why.
+        /// The HTTP status, or the node's explanation.
         reason: String,
     },
-    /// None of the nodes answered.
-    #[error("{}{reason}", none_of(*.count))]
+    /// None of the nodes responded.
+    #[error("{}{reason}", node_count_prefix(*.count))]
     NoNode {
-        /// How many there are.
+        /// The number of configured nodes.
         count: usize,
-        /// What they said.
+        /// Each node's error, separated by semicolons.
         reason: String,
     },
-    /// The address of a node is none.
+    /// A node's URL is invalid.
     #[error("node address {url} can't be used: {reason}")]
     Address {
-        /// Its scheme, host and port: behind them may stand a key.
+        /// Only the scheme, host and port, because the rest may contain an API key.
         url: String,
-        /// What is wrong with it.
+        /// Why the URL is invalid.
         reason: String,
     },
-    /// The node refused the request itself.
+    /// The node returned a JSON-RPC error.
     #[error("node {node} refused the request: {message} (JSON-RPC code {code}){data}")]
     Rpc {
-        /// The node's address.
+        /// The node's redacted URL.
         node: String,
-        /// The JSON-RPC code.
+        /// The JSON-RPC error code.
         code: i32,
-        /// Its text.
+        /// The JSON-RPC error message.
         message: String,
-        /// More of it.
+        /// The error's details after a leading `: `, or an empty string.
         data: String,
     },
-    /// The chain's answer is an error.
+    /// The application rejected the query or transaction.
     #[error("{path}: {refusal}")]
     Refused {
-        /// What was asked.
+        /// The query path, or a description of the transaction.
         path: String,
-        /// The answer.
+        /// The application's error.
         refusal: Refusal,
     },
-    /// The answer can't be read.
+    /// The response can't be decoded.
     #[error("the answer to {what} can't be read: {reason}")]
     Decode {
-        /// What was asked.
+        /// A description of the request.
         what: String,
-        /// What is wrong with it.
+        /// The decoder's error.
         reason: String,
     },
-    /// The request can't be written.
+    /// The request can't be encoded.
     #[error("{what} can't be encoded: {reason}")]
     Encode {
-        /// What.
+        /// A description of the value.
         what: String,
-        /// Why.
+        /// The encoder's error.
         reason: String,
     },
-    /// A node of another chain.
+    /// The node belongs to a different chain.
     #[error("node {node} belongs to chain {found}, not to {expected}")]
     OtherChain {
-        /// The node's address.
+        /// The node's redacted URL.
         node: String,
-        /// The chain asked for.
+        /// The client's chain id.
         expected: String,
-        /// The chain it belongs to.
+        /// The node's chain id.
         found: String,
     },
-    /// The node has thrown the block away.
+    /// The node has pruned the block.
     #[error("block {height} is no longer kept by node {node}: {reason}")]
     Pruned {
-        /// The node's address.
+        /// The node's redacted URL.
         node: String,
-        /// The height.
+        /// The requested height.
         height: u64,
-        /// What the node said.
+        /// The node's error message.
         reason: String,
     },
 }
 
 impl ChainError {
-    /// Whether asking again later, unchanged, makes sense.
+    /// Returns whether the same request may succeed later.
     pub fn is_retry(&self) -> bool {
         matches!(
             self,
@@ -162,23 +162,23 @@ impl ChainError {
         )
     }
 
-    /// Whether a block that was asked for is there and can't be had: thrown away, or such that nobody can read it.
+    /// Returns whether a requested block exists but is unavailable, because it was pruned or can't be decoded.
     pub fn is_block_gone(&self) -> bool {
         matches!(self, Self::Pruned { .. } | Self::Decode { .. })
     }
 
-    /// Whether the node has too many requests.
+    /// Returns whether the node is rate limiting this client.
     pub(super) fn is_limit(&self) -> bool {
         matches!(self, Self::TurnedAway { is_limit: true, .. })
     }
 
-    /// Whether another node may know more.
+    /// Classifies the error, to decide whether to try another node.
     pub(super) fn blame(&self) -> Blame {
         match self {
             Self::Address { .. } | Self::Refused { .. } | Self::Encode { .. } => Blame::Nobody,
-            Self::Pruned { .. } => Blame::Lacks,
-            Self::Rpc { .. } if self.is_without_results() || self.is_pruned() => Blame::Lacks,
-            Self::Rpc { .. } if self.is_unindexed() => Blame::Lacks,
+            Self::Pruned { .. } => Blame::MissingData,
+            Self::Rpc { .. } if self.is_without_results() || self.is_pruned() => Blame::MissingData,
+            Self::Rpc { .. } if self.is_unindexed() => Blame::MissingData,
             Self::Rpc { .. }
                 if self.is_unknown_tx() || self.is_known_tx() || self.is_future_block() =>
             {
@@ -193,7 +193,7 @@ impl ChainError {
         }
     }
 
-    /// The chain's no, if that is what it is.
+    /// Returns the application's error, if this is [`ChainError::Refused`].
     pub fn refusal(&self) -> Option<&Refusal> {
         match self {
             Self::Refused { refusal, .. } => Some(refusal),
@@ -207,11 +207,11 @@ impl ChainError {
         refusal.is_some_and(|refusal| refusal.log.contains("unknown variant"))
     }
 
-    /// The client library's error, sorted.
+    /// Classifies an error from `tendermint-rpc`.
     pub(super) fn of_rpc(node: &str, error: &tendermint_rpc::Error) -> Self {
         let node = node.to_owned();
         match error.detail() {
-            ErrorDetail::Response(answer) if is_closed(&answer.source) => Self::TurnedAway {
+            ErrorDetail::Response(answer) if is_catching_up(&answer.source) => Self::TurnedAway {
                 node,
                 is_limit: false,
                 reason: "it is catching up".to_owned(),
@@ -238,7 +238,7 @@ impl ChainError {
             ErrorDetail::Serde(_) | ErrorDetail::Parse(_) | ErrorDetail::Tendermint(_) => {
                 Self::Decode {
                     what: format!("a request to node {node}"),
-                    reason: plain(error),
+                    reason: one_line(error),
                 }
             }
             ErrorDetail::Http(_) => Self::Transport {
@@ -247,83 +247,83 @@ impl ChainError {
             },
             _ => Self::Transport {
                 node,
-                reason: plain(error),
+                reason: one_line(error),
             },
         }
     }
 
-    /// Whether the node says that the transaction has too many bytes.
+    /// Returns whether the transaction exceeds the node's size limit.
     pub(super) fn is_too_large(&self) -> bool {
         matches!(self, Self::Rpc { data, message, .. }
             if data.contains("Tx too large") || message.contains("Tx too large"))
     }
 
-    /// Whether the node says it knows no such transaction.
+    /// Returns whether the node didn't find the transaction.
     pub(super) fn is_unknown_tx(&self) -> bool {
         matches!(self, Self::Rpc { data, message, .. }
             if data.contains("not found") || message.contains("not found"))
     }
 
-    /// Whether the node keeps no list of transactions by hash.
+    /// Returns whether the node's transaction index is disabled.
     pub(super) fn is_unindexed(&self) -> bool {
         matches!(self, Self::Rpc { data, message, .. }
             if data.contains("indexing is disabled") || message.contains("indexing is disabled"))
     }
 
-    /// Whether the node says it has this very transaction already.
+    /// Returns whether the node already has this exact transaction.
     pub(super) fn is_known_tx(&self) -> bool {
         matches!(self, Self::Rpc { data, message, .. }
             if data.contains("tx already exists in cache") || message.contains("tx already exists in cache"))
     }
 
-    /// Whether the height lies in the future.
+    /// Returns whether the requested height is above the node's latest block.
     pub(super) fn is_future_block(&self) -> bool {
         matches!(self, Self::Rpc { data, message, .. } if [data, message].iter().any(|text|
             text.contains("must be less than or equal to")))
     }
 
-    /// Whether the node has no results of the height: they are being written just now, or are gone.
+    /// Returns whether the node has no results for the height. They are either still being written or were discarded.
     pub(super) fn is_without_results(&self) -> bool {
         matches!(self, Self::Rpc { data, message, .. } if [data, message].iter().any(|text|
             text.contains("could not find results for height")
                 || text.contains("not persisting")))
     }
 
-    /// Whether the height lies below what the node keeps.
+    /// Returns whether the requested height is below the node's oldest block.
     pub(super) fn is_pruned(&self) -> bool {
         matches!(self, Self::Rpc { data, message, .. } if [data, message].iter().any(|text|
             text.contains("is not available, lowest height")))
     }
 }
 
-/// Of a lone node its own reason says it all.
-fn none_of(count: usize) -> String {
+/// Returns the prefix of a `NoNode` message. A single node's error needs none.
+fn node_count_prefix(count: usize) -> String {
     match count {
         1 => String::new(),
         count => format!("none of {count} nodes answers: "),
     }
 }
 
-/// Whose fault it is that there is no answer.
+/// The cause of a failed request, as far as failover is concerned.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Blame {
-    /// It is the answer, and any node would give it.
+    /// The error is the real answer, and any node would return it.
     Nobody,
-    /// The node is well, and does not keep what was asked for.
-    Lacks,
-    /// The node's, or that of what stands before it.
+    /// The node is healthy but doesn't store the requested data.
+    MissingData,
+    /// The node or its proxy is faulty.
     Node,
 }
 
-/// Whether a node takes nothing because it is catching up, as CometBFT says it from 0.39 on.
-fn is_closed(answer: &tendermint_rpc::response_error::ResponseError) -> bool {
+/// Returns whether the node rejects requests because it is catching up, in the wording of CometBFT 0.39 and later.
+fn is_catching_up(answer: &tendermint_rpc::response_error::ResponseError) -> bool {
     let words = "closed while node is catching up";
     answer.message().contains(words) || answer.data().is_some_and(|data| data.contains(words))
 }
 
-/// The error's own words on one line: its debugging form is a backtrace. Addresses in it hold no key any more.
-fn plain(error: &tendermint_rpc::Error) -> String {
-    discreet(&error.detail().to_string().replace('\n', " "))
+/// Formats the error on one line with its URLs redacted. Its `Debug` form would be a backtrace.
+fn one_line(error: &tendermint_rpc::Error) -> String {
+    redact_urls(&error.detail().to_string().replace('\n', " "))
 }
 
 #[cfg(test)]

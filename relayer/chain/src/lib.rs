@@ -1,66 +1,52 @@
-//! A chain as its clients see it: a typed client, transactions and who signs them, one writer per account, and blocks
-//! read by height.
+//! A client for CosmWasm chains. It knows nothing about groups.
 //!
-//! The doors: [`Client`] asks a node and sends to it, [`Writer`] owns an account's sequence, [`BlockReader`] reads block
-//! after block, and [`keystore`] keeps the keys. It knows no group.
+//! - [`Client`] queries nodes, with failover and rate limiting.
+//! - [`Writer`] signs, broadcasts and retries the transactions of one account.
+//! - [`BlockReader`] reads blocks in order.
+//! - [`keystore`] stores encrypted keys.
 //!
-//! Everything that decides something is written against [`Node`], so that it is tested against a node that lies,
-//! stalls and loses answers as well as against a real one.
+//! The reader and the writer are generic over [`Node`], so tests can run them against a node that misreports, stalls
+//! and loses responses, as well as against a real one.
 
-mod address;
 mod blocks;
-mod client;
 pub mod clock;
-mod decode;
+mod compat;
 mod error;
-#[cfg(test)]
-mod fake;
-mod fate;
-mod feed;
-mod http;
+mod gas;
 pub mod keystore;
-mod lenient;
-mod lists;
-mod market;
-mod messages;
 mod node;
-mod node_at;
-mod nodes;
-mod price;
+mod node_url;
 pub mod private_files;
-mod queries;
-mod rhythm;
+mod rpc;
 mod signer;
 mod text;
-mod turns;
 mod tx;
 mod types;
-mod wake;
 mod writer;
 
-pub use address::{no_connection, no_scheme};
-pub use blocks::{BlockReader, Pace};
-pub use client::Client;
+pub use blocks::{BlockFeed, BlockReader, BlockSubscription, PollConfig};
+#[doc(hidden)]
+pub use compat::*;
 pub use error::{ChainError, Refusal};
-pub use fate::{Fate, fate};
-pub use feed::BlockFeed;
-pub use http::http;
-pub use lenient::known;
-pub use lists::Page;
-pub use market::Market;
-pub use messages::{coin, execute, gzipped, instantiate, instantiate2, migrate, send, store_code};
+pub use gas::{FeeMarket, GasPrice, GasPriceError, is_denom};
 pub use node::Node;
-pub use price::{GasPrice, GasPriceError, is_denom};
+pub use node_url::{no_connection, no_scheme};
+pub use rpc::{Client, Page, from_value_lenient, http};
 pub use signer::{COSMOS_PATH, LocalSigner, Signer, SignerError};
 pub(crate) use signer::{derive, derive_accounts, key_of_hex};
 pub use text::{folded, read_text};
-pub use tx::{Draft, Signed};
+pub use tx::{
+    Draft, Signed, TxOutcome, coin, execute, gzipped, instantiate, instantiate2, migrate, send,
+    store_code, tx_outcome,
+};
 pub use types::{
     Account, BlockView, Checksum, CodeInfo, ContractInfo, Event, Simulation, Status, TxHash,
     TxHashError, TxResult, attribute,
 };
-pub use wake::Wake;
 pub use writer::{
-    Announce, Foresight, Gas, Included, Job, Prices, Ticket, TooDear, WriteError, Writer,
-    WriterConfig,
+    BroadcastHook, Gas, GasPriceTooHigh, Included, Job, PendingTx, Prices, SimulationCheck,
+    WriteError, Writer, WriterConfig,
 };
+
+#[cfg(test)]
+mod fake_node;

@@ -1,34 +1,35 @@
-//! The few things that reading blocks and writing transactions need of a node.
+//! The node operations that the block reader and the writer depend on.
 
 use std::future::Future;
 
-use super::{Account, BlockView, ChainError, Simulation, Status, TxHash, TxResult};
+use crate::{Account, BlockView, ChainError, Simulation, Status, TxHash, TxResult};
 
-/// A node, real or pretended.
+/// A connection to a chain. [`crate::Client`] is the real implementation, and tests supply fakes.
 pub trait Node: Send + Sync + 'static {
-    /// Where the chain stands.
+    /// Returns the latest block's height, hash and time.
     fn status(&self) -> impl Future<Output = Result<Status, ChainError>> + Send;
 
-    /// An account's numbers; `None` if the chain has none of that address.
+    /// Returns an account's number and sequence, or `None` if the account doesn't exist.
     fn account(
         &self,
         address: &str,
     ) -> impl Future<Output = Result<Option<Account>, ChainError>> + Send;
 
-    /// What a transaction would take and do, tried on the present state.
+    /// Simulates a transaction against the current state.
     fn simulate(&self, tx: Vec<u8>) -> impl Future<Output = Result<Simulation, ChainError>> + Send;
 
-    /// Hands a transaction in. An answer means that it waits for a block, and no more than that; a refusal is
-    /// [`ChainError::Refused`]. That it was handed in before is as good an answer.
+    /// Broadcasts a transaction. Success means only that it is in the mempool, perhaps from an earlier broadcast. A
+    /// rejection is [`ChainError::Refused`].
     fn broadcast(&self, tx: Vec<u8>) -> impl Future<Output = Result<TxHash, ChainError>> + Send;
 
-    /// A transaction in a block. `None` proves nothing: the node's index runs behind its blocks and may be off.
+    /// Looks up an included transaction. `None` proves nothing, because the node's index lags its blocks and may be
+    /// disabled.
     fn transaction(
         &self,
         hash: TxHash,
     ) -> impl Future<Output = Result<Option<TxResult>, ChainError>> + Send;
 
-    /// A block with its results; `None` if there is no such block yet.
+    /// Returns a block with its results, or `None` if it doesn't exist yet.
     fn block(
         &self,
         height: u64,

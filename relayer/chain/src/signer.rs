@@ -1,4 +1,4 @@
-//! Who signs transactions: a key in this process today, a remote signer behind the same trait tomorrow.
+//! The [`Signer`] trait, and its implementation for a key held in memory.
 
 use std::fmt;
 
@@ -11,52 +11,52 @@ use secrecy::{ExposeSecret, SecretString};
 use thiserror::Error;
 use zeroize::Zeroizing;
 
-/// The derivation path of a Cosmos account.
+/// The standard derivation path of a Cosmos wallet's first account.
 pub const COSMOS_PATH: &str = "m/44'/118'/0'/0/0";
 
-/// An error of a signer. None of them tells anything of the secret.
+/// A failure to load a key or to sign. It never reveals any part of the secret.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum SignerError {
-    /// The words are no mnemonic.
+    /// The words aren't a valid BIP-39 mnemonic.
     #[error("the mnemonic can't be read: {0}")]
     Mnemonic(String),
-    /// The path is no derivation path.
+    /// The derivation path is invalid.
     #[error("derivation path {path} can't be used: {reason}")]
     Path {
         /// The path as given.
         path: String,
-        /// What is wrong with it.
+        /// Why the path is invalid.
         reason: String,
     },
-    /// The digits are no key.
+    /// The text isn't a valid hexadecimal private key.
     #[error("the private key is not 64 hexadecimal digits that make a key")]
     Hex,
-    /// The prefix makes no address.
+    /// The bech32 address prefix is invalid.
     #[error("address prefix {prefix} can't be used: {reason}")]
     Prefix {
         /// The prefix as given.
         prefix: String,
-        /// What is wrong with it.
+        /// Why the prefix is invalid.
         reason: String,
     },
-    /// The signer did not sign.
+    /// The signer failed or declined to sign.
     #[error("the signer did not sign: {0}")]
     Refused(String),
 }
 
-/// Signs with one account's key.
+/// Signs with one account's key. Signing is asynchronous so that an implementation can be remote.
 pub trait Signer: fmt::Debug + Send + Sync {
-    /// The account's address.
+    /// Returns the account's bech32 address with this prefix.
     fn address(&self, prefix: &str) -> Result<String, SignerError>;
 
-    /// The public key, compressed: 33 bytes.
+    /// Returns the compressed secp256k1 public key.
     fn public_key(&self) -> [u8; 33];
 
-    /// Signs these bytes: secp256k1 over their sha256, r and s, low s.
+    /// Signs the SHA-256 hash of `bytes` with secp256k1, and returns r and a low s.
     fn sign<'a>(&'a self, bytes: &'a [u8]) -> BoxFuture<'a, Result<[u8; 64], SignerError>>;
 }
 
-/// A key in this process's memory, overwritten when it is dropped.
+/// A private key held in memory and wiped on drop.
 #[derive(Clone)]
 pub struct LocalSigner {
     key: SigningKey,
@@ -71,22 +71,22 @@ impl fmt::Debug for LocalSigner {
 }
 
 impl LocalSigner {
-    /// The key of a mnemonic at [`COSMOS_PATH`].
+    /// Derives the key at [`COSMOS_PATH`] from a mnemonic.
     pub fn from_mnemonic(mnemonic: &SecretString) -> Result<Self, SignerError> {
         Self::from_mnemonic_at(mnemonic, COSMOS_PATH)
     }
 
-    /// The key of a mnemonic at another path.
+    /// Derives the key at a custom path from a mnemonic.
     pub fn from_mnemonic_at(mnemonic: &SecretString, path: &str) -> Result<Self, SignerError> {
         derive(mnemonic, path).map(Self::from_key)
     }
 
-    /// A key written as 64 hexadecimal digits.
+    /// Parses a private key from 64 hexadecimal digits, with or without `0x`.
     pub fn from_hex(digits: &SecretString) -> Result<Self, SignerError> {
         key_of_hex(digits).map(Self::from_key)
     }
 
-    /// A key.
+    /// Wraps an existing private key.
     pub fn from_key(key: SigningKey) -> Self {
         Self { key }
     }
@@ -127,14 +127,14 @@ impl Signer for LocalSigner {
     }
 }
 
-/// The key of a mnemonic at a path.
+/// Derives the key at `path` from a mnemonic.
 pub(crate) fn derive(mnemonic: &SecretString, path: &str) -> Result<SigningKey, SignerError> {
     let parsed = parse_path(path)?;
     let derived = extended(mnemonic, path, &parsed)?;
     Ok(derived.private_key().clone())
 }
 
-/// The keys beside the one at a path, with these numbers in its last place.
+/// Derives one key per number, by substituting it for the last component of `path`.
 pub(crate) fn derive_accounts(
     mnemonic: &SecretString,
     path: &str,
@@ -172,7 +172,7 @@ fn extended(
     XPrv::derive_from_path(seed.as_slice(), parsed).map_err(wrong_path(path))
 }
 
-/// The key that 64 hexadecimal digits write, with or without `0x`.
+/// Parses a private key from 64 hexadecimal digits, with or without `0x`.
 pub(crate) fn key_of_hex(digits: &SecretString) -> Result<SigningKey, SignerError> {
     let text = digits.expose_secret().trim();
     let mut bytes = Zeroizing::new([0_u8; 32]);
@@ -190,7 +190,7 @@ mod tests {
 
     use super::*;
 
-    /// The mnemonic that the Cosmos tools use in their own documents; its first account is published with them.
+    /// The mnemonic from the Cosmos tools' documentation, which also publishes its first address.
     const WORDS: &str = "abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon about";
 
     fn signer() -> LocalSigner {

@@ -1,4 +1,4 @@
-//! Text, as people's editors and keyboards write it.
+//! Normalises text that people type or save from an editor.
 
 use std::io::{Error, ErrorKind};
 use std::path::Path;
@@ -6,9 +6,9 @@ use std::path::Path;
 use unicode_normalization::UnicodeNormalization;
 use zeroize::Zeroizing;
 
-/// A name in the form in which it is compared: the same whatever its case, its style of quotes, and however its accents are composed.
+/// Folds a name for comparison, so that case, quote style and the composition of accents don't matter.
 pub fn folded(name: &str) -> String {
-    // by way of capitals, so that the two small sigmas are one
+    // Convert to upper case first, so that both lower-case sigmas fold to the same letter.
     name.to_uppercase()
         .to_lowercase()
         .nfc()
@@ -27,12 +27,12 @@ fn as_typed(character: char) -> char {
     }
 }
 
-/// Reads UTF-8, without its byte order mark and with line feeds for CRLF.
+/// Reads a UTF-8 file, strips its byte order mark and converts CRLF to LF.
 ///
 /// # Errors
-/// It can't be read, or is in another encoding.
+/// Fails if the file can't be read or has another encoding.
 pub fn read_text(path: impl AsRef<Path>) -> Result<String, Error> {
-    // it may be a secret
+    // The file may contain a secret.
     let bytes = Zeroizing::new(std::fs::read(path)?);
     let encoding = match (bytes.as_slice(), str::from_utf8(&bytes)) {
         ([0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [_, 0, ..] | [0, _, ..], _) => "UTF-16".to_owned(),

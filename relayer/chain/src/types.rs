@@ -1,4 +1,4 @@
-//! What the chain tells, as plain data.
+//! Plain data types for blocks, transactions, accounts and contracts.
 
 use std::fmt;
 use std::str::FromStr;
@@ -7,20 +7,21 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use thiserror::Error;
 
-/// Where the chain stands.
+/// A node's view of the latest block.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Status {
-    /// The chain's id.
+    /// The id of the node's chain.
     pub chain_id: String,
-    /// The last height.
+    /// The latest block's height.
     pub height: u64,
-    /// That block's hash, upper-case hexadecimal.
+    /// The latest block's hash, in upper-case hexadecimal.
     pub hash: String,
-    /// The time of that block, in unix seconds.
+    /// The latest block's time, in Unix seconds.
     pub time: u64,
-    /// Whether the node still catches up with its chain, so that it knows of the past only.
+    /// Whether the node is still syncing, so that its latest block isn't the chain's.
     pub catching_up: bool,
-    /// Whether it is the embedded chain, which may make blocks only when it is sent something. Real ones never rest.
+    /// Whether this is the embedded chain, which may produce blocks only on demand. Real chains produce them
+    /// continuously.
     pub is_embedded: bool,
 }
 
@@ -33,32 +34,32 @@ impl Status {
     }
 }
 
-/// An account's numbers, which a signature covers.
+/// An account's number and sequence, both of which a signature covers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Account {
-    /// Its number, given once.
+    /// The account number, which never changes.
     pub number: u64,
-    /// The sequence of its next transaction.
+    /// The sequence of the account's next transaction.
     pub sequence: u64,
 }
 
-/// The hash of a transaction.
+/// A transaction's SHA-256 hash, displayed in upper-case hexadecimal.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct TxHash([u8; 32]);
 
-/// A text that is no transaction hash.
+/// The error for text that isn't a valid transaction hash.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("transaction hash {0} is not 64 hexadecimal digits")]
 pub struct TxHashError(String);
 
 impl TxHash {
-    /// The hash of a signed transaction's bytes.
+    /// Hashes the bytes of a signed transaction.
     pub fn of(tx: &[u8]) -> Self {
         Self(Sha256::digest(tx).into())
     }
 
-    /// The bytes.
+    /// Returns the raw digest.
     pub fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }
@@ -107,17 +108,17 @@ impl From<TxHash> for String {
     }
 }
 
-/// An event of a transaction.
+/// An ABCI event, emitted by a transaction or a block.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Event {
-    /// Its type.
+    /// The event type, such as `wasm` or `transfer`.
     pub kind: String,
-    /// Its attributes, in order; a key may come twice.
+    /// The key-value pairs, in order. A key may repeat.
     pub attributes: Vec<(String, String)>,
 }
 
 impl Event {
-    /// The first attribute of that key.
+    /// Returns the value of the first attribute with this key.
     pub fn attribute(&self, key: &str) -> Option<&str> {
         self.attributes
             .iter()
@@ -125,7 +126,7 @@ impl Event {
     }
 }
 
-/// The first attribute of that key in the first event of that kind that has it.
+/// Returns the first value of `key` among the events of type `kind`.
 pub fn attribute<'a>(events: &'a [Event], kind: &str, key: &str) -> Option<&'a str> {
     events
         .iter()
@@ -133,26 +134,26 @@ pub fn attribute<'a>(events: &'a [Event], kind: &str, key: &str) -> Option<&'a s
         .find_map(|event| event.attribute(key))
 }
 
-/// A transaction in a block.
+/// The result of a transaction that was included in a block.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct TxResult {
-    /// Its hash.
+    /// The hash that identifies the transaction.
     pub hash: TxHash,
-    /// The block's height.
+    /// The height of the block that includes it.
     pub height: u64,
-    /// 0 if it succeeded.
+    /// The ABCI result code, which is 0 on success.
     pub code: u32,
-    /// Who gave the code.
+    /// The module that defines a non-zero code.
     pub codespace: String,
-    /// What the chain said.
+    /// The chain's log, which holds the error message on failure.
     pub log: String,
-    /// The gas it was allowed.
+    /// The gas limit.
     pub gas_wanted: u64,
-    /// The gas it took.
+    /// The gas actually consumed.
     pub gas_used: u64,
-    /// Its events.
+    /// The events, in the order emitted.
     pub events: Vec<Event>,
-    /// Its data: an encoded `TxMsgData`.
+    /// The responses to the messages, as an encoded `TxMsgData`.
     #[serde(skip)]
     pub data: Vec<u8>,
 }
@@ -160,17 +161,17 @@ pub struct TxResult {
 /// A block with the results of its transactions.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct BlockView {
-    /// Its height.
+    /// The block height, starting at 1.
     pub height: u64,
-    /// Its time, in unix seconds.
+    /// The block time, in Unix seconds.
     pub time: u64,
-    /// Its hash, upper-case hexadecimal.
+    /// The block hash, in upper-case hexadecimal.
     pub hash: String,
-    /// The hash of the block before it; empty for the first.
+    /// The previous block's hash, or an empty string for the first block.
     pub parent: String,
-    /// Its transactions in order, failed ones too.
+    /// All transactions in order, including failed ones.
     pub txs: Vec<TxResult>,
-    /// What happened in it outside of transactions: calls by the chain's own modules, such as governance or a clock.
+    /// Events emitted outside transactions by the chain's own modules, such as governance or a scheduler.
     pub events: Vec<Event>,
 }
 
@@ -183,33 +184,33 @@ impl BlockView {
     }
 }
 
-/// What a transaction would do, tried on the present state.
+/// The result of simulating a transaction against the current state.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Simulation {
-    /// The gas that it takes.
+    /// The gas consumed, without any safety margin.
     pub gas: u64,
-    /// The events that it has.
+    /// The events that the transaction would emit.
     pub events: Vec<Event>,
 }
 
-/// What the chain knows of a contract.
+/// A contract's on-chain metadata.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ContractInfo {
-    /// Its address.
+    /// The contract's bech32 address.
     pub address: String,
-    /// The code it runs.
+    /// The id of the code that the contract currently runs.
     pub code_id: u64,
-    /// Who made it.
+    /// The address that instantiated the contract.
     pub creator: String,
-    /// Who may exchange its code; nobody if `None`.
+    /// The address that may migrate the contract, or `None` if nobody can.
     pub admin: Option<String>,
-    /// Its label.
+    /// The human-readable label given at instantiation.
     pub label: String,
-    /// The height at which it was made, if the chain tells.
+    /// The height of the instantiation, if the chain reports it.
     pub created: Option<u64>,
 }
 
-/// The checksum of a code.
+/// The SHA-256 checksum of a contract's wasm code.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Checksum(pub [u8; 32]);
 
@@ -231,13 +232,13 @@ impl Serialize for Checksum {
     }
 }
 
-/// What the chain knows of a code.
+/// A stored code's on-chain metadata.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CodeInfo {
-    /// Its id.
+    /// The id that the chain assigned on upload.
     pub id: u64,
-    /// Who stored it.
+    /// The address that uploaded the code.
     pub creator: String,
-    /// Its checksum.
+    /// The checksum of the uncompressed wasm.
     pub checksum: Checksum,
 }

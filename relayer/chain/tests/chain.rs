@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::{
-    BlockReader, ChainError, Client, Event, Fate, Gas, Included, Job, LocalSigner, Node, Pace,
-    Wake, WriteError, Writer, WriterConfig, coin, fate, send,
+    BlockReader, BlockSubscription, ChainError, Client, Event, Gas, Included, Job, LocalSigner,
+    Node, PollConfig, TxOutcome, WriteError, Writer, WriterConfig, coin, send, tx_outcome,
 };
 use folkmoot_localnet::{BlockMode, Config, Handle, spawn};
 
@@ -253,7 +253,7 @@ async fn after_a_restart_of_the_node_reading_and_writing_go_on() {
         chain.client.clone(),
         Arc::new(SystemClock),
         1,
-        Pace::default(),
+        PollConfig::default(),
     );
     let one = pay(&ann, &payee, 1).await.unwrap();
     let mut heights = Vec::new();
@@ -283,10 +283,10 @@ async fn after_a_restart_of_the_node_reading_and_writing_go_on() {
     heights.push(block.height);
     let expected: Vec<u64> = (1..=one.height + 1).collect();
     assert_eq!(heights, expected);
-    let found = fate(&client, two.hash, one.height, two.height)
+    let found = tx_outcome(&client, two.hash, one.height, two.height)
         .await
         .unwrap();
-    assert!(matches!(found, Fate::Included(tx) if tx.height == two.height));
+    assert!(matches!(found, TxOutcome::Included(tx) if tx.height == two.height));
     drop(again);
 }
 
@@ -294,13 +294,13 @@ async fn after_a_restart_of_the_node_reading_and_writing_go_on() {
 async fn the_websocket_wakes_a_reader_long_before_its_poll() {
     let chain = Chain::start().await;
     let clock = Arc::new(SystemClock);
-    let pace = Pace {
+    let pace = PollConfig {
         poll: Duration::from_secs(3_600),
-        ..Pace::default()
+        ..PollConfig::default()
     };
     let from = chain.client.status().await.unwrap().height + 1;
     let mut reader = BlockReader::new(chain.client.clone(), clock.clone(), from, pace)
-        .woken_by(Wake::subscribe(chain.client.clone(), clock));
+        .woken_by(BlockSubscription::subscribe(chain.client.clone(), clock));
     let (ann, payee) = (chain.writer(0), chain.address(1));
     // payments until the subscription stands: one that comes before it wakes nobody
     let paying = async {

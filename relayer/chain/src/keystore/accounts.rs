@@ -1,15 +1,16 @@
-//! Many accounts out of one key: one file, one passphrase, one sheet of paper.
+//! Derives many accounts from one mnemonic, so that they share one file, passphrase and paper backup.
 
 use super::{KeyKind, KeyName, Keystore, KeystoreError};
 use crate::LocalSigner;
 
 impl Keystore {
-    /// The accounts of a Cosmos key's mnemonic that have these numbers, ready to sign. The number takes the last place of the
-    /// key's derivation path, so every wallet finds them by the same words; no number is the key itself, as 0 usually is.
-    /// The file is opened once, however many they are.
+    /// Loads a signer for each account number of a Cosmos key, decrypting the file only once.
+    ///
+    /// The number replaces the last component of the key's derivation path, so any wallet can derive the same accounts
+    /// from the mnemonic. `None` selects the key itself, which is usually account 0.
     ///
     /// # Errors
-    /// The key was imported as digits, which have no further accounts.
+    /// Fails if the key was imported as hexadecimal and a number is above 0.
     pub fn load_accounts(
         &self,
         name: &KeyName,

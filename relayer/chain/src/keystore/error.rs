@@ -1,17 +1,19 @@
-//! What can go wrong with the keystore. No error tells anything of a secret.
+//! Keystore errors. None of them reveals any part of a secret.
 
 use std::io;
 use std::path::PathBuf;
+use std::str::FromStr;
 
 use thiserror::Error;
 
+use super::name::MAX_LENGTH;
 use super::{KeyKind, KeyName};
 use crate::SignerError;
 
-/// An error of the keystore.
+/// A failed keystore operation.
 #[derive(Debug, Error)]
 pub enum KeystoreError {
-    /// The name can't be a key's.
+    /// The text isn't a valid key name.
     #[error(
         "key name {0} is not 1 to 64 bytes of letters, digits, - or _, starting with a letter or digit"
     )]
@@ -21,66 +23,84 @@ pub enum KeystoreError {
         "key name {name} differs from that of key {other} only in case, and on some disks both would be one file: choose another"
     )]
     Alike {
-        /// The new name.
+        /// The requested name.
         name: KeyName,
-        /// The key that is there.
+        /// The name of the existing key.
         other: KeyName,
     },
-    /// The name is taken.
+    /// A key file already exists at this path.
     #[error("there is a key at {0} already; a key is never overwritten")]
     Taken(PathBuf),
-    /// No key of that name.
+    /// No key has this name.
     #[error("there is no key {name} in {folder}")]
     Unknown {
-        /// The name.
+        /// The requested name.
         name: KeyName,
-        /// The keystore.
+        /// The keystore's folder.
         folder: PathBuf,
     },
-    /// The key signs something else.
+    /// The key is of the wrong kind.
     #[error("key {name} is a key for {found}, not for {expected}")]
     Kind {
-        /// The name.
+        /// The key's name.
         name: KeyName,
-        /// What it is needed for.
+        /// The kind that the caller needs.
         expected: KeyKind,
-        /// What it is for.
+        /// The key's actual kind.
         found: KeyKind,
     },
-    /// The key is one key and no more.
+    /// The key has no mnemonic from which to derive further accounts.
     #[error("key {name} has no mnemonic, and so no account {number}: it was imported as digits")]
     NoAccounts {
-        /// The key.
+        /// The key's name.
         name: KeyName,
-        /// The account that was asked for.
+        /// The requested account number.
         number: u32,
     },
-    /// The passphrase does not open the file.
+    /// The passphrase doesn't decrypt this file.
     #[error("the passphrase does not open {0}")]
     Passphrase(PathBuf),
-    /// There is no passphrase.
+    /// The passphrase is empty or unreadable.
     #[error("no passphrase: {0}")]
     NoPassphrase(String),
-    /// A file is not what it was when it was written.
+    /// A key file is missing, corrupt or inconsistent.
     #[error("{path} is damaged: {reason}")]
     Damaged {
-        /// The file.
+        /// The affected file.
         path: PathBuf,
-        /// What is wrong with it.
+        /// A description of the damage.
         reason: String,
     },
-    /// A secret can't be encrypted.
+    /// A secret can't be generated or encrypted.
     #[error("the key can't be encrypted: {0}")]
     Seal(String),
-    /// What was given is no key.
+    /// The mnemonic, derivation path or hexadecimal key is invalid.
     #[error(transparent)]
     Secret(#[from] SignerError),
-    /// The file system failed.
+    /// A file operation failed.
     #[error("{path}: {source}")]
     Io {
-        /// The file or folder.
+        /// The affected file or folder.
         path: PathBuf,
-        /// What the system said.
+        /// The operating system's error.
         source: io::Error,
     },
+}
+
+// These conversions live here because `KeystoreError` contains key names, so `name.rs` can't depend on it.
+impl FromStr for KeyName {
+    type Err = KeystoreError;
+
+    fn from_str(text: &str) -> Result<Self, KeystoreError> {
+        Self::new(text)
+            .ok_or_else(|| KeystoreError::Name(text.chars().take(MAX_LENGTH + 16).collect()))
+    }
+}
+
+impl TryFrom<String> for KeyName {
+    type Error = KeystoreError;
+
+    fn try_from(text: String) -> Result<Self, KeystoreError> {
+        text.parse()
+    }
 }

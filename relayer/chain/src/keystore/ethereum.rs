@@ -1,4 +1,4 @@
-//! A key of an Ethereum wallet: signs the digests of ballots (EIP-712).
+//! Signs digests, such as those of EIP-712 ballots, with an Ethereum key.
 
 use std::fmt;
 
@@ -9,10 +9,10 @@ use secrecy::SecretString;
 
 use crate::{SignerError, derive, key_of_hex};
 
-/// The derivation path of an Ethereum account.
+/// The standard derivation path of an Ethereum wallet's first account.
 pub const ETHEREUM_PATH: &str = "m/44'/60'/0'/0/0";
 
-/// Signs with an Ethereum wallet's key.
+/// An Ethereum private key held in memory. Its `Debug` output shows only the address.
 #[derive(Clone)]
 pub struct EthereumSigner {
     wallet: LocalWallet,
@@ -27,29 +27,29 @@ impl fmt::Debug for EthereumSigner {
 }
 
 impl EthereumSigner {
-    /// The key of a mnemonic at [`ETHEREUM_PATH`].
+    /// Derives the key at [`ETHEREUM_PATH`] from a mnemonic.
     pub fn from_mnemonic(mnemonic: &SecretString) -> Result<Self, SignerError> {
         derive(mnemonic, ETHEREUM_PATH).map(Self::from_key)
     }
 
-    /// A key written as 64 hexadecimal digits.
+    /// Parses a private key from 64 hexadecimal digits, with or without `0x`.
     pub fn from_hex(digits: &SecretString) -> Result<Self, SignerError> {
         key_of_hex(digits).map(Self::from_key)
     }
 
-    /// A key.
+    /// Wraps an existing private key.
     pub fn from_key(key: SigningKey) -> Self {
         Self {
             wallet: LocalWallet::from(key),
         }
     }
 
-    /// The wallet's address: `0x` and 40 lower-case hexadecimal digits.
+    /// Returns the address as `0x` and 40 lower-case hexadecimal digits.
     pub fn address(&self) -> String {
         format!("{:#x}", self.wallet.address())
     }
 
-    /// Signs a digest: r, s (low), v (27 or 28).
+    /// Signs a digest, and returns r, a low s, and v (27 or 28).
     pub fn sign_digest(&self, digest: &[u8; 32]) -> Result<[u8; 65], SignerError> {
         let signed = self
             .wallet
@@ -66,7 +66,7 @@ mod tests {
 
     use super::*;
 
-    /// The golden vector of the ballot format: ethers.js and viem make the very same.
+    /// The key of the ballot format's test vector. ethers.js and viem produce the same signature.
     const HEX: &str = "4c0883a69102937d6231471b5dbb6204fe5129617082792ae468d01a3f362318";
 
     #[test]

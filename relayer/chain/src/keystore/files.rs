@@ -1,4 +1,4 @@
-//! The keystore's files.
+//! File operations for the keystore.
 
 use std::fs;
 use std::io;
@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use super::{KeyName, KeystoreError};
 use crate::private_files;
 
-/// The ending of a file with a secret.
+/// The extension of an encrypted key file.
 pub(super) const SECRET: &str = "age";
 
 fn io_error(path: &Path) -> impl FnOnce(io::Error) -> KeystoreError + use<> {
@@ -15,12 +15,12 @@ fn io_error(path: &Path) -> impl FnOnce(io::Error) -> KeystoreError + use<> {
     |source| KeystoreError::Io { path, source }
 }
 
-/// Makes the folder, for its owner alone, if it isn't there.
+/// Creates the folder with owner-only permissions, unless it exists.
 pub(super) fn create_folder(folder: &Path) -> Result<(), KeystoreError> {
     private_files::create_folder(folder).map_err(io_error(folder))
 }
 
-/// Writes a file that must not be there yet.
+/// Writes a new file, and fails if it already exists.
 pub(super) fn create(path: &Path, bytes: &[u8]) -> Result<(), KeystoreError> {
     private_files::create(path, bytes).map_err(|error| match error.kind() {
         io::ErrorKind::AlreadyExists => KeystoreError::Taken(path.to_owned()),
@@ -28,7 +28,7 @@ pub(super) fn create(path: &Path, bytes: &[u8]) -> Result<(), KeystoreError> {
     })
 }
 
-/// Writes a file, in place of one that may be there.
+/// Writes a file, replacing any existing one.
 pub(super) fn replace(path: &Path, bytes: &[u8]) -> Result<(), KeystoreError> {
     private_files::replace(path, bytes).map_err(io_error(path))
 }
@@ -39,7 +39,7 @@ pub(super) fn remove(path: &Path) -> Result<(), KeystoreError> {
         .map_err(io_error(path))
 }
 
-/// A file's bytes; `None` if there is no such file.
+/// Reads a file. Returns `None` if it doesn't exist.
 pub(super) fn read(path: &Path) -> Result<Option<Vec<u8>>, KeystoreError> {
     match fs::read(path) {
         Ok(bytes) => Ok(Some(bytes)),
@@ -48,7 +48,7 @@ pub(super) fn read(path: &Path) -> Result<Option<Vec<u8>>, KeystoreError> {
     }
 }
 
-/// The names of all keys in a folder, in order; none if there is no folder.
+/// Returns the sorted names of the keys in a folder. A missing folder has no keys.
 pub(super) fn names(folder: &Path) -> Result<Vec<KeyName>, KeystoreError> {
     let entries = match fs::read_dir(folder) {
         Ok(entries) => entries,

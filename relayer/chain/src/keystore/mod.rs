@@ -1,11 +1,10 @@
-//! Keys in a folder, each encrypted with the keystore's passphrase.
+//! A folder of keys, each encrypted with the keystore's passphrase.
 //!
-//! A key `cell` is two files: `cell.age` holds the secret, in the age format with a scrypt recipient, so that
-//! `age --decrypt cell.age` reads it without this program; `cell.json` says in clear what anybody may know: name, kind,
-//! public key. The secret file is the key: if `cell.json` is lost, loading the key writes it again.
+//! A key named `cell` has two files. `cell.age` holds the secret in the age format with a scrypt recipient, so `age
+//! --decrypt cell.age` can read it without Folkmoot. `cell.json` holds the name, kind and public key in plain text. If
+//! `cell.json` is lost, loading the key recreates it.
 //!
-//! Files are written beside their place and put there in one step, readable by their owner alone. A key is never
-//! overwritten.
+//! Files are written atomically, and only their owner can read them. A key is never overwritten.
 
 mod accounts;
 mod error;
@@ -14,70 +13,23 @@ mod files;
 mod name;
 mod passphrase;
 mod secret;
-#[cfg(test)]
-mod tests;
+mod types;
 
-use std::fmt;
 use std::path::{Path, PathBuf};
 
 use secrecy::SecretString;
-use serde::{Deserialize, Serialize};
 
 use crate::{LocalSigner, folded};
 pub use error::KeystoreError;
 pub use ethereum::{ETHEREUM_PATH, EthereumSigner};
 pub use name::KeyName;
 pub use passphrase::{PASSPHRASE_VARIABLE, passphrase_of_environment, passphrase_of_file};
-use secret::Secret;
+use secret::{MAX_WORK_FACTOR, Secret};
+pub use types::{KeyInfo, KeyKind, KeySource};
 
-/// What scrypt costs by default, as the binary logarithm: 64 MiB and a fraction of a second. A keystore is opened at
-/// every start, with one key a group.
+/// The default scrypt cost, as a base-2 logarithm. It takes 64 MiB and a fraction of a second, because every start
+/// decrypts one key per group.
 pub const WORK_FACTOR: u8 = 16;
-/// What a file may ask of whoever opens it: 4 GiB; more is an attack.
-const MAX_WORK_FACTOR: u8 = 22;
-
-/// What a key signs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum KeyKind {
-    /// Transactions of a Cosmos account.
-    Cosmos,
-    /// Ballots of an Ethereum wallet.
-    Ethereum,
-}
-
-impl fmt::Display for KeyKind {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Cosmos => "cosmos",
-            Self::Ethereum => "ethereum",
-        })
-    }
-}
-
-/// What anybody may know of a key.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct KeyInfo {
-    /// Its name.
-    pub name: KeyName,
-    /// What it signs.
-    pub kind: KeyKind,
-    /// The public key, compressed, in hexadecimal.
-    pub public_key: String,
-}
-
-/// What a key is imported from.
-#[derive(Debug, Clone)]
-pub enum KeySource {
-    /// A mnemonic, at the usual path of the key's kind.
-    Mnemonic(SecretString),
-    /// A mnemonic at another path.
-    MnemonicAt(SecretString, String),
-    /// 64 hexadecimal digits.
-    Hex(SecretString),
-}
-
 /// A folder of encrypted keys.
 #[derive(Debug, Clone)]
 pub struct Keystore {
@@ -87,7 +39,7 @@ pub struct Keystore {
 }
 
 impl Keystore {
-    /// The keystore in a folder, which is made when the first key is put there. An empty passphrase is refused.
+    /// Opens the keystore in `folder`, which is created when the first key is added. Fails if the passphrase is empty.
     pub fn open(folder: &Path, passphrase: SecretString) -> Result<Self, KeystoreError> {
         passphrase::check(&passphrase)?;
         Ok(Self {
@@ -97,14 +49,14 @@ impl Keystore {
         })
     }
 
-    /// The same with another scrypt cost for new keys, from 1 to 22: a low one is for tests.
+    /// Sets the scrypt cost for new keys, clamped to between 1 and 22. Low values are for tests.
     #[must_use]
     pub fn with_work_factor(mut self, work_factor: u8) -> Self {
         self.work_factor = work_factor.clamp(1, MAX_WORK_FACTOR);
         self
     }
 
-    /// Makes a key and gives its mnemonic, which is to be shown once and written on paper.
+    /// Generates a key and returns its mnemonic. Show the mnemonic once, so that the user can write it down.
     pub fn create(
         &self,
         name: &KeyName,
@@ -115,14 +67,14 @@ impl Keystore {
         Ok((info, mnemonic))
     }
 
-    /// Puts a key in that was made elsewhere.
+    /// Encrypts and stores an existing key. Fails if the name is taken.
     pub fn import(
         &self,
         name: &KeyName,
         kind: KeyKind,
         source: KeySource,
     ) -> Result<KeyInfo, KeystoreError> {
-        self.check_unlike(name, name)?;
+        self.check_case_conflict(name, name)?;
         let secret = Secret::new(kind, source);
         let info = secret.info(name)?;
         let sealed = secret.seal(&passphrase::normalised(&self.passphrase), self.work_factor)?;
@@ -132,9 +84,9 @@ impl Keystore {
         Ok(info)
     }
 
-    /// Gives a key another name, which must be free. Broken off half-way, it has both.
+    /// Renames a key. Fails if the new name is taken. If it is interrupted, the key may exist under both names.
     pub fn rename(&self, name: &KeyName, to: &KeyName) -> Result<KeyInfo, KeystoreError> {
-        self.check_unlike(to, name)?;
+        self.check_case_conflict(to, name)?;
         let info = self.unseal(name)?.info(to)?;
         let sealed = files::read(&self.secret_path(name))?.ok_or_else(|| self.unknown(name))?;
         files::create(&self.secret_path(to), &sealed)?;
@@ -143,7 +95,7 @@ impl Keystore {
         Ok(info)
     }
 
-    /// Removes a key for good, if the passphrase opens it. Gives what it was.
+    /// Permanently deletes a key and returns its metadata. Fails unless the passphrase decrypts the key.
     pub fn remove(&self, name: &KeyName) -> Result<KeyInfo, KeystoreError> {
         let info = self.unseal(name)?.info(name)?;
         files::remove(&self.secret_path(name))?;
@@ -151,13 +103,13 @@ impl Keystore {
         Ok(info)
     }
 
-    /// All keys, by name. Needs no passphrase to be right.
+    /// Lists all keys, sorted by name. The passphrase doesn't have to be correct.
     pub fn list(&self) -> Result<Vec<KeyInfo>, KeystoreError> {
         let names = files::names(&self.folder)?;
         names.iter().map(|name| self.info(name)).collect()
     }
 
-    /// What anybody may know of a key.
+    /// Reads a key's public metadata without decrypting the key.
     pub fn info(&self, name: &KeyName) -> Result<KeyInfo, KeystoreError> {
         let path = self.info_path(name);
         let Some(bytes) = files::read(&path)? else {
@@ -173,19 +125,19 @@ impl Keystore {
         })
     }
 
-    /// The secret, for paper or another program: the mnemonic, or the hexadecimal digits of a key imported so.
+    /// Returns the mnemonic, or the hexadecimal private key if the key was imported that way.
     pub fn export(&self, name: &KeyName) -> Result<SecretString, KeystoreError> {
         Ok(self.unseal(name)?.text())
     }
 
-    /// A Cosmos key, ready to sign.
+    /// Decrypts a Cosmos key and returns its signer.
     pub fn load(&self, name: &KeyName) -> Result<LocalSigner, KeystoreError> {
         let secret = self.unseal(name)?;
         secret.expect(name, KeyKind::Cosmos)?;
         Ok(LocalSigner::from_key(secret.key()?))
     }
 
-    /// An Ethereum key, ready to sign.
+    /// Decrypts an Ethereum key and returns its signer.
     pub fn load_ethereum(&self, name: &KeyName) -> Result<EthereumSigner, KeystoreError> {
         let secret = self.unseal(name)?;
         secret.expect(name, KeyKind::Ethereum)?;
@@ -218,9 +170,10 @@ impl Keystore {
         Ok(secret)
     }
 
-    /// A keystore may be copied to a disk that knows no case. The key `own` is not in the way, and one of the very same name
-    /// is found as its file is written.
-    fn check_unlike(&self, name: &KeyName, own: &KeyName) -> Result<(), KeystoreError> {
+    /// Rejects a name that differs from another key's only in case, because the keystore may be copied to a
+    /// case-insensitive file system. The key `own` is ignored. An exact duplicate is detected later, when its file is
+    /// created.
+    fn check_case_conflict(&self, name: &KeyName, own: &KeyName) -> Result<(), KeystoreError> {
         let alike = files::names(&self.folder)?.into_iter().find(|other| {
             other != own && other != name && folded(other.as_str()) == folded(name.as_str())
         });
@@ -245,7 +198,7 @@ impl Keystore {
         self.path(name, "json")
     }
 
-    /// A folder that was copied from another disk may have its names decomposed.
+    /// Returns the path of a key's file. A folder copied from another file system may have its names in NFD.
     fn path(&self, name: &KeyName, ending: &str) -> PathBuf {
         let [composed, decomposed] = [name.to_string(), name.decomposed()]
             .map(|stem| self.folder.join(format!("{stem}.{ending}")));
@@ -262,3 +215,6 @@ fn info_json(info: &KeyInfo) -> Result<Vec<u8>, KeystoreError> {
     json.push(b'\n');
     Ok(json)
 }
+
+#[cfg(test)]
+mod tests;

@@ -1,43 +1,51 @@
-//! A key's name is a file's name, so it is held to what is safe as one.
+//! Key names, restricted to text that is safe as a file name.
 
 use std::fmt;
-use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
-use super::KeystoreError;
+/// The maximum length in bytes. It leaves room for file systems that decompose accents.
+pub(super) const MAX_LENGTH: usize = 64;
 
-/// The longest name, in bytes: taken apart by a file system, it is still a file's name.
-const MAX_LENGTH: usize = 64;
-
-/// The name of a key, in any script, with its accents composed.
+/// A key's name, in any script, normalised to Unicode NFC.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct KeyName(String);
 
 impl KeyName {
-    /// Its text.
+    /// Normalises and validates a name. Returns `None` if it isn't allowed.
+    pub(super) fn new(text: &str) -> Option<Self> {
+        let name: String = text.nfc().collect();
+        let start = name.starts_with(|c: char| c.is_alphanumeric() && !is_combining_mark(c));
+        let letters = name
+            .chars()
+            .all(|c| c.is_alphanumeric() || is_combining_mark(c) || c == '-' || c == '_');
+        let is_valid = start && letters && !name.contains(is_invisible) && name.len() <= MAX_LENGTH;
+        is_valid.then_some(Self(name))
+    }
+
+    /// Returns the normalised name.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 
-    /// Whether this is what was typed, however a keyboard composes it.
+    /// Returns whether `typed` equals this name after Unicode normalisation.
     pub fn is(&self, typed: &str) -> bool {
         typed.nfc().eq(self.0.chars())
     }
 
-    /// As some file systems keep it.
+    /// Returns the name in NFD, as some file systems store it.
     pub(super) fn decomposed(&self) -> String {
         self.0.nfd().collect()
     }
 }
 
-/// Letters and marks that show as nothing: with them two names would look the same.
-const fn is_unseen(sign: char) -> bool {
+/// Returns whether a letter or mark is invisible, and could make two names look the same.
+const fn is_invisible(character: char) -> bool {
     matches!(
-        sign,
+        character,
         '\u{34f}'
             | '\u{115f}'..='\u{1160}'
             | '\u{17b4}'..='\u{17b5}'
@@ -52,33 +60,6 @@ const fn is_unseen(sign: char) -> bool {
 impl fmt::Display for KeyName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
-    }
-}
-
-impl FromStr for KeyName {
-    type Err = KeystoreError;
-
-    fn from_str(text: &str) -> Result<Self, KeystoreError> {
-        let name: String = text.nfc().collect();
-        let start = name.starts_with(|c: char| c.is_alphanumeric() && !is_combining_mark(c));
-        let letters = name
-            .chars()
-            .all(|c| c.is_alphanumeric() || is_combining_mark(c) || c == '-' || c == '_');
-        if start && letters && !name.contains(is_unseen) && name.len() <= MAX_LENGTH {
-            Ok(Self(name))
-        } else {
-            Err(KeystoreError::Name(
-                text.chars().take(MAX_LENGTH + 16).collect(),
-            ))
-        }
-    }
-}
-
-impl TryFrom<String> for KeyName {
-    type Error = KeystoreError;
-
-    fn try_from(text: String) -> Result<Self, KeystoreError> {
-        text.parse()
     }
 }
 

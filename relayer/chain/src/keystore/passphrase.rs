@@ -1,4 +1,4 @@
-//! Where the passphrase comes from when nobody is there to be asked.
+//! Reads the passphrase without a prompt, and normalises it.
 
 use std::path::Path;
 
@@ -11,7 +11,7 @@ use super::KeystoreError;
 /// The environment variable that may hold the passphrase.
 pub const PASSPHRASE_VARIABLE: &str = "FOLKMOOT_PASSPHRASE";
 
-/// The passphrase in [`PASSPHRASE_VARIABLE`], if it is set.
+/// Reads the passphrase from [`PASSPHRASE_VARIABLE`]. Returns `None` if the variable isn't set.
 pub fn passphrase_of_environment() -> Result<Option<SecretString>, KeystoreError> {
     match std::env::var(PASSPHRASE_VARIABLE) {
         Ok(text) => {
@@ -26,7 +26,7 @@ pub fn passphrase_of_environment() -> Result<Option<SecretString>, KeystoreError
     }
 }
 
-/// The passphrase in the first line of a file, as secret mounts have it.
+/// Reads the passphrase from the first line of a file, such as a mounted secret.
 pub fn passphrase_of_file(path: &Path) -> Result<SecretString, KeystoreError> {
     let text = crate::read_text(path).map(Zeroizing::new);
     let text = text.map_err(|source| KeystoreError::Io {
@@ -50,12 +50,12 @@ pub(super) fn check(passphrase: &SecretString) -> Result<(), KeystoreError> {
     Ok(())
 }
 
-/// What a key is sealed with: the same letters are the same passphrase, however a keyboard composes them.
+/// Normalises a passphrase to NFC for encryption, so that it doesn't matter how a keyboard composes accents.
 pub(super) fn normalised(passphrase: &SecretString) -> SecretString {
     passphrase.expose_secret().nfc().collect::<String>().into()
 }
 
-/// What else a key may have been sealed with by a version that took the bytes as they came, a file's byte order mark too.
+/// Returns the other forms with which an existing key may be encrypted: as typed, in NFD, or after a byte order mark.
 pub(super) fn other_spellings(passphrase: &SecretString) -> Vec<SecretString> {
     let (typed, normal) = (passphrase.expose_secret(), normalised(passphrase));
     let all = [

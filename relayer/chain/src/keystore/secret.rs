@@ -1,4 +1,4 @@
-//! A key's secret: in memory for as long as it is needed, sealed everywhere else.
+//! A key's secret material, which is encrypted on disk and wiped from memory after use.
 
 use std::path::Path;
 
@@ -10,10 +10,13 @@ use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Serialize};
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 
-use super::{ETHEREUM_PATH, KeyInfo, KeyKind, KeyName, KeySource, KeystoreError, MAX_WORK_FACTOR};
+use super::{ETHEREUM_PATH, KeyInfo, KeyKind, KeyName, KeySource, KeystoreError};
 use crate::{COSMOS_PATH, derive, derive_accounts, key_of_hex};
 
-/// What the encrypted file holds.
+/// The highest scrypt cost accepted, which takes 4 GiB. A file that demands more is treated as malicious.
+pub(super) const MAX_WORK_FACTOR: u8 = 22;
+
+/// The plaintext of an encrypted key file.
 #[derive(Serialize, Deserialize, Zeroize, ZeroizeOnDrop)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Secret {
@@ -29,7 +32,7 @@ enum Material {
     Hex(String),
 }
 
-/// 24 new words: 32 bytes of the system's randomness.
+/// Generates a 24-word mnemonic from 32 bytes of operating system randomness.
 pub(super) fn new_mnemonic() -> Result<SecretString, KeystoreError> {
     let mut entropy = Zeroizing::new([0_u8; 32]);
     OsRng
@@ -62,7 +65,7 @@ impl Secret {
         Self { kind, material }
     }
 
-    /// The key to sign with; this is also where a secret that is none is found out.
+    /// Derives the signing key. This is also where invalid material is detected.
     pub(super) fn key(&self) -> Result<SigningKey, KeystoreError> {
         Ok(match &self.material {
             Material::Mnemonic { words, path } => {
@@ -72,7 +75,7 @@ impl Secret {
         })
     }
 
-    /// The keys of the accounts with these numbers.
+    /// Derives the keys of the accounts with these numbers.
     pub(super) fn accounts(
         &self,
         name: &KeyName,
@@ -155,7 +158,7 @@ impl Secret {
             }
             Err(error) => return Err(damaged(error.to_string())),
         };
-        // the error of a parser may quote what it read
+        // Discard the parser's error, because it may quote the secret.
         serde_json::from_slice(&plain).map_err(|_| damaged("it holds no key".to_owned()))
     }
 }

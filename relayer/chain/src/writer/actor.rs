@@ -1,4 +1,4 @@
-//! The task that owns an account's sequence.
+//! The writer's task. It owns the account's sequence, and signs again if the sequence is wrong or the fee too low.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -6,21 +6,24 @@ use std::sync::Arc;
 use tokio::sync::mpsc;
 use tracing::info;
 
-use super::super::{
+use super::batch::{events_of, failed_job, message_ranges, parts};
+use super::batch_retry::{BatchError, BatchQueue};
+use super::broadcast_retry::{Delivered, Delivery};
+use super::config::WriterConfig;
+use super::error::{WriteError, is_unpaid};
+use super::job::{Gas, Included, Job, PendingTx, QueuedJob};
+use super::prices::GasPriceTooHigh;
+use super::progress::Progress;
+use crate::clock::Clock;
+use crate::{
     Account, BlockFeed, ChainError, Draft, GasPrice, Node, Refusal, Signed, Signer, Status,
     TxResult, coin,
 };
-use super::bundle::{Bundles, Setback, culprit, events_of, parts, places};
-use super::delivery::{Delivered, Delivery};
-use super::error::is_unpaid;
-use super::progress::Progress;
-use super::{Gas, Included, Job, Ticket, TooDear, Work, WriteError, WriterConfig};
-use crate::clock::Clock;
 
-/// The gas to simulate with: as wallets do, no limit.
+/// The gas limit for simulations. Like wallets, we pass 0 for no limit.
 const NO_GAS: u64 = 0;
-/// Jobs in one transaction at most.
-const MAX_JOINED: usize = 50;
+/// The most jobs in one transaction.
+const MAX_BATCH_JOBS: usize = 50;
 
 pub(super) struct Actor<N> {
     node: N,
@@ -28,7 +31,7 @@ pub(super) struct Actor<N> {
     clock: Arc<dyn Clock>,
     config: WriterConfig,
     address: String,
-    /// What the next signature covers; `None` when it has to be asked for.
+    /// The cached account number and sequence, or `None` if they must be queried.
     account: Option<Account>,
     progress: Arc<Progress>,
 }
@@ -56,44 +59,44 @@ impl<N: Node> Actor<N> {
         Arc::clone(&self.progress)
     }
 
-    pub(super) async fn run(mut self, mut queue: mpsc::Receiver<Work>) {
+    pub(super) async fn run(mut self, mut queue: mpsc::Receiver<QueuedJob>) {
         let most = match self.config.joined_gas {
             0 => 1,
-            _ => MAX_JOINED,
+            _ => MAX_BATCH_JOBS,
         };
-        let mut works = Vec::new();
-        while queue.recv_many(&mut works, most).await > 0 {
-            let mut bundles = Bundles::of(std::mem::take(&mut works));
-            while let Some(bundle) = bundles.next() {
-                let jobs: Vec<&Job> = bundle.iter().map(|work| &work.job).collect();
+        let mut entries = Vec::new();
+        while queue.recv_many(&mut entries, most).await > 0 {
+            let mut batches = BatchQueue::of(std::mem::take(&mut entries));
+            while let Some(batch) = batches.next() {
+                let jobs: Vec<&Job> = batch.iter().map(|entry| &entry.job).collect();
                 match self.write(&jobs).await {
                     Ok(parts) => {
-                        for (work, part) in bundle.into_iter().zip(parts) {
-                            work.end(Ok(part));
+                        for (entry, part) in batch.into_iter().zip(parts) {
+                            entry.end(Ok(part));
                         }
                     }
-                    Err(setback) => {
-                        // whatever went wrong, what is known of the account may be wrong too
+                    Err(failure) => {
+                        // After any failure, the cached sequence may be wrong.
                         self.account = None;
-                        bundles.come_apart(bundle, setback);
+                        batches.retry_or_fail(batch, failure);
                     }
                 }
             }
         }
     }
 
-    /// Writes jobs in one transaction, and gives each its part of what came of it.
-    async fn write(&mut self, jobs: &[&Job]) -> Result<Vec<Included>, Setback> {
-        let places = places(jobs);
+    /// Sends the jobs in one transaction, and returns each job's part of the result.
+    async fn write(&mut self, jobs: &[&Job]) -> Result<Vec<Included>, BatchError> {
+        let ranges = message_ranges(jobs);
         for attempt in 1..=self.config.attempts {
             let price = self.price()?;
-            // from before it is signed: no block that can hold it is missed
-            let blocks = self.config.blocks.as_ref().map(BlockFeed::follow);
+            // Subscribe before signing, so that no block that could include the transaction is missed.
+            let blocks = self.config.blocks.as_ref().map(BlockFeed::subscribe);
             let account = self.account().await?;
             let status = self.node.status().await?;
-            let gas = match self.gas(jobs, &places, account, &status).await {
-                Err(setback) if setback.expected_sequence().is_some() => {
-                    self.resync(account, setback.expected_sequence());
+            let gas = match self.gas(jobs, &ranges, account, &status).await {
+                Err(failure) if failure.expected_sequence().is_some() => {
+                    self.resync(account, failure.expected_sequence());
                     continue;
                 }
                 gas => gas?,
@@ -101,7 +104,7 @@ impl<N: Node> Actor<N> {
             let fee = price.fee(gas);
             let draft = self.draft(jobs, account, &status, gas, fee);
             let signed = draft.sign(self.signer.as_ref()).await?;
-            let ticket = Ticket {
+            let ticket = PendingTx {
                 hash: signed.hash,
                 from_height: status.height,
                 timeout_height: draft.timeout_height,
@@ -109,14 +112,14 @@ impl<N: Node> Actor<N> {
                 fee,
                 payer: self.payer().to_owned(),
             };
-            announce(jobs, &places, &ticket).await?;
+            announce(jobs, &ranges, &ticket).await?;
             let delivery = self.delivery(&signed, ticket.clone(), account.sequence);
             match delivery.run(blocks).await? {
                 Delivered::Included(found) => {
                     for announce in jobs.iter().filter_map(|job| job.announce.as_ref()) {
                         announce.included(found.hash).await;
                     }
-                    return self.included(account, &found, &places);
+                    return self.included(account, &found, &ranges);
                 }
                 Delivered::WrongSequence(expected) => self.resync(account, Some(expected)),
                 Delivered::TooCheap(refusal) => match &self.config.prices {
@@ -155,14 +158,14 @@ impl<N: Node> Actor<N> {
         Ok(account)
     }
 
-    fn price(&self) -> Result<GasPrice, TooDear> {
+    fn price(&self) -> Result<GasPrice, GasPriceTooHigh> {
         match &self.config.prices {
             Some(prices) => prices.current(),
             None => Ok(self.config.gas_price.clone()),
         }
     }
 
-    /// The account that pays the fees.
+    /// Returns the account that pays the fees.
     fn payer(&self) -> &str {
         self.config.fee_granter.as_deref().unwrap_or(&self.address)
     }
@@ -216,14 +219,14 @@ impl<N: Node> Actor<N> {
         }
     }
 
-    /// The gas that jobs get together. Those whose gas is not simulated are alone.
+    /// Returns the gas limit for a batch. A job with fixed gas is always alone in its batch.
     async fn gas(
         &self,
         jobs: &[&Job],
-        places: &[Range<usize>],
+        ranges: &[Range<usize>],
         account: Account,
         status: &Status,
-    ) -> Result<u64, Setback> {
+    ) -> Result<u64, BatchError> {
         let gas = match jobs {
             [
                 Job {
@@ -231,7 +234,7 @@ impl<N: Node> Actor<N> {
                     ..
                 },
             ] => *gas,
-            _ => self.simulated(jobs, places, account, status).await?,
+            _ => self.simulated(jobs, ranges, account, status).await?,
         };
         let max = match jobs.len() {
             1 => self.config.max_gas,
@@ -246,10 +249,10 @@ impl<N: Node> Actor<N> {
     async fn simulated(
         &self,
         jobs: &[&Job],
-        places: &[Range<usize>],
+        ranges: &[Range<usize>],
         account: Account,
         status: &Status,
-    ) -> Result<u64, Setback> {
+    ) -> Result<u64, BatchError> {
         let draft = self.draft(jobs, account, status, NO_GAS, 0);
         let tx = draft.unsigned(self.signer.public_key());
         let simulation = match self.node.simulate(tx).await {
@@ -258,27 +261,27 @@ impl<N: Node> Actor<N> {
                 return Err(self.unfunded(refusal.to_string()).into());
             }
             Err(ChainError::Refused { refusal, .. }) => {
-                let job = culprit(&refusal, places);
-                return Err(Setback::by(job, WriteError::Simulated(refusal)));
+                let job = failed_job(&refusal, ranges);
+                return Err(BatchError::by(job, WriteError::Simulated(refusal)));
             }
             Err(error) => return Err(error.into()),
         };
-        for (index, (job, place)) in jobs.iter().zip(places).enumerate() {
-            let Some(look) = &job.foresight else {
+        for (index, (job, range)) in jobs.iter().zip(ranges).enumerate() {
+            let Some(check) = &job.foresight else {
                 continue;
             };
             let reason = match jobs.len() {
-                1 => look(&simulation.events),
-                _ => look(&events_of(&simulation.events, place)),
+                1 => check(&simulation.events),
+                _ => check(&events_of(&simulation.events, range)),
             };
             if let Some(reason) = reason {
-                return Err(Setback::by(index, WriteError::Foreseen(reason)));
+                return Err(BatchError::by(index, WriteError::Foreseen(reason)));
             }
         }
-        Ok(self.with_reserve(simulation.gas))
+        Ok(self.with_margin(simulation.gas))
     }
 
-    fn with_reserve(&self, simulated: u64) -> u64 {
+    fn with_margin(&self, simulated: u64) -> u64 {
         let gas = simulated.saturating_mul(self.config.gas_percent);
         gas.div_ceil(100)
     }
@@ -286,7 +289,7 @@ impl<N: Node> Actor<N> {
     fn delivery<'a>(
         &'a self,
         signed: &'a Signed,
-        ticket: Ticket,
+        ticket: PendingTx,
         sequence: u64,
     ) -> Delivery<'a, N> {
         Delivery {
@@ -305,35 +308,39 @@ impl<N: Node> Actor<N> {
         &mut self,
         account: Account,
         found: &TxResult,
-        places: &[Range<usize>],
-    ) -> Result<Vec<Included>, Setback> {
+        ranges: &[Range<usize>],
+    ) -> Result<Vec<Included>, BatchError> {
         if found.code != 0 {
-            // `run` forgets the account: a transaction that failed early has not used its sequence up
+            // `run` clears the cached account, because a transaction that fails early doesn't consume its sequence.
             let refusal = Refusal {
                 code: found.code,
                 codespace: found.codespace.clone(),
                 log: found.log.clone(),
             };
-            let job = culprit(&refusal, places);
+            let job = failed_job(&refusal, ranges);
             let error = WriteError::Failed {
                 hash: found.hash,
                 height: found.height,
                 refusal,
             };
-            return Err(Setback::by(job, error));
+            return Err(BatchError::by(job, error));
         }
         self.account = Some(Account {
             sequence: account.sequence.saturating_add(1),
             ..account
         });
-        Ok(parts(found, self.payer(), places))
+        Ok(parts(found, self.payer(), ranges))
     }
 }
 
-/// Tells all whose messages are in a transaction that it is about to leave, each with its share of the fee.
-async fn announce(jobs: &[&Job], places: &[Range<usize>], whole: &Ticket) -> Result<(), Setback> {
+/// Calls each job's hook before the broadcast. The fee is split evenly, and the first job gets the remainder.
+async fn announce(
+    jobs: &[&Job],
+    ranges: &[Range<usize>],
+    whole: &PendingTx,
+) -> Result<(), BatchError> {
     let count = u128::try_from(jobs.len()).unwrap_or(u128::MAX).max(1);
-    for (index, (job, place)) in jobs.iter().zip(places).enumerate() {
+    for (index, (job, range)) in jobs.iter().zip(ranges).enumerate() {
         let Some(announce) = &job.announce else {
             continue;
         };
@@ -341,13 +348,13 @@ async fn announce(jobs: &[&Job], places: &[Range<usize>], whole: &Ticket) -> Res
             0 => whole.fee % count,
             _ => 0,
         };
-        let ticket = Ticket {
-            place: u64::try_from(place.start).unwrap_or(u64::MAX),
+        let ticket = PendingTx {
+            place: u64::try_from(range.start).unwrap_or(u64::MAX),
             fee: (whole.fee / count).saturating_add(rest),
             ..whole.clone()
         };
-        let told = announce.signed(&ticket).await;
-        told.map_err(|reason| Setback::by(index, WriteError::Unannounced(reason)))?;
+        let result = announce.signed(&ticket).await;
+        result.map_err(|reason| BatchError::by(index, WriteError::Unannounced(reason)))?;
     }
     Ok(())
 }

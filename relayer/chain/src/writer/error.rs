@@ -1,114 +1,114 @@
-//! Why something was not written.
+//! The writer's errors, and which of them the caller can retry.
 
 use thiserror::Error;
 
-use super::super::{ChainError, Refusal, SignerError, TxHash};
-use super::TooDear;
+use super::prices::GasPriceTooHigh;
+use crate::{ChainError, Refusal, SignerError, TxHash};
 
-/// Out of gas.
+/// SDK code: the transaction ran out of gas.
 const OUT_OF_GAS: u32 = 11;
-/// The mempool is full.
+/// SDK code: the mempool is full.
 const MEMPOOL_FULL: u32 = 20;
-/// The transaction's last height has passed.
+/// SDK code: the timeout height has passed.
 const TIMEOUT_HEIGHT: u32 = 30;
-/// Another transaction of the account came between.
+/// SDK code: the sequence is wrong, because another transaction of the account came first.
 const WRONG_SEQUENCE: u32 = 32;
 
-/// Why something was not written. In every case it is certain that it has not happened and will not, except in
-/// [`WriteError::Unknown`] and [`WriteError::Stopped`], which say so.
+/// Why a job failed. Its messages haven't taken effect and never will, except after [`WriteError::Unknown`] and
+/// [`WriteError::Stopped`], where the outcome is still open.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum WriteError {
-    /// The simulation says no: nothing was signed.
+    /// The simulation failed, so nothing was signed.
     #[error("the chain would refuse it: {0}")]
     Simulated(Refusal),
-    /// The simulation says that it would be in a block and do nothing of what it is for: nothing was signed.
+    /// The job's [`crate::SimulationCheck`] found that the fee would be wasted, so nothing was signed.
     #[error("it would be paid for in vain: {0}")]
     Foreseen(String),
-    /// The node did not take it.
+    /// The node rejected the broadcast.
     #[error("the chain refused transaction {hash}: {refusal}")]
     Refused {
-        /// Its hash.
+        /// The hash of the rejected transaction.
         hash: TxHash,
-        /// The chain's words.
+        /// The chain's error.
         refusal: Refusal,
     },
-    /// It is in a block and failed; nothing of it counts, but its fee is paid.
+    /// The transaction was included and failed. It had no effect, but its fee was paid.
     #[error("transaction {hash} failed at height {height}: {refusal}")]
     Failed {
-        /// Its hash.
+        /// The hash of the failed transaction.
         hash: TxHash,
-        /// The block's height.
+        /// The height of the block that includes it.
         height: u64,
-        /// The chain's words.
+        /// The chain's error.
         refusal: Refusal,
     },
-    /// It takes more gas than a transaction may get: nothing was signed.
+    /// The job needs more gas than the configured limit, so nothing was signed.
     #[error("it takes {gas} gas, more than max_gas, which is {max}")]
     TooMuchGas {
-        /// What it takes.
+        /// The gas needed, including the margin.
         gas: u64,
-        /// The most that it may get.
+        /// The configured limit.
         max: u64,
     },
-    /// Gas costs more than one is ready to pay: nothing was signed.
+    /// The gas price is above the configured maximum, so nothing was signed.
     #[error(transparent)]
-    TooDear(#[from] TooDear),
-    /// The account can't pay the fee, or does not exist.
+    TooDear(#[from] GasPriceTooHigh),
+    /// The account can't pay the fee, or doesn't exist.
     #[error("account {address} can't pay: {reason}; send it some {denom}")]
     Unfunded {
-        /// The account.
+        /// The paying account: the writer's own, or a fee granter.
         address: String,
         /// The denomination that fees are paid in.
         denom: String,
-        /// What the chain said.
+        /// The chain's explanation.
         reason: String,
     },
-    /// No block up to its last height holds it.
+    /// The transaction expired without being included.
     #[error("transaction {hash} did not get into any block up to {timeout_height}")]
     TimedOut {
-        /// Its hash.
+        /// The hash of the expired transaction.
         hash: TxHash,
-        /// Its last height.
+        /// The last height at which it could have been included.
         timeout_height: u64,
     },
-    /// The sequence was corrected again and again.
+    /// The sequence was wrong on every attempt, so another client is using the account.
     #[error("account {address} was used by somebody else {attempts} times in a row")]
     Contended {
-        /// The account.
+        /// The writer's account.
         address: String,
-        /// How often.
+        /// The number of attempts made.
         attempts: u32,
     },
-    /// The chain stands still: whether it will get into a block is open.
+    /// The chain has stalled. The transaction may still be included.
     #[error(
         "transaction {hash} may still get into a block up to {timeout_height}: the chain did not move for {seconds} s"
     )]
     Unknown {
-        /// Its hash.
+        /// The hash of the pending transaction.
         hash: TxHash,
-        /// Its last height.
+        /// The last height at which it can be included.
         timeout_height: u64,
-        /// How long it was looked for.
+        /// How long the writer waited without a new block.
         seconds: u64,
     },
-    /// Whoever is told before a transaction leaves did not let it; so it didn't.
+    /// The job's [`crate::BroadcastHook`] failed, so the transaction wasn't sent.
     #[error("the transaction was not sent: {0}")]
     Unannounced(String),
-    /// The chain could not be asked.
+    /// A request to the chain failed.
     #[error(transparent)]
     Chain(#[from] ChainError),
-    /// It could not be signed.
+    /// Signing failed.
     #[error(transparent)]
     Signer(#[from] SignerError),
-    /// The writer has stopped before the answer: look for the transaction.
+    /// The writer stopped before it answered. The transaction may have been sent, so look it up.
     #[error("the account's writer has stopped")]
     Stopped,
 }
 
-/// Whether a refusal says that nobody pays: too few coins, or no grant that covers the fee. Simulations keep the words and
-/// lose the code.
+/// Returns whether the fee can't be paid, because the balance is too low or no grant covers it. It also matches the
+/// message, because simulations lose the error code.
 pub(super) fn is_unpaid(refusal: &Refusal) -> bool {
-    /// The chain's code for an account that can't pay.
+    /// SDK code: the account's balance is too low.
     const INSUFFICIENT_FUNDS: u32 = 5;
     let words = ["does not allow to pay fees for", "fee payer address"];
     refusal.is_sdk(INSUFFICIENT_FUNDS)
@@ -117,7 +117,7 @@ pub(super) fn is_unpaid(refusal: &Refusal) -> bool {
 }
 
 impl WriteError {
-    /// Whether the same may succeed later. Who tries again looks at the contract first, always.
+    /// Returns whether the same job may succeed later. Always check the contract's state before retrying.
     pub fn is_retry(&self) -> bool {
         match self {
             Self::Unfunded { .. }
@@ -136,7 +136,7 @@ impl WriteError {
                         .iter()
                         .any(|code| refusal.is_sdk(*code))
             }
-            // what it takes had changed between the simulation and the block
+            // The gas needed or the sequence changed between the simulation and the block.
             Self::Failed { refusal, .. } => {
                 refusal.is_sdk(OUT_OF_GAS) || refusal.is_sdk(WRONG_SEQUENCE)
             }
@@ -145,7 +145,7 @@ impl WriteError {
         }
     }
 
-    /// Whether less at once may do: it takes too much gas, or too many bytes.
+    /// Returns whether the job needs too much gas or too many bytes, so that a smaller one may succeed.
     pub fn is_too_large(&self) -> bool {
         match self {
             Self::TooMuchGas { .. } => true,
@@ -154,7 +154,7 @@ impl WriteError {
         }
     }
 
-    /// The chain's own words, if it spoke.
+    /// Returns the chain's error, if the chain rejected the job.
     pub fn refusal(&self) -> Option<&Refusal> {
         match self {
             Self::Simulated(refusal)

@@ -1,25 +1,25 @@
-//! The price that writers pay: the chain's own, between a least and a most.
+//! The gas price that writers pay: the chain's current price, kept within configured bounds.
 
 use std::sync::{Arc, Mutex, PoisonError};
 
 use thiserror::Error;
 
-use super::super::{GasPrice, Refusal};
+use crate::{GasPrice, Refusal};
 
-/// What a price is raised by when a chain refuses it and does not say what it wants.
+/// The new price, as a percentage of the rejected one, if the chain doesn't say what fee it requires.
 const RAISED_PERCENT: u64 = 150;
 
-/// Gas costs more than one is ready to pay.
+/// The chain's gas price is above the configured maximum.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("a unit of gas costs {price}, and max_gas_price is {most}: raise it, or wait")]
-pub struct TooDear {
-    /// What the chain wants.
+pub struct GasPriceTooHigh {
+    /// The price that the chain requires.
     pub price: GasPrice,
-    /// The most that is paid.
+    /// The configured maximum.
     pub most: GasPrice,
 }
 
-/// The price of gas as it was last heard of, shared by all writers of a chain.
+/// The chain's last known gas price, shared by all its writers.
 #[derive(Debug, Clone)]
 pub struct Prices(Arc<Shared>);
 
@@ -28,36 +28,39 @@ struct Shared {
     least: GasPrice,
     most: GasPrice,
     percent: u64,
-    heard: Mutex<Option<GasPrice>>,
+    chain_price: Mutex<Option<GasPrice>>,
 }
 
 impl Prices {
-    /// Pays `percent` of what the chain wants, never less than `least` nor more than `most`.
+    /// Creates a policy that pays `percent` of the chain's price, clamped between `least` and `most`.
     pub fn between(least: GasPrice, most: GasPrice, percent: u64) -> Self {
         Self(Arc::new(Shared {
             least,
             most,
             percent,
-            heard: Mutex::default(),
+            chain_price: Mutex::default(),
         }))
     }
 
-    /// What is paid now.
+    /// Returns the price to pay now.
     ///
     /// # Errors
-    /// The chain wants more than the most.
-    pub fn current(&self) -> Result<GasPrice, TooDear> {
+    /// Fails if the chain's price is above the maximum.
+    pub fn current(&self) -> Result<GasPrice, GasPriceTooHigh> {
         let Shared {
             least,
             most,
             percent,
-            heard,
+            chain_price,
         } = self.0.as_ref();
-        let heard = heard.lock().unwrap_or_else(PoisonError::into_inner).clone();
-        let price = heard.unwrap_or_else(|| least.clone());
+        let chain_price = chain_price
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone();
+        let price = chain_price.unwrap_or_else(|| least.clone());
         if price.is_above(most) {
             let most = most.clone();
-            return Err(TooDear { price, most });
+            return Err(GasPriceTooHigh { price, most });
         }
         let wanted = price.percent(*percent);
         Ok(match (wanted.is_above(most), least.is_above(&wanted)) {
@@ -67,9 +70,13 @@ impl Prices {
         })
     }
 
-    /// Hears what the chain wants; `None` if it does not say.
+    /// Records the chain's current price, or `None` if the chain doesn't report one.
     pub fn hear(&self, price: Option<GasPrice>) {
-        *self.0.heard.lock().unwrap_or_else(PoisonError::into_inner) = price;
+        *self
+            .0
+            .chain_price
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner) = price;
     }
 
     /// Raises the price after a fee was refused as too low. Returns false if the chain asks for other denominations only,
@@ -88,7 +95,8 @@ impl Prices {
     }
 }
 
-/// The fee that a refusal asks for: `insufficient fees; got: 5ustake required: 10ustake,1uatom: insufficient fee`.
+/// Parses the required fee from a log such as `insufficient fees; got: 5ustake required: 10ustake,1uatom: insufficient
+/// fee`.
 fn required(log: &str, denom: &str) -> Option<u128> {
     let (_, required) = log.split_once("required: ")?;
     let coins = required.split([',', ' ', ':', '(']);
@@ -126,12 +134,12 @@ mod tests {
             ),
             (None, Ok("0.0275")),
         ];
-        for (heard, expected) in table {
-            prices.hear(heard.map(price));
+        for (chain_price, expected) in table {
+            prices.hear(chain_price.map(price));
             match (prices.current(), expected) {
                 (Ok(found), Ok(expected)) => assert_eq!(found, price(expected)),
                 (Err(error), Err(words)) => assert!(error.to_string().contains(words), "{error}"),
-                (found, _) => panic!("{heard:?} gives {found:?}"),
+                (found, _) => panic!("{chain_price:?} gives {found:?}"),
             }
         }
     }

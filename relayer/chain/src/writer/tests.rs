@@ -1,15 +1,16 @@
 //! The writer against a node that loses answers, forgets transactions and lets others in between.
 
-mod joined;
+mod batching;
 
 use std::sync::Mutex;
 
+use async_trait::async_trait;
 use futures::StreamExt;
 
-use super::super::fake::{FakeNode, Fault};
-use super::super::{BlockReader, Fate, LocalSigner, Pace, fate, send};
 use super::*;
 use crate::clock::ManualClock;
+use crate::fake_node::{FakeNode, Fault};
+use crate::{BlockReader, Event, LocalSigner, PollConfig, TxHash, TxOutcome, send, tx_outcome};
 
 const HEX: &str = "4c0883a69102937d6231471b5dbb6204fe5129617082792ae468d01a3f362318";
 
@@ -85,12 +86,12 @@ async fn what_a_simulation_shows_to_be_in_vain_is_not_signed() {
         kind: "failure".to_owned(),
         attributes: vec![],
     };
-    suite.node.foretell(vec![failure]);
-    let look: Foresight = Arc::new(|events| kind_of(events, "failure"));
+    suite.node.set_simulated_events(vec![failure]);
+    let look: SimulationCheck = Arc::new(|events| kind_of(events, "failure"));
     let error = suite.writer.write(suite.job().unless(look.clone())).await;
     assert_eq!(error, Err(WriteError::Foreseen("failure".to_owned())));
     suite.blocks_hold(&[]);
-    suite.node.foretell(vec![]);
+    suite.node.set_simulated_events(vec![]);
     let one = suite.writer.write(suite.job().unless(look)).await.unwrap();
     suite.blocks_hold(&[&one]);
 }
@@ -238,11 +239,14 @@ async fn a_chain_that_stands_still_leaves_it_open_and_says_so() {
         panic!("nothing is known of a transaction on a chain that stands still");
     };
     assert_eq!((timeout_height, seconds), (23, 300));
-    assert_eq!(fate(&node, hash, 3, 23).await.unwrap(), Fate::Pending);
+    assert_eq!(
+        tx_outcome(&node, hash, 3, 23).await.unwrap(),
+        TxOutcome::Pending
+    );
     node.mine(1);
     assert!(matches!(
-        fate(&node, hash, 3, 23).await.unwrap(),
-        Fate::Included(_)
+        tx_outcome(&node, hash, 3, 23).await.unwrap(),
+        TxOutcome::Included(_)
     ));
 }
 
@@ -256,7 +260,7 @@ fn told(node: &FakeNode, timeout_blocks: u64) -> (Writer, BlockReader<FakeNode>)
     let writer = Writer::spawn(node.clone(), signer, Arc::new(ManualClock::at(0)), config).unwrap();
     node.fund(writer.address(), 5);
     let clock = Arc::new(ManualClock::eager(0));
-    let reader = BlockReader::new(node.clone(), clock, 1, Pace::default()).telling(feed);
+    let reader = BlockReader::new(node.clone(), clock, 1, PollConfig::default()).telling(feed);
     (writer, reader)
 }
 
@@ -381,7 +385,7 @@ async fn an_announced_transaction_is_found_after_a_restart() {
     let ticket = tickets.seen.lock().unwrap()[0].clone();
     suite.node.keep_no_index();
     suite.node.mine(30);
-    let found = fate(
+    let found = tx_outcome(
         &suite.node,
         ticket.hash,
         ticket.from_height,
@@ -389,10 +393,10 @@ async fn an_announced_transaction_is_found_after_a_restart() {
     )
     .await
     .unwrap();
-    assert!(matches!(found, Fate::Included(tx) if tx.hash == ticket.hash));
+    assert!(matches!(found, TxOutcome::Included(tx) if tx.hash == ticket.hash));
     let never = TxHash::of(b"never sent");
     assert_eq!(
-        fate(
+        tx_outcome(
             &suite.node,
             never,
             ticket.from_height,
@@ -400,7 +404,7 @@ async fn an_announced_transaction_is_found_after_a_restart() {
         )
         .await
         .unwrap(),
-        Fate::Lost
+        TxOutcome::Lost
     );
 }
 
@@ -414,7 +418,7 @@ async fn a_fee_that_is_refused_as_too_low_is_raised_at_once() {
     let refusal = "insufficient fees; got: 1501ustake required: 6501ustake: insufficient fee";
     suite.node.refuse_next(13, refusal);
     let one = suite.writer.write(job()).await.unwrap();
-    let fees = |seen: &[Ticket]| seen.iter().map(|ticket| ticket.fee).collect::<Vec<_>>();
+    let fees = |seen: &[PendingTx]| seen.iter().map(|ticket| ticket.fee).collect::<Vec<_>>();
     assert_eq!(fees(&tickets.seen.lock().unwrap()), [1_501, 6_502]);
     assert_eq!(*tickets.paid.lock().unwrap(), [one.hash]);
     suite
@@ -462,15 +466,15 @@ type Then = Box<dyn FnOnce() + Send>;
 /// Remembers tickets, and may do something behind the writer's back when the first comes.
 #[derive(Clone, Default)]
 struct Tickets {
-    seen: Arc<Mutex<Vec<Ticket>>>,
+    seen: Arc<Mutex<Vec<PendingTx>>>,
     paid: Arc<Mutex<Vec<TxHash>>>,
     then: Arc<Mutex<Option<Then>>>,
     refuses: bool,
 }
 
 #[async_trait]
-impl Announce for Tickets {
-    async fn signed(&self, ticket: &Ticket) -> Result<(), String> {
+impl BroadcastHook for Tickets {
+    async fn signed(&self, ticket: &PendingTx) -> Result<(), String> {
         self.seen.lock().unwrap().push(ticket.clone());
         if let Some(then) = self.then.lock().unwrap().take() {
             then();

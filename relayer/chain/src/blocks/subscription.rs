@@ -1,4 +1,4 @@
-//! A websocket that says "there is a new block", and nothing else that anybody relies on.
+//! A websocket subscription that wakes the block reader. It is only a hint: blocks are always fetched by height.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -12,65 +12,65 @@ use tokio_util::sync::{CancellationToken, DropGuard};
 use tracing::{debug, info};
 
 use crate::Client;
-use crate::address::{discreet, shown};
 use crate::clock::{Backoff, Clock};
+use crate::node_url::{redact_urls, redacted};
 
-/// The first and the longest wait before the socket is tried again.
-const WAITS: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(60));
+/// The first and the longest delay before reconnecting.
+const RECONNECT_DELAYS: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(60));
 
-/// Cuts a reader's waits short. Dropping it ends the subscription.
+/// Wakes a [`crate::BlockReader`] when the node announces a block. Dropping it ends the subscription.
 #[derive(Debug)]
-pub struct Wake {
-    bell: Bell,
+pub struct BlockSubscription {
+    shared: Shared,
     _guard: DropGuard,
 }
 
-/// What rings, and whether anybody is there to ring it.
+/// State shared with the websocket task.
 #[derive(Debug, Clone, Default)]
-struct Bell {
-    alarm: Arc<Notify>,
-    is_manned: Arc<AtomicBool>,
+struct Shared {
+    wakeup: Arc<Notify>,
+    is_connected: Arc<AtomicBool>,
 }
 
-impl Wake {
-    /// Subscribes to new blocks at the node that the client uses, and again whenever the socket breaks.
+impl BlockSubscription {
+    /// Subscribes to new blocks on the client's active node, and reconnects whenever the socket closes.
     pub fn subscribe(client: Client, clock: Arc<dyn Clock>) -> Self {
-        let (bell, stop) = (Bell::default(), CancellationToken::new());
-        let (ring, stopped) = (bell.clone(), stop.clone());
+        let (shared, stop) = (Shared::default(), CancellationToken::new());
+        let (task_shared, stopped) = (shared.clone(), stop.clone());
         tokio::spawn(async move {
             stopped
-                .run_until_cancelled(subscribe(client, ring, clock))
+                .run_until_cancelled(subscribe(client, task_shared, clock))
                 .await;
         });
         Self {
-            bell,
+            shared,
             _guard: stop.drop_guard(),
         }
     }
 
-    /// A wake that is rung by hand.
+    /// Creates a subscription without a socket. Notify the returned handle to wake the reader.
     pub fn by_hand() -> (Arc<Notify>, Self) {
-        let bell = Bell::default();
-        let alarm = Arc::clone(&bell.alarm);
-        let wake = Self {
-            bell,
+        let shared = Shared::default();
+        let wakeup = Arc::clone(&shared.wakeup);
+        let subscription = Self {
+            shared,
             _guard: CancellationToken::new().drop_guard(),
         };
-        (alarm, wake)
+        (wakeup, subscription)
     }
 
-    /// What rings; a ring while nobody waited counts for the next wait.
-    pub(super) fn alarm(&self) -> Arc<Notify> {
-        Arc::clone(&self.bell.alarm)
+    /// Returns the wake-up signal. A notification that arrives while nobody is waiting ends the next wait.
+    pub(super) fn wakeup(&self) -> Arc<Notify> {
+        Arc::clone(&self.shared.wakeup)
     }
 
-    /// Whether the node has promised to ring.
-    pub(super) fn is_promised(&self) -> bool {
-        self.bell.is_manned.load(Ordering::Relaxed)
+    /// Returns whether the node has accepted the subscription and the socket is still open.
+    pub(super) fn is_connected(&self) -> bool {
+        self.shared.is_connected.load(Ordering::Relaxed)
     }
 }
 
-/// Where a node's websocket is, as CometBFT has it.
+/// Derives CometBFT's websocket URL from its RPC URL.
 fn socket_url(rpc_url: &str) -> String {
     let base = rpc_url.trim_end_matches('/');
     let socket = match base.split_once("://") {
@@ -85,17 +85,17 @@ fn socket_url(rpc_url: &str) -> String {
     }
 }
 
-async fn subscribe(client: Client, bell: Bell, clock: Arc<dyn Clock>) {
-    let mut backoff = Backoff::new(WAITS.0, WAITS.1);
+async fn subscribe(client: Client, shared: Shared, clock: Arc<dyn Clock>) {
+    let mut backoff = Backoff::new(RECONNECT_DELAYS.0, RECONNECT_DELAYS.1);
     loop {
-        let url = socket_url(client.turn().await);
-        let node = shown(&url);
-        let ended = listen(&url, &bell, &mut backoff).await;
-        bell.is_manned.store(false, Ordering::Relaxed);
+        let url = socket_url(client.throttle().await);
+        let node = redacted(&url);
+        let ended = listen(&url, &shared, &mut backoff).await;
+        shared.is_connected.store(false, Ordering::Relaxed);
         match ended {
             Ok(()) => debug!(node, "the socket for new blocks ended"),
             Err(error) => {
-                let error = discreet(&error.detail().to_string());
+                let error = redact_urls(&error.detail().to_string());
                 info!(node, error, "no socket for new blocks; polling goes on");
             }
         }
@@ -105,7 +105,7 @@ async fn subscribe(client: Client, bell: Bell, clock: Arc<dyn Clock>) {
 
 async fn listen(
     url: &str,
-    bell: &Bell,
+    shared: &Shared,
     backoff: &mut Backoff,
 ) -> Result<(), tendermint_rpc::Error> {
     let (client, driver) = WebSocketClient::new(url).await?;
@@ -113,13 +113,13 @@ async fn listen(
     let listening = async {
         let mut blocks = client.subscribe(EventType::NewBlock.into()).await?;
         backoff.reset();
-        bell.is_manned.store(true, Ordering::Relaxed);
+        shared.is_connected.store(true, Ordering::Relaxed);
         while let Some(block) = blocks.next().await {
-            // a block that this library can't read is a block all the same
+            // An announcement that can't be decoded still means that there is a new block.
             if let Err(error) = block {
                 debug!(error = %error.detail(), "an announcement that can't be read");
             }
-            bell.alarm.notify_one();
+            shared.wakeup.notify_one();
         }
         Ok(())
     };

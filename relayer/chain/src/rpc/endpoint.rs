@@ -1,4 +1,4 @@
-//! One node behind an address.
+//! The connection to a single node URL.
 
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
@@ -10,82 +10,84 @@ use tendermint_rpc::endpoint::status;
 use tendermint_rpc::{Client as _, HttpClient, HttpClientUrl, Method, SimpleRequest};
 use tokio::sync::{OnceCell, SemaphorePermit};
 
-use super::address::{discreet, no_scheme, shown};
+use super::decode;
 use super::http::http;
-use super::turns::{Lane, Turns};
-use super::{ChainError, Status, decode};
+use super::rate_limit::{Lane, RateLimiter};
 use crate::clock::Backoff;
+use crate::node_url::{no_scheme, redact_urls, redacted};
+use crate::{ChainError, Status};
 
-/// How long a node may take for an answer before it counts as gone.
-const ANSWER_TIMEOUT: Duration = Duration::from_secs(15);
-/// The first and the longest pause before a node whose application lags is asked again.
-const PAUSES: (Duration, Duration) = (Duration::from_millis(10), Duration::from_millis(500));
+/// How long a request may take before the node counts as unreachable.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
+/// The first and the longest delay before repeating a query to a node whose application lags.
+const LAG_RETRY_DELAYS: (Duration, Duration) =
+    (Duration::from_millis(10), Duration::from_millis(500));
 
-/// A node.
+/// A node's HTTP client, rate limiter and request counters.
 #[derive(Debug)]
-pub(super) struct NodeAt {
+pub(super) struct Endpoint {
     url: String,
-    /// The address as errors tell it: without a key or a password.
-    shown: String,
+    /// The URL without its API key or password, for errors and logs.
+    redacted: String,
     http: HttpClient,
-    /// Set once the node has said that it belongs to its chain.
+    /// Set once the node has reported the expected chain id.
     checked: OnceCell<()>,
-    turns: Turns,
-    /// Requests so far, by method.
+    limiter: RateLimiter,
+    /// Request counts by RPC method.
     requests: Mutex<BTreeMap<&'static str, u64>>,
 }
 
-impl NodeAt {
-    /// The node at an address, which takes so many requests a second, or any number.
-    pub(super) fn of(url: &str, most_a_second: Option<NonZeroU32>) -> Result<Self, ChainError> {
+impl Endpoint {
+    /// Creates an endpoint, optionally limited to `max_per_second` requests. It doesn't connect yet.
+    pub(super) fn of(url: &str, max_per_second: Option<NonZeroU32>) -> Result<Self, ChainError> {
         let unusable = |reason| ChainError::Address {
-            url: shown(url),
+            url: redacted(url),
             reason,
         };
-        // the library reads tcp://, as Cosmos tools write it, and then can't connect to it
+        // `tendermint-rpc` accepts the `tcp://` scheme that Cosmos tools use, but then can't connect to it.
         if let Some(reason) = no_scheme(url) {
             return Err(unusable(reason));
         }
         let address =
-            |error: tendermint_rpc::Error| unusable(discreet(&error.detail().to_string()));
+            |error: tendermint_rpc::Error| unusable(redact_urls(&error.detail().to_string()));
         let parsed: HttpClientUrl = url.parse().map_err(address)?;
         let client =
-            http(ANSWER_TIMEOUT).map_err(|error| address(tendermint_rpc::Error::http(error)))?;
+            http(REQUEST_TIMEOUT).map_err(|error| address(tendermint_rpc::Error::http(error)))?;
         let http = HttpClient::builder(parsed)
             .client(client)
             .build()
             .map_err(address)?;
         Ok(Self {
             url: url.to_owned(),
-            shown: shown(url),
+            redacted: redacted(url),
             http,
             checked: OnceCell::new(),
-            turns: Turns::at(most_a_second),
+            limiter: RateLimiter::at(max_per_second),
             requests: Mutex::default(),
         })
     }
 
-    /// Waits until there is room for another question beside those that it has.
-    pub(super) async fn room(&self, lane: Lane) -> Option<SemaphorePermit<'_>> {
-        self.turns.room(lane).await
+    /// Waits for a concurrency permit in this lane.
+    pub(super) async fn acquire(&self, lane: Lane) -> Option<SemaphorePermit<'_>> {
+        self.limiter.acquire(lane).await
     }
 
-    /// Waits until it takes another request.
-    pub(super) async fn turn(&self) {
-        self.turns.go().await;
+    /// Waits until the rate limit allows another request.
+    pub(super) async fn throttle(&self) {
+        self.limiter.throttle().await;
     }
 
-    /// The address as it was given.
+    /// Returns the URL as configured, which may contain secrets.
     pub(super) fn url(&self) -> &str {
         &self.url
     }
 
-    /// Scheme, host and port.
-    pub(super) fn shown(&self) -> &str {
-        &self.shown
+    /// Returns the scheme, host and port.
+    pub(super) fn redacted(&self) -> &str {
+        &self.redacted
     }
 
-    /// How often it was asked so far, by method.
+    /// Returns the request counts by RPC method.
     pub(super) fn requests(&self) -> BTreeMap<&'static str, u64> {
         let requests = self.requests.lock();
         requests.unwrap_or_else(PoisonError::into_inner).clone()
@@ -98,15 +100,16 @@ impl NodeAt {
     }
 
     pub(super) async fn ask<R: SimpleRequest>(&self, request: R) -> Result<R::Output, ChainError> {
-        self.turn().await;
+        self.throttle().await;
         let method = request.method();
         self.count(method.as_str());
-        // blocks may hold what nobody can parse; any other answer that can't be read is no node's, as a login page
+        // A block may contain undecodable data. Any other undecodable response, such as a login page, isn't from a
+        // node.
         let is_of_a_block = matches!(method, Method::Block | Method::BlockResults | Method::Tx);
         let answer = self.http.perform(request).await;
-        answer.map_err(|error| match ChainError::of_rpc(&self.shown, &error) {
+        answer.map_err(|error| match ChainError::of_rpc(&self.redacted, &error) {
             ChainError::Decode { reason, .. } if !is_of_a_block => ChainError::Transport {
-                node: self.shown.clone(),
+                node: self.redacted.clone(),
                 reason,
             },
             error => error,
@@ -117,7 +120,7 @@ impl NodeAt {
         Ok(decode::status(&self.ask(status::Request).await?))
     }
 
-    /// Where the chain stands, if it is this one: an address may come to lead to another.
+    /// Returns the status after checking the chain id, because a URL can be repointed to another chain.
     pub(super) async fn status_of(&self, chain_id: &str) -> Result<Status, ChainError> {
         let status = self.status().await?;
         if status.chain_id == chain_id {
@@ -126,31 +129,32 @@ impl NodeAt {
         Err(self.of_another_chain(chain_id, status.chain_id))
     }
 
-    /// That what it said is of another chain.
+    /// Builds the error for a node that reported the wrong chain id.
     pub(super) fn of_another_chain(&self, expected: &str, found: String) -> ChainError {
         ChainError::OtherChain {
-            node: self.shown.clone(),
+            node: self.redacted.clone(),
             expected: expected.to_owned(),
             found,
         }
     }
 
-    /// A node of another chain must never be believed.
+    /// Verifies the chain id on first use, so that a node of another chain is never trusted.
     pub(super) async fn check(&self, chain_id: &str) -> Result<(), ChainError> {
         let check = || async { self.status_of(chain_id).await.map(drop) };
         self.checked.get_or_try_init(check).await.map(|_| ())
     }
 
-    /// The application's answer as of a height or later, which is waited for a while: a node tells of a block before its
-    /// application has it, and behind one address may be several nodes, of which some lag. An answer without a height,
-    /// as some refusals are, is taken as it is.
-    pub(super) async fn fresh(
+    /// Repeats a query until it is answered from `height` or later, or `timeout` passes.
+    ///
+    /// A node reports a block before its application has applied it, and some nodes behind a load balancer may lag. A
+    /// response without a height, as some rejections are, is accepted as it is.
+    pub(super) async fn query_at_least(
         &self,
         request: abci_query::Request,
         height: u64,
-        patience: Duration,
+        timeout: Duration,
     ) -> Result<AbciQuery, ChainError> {
-        let mut pauses = Backoff::new(PAUSES.0, PAUSES.1);
+        let mut pauses = Backoff::new(LAG_RETRY_DELAYS.0, LAG_RETRY_DELAYS.1);
         let mut waited = Duration::ZERO;
         loop {
             let answer = self.ask(request.clone()).await?.response;
@@ -158,9 +162,9 @@ impl NodeAt {
             if found == 0 || found >= height {
                 return Ok(answer);
             }
-            if waited >= patience {
+            if waited >= timeout {
                 return Err(ChainError::Transport {
-                    node: self.shown.clone(),
+                    node: self.redacted.clone(),
                     reason: format!(
                         "it answers out of height {found}, and the chain is at {height}"
                     ),

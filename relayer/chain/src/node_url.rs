@@ -1,26 +1,27 @@
-//! A node's address as others may see it: a provider's key stands in the path or the query, a password before the host.
+//! Redacts node URLs and explains why one is unusable. A URL may hold a provider's API key in its path or query, or a
+//! password before its host.
 
-/// What an address in a text ends at.
-const ENDS: [char; 7] = [' ', '(', ')', '"', '\'', ',', '\n'];
+/// Characters that end a URL inside a longer text.
+const URL_TERMINATORS: [char; 7] = [' ', '(', ')', '"', '\'', ',', '\n'];
 
-/// The node's scheme, host and port.
-pub(crate) fn shown(url: &str) -> String {
+/// Returns only the scheme, host and port of a URL.
+pub(crate) fn redacted(url: &str) -> String {
     let Some((scheme, rest)) = url.split_once("://") else {
-        return hostless(url).to_owned();
+        return host_and_port(url).to_owned();
     };
-    format!("{scheme}://{}", hostless(rest))
+    format!("{scheme}://{}", host_and_port(rest))
 }
 
-/// What to do about an address to which no connection can be made.
+/// Returns advice for a user whose connection to this URL failed.
 pub fn no_connection(url: &str) -> String {
     let check = "no connection can be made; check that it runs at this host and port";
-    match url.strip_prefix("https://").map(hostless) {
+    match url.strip_prefix("https://").map(host_and_port) {
         Some(host) => format!("{check}, and if it has no certificate write http://{host}"),
         None => check.to_owned(),
     }
 }
 
-/// What is wrong with an address that is not one of the web, and how it is written; nothing where it is one.
+/// Returns an explanation with an example if the URL doesn't start with `http://` or `https://`, and `None` if it does.
 pub fn no_scheme(url: &str) -> Option<String> {
     let rest = match url.split_once("://") {
         Some(("http" | "https", _)) => return None,
@@ -29,31 +30,31 @@ pub fn no_scheme(url: &str) -> Option<String> {
     };
     Some(format!(
         "it must begin with http:// or https://, such as http://{}",
-        hostless(rest)
+        host_and_port(rest)
     ))
 }
 
-/// The authority without what stands before its host and behind it.
-fn hostless(rest: &str) -> &str {
+/// Strips the credentials, path, query and fragment from a URL that has no scheme.
+fn host_and_port(rest: &str) -> &str {
     let end = rest.find(['/', '?', '#']).unwrap_or(rest.len());
     let authority = rest.get(..end).unwrap_or_default();
     authority.rsplit('@').next().unwrap_or_default()
 }
 
-/// A text of a library about a request, with every address in it cut down to [`shown`].
-pub(crate) fn discreet(text: &str) -> String {
-    let mut told = String::with_capacity(text.len());
-    for word in text.split_inclusive(ENDS) {
+/// Applies [`redacted`] to every URL in a text, such as a library's error message.
+pub(crate) fn redact_urls(text: &str) -> String {
+    let mut output = String::with_capacity(text.len());
+    for word in text.split_inclusive(URL_TERMINATORS) {
         match word.contains("://") {
             true => {
-                let bare = word.trim_end_matches(ENDS).trim_end_matches(':');
-                told.push_str(&shown(bare));
-                told.push_str(word.get(bare.len()..).unwrap_or_default());
+                let bare = word.trim_end_matches(URL_TERMINATORS).trim_end_matches(':');
+                output.push_str(&redacted(bare));
+                output.push_str(word.get(bare.len()..).unwrap_or_default());
             }
-            false => told.push_str(word),
+            false => output.push_str(word),
         }
     }
-    told
+    output
 }
 
 #[cfg(test)]
@@ -73,7 +74,7 @@ mod tests {
             ("rpc.example.org/KEY", "rpc.example.org"),
             ("wss://rpc.example.org#KEY", "wss://rpc.example.org"),
         ] {
-            assert_eq!(shown(url), host);
+            assert_eq!(redacted(url), host);
         }
     }
 
@@ -81,8 +82,8 @@ mod tests {
     fn addresses_in_a_text_are_cut_down() {
         let text =
             "error sending request for url (http://h:1/v1/KEY): \"https://me:pass@h/KEY\", no more";
-        let told = "error sending request for url (http://h:1): \"https://h\", no more";
-        assert_eq!(discreet(text), told);
-        assert_eq!(discreet("no address: none"), "no address: none");
+        let output = "error sending request for url (http://h:1): \"https://h\", no more";
+        assert_eq!(redact_urls(text), output);
+        assert_eq!(redact_urls("no address: none"), "no address: none");
     }
 }

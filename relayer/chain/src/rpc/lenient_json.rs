@@ -1,8 +1,8 @@
-//! Answers of contracts that are newer than this program: what it does not know of them is left out.
+//! Deserializes responses from newer contracts by ignoring unknown fields.
 //!
-//! Types refuse unknown fields, as they must for messages, where a misspelt field would be a lost one. They also name the
-//! fields that they know whenever they are read, and nothing else is shown to them here. What can't be left out, such as
-//! a kind of thing that nobody here has heard of, is an error as ever: it must not be taken for something else.
+//! The API types deny unknown fields, because a misspelt field in a message would otherwise be lost silently. Serde
+//! passes each struct's field names to the deserializer, so this one drops all other fields first. An unknown enum
+//! variant is still an error, because it must not be mistaken for a known one.
 
 use serde::de::value::{MapDeserializer, SeqDeserializer};
 use serde::de::{
@@ -12,24 +12,24 @@ use serde::de::{
 use serde::forward_to_deserialize_any;
 use serde_json::{Error, Value};
 
-/// Reads JSON, without the fields that the type does not know.
+/// Deserializes JSON bytes, ignoring unknown fields.
 pub(super) fn from_slice<T: DeserializeOwned>(json: &[u8]) -> Result<T, Error> {
     // Most answers have no unknown field, and reading them directly is several times faster.
-    serde_json::from_slice(json).or_else(|_| known(serde_json::from_slice(json)?))
+    serde_json::from_slice(json).or_else(|_| from_value_lenient(serde_json::from_slice(json)?))
 }
 
-/// Reads a value, without the fields that the type does not know.
+/// Deserializes a JSON value, ignoring unknown fields even if the type denies them.
 ///
 /// # Errors
-/// It lacks a field, or has something that can't be left out.
-pub fn known<T: DeserializeOwned>(value: Value) -> Result<T, Error> {
-    T::deserialize(Known(value))
+/// Fails if a required field is missing, a value has the wrong type or an enum variant is unknown.
+pub fn from_value_lenient<T: DeserializeOwned>(value: Value) -> Result<T, Error> {
+    T::deserialize(Lenient(value))
 }
 
-/// A value of which types see what they know.
-struct Known(Value);
+/// A deserializer that hides the fields a struct doesn't declare.
+struct Lenient(Value);
 
-impl IntoDeserializer<'_, Error> for Known {
+impl IntoDeserializer<'_, Error> for Lenient {
     type Deserializer = Self;
 
     fn into_deserializer(self) -> Self {
@@ -37,19 +37,19 @@ impl IntoDeserializer<'_, Error> for Known {
     }
 }
 
-impl<'de> Deserializer<'de> for Known {
+impl<'de> Deserializer<'de> for Lenient {
     type Error = Error;
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         match self.0 {
             Value::Array(items) => {
-                let mut items = SeqDeserializer::new(items.into_iter().map(Known));
+                let mut items = SeqDeserializer::new(items.into_iter().map(Lenient));
                 let value = visitor.visit_seq(&mut items)?;
                 items.end()?;
                 Ok(value)
             }
             Value::Object(fields) => {
-                let fields = fields.into_iter().map(|(key, value)| (key, Known(value)));
+                let fields = fields.into_iter().map(|(key, value)| (key, Lenient(value)));
                 let mut fields = MapDeserializer::new(fields);
                 let value = visitor.visit_map(&mut fields)?;
                 fields.end()?;
@@ -108,7 +108,7 @@ impl<'de> Deserializer<'de> for Known {
     }
 }
 
-/// A variant and what it holds.
+/// An enum variant's name and content.
 struct Variant {
     name: String,
     value: Value,
@@ -116,15 +116,15 @@ struct Variant {
 
 impl<'de> EnumAccess<'de> for Variant {
     type Error = Error;
-    type Variant = Known;
+    type Variant = Lenient;
 
-    fn variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<(S::Value, Known), Error> {
+    fn variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<(S::Value, Lenient), Error> {
         let name = seed.deserialize(Value::String(self.name))?;
-        Ok((name, Known(self.value)))
+        Ok((name, Lenient(self.value)))
     }
 }
 
-impl<'de> VariantAccess<'de> for Known {
+impl<'de> VariantAccess<'de> for Lenient {
     type Error = Error;
 
     fn unit_variant(self) -> Result<(), Error> {

@@ -1,4 +1,4 @@
-//! Blocks, one after the other.
+//! Reads blocks in order of height, and retries while the node is unreachable.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -7,21 +7,21 @@ use futures::Stream;
 use tokio_util::sync::ReusableBoxFuture;
 use tracing::warn;
 
-use super::rhythm::Rhythm;
-use super::{BlockFeed, BlockView, ChainError, Node, Wake};
+use super::intervals::BlockIntervals;
 use crate::clock::{Backoff, Clock};
+use crate::{BlockFeed, BlockSubscription, BlockView, ChainError, Node};
 
-/// How often a reader looks and how long it waits for a node that is gone. Where blocks come at intervals it looks when the
-/// next one may be there.
+/// Polling and retry intervals of a [`BlockReader`]. If blocks arrive at regular intervals, the reader also skips polls
+/// until the next block is nearly due.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Pace {
-    /// From one look for a new block to the next, if nothing wakes it before.
+pub struct PollConfig {
+    /// The time between polls for a new block, unless a notification ends the wait early.
     pub poll: Duration,
-    /// The longest wait for a node that is gone; the waits start short and double.
+    /// The longest backoff for an unreachable node. The backoff starts short and doubles.
     pub most: Duration,
 }
 
-impl Default for Pace {
+impl Default for PollConfig {
     fn default() -> Self {
         Self {
             poll: Duration::from_secs(1),
@@ -30,133 +30,137 @@ impl Default for Pace {
     }
 }
 
-/// The first wait for a node that is gone.
-const FIRST_WAIT: Duration = Duration::from_millis(200);
+/// The first backoff for an unreachable node.
+const FIRST_BACKOFF: Duration = Duration::from_millis(200);
 
-/// Reads every block by height, starting where it is told to.
+/// Reads every block by height, from a given starting height.
 ///
-/// What it guarantees, each with a test:
-/// - **No gap, no repetition**: the block after height h is that of height h + 1.
-/// - **Nothing is dropped**: all transactions of a block, failed ones and those with equal events too, in order.
-/// - **Patience**: a node that is gone is waited for, with growing waits; so is a block that isn't there yet.
-/// - **Honesty**: an answer that says that a block can't be had (thrown away by the node, unreadable) is given as an
-///   error, and the reader stays where it is. Whoever reads decides: another node, or [`BlockReader::skip_to`].
-/// - **No loss by cancelling**: a [`BlockReader::next`] that is dropped half-way has moved nothing, and the next one goes on
-///   with its question and its wait, so that a reader who is interrupted all the time gets on all the same.
-/// - **The socket only wakes**: a [`Wake`] shortens a wait; nothing is read from it, so it may lose what it likes.
-/// - **Told as read**: a [`BlockFeed`] tells each block to whoever waits for a transaction.
+/// Each of these guarantees has a test:
+/// - **No gaps or repeats**: the block after height h is the block at height h + 1.
+/// - **Nothing is dropped**: a block has all its transactions in order, including failed ones and those with equal
+///   events.
+/// - **Retries**: the reader waits for an unreachable node with exponential backoff, and for a block that doesn't exist
+///   yet.
+/// - **No silent skips**: a pruned or undecodable block is returned as an error, and the reader stays at that height.
+///   The caller can switch nodes or call [`BlockReader::skip_to`].
+/// - **Cancel safety**: dropping a [`BlockReader::next`] future doesn't advance the reader. The next call resumes the
+///   same request or wait, so a reader that is constantly interrupted still makes progress.
+/// - **The websocket is only a hint**: a [`BlockSubscription`] shortens waits. No data is read from it, so it may lose
+///   messages.
+/// - **Blocks are shared**: a [`BlockFeed`] passes each block to the writers that are waiting for a transaction.
 #[derive(Debug)]
 pub struct BlockReader<N> {
     node: N,
     clock: Arc<dyn Clock>,
     next: u64,
-    pace: Pace,
-    wake: Option<Wake>,
+    config: PollConfig,
+    subscription: Option<BlockSubscription>,
     feed: BlockFeed,
-    rhythm: Rhythm,
+    intervals: BlockIntervals,
     backoff: Backoff,
-    /// A question that is under way, also if nobody waits for its answer just now.
-    asking: Option<ReusableBoxFuture<'static, Answer>>,
-    /// Whether that question may have been asked too early: if there is no block, it is asked again at once.
+    /// The pending request, kept here so that it survives a cancelled call to `next`.
+    in_flight: Option<ReusableBoxFuture<'static, Answer>>,
+    /// Whether the pending request may predate the block. If it finds no block, it is repeated immediately.
     is_early: bool,
-    /// The wait before the next question, which says whether it was cut short.
-    pausing: Option<ReusableBoxFuture<'static, bool>>,
-    /// Whether somebody has said that the next block is there.
+    /// The wait before the next request. It resolves to true if a notification ended it early.
+    pending_pause: Option<ReusableBoxFuture<'static, bool>>,
+    /// Whether a notification has announced the next block.
     is_announced: bool,
 }
 
 type Answer = Result<Option<BlockView>, ChainError>;
 
 impl<N: Node + Clone> BlockReader<N> {
-    /// A reader whose first block is that of height `from`; there is no block 0.
-    pub fn new(node: N, clock: Arc<dyn Clock>, from: u64, pace: Pace) -> Self {
+    /// Creates a reader that starts at height `from`, or at 1 if `from` is 0.
+    pub fn new(node: N, clock: Arc<dyn Clock>, from: u64, config: PollConfig) -> Self {
         Self {
             node,
             clock,
             next: from.max(1),
-            pace,
-            wake: None,
+            config,
+            subscription: None,
             feed: BlockFeed::default(),
-            rhythm: Rhythm::default(),
-            backoff: Backoff::new(FIRST_WAIT, pace.most),
-            asking: None,
+            intervals: BlockIntervals::default(),
+            backoff: Backoff::new(FIRST_BACKOFF, config.most),
+            in_flight: None,
             is_early: false,
-            pausing: None,
+            pending_pause: None,
             is_announced: false,
         }
     }
 
-    /// Lets a new block's announcement cut waits short.
+    /// Ends the reader's waits early whenever the subscription announces a block.
     #[must_use]
-    pub fn woken_by(mut self, wake: Wake) -> Self {
-        self.wake = Some(wake);
+    pub fn woken_by(mut self, subscription: BlockSubscription) -> Self {
+        self.subscription = Some(subscription);
         self
     }
 
-    /// Tells each block to this feed. Where nothing else wakes the reader, a transaction that leaves does.
+    /// Publishes each block to this feed. A reader without a subscription is also woken when a writer of the feed
+    /// broadcasts a transaction.
     #[must_use]
     pub fn telling(mut self, feed: BlockFeed) -> Self {
         self.feed = feed;
         self
     }
 
-    /// The height of the block that comes next.
+    /// Returns the height of the block that [`BlockReader::next`] will return.
     pub fn next_height(&self) -> u64 {
         self.next
     }
 
-    /// Leaves out the blocks below `height`: for a reader whose node has thrown them away, after it has read the
-    /// contracts' state instead. Never goes back.
+    /// Skips the blocks below `height`, and never moves backwards. Use it when the node has pruned those blocks, after
+    /// reading the contracts' state instead.
     pub fn skip_to(&mut self, height: u64) {
         if height > self.next {
             self.go_to(height);
         }
     }
 
-    /// Goes on with the block of this height, which may be read again: for a chain that was set back.
+    /// Continues at `height`, even if that block was already read. Use it after a chain rollback.
     pub fn go_to(&mut self, height: u64) {
         self.next = height.max(1);
-        self.feed.jump();
-        self.asking = None;
+        self.feed.publish_gap();
+        self.in_flight = None;
         self.look_now();
     }
 
-    /// Ends the wait before the next question to the node. An answer that is under way doesn't count as one to this.
+    /// Ends the current wait. If a request is already pending and finds no block, the reader repeats it immediately.
     pub fn look_now(&mut self) {
-        self.pausing = None;
-        self.is_early = self.asking.is_some();
+        self.pending_pause = None;
+        self.is_early = self.in_flight.is_some();
     }
 
-    /// The next block, once there is one.
+    /// Waits for the next block and returns it.
     pub async fn next(&mut self) -> Result<BlockView, ChainError> {
         loop {
-            if let Some(pause) = &mut self.pausing {
+            if let Some(pause) = &mut self.pending_pause {
                 self.is_announced |= pause.get_pin().await;
-                self.pausing = None;
+                self.pending_pause = None;
             }
-            let asking = self.asking.get_or_insert_with(|| {
+            let in_flight = self.in_flight.get_or_insert_with(|| {
                 let (node, height) = (self.node.clone(), self.next);
                 ReusableBoxFuture::new(async move { node.block(height).await })
             });
-            let answer = asking.get_pin().await;
-            self.asking = None;
+            let answer = in_flight.get_pin().await;
+            self.in_flight = None;
             let is_early = std::mem::take(&mut self.is_early);
             match answer {
                 Ok(Some(block)) => {
                     self.backoff.reset();
                     self.next += 1;
                     self.is_announced = false;
-                    self.rhythm.beat(self.clock.now());
-                    self.feed.tell(&block);
-                    if !self.rest().is_zero() {
-                        self.pause(self.rest(), true);
+                    self.intervals.record(self.clock.now());
+                    self.feed.publish(&block);
+                    if !self.idle_time().is_zero() {
+                        self.pause(self.idle_time(), true);
                     }
                     return Ok(block);
                 }
                 Ok(None) if is_early => {}
                 Ok(None) => {
                     self.backoff.reset();
-                    self.pause(self.pace.poll.max(self.rest()), true);
+                    self.pause(self.config.poll.max(self.idle_time()), true);
                 }
                 Err(error) if error.is_retry() => {
                     let wait = self.backoff.step();
@@ -168,7 +172,7 @@ impl<N: Node + Clone> BlockReader<N> {
         }
     }
 
-    /// All blocks, for ever. An error doesn't end it: the next item tries the same height again.
+    /// Returns an endless stream of blocks. After an error, the next item retries the same height.
     pub fn into_stream(self) -> impl Stream<Item = Result<BlockView, ChainError>> {
         futures::stream::unfold(self, |mut reader| async move {
             let block = reader.next().await;
@@ -176,31 +180,34 @@ impl<N: Node + Clone> BlockReader<N> {
         })
     }
 
-    /// For how long it is not worth looking.
-    fn rest(&self) -> Duration {
+    /// Returns how long polling can be skipped because no block is expected.
+    fn idle_time(&self) -> Duration {
         if self.is_announced {
             return Duration::ZERO;
         }
-        let is_told = self.wake.as_ref().is_some_and(Wake::is_promised);
-        self.rhythm.rest(self.clock.now(), is_told)
+        let is_subscribed = self
+            .subscription
+            .as_ref()
+            .is_some_and(BlockSubscription::is_connected);
+        self.intervals.idle_time(self.clock.now(), is_subscribed)
     }
 
     fn pause(&mut self, wait: Duration, may_be_woken: bool) {
         let clock = Arc::clone(&self.clock);
-        let alarm = self
-            .wake
+        let wakeup = self
+            .subscription
             .as_ref()
-            .map_or_else(|| self.feed.bell(), Wake::alarm);
-        let alarm = may_be_woken.then_some(alarm);
-        self.pausing = Some(ReusableBoxFuture::new(async move {
-            match alarm {
+            .map_or_else(|| self.feed.sent_signal(), BlockSubscription::wakeup);
+        let wakeup = may_be_woken.then_some(wakeup);
+        self.pending_pause = Some(ReusableBoxFuture::new(async move {
+            match wakeup {
                 None => {
                     clock.sleep(wait).await;
                     false
                 }
-                Some(alarm) => tokio::select! {
+                Some(wakeup) => tokio::select! {
                     () = clock.sleep(wait) => false,
-                    () = alarm.notified() => true,
+                    () = wakeup.notified() => true,
                 },
             }
         }));
@@ -211,16 +218,16 @@ impl<N: Node + Clone> BlockReader<N> {
 mod tests {
     use futures::StreamExt;
 
-    use super::super::fake::{FakeNode, Fault};
     use super::*;
     use crate::clock::ManualClock;
+    use crate::fake_node::{FakeNode, Fault};
 
     fn reader(node: &FakeNode, from: u64) -> BlockReader<FakeNode> {
         BlockReader::new(
             node.clone(),
             Arc::new(ManualClock::eager(0)),
             from,
-            Pace::default(),
+            PollConfig::default(),
         )
     }
 
@@ -267,9 +274,9 @@ mod tests {
         node.mine(1);
         node.fail_next(&[Fault::Gone; 4]);
         let clock = Arc::new(ManualClock::at(0));
-        let mut reader = BlockReader::new(node.clone(), clock.clone(), 1, Pace::default());
+        let mut reader = BlockReader::new(node.clone(), clock.clone(), 1, PollConfig::default());
         for wait in [200, 400, 800, 1600] {
-            // interrupted again and again, it neither asks more often nor waits longer
+            // However often it is interrupted, the reader neither polls more often nor waits longer.
             for passes in [wait - 1, 1] {
                 tokio::select! {
                     biased;
@@ -286,14 +293,15 @@ mod tests {
     #[tokio::test]
     async fn a_new_block_wakes_the_reader_before_its_poll() {
         let node = FakeNode::new();
-        let (alarm, wake) = Wake::by_hand();
+        let (wakeup, subscription) = BlockSubscription::by_hand();
         let clock = Arc::new(ManualClock::at(0));
-        let mut reader = BlockReader::new(node.clone(), clock, 1, Pace::default()).woken_by(wake);
+        let mut reader =
+            BlockReader::new(node.clone(), clock, 1, PollConfig::default()).woken_by(subscription);
         let read = tokio::spawn(async move { reader.next().await.unwrap().height });
         tokio::task::yield_now().await;
         assert!(!read.is_finished());
         node.mine(1);
-        alarm.notify_one();
+        wakeup.notify_one();
         assert_eq!(read.await.unwrap(), 1);
     }
 }

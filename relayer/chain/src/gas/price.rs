@@ -1,40 +1,40 @@
-//! What a unit of gas costs.
+//! Exact decimal gas prices.
 
 use std::fmt;
 use std::str::FromStr;
 
 use thiserror::Error;
 
-/// More digits behind the point than any chain uses; keeps the arithmetic far from its limits.
+/// The maximum number of decimal places. No chain uses more, and it keeps the arithmetic far from overflow.
 const MAX_SCALE: u32 = 18;
 
-/// A text that is no gas price.
+/// The error for text that isn't a valid gas price.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("gas price {0} is not an amount and a denomination, such as 0.025ustake")]
 pub struct GasPriceError(String);
 
-/// What a unit of gas costs: an exact decimal fraction of a denomination.
+/// The price of one unit of gas, as an exact decimal amount of a denomination.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GasPrice {
-    /// The digits without the point.
+    /// The amount multiplied by 10 to the power of `scale`.
     units: u128,
-    /// How many of them stand behind the point.
+    /// The number of decimal places.
     scale: u32,
     denom: String,
 }
 
 impl GasPrice {
-    /// The price that is written as a whole number of 10⁻¹⁸ of a denomination, as chains encode decimal fractions.
+    /// Creates a price from an integer count of 10⁻¹⁸ units, which is how chains encode decimals.
     pub fn of_atomics(units: u128, denom: &str) -> Self {
         Self {
             units,
             scale: MAX_SCALE,
             denom: denom.to_owned(),
         }
-        .shortened()
+        .normalized()
     }
 
-    /// The least price at which so much gas costs this fee; of no gas it is 0.
+    /// Returns the price at which `gas` costs `fee`, rounded up to nine decimal places. Returns 0 if `gas` is 0.
     pub fn of_fee(fee: u128, gas: u64, denom: &str) -> Self {
         const SCALE: u32 = 9;
         let units = fee.saturating_mul(10_u128.pow(SCALE));
@@ -46,21 +46,21 @@ impl GasPrice {
             scale: SCALE,
             denom: denom.to_owned(),
         }
-        .shortened()
+        .normalized()
     }
 
-    /// The denomination.
+    /// Returns the denomination in which fees are paid.
     pub fn denom(&self) -> &str {
         &self.denom
     }
 
-    /// The fee for that much gas, rounded up: one unit too little is refused, one too much is not missed.
+    /// Returns the fee for `gas`. It rounds up, because the chain rejects a fee that is one unit short.
     pub fn fee(&self, gas: u64) -> u128 {
         let whole = self.units.saturating_mul(u128::from(gas));
         whole.div_ceil(10_u128.pow(self.scale))
     }
 
-    /// So many per cent of it.
+    /// Scales the price by a percentage: 110 adds 10%.
     #[must_use]
     pub fn percent(&self, percent: u64) -> Self {
         Self {
@@ -68,18 +68,18 @@ impl GasPrice {
             scale: self.scale + 2,
             denom: self.denom.clone(),
         }
-        .shortened()
+        .normalized()
     }
 
-    /// Whether it is higher than another price in the same denomination.
+    /// Returns whether this price is higher than `other`, which must have the same denomination.
     pub fn is_above(&self, other: &Self) -> bool {
         let scale = self.scale.max(other.scale);
         let at_scale = |price: &Self| price.units.saturating_mul(10_u128.pow(scale - price.scale));
         at_scale(self) > at_scale(other)
     }
 
-    /// Without zeros at the end, and with no more digits than there may be.
-    fn shortened(mut self) -> Self {
+    /// Removes trailing zeros, and rounds up to at most `MAX_SCALE` decimal places.
+    fn normalized(mut self) -> Self {
         while self.scale > 0 && (self.units.is_multiple_of(10) || self.scale > MAX_SCALE) {
             self.units = self.units.div_ceil(10);
             self.scale -= 1;
@@ -127,7 +127,7 @@ impl FromStr for GasPrice {
     }
 }
 
-/// Whether a text can be a denomination: as the chain's core has it.
+/// Returns whether the text is a valid denomination by the Cosmos SDK's rules.
 pub fn is_denom(text: &str) -> bool {
     let mut letters = text.chars();
     letters.next().is_some_and(|c| c.is_ascii_alphabetic())

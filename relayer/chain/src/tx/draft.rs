@@ -1,4 +1,4 @@
-//! A transaction in direct mode: drafted, priced, signed.
+//! Encodes and signs transactions.
 
 use std::fmt;
 
@@ -11,35 +11,35 @@ use cosmos_sdk_proto::cosmos::tx::v1beta1::{
 };
 use prost::{Message, Name};
 
-use super::{Account, Signer, SignerError, TxHash};
+use crate::{Account, Signer, SignerError, TxHash};
 
-/// A transaction before it is signed.
+/// An unsigned transaction.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Draft {
-    /// Its messages, all or none of which happen.
+    /// The messages, which succeed or fail together.
     pub messages: Vec<Any>,
-    /// A note that everybody can read.
+    /// A public note.
     pub memo: String,
-    /// The last height whose block may hold it; 0 is for ever.
+    /// The last height at which the transaction can be included, or 0 for no limit.
     pub timeout_height: u64,
-    /// The gas it may use.
+    /// The most gas that the transaction may use.
     pub gas_limit: u64,
-    /// What it pays for that.
+    /// The fee, which is charged in full however much gas is used.
     pub fee: Vec<Coin>,
-    /// Who pays it by a fee grant; nobody but the signer if `None`.
+    /// The account that pays through a fee grant, or `None` if the signer pays.
     pub granter: Option<String>,
-    /// The chain it is for.
+    /// The chain id, which the signature covers.
     pub chain_id: String,
-    /// The signing account's numbers.
+    /// The signer's account number and sequence.
     pub account: Account,
 }
 
-/// A signed transaction.
+/// A signed transaction, ready to broadcast.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Signed {
-    /// Its bytes, as they are sent.
+    /// The encoded `TxRaw`.
     pub bytes: Vec<u8>,
-    /// Its hash.
+    /// The hash of `bytes`.
     pub hash: TxHash,
 }
 
@@ -52,7 +52,8 @@ impl fmt::Debug for Signed {
 }
 
 impl Draft {
-    /// With the signature that a wallet made of it as amino JSON; for a simulation with neither key nor signature.
+    /// Encodes the transaction with a wallet's Amino JSON signature. For a simulation, pass no key and an empty
+    /// signature.
     pub fn by_amino(&self, public_key: Option<[u8; 33]>, signature: Vec<u8>) -> Vec<u8> {
         TxRaw {
             body_bytes: self.body(),
@@ -99,7 +100,7 @@ impl Draft {
         .encode_to_vec()
     }
 
-    /// The bytes to try it with: everything but a signature.
+    /// Encodes the transaction with an empty signature, for a simulation.
     pub fn unsigned(&self, public_key: [u8; 33]) -> Vec<u8> {
         TxRaw {
             body_bytes: self.body(),
@@ -109,7 +110,7 @@ impl Draft {
         .encode_to_vec()
     }
 
-    /// Signs it.
+    /// Signs the transaction in direct mode.
     pub async fn sign(&self, signer: &dyn Signer) -> Result<Signed, SignerError> {
         let (body_bytes, auth_info_bytes) = (
             self.body(),
@@ -135,10 +136,10 @@ impl Draft {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{LocalSigner, coin, send};
     use super::*;
+    use crate::{LocalSigner, coin, send};
 
-    /// The same transaction signed by another implementation, cosmrs, has the same bytes.
+    /// cosmrs, an independent implementation, produces the same bytes.
     #[tokio::test]
     async fn a_signed_transaction_is_what_cosmrs_makes_of_it() {
         use cosmrs::tx::{Body, Fee, SignDoc, SignerInfo};

@@ -1,14 +1,14 @@
-//! Where chains tell what gas costs.
+//! Queries the current gas price from the node and the chain's fee market.
 
 use cosmos_sdk_proto::cosmos::base::v1beta1::DecCoin;
 use prost::Message;
 
-use super::{ChainError, Client, GasPrice};
+use crate::{ChainError, Client, GasPrice};
 
-/// The code with which an application refuses a question that it does not know.
+/// The SDK's error code for an unknown query.
 const UNKNOWN: u32 = 6;
 
-/// Skip's fee market, as `feemarket.feemarket.v1.GasPriceRequest`.
+/// `feemarket.feemarket.v1.GasPriceRequest`, for Skip's fee market.
 #[derive(Clone, PartialEq, Message)]
 struct GasPriceRequest {
     #[prost(string, tag = "1")]
@@ -21,7 +21,7 @@ struct GasPriceResponse {
     price: Option<DecCoin>,
 }
 
-/// Osmosis' base fee, as `osmosis.txfees.v1beta1.QueryEipBaseFeeRequest`.
+/// `osmosis.txfees.v1beta1.QueryEipBaseFeeRequest`, for the Osmosis base fee.
 #[derive(Clone, PartialEq, Message)]
 struct BaseFeeRequest {}
 
@@ -31,17 +31,17 @@ struct BaseFeeResponse {
     base_fee: String,
 }
 
-/// Asks what gas costs on a chain, and remembers where it does not tell.
+/// Queries a chain's gas price, and remembers which fee modules the chain doesn't have.
 #[derive(Debug)]
-pub struct Market {
+pub struct FeeMarket {
     client: Client,
     denom: String,
     has_fee_market: bool,
     has_base_fee: bool,
 }
 
-impl Market {
-    /// The market of a chain, in this denomination.
+impl FeeMarket {
+    /// Creates a source of gas prices in `denom`.
     pub fn new(client: Client, denom: &str) -> Self {
         Self {
             client,
@@ -51,19 +51,19 @@ impl Market {
         }
     }
 
-    /// The least price that a transaction gets into a block with: the node's own, or that of the chain's fee market if it
-    /// has one and that is higher. `None` if it is nowhere told.
+    /// Returns the lowest price at which a transaction is accepted: the higher of the node's minimum and the fee
+    /// market's price. Returns `None` if neither is available.
     pub async fn price(&mut self) -> Result<Option<GasPrice>, ChainError> {
         const FEE_MARKET: &str = "/feemarket.feemarket.v1.Query/GasPrice";
         const BASE_FEE: &str = "/osmosis.txfees.v1beta1.Query/GetEipBaseFee";
         let mut price = self.client.minimum_gas_price(&self.denom).await?;
-        let mut told = Vec::new();
+        let mut reported = Vec::new();
         if self.has_fee_market {
             let denom = self.denom.clone();
             let request = GasPriceRequest { denom };
             let asked = self.client.query(FEE_MARKET, &request).await;
-            let answer: Option<GasPriceResponse> = known(asked, &mut self.has_fee_market)?;
-            told.extend(
+            let answer: Option<GasPriceResponse> = if_supported(asked, &mut self.has_fee_market)?;
+            reported.extend(
                 answer
                     .and_then(|answer| answer.price)
                     .map(|price| price.amount),
@@ -71,10 +71,10 @@ impl Market {
         }
         if self.has_base_fee {
             let asked = self.client.query(BASE_FEE, &BaseFeeRequest {}).await;
-            let answer: Option<BaseFeeResponse> = known(asked, &mut self.has_base_fee)?;
-            told.extend(answer.map(|answer| answer.base_fee));
+            let answer: Option<BaseFeeResponse> = if_supported(asked, &mut self.has_base_fee)?;
+            reported.extend(answer.map(|answer| answer.base_fee));
         }
-        for atomics in told {
+        for atomics in reported {
             let units = atomics.parse().map_err(|_| ChainError::Decode {
                 what: "the price of gas".to_owned(),
                 reason: format!("{atomics} is no number"),
@@ -88,8 +88,8 @@ impl Market {
     }
 }
 
-/// The answer, if the application understands the question; if not it is not asked again.
-fn known<R>(answer: Result<R, ChainError>, has: &mut bool) -> Result<Option<R>, ChainError> {
+/// Turns a rejected query into `None`. Clears `has` if the chain doesn't know the query, so that it isn't sent again.
+fn if_supported<R>(answer: Result<R, ChainError>, has: &mut bool) -> Result<Option<R>, ChainError> {
     match answer {
         Ok(answer) => Ok(Some(answer)),
         Err(ChainError::Refused { refusal, .. }) => {

@@ -1,4 +1,4 @@
-//! A node for tests that decodes real transactions and keeps sequences, and fails as told.
+//! An in-memory node for tests. It decodes real transactions, tracks sequences and injects faults.
 
 use std::collections::{HashMap, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -9,18 +9,18 @@ use cosmos_sdk_proto::cosmos::tx::v1beta1::{AuthInfo, TxBody, TxRaw};
 use cosmrs::crypto::PublicKey;
 use prost::Message;
 
-use super::{
+use crate::{
     Account, BlockView, ChainError, Event, Node, Refusal, Simulation, Status, TxHash, TxResult,
 };
 
-/// What becomes of one call.
+/// The fault to inject into one call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Fault {
-    /// It is answered.
+    /// The call succeeds.
     None,
-    /// It never arrives.
+    /// The request never arrives.
     Gone,
-    /// It arrives; its answer does not.
+    /// The request is processed, but the response is lost.
     AnswerLost,
 }
 
@@ -40,10 +40,10 @@ struct State {
     broadcasts: u32,
     simulations: u32,
     lookups: u32,
-    /// What simulations say will happen.
-    foretold: Vec<Event>,
-    /// Messages with these bytes in them can't be done.
-    spoilt: Option<Vec<u8>>,
+    /// The events that simulations return.
+    simulated_events: Vec<Event>,
+    /// Simulations reject any message that contains these bytes.
+    rejected: Option<Vec<u8>>,
 }
 
 #[derive(Debug, Clone)]
@@ -86,7 +86,7 @@ impl FakeNode {
         }
     }
 
-    /// A block is made whenever somebody asks where the chain stands, or for a block that isn't there.
+    /// Mines a block on every status request, and on every request for a block that doesn't exist yet.
     pub(super) fn mine_when_asked(&self) {
         self.state().mines_when_asked = true;
     }
@@ -99,12 +99,12 @@ impl FakeNode {
         self.state().pruned_below = height;
     }
 
-    /// The next calls' faults, one a call.
+    /// Queues faults for the next calls, one per call.
     pub(super) fn fail_next(&self, faults: &[Fault]) {
         self.state().faults.extend(faults);
     }
 
-    /// The next broadcasts' faults.
+    /// Queues faults for the next broadcasts only.
     pub(super) fn fail_broadcasts(&self, faults: &[Fault]) {
         self.state().broadcast_faults.extend(faults);
     }
@@ -117,16 +117,16 @@ impl FakeNode {
         self.state().failures.push_back(refusal(code, log));
     }
 
-    pub(super) fn foretell(&self, events: Vec<Event>) {
-        self.state().foretold = events;
+    pub(super) fn set_simulated_events(&self, events: Vec<Event>) {
+        self.state().simulated_events = events;
     }
 
-    /// Messages with these bytes in them can't be done.
-    pub(super) fn spoil(&self, bytes: &[u8]) {
-        self.state().spoilt = Some(bytes.to_vec());
+    /// Makes simulations reject any message that contains these bytes.
+    pub(super) fn reject_messages_with(&self, bytes: &[u8]) {
+        self.state().rejected = Some(bytes.to_vec());
     }
 
-    /// The next transactions are taken and forgotten.
+    /// Accepts the next `count` transactions and then drops them.
     pub(super) fn forget_next(&self, count: u32) {
         self.state().forgets = count;
     }
@@ -139,12 +139,12 @@ impl FakeNode {
         self.state().simulations
     }
 
-    /// How often somebody has asked for a transaction by its hash.
+    /// Returns the number of transaction lookups by hash.
     pub(super) fn lookups(&self) -> u32 {
         self.state().lookups
     }
 
-    /// The hashes of all transactions in blocks, in order.
+    /// Returns the hashes of all included transactions, in order.
     pub(super) fn included(&self) -> Vec<TxHash> {
         let state = self.state();
         state
@@ -155,7 +155,7 @@ impl FakeNode {
             .collect()
     }
 
-    /// Another transaction of the account gets into a block.
+    /// Simulates another client using the account's next sequence.
     pub(super) fn use_sequence(&self, address: &str) {
         let mut state = self.state();
         state.accounts.get_mut(address).unwrap().sequence += 1;
@@ -193,7 +193,7 @@ fn answer<T>(fault: Fault, call: impl FnOnce() -> Result<T, ChainError>) -> Resu
     }
 }
 
-/// One of the transaction, and one of each of its messages.
+/// Returns one event for the transaction and one for each message.
 fn events(messages: usize) -> Vec<Event> {
     let of_the_tx = Event {
         kind: "tx".to_owned(),
@@ -206,7 +206,7 @@ fn events(messages: usize) -> Vec<Event> {
     std::iter::once(of_the_tx).chain(of_messages).collect()
 }
 
-/// Each message is answered with its place.
+/// Encodes one response per message, which holds the message's index.
 fn answers(messages: usize) -> Vec<u8> {
     let answers = (0..messages).map(|index| Any {
         type_url: "/answer".to_owned(),
@@ -295,13 +295,18 @@ impl State {
         })
     }
 
-    /// That a message can't be done, if so.
-    fn spoilt(&self, tx: &[u8]) -> Option<Refusal> {
-        let spoilt = self.spoilt.as_ref()?;
+    /// Returns the error for the first message that contains the rejected bytes.
+    fn rejected(&self, tx: &[u8]) -> Option<Refusal> {
+        let rejected = self.rejected.as_ref()?;
         let raw = TxRaw::decode(tx).unwrap();
         let body = TxBody::decode(raw.body_bytes.as_slice()).unwrap();
-        let is_spoilt = |message: &Any| message.value.windows(spoilt.len()).any(|it| it == spoilt);
-        let index = body.messages.iter().position(is_spoilt)?;
+        let is_rejected = |message: &Any| {
+            message
+                .value
+                .windows(rejected.len())
+                .any(|it| it == rejected)
+        };
+        let index = body.messages.iter().position(is_rejected)?;
         let log = format!("failed to execute message; message index: {index}: it can't be done");
         Some(refusal(7, &log))
     }
@@ -363,10 +368,10 @@ impl Node for FakeNode {
                 refusal,
             };
             let sent = state.check(&tx).map_err(refused)?;
-            if let Some(refusal) = state.spoilt(&tx) {
+            if let Some(refusal) = state.rejected(&tx) {
                 return Err(refused(refusal));
             }
-            let events = state.foretold.clone();
+            let events = state.simulated_events.clone();
             let messages = u64::try_from(sent.messages).unwrap();
             Ok(Simulation {
                 gas: 100_001 * messages,

@@ -1,7 +1,7 @@
 //! Jobs that go together.
 
-use super::super::super::coin;
 use super::*;
+use crate::coin;
 
 /// Jobs that are brought at once, each with an amount of its own; together they may take this much gas.
 async fn bring(suite: &Suite, jobs: u128) -> Vec<Result<Included, WriteError>> {
@@ -41,7 +41,7 @@ async fn jobs_that_wait_for_each_other_go_together_as_far_as_gas_allows() {
 #[tokio::test]
 async fn one_that_can_not_be_done_spoils_no_other() {
     let suite = joining(10_000_000);
-    suite.node.spoil(b"70003");
+    suite.node.reject_messages_with(b"70003");
     let mut answers = bring(&suite, 10).await;
     let bad = answers.remove(3).unwrap_err();
     assert!(matches!(bad, WriteError::Simulated(_)), "{bad}");

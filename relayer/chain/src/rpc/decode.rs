@@ -1,4 +1,4 @@
-//! From the client library's types to plain data.
+//! Converts `tendermint-rpc` responses to this crate's types.
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -6,12 +6,13 @@ use tendermint::abci;
 use tendermint_rpc::endpoint;
 use tendermint_rpc::endpoint::block_results;
 
-use super::{BlockView, ChainError, Event, Status, TxHash, TxResult};
+use crate::{BlockView, ChainError, Event, Status, TxHash, TxResult};
 
-/// What the node of the embedded chain calls itself.
+/// The moniker of the embedded chain's node.
 const EMBEDDED: &str = "folkmoot-localnet";
 
-/// The wire has signed numbers where none is ever below 0: times since 1970, gas (-1 is "no limit" in a simulation).
+/// Converts a timestamp or gas amount, which the wire format makes signed. A negative value, such as a simulation's -1
+/// for unlimited gas, becomes 0.
 fn unsigned(value: i64) -> u64 {
     u64::try_from(value).unwrap_or(0)
 }
@@ -48,7 +49,7 @@ pub(super) fn block(
             "it has {txs} transactions and {results} results"
         )));
     }
-    // before CometBFT 0.38 they came in two lists
+    // Before CometBFT 0.38, block events came in two lists.
     let old = [results.begin_block_events, results.end_block_events];
     let events = old.into_iter().flatten().flatten();
     let events = events
@@ -82,7 +83,7 @@ pub(super) fn result(
         .into_iter()
         .map(|event| self::event(&format!("transaction {hash}"), event))
         .collect::<Result<_, _>>()?;
-    // the client library leaves the field's base64 as it came
+    // `tendermint-rpc` leaves this field encoded as base64.
     let data = BASE64_STANDARD
         .decode(&answer.data)
         .map_err(|error| ChainError::Decode {

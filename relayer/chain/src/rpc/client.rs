@@ -1,4 +1,4 @@
-//! A typed client over the JSON-RPC of a chain's nodes.
+//! A typed client for the CometBFT JSON-RPC API.
 
 use std::num::NonZeroU32;
 use std::ops::RangeInclusive;
@@ -16,22 +16,25 @@ use tendermint_rpc::endpoint::{
 };
 use tendermint_rpc::query::Query;
 
-use super::node_at::NodeAt;
-use super::nodes::Nodes;
-use super::turns::Lane;
-use super::{
-    Account, BlockView, ChainError, Event, Node, Refusal, Simulation, Status, TxHash, TxResult,
-    decode,
-};
+use super::decode;
+use super::endpoint::Endpoint;
+use super::failover::NodePool;
+use super::rate_limit::Lane;
 use crate::clock::{Clock, SystemClock};
+use crate::{
+    Account, BlockView, ChainError, Event, Node, Refusal, Simulation, Status, TxHash, TxResult,
+};
 
-/// How long an application that lags is waited for: of the only node, and where another one can be asked.
-const LAG: (Duration, Duration) = (Duration::from_secs(5), Duration::from_millis(300));
-/// How often a node is asked where the chain stands, if its answer is older than what was told before.
-const LOOKS: u32 = 3;
+/// How long to wait for a node whose application lags: first with a single node, then with another node to fall back
+/// on.
+const LAG_TIMEOUTS: (Duration, Duration) = (Duration::from_secs(5), Duration::from_millis(300));
+/// The maximum number of status requests while the answer is below the highest height seen.
+const STATUS_ATTEMPTS: u32 = 3;
 
-/// A client of one chain, over one or several of its nodes. The first of the highest is used; one that fails is passed
-/// over at once and tried again later. Cloning it shares the connections.
+/// A client for one chain, backed by one or more nodes. Clones share their connections.
+///
+/// It prefers the first listed node that is up to date. If that node fails, the client fails over immediately and
+/// retries the node later.
 #[derive(Debug, Clone)]
 pub struct Client {
     shared: Arc<Shared>,
@@ -40,24 +43,24 @@ pub struct Client {
 
 #[derive(Debug)]
 struct Shared {
-    nodes: Nodes,
-    /// The highest height that was told: nothing is answered out of an older state.
-    told: AtomicU64,
+    nodes: NodePool,
+    /// The highest height that any node has reported. Queries are never answered from an older state.
+    highest_seen: AtomicU64,
 }
 
 impl Client {
-    /// Connects to one node.
+    /// Connects to a single node.
     pub async fn connect(url: &str) -> Result<Self, ChainError> {
         Self::connect_any(&[url]).await
     }
 
-    /// Connects to these nodes, by the system's clock.
+    /// Like [`Client::connect_by`], with the system clock.
     pub async fn connect_any<S: AsRef<str>>(urls: &[S]) -> Result<Self, ChainError> {
         Self::connect_by(urls, Arc::new(SystemClock)).await
     }
 
-    /// Connects to these nodes. The chain is the one that the first which answers belongs to; another chain's node in the
-    /// list is found out when it is first needed. The clock tells how long a node is passed over.
+    /// Connects to these nodes. The first node that responds determines the chain id, and a node of another chain is
+    /// detected when it is first used. `clock` times the cooldown of failed nodes.
     pub async fn connect_by<S: AsRef<str>>(
         urls: &[S],
         clock: Arc<dyn Clock>,
@@ -65,23 +68,24 @@ impl Client {
         Self::connect_within(urls, None, clock).await
     }
 
-    /// The same, with a limit of requests that each node gets a second: a public node refuses more.
+    /// Like [`Client::connect_by`], with a limit on requests per second to each node. Public nodes reject clients that
+    /// send more.
     pub async fn connect_within<S: AsRef<str>>(
         urls: &[S],
-        most_a_second: Option<NonZeroU32>,
+        max_per_second: Option<NonZeroU32>,
         clock: Arc<dyn Clock>,
     ) -> Result<Self, ChainError> {
-        let nodes: Vec<Arc<NodeAt>> = urls
+        let nodes: Vec<Arc<Endpoint>> = urls
             .iter()
-            .map(|url| NodeAt::of(url.as_ref(), most_a_second).map(Arc::new))
+            .map(|url| Endpoint::of(url.as_ref(), max_per_second).map(Arc::new))
             .collect::<Result<_, _>>()?;
         let mut reasons = Vec::new();
         for (index, node) in nodes.iter().enumerate() {
             match node.status().await {
                 Ok(status) => {
                     let shared = Shared {
-                        nodes: Nodes::new(status.chain_id, nodes, index, clock),
-                        told: AtomicU64::new(0),
+                        nodes: NodePool::new(status.chain_id, nodes, index, clock),
+                        highest_seen: AtomicU64::new(0),
                     };
                     return Ok(Self {
                         shared: Arc::new(shared),
@@ -100,7 +104,7 @@ impl Client {
         })
     }
 
-    /// The same client for writers: its requests don't queue behind those of others.
+    /// Returns a handle for writers, whose requests don't queue behind ordinary queries.
     #[must_use]
     pub fn for_writing(&self) -> Self {
         self.in_lane(Lane::Writes)
@@ -111,68 +115,71 @@ impl Client {
         Self { shared, lane }
     }
 
-    /// The chain's id.
+    /// Returns the chain id that was reported when the client connected.
     pub fn chain_id(&self) -> &str {
         self.shared.nodes.chain_id()
     }
 
-    /// The address of the node in use, as it was given: it may hold a provider's key, so it is shown to nobody.
+    /// Returns the URL of the active node as configured. It may contain an API key, so never display or log it.
     pub fn node_url(&self) -> &str {
-        self.shared.nodes.active().map_or("", NodeAt::url)
+        self.shared.nodes.active().map_or("", Endpoint::url)
     }
 
-    /// The scheme, host and port of the node in use, for people and logs.
+    /// Returns the scheme, host and port of the active node, which are safe to display and log.
     pub fn node_host(&self) -> &str {
-        self.shared.nodes.active().map_or("", NodeAt::shown)
+        self.shared.nodes.active().map_or("", Endpoint::redacted)
     }
 
-    /// Waits until the node in use takes another request, for one that is not asked by this client, and gives its address.
-    pub(super) async fn turn(&self) -> &str {
+    /// Waits for the active node's rate limit and returns its URL, for a request that bypasses this client.
+    pub(crate) async fn throttle(&self) -> &str {
         match self.shared.nodes.active() {
             Some(node) => {
-                node.turn().await;
+                node.throttle().await;
                 node.url()
             }
             None => "",
         }
     }
 
-    /// The nodes that are passed over just now, each by scheme, host and port, with the reason.
+    /// Lists the nodes that are in cooldown, each as its redacted URL followed by the reason.
     pub fn passed_over(&self) -> Vec<String> {
         self.shared.nodes.passed_over()
     }
 
-    /// How often each node was asked so far: its scheme, host and port, the method, the number.
+    /// Returns the request counts so far, as (redacted URL, RPC method, count).
     pub fn requests(&self) -> Vec<(String, &'static str, u64)> {
         self.shared.nodes.requests()
     }
 
-    /// The chain was set back to this height: what was told of greater ones holds no more.
+    /// Records that the chain was rolled back to `height`, so that queries stop waiting for a later state.
     pub fn set_back_to(&self, height: u64) {
-        self.shared.told.store(height, Ordering::Relaxed);
+        self.shared.highest_seen.store(height, Ordering::Relaxed);
     }
 
     async fn ask<R: SimpleRequest + Clone>(&self, request: R) -> Result<R::Output, ChainError> {
-        let ask = |node: Arc<NodeAt>| {
+        let ask = |node: Arc<Endpoint>| {
             let request = request.clone();
             async move { node.ask(request).await }
         };
         self.shared.nodes.any(self.lane, ask).await
     }
 
-    /// That the chain has this height. Says the highest that was told.
-    fn learn(&self, height: u64) -> u64 {
-        let before = self.shared.told.fetch_max(height, Ordering::Relaxed);
+    /// Records that the chain has reached `height`, and returns the highest height seen.
+    fn observe_height(&self, height: u64) -> u64 {
+        let before = self
+            .shared
+            .highest_seen
+            .fetch_max(height, Ordering::Relaxed);
         before.max(height)
     }
 
-    /// Whether the application has a block's state.
+    /// Returns whether the application has applied the block at `height`.
     async fn has_applied(&self, height: u64) -> Result<bool, ChainError> {
         let info = self.ask(abci_info::Request {}).await?.response;
         Ok(info.last_block_height.value() >= height)
     }
 
-    /// Asks the application: protobuf in, protobuf out.
+    /// Sends a protobuf ABCI query to the application and decodes the response.
     pub async fn query<Q: Message, R: Message + Default>(
         &self,
         path: &str,
@@ -180,14 +187,14 @@ impl Client {
     ) -> Result<R, ChainError> {
         let request =
             abci_query::Request::new(Some(path.to_owned()), request.encode_to_vec(), None, false);
-        let told = self.shared.told.load(Ordering::Relaxed);
-        let patience = match self.shared.nodes.are_several() {
-            true => LAG.1,
-            false => LAG.0,
+        let highest_seen = self.shared.highest_seen.load(Ordering::Relaxed);
+        let timeout = match self.shared.nodes.are_several() {
+            true => LAG_TIMEOUTS.1,
+            false => LAG_TIMEOUTS.0,
         };
-        let ask = |node: Arc<NodeAt>| {
+        let ask = |node: Arc<Endpoint>| {
             let request = request.clone();
-            async move { node.fresh(request, told, patience).await }
+            async move { node.query_at_least(request, highest_seen, timeout).await }
         };
         let answer = self.shared.nodes.any(self.lane, ask).await?;
         if answer.code.is_err() {
@@ -206,27 +213,27 @@ impl Client {
         })
     }
 
-    /// The heights within a stretch that have a transaction with this attribute, such as `transfer.recipient`, in order. None
-    /// where no node keeps an index.
+    /// Returns, in ascending order, the heights in `range` that have a transaction with this attribute, such as
+    /// `transfer.recipient`. Returns `None` if no node indexes transactions.
     ///
     /// # Errors
-    /// No node answers.
+    /// Fails if no node responds.
     pub async fn heights_with(
         &self,
         attribute: &str,
         value: &str,
-        stretch: &RangeInclusive<u64>,
+        range: &RangeInclusive<u64>,
     ) -> Result<Option<Vec<u64>>, ChainError> {
-        /// Each comes whole, with all its events.
+        /// Pages are small because each result is a whole transaction with all its events.
         const PAGE: u8 = 30;
         let mut heights: Vec<u64> = Vec::new();
         loop {
             let from = heights
                 .last()
-                .map_or(*stretch.start(), |last| last.saturating_add(1));
+                .map_or(*range.start(), |last| last.saturating_add(1));
             let query = Query::eq(attribute, value)
                 .and_gte("tx.height", from)
-                .and_lte("tx.height", *stretch.end());
+                .and_lte("tx.height", *range.end());
             let found = match self
                 .ask(tx_search::Request::new(
                     query,
@@ -245,7 +252,7 @@ impl Client {
                 found
                     .iter()
                     .map(|tx| tx.height.value())
-                    .filter(|height| (from..=*stretch.end()).contains(height)),
+                    .filter(|height| (from..=*range.end()).contains(height)),
             );
             if heights.len() - before < PAGE.into() {
                 heights.dedup();
@@ -254,19 +261,19 @@ impl Client {
         }
     }
 
-    /// The number of transactions that [`Client::heights_with`] would have to fetch.
+    /// Returns the number of transactions that [`Client::heights_with`] would have to fetch.
     ///
     /// # Errors
-    /// No node answers, or none keeps an index.
+    /// Fails if no node responds, or none indexes transactions.
     pub async fn count_with(
         &self,
         attribute: &str,
         value: &str,
-        stretch: &RangeInclusive<u64>,
+        range: &RangeInclusive<u64>,
     ) -> Result<u64, ChainError> {
         let query = Query::eq(attribute, value)
-            .and_gte("tx.height", *stretch.start())
-            .and_lte("tx.height", *stretch.end());
+            .and_gte("tx.height", *range.start())
+            .and_lte("tx.height", *range.end());
         let request = tx_search::Request::new(query, false, 1, 1, Order::Ascending);
         Ok(self.ask(request).await?.total_count.into())
     }
@@ -276,16 +283,16 @@ impl Node for Client {
     async fn status(&self) -> Result<Status, ChainError> {
         let nodes = &self.shared.nodes;
         let ask =
-            |node: Arc<NodeAt>| async move { node.status_of(self.shared.nodes.chain_id()).await };
+            |node: Arc<Endpoint>| async move { node.status_of(self.shared.nodes.chain_id()).await };
         let mut status = nodes.any(self.lane, ask).await?;
         if status.catching_up && nodes.are_several() && nodes.compare().await {
             status = nodes.any(self.lane, ask).await?;
         }
-        for _ in 1..LOOKS {
-            if status.height >= self.learn(status.height) {
+        for _ in 1..STATUS_ATTEMPTS {
+            if status.height >= self.observe_height(status.height) {
                 break;
             }
-            // behind one address may be several nodes
+            // One URL may be a load balancer for several nodes.
             let again = nodes.any(self.lane, ask).await?;
             if again.height > status.height {
                 status = again;
@@ -332,7 +339,7 @@ impl Node for Client {
     async fn broadcast(&self, tx: Vec<u8>) -> Result<TxHash, ChainError> {
         let hash = TxHash::of(&tx);
         let request = tx_sync::Request::new(tx);
-        let ask = |node: Arc<NodeAt>| {
+        let ask = |node: Arc<Endpoint>| {
             let request = request.clone();
             async move { node.ask(request).await }
         };
@@ -346,7 +353,7 @@ impl Node for Client {
             codespace: answer.codespace,
             log: answer.log,
         };
-        // 19: the very same waits already
+        // Code 19 means that this transaction is already in the mempool.
         if refusal.code == 0 || refusal.is_sdk(19) {
             return Ok(hash);
         }
@@ -364,7 +371,7 @@ impl Node for Client {
         match self.ask(request).await {
             Ok(found) => {
                 let height = found.height.value();
-                self.learn(height);
+                self.observe_height(height);
                 decode::result(hash, height, found.tx_result).map(Some)
             }
             Err(error) if error.is_unknown_tx() || error.is_unindexed() => Ok(None),
@@ -380,7 +387,7 @@ impl Node for Client {
         let blocks = self.in_lane(Lane::Blocks);
         let found = match blocks.ask(block::Request::new(asked)).await {
             Ok(found) => found,
-            Err(error) => return absent(self.node_host(), height, error),
+            Err(error) => return missing_block(self.node_host(), height, error),
         };
         let chain = found.block.header.chain_id.as_str();
         if chain != self.chain_id() {
@@ -392,7 +399,8 @@ impl Node for Client {
         }
         let ask = || blocks.ask(block_results::Request::new(asked));
         let results = match ask().await {
-            // they are written before the application has the block: by now they are there, or won't come any more
+            // Results are written before the application applies the block, so if they are still missing they won't
+            // appear.
             Err(error) if error.is_without_results() && self.has_applied(height).await? => ask()
                 .await
                 .map_err(|error| match error.is_without_results() {
@@ -407,9 +415,9 @@ impl Node for Client {
         };
         let results = match results {
             Ok(results) => results,
-            Err(error) => return absent(self.node_host(), height, error),
+            Err(error) => return missing_block(self.node_host(), height, error),
         };
-        self.learn(height);
+        self.observe_height(height);
         decode::block(height, &found, results).map(Some)
     }
 }
@@ -427,8 +435,12 @@ fn explain_missing_simulation(mut error: ChainError) -> ChainError {
     error
 }
 
-/// What it means that a node gives no block: none yet, none any more, or an error.
-fn absent(node: &str, height: u64, error: ChainError) -> Result<Option<BlockView>, ChainError> {
+/// Interprets a failed block request: the block doesn't exist yet, it was pruned, or the request really failed.
+fn missing_block(
+    node: &str,
+    height: u64,
+    error: ChainError,
+) -> Result<Option<BlockView>, ChainError> {
     if error.is_future_block() || error.is_without_results() {
         return Ok(None);
     }

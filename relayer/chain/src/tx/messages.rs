@@ -1,4 +1,4 @@
-//! The messages that this program sends, ready for a transaction.
+//! Builds the Cosmos SDK and CosmWasm messages that Folkmoot sends.
 
 use std::io::Write;
 
@@ -14,7 +14,7 @@ use flate2::write::GzEncoder;
 use prost::Name;
 use serde::Serialize;
 
-use super::ChainError;
+use crate::ChainError;
 
 fn any<M: Name>(message: &M) -> Any {
     Any {
@@ -30,7 +30,7 @@ fn json<M: Serialize>(what: &str, message: &M) -> Result<Vec<u8>, ChainError> {
     })
 }
 
-/// An amount of a denomination.
+/// Builds a protobuf coin from an amount in the denomination's base unit.
 pub fn coin(amount: u128, denom: &str) -> Coin {
     Coin {
         denom: denom.to_owned(),
@@ -38,7 +38,7 @@ pub fn coin(amount: u128, denom: &str) -> Coin {
     }
 }
 
-/// Coins from one address to another.
+/// Builds a bank transfer (`MsgSend`).
 pub fn send(from: &str, to: &str, amount: Vec<Coin>) -> Any {
     any(&MsgSend {
         from_address: from.to_owned(),
@@ -47,7 +47,7 @@ pub fn send(from: &str, to: &str, amount: Vec<Coin>) -> Any {
     })
 }
 
-/// A call to a contract.
+/// Builds a contract call (`MsgExecuteContract`), with `message` encoded as JSON.
 pub fn execute<M: Serialize>(
     sender: &str,
     contract: &str,
@@ -62,7 +62,7 @@ pub fn execute<M: Serialize>(
     }))
 }
 
-/// A new contract. No admin means that nobody can ever exchange its code.
+/// Builds a `MsgInstantiateContract`. Without an admin, the contract can never be migrated.
 pub fn instantiate<M: Serialize>(
     sender: &str,
     admin: Option<&str>,
@@ -81,7 +81,7 @@ pub fn instantiate<M: Serialize>(
     }))
 }
 
-/// A new contract at an address that is known before: of code, sender and `salt`.
+/// Builds a `MsgInstantiateContract2`, whose address is predictable from the code, the sender and `salt`.
 pub fn instantiate2<M: Serialize>(
     sender: &str,
     admin: Option<&str>,
@@ -99,12 +99,12 @@ pub fn instantiate2<M: Serialize>(
         msg: json("a new contract's message", message)?,
         funds,
         salt: salt.to_vec(),
-        // the address must not depend on the message, or nobody could name it in the message
+        // The address must not depend on the message, or the message couldn't contain it.
         fix_msg: false,
     }))
 }
 
-/// A contract's code as chains like it best: a transaction pays for its bytes.
+/// Compresses contract code for upload, because a transaction pays for its size.
 pub fn gzipped(wasm: &[u8]) -> Result<Vec<u8>, ChainError> {
     let failed = |error: std::io::Error| ChainError::Encode {
         what: "a contract's code".to_owned(),
@@ -115,7 +115,7 @@ pub fn gzipped(wasm: &[u8]) -> Result<Vec<u8>, ChainError> {
     packer.finish().map_err(failed)
 }
 
-/// A contract's code, plain or gzipped, to be stored.
+/// Builds a `MsgStoreCode` from plain or gzipped wasm.
 pub fn store_code(sender: &str, wasm: Vec<u8>) -> Any {
     any(&MsgStoreCode {
         sender: sender.to_owned(),
@@ -124,7 +124,7 @@ pub fn store_code(sender: &str, wasm: Vec<u8>) -> Any {
     })
 }
 
-/// Another code for a contract.
+/// Builds a `MsgMigrateContract`, which switches a contract to another code.
 pub fn migrate<M: Serialize>(
     sender: &str,
     contract: &str,

@@ -1,4 +1,4 @@
-//! What one asks a chain about accounts, coins and contracts.
+//! Queries for accounts, balances, codes and contracts.
 
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::auth::v1beta1::{
@@ -22,16 +22,15 @@ use prost::{Message, Name};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::{
-    Account, ChainError, Checksum, Client, CodeInfo, ContractInfo, GasPrice, Refusal, lenient,
-};
+use super::lenient_json;
+use crate::{Account, ChainError, Checksum, Client, CodeInfo, ContractInfo, GasPrice, Refusal};
 
-/// Entries asked for at once where an answer comes in pages.
+/// The page size for paginated queries.
 const PAGE: u64 = 100;
-/// Pages read of one list: a node that always says "there is more" is cut off.
+/// The page limit for one list, in case a node always reports more.
 const MAX_PAGES: usize = 10_000;
 
-/// Accounts that only wrap a base account around other things (vesting) have it as their first field.
+/// An account type that wraps a base account as its first field, such as a vesting account.
 #[derive(Clone, PartialEq, Message)]
 struct Wrapped {
     #[prost(message, optional, tag = "1")]
@@ -39,8 +38,8 @@ struct Wrapped {
 }
 
 impl Client {
-    /// Asks a contract, JSON in and JSON out. Fields that the answer's type does not know are left out: contracts are
-    /// upgraded one by one.
+    /// Sends a JSON query to a contract. Unknown fields in the response are ignored, because the contract may be newer
+    /// than this program.
     pub async fn smart<Q: Serialize + Sync, R: DeserializeOwned>(
         &self,
         contract: &str,
@@ -56,13 +55,13 @@ impl Client {
         };
         let path = "/cosmwasm.wasm.v1.Query/SmartContractState";
         let answer: QuerySmartContractStateResponse = self.query(path, &request).await?;
-        lenient::from_slice(&answer.data).map_err(|error| ChainError::Decode {
+        lenient_json::from_slice(&answer.data).map_err(|error| ChainError::Decode {
             what: format!("a query to contract {contract}"),
             reason: error.to_string(),
         })
     }
 
-    /// A stored value of a contract, by its raw key; `None` if there is nothing.
+    /// Reads a contract's storage by raw key. Returns `None` if the key has no value.
     pub async fn raw(&self, contract: &str, key: &[u8]) -> Result<Option<Vec<u8>>, ChainError> {
         let request = QueryRawContractStateRequest {
             address: contract.to_owned(),
@@ -73,13 +72,13 @@ impl Client {
         Ok((!answer.data.is_empty()).then_some(answer.data))
     }
 
-    /// What the chain knows of a contract; `None` if there is none of that address.
+    /// Returns a contract's metadata, or `None` if there is no contract at this address.
     pub async fn contract_info(&self, contract: &str) -> Result<Option<ContractInfo>, ChainError> {
         const PATH: &str = "/cosmwasm.wasm.v1.Query/ContractInfo";
         let request = QueryContractInfoRequest {
             address: contract.to_owned(),
         };
-        let Some(answer) = known(
+        let Some(answer) = if_found(
             self.query::<_, QueryContractInfoResponse>(PATH, &request)
                 .await,
         )?
@@ -99,11 +98,12 @@ impl Client {
         }))
     }
 
-    /// What the chain knows of a code; `None` if there is none of that number.
+    /// Returns a stored code's metadata, or `None` if no code has this id.
     pub async fn code_info(&self, id: u64) -> Result<Option<CodeInfo>, ChainError> {
         const PATH: &str = "/cosmwasm.wasm.v1.Query/Code";
         let request = QueryCodeRequest { code_id: id };
-        let Some(answer) = known(self.query::<_, QueryCodeResponse>(PATH, &request).await)? else {
+        let Some(answer) = if_found(self.query::<_, QueryCodeResponse>(PATH, &request).await)?
+        else {
             return Ok(None);
         };
         let Some(info) = answer.code_info else {
@@ -116,7 +116,7 @@ impl Client {
         }))
     }
 
-    /// All codes on the chain.
+    /// Lists all codes stored on the chain.
     pub async fn codes(&self) -> Result<Vec<CodeInfo>, ChainError> {
         const PATH: &str = "/cosmwasm.wasm.v1.Query/Codes";
         let mut codes = Vec::new();
@@ -133,12 +133,12 @@ impl Client {
                     checksum: checksum(PATH, &info.data_hash)?,
                 });
             }
-            pages.turn(answer.pagination);
+            pages.advance(answer.pagination);
         }
         Ok(codes)
     }
 
-    /// The addresses of all contracts that run a code.
+    /// Lists the addresses of all contracts that run this code.
     pub async fn contracts_by_code(&self, id: u64) -> Result<Vec<String>, ChainError> {
         const PATH: &str = "/cosmwasm.wasm.v1.Query/ContractsByCode";
         let mut contracts = Vec::new();
@@ -150,12 +150,12 @@ impl Client {
             };
             let answer: QueryContractsByCodeResponse = self.query(PATH, &request).await?;
             contracts.extend(answer.contracts);
-            pages.turn(answer.pagination);
+            pages.advance(answer.pagination);
         }
         Ok(contracts)
     }
 
-    /// The addresses of all contracts that an account has created.
+    /// Lists the addresses of all contracts that this account created.
     pub async fn contracts_by_creator(&self, creator: &str) -> Result<Vec<String>, ChainError> {
         const PATH: &str = "/cosmwasm.wasm.v1.Query/ContractsByCreator";
         let mut contracts = Vec::new();
@@ -167,12 +167,12 @@ impl Client {
             };
             let answer: QueryContractsByCreatorResponse = self.query(PATH, &request).await?;
             contracts.extend(answer.contract_addresses);
-            pages.turn(answer.pagination);
+            pages.advance(answer.pagination);
         }
         Ok(contracts)
     }
 
-    /// What an address has of a denomination.
+    /// Returns an address's balance in one denomination, or 0 if it has none.
     pub async fn balance(&self, address: &str, denom: &str) -> Result<u128, ChainError> {
         const PATH: &str = "/cosmos.bank.v1beta1.Query/Balance";
         let request = QueryBalanceRequest {
@@ -183,7 +183,7 @@ impl Client {
         answer.balance.map_or(Ok(0), |coin| amount(PATH, &coin))
     }
 
-    /// The allowance by which one account pays the fees of another; `None` if there is none.
+    /// Returns the fee grant from `granter` to `grantee`, or `None` if there is none.
     pub async fn fee_allowance(
         &self,
         granter: &str,
@@ -204,7 +204,7 @@ impl Client {
         }
     }
 
-    /// All that an address has, by denomination.
+    /// Returns all of an address's balances, as (denomination, amount).
     pub async fn balances(&self, address: &str) -> Result<Vec<(String, u128)>, ChainError> {
         const PATH: &str = "/cosmos.bank.v1beta1.Query/AllBalances";
         let mut balances = Vec::new();
@@ -220,17 +220,17 @@ impl Client {
                 let amount = amount(PATH, &coin)?;
                 balances.push((coin.denom, amount));
             }
-            pages.turn(answer.pagination);
+            pages.advance(answer.pagination);
         }
         Ok(balances)
     }
 
-    /// The least that the node takes for a unit of gas, in a denomination; `None` if it names none above 0.
+    /// Returns the node's minimum gas price in `denom`, or `None` if it reports none above 0.
     pub async fn minimum_gas_price(&self, denom: &str) -> Result<Option<GasPrice>, ChainError> {
         const PATH: &str = "/cosmos.base.node.v1beta1.Service/Config";
         let answer: ConfigResponse = match self.query(PATH, &ConfigRequest {}).await {
             Ok(answer) => answer,
-            // not every chain tells it
+            // Not every chain supports this query.
             Err(ChainError::Refused { .. }) => return Ok(None),
             Err(error) => return Err(error),
         };
@@ -242,7 +242,7 @@ impl Client {
         let request = QueryAccountRequest {
             address: address.to_owned(),
         };
-        let Some(answer) = known(self.query::<_, QueryAccountResponse>(PATH, &request).await)?
+        let Some(answer) = if_found(self.query::<_, QueryAccountResponse>(PATH, &request).await)?
         else {
             return Ok(None);
         };
@@ -265,7 +265,7 @@ fn base_account(account: &Any) -> Result<BaseAccount, String> {
         return BaseAccount::decode(account.value.as_slice()).map_err(|error| error.to_string());
     }
     let unknown = || format!("its type {} is unknown", account.type_url);
-    // a vesting account wraps a base vesting account, which wraps a base account
+    // A vesting account wraps a base vesting account, which wraps a base account.
     let mut value = account.value.clone();
     for _ in 0..3 {
         let wrapped = Wrapped::decode(value.as_slice()).map_err(|_| unknown())?;
@@ -284,8 +284,8 @@ fn base_account(account: &Any) -> Result<BaseAccount, String> {
     Err(unknown())
 }
 
-/// "There is none" is an answer, not an error.
-fn known<R>(answer: Result<R, ChainError>) -> Result<Option<R>, ChainError> {
+/// Turns a "not found" error into `None`.
+fn if_found<R>(answer: Result<R, ChainError>) -> Result<Option<R>, ChainError> {
     match answer {
         Ok(answer) => Ok(Some(answer)),
         Err(ChainError::Refused { refusal, .. }) if is_absence(&refusal) => Ok(None),
@@ -298,7 +298,7 @@ fn is_absence(refusal: &Refusal) -> bool {
         (refusal.codespace.as_str(), refusal.code),
         ("sdk", 22) | ("wasm", 22 | 28)
     );
-    // over ABCI wasmd's own error keeps its words and loses its code
+    // Over ABCI, wasmd's errors keep their message but lose their code.
     let words = ["code = NotFound", "no such contract", "no such code"];
     code || words.iter().any(|words| refusal.log.contains(words))
 }
@@ -313,7 +313,7 @@ fn checksum(path: &str, bytes: &[u8]) -> Result<Checksum, ChainError> {
         })
 }
 
-/// The price in one denomination of a list such as `0.025000000000000000ustake,0.1uatom`.
+/// Finds one denomination's price in a list such as `0.025000000000000000ustake,0.1uatom`.
 fn price_in(prices: &str, denom: &str) -> Option<GasPrice> {
     let number = prices.split(',').find_map(|price| {
         let number = price.strip_suffix(denom)?;
@@ -336,7 +336,7 @@ fn amount(path: &str, coin: &Coin) -> Result<u128, ChainError> {
     })
 }
 
-/// The pages of a list that a node gives out bit by bit.
+/// A cursor over a paginated Cosmos SDK query.
 struct Pages {
     next: Option<PageRequest>,
     left: usize,
@@ -354,7 +354,7 @@ impl Pages {
         self.next.take()
     }
 
-    fn turn(&mut self, answer: Option<PageResponse>) {
+    fn advance(&mut self, answer: Option<PageResponse>) {
         self.left = self.left.saturating_sub(1);
         self.next = answer
             .filter(|page| !page.next_key.is_empty() && self.left > 0)

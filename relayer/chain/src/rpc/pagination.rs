@@ -1,32 +1,32 @@
-//! Lists that a contract gives out page by page.
+//! Paginated contract queries.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::{ChainError, Client};
+use crate::{ChainError, Client};
 
-/// Entries asked for at once: the most that groups give.
+/// The initial page size, which is the most that a group contract returns.
 const PAGE: u32 = 100;
-/// Pages read of one list: a contract that always has more is cut off.
+/// The page limit for one list, in case a contract always reports more.
 const MAX_PAGES: usize = 10_000;
 
-/// A part of a list.
+/// One page of a contract's list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Page<R> {
-    /// Its entries, in order.
+    /// The entries, in the contract's order.
     pub entries: Vec<R>,
-    /// Whether there may be more behind them.
+    /// Whether more entries may follow.
     pub more: bool,
-    /// How many were asked for at most.
+    /// The page size that the node accepted.
     limit: u32,
 }
 
 impl Client {
-    /// A page of a contract's list: `query` asks for at most so many entries. Nodes bound the gas of a question, so a page
-    /// that takes more is halved until it is answered.
+    /// Fetches one page. `query` builds the request for a given page size. Nodes limit the gas of a query, so the size
+    /// is halved until the query fits.
     ///
     /// # Errors
-    /// As [`Client::smart`].
+    /// See [`Client::smart`].
     pub async fn page<Q: Serialize + Sync, R: DeserializeOwned>(
         &self,
         contract: &str,
@@ -35,11 +35,11 @@ impl Client {
         self.page_up_to(PAGE, contract, query).await
     }
 
-    /// A contract's list, read until `least` entries are known or it ends: `query` asks for at most so many that are behind
-    /// an entry. Pages are as large as the node has gas for.
+    /// Fetches pages until it has at least `least` entries or the list ends. `query` builds the request from the last
+    /// entry so far and the page size. Pages are as large as the node's gas limit allows.
     ///
     /// # Errors
-    /// As [`Client::smart`].
+    /// See [`Client::smart`].
     pub async fn list<Q: Serialize + Sync, R: DeserializeOwned>(
         &self,
         contract: &str,
@@ -74,7 +74,7 @@ impl Client {
                 Err(error) if limit > 1 && is_too_much(&error) => limit /= 2,
                 answer => {
                     let entries = answer?;
-                    // only the last page is short
+                    // Only the last page is short.
                     let is_short = u32::try_from(entries.len()).is_ok_and(|found| found < limit);
                     return Ok(Page {
                         entries,

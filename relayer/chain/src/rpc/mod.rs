@@ -1,0 +1,16 @@
+//! The JSON-RPC client: queries, failover between nodes, and rate limiting.
+
+mod client;
+mod decode;
+mod endpoint;
+mod failover;
+mod http;
+mod lenient_json;
+mod pagination;
+mod queries;
+mod rate_limit;
+
+pub use client::Client;
+pub use http::http;
+pub use lenient_json::from_value_lenient;
+pub use pagination::Page;

@@ -1,92 +1,29 @@
-//! Signed ballots that were handed in, and what became of them.
+//! Signed ballots that members have submitted, and their results.
 
 use std::collections::BTreeSet;
-use std::fmt;
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
 
-use crate::{Page, PageRequest, SignedTx, StoreError};
+use crate::{Page, PageRequest, ReceiptId, SignedTx, StoreError};
 
-/// The number of a receipt: the hash of what was handed in, so the same ballot twice has the same receipt.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(try_from = "String", into = "String")]
-pub struct ReceiptId(String);
-
-impl ReceiptId {
-    /// The receipt of a ballot, over its digest and the wallet that signed it: a signature can be written in two
-    /// ways, so it is no part of it.
-    pub fn of(ballot_digest: &[u8], wallet: &str) -> Self {
-        let mut hash = Sha256::new();
-        hash.update(b"folkmoot receipt");
-        hash.update(Sha256::digest(ballot_digest));
-        hash.update(wallet.as_bytes());
-        Self(hex::encode(hash.finalize()))
-    }
-
-    /// Its text: 64 lower-case hexadecimal digits.
-    pub fn as_str(&self) -> &str {
-        &self.0
-    }
-}
-
-impl fmt::Display for ReceiptId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-
-impl TryFrom<String> for ReceiptId {
-    type Error = StoreError;
-
-    fn try_from(text: String) -> Result<Self, StoreError> {
-        let digits = text
-            .bytes()
-            .all(|b| b.is_ascii_digit() || (b'a'..=b'f').contains(&b));
-        if text.len() == 64 && digits {
-            Ok(Self(text))
-        } else {
-            Err(StoreError::Value {
-                what: "receipt",
-                value: text.chars().take(80).collect(),
-                expected: "64 lower-case hexadecimal digits",
-            })
-        }
-    }
-}
-
-impl std::str::FromStr for ReceiptId {
-    type Err = StoreError;
-
-    fn from_str(text: &str) -> Result<Self, StoreError> {
-        Self::try_from(text.to_owned())
-    }
-}
-
-impl From<ReceiptId> for String {
-    fn from(receipt: ReceiptId) -> Self {
-        receipt.0
-    }
-}
-
-/// What became of a ballot.
+/// The state of a submitted ballot or order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum BallotState {
-    /// Checked and kept; not on the chain yet, as far as is known.
+    /// Verified and stored, but not yet known to be on chain.
     Received,
-    /// The group took it.
+    /// Relayed to the chain and accepted by the group.
     Carried,
-    /// The group refused it, or it can't be carried any more.
+    /// Rejected by the group, or no longer possible to relay.
     Refused,
 }
 
 impl BallotState {
-    /// All states.
+    /// Every state, in declaration order.
     pub const ALL: [Self; 3] = [Self::Received, Self::Carried, Self::Refused];
 
-    /// Its name, as stored and shown.
+    /// Returns the name used in the database and the API.
     pub fn name(self) -> &'static str {
         match self {
             Self::Received => "received",
@@ -95,77 +32,77 @@ impl BallotState {
         }
     }
 
-    /// The state of that name.
+    /// Parses a name returned by [`BallotState::name`].
     pub fn of_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|state| state.name() == name)
     }
 }
 
-/// A ballot as handed in, already checked.
+/// A verified ballot that is ready to store.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewBallot {
-    /// Its receipt.
+    /// The ballot's unique id.
     pub receipt: ReceiptId,
-    /// The group it is for.
+    /// The group's address.
     pub group: String,
-    /// The proposal it is about.
+    /// The proposal's number in that group.
     pub proposal: u64,
-    /// The seat it is cast for, if known by then.
+    /// The voting seat, if it is already known.
     pub seat: Option<u64>,
-    /// The wallet that signed it.
+    /// The wallet that signed the ballot.
     pub wallet: String,
-    /// The ballot with its signature, as the contract takes it.
+    /// The ballot and its signature, in the contract's JSON format.
     pub payload: serde_json::Value,
 }
 
-/// A ballot in the book.
+/// A stored ballot.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Ballot {
-    /// Its receipt.
+    /// The ballot's unique id.
     pub receipt: ReceiptId,
-    /// The group it is for.
+    /// The group's address.
     pub group: String,
-    /// The proposal it is about.
+    /// The proposal's number in that group.
     pub proposal: u64,
-    /// The seat it is cast for, if known.
+    /// The voting seat, if known.
     pub seat: Option<u64>,
-    /// The wallet that signed it.
+    /// The wallet that signed the ballot.
     pub wallet: String,
-    /// The ballot with its signature, as the contract takes it.
+    /// The ballot and its signature, in the contract's JSON format.
     pub payload: serde_json::Value,
-    /// What became of it.
+    /// Whether the ballot is pending, accepted or rejected.
     pub state: BallotState,
-    /// What the group said to it; of one that waits, what it said before the chain was set back.
+    /// The group's response. On a pending ballot, this is the response from before a chain rollback.
     pub result: Option<String>,
-    /// The last transaction signed to carry it.
+    /// The last transaction signed to relay the ballot.
     pub tx: Option<SignedTx>,
-    /// When it was handed in.
+    /// When the ballot was submitted, in Unix seconds.
     pub received_at: u64,
-    /// When it last changed.
+    /// When the record last changed, in Unix seconds.
     pub updated_at: u64,
 }
 
-/// The answer to handing a ballot in.
+/// The result of storing a ballot.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Received {
-    /// It is new and kept.
+    /// The ballot is new and was stored.
     New,
-    /// The very same was handed in before; nothing changed.
+    /// The same ballot was already stored, and is unchanged.
     Known(Box<Ballot>),
 }
 
-/// A proposal for which ballots wait.
+/// A proposal that has pending ballots.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Waiting {
-    /// The group.
+    /// The group's address.
     pub group: String,
-    /// The proposal.
+    /// The proposal's number in that group.
     pub proposal: u64,
-    /// How many ballots wait.
+    /// The number of pending ballots.
     pub ballots: u64,
-    /// When the first of them was handed in.
+    /// When the oldest pending ballot was submitted, in Unix seconds.
     pub since: u64,
-    /// The place of the first of them in the book, to ask for the next with.
+    /// The row id of the oldest pending ballot. Pass it to [`BallotRepository::waiting`] to get the next page.
     pub mark: i64,
 }
 
@@ -180,21 +117,22 @@ pub struct VoterKey {
     pub seat: u64,
 }
 
-/// Which ballots to list; an empty filter lists all.
+/// Selects the ballots to list. The default matches all of them.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct BallotFilter {
-    /// Only those in this state.
+    /// Matches only ballots in this state.
     pub state: Option<BallotState>,
-    /// Only those for this group.
+    /// Matches only ballots for the group at this address.
     pub group: Option<String>,
-    /// Only those about this proposal.
+    /// Matches only ballots on this proposal number.
     pub proposal: Option<u64>,
 }
 
-/// The ballots. Changes of state are refused with a conflict unless the ballot is received.
+/// Stores ballots. Unless a method says otherwise, it changes only ballots in the received state, and fails with
+/// [`StoreError::Conflict`] for others.
 #[async_trait]
 pub trait BallotRepository: Send {
-    /// Keeps a ballot, unless the very same is kept already.
+    /// Stores a ballot, unless its receipt is already stored.
     async fn receive(&mut self, ballot: NewBallot, now: u64) -> Result<Received, StoreError>;
 
     /// Like [`BallotRepository::receive`] for each ballot, in order.
@@ -205,13 +143,14 @@ pub trait BallotRepository: Send {
         Ok(())
     }
 
-    /// A ballot by its receipt.
+    /// Finds a ballot by its receipt.
     async fn lookup(&mut self, receipt: &ReceiptId) -> Result<Option<Ballot>, StoreError>;
 
-    /// Proposals for which ballots wait behind this mark, the longest waiting first. The first mark is 0.
+    /// Lists the proposals with pending ballots, longest waiting first. `after` is 0 or the previous page's last
+    /// [`Waiting::mark`].
     async fn waiting(&mut self, after: i64, limit: u32) -> Result<Vec<Waiting>, StoreError>;
 
-    /// The ballots that wait for one proposal, in the order of arrival.
+    /// Lists a proposal's pending ballots, in order of arrival.
     async fn waiting_for(
         &mut self,
         group: &str,
@@ -219,7 +158,8 @@ pub trait BallotRepository: Send {
         limit: u32,
     ) -> Result<Vec<Ballot>, StoreError>;
 
-    /// The ballots that wait for one seat in a proposal, in the order of arrival: few, for each has its own revision.
+    /// Lists one seat's pending ballots on a proposal, in order of arrival. There are few, because each has its own
+    /// revision.
     async fn waiting_of_seat(
         &mut self,
         group: &str,
@@ -236,7 +176,7 @@ pub trait BallotRepository: Send {
         Ok(BTreeSet::new())
     }
 
-    /// Writes down the signed transaction that carries these; to be saved before it is sent.
+    /// Records the signed transaction that relays these ballots. Save this before broadcasting it.
     async fn signed(
         &mut self,
         receipts: &[ReceiptId],
@@ -244,7 +184,7 @@ pub trait BallotRepository: Send {
         now: u64,
     ) -> Result<(), StoreError>;
 
-    /// received → carried, with what the group said.
+    /// Moves a ballot from received to carried, and stores the group's response.
     async fn carried(
         &mut self,
         receipt: &ReceiptId,
@@ -270,7 +210,7 @@ pub trait BallotRepository: Send {
         Ok(changed)
     }
 
-    /// received → refused, with the reason.
+    /// Moves a ballot from received to refused, and stores the reason.
     async fn refused(
         &mut self,
         receipt: &ReceiptId,
@@ -278,24 +218,25 @@ pub trait BallotRepository: Send {
         now: u64,
     ) -> Result<(), StoreError>;
 
-    /// refused → received, for one that never left: what stood in its way is gone.
+    /// Moves a ballot from refused back to received, once the reason no longer applies. Fails if the ballot was ever
+    /// sent.
     async fn reopen(&mut self, receipt: &ReceiptId, now: u64) -> Result<(), StoreError>;
 
-    /// carried → received, after the chain was set back to this height and time: for all that have not expired, or whose
-    /// transaction may have been in a later block. Says how many.
+    /// Handles a chain rollback to this height and time. Moves a carried ballot back to received if it hasn't expired,
+    /// or if its transaction may have been in a later block. Returns the number moved.
     async fn set_back(&mut self, height: u64, time: u64) -> Result<u64, StoreError>;
 
-    /// Ballots in pages.
+    /// Returns one page of the ballots that match the filter.
     async fn list(
         &mut self,
         filter: &BallotFilter,
         page: PageRequest,
     ) -> Result<Page<Ballot>, StoreError>;
 
-    /// How many there are in a state.
+    /// Counts the ballots in a state.
     async fn count(&mut self, state: BallotState) -> Result<u64, StoreError>;
 
-    /// Forgets ballots that were carried or refused before `before`, at most so many. Says how many. One that waits is
-    /// never forgotten.
+    /// Deletes up to `limit` ballots that were carried or refused before `before`, and returns the number deleted.
+    /// Pending ballots are never deleted.
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError>;
 }

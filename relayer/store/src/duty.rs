@@ -1,11 +1,11 @@
-//! The book of duties: what the relayer has taken on, and how far it is.
+//! The relayer's job queue. A duty is one job, such as executing a proposal.
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 
 use crate::{Page, PageRequest, SignedTx, StoreError};
 
-/// How far a duty is.
+/// The life cycle of a duty.
 ///
 /// ```text
 /// planned ──claim──► running ──finish──► done ──reopen──┐
@@ -16,21 +16,21 @@ use crate::{Page, PageRequest, SignedTx, StoreError};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DutyState {
-    /// To be done once its time has come.
+    /// Waiting until it is due.
     Planned,
-    /// Somebody is at it; after a restart: it may or may not have happened, ask the chain.
+    /// Claimed by a worker. After a restart, only the chain can show whether it took effect.
     Running,
-    /// Done.
+    /// Completed, by this relayer or by anyone else.
     Done,
-    /// Given up; only an operator or the chain's own state opens it again.
+    /// Abandoned. Only an operator or a change on chain reopens it.
     Failed,
 }
 
 impl DutyState {
-    /// All states.
+    /// Every state, in declaration order.
     pub const ALL: [Self; 4] = [Self::Planned, Self::Running, Self::Done, Self::Failed];
 
-    /// Its name, as stored and shown.
+    /// Returns the name used in the database and the API.
     pub fn name(self) -> &'static str {
         match self {
             Self::Planned => "planned",
@@ -40,138 +40,143 @@ impl DutyState {
         }
     }
 
-    /// The state of that name.
+    /// Parses a name returned by [`DutyState::name`].
     pub fn of_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|state| state.name() == name)
     }
 }
 
-/// A duty to take on.
+/// A duty to add to the queue.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewDuty {
-    /// What makes it the same duty: chain, contract, proposal, kind (and seat, where that tells two apart).
+    /// The deduplication key: the chain, the contract, the proposal or seat, and the kind.
     pub key: String,
-    /// Its kind, as the registry of duties names it.
+    /// The kind's name, such as `roll_up`.
     pub kind: String,
-    /// The group whose account does it.
+    /// The address of the group for which the duty is performed.
     pub group: String,
-    /// The proposal it is about, if it is about one.
+    /// The proposal's number, if the duty concerns one.
     pub proposal: Option<u64>,
-    /// Not before this time.
+    /// The earliest time to run, in Unix seconds.
     pub not_before: u64,
 }
 
-/// A duty in the book.
+/// A stored duty.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Duty {
-    /// What makes it the same duty.
+    /// The deduplication key.
     pub key: String,
-    /// Its kind.
+    /// The kind's name, such as `roll_up`.
     pub kind: String,
-    /// The group whose account does it.
+    /// The address of the group for which the duty is performed.
     pub group: String,
-    /// The proposal it is about, if it is about one.
+    /// The proposal's number, if the duty concerns one.
     pub proposal: Option<u64>,
-    /// How far it is.
+    /// Where the duty is in its life cycle.
     pub state: DutyState,
-    /// How often it was claimed, not counting looks before its time.
+    /// The number of times it was claimed, not counting claims before it was due.
     pub attempts: u32,
-    /// How many tries in a row were paid for and left it undone.
+    /// The number of consecutive attempts that cost a fee without completing it.
     pub failures: u32,
-    /// Whether a simulation tells if the next try would be in vain as well.
+    /// Whether a simulation can show that the next attempt would also fail.
     pub foreseen: bool,
-    /// Not before this time.
+    /// The earliest time to run, in Unix seconds.
     pub not_before: u64,
     /// Why the last attempt failed.
     pub last_error: Option<String>,
-    /// The last transaction signed for it.
+    /// The last transaction signed for the duty.
     pub tx: Option<SignedTx>,
-    /// When it was taken on.
+    /// When the duty was first planned, in Unix seconds.
     pub created_at: u64,
-    /// When it last changed.
+    /// When the record last changed, in Unix seconds.
     pub updated_at: u64,
 }
 
-/// A try that failed, and when the next one is.
+/// A failed attempt at a duty, and when to retry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Setback<'a> {
-    /// Not before this time.
+pub struct FailedAttempt<'a> {
+    /// The earliest time to retry, in Unix seconds.
     pub not_before: u64,
-    /// Why it failed.
+    /// Why the attempt failed.
     pub error: &'a str,
-    /// Whether it was paid for.
+    /// Whether the attempt cost a fee.
     pub paid: bool,
-    /// Whether a simulation tells if the next one would be in vain as well.
+    /// Whether a simulation can show that the next attempt would also fail.
     pub foreseen: bool,
 }
 
-/// The answer to planning a duty.
+/// The result of planning a duty.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Planned {
-    /// It was not in the book and is now.
+    /// The duty is new and was stored.
     New,
-    /// It was in the book; nothing changed.
+    /// A duty with this key was already stored, and is unchanged.
     Known(Box<Duty>),
 }
 
-/// Which duties to list; an empty filter lists all.
+/// Selects the duties to list. The default matches all of them.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct DutyFilter {
-    /// Only these in this state.
+    /// Matches only duties in this state.
     pub state: Option<DutyState>,
-    /// Only those of this group.
+    /// Matches only duties for the group at this address.
     pub group: Option<String>,
-    /// Only those of this kind.
+    /// Matches only duties of this kind.
     pub kind: Option<String>,
-    /// Only those about this proposal.
+    /// Matches only duties for this proposal number.
     pub proposal: Option<u64>,
 }
 
-/// The book of duties. Every change but [`DutyRepository::plan`] is refused with a conflict if the duty's state is not
-/// the one it starts from, and with unknown if there is no such duty.
+/// Stores duties. A state change fails with [`StoreError::Conflict`] if the duty isn't in the expected state, and with
+/// [`StoreError::Unknown`] if it doesn't exist.
 #[async_trait]
 pub trait DutyRepository: Send {
-    /// Takes a duty on, unless it is in the book.
+    /// Adds a duty, unless its key is already stored.
     async fn plan(&mut self, duty: NewDuty, now: u64) -> Result<Planned, StoreError>;
 
-    /// A duty by its key.
+    /// Finds a duty by its key.
     async fn lookup(&mut self, key: &str) -> Result<Option<Duty>, StoreError>;
 
-    /// Planned duties whose time has come, the longest waiting first.
+    /// Lists the planned duties that are due, longest waiting first.
     async fn due(&mut self, now: u64, limit: u32) -> Result<Vec<Duty>, StoreError>;
 
-    /// When the next planned duty is due, if there is one.
+    /// Returns the earliest time at which a planned duty is due.
     async fn next_due(&mut self) -> Result<Option<u64>, StoreError>;
 
-    /// planned → running, and counts the attempt if its time has come.
+    /// Moves a duty from planned to running. It counts as an attempt only if the duty is due.
     async fn claim(&mut self, key: &str, now: u64) -> Result<Duty, StoreError>;
 
-    /// Writes the signed transaction of a running duty down; to be saved before the transaction is sent.
+    /// Records the signed transaction of a running duty. Save this before broadcasting it.
     async fn signed(&mut self, key: &str, tx: &SignedTx, now: u64) -> Result<(), StoreError>;
 
-    /// planned or running → done: the chain says that it is so, whoever did it.
+    /// Moves a planned or running duty to done. Call it when the chain shows the result, no matter who caused it.
     async fn finish(&mut self, key: &str, now: u64) -> Result<(), StoreError>;
 
-    /// running → planned, for later, with the reason.
-    async fn retry(&mut self, key: &str, setback: Setback<'_>, now: u64) -> Result<(), StoreError>;
+    /// Moves a running duty back to planned, and records the failure and the time to retry.
+    async fn retry(
+        &mut self,
+        key: &str,
+        attempt: FailedAttempt<'_>,
+        now: u64,
+    ) -> Result<(), StoreError>;
 
-    /// planned or running → failed, with the reason.
+    /// Moves a planned or running duty to failed, and stores the reason.
     async fn fail(&mut self, key: &str, error: &str, now: u64) -> Result<(), StoreError>;
 
-    /// done or failed → planned, or planned → planned for another time: an operator asks for it, or the chain says it is
-    /// still to be done.
+    /// Moves a done or failed duty back to planned, or reschedules a planned one. Call it at an operator's request, or
+    /// when the chain shows that the duty is still needed.
     async fn reopen(&mut self, key: &str, not_before: u64, now: u64) -> Result<(), StoreError>;
 
-    /// Duties in pages.
+    /// Returns one page of the duties that match the filter.
     async fn list(
         &mut self,
         filter: &DutyFilter,
         page: PageRequest,
     ) -> Result<Page<Duty>, StoreError>;
 
-    /// How many there are in a state.
+    /// Counts the duties in a state.
     async fn count(&mut self, state: DutyState) -> Result<u64, StoreError>;
 
-    /// Forgets duties that are done or given up and have not changed since `before`, at most so many. Says how many.
+    /// Deletes up to `limit` done or failed duties that last changed before `before`, and returns the number deleted.
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError>;
 }

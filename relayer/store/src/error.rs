@@ -1,93 +1,93 @@
-//! What can go wrong with the store.
+//! The store's error type.
 
 use std::path::PathBuf;
 
 use thiserror::Error;
 
-/// An error of the store.
+/// A failed store operation.
 #[derive(Debug, Error)]
 pub enum StoreError {
     /// The database can't be opened.
     #[error("database {path} can't be opened: {source}")]
     Open {
-        /// The file.
+        /// The database file.
         path: PathBuf,
-        /// What the database said.
+        /// The driver's error.
         source: sqlx::Error,
     },
-    /// The schema can't be brought up to date.
+    /// A schema migration failed.
     #[error("database {path} can't be migrated: {source}")]
     Migrate {
-        /// The file.
+        /// The database file.
         path: PathBuf,
-        /// What the migrator said.
+        /// The migrator's error.
         source: sqlx::migrate::MigrateError,
     },
-    /// The file that keeps a second process off the database can't be used.
+    /// The lock file, which keeps a second process out, can't be opened or locked.
     #[error("lock file {path} can't be used: {source}")]
     Lock {
-        /// The file.
+        /// The lock file.
         path: PathBuf,
-        /// What the system said.
+        /// The operating system's error.
         source: std::io::Error,
     },
-    /// Another process runs on the database.
+    /// Another process holds the database's lock.
     #[error("database {path} is in use by {holder}: stop that one, or use another database file")]
     InUse {
-        /// The database.
+        /// The database file.
         path: PathBuf,
-        /// What that process says of itself.
+        /// The description that the other process wrote to the lock file.
         holder: String,
     },
-    /// Its disk is full, or nearly.
+    /// The database's disk is full or nearly full.
     #[error("the disk of database {path} is full: {free} bytes are left, {needed} are needed")]
     Full {
-        /// The database.
+        /// The database file.
         path: PathBuf,
-        /// The room that is left, in bytes.
+        /// The free space, in bytes.
         free: u64,
-        /// The room that there has to be.
+        /// The required free space, in bytes.
         needed: u64,
     },
-    /// The database failed.
+    /// A query or a connection failed.
     #[error("database failed: {0}")]
     Database(#[from] sqlx::Error),
     /// The database belongs to another chain.
     #[error("the database belongs to chain {stored}, not to {asked}: use another database file")]
     OtherChain {
-        /// The chain the database was first used with.
+        /// The chain id with which the database was first used.
         stored: String,
-        /// The chain asked for now.
+        /// The chain id requested now.
         asked: String,
     },
-    /// A change of state was asked for that another state forbids.
+    /// A record isn't in the state that the change requires.
     #[error("{what} {id} is {found}, expected {expected}")]
     Conflict {
-        /// The kind of thing.
+        /// The kind of record, such as `duty`.
         what: &'static str,
-        /// Which one.
+        /// The record's key.
         id: String,
-        /// The state that the change starts from.
+        /// The required state.
         expected: String,
-        /// The state it has.
+        /// The actual state.
         found: String,
     },
-    /// A thing that should be there is not.
+    /// A required record doesn't exist.
     #[error("{what} {id} is unknown")]
     Unknown {
-        /// The kind of thing.
+        /// The kind of record, such as `duty`.
         what: &'static str,
-        /// Which one.
+        /// The record's key.
         id: String,
     },
-    /// A value can't be stored or was damaged in the database.
+    /// A value can't be stored, or a stored value is corrupt.
     #[error("{what} has the value {value}, which is not {expected}")]
     Value {
-        /// The column or argument.
+        /// The name of the column or argument.
         what: &'static str,
-        /// Its value.
+        /// The invalid value.
         value: String,
-        /// What it should be.
+        /// A description of the valid values.
         expected: &'static str,
     },
 }

@@ -1,30 +1,30 @@
-//! What was learnt about groups, so that a start reads only what has changed since.
+//! A cache of each group's state, so that a restart reads only what has changed.
 
 use async_trait::async_trait;
 
 use crate::{Page, PageRequest, StoreError};
 
-/// A group, and what was learnt about it.
+/// A group's cached state.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Group {
-    /// Its address.
+    /// The group's contract address.
     pub address: String,
-    /// What was learnt, as whoever reads it again has written it.
+    /// The serialized state. The caller chooses the format.
     pub knowledge: String,
 }
 
-/// What was learnt about groups. It holds for the cursor that is saved with it, or for later heights.
+/// Stores cached group state. An entry is at least as recent as the cursor that was saved with it.
 #[async_trait]
 pub trait GroupRepository: Send {
-    /// Keeps what was learnt about a group, instead of what was kept before.
+    /// Inserts or replaces a group's entry.
     async fn keep(&mut self, group: &Group) -> Result<(), StoreError>;
 
-    /// Forgets what was learnt about a group, if anything was.
+    /// Deletes a group's entry, if it has one.
     async fn forget(&mut self, address: &str) -> Result<(), StoreError>;
 
-    /// Forgets all groups.
+    /// Deletes every entry.
     async fn forget_all(&mut self) -> Result<(), StoreError>;
 
-    /// All groups that are kept, in pages.
+    /// Returns one page of entries.
     async fn list(&mut self, page: PageRequest) -> Result<Page<Group>, StoreError>;
 }

@@ -1,41 +1,47 @@
-//! What the relayer remembers between two moments: how far it has read, which duties it has taken on, which
-//! ballots it was handed and which groups it knows.
+//! The relayer's database: its position in the chain, its duties (jobs), submitted ballots and orders, fees and cached
+//! groups.
 //!
-//! The chain is the truth; this is a book of work. It may be lost and the relayer still does the right thing, only
-//! later. What must never happen is that it says something that isn't so, hence two rules:
+//! The chain is the source of truth. If the database is lost, the relayer still does the right thing, only later. The
+//! database must never state something false, so there are two rules:
 //!
-//! - A [`Repository`] is a transaction. It is consumed by [`Repository::save`] or [`Repository::cancel`]; dropping it
-//!   changes nothing.
-//! - Every change of state is a compare-and-set in SQL: who finds another state than expected gets
-//!   [`StoreError::Conflict`], so two relayers on one database never both run a duty.
+//! - A [`Repository`] is a transaction. [`Repository::save`] commits it, and [`Repository::cancel`] or dropping it
+//!   rolls it back.
+//! - Every state change is a compare-and-set in SQL. An unexpected state gives [`StoreError::Conflict`], so two
+//!   relayers on one database never both run a duty.
 //!
-//! Lookups answer with `Option`, lists come in pages. Times are unix seconds and always handed in.
+//! Lookups return `Option`, and lists are paginated. Times are in Unix seconds, and the caller always supplies them.
 
 mod ballot;
+mod compat;
 mod cursor;
 mod duty;
 mod error;
 mod group;
 mod lock;
 mod order;
-mod page;
+mod pagination;
 mod payment;
+mod receipt;
 mod repository;
+mod signed_tx;
 mod skip;
 mod sqlite;
 
 pub use ballot::{
-    Ballot, BallotFilter, BallotRepository, BallotState, NewBallot, ReceiptId, Received, VoterKey,
-    Waiting,
+    Ballot, BallotFilter, BallotRepository, BallotState, NewBallot, Received, VoterKey, Waiting,
 };
+#[doc(hidden)]
+pub use compat::*;
 pub use cursor::CursorRepository;
-pub use duty::{Duty, DutyFilter, DutyRepository, DutyState, NewDuty, Planned, Setback};
+pub use duty::{Duty, DutyFilter, DutyRepository, DutyState, FailedAttempt, NewDuty, Planned};
 pub use error::StoreError;
 pub use group::{Group, GroupRepository};
 pub use lock::Lock;
 pub use order::{NewOrder, Order as SignedOrder, OrderRepository};
-pub use page::{MAX_PAGE, Order, Page, PageRequest};
+pub use pagination::{MAX_PAGE, Order, Page, PageRequest};
 pub use payment::{DAY, Payment, PaymentRepository, Spent};
-pub use repository::{Repository, SignedTx, Store};
+pub use receipt::ReceiptId;
+pub use repository::{Repository, Store};
+pub use signed_tx::SignedTx;
 pub use skip::SkipRepository;
 pub use sqlite::SqliteStore;

@@ -1,4 +1,4 @@
-//! One relayer a database: who runs holds a lock on a file beside it, which says whose it is.
+//! A lock file that allows only one relayer per database, and names the process that holds it.
 
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{Read, Write};
@@ -6,22 +6,22 @@ use std::path::{Path, PathBuf};
 
 use crate::StoreError;
 
-/// How much is read of what a holder says of itself, in bytes.
+/// The most bytes to read of the holder's description.
 const MAX_HOLDER: u64 = 200;
 
-/// The right to run on a database. It ends with this value, and with the process, however that dies.
+/// An exclusive lock on a database. It is released on drop, or when the process ends for any reason.
 #[derive(Debug)]
 pub struct Lock {
     _file: File,
 }
 
 impl Lock {
-    /// Takes the right to run on a database; `holder` is what the next one is told.
+    /// Takes the lock without waiting. `holder` describes this process to any other that tries to take it.
     ///
     /// # Errors
-    /// Another one has it, or the file beside the database can't be written.
+    /// Fails if another process holds the lock, or the lock file can't be opened.
     pub fn take(database: &Path, holder: &str) -> Result<Self, StoreError> {
-        let path = beside(database);
+        let path = lock_path(database);
         let failed = |source| StoreError::Lock {
             path: path.clone(),
             source,
@@ -37,7 +37,7 @@ impl Lock {
             Ok(()) => {}
             Err(TryLockError::WouldBlock) => {
                 let mut holder = String::new();
-                // who has just taken it may not have written yet
+                // A process that has just taken the lock may not have written its description yet.
                 let _ = file.take(MAX_HOLDER).read_to_string(&mut holder);
                 return Err(StoreError::InUse {
                     path: database.to_owned(),
@@ -49,7 +49,7 @@ impl Lock {
             }
             Err(TryLockError::Error(source)) => return Err(failed(source)),
         }
-        // the lock holds without a name too: a full disk is no reason not to run
+        // The lock works without a description, so a full disk needn't stop the relayer.
         let _ = file
             .set_len(0)
             .and_then(|()| file.write_all(holder.as_bytes()));
@@ -57,7 +57,7 @@ impl Lock {
     }
 }
 
-fn beside(database: &Path) -> PathBuf {
+fn lock_path(database: &Path) -> PathBuf {
     let mut name = database.as_os_str().to_owned();
     name.push(".lock");
     name.into()

@@ -1,70 +1,72 @@
-//! Signed orders that were handed in, and what became of them.
+//! Orders (signed actions) that members have submitted, and their results.
 
 use async_trait::async_trait;
 use serde::Serialize;
 
 use crate::{BallotState, ReceiptId, SignedTx, StoreError};
 
-/// An order as handed in, already checked.
+/// A verified order that is ready to store.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewOrder {
-    /// Its receipt.
+    /// The order's unique id.
     pub receipt: ReceiptId,
-    /// The group it is for.
+    /// The group's address.
     pub group: String,
-    /// The seat that acts.
+    /// The acting seat.
     pub seat: u64,
-    /// The wallets that signed it.
+    /// The wallets that signed the order.
     pub wallet: String,
-    /// The order with its signatures, as the contract takes it.
+    /// The order and its signatures, in the contract's JSON format.
     pub payload: serde_json::Value,
-    /// Until when it may be carried, unix seconds.
+    /// When the order expires, in Unix seconds.
     pub expires: u64,
 }
 
-/// An order in the book.
+/// A stored order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Order {
-    /// Its place in the book.
+    /// The row id. Pass it to [`OrderRepository::waiting`] to get the next page.
     pub mark: i64,
-    /// Its receipt.
+    /// The order's unique id.
     pub receipt: ReceiptId,
-    /// The group it is for.
+    /// The group's address.
     pub group: String,
-    /// The seat that acts.
+    /// The acting seat.
     pub seat: u64,
-    /// The wallets that signed it.
+    /// The wallets that signed the order.
     pub wallet: String,
-    /// The order with its signatures, as the contract takes it.
+    /// The order and its signatures, in the contract's JSON format.
     pub payload: serde_json::Value,
-    /// Until when it may be carried, unix seconds.
+    /// When the order expires, in Unix seconds.
     pub expires: u64,
-    /// What became of it.
+    /// Whether the order is pending, accepted or rejected.
     pub state: BallotState,
-    /// What the group said to it.
+    /// The group's response.
     pub result: Option<String>,
-    /// The last transaction signed to carry it.
+    /// The last transaction signed to relay the order.
     pub tx: Option<SignedTx>,
-    /// When it was handed in.
+    /// When the order was submitted, in Unix seconds.
     pub received_at: u64,
-    /// When it last changed.
+    /// When the record last changed, in Unix seconds.
     pub updated_at: u64,
 }
 
-/// The orders. Changes of state are refused with a conflict unless the order is received.
+/// Stores orders. Signing or settling an order fails with [`StoreError::Conflict`] unless it is in the received state.
 #[async_trait]
 pub trait OrderRepository: Send {
-    /// Keeps an order, unless the very same is kept already.
+    /// Stores an order, unless its receipt is already stored.
     async fn receive(&mut self, order: NewOrder, now: u64) -> Result<(), StoreError>;
 
-    /// An order by its receipt.
+    /// Finds an order by its receipt.
     async fn lookup(&mut self, receipt: &ReceiptId) -> Result<Option<Order>, StoreError>;
 
-    /// Orders that wait behind this mark, in the order of arrival. The first mark is 0.
+    /// Lists pending orders in order of arrival. `after` is 0 or the previous page's last [`Order::mark`].
     async fn waiting(&mut self, after: i64, limit: u32) -> Result<Vec<Order>, StoreError>;
 
-    /// Writes down the signed transaction that carries these; to be saved before it is sent. The place that is kept with
-    /// each is its own among them, by which the group tells what became of it.
+    /// Records the signed transaction that relays these orders. Save this before broadcasting it.
+    ///
+    /// Each order's [`SignedTx::place`] is stored as its index in `receipts`, because the group reports results by that
+    /// index.
     async fn signed(
         &mut self,
         receipts: &[ReceiptId],
@@ -72,7 +74,7 @@ pub trait OrderRepository: Send {
         now: u64,
     ) -> Result<(), StoreError>;
 
-    /// received → carried or refused, with what the group said.
+    /// Moves an order from received to carried or refused, and stores the group's response.
     async fn settle(
         &mut self,
         receipt: &ReceiptId,
@@ -81,9 +83,9 @@ pub trait OrderRepository: Send {
         now: u64,
     ) -> Result<(), StoreError>;
 
-    /// As [`crate::BallotRepository::set_back`].
+    /// Like [`crate::BallotRepository::set_back`], for orders.
     async fn set_back(&mut self, height: u64, time: u64) -> Result<u64, StoreError>;
 
-    /// Forgets orders that were carried or refused before `before`, at most so many. Says how many.
+    /// Deletes up to `limit` orders that were carried or refused before `before`, and returns the number deleted.
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError>;
 }

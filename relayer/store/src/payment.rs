@@ -1,57 +1,58 @@
-//! The fees that were paid: for which group, for what, on which day.
+//! Transaction fees, by group, kind of duty and day.
 
 use async_trait::async_trait;
 
 use crate::StoreError;
 
-/// Seconds of a day; days are counted since 1970, in UTC.
+/// The number of seconds in a day. Days are counted from the Unix epoch, in UTC.
 pub const DAY: u64 = 24 * 60 * 60;
 
-/// A fee that a signed transaction will pay, once it is in a block; where it does several things, the part for one.
+/// The fee that a signed transaction will pay on inclusion. If duties share the transaction, this is one duty's share.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Payment {
-    /// The transaction's hash, upper-case hexadecimal.
+    /// The transaction's hash, in upper-case hexadecimal.
     pub hash: String,
-    /// The place of the first message in it that this is for.
+    /// The index of the duty's first message in the transaction.
     pub place: u64,
-    /// The group that it is for.
+    /// The address of the group that the fee is charged to.
     pub group: String,
-    /// The kind of duty that it is for.
+    /// The duty's kind, such as `roll_up`.
     pub kind: String,
-    /// The account that pays: its own, or that of a fee granter.
+    /// The account that pays: the signer, or a fee granter.
     pub payer: String,
-    /// The fee.
+    /// The amount, in the fee denomination's base unit.
     pub amount: u128,
-    /// The last height whose block may hold the transaction.
+    /// The last height at which the transaction can be included.
     pub timeout_height: u64,
 }
 
-/// What was spent for a group on one kind of duty.
+/// The total spent for one group on one kind of duty.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Spent {
-    /// The group.
+    /// The group's address.
     pub group: String,
-    /// The kind of duty.
+    /// The duty's kind, such as `roll_up`.
     pub kind: String,
-    /// All fees together.
+    /// The sum of the fees, in the fee denomination's base unit.
     pub amount: u128,
 }
 
-/// The fees.
+/// Stores pending fees and daily totals.
 #[async_trait]
 pub trait PaymentRepository: Send {
-    /// Writes down a fee that is signed for; to be saved before the transaction is sent.
+    /// Records a pending fee. Save this before broadcasting the transaction.
     async fn signed(&mut self, payment: &Payment, now: u64) -> Result<(), StoreError>;
 
-    /// What is signed for a group in one transaction, and not paid yet.
+    /// Returns the sum of a group's pending fees in one transaction.
     async fn signed_in(&mut self, hash: &str, group: &str) -> Result<u128, StoreError>;
 
-    /// The transaction is in a block, so its fee is paid. Gives what it is for at the first call, and nothing after that.
+    /// Adds an included transaction's fees to the daily totals, and returns them. Later calls for the same hash return
+    /// nothing.
     async fn paid(&mut self, hash: &str, now: u64) -> Result<Vec<Payment>, StoreError>;
 
-    /// What was paid for a group on the day of this time.
+    /// Returns the total paid for a group on the UTC day that contains `time`.
     async fn on_day(&mut self, group: &str, time: u64) -> Result<u128, StoreError>;
 
-    /// All that was ever paid, by group and kind.
+    /// Returns the all-time totals, by group and kind.
     async fn totals(&mut self) -> Result<Vec<Spent>, StoreError>;
 }

@@ -1,78 +1,63 @@
-//! The doors: a store opens repositories, a repository is a transaction.
+//! The entry points: a [`Store`] is a database, and a [`Repository`] is a transaction on it.
 
 use async_trait::async_trait;
-use serde::Serialize;
 
 use crate::{
     BallotRepository, CursorRepository, DutyRepository, GroupRepository, OrderRepository,
     PaymentRepository, SkipRepository, StoreError,
 };
 
-/// A database that repositories are opened on.
+/// A database on which transactions can be opened.
 #[async_trait]
 pub trait Store: Send + Sync {
-    /// Opens a transaction. Writers wait for each other here, so what a repository reads is still so when it writes.
+    /// Opens a write transaction. Writers are serialized here, so nothing that it reads can change before it commits.
     async fn begin(&self) -> Result<Box<dyn Repository>, StoreError>;
 
-    /// The same for what the chain tells again: saving it does not wait for the disk, which is ten times as fast. It outlives
-    /// the process; a power cut may undo the last of it.
+    /// Like [`Store::begin`], for data that can be read from the chain again. The commit doesn't wait for the disk,
+    /// which is ten times as fast. It survives a process crash, but a power failure may undo the last commits.
     async fn begin_light(&self) -> Result<Box<dyn Repository>, StoreError>;
 
-    /// Opens a transaction that only reads: what was saved by now, however much is written meanwhile. It keeps no writer
-    /// waiting, and whatever it would write is refused.
+    /// Opens a read-only transaction on a snapshot of the committed data. It doesn't block writers, and rejects writes.
     async fn read(&self) -> Result<Box<dyn Repository>, StoreError>;
 
-    /// Whether there is room for what members hand in. Some is kept free, so that what becomes of it can be written down.
+    /// Checks that there is disk space for new submissions. Some is reserved, so that their results can still be
+    /// recorded.
     fn check_room(&self) -> Result<(), StoreError>;
 
-    /// Writes something, to see whether anything can be written, and checks that there is room.
+    /// Checks that the database is writable by making a test write, then checks the disk space.
     async fn probe(&self) -> Result<(), StoreError>;
 
-    /// Ties the database to a chain at its first use; refuses another one ever after.
+    /// Binds the database to a chain on first use, and rejects any other chain afterwards.
     async fn bind(&self, chain_id: &str) -> Result<(), StoreError>;
 }
 
-/// One transaction. Nothing of it counts before [`Repository::save`]; dropped, it never happened.
+/// A database transaction. Its changes take effect on [`Repository::save`], and dropping it rolls them back.
 #[async_trait]
 pub trait Repository: Send {
-    /// How far the chain has been read.
+    /// Accesses the relayer's position in the chain.
     fn cursor(&mut self) -> Box<dyn CursorRepository + '_>;
 
-    /// The book of duties.
+    /// Accesses the queue of duties.
     fn duties(&mut self) -> Box<dyn DutyRepository + '_>;
 
-    /// The duties to be left alone.
+    /// Accesses the list of duties that the operator has disabled.
     fn skips(&mut self) -> Box<dyn SkipRepository + '_>;
 
-    /// The ballots handed in to be carried.
+    /// Accesses the submitted ballots.
     fn ballots(&mut self) -> Box<dyn BallotRepository + '_>;
 
-    /// The orders handed in to be carried.
+    /// Accesses the submitted orders.
     fn orders(&mut self) -> Box<dyn OrderRepository + '_>;
 
-    /// The fees that were paid.
+    /// Accesses the transaction fees.
     fn payments(&mut self) -> Box<dyn PaymentRepository + '_>;
 
-    /// The known groups.
+    /// Accesses the cached group state.
     fn groups(&mut self) -> Box<dyn GroupRepository + '_>;
 
-    /// Makes all of it hold, at once.
+    /// Commits the transaction.
     async fn save(self: Box<Self>) -> Result<(), StoreError>;
 
-    /// Undoes all of it.
+    /// Rolls the transaction back.
     async fn cancel(self: Box<Self>) -> Result<(), StoreError>;
-}
-
-/// A signed transaction, written down *before* it is sent, so that after a restart it can be looked for: in the blocks
-/// above `from_height` up to `timeout_height`, and in no other.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct SignedTx {
-    /// Its hash, upper-case hexadecimal.
-    pub hash: String,
-    /// The height of the chain when it was signed.
-    pub from_height: u64,
-    /// The last height whose block may hold it.
-    pub timeout_height: u64,
-    /// The place among its messages from which on they are those that this is about.
-    pub place: u64,
 }

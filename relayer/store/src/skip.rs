@@ -1,18 +1,18 @@
-//! Duties that the operator wants left alone.
+//! Duties that the operator has told the relayer to skip.
 
 use async_trait::async_trait;
 
 use crate::StoreError;
 
-/// The keys of duties that are not to be done, whether they are in the book or not.
+/// Stores the keys of duties that must not run, whether or not they have been planned.
 #[async_trait]
 pub trait SkipRepository: Send {
-    /// Leaves a duty alone from now on. Says `false` if it was left alone before.
+    /// Skips a duty from now on. Returns false if it was already skipped.
     async fn skip(&mut self, key: &str, now: u64) -> Result<bool, StoreError>;
 
-    /// Has it done again. Says `false` if it was not left alone.
+    /// Stops skipping a duty. Returns false if it wasn't skipped.
     async fn take_up(&mut self, key: &str) -> Result<bool, StoreError>;
 
-    /// All that are left alone, in order.
+    /// Returns the keys of all skipped duties, sorted.
     async fn list(&mut self) -> Result<Vec<String>, StoreError>;
 }

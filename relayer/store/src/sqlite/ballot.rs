@@ -1,4 +1,4 @@
-//! The ballots handed in, in SQLite.
+//! [`BallotRepository`] for SQLite.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use sqlx::sqlite::SqliteRow;
 use sqlx::{Row, SqliteConnection};
 
 use super::columns::{
-    counted, number, number_option, push_page, signed_tx, stored, stored_option, unknown_state,
+    get_u64, get_u64_option, push_page, scalar_u64, signed_tx, to_i64, to_i64_option, unknown_state,
 };
 use crate::{
     Ballot, BallotFilter, BallotRepository, BallotState, MAX_PAGE, NewBallot, Page, PageRequest,
@@ -31,19 +31,44 @@ fn ballot(row: &SqliteRow) -> Result<Ballot, StoreError> {
         })?,
         receipt: ReceiptId::try_from(receipt)?,
         group: row.try_get("group_address")?,
-        proposal: number(row, "proposal")?,
-        seat: number_option(row, "seat")?,
+        proposal: get_u64(row, "proposal")?,
+        seat: get_u64_option(row, "seat")?,
         wallet: row.try_get("wallet")?,
         state: BallotState::of_name(&state).ok_or_else(|| unknown_state(&state))?,
         result: row.try_get("result")?,
         tx: signed_tx(row)?,
-        received_at: number(row, "received_at")?,
-        updated_at: number(row, "updated_at")?,
+        received_at: get_u64(row, "received_at")?,
+        updated_at: get_u64(row, "updated_at")?,
     })
 }
 
 impl Ballots<'_> {
-    async fn known(&mut self, receipt: &ReceiptId) -> Result<Ballot, StoreError> {
+    /// Inserts the ballots whose receipts are new, and returns their number.
+    async fn insert(&mut self, ballots: &[NewBallot], now: u64) -> Result<u64, StoreError> {
+        let mut rows = Vec::with_capacity(ballots.len());
+        for ballot in ballots {
+            rows.push(serde_json::json!([
+                ballot.receipt.as_str(),
+                ballot.group,
+                to_i64("proposal", ballot.proposal)?,
+                to_i64_option("seat", ballot.seat)?,
+                ballot.wallet,
+                ballot.payload.to_string(),
+            ]));
+        }
+        let done = sqlx::query(
+            "INSERT INTO ballots (receipt, group_address, proposal, seat, wallet, payload, state, received_at, updated_at) \
+             SELECT value ->> 0, value ->> 1, value ->> 2, value ->> 3, value ->> 4, value ->> 5, 'received', ?2, ?2 \
+             FROM json_each(?1) WHERE true ON CONFLICT DO NOTHING",
+        )
+        .bind(serde_json::Value::from(rows).to_string())
+        .bind(to_i64("now", now)?)
+        .execute(&mut *self.db)
+        .await?;
+        Ok(done.rows_affected())
+    }
+
+    async fn require(&mut self, receipt: &ReceiptId) -> Result<Ballot, StoreError> {
         self.lookup(receipt)
             .await?
             .ok_or_else(|| StoreError::Unknown {
@@ -53,7 +78,7 @@ impl Ballots<'_> {
     }
 
     async fn check_received(&mut self, receipt: &ReceiptId) -> Result<(), StoreError> {
-        match self.known(receipt).await?.state {
+        match self.require(receipt).await?.state {
             BallotState::Received => Ok(()),
             found => Err(StoreError::Conflict {
                 what: "ballot",
@@ -76,7 +101,7 @@ impl Ballots<'_> {
         )
         .bind(to.name())
         .bind(result)
-        .bind(stored("now", now)?)
+        .bind(to_i64("now", now)?)
         .bind(receipt.as_str())
         .execute(&mut *self.db)
         .await?;
@@ -90,54 +115,17 @@ impl Ballots<'_> {
 #[async_trait]
 impl BallotRepository for Ballots<'_> {
     async fn receive(&mut self, ballot: NewBallot, now: u64) -> Result<Received, StoreError> {
-        let now = stored("now", now)?;
-        let done = sqlx::query(
-            "INSERT INTO ballots (receipt, group_address, proposal, seat, wallet, payload, state, received_at, updated_at) \
-             VALUES (?, ?, ?, ?, ?, ?, 'received', ?, ?) ON CONFLICT DO NOTHING",
-        )
-        .bind(ballot.receipt.as_str())
-        .bind(&ballot.group)
-        .bind(stored("proposal", ballot.proposal)?)
-        .bind(stored_option("seat", ballot.seat)?)
-        .bind(&ballot.wallet)
-        .bind(ballot.payload.to_string())
-        .bind(now)
-        .bind(now)
-        .execute(&mut *self.db)
-        .await?;
-        if done.rows_affected() == 1 {
-            Ok(Received::New)
-        } else {
-            Ok(Received::Known(Box::new(
-                self.known(&ballot.receipt).await?,
-            )))
+        if self.insert(std::slice::from_ref(&ballot), now).await? == 1 {
+            return Ok(Received::New);
         }
+        let known = self.require(&ballot.receipt).await?;
+        Ok(Received::Known(Box::new(known)))
     }
 
     async fn receive_all(&mut self, ballots: Vec<NewBallot>, now: u64) -> Result<(), StoreError> {
-        if ballots.is_empty() {
-            return Ok(());
+        if !ballots.is_empty() {
+            self.insert(&ballots, now).await?;
         }
-        let mut rows = Vec::with_capacity(ballots.len());
-        for ballot in ballots {
-            rows.push(serde_json::json!([
-                ballot.receipt.as_str(),
-                ballot.group,
-                stored("proposal", ballot.proposal)?,
-                stored_option("seat", ballot.seat)?,
-                ballot.wallet,
-                ballot.payload.to_string(),
-            ]));
-        }
-        sqlx::query(
-            "INSERT INTO ballots (receipt, group_address, proposal, seat, wallet, payload, state, received_at, updated_at) \
-             SELECT value ->> 0, value ->> 1, value ->> 2, value ->> 3, value ->> 4, value ->> 5, 'received', ?2, ?2 \
-             FROM json_each(?1) WHERE true ON CONFLICT DO NOTHING",
-        )
-        .bind(serde_json::Value::from(rows).to_string())
-        .bind(stored("now", now)?)
-        .execute(&mut *self.db)
-        .await?;
         Ok(())
     }
 
@@ -163,9 +151,9 @@ impl BallotRepository for Ballots<'_> {
             .map(|row| {
                 Ok(Waiting {
                     group: row.try_get("group_address")?,
-                    proposal: number(row, "proposal")?,
-                    ballots: number(row, "ballots")?,
-                    since: number(row, "since")?,
+                    proposal: get_u64(row, "proposal")?,
+                    ballots: get_u64(row, "ballots")?,
+                    since: get_u64(row, "since")?,
                     mark: row.try_get("mark")?,
                 })
             })
@@ -182,7 +170,7 @@ impl BallotRepository for Ballots<'_> {
             "SELECT * FROM ballots WHERE state = 'received' AND group_address = ? AND proposal = ? ORDER BY id LIMIT ?",
         )
         .bind(group)
-        .bind(stored("proposal", proposal)?)
+        .bind(to_i64("proposal", proposal)?)
         .bind(limit)
         .fetch_all(&mut *self.db)
         .await?;
@@ -200,8 +188,8 @@ impl BallotRepository for Ballots<'_> {
              ORDER BY id LIMIT ?",
         )
         .bind(group)
-        .bind(stored("proposal", proposal)?)
-        .bind(stored("seat", seat)?)
+        .bind(to_i64("proposal", proposal)?)
+        .bind(to_i64("seat", seat)?)
         .bind(MAX_PAGE)
         .fetch_all(&mut *self.db)
         .await?;
@@ -239,10 +227,10 @@ impl BallotRepository for Ballots<'_> {
              WHERE receipt IN (SELECT value FROM json_each(?)) AND +state = 'received'",
         )
         .bind(&tx.hash)
-        .bind(stored("from height", tx.from_height)?)
-        .bind(stored("timeout height", tx.timeout_height)?)
-        .bind(stored("place", tx.place)?)
-        .bind(stored("now", now)?)
+        .bind(to_i64("from height", tx.from_height)?)
+        .bind(to_i64("timeout height", tx.timeout_height)?)
+        .bind(to_i64("place", tx.place)?)
+        .bind(to_i64("now", now)?)
         .bind(serde_json::Value::from(ids).to_string())
         .execute(&mut *self.db)
         .await?;
@@ -276,7 +264,7 @@ impl BallotRepository for Ballots<'_> {
             "UPDATE ballots SET state = 'carried', result = given.value, updated_at = ? \
              FROM json_each(?) AS given WHERE receipt = given.key AND +state = 'received'",
         )
-        .bind(stored("now", now)?)
+        .bind(to_i64("now", now)?)
         .bind(serde_json::Value::from(results).to_string())
         .execute(&mut *self.db)
         .await?;
@@ -298,14 +286,14 @@ impl BallotRepository for Ballots<'_> {
             "UPDATE ballots SET state = 'received', result = NULL, updated_at = ? \
              WHERE receipt = ? AND state = 'refused' AND tx_hash IS NULL",
         )
-        .bind(stored("now", now)?)
+        .bind(to_i64("now", now)?)
         .bind(receipt.as_str())
         .execute(&mut *self.db)
         .await?;
         if done.rows_affected() == 1 {
             return Ok(());
         }
-        let found = self.known(receipt).await?;
+        let found = self.require(receipt).await?;
         let was_sent = if found.tx.is_some() {
             ", and was sent"
         } else {
@@ -323,8 +311,8 @@ impl BallotRepository for Ballots<'_> {
         let done = sqlx::query(
             "UPDATE ballots SET state = 'received' WHERE state = 'carried' AND (tx_timeout > ? OR payload ->> 'expires' > ?)",
         )
-        .bind(stored("height", height)?)
-        .bind(stored("time", time)?)
+        .bind(to_i64("height", height)?)
+        .bind(to_i64("time", time)?)
         .execute(&mut *self.db)
         .await?;
         Ok(done.rows_affected())
@@ -345,7 +333,7 @@ impl BallotRepository for Ballots<'_> {
         if let Some(proposal) = filter.proposal {
             query
                 .push(" AND proposal = ")
-                .push_bind(stored("proposal", proposal)?);
+                .push_bind(to_i64("proposal", proposal)?);
         }
         push_page(&mut query, page);
         let rows = query.build().fetch_all(&mut *self.db).await?;
@@ -361,7 +349,7 @@ impl BallotRepository for Ballots<'_> {
             .bind(state.name())
             .fetch_one(&mut *self.db)
             .await?;
-        counted(count)
+        scalar_u64(count)
     }
 
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError> {
@@ -369,7 +357,7 @@ impl BallotRepository for Ballots<'_> {
             "DELETE FROM ballots WHERE id IN (SELECT id FROM ballots \
              WHERE state IN ('carried', 'refused') AND updated_at < ? LIMIT ?)",
         )
-        .bind(stored("before", before)?)
+        .bind(to_i64("before", before)?)
         .bind(limit)
         .execute(&mut *self.db)
         .await?;

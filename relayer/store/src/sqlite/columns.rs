@@ -1,4 +1,4 @@
-//! Between SQLite's columns and the store's types.
+//! Conversions between SQLite columns and the store's types.
 
 use sqlx::Row;
 use sqlx::query_builder::QueryBuilder;
@@ -6,8 +6,8 @@ use sqlx::sqlite::{Sqlite, SqliteRow};
 
 use crate::{Order, PageRequest, SignedTx, StoreError};
 
-/// An unsigned number as SQLite keeps it.
-pub(super) fn stored(what: &'static str, value: u64) -> Result<i64, StoreError> {
+/// Converts a value to SQLite's signed integer type. `what` names the value in the error.
+pub(super) fn to_i64(what: &'static str, value: u64) -> Result<i64, StoreError> {
     i64::try_from(value).map_err(|_| StoreError::Value {
         what,
         value: value.to_string(),
@@ -15,12 +15,11 @@ pub(super) fn stored(what: &'static str, value: u64) -> Result<i64, StoreError> 
     })
 }
 
-/// An unsigned number as SQLite keeps it, where there may be none.
-pub(super) fn stored_option(
+pub(super) fn to_i64_option(
     what: &'static str,
     value: Option<u64>,
 ) -> Result<Option<i64>, StoreError> {
-    value.map(|value| stored(what, value)).transpose()
+    value.map(|value| to_i64(what, value)).transpose()
 }
 
 fn unsigned(what: &'static str, value: i64) -> Result<u64, StoreError> {
@@ -31,13 +30,11 @@ fn unsigned(what: &'static str, value: i64) -> Result<u64, StoreError> {
     })
 }
 
-/// A number out of a row.
-pub(super) fn number(row: &SqliteRow, column: &'static str) -> Result<u64, StoreError> {
+pub(super) fn get_u64(row: &SqliteRow, column: &'static str) -> Result<u64, StoreError> {
     unsigned(column, row.try_get(column)?)
 }
 
-/// A number out of a row, where there may be none.
-pub(super) fn number_option(
+pub(super) fn get_u64_option(
     row: &SqliteRow,
     column: &'static str,
 ) -> Result<Option<u64>, StoreError> {
@@ -45,28 +42,28 @@ pub(super) fn number_option(
     value.map(|value| unsigned(column, value)).transpose()
 }
 
-/// A number that SQLite counted.
-pub(super) fn counted(value: i64) -> Result<u64, StoreError> {
+/// Converts the result of a scalar query, which must not be negative.
+pub(super) fn scalar_u64(value: i64) -> Result<u64, StoreError> {
     unsigned("count", value)
 }
 
-/// The signed transaction of a row, if one was written down.
+/// Reads a row's signed transaction, if one was recorded.
 pub(super) fn signed_tx(row: &SqliteRow) -> Result<Option<SignedTx>, StoreError> {
     let hash: Option<String> = row.try_get("tx_hash")?;
-    let from = number_option(row, "tx_from")?;
-    let timeout = number_option(row, "tx_timeout")?;
+    let from = get_u64_option(row, "tx_from")?;
+    let timeout = get_u64_option(row, "tx_timeout")?;
     Ok(match (hash, from, timeout) {
         (Some(hash), Some(from_height), Some(timeout_height)) => Some(SignedTx {
             hash,
             from_height,
             timeout_height,
-            place: number(row, "tx_place")?,
+            place: get_u64(row, "tx_place")?,
         }),
         _ => None,
     })
 }
 
-/// A state's name that no version of this program wrote.
+/// Builds the error for a state name that no release has written.
 pub(super) fn unknown_state(name: &str) -> StoreError {
     StoreError::Value {
         what: "state",
@@ -75,7 +72,8 @@ pub(super) fn unknown_state(name: &str) -> StoreError {
     }
 }
 
-/// Ends a list query: where to go on, in which order, and one entry more than the page holds.
+/// Appends the cursor, order and limit to a list query. It fetches one extra row, to detect whether another page
+/// follows.
 pub(super) fn push_page(query: &mut QueryBuilder<Sqlite>, page: PageRequest) {
     let newest = page.order == Order::NewestFirst;
     if let Some(mark) = page.after {

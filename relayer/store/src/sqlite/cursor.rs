@@ -1,9 +1,9 @@
-//! How far the chain has been read, in SQLite.
+//! [`CursorRepository`] for SQLite.
 
 use async_trait::async_trait;
 use sqlx::SqliteConnection;
 
-use super::columns::{counted, stored};
+use super::columns::{scalar_u64, to_i64};
 use crate::{CursorRepository, StoreError};
 
 pub(super) struct Cursors<'a> {
@@ -18,7 +18,7 @@ impl CursorRepository for Cursors<'_> {
                 .bind(chain_id)
                 .fetch_optional(&mut *self.db)
                 .await?;
-        height.map(counted).transpose()
+        height.map(scalar_u64).transpose()
     }
 
     async fn start(&mut self, chain_id: &str, height: u64) -> Result<bool, StoreError> {
@@ -26,7 +26,7 @@ impl CursorRepository for Cursors<'_> {
             "INSERT INTO cursors (chain_id, next_height) VALUES (?, ?) ON CONFLICT DO NOTHING",
         )
         .bind(chain_id)
-        .bind(stored("height", height)?)
+        .bind(to_i64("height", height)?)
         .execute(&mut *self.db)
         .await?;
         Ok(done.rows_affected() == 1)
@@ -41,9 +41,9 @@ impl CursorRepository for Cursors<'_> {
         let done = sqlx::query(
             "UPDATE cursors SET next_height = ?, last_hash = NULL WHERE chain_id = ? AND next_height = ?",
         )
-        .bind(stored("height", next)?)
+        .bind(to_i64("height", next)?)
         .bind(chain_id)
-        .bind(stored("height", expected)?)
+        .bind(to_i64("height", expected)?)
         .execute(&mut *self.db)
         .await?;
         if done.rows_affected() == 1 {

@@ -1,4 +1,4 @@
-//! The book of duties, in SQLite.
+//! [`DutyRepository`] for SQLite.
 
 use async_trait::async_trait;
 use sqlx::query_builder::QueryBuilder;
@@ -6,11 +6,11 @@ use sqlx::sqlite::{SqliteQueryResult, SqliteRow};
 use sqlx::{Row, SqliteConnection};
 
 use super::columns::{
-    counted, number, number_option, push_page, signed_tx, stored, stored_option, unknown_state,
+    get_u64, get_u64_option, push_page, scalar_u64, signed_tx, to_i64, to_i64_option, unknown_state,
 };
 use crate::{
-    Duty, DutyFilter, DutyRepository, DutyState, MAX_PAGE, NewDuty, Page, PageRequest, Planned,
-    Setback, SignedTx, StoreError,
+    Duty, DutyFilter, DutyRepository, DutyState, FailedAttempt, MAX_PAGE, NewDuty, Page,
+    PageRequest, Planned, SignedTx, StoreError,
 };
 
 pub(super) struct Duties<'a> {
@@ -23,29 +23,29 @@ fn duty(row: &SqliteRow) -> Result<Duty, StoreError> {
         key: row.try_get("unique_key")?,
         kind: row.try_get("kind")?,
         group: row.try_get("group_address")?,
-        proposal: number_option(row, "proposal")?,
+        proposal: get_u64_option(row, "proposal")?,
         state: DutyState::of_name(&state).ok_or_else(|| unknown_state(&state))?,
         attempts: row.try_get("attempts")?,
         failures: row.try_get("failures")?,
         foreseen: row.try_get("foreseen")?,
-        not_before: number(row, "not_before")?,
+        not_before: get_u64(row, "not_before")?,
         last_error: row.try_get("last_error")?,
         tx: signed_tx(row)?,
-        created_at: number(row, "created_at")?,
-        updated_at: number(row, "updated_at")?,
+        created_at: get_u64(row, "created_at")?,
+        updated_at: get_u64(row, "updated_at")?,
     })
 }
 
 impl Duties<'_> {
-    async fn known(&mut self, key: &str) -> Result<Duty, StoreError> {
+    async fn require(&mut self, key: &str) -> Result<Duty, StoreError> {
         self.lookup(key).await?.ok_or_else(|| StoreError::Unknown {
             what: "duty",
             id: key.to_owned(),
         })
     }
 
-    /// Turns "no row was changed" into why.
-    async fn changed(
+    /// Fails with the reason if an update changed no row: the duty is unknown, or in another state.
+    async fn check_changed(
         &mut self,
         key: &str,
         expected: &str,
@@ -54,7 +54,7 @@ impl Duties<'_> {
         if done.rows_affected() == 1 {
             return Ok(());
         }
-        let found = self.known(key).await?;
+        let found = self.require(key).await?;
         Err(StoreError::Conflict {
             what: "duty",
             id: key.to_owned(),
@@ -67,7 +67,7 @@ impl Duties<'_> {
 #[async_trait]
 impl DutyRepository for Duties<'_> {
     async fn plan(&mut self, duty: NewDuty, now: u64) -> Result<Planned, StoreError> {
-        let now = stored("now", now)?;
+        let now = to_i64("now", now)?;
         let done = sqlx::query(
             "INSERT INTO duties (unique_key, kind, group_address, proposal, state, not_before, created_at, updated_at) \
              VALUES (?, ?, ?, ?, 'planned', ?, ?, ?) ON CONFLICT DO NOTHING",
@@ -75,8 +75,8 @@ impl DutyRepository for Duties<'_> {
         .bind(&duty.key)
         .bind(&duty.kind)
         .bind(&duty.group)
-        .bind(stored_option("proposal", duty.proposal)?)
-        .bind(stored("not before", duty.not_before)?)
+        .bind(to_i64_option("proposal", duty.proposal)?)
+        .bind(to_i64("not before", duty.not_before)?)
         .bind(now)
         .bind(now)
         .execute(&mut *self.db)
@@ -84,7 +84,7 @@ impl DutyRepository for Duties<'_> {
         if done.rows_affected() == 1 {
             Ok(Planned::New)
         } else {
-            Ok(Planned::Known(Box::new(self.known(&duty.key).await?)))
+            Ok(Planned::Known(Box::new(self.require(&duty.key).await?)))
         }
     }
 
@@ -100,7 +100,7 @@ impl DutyRepository for Duties<'_> {
         let rows = sqlx::query(
             "SELECT * FROM duties WHERE state = 'planned' AND not_before <= ? ORDER BY not_before, id LIMIT ?",
         )
-        .bind(stored("now", now)?)
+        .bind(to_i64("now", now)?)
         .bind(limit.min(MAX_PAGE))
         .fetch_all(&mut *self.db)
         .await?;
@@ -112,7 +112,7 @@ impl DutyRepository for Duties<'_> {
             sqlx::query_scalar("SELECT MIN(not_before) FROM duties WHERE state = 'planned'")
                 .fetch_one(&mut *self.db)
                 .await?;
-        next.map(counted).transpose()
+        next.map(scalar_u64).transpose()
     }
 
     async fn claim(&mut self, key: &str, now: u64) -> Result<Duty, StoreError> {
@@ -120,12 +120,12 @@ impl DutyRepository for Duties<'_> {
             "UPDATE duties SET state = 'running', attempts = attempts + (not_before <= ?1), updated_at = ?1 \
              WHERE unique_key = ?2 AND state = 'planned'",
         )
-        .bind(stored("now", now)?)
+        .bind(to_i64("now", now)?)
         .bind(key)
         .execute(&mut *self.db)
         .await?;
-        self.changed(key, "planned", &done).await?;
-        self.known(key).await
+        self.check_changed(key, "planned", &done).await?;
+        self.require(key).await
     }
 
     async fn signed(&mut self, key: &str, tx: &SignedTx, now: u64) -> Result<(), StoreError> {
@@ -134,14 +134,14 @@ impl DutyRepository for Duties<'_> {
              WHERE unique_key = ? AND state = 'running'",
         )
         .bind(&tx.hash)
-        .bind(stored("from height", tx.from_height)?)
-        .bind(stored("timeout height", tx.timeout_height)?)
-        .bind(stored("place", tx.place)?)
-        .bind(stored("now", now)?)
+        .bind(to_i64("from height", tx.from_height)?)
+        .bind(to_i64("timeout height", tx.timeout_height)?)
+        .bind(to_i64("place", tx.place)?)
+        .bind(to_i64("now", now)?)
         .bind(key)
         .execute(&mut *self.db)
         .await?;
-        self.changed(key, "running", &done).await
+        self.check_changed(key, "running", &done).await
     }
 
     async fn finish(&mut self, key: &str, now: u64) -> Result<(), StoreError> {
@@ -149,27 +149,32 @@ impl DutyRepository for Duties<'_> {
             "UPDATE duties SET state = 'done', last_error = NULL, failures = 0, updated_at = ? \
              WHERE unique_key = ? AND state IN ('planned', 'running')",
         )
-        .bind(stored("now", now)?)
+        .bind(to_i64("now", now)?)
         .bind(key)
         .execute(&mut *self.db)
         .await?;
-        self.changed(key, "planned or running", &done).await
+        self.check_changed(key, "planned or running", &done).await
     }
 
-    async fn retry(&mut self, key: &str, setback: Setback<'_>, now: u64) -> Result<(), StoreError> {
+    async fn retry(
+        &mut self,
+        key: &str,
+        attempt: FailedAttempt<'_>,
+        now: u64,
+    ) -> Result<(), StoreError> {
         let done = sqlx::query(
             "UPDATE duties SET state = 'planned', not_before = ?, last_error = ?, failures = failures + ?, \
              foreseen = ?, updated_at = ? WHERE unique_key = ? AND state = 'running'",
         )
-        .bind(stored("not before", setback.not_before)?)
-        .bind(setback.error)
-        .bind(setback.paid)
-        .bind(setback.foreseen)
-        .bind(stored("now", now)?)
+        .bind(to_i64("not before", attempt.not_before)?)
+        .bind(attempt.error)
+        .bind(attempt.paid)
+        .bind(attempt.foreseen)
+        .bind(to_i64("now", now)?)
         .bind(key)
         .execute(&mut *self.db)
         .await?;
-        self.changed(key, "running", &done).await
+        self.check_changed(key, "running", &done).await
     }
 
     async fn fail(&mut self, key: &str, error: &str, now: u64) -> Result<(), StoreError> {
@@ -178,11 +183,11 @@ impl DutyRepository for Duties<'_> {
              WHERE unique_key = ? AND state IN ('planned', 'running')",
         )
         .bind(error)
-        .bind(stored("now", now)?)
+        .bind(to_i64("now", now)?)
         .bind(key)
         .execute(&mut *self.db)
         .await?;
-        self.changed(key, "planned or running", &done).await
+        self.check_changed(key, "planned or running", &done).await
     }
 
     async fn reopen(&mut self, key: &str, not_before: u64, now: u64) -> Result<(), StoreError> {
@@ -190,12 +195,13 @@ impl DutyRepository for Duties<'_> {
             "UPDATE duties SET state = 'planned', not_before = ?, updated_at = ? \
              WHERE unique_key = ? AND state IN ('planned', 'done', 'failed')",
         )
-        .bind(stored("not before", not_before)?)
-        .bind(stored("now", now)?)
+        .bind(to_i64("not before", not_before)?)
+        .bind(to_i64("now", now)?)
         .bind(key)
         .execute(&mut *self.db)
         .await?;
-        self.changed(key, "planned, done or failed", &done).await
+        self.check_changed(key, "planned, done or failed", &done)
+            .await
     }
 
     async fn list(
@@ -216,7 +222,7 @@ impl DutyRepository for Duties<'_> {
         if let Some(proposal) = filter.proposal {
             query
                 .push(" AND proposal = ")
-                .push_bind(stored("proposal", proposal)?);
+                .push_bind(to_i64("proposal", proposal)?);
         }
         push_page(&mut query, page);
         let rows = query.build().fetch_all(&mut *self.db).await?;
@@ -232,7 +238,7 @@ impl DutyRepository for Duties<'_> {
             .bind(state.name())
             .fetch_one(&mut *self.db)
             .await?;
-        counted(count)
+        scalar_u64(count)
     }
 
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError> {
@@ -240,7 +246,7 @@ impl DutyRepository for Duties<'_> {
             "DELETE FROM duties WHERE id IN (SELECT id FROM duties \
              WHERE state IN ('done', 'failed') AND updated_at < ? LIMIT ?)",
         )
-        .bind(stored("before", before)?)
+        .bind(to_i64("before", before)?)
         .bind(limit)
         .execute(&mut *self.db)
         .await?;

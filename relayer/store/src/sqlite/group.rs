@@ -1,4 +1,4 @@
-//! What was learnt about groups, in SQLite.
+//! [`GroupRepository`] for SQLite.
 
 use async_trait::async_trait;
 use sqlx::query_builder::QueryBuilder;

@@ -1,4 +1,4 @@
-//! The store in a SQLite file, write-ahead logged.
+//! The SQLite backend, which uses a write-ahead log (WAL).
 
 mod ballot;
 mod columns;
@@ -26,36 +26,36 @@ use crate::{
     PaymentRepository, Repository, SkipRepository, Store, StoreError,
 };
 
-/// How long a writer waits for another one before it gives up.
+/// How long a writer waits for another before it fails.
 const BUSY_TIMEOUT: Duration = Duration::from_secs(10);
-/// Connections for those who only read. Writers take turns on one of their own, so readers never keep them waiting.
+/// The number of read-only connections. Writers share one separate connection, so readers never block them.
 const READERS: u32 = 4;
-/// Pages of the log after which it is moved into the database. Each move costs two more disk syncs.
-const LOG_PAGES: u32 = 512;
-/// The same on a disk with less than [`LOW_ROOM`] bytes free, so that the log doesn't fill it.
-const LOG_PAGES_ON_LOW_ROOM: u32 = 32;
-const LOW_ROOM: u64 = 64 * 1024 * 1024;
-/// What is written to see whether anything can be, in bytes: as much as a ballot changes.
+/// The WAL size, in pages, that triggers a checkpoint. Each checkpoint costs two extra disk syncs.
+const CHECKPOINT_PAGES: u32 = 512;
+/// The same threshold on a disk with less than [`LOW_SPACE`] bytes free, so that the WAL doesn't fill it.
+const CHECKPOINT_PAGES_ON_LOW_SPACE: u32 = 32;
+const LOW_SPACE: u64 = 64 * 1024 * 1024;
+/// The size of the test write, in bytes. It is about as much as storing a ballot writes.
 const PROBE_BYTES: u32 = 32 * 1024;
-/// Room that is left on the disk for what becomes of ballots and duties, in bytes.
-const RESERVE: u64 = 64 * 1024;
+/// The disk space reserved for recording the results of ballots and duties, in bytes.
+const RESERVED_SPACE: u64 = 64 * 1024;
 
-/// The store in a SQLite file.
+/// A [`Store`] backed by SQLite. Clones share their connections.
 #[derive(Debug, Clone)]
 pub struct SqliteStore {
     writer: SqlitePool,
     readers: SqlitePool,
-    /// Where it is, if it is on a disk.
+    /// The database file, or `None` for an in-memory store.
     path: Option<PathBuf>,
 }
 
 impl SqliteStore {
-    /// Opens the file, creates it if it isn't there, and brings its schema up to date.
+    /// Opens or creates the database file, and runs any pending migrations.
     ///
     /// # Errors
-    /// It can't be opened, or isn't a database of this program.
+    /// Fails if the file can't be opened, or isn't a relayer database.
     pub async fn open(path: &Path) -> Result<Self, StoreError> {
-        // FULL: a receipt promises that the ballot is kept, also through a power cut
+        // Use FULL because a receipt promises that the ballot survives a power failure.
         let options = SqliteConnectOptions::new()
             .filename(path)
             .create_if_missing(true)
@@ -65,7 +65,10 @@ impl SqliteStore {
             .busy_timeout(BUSY_TIMEOUT)
             // A statement that writes many rows would otherwise keep its undo log in a temporary file.
             .pragma("temp_store", "MEMORY")
-            .pragma("wal_autocheckpoint", LOG_PAGES_ON_LOW_ROOM.to_string());
+            .pragma(
+                "wal_autocheckpoint",
+                CHECKPOINT_PAGES_ON_LOW_SPACE.to_string(),
+            );
         let writer = connect(options.clone(), 1, path).await?;
         migrate(&writer, path).await?;
         let readers = connect(options.pragma("query_only", "1"), READERS, path).await?;
@@ -76,12 +79,12 @@ impl SqliteStore {
         })
     }
 
-    /// A store in memory, gone with the last handle: for demonstrations and tests.
+    /// Creates an in-memory store for demos and tests. Its data is lost when the last clone is dropped.
     ///
     /// # Errors
-    /// There is no memory for it.
+    /// Fails if SQLite can't allocate the database.
     pub async fn in_memory() -> Result<Self, StoreError> {
-        // each connection to ":memory:" is a database of its own, so there is exactly one
+        // Each connection to ":memory:" is a separate database, so use exactly one.
         let path = Path::new(":memory:");
         let options = SqliteConnectOptions::new().in_memory(true);
         let writer = connect(options, 1, path).await?;
@@ -94,18 +97,26 @@ impl SqliteStore {
         })
     }
 
-    /// Waits until open transactions are over and closes the file.
+    /// Returns the id of the chain that the database is bound to, or `None` before its first use.
+    pub async fn chain_id(&self) -> Result<Option<String>, StoreError> {
+        let found = sqlx::query_scalar("SELECT chain_id FROM chain WHERE id = 1")
+            .fetch_optional(&self.readers)
+            .await?;
+        Ok(found)
+    }
+
+    /// Waits for open transactions to end, then closes the database.
     pub async fn close(&self) {
         self.readers.close().await;
         self.writer.close().await;
     }
 
     async fn begin_writing(&self, synchronous: &str) -> Result<Box<dyn Repository>, StoreError> {
-        let log_pages = match self.path.as_deref().and_then(free_room) {
-            Some(LOW_ROOM..) => LOG_PAGES,
-            _ => LOG_PAGES_ON_LOW_ROOM,
+        let log_pages = match self.path.as_deref().and_then(free_space) {
+            Some(LOW_SPACE..) => CHECKPOINT_PAGES,
+            _ => CHECKPOINT_PAGES_ON_LOW_SPACE,
         };
-        // IMMEDIATE: the write lock is taken now, so a read can't grow stale before the write that relies on it
+        // IMMEDIATE takes the write lock now, so a read can't go stale before the write that depends on it.
         let begin = format!(
             "PRAGMA synchronous = {synchronous}; PRAGMA wal_autocheckpoint = {log_pages}; BEGIN IMMEDIATE"
         );
@@ -124,9 +135,9 @@ async fn connect(
         .acquire_timeout(BUSY_TIMEOUT)
         .idle_timeout(None)
         .max_lifetime(None)
-        // a file does not hang up, and each connection is tried when it comes back
+        // A local file can't disconnect, and each connection is checked on release anyway.
         .test_before_acquire(false)
-        .after_release(|connection, _| Box::pin(is_clean(connection)))
+        .after_release(|connection, _| Box::pin(roll_back_if_open(connection)))
         .connect_with(options)
         .await;
     opened.map_err(|source| StoreError::Open {
@@ -143,9 +154,9 @@ async fn migrate(pool: &SqlitePool, path: &Path) -> Result<(), StoreError> {
     })
 }
 
-/// Ends whatever transaction was left open on a connection: dropped, or one whose COMMIT failed. Says whether the
-/// connection can be used again.
-async fn is_clean(connection: &mut SqliteConnection) -> Result<bool, sqlx::Error> {
+/// Rolls back any transaction left open, because it was dropped or its COMMIT failed. Returns whether the connection
+/// can be reused.
+async fn roll_back_if_open(connection: &mut SqliteConnection) -> Result<bool, sqlx::Error> {
     Ok(match sqlx::query("ROLLBACK").execute(connection).await {
         Ok(_) => true,
         Err(error) => error.to_string().contains("no transaction is active"),
@@ -153,7 +164,7 @@ async fn is_clean(connection: &mut SqliteConnection) -> Result<bool, sqlx::Error
 }
 
 async fn transaction(pool: &SqlitePool, begin: SqlStr) -> Result<Box<dyn Repository>, StoreError> {
-    // plain statements: sqlx counts a transaction as open for ever once its COMMIT has failed
+    // Use plain statements, because sqlx treats a transaction as permanently open once its COMMIT has failed.
     let mut connection = pool.acquire().await?;
     sqlx::query(begin).execute(&mut *connection).await?;
     Ok(Box::new(SqliteRepository { connection }))
@@ -193,14 +204,14 @@ impl Store for SqliteStore {
 
     fn check_room(&self) -> Result<(), StoreError> {
         let path = self.path.as_deref();
-        let Some((path, free)) = path.and_then(|path| Some((path, free_room(path)?))) else {
+        let Some((path, free)) = path.and_then(|path| Some((path, free_space(path)?))) else {
             return Ok(());
         };
-        match free < RESERVE {
+        match free < RESERVED_SPACE {
             true => Err(StoreError::Full {
                 path: path.to_owned(),
                 free,
-                needed: RESERVE,
+                needed: RESERVED_SPACE,
             }),
             false => Ok(()),
         }
@@ -215,15 +226,15 @@ impl Store for SqliteStore {
             .execute(&mut *connection)
             .await;
         if written.is_err() {
-            make_room(&mut connection).await;
+            checkpoint(&mut connection).await;
         }
         written?;
         self.check_room()
     }
 }
 
-/// The room that is left on a file's disk, in bytes; `None` where the system doesn't tell.
-fn free_room(path: &Path) -> Option<u64> {
+/// Returns the free space on a file's disk in bytes, or `None` if the system doesn't report it.
+fn free_space(path: &Path) -> Option<u64> {
     #[cfg(unix)]
     return rustix::fs::statvfs(path)
         .ok()
@@ -232,8 +243,8 @@ fn free_room(path: &Path) -> Option<u64> {
     return None;
 }
 
-/// Moves the log into the database and gives its room back, which may be what a full disk lacks.
-async fn make_room(connection: &mut SqliteConnection) {
+/// Checkpoints and truncates the WAL, which may free enough space on a full disk.
+async fn checkpoint(connection: &mut SqliteConnection) {
     let moved = sqlx::query("PRAGMA wal_checkpoint(TRUNCATE)");
     if let Err(error) = moved.execute(connection).await {
         warn!(%error, "the log can't be moved into the database");
@@ -285,9 +296,12 @@ impl Repository for SqliteRepository {
         let Err(error) = sqlx::query("COMMIT").execute(&mut *self.connection).await else {
             return Ok(());
         };
-        // a connection that can't be cleaned now is thrown away when it is released
-        if is_clean(&mut self.connection).await.unwrap_or_default() {
-            make_room(&mut self.connection).await;
+        // A connection that can't be rolled back now is discarded on release.
+        if roll_back_if_open(&mut self.connection)
+            .await
+            .unwrap_or_default()
+        {
+            checkpoint(&mut self.connection).await;
         }
         Err(error.into())
     }

@@ -1,10 +1,10 @@
-//! The orders handed in, in SQLite.
+//! [`OrderRepository`] for SQLite.
 
 use async_trait::async_trait;
 use sqlx::sqlite::{SqliteQueryResult, SqliteRow};
 use sqlx::{Row, SqliteConnection};
 
-use super::columns::{number, signed_tx, stored, unknown_state};
+use super::columns::{get_u64, signed_tx, to_i64, unknown_state};
 use crate::{
     BallotState, MAX_PAGE, NewOrder, OrderRepository, ReceiptId, SignedOrder as Order, SignedTx,
     StoreError,
@@ -27,20 +27,20 @@ fn order(row: &SqliteRow) -> Result<Order, StoreError> {
         })?,
         receipt: ReceiptId::try_from(receipt)?,
         group: row.try_get("group_address")?,
-        seat: number(row, "seat")?,
+        seat: get_u64(row, "seat")?,
         wallet: row.try_get("wallet")?,
-        expires: number(row, "expires")?,
+        expires: get_u64(row, "expires")?,
         state: BallotState::of_name(&state).ok_or_else(|| unknown_state(&state))?,
         result: row.try_get("result")?,
         tx: signed_tx(row)?,
-        received_at: number(row, "received_at")?,
-        updated_at: number(row, "updated_at")?,
+        received_at: get_u64(row, "received_at")?,
+        updated_at: get_u64(row, "updated_at")?,
     })
 }
 
 impl Orders<'_> {
-    /// Turns "no row was changed" into why.
-    async fn changed(
+    /// Fails with the reason if an update changed no row: the order is unknown, or no longer pending.
+    async fn check_changed(
         &mut self,
         receipt: &ReceiptId,
         done: &SqliteQueryResult,
@@ -64,17 +64,17 @@ impl Orders<'_> {
 #[async_trait]
 impl OrderRepository for Orders<'_> {
     async fn receive(&mut self, order: NewOrder, now: u64) -> Result<(), StoreError> {
-        let now = stored("now", now)?;
+        let now = to_i64("now", now)?;
         sqlx::query(
             "INSERT INTO orders (receipt, group_address, seat, wallet, payload, expires, state, received_at, updated_at) \
              VALUES (?, ?, ?, ?, ?, ?, 'received', ?, ?) ON CONFLICT DO NOTHING",
         )
         .bind(order.receipt.as_str())
         .bind(&order.group)
-        .bind(stored("seat", order.seat)?)
+        .bind(to_i64("seat", order.seat)?)
         .bind(&order.wallet)
         .bind(order.payload.to_string())
-        .bind(stored("expires", order.expires)?)
+        .bind(to_i64("expires", order.expires)?)
         .bind(now)
         .bind(now)
         .execute(&mut *self.db)
@@ -113,14 +113,14 @@ impl OrderRepository for Orders<'_> {
                  WHERE receipt = ? AND state = 'received'",
             )
             .bind(&tx.hash)
-            .bind(stored("from height", tx.from_height)?)
-            .bind(stored("timeout height", tx.timeout_height)?)
-            .bind(stored("place", place)?)
-            .bind(stored("now", now)?)
+            .bind(to_i64("from height", tx.from_height)?)
+            .bind(to_i64("timeout height", tx.timeout_height)?)
+            .bind(to_i64("place", place)?)
+            .bind(to_i64("now", now)?)
             .bind(receipt.as_str())
             .execute(&mut *self.db)
             .await?;
-            self.changed(receipt, &done).await?;
+            self.check_changed(receipt, &done).await?;
         }
         Ok(())
     }
@@ -137,19 +137,19 @@ impl OrderRepository for Orders<'_> {
         )
         .bind(to.name())
         .bind(result)
-        .bind(stored("now", now)?)
+        .bind(to_i64("now", now)?)
         .bind(receipt.as_str())
         .execute(&mut *self.db)
         .await?;
-        self.changed(receipt, &done).await
+        self.check_changed(receipt, &done).await
     }
 
     async fn set_back(&mut self, height: u64, time: u64) -> Result<u64, StoreError> {
         let done = sqlx::query(
             "UPDATE orders SET state = 'received' WHERE state = 'carried' AND (tx_timeout > ? OR expires > ?)",
         )
-        .bind(stored("height", height)?)
-        .bind(stored("time", time)?)
+        .bind(to_i64("height", height)?)
+        .bind(to_i64("time", time)?)
         .execute(&mut *self.db)
         .await?;
         Ok(done.rows_affected())
@@ -160,7 +160,7 @@ impl OrderRepository for Orders<'_> {
             "DELETE FROM orders WHERE id IN (SELECT id FROM orders \
              WHERE state IN ('carried', 'refused') AND updated_at < ? LIMIT ?)",
         )
-        .bind(stored("before", before)?)
+        .bind(to_i64("before", before)?)
         .bind(limit)
         .execute(&mut *self.db)
         .await?;

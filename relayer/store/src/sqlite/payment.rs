@@ -1,4 +1,4 @@
-//! The fees, in SQLite.
+//! [`PaymentRepository`] for SQLite.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use async_trait::async_trait;
 use sqlx::sqlite::SqliteRow;
 use sqlx::{Row, SqliteConnection};
 
-use super::columns::{number, stored};
+use super::columns::{get_u64, to_i64};
 use crate::payment::DAY;
 use crate::{Payment, PaymentRepository, Spent, StoreError};
 
@@ -31,19 +31,19 @@ fn sum(rows: &[SqliteRow]) -> Result<u128, StoreError> {
 fn payment(row: &SqliteRow) -> Result<Payment, StoreError> {
     Ok(Payment {
         hash: row.try_get("tx_hash")?,
-        place: number(row, "tx_place")?,
+        place: get_u64(row, "tx_place")?,
         group: row.try_get("group_address")?,
         kind: row.try_get("kind")?,
         payer: row.try_get("payer")?,
         amount: amount(row)?,
-        timeout_height: number(row, "tx_timeout")?,
+        timeout_height: get_u64(row, "tx_timeout")?,
     })
 }
 
 impl Payments<'_> {
-    /// Adds to what was spent on a day.
+    /// Adds a fee to the day's total.
     async fn add(&mut self, paid: &Payment, now: u64) -> Result<(), StoreError> {
-        let day = stored("day", now / DAY)?;
+        let day = to_i64("day", now / DAY)?;
         let before = sqlx::query(
             "SELECT amount FROM spending WHERE group_address = ? AND kind = ? AND day = ?",
         )
@@ -71,9 +71,9 @@ impl Payments<'_> {
 #[async_trait]
 impl PaymentRepository for Payments<'_> {
     async fn signed(&mut self, payment: &Payment, now: u64) -> Result<(), StoreError> {
-        // what was signed a day ago is in a block or lost
+        // A transaction signed more than a day ago has been included or lost.
         sqlx::query("DELETE FROM payments WHERE signed_at < ?")
-            .bind(stored("now", now.saturating_sub(DAY))?)
+            .bind(to_i64("now", now.saturating_sub(DAY))?)
             .execute(&mut *self.db)
             .await?;
         sqlx::query(
@@ -81,13 +81,13 @@ impl PaymentRepository for Payments<'_> {
              VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
         )
         .bind(&payment.hash)
-        .bind(stored("place", payment.place)?)
+        .bind(to_i64("place", payment.place)?)
         .bind(&payment.group)
         .bind(&payment.kind)
         .bind(&payment.payer)
         .bind(payment.amount.to_string())
-        .bind(stored("timeout height", payment.timeout_height)?)
-        .bind(stored("now", now)?)
+        .bind(to_i64("timeout height", payment.timeout_height)?)
+        .bind(to_i64("now", now)?)
         .execute(&mut *self.db)
         .await?;
         Ok(())
@@ -118,7 +118,7 @@ impl PaymentRepository for Payments<'_> {
     async fn on_day(&mut self, group: &str, time: u64) -> Result<u128, StoreError> {
         let rows = sqlx::query("SELECT amount FROM spending WHERE group_address = ? AND day = ?")
             .bind(group)
-            .bind(stored("day", time / DAY)?)
+            .bind(to_i64("day", time / DAY)?)
             .fetch_all(&mut *self.db)
             .await?;
         sum(&rows)

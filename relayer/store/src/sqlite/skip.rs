@@ -1,10 +1,9 @@
-//! Duties that the operator wants left alone, in SQLite.
+//! [`SkipRepository`] for SQLite.
 
 use async_trait::async_trait;
 use sqlx::SqliteConnection;
 
-use super::SqliteStore;
-use super::columns::stored;
+use super::columns::to_i64;
 use crate::{SkipRepository, StoreError};
 
 pub(super) struct Skips<'a> {
@@ -18,7 +17,7 @@ impl SkipRepository for Skips<'_> {
             "INSERT INTO skipped_duties (unique_key, since) VALUES (?, ?) ON CONFLICT DO NOTHING",
         )
         .bind(key)
-        .bind(stored("now", now)?)
+        .bind(to_i64("now", now)?)
         .execute(&mut *self.db)
         .await?;
         Ok(done.rows_affected() == 1)
@@ -37,15 +36,5 @@ impl SkipRepository for Skips<'_> {
             .fetch_all(&mut *self.db)
             .await?;
         Ok(keys)
-    }
-}
-
-impl SqliteStore {
-    /// The chain that the database belongs to; `None` before its first use.
-    pub async fn chain_id(&self) -> Result<Option<String>, StoreError> {
-        let found = sqlx::query_scalar("SELECT chain_id FROM chain WHERE id = 1")
-            .fetch_optional(&self.readers)
-            .await?;
-        Ok(found)
     }
 }

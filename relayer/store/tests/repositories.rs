@@ -1,7 +1,7 @@
 //! The stories of the repositories, told on every backend, and what happens to a store that is cut off.
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
-mod story;
+mod scenarios;
 
 use std::future::Future;
 use std::path::Path;
@@ -26,57 +26,57 @@ async fn open(path: &Path) -> SqliteStore {
 
 #[tokio::test]
 async fn a_cursor_moves_without_gaps() {
-    told(story::cursor::told).await;
+    told(scenarios::cursor::told).await;
 }
 
 #[tokio::test]
 async fn a_duty_is_planned_run_retried_and_done() {
-    told(story::duty::told).await;
+    told(scenarios::duty::told).await;
 }
 
 #[tokio::test]
 async fn a_duty_changes_only_from_the_states_it_may() {
-    told(story::duty::every_forbidden_change_is_refused).await;
+    told(scenarios::duty::every_forbidden_change_is_refused).await;
 }
 
 #[tokio::test]
 async fn duties_are_listed_in_pages() {
-    told(story::duty::listed).await;
+    told(scenarios::duty::listed).await;
 }
 
 #[tokio::test]
 async fn a_ballot_is_received_once_and_settled_once() {
-    told(story::ballot::told).await;
+    told(scenarios::ballot::told).await;
 }
 
 #[tokio::test]
 async fn many_ballots_are_looked_up_and_settled_in_one_step() {
-    told(story::ballot::in_bulk).await;
+    told(scenarios::ballot::in_bulk).await;
 }
 
 #[tokio::test]
 async fn groups_are_learned_once() {
-    told(story::group::told).await;
+    told(scenarios::group::told).await;
 }
 
 #[tokio::test]
 async fn a_fee_is_counted_once_for_its_day_group_and_kind() {
-    told(story::payment::told).await;
+    told(scenarios::payment::told).await;
 }
 
 #[tokio::test]
 async fn a_dropped_or_cancelled_transaction_changes_nothing() {
-    told(story::crash::dropped).await;
+    told(scenarios::crash::dropped).await;
 }
 
 #[tokio::test]
 async fn what_is_over_is_forgotten_by_its_age() {
-    told(story::age::forgotten).await;
+    told(scenarios::age::forgotten).await;
 }
 
 #[tokio::test]
 async fn a_database_belongs_to_one_chain() {
-    told(story::crash::bound).await;
+    told(scenarios::crash::bound).await;
 }
 
 #[tokio::test]

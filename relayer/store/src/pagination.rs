@@ -1,34 +1,34 @@
-//! Lists come in pages, so that no answer grows with what is stored.
+//! Keyset pagination, so that no response grows with the database.
 
 use serde::{Deserialize, Serialize};
 
-/// The most entries in one page: bounds memory and the size of an answer.
+/// The largest page size. It bounds memory use and the size of a response.
 pub const MAX_PAGE: u32 = 500;
 
-/// Which end of a list comes first.
+/// The sort order of a list.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Order {
     /// In the order of arrival.
     #[default]
     OldestFirst,
-    /// The latest arrival first.
+    /// In reverse order of arrival.
     NewestFirst,
 }
 
-/// Which page of a list.
+/// Selects one page of a list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PageRequest {
-    /// The mark of the page before ([`Page::next`]); `None` is the first page.
+    /// The previous page's [`Page::next`], or `None` for the first page.
     pub after: Option<i64>,
-    /// How many entries; at most [`MAX_PAGE`] are given.
+    /// The page size, which is clamped to between 1 and [`MAX_PAGE`].
     pub limit: u32,
-    /// Which end comes first.
+    /// The sort order, which must be the same for every page.
     pub order: Order,
 }
 
 impl PageRequest {
-    /// The first page, oldest first.
+    /// Requests the first page, oldest first.
     pub fn first(limit: u32) -> Self {
         Self {
             after: None,
@@ -37,7 +37,7 @@ impl PageRequest {
         }
     }
 
-    /// The first page, newest first.
+    /// Requests the first page, newest first.
     pub fn latest(limit: u32) -> Self {
         Self {
             after: None,
@@ -46,7 +46,7 @@ impl PageRequest {
         }
     }
 
-    /// The page that follows one that ended at `mark`.
+    /// Requests the page after the one whose [`Page::next`] is `mark`.
     #[must_use]
     pub fn after(self, mark: i64) -> Self {
         Self {
@@ -63,14 +63,14 @@ impl PageRequest {
 /// One page of a list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Page<T> {
-    /// The entries.
+    /// The entries, in the requested order.
     pub items: Vec<T>,
-    /// The mark to ask for the next page with; `None` if this is the last.
+    /// The cursor for the next page, or `None` if this is the last.
     pub next: Option<i64>,
 }
 
 impl<T> Page<T> {
-    /// A page out of one entry more than was asked for, each with its mark.
+    /// Builds a page from up to `take + 1` rows with their ids. The extra row shows that another page follows.
     pub(crate) fn of(mut rows: Vec<(i64, T)>, take: u32) -> Self {
         let take = usize::try_from(take).unwrap_or(usize::MAX);
         let more = rows.len() > take;

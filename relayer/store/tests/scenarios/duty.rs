@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use folkmoot_store::{
-    Duty, DutyFilter, DutyState, NewDuty, PageRequest, Planned, Repository, Setback, SignedTx,
-    Store, StoreError,
+    Duty, DutyFilter, DutyState, FailedAttempt, NewDuty, PageRequest, Planned, Repository,
+    SignedTx, Store, StoreError,
 };
 
 pub fn roll_up(key: &str) -> NewDuty {
@@ -61,13 +61,13 @@ pub async fn told(store: Arc<dyn Store>) {
     assert_eq!(book.duties().due(100, 10).await.unwrap(), []);
     assert_eq!(book.duties().next_due().await.unwrap(), None);
     book.duties().signed("k", &tx(), 101).await.unwrap();
-    let setback = Setback {
+    let attempt = FailedAttempt {
         not_before: 200,
         error: "node gone",
         paid: true,
         foreseen: true,
     };
-    book.duties().retry("k", setback, 102).await.unwrap();
+    book.duties().retry("k", attempt, 102).await.unwrap();
     book.save().await.unwrap();
 
     let mut book = store.begin().await.unwrap();
@@ -87,11 +87,11 @@ pub async fn told(store: Arc<dyn Store>) {
         (early.attempts, early.failures, early.foreseen),
         (1, 1, true)
     );
-    let setback = Setback {
+    let attempt = FailedAttempt {
         paid: false,
-        ..setback
+        ..attempt
     };
-    book.duties().retry("k", setback, 199).await.unwrap();
+    book.duties().retry("k", attempt, 199).await.unwrap();
     let again = book.duties().claim("k", 200).await.unwrap();
     assert_eq!((again.attempts, again.failures), (2, 1));
     book.duties().finish("k", 201).await.unwrap();
@@ -169,13 +169,13 @@ async fn change(book: &mut dyn Repository, verb: &str) -> Result<(), StoreError>
         "signed" => book.duties().signed("k", &tx(), 9).await,
         "finish" => book.duties().finish("k", 9).await,
         "retry" => {
-            let setback = Setback {
+            let attempt = FailedAttempt {
                 not_before: 10,
                 error: "later",
                 paid: false,
                 foreseen: false,
             };
-            book.duties().retry("k", setback, 9).await
+            book.duties().retry("k", attempt, 9).await
         }
         "fail" => book.duties().fail("k", "no", 9).await,
         _ => book.duties().reopen("k", 10, 9).await,

@@ -1,0 +1,3 @@
+//! Former names of public items, kept so that existing code still compiles.
+
+pub use crate::FailedAttempt as Setback;

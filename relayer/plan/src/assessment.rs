@@ -1,41 +1,43 @@
-//! Where a proposal stands at a moment: what the contract would say, by the same functions.
+//! Predicts a proposal's status at a given time, with the same functions that the contract uses.
+
+use std::collections::BTreeMap;
 
 use folkmoot_rules::{
-    Height, Moment, Outcome, Phase, Rounds, Status, Tally, TallyError, judge, reached,
+    Counted, Height, Moment, Outcome, Phase, Rounds, SeatId, Status, Tally, TallyError, judge,
+    reached,
 };
 
-use crate::ballots::count;
 use crate::{Ballot, Proposal};
 
-/// Where a proposal stands.
+/// A proposal's predicted tally, outcome and status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Assessment {
-    /// The ballots, with group seats that were not asked in time as not cast.
+    /// The tally, in which group seats that weren't asked in time count as not cast.
     pub tally: Tally,
-    /// What fixes its deciding, with these ballots.
+    /// The proposal's rounds, updated with this tally.
     pub rounds: Rounds,
-    /// What is decided; undecided while a missing ballot could change it.
+    /// The outcome, which stays undecided while a missing ballot could change it.
     pub outcome: Outcome,
-    /// Its status.
+    /// The status that the contract would report.
     pub status: Status,
-    /// Whether a mirror's vote is final, or a proposal may move on.
+    /// Whether a mirror's vote is final, or a proposal can advance.
     pub ripe: bool,
-    /// Whether all have answered and blocks are left: moving it on begins the resolving.
+    /// Whether everyone has responded and objections (blocks) remain, so that advancing starts the resolution phase.
     pub may_resolve: bool,
-    /// Whether a house is to be told of it that was not. One that gave no answer may have been out of reach.
+    /// Whether an oversight group still has to be notified. One that didn't respond may have been unreachable.
     pub to_refer: bool,
 }
 
-/// Where a proposal stands at this time of the chain.
+/// Assesses a proposal at chain time `now`, in Unix seconds.
 #[must_use]
 pub fn assess(proposal: &Proposal, now: u64) -> Assessment {
     of_tally(proposal, counted(proposal, now), now)
 }
 
-/// Where it would stand if these ballots were counted, in this order.
+/// Assesses a proposal as if these ballots had been counted, in this order.
 ///
 /// # Errors
-/// One of them takes the place of what was never counted.
+/// Fails if a ballot replaces one that was never counted.
 pub fn assess_with(
     proposal: &Proposal,
     ballots: &[&Ballot],
@@ -75,14 +77,15 @@ fn of_tally(proposal: &Proposal, tally: Tally, now: u64) -> Assessment {
     }
 }
 
-/// The phase that ran when it was read, or in which it had been decided.
+/// Returns the phase that was running when the proposal was read, or the phase in which it was decided.
 fn phase(proposal: &Proposal) -> Phase {
     let moved = proposal.facts.moved;
     let at = moved.map_or(proposal.as_of, |moved| moved.at);
     reached(&proposal.rounds, at).phase
 }
 
-/// Time is planned with, blocks are not: where a window lacks some, the contract says so when the duty looks at it.
+/// The planner considers only time, not block heights. If a window still needs more blocks, the contract reports that
+/// when the duty checks it.
 const fn moment(at: u64) -> Moment {
     Moment {
         at,
@@ -90,19 +93,42 @@ const fn moment(at: u64) -> Moment {
     }
 }
 
-/// The tally of the phase in which it was read, with group seats whose time to be asked has passed since.
+/// Returns the current tally, adding the unasked group seats if their deadline has passed since the proposal was read.
 fn counted(proposal: &Proposal, now: u64) -> Tally {
     let mut tally = proposal.tally();
     let passed_since = proposal.as_of < proposal.ask_until && now >= proposal.ask_until;
     if passed_since {
-        // A tally without room for them is no tally that the contract made; then the contract's no stands.
+        // This can't fail for a tally that the contract produced. If it does, the contract's rejection has the last
+        // word.
         let _ = tally.add_unasked(proposal.group_electorate, proposal.asked);
     }
     tally
 }
 
+/// Adds ballots to a tally, in order. A delegate's ballot also counts for each delegated seat that hasn't voted itself.
+fn count(proposal: &Proposal, mut tally: Tally, ballots: &[&Ballot]) -> Result<Tally, TallyError> {
+    let mut latest: BTreeMap<SeatId, Counted> = BTreeMap::new();
+    let mut cast = |seat, on_chain: Option<Counted>, now: Counted| {
+        let before = latest.get(&seat).copied().or(on_chain);
+        if now.carried && before.is_some_and(|before| !before.carried) {
+            return Ok(());
+        }
+        latest.insert(seat, now);
+        tally.cast(proposal.voter(seat), before, now)
+    };
+    for ballot in ballots {
+        let own = Counted::own(ballot.choice, ballot.weight);
+        cast(ballot.seat, ballot.before, own)?;
+        for one in &ballot.carries {
+            let carried = Counted::carried(ballot.choice, one.weight);
+            cast(one.seat, one.before, carried)?;
+        }
+    }
+    Ok(tally)
+}
+
 impl Proposal {
-    /// The ballots of the phase in which it was read.
+    /// Returns the tally of the phase in which the proposal was read.
     fn tally(&self) -> Tally {
         match phase(self) {
             Phase::Fallback => self.rounds.fallback,

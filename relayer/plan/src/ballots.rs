@@ -1,28 +1,26 @@
-//! Which ballots to carry together, and whether the roll-up goes with them.
+//! Batches pending ballots, and decides whether the roll-up can share their transaction.
 
-use std::collections::BTreeMap;
+use folkmoot_rules::Status;
 
-use folkmoot_rules::{Counted, SeatId, Status, Tally, TallyError};
-
-use crate::planner::Scene;
+use crate::context::Context;
 use crate::{Assessment, Ballot, Duty, Group, Proposal, Refused, WaitingBallot, assess_with};
 
-/// Ballots carried at once: as many as take about a tenth of a usual block's gas.
-pub const MAX_CARRIED: usize = 600;
+/// The most ballots relayed in one batch. They use about a tenth of a typical block's gas.
+pub const MAX_BALLOTS_PER_BATCH: usize = 600;
 
-/// The ballots that wait for one proposal, sorted by what can become of them.
+/// A proposal's pending ballots, split by whether they can still be relayed.
 #[derive(Default)]
-pub(crate) struct Waiting<'a> {
-    /// Can be carried, in the order of arrival.
-    pub good: Vec<&'a WaitingBallot>,
-    /// Can't be carried any more.
+pub(crate) struct PendingBallots<'a> {
+    /// The ballots that can be relayed, in order of arrival.
+    pub relayable: Vec<&'a WaitingBallot>,
+    /// The receipts of the other ballots, each with the reason.
     pub refused: Vec<(String, Refused)>,
 }
 
-impl<'a> Waiting<'a> {
+impl<'a> PendingBallots<'a> {
     pub(crate) fn of(group: &'a Group, proposal: &Proposal, at: &Assessment, now: u64) -> Self {
         let mut waiting = Self::default();
-        // while resolving, who objects may say so no longer
+        // During resolution, an objector may still withdraw the objection.
         let open = matches!(at.status, Status::Open | Status::Resolving { .. })
             && proposal.facts.moved.is_none();
         for ballot in &group.ballots {
@@ -39,7 +37,7 @@ impl<'a> Waiting<'a> {
                     now,
                 }
             } else {
-                waiting.good.push(ballot);
+                waiting.relayable.push(ballot);
                 continue;
             };
             waiting.refused.push((ballot.receipt.clone(), refused));
@@ -48,17 +46,17 @@ impl<'a> Waiting<'a> {
     }
 }
 
-/// The duties that waiting ballots make.
+/// Returns the duties that relay or reject a proposal's pending ballots.
 pub(crate) fn plan(
-    scene: &Scene,
+    context: &Context,
     group: &Group,
     proposal: &Proposal,
     at: &Assessment,
-    waiting: &Waiting,
+    waiting: &PendingBallots,
 ) -> Vec<Duty> {
     let mut duties = Vec::new();
-    if scene.is_carrying(group, proposal) {
-        // what becomes of these ballots is about to be known
+    if context.is_relaying_ballots(group, proposal) {
+        // Wait for the result of the batch that is in flight.
         return duties;
     }
     if !waiting.refused.is_empty() {
@@ -68,18 +66,18 @@ pub(crate) fn plan(
             refused: waiting.refused.clone(),
         });
     }
-    if waiting.good.is_empty() || !scene.can_pay(group) {
+    if waiting.relayable.is_empty() || !context.can_pay(group) {
         return duties;
     }
-    let take = waiting.good.len().min(MAX_CARRIED);
-    let (batch, left) = waiting.good.split_at(take);
+    let take = waiting.relayable.len().min(MAX_BALLOTS_PER_BATCH);
+    let (batch, left) = waiting.relayable.split_at(take);
     let then_roll_up = left.is_empty()
         && group.own_account
         && proposal
             .mirror
             .as_ref()
             .is_some_and(|mirror| !mirror.rolled_up)
-        && ripens(proposal, at, batch, scene.now.chain);
+        && makes_final(proposal, at, batch, context.now.chain);
     duties.push(Duty::CarryBallots {
         group: group.address.clone(),
         proposal: proposal.proposal,
@@ -89,37 +87,10 @@ pub(crate) fn plan(
     duties
 }
 
-/// Whether the roll-up would be ripe once these are counted. Not foreseen where one may take the place of a delegate's word,
-/// which the group knows.
-fn ripens(proposal: &Proposal, at: &Assessment, batch: &[&WaitingBallot], now: u64) -> bool {
+/// Returns whether this batch would make the mirror's vote final. Returns false if delegated votes were counted,
+/// because only the contract knows which of them a ballot overrides.
+fn makes_final(proposal: &Proposal, at: &Assessment, batch: &[&WaitingBallot], now: u64) -> bool {
     let ballots: Vec<&Ballot> = batch.iter().map(|waiting| &waiting.ballot).collect();
     at.tally.carried.is_nothing()
         && assess_with(proposal, &ballots, now).is_ok_and(|then| then.ripe)
-}
-
-/// A tally of a proposal once these ballots are counted, in this order. A delegate's counts for the seats that it carries,
-/// but for one that has spoken for itself.
-pub(crate) fn count(
-    proposal: &Proposal,
-    mut tally: Tally,
-    ballots: &[&Ballot],
-) -> Result<Tally, TallyError> {
-    let mut latest: BTreeMap<SeatId, Counted> = BTreeMap::new();
-    let mut cast = |seat, on_chain: Option<Counted>, now: Counted| {
-        let before = latest.get(&seat).copied().or(on_chain);
-        if now.carried && before.is_some_and(|before| !before.carried) {
-            return Ok(());
-        }
-        latest.insert(seat, now);
-        tally.cast(proposal.voter(seat), before, now)
-    };
-    for ballot in ballots {
-        let own = Counted::own(ballot.choice, ballot.weight);
-        cast(ballot.seat, ballot.before, own)?;
-        for one in &ballot.carries {
-            let carried = Counted::carried(ballot.choice, one.weight);
-            cast(one.seat, one.before, carried)?;
-        }
-    }
-    Ok(tally)
 }

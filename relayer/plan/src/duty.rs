@@ -1,4 +1,4 @@
-//! Duties and what makes two of them the same.
+//! The relayer's duties (jobs), and the keys that deduplicate them.
 
 use core::fmt;
 use core::str::FromStr;
@@ -6,105 +6,106 @@ use folkmoot_rules::{ProposalId, SeatId};
 
 use thiserror::Error;
 
-/// Something to be done.
+/// A job for the relayer to perform.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Duty {
-    /// Asks the group seats of a proposal that were not asked yet.
+    /// Opens a mirror in each member group that hasn't been asked yet.
     FanOut {
-        /// The group.
+        /// The joint group's address.
         group: String,
-        /// Its proposal.
+        /// The joint proposal.
         proposal: ProposalId,
     },
-    /// Carries a decided mirror's vote up, signed by the group's own account.
+    /// Casts a decided mirror's vote in the joint group. The member group's own account must sign it.
     RollUp {
-        /// The group.
+        /// The member group's address.
         group: String,
-        /// The mirror.
+        /// The mirror's proposal number in the member group.
         mirror: ProposalId,
-        /// Whether the vote's time is nearly over.
+        /// Whether the joint deadline is at most [`crate::URGENT_BEFORE`] seconds away.
         urgent: bool,
     },
-    /// Moves a proposal on: one that was decided early to its next stage, one that all have answered and some block to
-    /// its resolving.
+    /// Advances a proposal: to its next stage if it was decided early, or to resolution if everyone has responded and
+    /// objections remain.
     MoveOn {
-        /// The group.
+        /// The group's address.
         group: String,
-        /// The proposal.
+        /// The proposal to advance.
         proposal: ProposalId,
     },
-    /// Refers a passed proposal to the house whose stage it is in.
+    /// Refers a passed proposal to the oversight group of its current stage.
     Refer {
-        /// The group.
+        /// The address of the group that passed the proposal.
         group: String,
-        /// The proposal.
+        /// The proposal to refer.
         proposal: ProposalId,
     },
     /// Executes a passed proposal.
     Execute {
-        /// The group.
+        /// The group's address.
         group: String,
-        /// The proposal.
+        /// The proposal to execute.
         proposal: ProposalId,
     },
-    /// Tells a reviewed group that a veto has failed, so that it holds nothing any more.
+    /// Reports a failed veto to the reviewed group, which releases its decision.
     ReportVeto {
-        /// The group, a house.
+        /// The oversight group's address.
         group: String,
-        /// The veto.
+        /// The veto proposal.
         proposal: ProposalId,
     },
-    /// Weighs a group seat by its members.
+    /// Updates a group seat's weight to match its number of members.
     RefreshWeight {
-        /// The group.
+        /// The joint group's address.
         group: String,
-        /// The seat.
+        /// The member group's seat.
         seat: SeatId,
     },
-    /// Counts seats that left as not cast.
+    /// Counts the seats that left without voting as not cast.
     CountAbsent {
-        /// The group.
+        /// The group's address.
         group: String,
-        /// The proposal.
+        /// The proposal that is waiting for these seats.
         proposal: ProposalId,
-        /// The seats.
+        /// The seats that left.
         seats: Vec<SeatId>,
     },
-    /// Carries signed ballots.
+    /// Relays a batch of signed ballots to the chain.
     CarryBallots {
-        /// The group.
+        /// The group's address.
         group: String,
-        /// The proposal.
+        /// The proposal that the ballots are for.
         proposal: ProposalId,
-        /// Their receipts, in the order of arrival.
+        /// The ballots' receipts, in order of arrival.
         receipts: Vec<String>,
-        /// Whether these ballots make the mirror's roll-up ripe and none is left behind.
+        /// Whether to roll up as well, because this batch makes the mirror's vote final and no other ballots are
+        /// pending.
         then_roll_up: bool,
     },
-    /// Writes into the receipts that ballots can't be carried any more.
+    /// Records in their receipts that ballots can no longer be relayed.
     RefuseBallots {
-        /// The group.
+        /// The group's address.
         group: String,
-        /// The proposal.
+        /// The proposal that the ballots are for.
         proposal: ProposalId,
-        /// Their receipts, each with the reason.
+        /// The ballots' receipts, each with the reason.
         refused: Vec<(String, Refused)>,
     },
 }
 
-/// Why a ballot can't be carried any more.
+/// Why a ballot can no longer be relayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refused {
-    /// It was not carried before it expired.
+    /// The ballot expired before it was relayed.
     Expired {
-        /// When it did, unix seconds.
+        /// The ballot's expiry time, in Unix seconds.
         expires: u64,
-        /// The time of the chain.
+        /// The chain's time, in Unix seconds.
         now: u64,
     },
-    /// The proposal takes no ballots any more.
+    /// The proposal no longer accepts ballots.
     NotOpen {
-        /// The proposal's status.
+        /// The name of the proposal's status.
         status: &'static str,
     },
 }
@@ -128,20 +129,20 @@ impl fmt::Display for Refused {
     }
 }
 
-/// Gives each kind of duty its name.
+/// Defines [`Kind`] and the name of each kind of duty.
 macro_rules! kinds {
     ($($kind:ident => $name:literal),* $(,)?) => {
-        /// The kind of a duty.
+        /// A [`Duty`] variant without its data.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
         pub enum Kind {
             $(#[doc = concat!("See [`Duty::", stringify!($kind), "`].")] $kind,)*
         }
 
         impl Kind {
-            /// All kinds.
+            /// Every kind, in declaration order.
             pub const ALL: &[Self] = &[$(Self::$kind),*];
 
-            /// Its name in keys, logs and figures.
+            /// Returns the name used in keys, logs and metrics.
             #[must_use]
             pub const fn as_str(self) -> &'static str {
                 match self {
@@ -151,7 +152,7 @@ macro_rules! kinds {
         }
 
         impl Duty {
-            /// Its kind.
+            /// Returns the variant without its data.
             #[must_use]
             pub const fn kind(&self) -> Kind {
                 match self {
@@ -175,16 +176,16 @@ kinds! {
     ReportVeto => "report_veto",
 }
 
-/// What makes two duties the same.
+/// Identifies a duty for deduplication. It is written as `chain/group/number/kind`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Key {
-    /// The chain's id.
+    /// The chain id.
     pub chain: String,
-    /// The contract.
+    /// The group's contract address.
     pub group: String,
-    /// What it is about.
+    /// The seat number for [`Kind::RefreshWeight`], and the proposal number otherwise.
     pub subject: u64,
-    /// What is done; the subject is a seat's number if a weight is refreshed, else a proposal's.
+    /// The action to perform on the subject.
     pub kind: Kind,
 }
 
@@ -201,16 +202,16 @@ impl fmt::Display for Key {
 }
 
 impl Key {
-    /// The key as it is written where only one chain is meant: `group/number/kind`.
+    /// Formats the key as `group/number/kind`, for contexts that have only one chain.
     #[must_use]
     pub fn without_chain(&self) -> String {
         format!("{}/{}/{}", self.group, self.subject, self.kind.as_str())
     }
 
-    /// Reads a key that may lack its chain, which is this one then.
+    /// Parses a key, and uses `chain` if the text doesn't name a chain.
     ///
     /// # Errors
-    /// The text is no key.
+    /// Fails if the text isn't a valid key.
     pub fn on(chain: &str, text: &str) -> Result<Self, KeyError> {
         let is_short = text.matches('/').count() == 2;
         let whole = if is_short {
@@ -222,7 +223,7 @@ impl Key {
     }
 }
 
-/// A text that is no key.
+/// The error for text that isn't a valid key.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("duty {0:?} is not written as chain/group/number/kind")]
 pub struct KeyError(
@@ -250,7 +251,7 @@ impl FromStr for Key {
 }
 
 impl Duty {
-    /// The group it is done for.
+    /// Returns the address of the group for which the duty is performed.
     #[must_use]
     pub fn group(&self) -> &str {
         match self {
@@ -267,7 +268,7 @@ impl Duty {
         }
     }
 
-    /// The proposal it is about, if it is about one.
+    /// Returns the proposal that the duty concerns, if any.
     #[must_use]
     pub const fn proposal(&self) -> Option<ProposalId> {
         match self {
@@ -284,14 +285,14 @@ impl Duty {
         }
     }
 
-    /// Whether the contract makes doing it twice the same as once, so that it may be done without a note of it. What
-    /// members handed in may not: its receipts have to tell what became of it.
+    /// Returns whether the duty can run without being recorded, because the contract makes it idempotent. Duties that
+    /// handle members' ballots can't, because the receipts must show the result.
     #[must_use]
     pub const fn needs_no_note(&self) -> bool {
         !matches!(self, Self::CarryBallots { .. } | Self::RefuseBallots { .. })
     }
 
-    /// What makes it the same as another.
+    /// Returns the duty's deduplication key on this chain.
     #[must_use]
     pub fn key(&self, chain: &str) -> Key {
         let subject = match self {

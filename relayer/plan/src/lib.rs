@@ -1,23 +1,29 @@
-//! What the relayer should do next: a pure function of what the chain says and of what is already being done.
+//! Decides what the relayer should do next, as a pure function of chain state and the work in progress.
 //!
-//! It decides with the very functions the contract decides with, so it never guesses whether something is ripe. No
-//! network, no storage, no clock: [`plan`] is given a [`View`], a [`Book`] and the time, and answers with duties, the
-//! most urgent first.
+//! [`plan`] takes a [`View`], a [`DutyTracker`] and the time, and returns duties (jobs) with the most urgent first. It
+//! uses no network, storage or clock. It calls the same rule functions as the contract, so it never has to guess
+//! whether a proposal is ready.
 
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
 
 mod assessment;
 mod ballots;
-mod book;
+mod compat;
+mod context;
 mod duty;
 mod planner;
+mod time;
+mod tracker;
 mod view;
 
 pub use assessment::{Assessment, assess, assess_with};
-pub use ballots::MAX_CARRIED;
-pub use book::{Book, Progress};
+pub use ballots::MAX_BALLOTS_PER_BATCH;
+#[doc(hidden)]
+pub use compat::*;
 pub use duty::{Duty, Key, KeyError, Kind, Refused};
-pub use planner::{Now, URGENT_BEFORE, URGENT_WAIT, due, plan};
+pub use planner::{URGENT_BEFORE, URGENT_WAIT, due, plan};
+pub use time::Now;
+pub use tracker::{DutyTracker, Progress};
 pub use view::{
-    Announced, Ballot, Carries, Group, GroupSeat, Mirror, Proposal, View, WaitingBallot,
+    Announced, Ballot, DelegatedSeat, Group, GroupSeat, Mirror, Proposal, View, WaitingBallot,
 };

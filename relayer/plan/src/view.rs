@@ -1,108 +1,108 @@
-//! What the chain says, as far as duties depend on it.
+//! The snapshot of chain state that the planner reads.
 
 use folkmoot_rules::{
     Choice, Counted, Electorate, Facts, ProposalId, Rounds, SeatId, Translation, Voter,
 };
 use serde::{Deserialize, Serialize};
 
-/// All followed groups, and who can pay for duties.
+/// All the groups that the relayer follows, and the accounts it has to pay for their duties.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
-    /// The chain's id.
+    /// The chain id, which is part of every duty's key.
     pub chain: String,
-    /// Whether there is an account for groups that have none of their own here.
+    /// Whether the relayer has a shared account for groups whose own key it doesn't hold.
     pub carrier: bool,
-    /// The groups.
+    /// The followed groups.
     pub groups: Vec<Group>,
 }
 
-/// A followed group.
+/// The state of a followed group.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Group {
-    /// Its address.
+    /// The group's contract address.
     pub address: String,
-    /// The height that its figures and seats are at least of.
+    /// The group's settings and seats were read at this height or later.
     pub height: u64,
-    /// Whether its own account signs here.
+    /// Whether the relayer can sign with the group's own account.
     #[serde(skip)]
     pub own_account: bool,
-    /// How many core seats it has.
+    /// The number of core seats.
     pub core_seats: u64,
-    /// Whether its group seats weigh their members.
+    /// Whether group seats are weighted by their number of members.
     pub by_members: bool,
-    /// The most that a seat weighs.
+    /// The maximum weight of a seat, if there is one.
     pub cap: Option<u64>,
-    /// Its linked group seats that vote.
+    /// The voting seats that linked member groups hold.
     pub seats: Vec<GroupSeat>,
-    /// Its proposals that are not over, and those that ballots wait for.
+    /// The unfinished proposals, and any others that have pending ballots.
     pub proposals: Vec<Proposal>,
-    /// Ballots handed in and not carried yet, in the order of arrival.
+    /// Ballots that were submitted but not yet relayed, in order of arrival.
     #[serde(skip)]
     pub ballots: Vec<WaitingBallot>,
 }
 
-/// A linked group seat.
+/// A seat that a linked member group holds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupSeat {
-    /// Its number.
+    /// The seat's number in the joint group.
     pub seat: SeatId,
-    /// The group in it.
+    /// The member group's address.
     pub group: String,
-    /// What it weighs.
+    /// The seat's current voting weight.
     pub weight: u64,
-    /// A rise of its members that is announced.
+    /// An announced increase in the member group's size, if any.
     pub announced: Option<Announced>,
 }
 
-/// A rise that is announced.
+/// An announced increase in a member group's size, which takes effect after a delay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Announced {
-    /// The members it rises to.
+    /// The new number of members.
     pub members: u64,
-    /// From when a refresh puts it into force, unix seconds.
+    /// The earliest time at which a refresh applies the increase, in Unix seconds.
     pub from: u64,
 }
 
-/// A proposal.
+/// The state of a proposal, as far as duties depend on it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proposal {
-    /// Its number.
+    /// The proposal's number in its group.
     pub proposal: ProposalId,
-    /// The height that this is at least of.
+    /// The proposal was read at this height or later.
     pub height: u64,
-    /// The time of the chain that its ballots are of.
+    /// The chain time at which the tallies were read, in Unix seconds.
     pub as_of: u64,
-    /// What fixes its deciding, with the ballots so far; group seats that were not asked in time are among them as of
+    /// The voting rules and the tallies so far. They include the group seats that had missed [`Proposal::ask_until`] by
     /// [`Proposal::as_of`].
     pub rounds: Rounds,
-    /// What fixes its course behind the rounds.
+    /// The stored facts that, with the rounds, determine the status.
     pub facts: Facts,
-    /// What it mirrors, if it does.
+    /// The joint proposal, if this proposal is a mirror.
     pub mirror: Option<Mirror>,
-    /// The seat that opened it, where one of its group's did.
+    /// The proposer's seat, if a member of this group opened the proposal.
     pub proposer: Option<SeatId>,
-    /// Under a consent rule, the seats that it removes or changes.
+    /// Under a consent rule, the seats that the proposal removes or changes.
     pub concerned: Vec<SeatId>,
-    /// Whether it may move on before its deadline.
+    /// Whether the proposal may advance before its deadline.
     pub early_finish: bool,
     /// For a mirror, how its outcome becomes the group's vote.
     pub translation: Option<Translation>,
-    /// The group seats among those who decide.
+    /// The part of the electorate that consists of group seats.
     pub group_electorate: Electorate,
-    /// The group seats that were asked.
+    /// The group seats that have been asked.
     pub asked: Electorate,
-    /// Until when group seats may be asked, unix seconds.
+    /// The deadline for asking group seats, in Unix seconds.
     pub ask_until: u64,
-    /// Group seats that wait to be asked, or could not be at the last try.
+    /// The group seats that haven't been asked yet, including those for which the last attempt failed.
     pub to_ask: Vec<SeatId>,
-    /// Seats that left without a ballot and are still waited for.
+    /// The seats that left without voting and haven't been counted as absent.
     pub absent: Vec<SeatId>,
-    /// Whether it is a veto that its group, a house, has neither delivered nor reported as failed.
+    /// Whether this is a veto that the oversight group has neither delivered nor reported as failed.
     pub holds: bool,
 }
 
 impl Proposal {
-    /// What a consent rule asks about a seat.
+    /// Returns a seat's relationship to the proposal, which consent rules depend on.
     #[must_use]
     pub fn voter(&self, seat: SeatId) -> Voter {
         Voter {
@@ -112,54 +112,54 @@ impl Proposal {
     }
 }
 
-/// What a mirror mirrors.
+/// A mirror's link to its joint proposal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mirror {
-    /// The group above.
+    /// The joint group's address.
     pub group: String,
-    /// Its joint proposal.
+    /// The proposal's number in the joint group.
     pub proposal: ProposalId,
-    /// When that one's ballots end, unix seconds.
+    /// The joint proposal's voting deadline, in Unix seconds.
     pub deadline: u64,
-    /// Whether the group's vote was carried up.
+    /// Whether this group's vote has been cast in the joint group.
     pub rolled_up: bool,
 }
 
-/// A signed ballot that waits to be carried.
+/// A signed ballot that hasn't been relayed yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WaitingBallot {
-    /// Its receipt.
+    /// The id of the ballot's receipt.
     pub receipt: String,
-    /// The proposal.
+    /// The proposal that the ballot is for.
     pub proposal: ProposalId,
-    /// What it says.
+    /// The ballot's effect on the tally.
     pub ballot: Ballot,
-    /// Until when it may be carried, unix seconds.
+    /// When the ballot expires, in Unix seconds.
     pub expires: u64,
 }
 
-/// A seat's ballot, as far as it changes what is counted.
+/// The parts of a ballot that affect the tally.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ballot {
-    /// The seat that casts it.
+    /// The voting seat.
     pub seat: SeatId,
-    /// What that seat weighs in the proposal.
+    /// The seat's weight in this proposal.
     pub weight: u64,
-    /// The choice.
+    /// How the seat votes.
     pub choice: Choice,
-    /// What counts for the seat on the chain, which this takes the place of.
+    /// The seat's current vote on chain, which this ballot replaces.
     pub before: Option<Counted>,
-    /// The seats for which it speaks as their delegate, where that was asked.
-    pub carries: Vec<Carries>,
+    /// The seats for which this seat votes as a delegate, if they were queried.
+    pub carries: Vec<DelegatedSeat>,
 }
 
-/// A seat for which a delegate speaks.
+/// A seat whose vote a delegate casts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Carries {
-    /// The seat.
+pub struct DelegatedSeat {
+    /// The delegating seat.
     pub seat: SeatId,
-    /// What it weighs in the proposal.
+    /// The seat's weight in this proposal.
     pub weight: u64,
-    /// What counts for it on the chain.
+    /// The seat's current vote on chain, if any.
     pub before: Option<Counted>,
 }

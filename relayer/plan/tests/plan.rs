@@ -3,8 +3,8 @@
 
 mod plan {
     mod ballots;
+    mod fixtures;
     mod properties;
-    mod scene;
     mod table;
     mod weights;
 }

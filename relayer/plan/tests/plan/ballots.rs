@@ -1,10 +1,10 @@
 //! Which ballots are carried together, and with what.
 
-use folkmoot_plan::{Book, Duty, MAX_CARRIED, Progress, Refused, plan};
+use folkmoot_plan::{Duty, DutyTracker, MAX_BALLOTS_PER_BATCH, Progress, Refused, plan};
 use folkmoot_rules::Choice::{No, Yes};
 use folkmoot_rules::{Counted, Ended, Translation};
 
-use super::scene::*;
+use super::fixtures::*;
 
 /// The receipts of the one batch that is planned, and whether the roll-up goes with them.
 #[track_caller]
@@ -77,12 +77,15 @@ fn batches_are_bounded_and_none_is_left_behind_a_roll_up() {
     let mut ours = group(vec![cast(mirror(), &[Yes, Yes])]);
     ours.proposals[0].rounds.electorate.seats = 200;
     ours.proposals[0].rounds.electorate.weight = 200;
-    ours.ballots = (0..=MAX_CARRIED)
+    ours.ballots = (0..=MAX_BALLOTS_PER_BATCH)
         .map(|n| ballot(&n.to_string(), u32::try_from(n).unwrap(), Yes))
         .collect();
     let duties = planned(&view(vec![ours.clone()]), OPENED);
     let (receipts, then_roll_up) = batch(&duties);
-    assert_eq!((receipts.len(), then_roll_up), (MAX_CARRIED, false));
+    assert_eq!(
+        (receipts.len(), then_roll_up),
+        (MAX_BALLOTS_PER_BATCH, false)
+    );
     assert_eq!((receipts[0], receipts[1]), ("0", "1"));
 }
 
@@ -99,7 +102,7 @@ fn what_would_end_the_voting_waits_for_ballots_that_can_be_carried() {
     // unless carrying does not work
     let view = view(vec![ours.clone()]);
     let key = planned(&view, OPENED)[0].key("test-1");
-    let mut book = Book::default();
+    let mut book = DutyTracker::default();
     book.note(
         key.clone(),
         Progress::BackingOff {

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use folkmoot_plan::{Book, Duty, Kind, Mirror, Now, Progress, Proposal, View, assess, plan};
+use folkmoot_plan::{Duty, DutyTracker, Kind, Mirror, Now, Progress, Proposal, View, assess, plan};
 use folkmoot_rules::{
     Choice, Electorate, Ended, Facts, Later, Moved, Outcome, ProposalId, Rounds, Rule, SeatId,
     Seconds, Status, Tally, Translation,
 };
 use proptest::prelude::*;
 
-use super::scene::{ballot, group};
+use super::fixtures::{ballot, group};
 
 fn rule() -> impl Strategy<Value = Rule> {
     prop_oneof![
@@ -152,12 +152,12 @@ proptest! {
     #[test]
     fn no_key_is_planned_twice_nor_while_it_is_running_or_done(view in view(), chain in 0_u64..130) {
         let now = Now { chain, clock: 0 };
-        let duties = plan(&view, &Book::default(), now);
+        let duties = plan(&view, &DutyTracker::default(), now);
         let keys: BTreeSet<_> = duties.iter().map(|duty| duty.key("test-1")).collect();
         prop_assert_eq!(keys.len(), duties.len());
         let ballots = [Kind::CarryBallots, Kind::RefuseBallots];
         for progress in [Progress::Running, Progress::Done { height: 20 }, Progress::GivenUp { height: 20 }] {
-            let mut book = Book::default();
+            let mut book = DutyTracker::default();
             for key in &keys {
                 book.note(key.clone(), progress);
             }
@@ -172,7 +172,7 @@ proptest! {
     #[test]
     fn a_decided_mirror_of_our_own_is_planned_until_it_is_rolled_up(view in view(), chain in 0_u64..130) {
         let group = &view.groups[0];
-        let duties = plan(&view, &Book::default(), Now { chain, clock: 0 });
+        let duties = plan(&view, &DutyTracker::default(), Now { chain, clock: 0 });
         for proposal in &group.proposals {
             let Some(mirror) = &proposal.mirror else { continue };
             let ripe = assess(proposal, chain).ripe;
@@ -188,7 +188,7 @@ proptest! {
 
     #[test]
     fn about_proposals_that_are_over_only_receipts_are_written(view in view(), chain in 0_u64..130) {
-        let duties = plan(&view, &Book::default(), Now { chain, clock: 0 });
+        let duties = plan(&view, &DutyTracker::default(), Now { chain, clock: 0 });
         for proposal in view.groups[0].proposals.iter().filter(|one| is_over(one, chain)) {
             for duty in duties.iter().filter(|duty| duty.proposal() == Some(proposal.proposal)) {
                 prop_assert_eq!(duty.kind(), Kind::RefuseBallots);
@@ -198,7 +198,7 @@ proptest! {
 
     #[test]
     fn every_waiting_ballot_is_carried_or_refused_and_never_both(view in view(), chain in 0_u64..130) {
-        let duties = plan(&view, &Book::default(), Now { chain, clock: 0 });
+        let duties = plan(&view, &DutyTracker::default(), Now { chain, clock: 0 });
         let group = &view.groups[0];
         let open = assess(&group.proposals[0], chain).status == Status::Open;
         for one in &group.ballots {

@@ -1,13 +1,13 @@
 //! State and time to duties.
 
-use folkmoot_plan::{Book, Duty, Now, Progress, Proposal, URGENT_BEFORE, URGENT_WAIT, plan};
+use folkmoot_plan::{Duty, DutyTracker, Now, Progress, Proposal, URGENT_BEFORE, URGENT_WAIT, plan};
 use folkmoot_rules::Choice::{Abstain, Block, No, Yes};
 use folkmoot_rules::{
     Choice, Electorate, Ended, Fallback, Height, Later, Moment, Moved, Outcome, ProposalId,
     Resolving, Review, ReviewFacts, ReviewMode, Rounds, Rule, SeatId, Seconds, Tally, Translation,
 };
 
-use super::scene::*;
+use super::fixtures::*;
 
 #[track_caller]
 fn check(name: &str, proposal: Proposal, rows: &[(u64, &[&str])]) {
@@ -327,7 +327,7 @@ fn the_book_holds_back_what_is_running_done_or_waits_for_another_try() {
     let view = view(vec![group(vec![cast(mirror(), &[Yes, Yes])])]);
     let key = planned(&view, OPENED)[0].key("test-1");
     let with = |progress, chain, clock| {
-        let mut book = Book::default();
+        let mut book = DutyTracker::default();
         book.note(key.clone(), progress);
         plan(&view, &book, Now { chain, clock }).len()
     };

@@ -3,7 +3,7 @@
 use folkmoot_plan::{Announced, Group, GroupSeat};
 use folkmoot_rules::SeatId;
 
-use super::scene::*;
+use super::fixtures::*;
 
 /// A seat that weighs so much, with a rise announced or not, of a group that has so many core seats.
 fn wants(

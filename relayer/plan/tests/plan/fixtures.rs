@@ -1,6 +1,8 @@
 //! Views in few words.
 
-use folkmoot_plan::{Ballot, Book, Duty, Group, Mirror, Now, Proposal, View, WaitingBallot, plan};
+use folkmoot_plan::{
+    Ballot, Duty, DutyTracker, Group, Mirror, Now, Proposal, View, WaitingBallot, plan,
+};
 use folkmoot_rules::{
     Choice, Electorate, Facts, ProposalId, Rounds, Rule, SeatId, Seconds, Tally, Translation,
 };
@@ -127,7 +129,7 @@ pub fn at(chain: u64) -> Now {
 }
 
 pub fn planned(view: &View, now: u64) -> Vec<Duty> {
-    plan(view, &Book::default(), at(now))
+    plan(view, &DutyTracker::default(), at(now))
 }
 
 /// The kinds of what is planned, by their names.

@@ -1,27 +1,27 @@
-//! A wallet as it is written, and the account or key that this stands for.
+//! Parses wallet addresses and passkeys into the accounts and keys that sign.
 
 use cosmwasm_crypto::secp256r1_verify;
-use folkmoot_group::wallet::Wallet;
+use folkmoot_api::wallet::Wallet;
 use folkmoot_rules::{Signer, ethereum_account};
 use thiserror::Error;
 
-/// Bytes of an account of a chain; a contract's address has more.
+/// The length of an account address, in bytes. Contract addresses are longer.
 const ACCOUNT: usize = 20;
-/// Bytes of a passkey's compressed key.
+/// The length of a passkey's compressed public key, in bytes.
 const PASSKEY: usize = 33;
 
-/// Whose signature a wallet's must be.
+/// The decoded account or key against which a wallet's signature is verified.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Account {
-    /// An account of a Cosmos chain: its address, and the 20 bytes behind it.
+    /// A Cosmos account's bech32 address and its 20 decoded bytes.
     Cosmos(String, Vec<u8>),
     /// An Ethereum account's 20 bytes.
     Ethereum(Vec<u8>),
-    /// A passkey's compressed key.
+    /// A passkey's compressed public key.
     Passkey(Vec<u8>),
 }
 
-/// A text that is no wallet.
+/// The error for text that isn't a valid wallet.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("{reason}")]
 pub struct AccountError {
@@ -35,10 +35,10 @@ fn wrong(reason: impl Into<String>) -> AccountError {
 }
 
 impl Account {
-    /// The account of a wallet.
+    /// Decodes a wallet's address or key.
     ///
     /// # Errors
-    /// The wallet is malformed: its address or key is not one of its kind.
+    /// Fails if the address or key isn't valid for that kind of wallet.
     pub fn of(wallet: &Wallet) -> Result<Self, AccountError> {
         match wallet {
             Wallet::Cosmos(address) => {
@@ -65,7 +65,7 @@ impl Account {
         }
     }
 
-    /// The same for the rules' check.
+    /// Borrows the account in the form that [`folkmoot_rules::check_proof`] takes.
     pub fn signer(&self) -> Signer<'_> {
         match self {
             Self::Cosmos(address, account) => Signer::Cosmos { address, account },
@@ -75,10 +75,10 @@ impl Account {
     }
 }
 
-/// A passkey as a wallet, in its one written form.
+/// Parses a passkey's public key into a wallet, in canonical lower-case form.
 ///
 /// # Errors
-/// It is not the 66 hexadecimal digits of a compressed key, or no point of its curve.
+/// Fails unless the key is 66 hexadecimal digits that encode a compressed point on P-256.
 pub fn passkey(key: &str) -> Result<Wallet, AccountError> {
     point(key).map(|bytes| Wallet::Passkey(hex::encode(bytes)))
 }
@@ -90,7 +90,7 @@ fn point(key: &str) -> Result<Vec<u8>, AccountError> {
     if bytes.len() != PASSKEY || !matches!(bytes.first(), Some(2 | 3)) {
         return Err(malformed());
     }
-    // r = s = 1 is a signature of nothing, which only a point of the curve can tell
+    // Verify a dummy signature with r = s = 1. That returns an error only if the key isn't on the curve.
     let mut ones = [0; 64];
     for at in [31, 63] {
         ones[at] = 1;
@@ -103,10 +103,10 @@ fn point(key: &str) -> Result<Vec<u8>, AccountError> {
     }
 }
 
-/// A wallet of any kind by its address or key, as a contract keeps it.
+/// Parses an address or key of any kind into a wallet, in the form that the contract stores.
 ///
 /// # Errors
-/// It is none, or its checksum does not hold.
+/// Fails if the text isn't a wallet, or its checksum is wrong.
 pub fn wallet_of(text: &str) -> Result<Wallet, AccountError> {
     let kind = match text.get(..2) {
         Some("0x" | "0X") => Wallet::Ethereum,

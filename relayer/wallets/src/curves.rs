@@ -1,13 +1,13 @@
-//! Signature checks with the same verdicts as a chain's.
+//! Elliptic curve operations with the same results as a chain's.
 
 use cosmwasm_crypto::secp256r1_verify;
 use folkmoot_rules::Curves;
 
-/// The curves.
+/// The off-chain implementation of [`Curves`].
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Library;
+pub(super) struct NativeCurves;
 
-impl Curves for Library {
+impl Curves for NativeCurves {
     fn recover_secp256k1(&self, hash: &[u8; 32], rs: &[u8], recovery: u8) -> Option<Vec<u8>> {
         folkmoot_ecdsa::recover(hash, rs, recovery)
     }

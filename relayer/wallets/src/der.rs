@@ -1,4 +1,4 @@
-//! Signatures in DER, as browsers give those of passkeys, and both halves of a curve's order.
+//! Decodes the DER signatures that browsers return for passkeys, and normalises signatures to a low s.
 
 use std::cmp::Ordering;
 
@@ -13,7 +13,7 @@ pub(super) const P256: [u8; 32] = [
     0xbc, 0xe6, 0xfa, 0xad, 0xa7, 0x17, 0x9e, 0x84, 0xf3, 0xb9, 0xca, 0xc2, 0xfc, 0x63, 0x25, 0x51,
 ];
 
-/// r and s of a DER signature, 32 bytes each; none where it is no DER of two such integers.
+/// Decodes a DER signature into r and s, 32 bytes each. Returns `None` if it is malformed.
 pub(super) fn of_der(der: &[u8]) -> Option<[u8; 64]> {
     let rest = der.strip_prefix(&[0x30])?;
     let (length, rest) = rest.split_first()?;
@@ -43,11 +43,12 @@ fn integer(der: &[u8]) -> Option<([u8; 32], &[u8])> {
     Some((whole, rest))
 }
 
-/// r and s with s in the lower half of the order, and whether s had to be turned; what has no 64 bytes stays as it is.
+/// Returns r and s with s in the lower half of the curve's order, and whether s was negated. Input that isn't 64 bytes
+/// long is returned unchanged.
 pub(super) fn low_s(rs: &[u8], order: &[u8; 32]) -> (Vec<u8>, bool) {
-    let mut turned = rs.to_vec();
+    let mut normalized = rs.to_vec();
     let Some((_, s)) = rs.split_at_checked(32).filter(|(_, s)| s.len() == 32) else {
-        return (turned, false);
+        return (normalized, false);
     };
     let mut other = [0; 32];
     let mut borrow = 0;
@@ -57,10 +58,10 @@ pub(super) fn low_s(rs: &[u8], order: &[u8; 32]) -> (Vec<u8>, bool) {
         borrow = u16::from(from < taken);
         other[at] = u8::try_from(from + 256 * borrow - taken).unwrap_or_default();
     }
-    // an s above the order is none, and stays what it is
+    // An s above the order is invalid, so leave it unchanged.
     if borrow == 1 || other.as_slice().cmp(s) != Ordering::Less {
-        return (turned, false);
+        return (normalized, false);
     }
-    turned[32..].copy_from_slice(&other);
-    (turned, true)
+    normalized[32..].copy_from_slice(&other);
+    (normalized, true)
 }

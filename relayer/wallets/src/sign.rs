@@ -1,16 +1,16 @@
-//! Signatures of keys that this program keeps, as they are carried.
+//! Creates wallet signatures in the contract's format with local keys.
 
+use folkmoot_api::msg::WalletSignature;
+use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_chain::{Signer, SignerError};
-use folkmoot_group::msg::WalletSignature;
-use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::adr036_sign_bytes;
 use folkmoot_rules::wallet_formats::{adr036_proof, eip191_digest, text_proof};
 
-/// An Ethereum key's signature of typed data, by its digest.
+/// Signs the digest of EIP-712 typed data with an Ethereum key.
 ///
 /// # Errors
-/// The key does not sign.
+/// Fails if signing fails.
 pub fn sign_eip712(
     key: &EthereumSigner,
     digest: &[u8; 32],
@@ -22,10 +22,10 @@ pub fn sign_eip712(
     })
 }
 
-/// An Ethereum key's signature of a text (`personal_sign`).
+/// Signs a text with an Ethereum key, as `personal_sign` does.
 ///
 /// # Errors
-/// The key does not sign.
+/// Fails if signing fails.
 pub fn sign_eip191(key: &EthereumSigner, text: &str) -> Result<WalletSignature, SignerError> {
     let signature = key.sign_digest(&eip191_digest(text))?;
     let proof = text_proof(&signature).map_err(|error| SignerError::Refused(error.to_string()))?;
@@ -35,10 +35,10 @@ pub fn sign_eip191(key: &EthereumSigner, text: &str) -> Result<WalletSignature, 
     })
 }
 
-/// A Cosmos key's signature of a text (`signArbitrary`), as the account of this prefix.
+/// Signs a text with a Cosmos key, as `signArbitrary` does. `prefix` is the chain's bech32 address prefix.
 ///
 /// # Errors
-/// The key does not sign, or the prefix makes no address.
+/// Fails if signing fails, or the prefix is invalid.
 pub async fn sign_adr036(
     key: &dyn Signer,
     prefix: &str,

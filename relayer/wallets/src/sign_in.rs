@@ -1,23 +1,23 @@
-//! The text by which a wallet signs in, in the form of EIP-4361.
+//! The message that a wallet signs to sign in, in the format of EIP-4361.
 
 use std::fmt;
 
-use folkmoot_group::wallet::Wallet;
+use folkmoot_api::wallet::Wallet;
 
-/// A sign-in. As text it is what the wallet signs.
+/// A sign-in challenge. Its `Display` output is the text that the wallet signs.
 #[derive(Debug)]
 pub struct SignIn<'a> {
-    /// Who.
+    /// The wallet that is signing in.
     pub wallet: &'a Wallet,
-    /// Where: scheme, host and port.
+    /// The site's scheme, host and port.
     pub origin: &'a str,
-    /// The chain of the groups.
+    /// The id of the groups' chain. The text for an Ethereum wallet always names chain 1 instead.
     pub chain_id: &'a str,
-    /// What makes it good only once.
+    /// A single-use value that prevents replays.
     pub nonce: &'a str,
-    /// From when, unix seconds.
+    /// When the challenge was issued, in Unix seconds.
     pub issued: u64,
-    /// Until when.
+    /// When the challenge expires, in Unix seconds.
     pub expires: u64,
 }
 

@@ -2,9 +2,9 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
+use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::LocalSigner;
 use folkmoot_chain::keystore::EthereumSigner;
-use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::ProofError;
 use p256::ecdsa::signature::hazmat::PrehashSigner;
 use p256::ecdsa::{Signature, SigningKey};
@@ -32,7 +32,7 @@ fn whoever_collects_turns_a_high_s_and_takes_what_wallets_write() {
     for vector in vectors("eip191") {
         let wallet = Wallet::Ethereum(format!("0x{}", word(&vector, "signer")));
         let text = word(&vector, "text");
-        let told = collect(&wallet, &vector["signature"], &TYPED, text);
+        let told = normalize_signature(&wallet, &vector["signature"], &TYPED, text);
         // what the contract refuses for its form alone
         let good = ["accepted", "high_s"].contains(&word(&vector, "verdict"))
             || vector["name"] == "compact";
@@ -45,7 +45,7 @@ fn whoever_collects_turns_a_high_s_and_takes_what_wallets_write() {
     for vector in vectors("eip712") {
         let wallet = Wallet::Ethereum(format!("0x{}", word(&vector, "signer")));
         let digest = hex::decode(word(&vector, "digest")).unwrap();
-        let told = collect(
+        let told = normalize_signature(
             &wallet,
             &vector["signature"],
             &digest.try_into().unwrap(),
@@ -62,11 +62,11 @@ fn whoever_collects_turns_a_high_s_and_takes_what_wallets_write() {
         let text = String::from_utf8(STANDARD.decode(word(&vector, "data")).unwrap()).unwrap();
         let kind = json!({ "type": "tendermint/PubKeySecp256k1", "value": vector["pubkey"] });
         let answer = json!({ "pub_key": kind, "signature": vector["signature"] });
-        let told = collect(&wallet, &answer, &TYPED, &text);
+        let told = normalize_signature(&wallet, &answer, &TYPED, &text);
         let good = ["accepted", "high_s"].contains(&word(&vector, "verdict"));
         assert_eq!(told.is_ok(), good, "{}: {told:?}", vector["name"]);
         // the key is found where the wallet's answer has none
-        let alone = collect(&wallet, &vector["signature"], &TYPED, &text);
+        let alone = normalize_signature(&wallet, &vector["signature"], &TYPED, &text);
         if good {
             assert_eq!(alone, told, "{}", vector["name"]);
         }
@@ -96,14 +96,16 @@ fn an_ethereum_signature_may_be_written_in_many_ways() {
             signed.signature.to_base64(),
         ];
         for way in ways {
-            let told = collect(&signed.wallet, &json!(way), &TYPED, TEXT);
+            let told = normalize_signature(&signed.wallet, &json!(way), &TYPED, TEXT);
             assert_eq!(told.as_ref(), Ok(&signed), "{way}");
-            let told = collect(&signed.wallet, &json!({ "signature": way }), &TYPED, TEXT);
+            let told =
+                normalize_signature(&signed.wallet, &json!({ "signature": way }), &TYPED, TEXT);
             assert_eq!(told.as_ref(), Ok(&signed), "{way}");
         }
         let mut v_of_none = bytes.to_vec();
         v_of_none[64] = 5;
-        let told = collect(&signed.wallet, &json!(hex::encode(v_of_none)), &TYPED, TEXT);
+        let told =
+            normalize_signature(&signed.wallet, &json!(hex::encode(v_of_none)), &TYPED, TEXT);
         assert_eq!(told, Err(ProofError::DoesNotFit.into()));
     }
 }
@@ -145,28 +147,31 @@ impl Passkey {
 fn a_passkeys_answer_is_taken_as_the_browser_gives_it() {
     let key = Passkey(SigningKey::from_slice(&[3; 32]).unwrap());
     let wallet = key.wallet();
-    let signed = collect(&wallet, &key.answer(TEXT, false), &TYPED, TEXT).unwrap();
+    let signed = normalize_signature(&wallet, &key.answer(TEXT, false), &TYPED, TEXT).unwrap();
     assert_eq!(check_signature(&signed, &TYPED, TEXT), Ok(()));
     let high = key.answer(TEXT, true);
-    assert_eq!(collect(&wallet, &high, &TYPED, TEXT).as_ref(), Ok(&signed));
-    let carried = json!(signed.signature.to_base64());
     assert_eq!(
-        collect(&wallet, &carried, &TYPED, TEXT).as_ref(),
+        normalize_signature(&wallet, &high, &TYPED, TEXT).as_ref(),
         Ok(&signed)
     );
-    let other = collect(&wallet, &key.answer("another text", false), &TYPED, TEXT);
+    let carried = json!(signed.signature.to_base64());
+    assert_eq!(
+        normalize_signature(&wallet, &carried, &TYPED, TEXT).as_ref(),
+        Ok(&signed)
+    );
+    let other = normalize_signature(&wallet, &key.answer("another text", false), &TYPED, TEXT);
     assert!(
-        matches!(other, Err(CollectError::OtherChallenge { .. })),
+        matches!(other, Err(NormalizeError::OtherChallenge { .. })),
         "{other:?}"
     );
     let mut spoilt = key.answer(TEXT, false);
     spoilt["response"]["signature"] = json!("00112233");
-    let told = collect(&wallet, &spoilt, &TYPED, TEXT);
-    assert_eq!(told, Err(CollectError::Der { bytes: 4 }));
+    let told = normalize_signature(&wallet, &spoilt, &TYPED, TEXT);
+    assert_eq!(told, Err(NormalizeError::Der { bytes: 4 }));
     let bare = json!({ "signature": high["response"]["signature"] });
-    let told = collect(&wallet, &bare, &TYPED, TEXT);
+    let told = normalize_signature(&wallet, &bare, &TYPED, TEXT);
     let part = "authenticator_data";
-    assert_eq!(told, Err(CollectError::Missing { part }));
+    assert_eq!(told, Err(NormalizeError::Missing { part }));
 }
 
 #[test]
@@ -196,13 +201,13 @@ fn what_is_no_answer_is_told_by_its_part() {
         ),
     ];
     for (wallet, answer, part) in table {
-        let error = collect(wallet, &answer, &TYPED, TEXT)
+        let error = normalize_signature(wallet, &answer, &TYPED, TEXT)
             .unwrap_err()
             .to_string();
         assert!(error.contains(part), "{answer}: {error}");
     }
     let wrong = Wallet::Passkey(format!("02{}", "f".repeat(64)));
-    let error = collect(&wrong, &json!(rs), &TYPED, TEXT).unwrap_err();
+    let error = normalize_signature(&wrong, &json!(rs), &TYPED, TEXT).unwrap_err();
     assert!(
         error.to_string().contains("not a point of P-256"),
         "{error}"

@@ -1,19 +1,19 @@
-//! Whatever form a wallet answers in, brought into the one that the contract takes; the contract refuses the rest.
+//! Converts the signature formats that wallets return to the only one that the contract accepts.
 //!
-//! An answer is bytes in hexadecimal or base64, or the object that the wallet gave:
-//! - Ethereum: r, s and v; v as 0, 1, 27, 28 or with a chain id in it (EIP-155); 64 bytes as EIP-2098 has them, or without
-//!   v. Whether it is over typed data or the text is found out.
-//! - Cosmos: r and s, or the answer of `signArbitrary` with `pub_key` and `signature`. A missing key is recovered.
-//! - Passkeys: a credential as `toJSON()` writes it, or `authenticator_data`, `client_data` and `signature` (DER, or r and s).
+//! A wallet's response is either bytes in hexadecimal or base64, or the wallet's own JSON object:
+//! - Ethereum: r, s and v, where v is 0, 1, 27, 28 or includes a chain id (EIP-155). 64 bytes are read as EIP-2098, or
+//!   as r and s without v. Whether it signs the typed data or the text is detected.
+//! - Cosmos: r and s, or the result of `signArbitrary` with `pub_key` and `signature`. A missing key is recovered.
+//! - Passkeys: a credential from `toJSON()`, or `authenticator_data`, `client_data` and `signature` (DER, or r and s).
 //!
-//! A high s is turned into the low one. What is in its carried form already stays as it is.
+//! A high s is converted to a low s. A signature that is already in the contract's format is unchanged.
 
 use base64::Engine as _;
 use base64::alphabet::STANDARD;
 use base64::engine::DecodePaddingMode;
 use base64::engine::general_purpose::{GeneralPurpose, GeneralPurposeConfig, URL_SAFE_NO_PAD};
-use folkmoot_group::msg::WalletSignature;
-use folkmoot_group::wallet::Wallet;
+use folkmoot_api::msg::WalletSignature;
+use folkmoot_api::wallet::Wallet;
 use folkmoot_rules::wallet_formats::{adr036_proof, passkey_proof, text_proof};
 use folkmoot_rules::{Curves, ProofError, Signer, adr036_sign_bytes};
 use serde_json::Value;
@@ -21,60 +21,60 @@ use sha2::{Digest, Sha256};
 use thiserror::Error;
 
 use super::account::{Account, AccountError};
-use super::check::{SignatureError, check_signature};
-use super::curves::Library;
+use super::curves::NativeCurves;
 use super::der;
+use super::verify::{SignatureError, check_signature};
 
 const RS: usize = 64;
 const ANY_PADDING: GeneralPurposeConfig =
     GeneralPurposeConfig::new().with_decode_padding_mode(DecodePaddingMode::Indifferent);
 
-/// Why an answer of a wallet is no signature that could be carried.
+/// Why a wallet's response can't be converted to a valid signature.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
-pub enum CollectError {
-    /// The wallet is none.
+pub enum NormalizeError {
+    /// The wallet's address or key is malformed.
     #[error("{0}")]
     Wallet(#[from] AccountError),
-    /// A part of it can't be read.
+    /// A field is neither hexadecimal nor base64.
     #[error("{part} is neither hexadecimal nor base64")]
     Bytes {
-        /// Which part.
+        /// The field's name.
         part: &'static str,
     },
-    /// A part is missing.
+    /// A required field is missing.
     #[error("the wallet's answer has no {part}")]
     Missing {
-        /// Which part.
+        /// The field's name.
         part: &'static str,
     },
-    /// A chain of the ethsecp256k1 kind.
+    /// The wallet uses an `ethsecp256k1` key, which signs a different hash.
     #[error("its key is of the kind {kind}, which signs by another hash: use another wallet")]
     OtherKey {
-        /// What the wallet calls it.
+        /// The key type that the wallet reported.
         kind: String,
     },
-    /// A passkey's signature in no form that one has.
+    /// A passkey's signature is neither DER nor raw r and s.
     #[error("the passkey's signature has {bytes} bytes and is neither DER nor r and s")]
     Der {
-        /// Handed in.
+        /// The signature's length.
         bytes: usize,
     },
-    /// The passkey was asked to sign something else.
+    /// The passkey signed a different challenge.
     #[error(
         "the passkey signed the challenge {found}, it must be {expected}: the sha-256 of the text"
     )]
     OtherChallenge {
-        /// In its client data.
+        /// The challenge in the client data.
         found: String,
-        /// The text's.
+        /// The SHA-256 hash of the text, in base64url.
         expected: String,
     },
-    /// It is malformed, or does not fit.
+    /// The signature is malformed, or doesn't verify.
     #[error("{0}")]
     Proof(#[from] ProofError),
 }
 
-impl From<SignatureError> for CollectError {
+impl From<SignatureError> for NormalizeError {
     fn from(error: SignatureError) -> Self {
         match error {
             SignatureError::Wallet { why, .. } => Self::Wallet(why),
@@ -83,16 +83,16 @@ impl From<SignatureError> for CollectError {
     }
 }
 
-/// A wallet's answer as it is carried, checked against the typed data's digest and the text.
+/// Converts a wallet's response to the contract's format, and verifies it against the typed data's digest or the text.
 ///
 /// # Errors
-/// The wallet or the answer is malformed, or another wallet made it, or over something else.
-pub fn collect(
+/// Fails if the wallet or the response is malformed, or the signature is from another wallet or over other data.
+pub fn normalize_signature(
     wallet: &Wallet,
     answer: &Value,
     typed: &[u8; 32],
     text: &str,
-) -> Result<WalletSignature, CollectError> {
+) -> Result<WalletSignature, NormalizeError> {
     let account = Account::of(wallet)?;
     let candidates = match account.signer() {
         Signer::Ethereum(_) => of_ethereum(&signature_of(answer)?),
@@ -110,18 +110,19 @@ pub fn collect(
             Err(error) => first = first.or(Some(error)),
         }
     }
-    Err(first.map_or(CollectError::Proof(ProofError::DoesNotFit), Into::into))
+    Err(first.map_or(NormalizeError::Proof(ProofError::DoesNotFit), Into::into))
 }
 
-/// Converts a wallet's answer to the contract's bytes before the signed text is known. The caller must still check them.
+/// Converts a wallet's response to the contract's bytes before the signed text is known. The caller must still verify
+/// them.
 ///
 /// # Errors
-/// The answer is malformed, or a Cosmos wallet's answer has no public key.
-pub fn unchecked_proof(wallet: &Wallet, answer: &Value) -> Result<Vec<u8>, CollectError> {
+/// Fails if the response is malformed, or a Cosmos wallet's response has no public key.
+pub fn unchecked_proof(wallet: &Wallet, answer: &Value) -> Result<Vec<u8>, NormalizeError> {
     match wallet {
         Wallet::Ethereum(_) => signature_of(answer),
         Wallet::Cosmos(_) => {
-            let key = key_of(answer)?.ok_or(CollectError::Missing { part: "pub_key" })?;
+            let key = key_of(answer)?.ok_or(NormalizeError::Missing { part: "pub_key" })?;
             let (rs, _) = der::low_s(&signature_of(answer)?, &der::SECP256K1);
             Ok(adr036_proof(&key, &rs))
         }
@@ -129,7 +130,7 @@ pub fn unchecked_proof(wallet: &Wallet, answer: &Value) -> Result<Vec<u8>, Colle
     }
 }
 
-/// Everything that the bytes may be meant as.
+/// Returns every proof that the bytes of an Ethereum signature could represent.
 fn of_ethereum(bytes: &[u8]) -> Vec<Vec<u8>> {
     let plain = match bytes {
         [0x19, rest @ ..] if rest.len() == RS + 1 => rest,
@@ -148,8 +149,8 @@ fn of_ethereum(bytes: &[u8]) -> Vec<Vec<u8>> {
     }
     let mut proofs = Vec::new();
     for (rs, v) in signatures {
-        let (rs, turned) = der::low_s(&rs, &der::SECP256K1);
-        let v = 27 + (v ^ u8::from(turned));
+        let (rs, negated) = der::low_s(&rs, &der::SECP256K1);
+        let v = 27 + (v ^ u8::from(negated));
         let typed = [rs.as_slice(), &[v]].concat();
         proofs.extend(text_proof(&typed));
         proofs.insert(0, typed);
@@ -157,18 +158,18 @@ fn of_ethereum(bytes: &[u8]) -> Vec<Vec<u8>> {
     proofs
 }
 
-/// The parity in v.
+/// Extracts the recovery id from v.
 fn recovery(v: u8) -> u8 {
     match v {
         0 | 1 => v,
         27 | 28 => v - 27,
         35.. => (v - 35) % 2,
-        // none that any wallet writes: it fits nothing
+        // No wallet produces this v, so return an id that won't verify.
         _ => 2,
     }
 }
 
-fn of_cosmos(answer: &Value, address: &str, text: &str) -> Result<Vec<Vec<u8>>, CollectError> {
+fn of_cosmos(answer: &Value, address: &str, text: &str) -> Result<Vec<Vec<u8>>, NormalizeError> {
     let bytes = signature_of(answer)?;
     let (key, rs) = match bytes.split_at_checked(33) {
         Some((key, rs)) if rs.len() == RS => (Some(key.to_vec()), rs),
@@ -182,20 +183,20 @@ fn of_cosmos(answer: &Value, address: &str, text: &str) -> Result<Vec<Vec<u8>>, 
         return Ok(vec![adr036_proof(&key, &rs)]);
     }
     let hash = Sha256::digest(adr036_sign_bytes(address, text.as_bytes())).into();
-    let keys = [0, 1].map(|parity| Library.recover_secp256k1(&hash, &rs, parity));
+    let keys = [0, 1].map(|parity| NativeCurves.recover_secp256k1(&hash, &rs, parity));
     let keys = keys.iter().flatten().filter_map(|key| compressed(key));
     Ok(keys.map(|key| adr036_proof(&key, &rs)).collect())
 }
 
-/// A key of 65 bytes in 33.
+/// Compresses a 65-byte public key to 33 bytes.
 fn compressed(key: &[u8]) -> Option<Vec<u8>> {
     let (x, y) = key.get(1..)?.split_at_checked(32)?;
     let parity = 2 + (y.last()? & 1);
     Some([&[parity], x].concat())
 }
 
-/// The key in `signArbitrary`'s answer.
-fn key_of(answer: &Value) -> Result<Option<Vec<u8>>, CollectError> {
+/// Reads the public key from the result of `signArbitrary`.
+fn key_of(answer: &Value) -> Result<Option<Vec<u8>>, NormalizeError> {
     let Some(key) = answer.get("pub_key").or_else(|| answer.get("pubKey")) else {
         return Ok(None);
     };
@@ -203,28 +204,28 @@ fn key_of(answer: &Value) -> Result<Option<Vec<u8>>, CollectError> {
         && kind.to_ascii_lowercase().contains("eth")
     {
         let kind = kind.to_owned();
-        return Err(CollectError::OtherKey { kind });
+        return Err(NormalizeError::OtherKey { kind });
     }
     let text = key.get("value").unwrap_or(key).as_str();
-    let text = text.ok_or(CollectError::Missing {
+    let text = text.ok_or(NormalizeError::Missing {
         part: "pub_key.value",
     })?;
     bytes_of("pub_key", text).map(Some)
 }
 
-fn of_passkey(answer: &Value, text: Option<&str>) -> Result<Vec<u8>, CollectError> {
+fn of_passkey(answer: &Value, text: Option<&str>) -> Result<Vec<u8>, NormalizeError> {
     let answer = answer.get("response").unwrap_or(answer);
     let part = |names: [&str; 2]| names.iter().find_map(|name| answer.get(name)?.as_str());
     let authenticator = part(["authenticator_data", "authenticatorData"]);
     let client_data = part(["client_data", "clientDataJSON"]);
     let signature = signature_of(answer)?;
     if authenticator.is_none() && client_data.is_none() && signature.len() > RS + 8 {
-        return Ok(carried_passkey(&signature));
+        return Ok(normalize_passkey_proof(&signature));
     }
-    let authenticator = authenticator.ok_or(CollectError::Missing {
+    let authenticator = authenticator.ok_or(NormalizeError::Missing {
         part: "authenticator_data",
     })?;
-    let client_data = client_data.ok_or(CollectError::Missing {
+    let client_data = client_data.ok_or(NormalizeError::Missing {
         part: "client_data",
     })?;
     let authenticator = bytes_of("authenticator_data", authenticator)?;
@@ -233,33 +234,33 @@ fn of_passkey(answer: &Value, text: Option<&str>) -> Result<Vec<u8>, CollectErro
         false => bytes_of("client_data", client_data)?,
     };
     if let Some(text) = text {
-        same_challenge(&client_data, text)?;
+        check_challenge(&client_data, text)?;
     }
     let rs = match signature.len() {
         RS => signature,
         bytes => der::of_der(&signature)
-            .ok_or(CollectError::Der { bytes })?
+            .ok_or(NormalizeError::Der { bytes })?
             .into(),
     };
     let (rs, _) = der::low_s(&rs, &der::P256);
     Ok(passkey_proof(&rs, &authenticator, &client_data)?)
 }
 
-/// What is in its carried form but for its s.
-fn carried_passkey(proof: &[u8]) -> Vec<u8> {
+/// Normalises s in a passkey proof that is otherwise in the contract's format.
+fn normalize_passkey_proof(proof: &[u8]) -> Vec<u8> {
     let (rs, rest) = proof.split_at_checked(RS).unwrap_or((proof, &[]));
     let (rs, _) = der::low_s(rs, &der::P256);
     [rs.as_slice(), rest].concat()
 }
 
-fn same_challenge(client_data: &[u8], text: &str) -> Result<(), CollectError> {
+fn check_challenge(client_data: &[u8], text: &str) -> Result<(), NormalizeError> {
     let read: Option<Value> = serde_json::from_slice(client_data).ok();
     let found = read
         .as_ref()
         .and_then(|data| data.get("challenge")?.as_str());
     let expected = URL_SAFE_NO_PAD.encode(Sha256::digest(text));
     match found {
-        Some(found) if found != expected => Err(CollectError::OtherChallenge {
+        Some(found) if found != expected => Err(NormalizeError::OtherChallenge {
             found: found.chars().take(100).collect(),
             expected,
         }),
@@ -267,17 +268,17 @@ fn same_challenge(client_data: &[u8], text: &str) -> Result<(), CollectError> {
     }
 }
 
-fn signature_of(answer: &Value) -> Result<Vec<u8>, CollectError> {
+fn signature_of(answer: &Value) -> Result<Vec<u8>, NormalizeError> {
     let text = match answer {
         Value::String(text) => Some(text.as_str()),
         answer => answer.get("signature").and_then(Value::as_str),
     };
-    let text = text.ok_or(CollectError::Missing { part: "signature" })?;
+    let text = text.ok_or(NormalizeError::Missing { part: "signature" })?;
     bytes_of("signature", text)
 }
 
-/// Bytes in hexadecimal, with or without `0x`, or in base64 of either alphabet, with or without padding.
-fn bytes_of(part: &'static str, text: &str) -> Result<Vec<u8>, CollectError> {
+/// Decodes hexadecimal with or without `0x`, or standard or URL-safe base64 with or without padding.
+fn bytes_of(part: &'static str, text: &str) -> Result<Vec<u8>, NormalizeError> {
     let text = text.trim();
     let digits = text.strip_prefix("0x").unwrap_or(text);
     if let Ok(bytes) = hex::decode(digits) {
@@ -286,11 +287,11 @@ fn bytes_of(part: &'static str, text: &str) -> Result<Vec<u8>, CollectError> {
     let standard = text.replace('-', "+").replace('_', "/");
     GeneralPurpose::new(&STANDARD, ANY_PADDING)
         .decode(standard)
-        .map_err(|_| CollectError::Bytes { part })
+        .map_err(|_| NormalizeError::Bytes { part })
 }
 
-/// The passkeys that may have given an answer with `authenticatorData`, `clientDataJSON` and a `signature` in DER: it does not
-/// name its key, and two fit each signature.
+/// Recovers the passkeys that could have signed a response with `authenticatorData`, `clientDataJSON` and a DER
+/// `signature`. The response doesn't name its key, and two keys match each signature.
 pub fn passkeys_of(answer: &Value) -> Vec<Wallet> {
     let part = |name| bytes_of(name, answer.get(name)?.as_str()?).ok();
     let key = |parity| {

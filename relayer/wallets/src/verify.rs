@@ -1,38 +1,38 @@
-//! Whether a wallet made a signature: the contract's check, with the same verdicts.
+//! Verifies wallet signatures off chain, with the same results as the contract.
 
-use folkmoot_group::msg::WalletSignature;
+use folkmoot_api::msg::WalletSignature;
 use folkmoot_rules::wallet_formats::text_proof;
 use folkmoot_rules::{Proof, ProofError, check_proof};
 use thiserror::Error;
 
 use super::account::{Account, AccountError};
-use super::curves::Library;
+use super::curves::NativeCurves;
 
-/// Why a signature is not good.
+/// Why a signature is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum SignatureError {
-    /// The wallet is none.
+    /// The wallet's address or key is malformed.
     #[error("wallet {wallet}: {why}")]
     Wallet {
-        /// As written.
+        /// The wallet as given.
         wallet: String,
-        /// What is wrong with it.
+        /// Why the wallet is malformed.
         why: AccountError,
     },
-    /// Its bytes have another form, or were made by another wallet or over something else.
+    /// The signature is malformed, or was made by another wallet or over other data.
     #[error("wallet {wallet}: {why}")]
     Proof {
-        /// Whose signature it should be.
+        /// The wallet that should have signed.
         wallet: String,
-        /// What is wrong with it.
+        /// Why verification failed.
         why: ProofError,
     },
 }
 
-/// Checks that the wallet signed the typed data of this digest, or this text.
+/// Verifies that the wallet signed either the typed data with digest `typed`, or `text`.
 ///
 /// # Errors
-/// It did not, or not in the one form that is taken.
+/// Fails if it signed neither, or the signature isn't in the contract's canonical form.
 pub fn check_signature(
     signed: &WalletSignature,
     typed: &[u8; 32],
@@ -41,14 +41,15 @@ pub fn check_signature(
     let account = account(signed)?;
     let signer = account.signer();
     Proof::parse(&signer, &signed.signature)
-        .and_then(|proof| check_proof(&Library, &signer, &proof, typed, text))
+        .and_then(|proof| check_proof(&NativeCurves, &signer, &proof, typed, text))
         .map_err(|why| refused(signed, why))
 }
 
-/// Like [`check_signature`], but also accepts a plain `personal_sign` answer, and adds the prefix that the contract needs.
+/// Like [`check_signature`], but also accepts a plain `personal_sign` response, and adds the prefix that the contract
+/// needs.
 ///
 /// # Errors
-/// The wallet signed neither the typed data nor the text.
+/// Fails if the wallet signed neither the typed data nor the text.
 pub fn check_and_mark_signature(
     signed: &mut WalletSignature,
     typed: &[u8; 32],
@@ -68,10 +69,10 @@ pub fn check_and_mark_signature(
     Ok(())
 }
 
-/// Whether a signature is one over typed data, so that no text is needed to check it.
+/// Returns whether a signature is over typed data, so that verifying it needs no text.
 ///
 /// # Errors
-/// It has no form that such a wallet's signature has.
+/// Fails if the wallet or the signature is malformed.
 pub fn signs_typed_data(signed: &WalletSignature) -> Result<bool, SignatureError> {
     let account = account(signed)?;
     let proof = Proof::parse(&account.signer(), &signed.signature);

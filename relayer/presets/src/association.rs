@@ -1,6 +1,6 @@
-//! A majority decides, and the offices go round.
+//! An association: a majority decides, and the offices rotate.
 
-use folkmoot_group::charter::{CharterSpec, Delegating, Filling, Role};
+use folkmoot_api::charter::{CharterSpec, Delegating, Filling, Role};
 use folkmoot_rules::{Rule, Seconds};
 
 use super::setting::with;
@@ -14,7 +14,7 @@ pub static BLUEPRINT: Blueprint = Blueprint {
 };
 
 fn charter(setting: &Setting) -> CharterSpec {
-    // terms of different lengths, so that the offices don't go round together
+    // The terms differ in length, so that the offices don't all rotate at once.
     let offices = [
         ("chair", "calls and leads the meetings", 91),
         ("secretary", "keeps what was decided", 182),

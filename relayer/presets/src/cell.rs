@@ -1,14 +1,13 @@
-//! A small core team that does the work, with contributors around it, and a house that looks at what it decides if it
-//! has one.
+//! A cell: a small core team with contributors around it, and optionally an oversight group that reviews its decisions.
 
-use folkmoot_group::charter::{CharterSpec, Proposers};
-use folkmoot_group::msg::Standing;
+use folkmoot_api::charter::{CharterSpec, Proposers};
+use folkmoot_api::msg::Standing;
 use folkmoot_rules::Rule;
 
 use super::setting::{round, with};
 use super::{Blueprint, Setting};
 
-/// Fewer than ten: all can still talk with each other.
+/// The core team stays below ten, so that everyone can still talk to everyone else.
 const CORE_TEAM: u32 = 9;
 
 pub static BLUEPRINT: Blueprint = Blueprint {

@@ -1,6 +1,6 @@
-//! Nothing is decided against anybody, except in the end who belongs.
+//! A consensus community: any member can block a proposal, but a blocked membership decision falls back to a vote.
 
-use folkmoot_group::charter::{CharterSpec, Procedure, Stage};
+use folkmoot_api::charter::{CharterSpec, Procedure, Stage};
 use folkmoot_rules::{Fallback, Rule};
 
 use super::setting::with;
@@ -17,15 +17,15 @@ pub static BLUEPRINT: Blueprint = Blueprint {
 fn charter(setting: &Setting) -> CharterSpec {
     let consensus = Rule::consensus();
     let mut membership = setting.membership(consensus);
-    count_in_the_end(&mut membership, setting);
+    add_fallback_vote(&mut membership, setting);
     with(
         setting.plain(consensus),
         [membership, setting.foundations(consensus)],
     )
 }
 
-/// Else nobody could be asked to leave who does not want to: their own block would stop it.
-fn count_in_the_end(procedure: &mut Procedure, setting: &Setting) {
+/// Adds a fallback vote by three quarters. Without it, a member could block their own removal.
+fn add_fallback_vote(procedure: &mut Procedure, setting: &Setting) {
     for stage in &mut procedure.stages {
         if let Stage::Decide(round) = stage
             && let Some(resolving) = &mut round.resolving

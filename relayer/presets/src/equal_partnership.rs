@@ -1,6 +1,6 @@
-//! Two groups do something together, and neither can do it against the other.
+//! An equal partnership: two groups work together, and neither can outvote the other.
 
-use folkmoot_group::charter::CharterSpec;
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_rules::Rule;
 
 use super::{Blueprint, Setting};
@@ -14,7 +14,7 @@ pub static BLUEPRINT: Blueprint = Blueprint {
 
 fn charter(setting: &Setting) -> CharterSpec {
     let mut charter = setting.plain(Rule::majority_of_all());
-    // the partners bind themselves above only where they agree, too
+    // The partners must also agree on their vote in any joint group above them.
     charter.upstream.round.rule = Rule::majority_of_all();
     charter
 }

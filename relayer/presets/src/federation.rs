@@ -1,8 +1,8 @@
-//! Groups that stay autonomous and decide a few things together.
+//! A federation: groups stay autonomous and decide a few things together.
 
-use folkmoot_group::action::ActionKind;
-use folkmoot_group::charter::{CharterSpec, Covers, ElectorateKind, Procedure, Proposers, Round};
-use folkmoot_group::msg::Standing;
+use folkmoot_api::action::ActionKind;
+use folkmoot_api::charter::{CharterSpec, Covers, ElectorateKind, Procedure, Proposers, Round};
+use folkmoot_api::msg::Standing;
 use folkmoot_rules::Rule;
 
 use super::setting::with;
@@ -33,7 +33,7 @@ fn charter(setting: &Setting) -> CharterSpec {
         electorate: ElectorateKind::GroupSeats,
         ..setting.budget(round())
     };
-    // behind the budgets, so that it decides the payments that are left
+    // This procedure comes after the budget procedure, so it covers only the smaller payments.
     let small = Covers::Kinds(vec![ActionKind::Spend]);
     let own = Procedure {
         electorate: ElectorateKind::Representatives,

@@ -1,6 +1,6 @@
-//! One household, one vote; nobody loses their home lightly.
+//! A housing cooperative: one vote per household, and a high threshold for removing a member.
 
-use folkmoot_group::charter::{CharterSpec, Delegating, Filling, Role};
+use folkmoot_api::charter::{CharterSpec, Delegating, Filling, Role};
 use folkmoot_rules::{Rule, Seconds};
 
 use super::setting::{round, with};

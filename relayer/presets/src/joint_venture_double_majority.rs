@@ -1,6 +1,6 @@
-//! Groups of very different size: the many members of one can't outvote the other group, nor the other way round.
+//! A joint venture of groups of very different sizes: a proposal needs a majority of both the members and the groups.
 
-use folkmoot_group::charter::{Basis, CharterSpec, Weighting};
+use folkmoot_api::charter::{Basis, CharterSpec, Weighting};
 use folkmoot_rules::Rule;
 
 use super::{Blueprint, Setting};

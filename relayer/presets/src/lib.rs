@@ -1,10 +1,11 @@
-//! Presets: whole charters to begin with, each with a sentence that says for whom it is. A preset is a suggestion: a
-//! group takes it, changes what it wants otherwise, and amends it by its own decisions later. One file a preset.
+//! Ready-made charters, each in its own file with a sentence that says who it suits. A preset is only a starting point:
+//! a group can adjust it at founding and amend it later.
 //!
-//! The doors: [`Preset::all`] lists them, a [`Preset`] is read from its name, and [`Preset::charter`] makes the charter for
-//! a group's [`Setting`].
+//! [`Preset::all`] lists the presets, a [`Preset`] can be parsed from its name, and [`Preset::charter`] builds the
+//! charter for a group's [`Setting`].
 
 mod association;
+mod blueprint;
 mod cell;
 mod consensus_community;
 mod equal_partnership;
@@ -15,30 +16,19 @@ mod proportional_joint_venture;
 mod setting;
 mod sociocratic_circle;
 mod stakeholder_group;
-#[cfg(test)]
-mod tests;
 mod worker_cooperative;
 
 use std::fmt;
 use std::str::FromStr;
 
-use folkmoot_group::charter::CharterSpec;
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_rules as rules;
 use thiserror::Error;
 
+pub use blueprint::Blueprint;
 pub use setting::{Adjustment, BUDGET, House, Setting, decide_by, deciding, round};
 
-/// A charter made for a kind of group.
-#[derive(Debug)]
-pub struct Blueprint {
-    /// As it is typed.
-    pub name: &'static str,
-    /// For whom it is, one sentence.
-    pub for_whom: &'static str,
-    charter: fn(&Setting) -> CharterSpec,
-}
-
-/// The table, in the order in which they are offered.
+/// All templates, in the order in which they are offered.
 static BLUEPRINTS: [&Blueprint; 11] = [
     &equal_partnership::BLUEPRINT,
     &proportional_joint_venture::BLUEPRINT,
@@ -53,31 +43,31 @@ static BLUEPRINTS: [&Blueprint; 11] = [
     &federation::BLUEPRINT,
 ];
 
-/// A whole charter under a name.
+/// A named, ready-made charter.
 #[derive(Debug, Clone, Copy)]
 pub enum Preset {
-    /// One made for a kind of group.
+    /// A charter designed for one kind of group.
     Made(&'static Blueprint),
-    /// The plainest one: everything is decided by this rule.
+    /// A minimal charter in which this rule decides everything.
     Plain(rules::Preset),
 }
 
-/// A word that is not a preset.
+/// The error for a name that matches no preset.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("preset {word:?} is not one of {}", names(Preset::all()))]
 pub struct UnknownPreset {
-    /// The word as given.
+    /// The name as given.
     pub word: String,
 }
 
 impl Preset {
-    /// All there are, in the order in which they are offered.
+    /// Returns every preset, in the order in which they are offered.
     pub fn all() -> impl Iterator<Item = Self> {
         let made = BLUEPRINTS.into_iter().map(Self::Made);
         made.chain(rules::Preset::ALL.into_iter().map(Self::Plain))
     }
 
-    /// As it is typed.
+    /// Returns the name that users type, with hyphens between words.
     #[must_use]
     pub fn name(self) -> String {
         match self {
@@ -86,7 +76,7 @@ impl Preset {
         }
     }
 
-    /// For whom it is, one sentence.
+    /// Returns one sentence that says who the preset suits.
     #[must_use]
     pub fn for_whom(self) -> String {
         match self {
@@ -98,7 +88,7 @@ impl Preset {
         }
     }
 
-    /// The charter for a group in this setting.
+    /// Builds the charter for a group in this setting.
     #[must_use]
     pub fn charter(self, setting: &Setting) -> CharterSpec {
         match self {
@@ -117,7 +107,7 @@ impl fmt::Display for Preset {
 impl FromStr for Preset {
     type Err = UnknownPreset;
 
-    /// Hyphens and underscores are the same.
+    /// Accepts underscores in place of hyphens.
     fn from_str(word: &str) -> Result<Self, Self::Err> {
         let name = word.replace('_', "-");
         Self::all()
@@ -131,3 +121,6 @@ impl FromStr for Preset {
 fn names(presets: impl Iterator<Item = Preset>) -> String {
     presets.map(Preset::name).collect::<Vec<_>>().join(", ")
 }
+
+#[cfg(test)]
+mod tests;

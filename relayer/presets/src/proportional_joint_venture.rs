@@ -1,6 +1,7 @@
-//! Groups of different size share a venture in proportion, except for the rules themselves.
+//! A joint venture in which each group's weight is its number of members. Changes to the rules or the membership also
+//! need a majority of the groups.
 
-use folkmoot_group::charter::{Basis, CharterSpec, Weighting};
+use folkmoot_api::charter::{Basis, CharterSpec, Weighting};
 use folkmoot_rules::Rule;
 
 use super::setting::with;
@@ -21,7 +22,7 @@ fn charter(setting: &Setting) -> CharterSpec {
         },
         ..setting.plain(Rule::majority())
     };
-    // else the largest could rewrite the charter or expel the others alone
+    // Otherwise the largest group could rewrite the charter or expel the others on its own.
     let guarded = Rule::double_majority();
     with(
         charter,

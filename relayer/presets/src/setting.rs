@@ -1,35 +1,36 @@
-//! What a preset has to fit, and the parts that presets share.
+//! The circumstances that a preset adapts to, and the building blocks that presets share.
 
 use cosmwasm_std::Coin;
-use folkmoot_group::action::ActionKind;
-use folkmoot_group::charter::{CharterSpec, Covers, Procedure, Refer, Round, Stage};
+use folkmoot_api::action::ActionKind;
+use folkmoot_api::charter::{CharterSpec, Covers, Procedure, Refer, Round, Stage};
 use folkmoot_rules::{Fallback, Ratio, Resolving, ReviewMode, Rule, Seconds};
 
-/// The procedure for payments above the bar.
+/// The name of the procedure for payments above the budget threshold.
 pub const BUDGET: &str = "budget";
 
-/// Blocks that a window lasts at least: some hours of a busy chain, so that one that stands still takes nothing from it.
+/// The minimum length of a review window in blocks, so that a chain halt can't use it up. This is a few hours on a busy
+/// chain.
 const MIN_HEIGHT_DELTA: u64 = 1_000;
 
-/// What a charter has to fit.
+/// The circumstances of a group that its charter must fit.
 #[derive(Debug, Clone)]
 pub struct Setting {
-    /// The longest lead time of the group's own group seats, if it has any.
+    /// The longest lead time among the group's member groups, if it has any.
     pub max_lead_time: Option<Seconds>,
-    /// The time kept free for asking group seats and carrying their votes up.
+    /// The time reserved for asking member groups and rolling up their votes.
     pub relay_buffer: Seconds,
-    /// What a proposal may pay without being a budget. Empty where nobody named it.
+    /// Payments above these amounts need the budget procedure. If this is empty, all payments do.
     pub budget_above: Vec<Coin>,
-    /// The house that looks at its decisions, which has agreed to do so.
+    /// The oversight group that has agreed to review this group's decisions, if any.
     pub house: Option<House>,
 }
 
-/// A house of the group.
+/// An oversight group, which reviews another group's decisions.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct House {
-    /// Its contract.
+    /// The oversight group's contract address.
     pub address: String,
-    /// How long it has agreed to take at most.
+    /// The longest time that it has agreed to take for a review.
     pub response_time: Seconds,
 }
 
@@ -45,17 +46,18 @@ impl Default for Setting {
 }
 
 impl Setting {
-    /// A week, or what the group seats need.
+    /// Returns one week, or longer if the member groups need it.
     pub fn week(&self) -> Seconds {
         self.period(Seconds::days(7))
     }
 
-    /// Two weeks, or what the group seats need: for what a group is, which nobody should have to hurry about.
+    /// Returns two weeks, or longer if the member groups need it. It is for fundamental decisions, which shouldn't be
+    /// rushed.
     pub fn fortnight(&self) -> Seconds {
         self.period(Seconds::days(14))
     }
 
-    /// This period, or what the group seats need: their lead time and the relay buffer.
+    /// Returns `wanted`, or the member groups' lead time plus the relay buffer if that is longer.
     pub fn period(&self, wanted: Seconds) -> Seconds {
         let needed = self
             .max_lead_time
@@ -63,7 +65,8 @@ impl Setting {
         wanted.max(needed)
     }
 
-    /// Everything decided by this rule within a week; what a group above asks by three quarters within three days.
+    /// Builds a charter in which `rule` decides everything within a week. The group's vote in a joint decision needs
+    /// three quarters, within three days.
     pub fn plain(&self, rule: Rule) -> CharterSpec {
         let mut charter = CharterSpec::simple(rule, self.week());
         for procedure in &mut charter.procedures {
@@ -74,7 +77,7 @@ impl Setting {
         charter
     }
 
-    /// Payments above the bar; where nobody named one, every payment.
+    /// Builds the procedure for payments above the budget threshold, or for all payments if there is no threshold.
     pub fn budget(&self, round: Round) -> Procedure {
         let covers = if self.budget_above.is_empty() {
             Covers::Kinds(vec![ActionKind::Spend])
@@ -84,13 +87,15 @@ impl Setting {
         Procedure::new(BUDGET, covers, round)
     }
 
-    /// The house is told and may stop it, for two weeks or as long as it takes.
+    /// Builds a stage in which the oversight group can veto, for two weeks or its response time if that is longer.
+    /// Returns `None` if there is no oversight group.
     pub fn house_may_stop(&self) -> Option<Stage> {
         let window = |house: &House| Seconds::days(14).max(house.response_time);
         self.refer(ReviewMode::Optimistic, window)
     }
 
-    /// The house must agree, for as long as it takes and the relay buffer.
+    /// Builds a stage in which the oversight group must ratify, within its response time plus the relay buffer. Returns
+    /// `None` if there is no oversight group.
     pub fn house_must_agree(&self) -> Option<Stage> {
         let window = |house: &House| house.response_time.saturating_add(self.relay_buffer);
         self.refer(ReviewMode::Ratify, window)
@@ -106,8 +111,8 @@ impl Setting {
         }))
     }
 
-    /// What the group is, its charter and its code: two weeks to the end, and whoever is convinced by another may change
-    /// their ballot.
+    /// Builds the procedure for charter amendments and code upgrades. The vote runs for the full two weeks, and members
+    /// can change their ballots.
     pub fn foundations(&self, rule: Rule) -> Procedure {
         let round = Round {
             early_finish: false,
@@ -118,14 +123,15 @@ impl Setting {
         Procedure::new("foundations", Covers::Kinds(kinds), round)
     }
 
-    /// Who belongs to the group, and to which groups it belongs.
+    /// Builds the procedure for changes to the group's seats and to its links with other groups.
     pub fn membership(&self, rule: Rule) -> Procedure {
         let kinds = vec![ActionKind::Seats, ActionKind::Links];
         Procedure::new("membership", Covers::Kinds(kinds), round(rule, self.week()))
     }
 }
 
-/// A round by this rule. Where one seat can be in the way, there is a week to resolve that, and then it is dropped.
+/// Builds a round with this rule. Under a consent rule, the group has a week to resolve objections before the proposal
+/// is dropped.
 pub fn round(rule: Rule, period: Seconds) -> Round {
     Round {
         resolving: resolving(rule),
@@ -140,7 +146,7 @@ fn resolving(rule: Rule) -> Option<Resolving> {
     })
 }
 
-/// Changes a procedure to this rule, its time aside.
+/// Sets the rule of a procedure's deciding rounds, and keeps their voting periods.
 pub fn decide_by(procedure: &mut Procedure, rule: Rule) {
     for stage in &mut procedure.stages {
         if let Stage::Decide(round) = stage {
@@ -150,25 +156,25 @@ pub fn decide_by(procedure: &mut Procedure, rule: Rule) {
     }
 }
 
-/// The same with these procedures before all others.
+/// Inserts procedures before the charter's existing ones, so that they take precedence.
 pub fn with<const N: usize>(mut charter: CharterSpec, first: [Procedure; N]) -> CharterSpec {
     charter.procedures.splice(0..0, first);
     charter
 }
 
-/// What people change of a round without writing a charter; what is not named stays.
+/// Changes to a round that users can make without writing a charter. `None` leaves a setting as it is.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Adjustment {
-    /// Another rule, with the quorum of the one before.
+    /// A new rule. It keeps the previous rule's quorum unless `quorum` is set.
     pub rule: Option<Rule>,
-    /// How many must take part.
+    /// The share of the electorate that must take part.
     pub quorum: Option<Ratio>,
-    /// How long ballots are taken.
+    /// The voting period.
     pub period: Option<Seconds>,
 }
 
 impl Adjustment {
-    /// Changes a round.
+    /// Applies the changes to a round.
     pub fn apply(self, round: &mut Round) {
         let quorum = self.quorum.or(match round.rule {
             Rule::Threshold(rule) => Some(rule.quorum),
@@ -186,7 +192,7 @@ impl Adjustment {
     }
 }
 
-/// A procedure's deciding round.
+/// Returns a procedure's first deciding round.
 pub fn deciding(procedure: &mut Procedure) -> Option<&mut Round> {
     procedure.stages.iter_mut().find_map(|stage| match stage {
         Stage::Decide(round) => Some(round),

@@ -1,6 +1,6 @@
-//! A team decides by consent: nobody has to be enthusiastic, and nobody's objection is passed over.
+//! A sociocratic circle: a team that decides by consent, so a proposal passes unless someone objects.
 
-use folkmoot_group::charter::{CharterSpec, Filling, Role};
+use folkmoot_api::charter::{CharterSpec, Filling, Role};
 use folkmoot_rules::{Rule, Seconds};
 
 use super::{Blueprint, Setting};
@@ -28,7 +28,7 @@ fn charter(setting: &Setting) -> CharterSpec {
     }
 }
 
-/// Somebody is nominated, and nobody objects: also an election by consent.
+/// Builds a role that is also filled by consent: a nominee is elected unless someone objects.
 fn role(name: &str, duties: &str) -> Role {
     Role {
         name: name.to_owned(),

@@ -1,7 +1,8 @@
-//! Those for whom something is done: they hold its purpose, agree to its terms, and can stop it. They can't steer it.
+//! A stakeholder group: the people whom a project serves. They guard its purpose, ratify its terms and can veto its
+//! decisions, but they can't direct it.
 
-use folkmoot_group::action::ActionKind;
-use folkmoot_group::charter::{CharterSpec, Covers, Procedure, Round};
+use folkmoot_api::action::ActionKind;
+use folkmoot_api::charter::{CharterSpec, Covers, Procedure, Round};
 use folkmoot_rules::{Base, Count, Ratio, Rule, Seconds, Threshold};
 
 use super::setting::with;
@@ -15,7 +16,7 @@ pub static BLUEPRINT: Blueprint = Blueprint {
 };
 
 fn charter(setting: &Setting) -> CharterSpec {
-    // shorter than the week that it promises as a house, so that a veto is decided in time
+    // This is shorter than the week that the group promises for reviews, so that a veto is decided in time.
     let round = Round::new(majority_of_seats(), setting.period(Seconds::days(5)));
     let veto = Procedure::new("veto", Covers::Kinds(vec![ActionKind::Veto]), round);
     let mut charter = setting.plain(Rule::consensus_minus_one());
@@ -23,7 +24,7 @@ fn charter(setting: &Setting) -> CharterSpec {
     with(charter, [veto])
 }
 
-/// Of all seats, so that of five two never stop or ratify anything.
+/// Counts against all seats, so that two out of five can never veto or ratify.
 const fn majority_of_seats() -> Rule {
     Rule::Threshold(Threshold {
         quorum: Ratio::HALF,

@@ -2,7 +2,7 @@
 
 use cosmwasm_std::coins;
 use cosmwasm_std::testing::MockApi;
-use folkmoot_group::charter::{AgreedFigures, Covers};
+use folkmoot_api::charter::{AgreedFigures, Covers};
 
 use super::*;
 

@@ -1,6 +1,6 @@
-//! One person, one vote; what is dear or lasting takes more than half.
+//! A worker cooperative: one vote per person, and a supermajority for expensive or lasting decisions.
 
-use folkmoot_group::charter::CharterSpec;
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_rules::Rule;
 
 use super::setting::{round, with};

@@ -1,0 +1,15 @@
+//! The type that each preset file defines.
+
+use folkmoot_api::charter::CharterSpec;
+
+use crate::Setting;
+
+/// A charter template for one kind of group.
+#[derive(Debug)]
+pub struct Blueprint {
+    /// The name that users type, such as `worker-cooperative`.
+    pub name: &'static str,
+    /// One sentence that says who the template suits.
+    pub for_whom: &'static str,
+    pub(crate) charter: fn(&Setting) -> CharterSpec,
+}

@@ -1,5 +1,5 @@
-//! A group that is being founded: at an address that is known before, with itself as its admin, in as many messages as
-//! its seats need. Stopped anywhere, the same command goes on where it stopped.
+//! Plans the transactions that create a group. The group gets a predictable address and is its own admin, and its seats
+//! are added in as many transactions as they need. If the process is interrupted, running it again resumes it.
 
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
@@ -12,46 +12,46 @@ use sha2::{Digest, Sha256};
 
 pub use folkmoot_chain::CodeInfo;
 
-/// Why a group can't be founded so.
+/// Why a group can't be created as requested.
 #[derive(Debug, thiserror::Error)]
 pub enum FoundingError {
-    /// In words for its founder.
+    /// The request is invalid, or conflicts with a group on chain. The message is written for the founder.
     #[error("{0}")]
     Refused(String),
-    /// A message can't be written.
+    /// A message can't be encoded.
     #[error(transparent)]
     Chain(#[from] ChainError),
 }
 
-/// The longest label that wasmd takes, in bytes.
+/// The longest contract label that wasmd accepts, in bytes.
 const MAX_LABEL: usize = 128;
 
-/// What is to be founded.
+/// The plan for creating one group.
 #[derive(Debug)]
 pub struct Founding {
-    /// Name, charter and all seats.
+    /// The group's name, charter and complete list of seats.
     pub group: InstantiateMsg,
-    /// Who founds it.
+    /// The address of the account that creates the group.
     pub founder: String,
-    /// The code it runs.
+    /// The stored contract code that the group will run.
     pub code: CodeInfo,
-    /// Tells groups of one name and founder apart.
+    /// Distinguishes groups that have the same name and founder.
     pub salt: String,
-    /// What the founder gives to its treasury, in the transaction that founds it: so it is given once.
+    /// The founder's deposit to the treasury. It is sent in the final transaction, so it is paid only once.
     pub deposit: Vec<Coin>,
 }
 
-/// Messages that go into one transaction.
+/// The contents of one transaction.
 #[derive(Debug)]
 pub struct Batch {
-    /// The messages.
+    /// The messages, in execution order.
     pub messages: Vec<Any>,
-    /// How many seats the group has after it.
+    /// The number of seats that the group has after this transaction.
     pub seats: usize,
 }
 
 impl Founding {
-    /// All that it does but its charter, a sentence a line.
+    /// Describes the plan, except for the charter, with one sentence per line.
     pub fn in_words(&self, words: &Words) -> Vec<String> {
         let address = self.address().unwrap_or_default();
         let mut lines = vec![say!(
@@ -82,7 +82,7 @@ impl Founding {
 
     fn salt(&self) -> [u8; 32] {
         let mut hash = Sha256::new();
-        // lengths keep a name that ends like a salt begins apart from the other way round
+        // Length prefixes keep ("ab", "c") and ("a", "bc") from hashing alike.
         for part in ["folkmoot group", &self.group.name, &self.salt] {
             hash.update(u64::try_from(part.len()).unwrap_or(u64::MAX).to_be_bytes());
             hash.update(part.as_bytes());
@@ -90,7 +90,7 @@ impl Founding {
         hash.finalize().into()
     }
 
-    /// The address that the group will have, of its code, founder, name and salt.
+    /// Computes the group's future address from its code, founder, name and salt.
     pub fn address(&self) -> Result<String, FoundingError> {
         let unusable = |reason: String| {
             FoundingError::Refused(format!("the group's address can't be computed: {reason}"))
@@ -104,7 +104,8 @@ impl Founding {
             .map_err(|error| unusable(error.to_string()))
     }
 
-    /// What is still to be sent once the first `done` seats are there; `None` stands for a group that isn't there.
+    /// Returns the transactions that remain when `done` seats already exist. Pass `None` if the contract doesn't exist
+    /// yet.
     pub fn batches(&self, done: Option<usize>) -> Result<Vec<Batch>, FoundingError> {
         let mut batches = self.founding_batches(done)?;
         if let (Some(last), false) = (batches.last_mut(), self.deposit.is_empty()) {
@@ -141,11 +142,12 @@ impl Founding {
             seats = seats.saturating_add(more.len());
             let mut messages = Vec::new();
             if !more.is_empty() {
-                messages.push(self.tell(&address, &ExecuteMsg::AddSeats { seats: more })?);
+                messages
+                    .push(self.execute_message(&address, &ExecuteMsg::AddSeats { seats: more })?);
             }
             let last = seats == all.len();
             if last {
-                messages.push(self.tell(&address, &ExecuteMsg::Found {})?);
+                messages.push(self.execute_message(&address, &ExecuteMsg::Found {})?);
             }
             batches.push(Batch { messages, seats });
             if last {
@@ -178,11 +180,12 @@ impl Founding {
         )?)
     }
 
-    fn tell(&self, address: &str, message: &ExecuteMsg) -> Result<Any, FoundingError> {
+    fn execute_message(&self, address: &str, message: &ExecuteMsg) -> Result<Any, FoundingError> {
         Ok(execute(&self.founder, address, message, Vec::new())?)
     }
 
-    /// Checks that what is there is the beginning of what is to be founded.
+    /// Checks that an unfinished group on chain matches the start of this plan, and returns the number of seats it
+    /// already has.
     pub fn check_begun(
         &self,
         group: &GroupView,
@@ -222,7 +225,7 @@ fn coin(amount: &str, denom: &str) -> ProtoCoin {
     }
 }
 
-/// The name, cut where a character ends, and without spaces at its ends, which a chain refuses.
+/// Truncates the name at a character boundary, and trims it because chains reject labels with surrounding spaces.
 fn label(name: &str) -> String {
     let name = name.trim_start();
     let mut end = name.len().min(MAX_LABEL);

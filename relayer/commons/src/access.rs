@@ -1,4 +1,4 @@
-//! Who may do what: one table.
+//! Checks a caller's roles before a command or a read.
 
 use std::collections::BTreeSet;
 
@@ -10,47 +10,47 @@ use crate::state::unknown;
 use crate::{Actor, Aggregate, Command, Fact, Kind, Refusal, Rule, State, ensure};
 
 crate::words! {
-    /// What somebody is. The first four hold in one cooperative, the last two in all that a server has.
+    /// A caller's role. The first four apply within one cooperative, and the last two to every cooperative on a server.
     Role {
         /// Has a seat in a group.
         Guest = "guest",
         /// Has registered as a member.
         Member = "member",
-        /// Looks after the cooperative's resources and dealings.
+        /// Manages the cooperative's resources and agreements.
         Coordinator = "coordinator",
-        /// Was named by the group's decision.
+        /// Appointed by a decision of the group.
         Steward = "steward",
-        /// Was named by the server's operator, to read.
+        /// Appointed by the server's operator, with read-only access.
         Auditor = "auditor",
-        /// Was named by the server's operator, to help out.
+        /// Appointed by the server's operator to support all cooperatives.
         NetworkAdmin = "network_admin",
     }
 }
 
 crate::words! {
-    /// What somebody may do.
+    /// A class of actions that a role can allow.
     Permission {
-        /// Read what is public and what affects their cooperative.
+        /// Read public aggregates, and those that affect the caller's cooperative.
         Read = "read",
-        /// Propose that their group takes part, and register as its member.
+        /// Propose that the caller's group joins the commons, and register as its member.
         Apply = "apply",
-        /// Book, propose, ask, offer help, record labour, dispute; and see through what they began.
+        /// Book, propose, ask for or offer help, record labour, raise disputes, and complete what the caller started.
         TakePart = "take_part",
         /// Register and revise resources.
         Offer = "offer",
-        /// Confirm, cancel, correct and withdraw for their cooperative.
+        /// Confirm, cancel, correct and withdraw on behalf of the caller's cooperative.
         Represent = "represent",
-        /// Give roles, and read and erase members' profiles.
+        /// Assign roles, and read and erase members' profiles.
         AssignRoles = "assign_roles",
-        /// Read what was refused.
+        /// Read the log of refused requests.
         Audit = "audit",
-        /// Record what follows from decisions and time. Only a server does.
+        /// Record the consequences of decisions and deadlines. Only a server can do this.
         Conclude = "conclude",
     }
 }
 
 impl Permission {
-    /// The roles that have it.
+    /// Returns the roles that grant this permission.
     pub const fn roles(self) -> &'static [Role] {
         use Role::{Auditor, Coordinator, Guest, Member, NetworkAdmin, Steward};
         match self {
@@ -66,30 +66,30 @@ impl Permission {
 }
 
 impl Role {
-    /// Whether it holds beyond one cooperative.
+    /// Whether the role applies to every cooperative on the server.
     pub const fn is_network_wide(self) -> bool {
         matches!(self, Self::Auditor | Self::NetworkAdmin)
     }
 }
 
-/// Somebody who has signed in.
+/// A signed-in user.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Caller {
-    /// The wallet that proved it.
+    /// The wallet that the user signed in with.
     pub wallet: String,
-    /// As whom they act; none without a seat in a registered cooperative.
+    /// The identity for the user's commands. Absent if the wallet has no seat in a registered cooperative.
     pub actor: Option<Actor>,
-    /// What they are.
+    /// The roles that determine the user's permissions.
     pub roles: BTreeSet<Role>,
 }
 
 impl Caller {
-    /// Their cooperative.
+    /// Returns the cooperative that the caller acts for, if any.
     pub fn cooperative(&self) -> Option<Uuid> {
         self.actor.map(|actor| actor.cooperative)
     }
 
-    /// Whether one of their roles has a permission.
+    /// Whether any of the caller's roles grants the permission.
     pub fn may(&self, permission: Permission) -> bool {
         permission
             .roles()
@@ -97,7 +97,7 @@ impl Caller {
             .any(|role| self.roles.contains(role))
     }
 
-    /// Whether they have it in every cooperative.
+    /// Whether a network-wide role grants the caller the permission in every cooperative.
     pub fn may_everywhere(&self, permission: Permission) -> bool {
         permission
             .roles()
@@ -105,10 +105,10 @@ impl Caller {
             .any(|role| role.is_network_wide() && self.roles.contains(role))
     }
 
-    /// The same as [`Caller::may`].
+    /// Like [`Caller::may`], but explains a missing permission.
     ///
     /// # Errors
-    /// They may not.
+    /// None of the caller's roles grants the permission.
     pub fn needs(&self, permission: Permission) -> Result<(), Refusal> {
         let roles = || {
             permission
@@ -139,10 +139,10 @@ impl Caller {
         Ok(())
     }
 
-    /// As whom they act.
+    /// Returns the identity for the caller's commands.
     ///
     /// # Errors
-    /// They belong to no cooperative.
+    /// The caller has no seat in a registered cooperative.
     pub fn acting(&self) -> Result<Actor, Refusal> {
         self.actor.ok_or_else(|| {
             Rule::Forbidden.because(format!(
@@ -152,23 +152,24 @@ impl Caller {
         })
     }
 
-    /// Whether they may read what has these readers.
+    /// Whether the caller may read an aggregate or event with this visibility and these participants.
     pub fn is_among(&self, is_public: bool, participants: &[Uuid]) -> bool {
         self.cooperative()
             .is_some_and(|own| is_public || participants.contains(&own))
             || self.may_everywhere(Permission::Read)
     }
 
-    /// Whether they may read an aggregate. Whoever has a seat reads cooperatives: they may have to vote on one.
+    /// Whether the caller may read an aggregate. Anyone with a seat may read cooperatives, because they may have to
+    /// vote on one.
     pub fn sees(&self, one: &Aggregate) -> bool {
         self.is_among(one.head.public, &one.head.participants)
             || one.kind() == Kind::Cooperative && self.may(Permission::Read)
     }
 
-    /// An aggregate that they may read.
+    /// Looks up an aggregate that the caller may read.
     ///
     /// # Errors
-    /// There is none; or not for them, which sounds the same.
+    /// The aggregate doesn't exist or is hidden from the caller. Both cases give the same error.
     pub fn find<'s>(&self, state: &'s State, id: Uuid) -> Result<&'s Aggregate, Refusal> {
         self.needs(Permission::Read)?;
         state
@@ -178,10 +179,11 @@ impl Caller {
     }
 }
 
-/// Whether a caller's roles allow a command. Their own server says so, before it writes the command or sends it on.
+/// Checks that a caller's roles allow a command. The caller's own server does this before it executes or forwards the
+/// command.
 ///
 /// # Errors
-/// They lack the permission, or may not know of the aggregate.
+/// The caller lacks the permission, or may not read the aggregate.
 pub fn authorize(state: &State, caller: &Caller, command: &Command) -> Result<(), Refusal> {
     let permission = command.fact.permission();
     if let Fact::DisputeRaised(complaint) = &command.fact {

@@ -1,4 +1,4 @@
-//! What a stream of events amounts to.
+//! Aggregates: the current state of each event stream.
 
 use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
@@ -11,90 +11,90 @@ use crate::{
 };
 
 crate::words! {
-    /// Where an aggregate stands.
+    /// The stage of an aggregate's life cycle.
     Status {
-        /// A cooperative, a member or a resource takes part.
+        /// A cooperative, a member or a resource is registered.
         Active = "active",
-        /// A request for aid or a dispute waits for an answer.
+        /// A request for aid or a dispute is waiting for a response.
         Open = "open",
-        /// Cooperatives are deciding.
+        /// The cooperatives are voting.
         Proposed = "proposed",
-        /// All have decided for it.
+        /// All cooperatives have approved it.
         Approved = "approved",
         /// A booking is on the waiting list.
         Waiting = "waiting",
-        /// Its time is held until all have confirmed.
+        /// A booking's period is held until all parties have confirmed.
         Held = "held",
-        /// Labour waits for its confirmation.
+        /// Labour is waiting for confirmation.
         Recorded = "recorded",
         /// A booking or labour is confirmed.
         Confirmed = "confirmed",
         /// The resource was handed over.
         InUse = "in_use",
-        /// It was done, and something is still owed.
+        /// The booking or exchange has taken place, and something is still owed.
         Executed = "executed",
         /// Nothing is owed any more.
         Settled = "settled",
-        /// The help has arrived.
+        /// The requested aid has arrived.
         Fulfilled = "fulfilled",
-        /// A dispute is over.
+        /// The parties to a dispute have adopted a resolution.
         Resolved = "resolved",
-        /// A booking was given up.
+        /// A booking was cancelled.
         Cancelled = "cancelled",
-        /// It was taken back.
+        /// A proposal, request, resource or labour record was withdrawn.
         Withdrawn = "withdrawn",
-        /// Its time ran out.
+        /// A deadline passed without the required decision or confirmation.
         Lapsed = "lapsed",
         /// A dispute's resolution ended it.
         Annulled = "annulled",
     }
 }
 
-/// What all aggregates have.
+/// The fields that aggregates of every kind have.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Head {
-    /// Its id.
+    /// The `aggregate_id` of its events.
     pub id: Uuid,
-    /// The number of its events.
+    /// The number of events in its stream.
     pub version: u32,
-    /// What people call it.
+    /// The display name.
     pub title: String,
-    /// Where it stands.
+    /// The stage of its life cycle.
     pub status: Status,
-    /// Who created it.
+    /// The actor who created the aggregate.
     pub initiator: Actor,
-    /// When.
+    /// The time of its first event.
     pub created_at: DateTime<Utc>,
     /// The cooperative whose server writes its events.
     pub home: Uuid,
     /// The cooperatives that it affects.
     pub participants: Vec<Uuid>,
-    /// Whether all others may read it too. Its readers never change, so nobody has half a stream.
+    /// Whether all other cooperatives may read it too. This never changes, so no reader has only part of a stream.
     pub public: bool,
-    /// The money that it is about.
+    /// The price, fee or other sum involved.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub amount: Option<Money>,
-    /// The cooperatives whose confirmation the next step lacks.
+    /// The cooperatives that still have to confirm the next step.
     pub awaiting: Vec<Uuid>,
-    /// What is to be decided.
+    /// The terms or payments that are waiting for a vote.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub motion: Option<Box<Motion>>,
-    /// When it lapses if nothing happens.
+    /// When it lapses unless it moves on first.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lapses_at: Option<DateTime<Utc>>,
-    /// The decisions that it rests on.
+    /// The on-chain decisions that authorize it.
     pub proofs: Vec<Proof>,
-    /// What was paid.
+    /// The payments made so far.
     pub paid: Vec<Payment>,
 }
 
-/// A cooperative, a booking, an exchange and so on, as it is now.
+/// The current state of a cooperative, a booking, an exchange or another entity.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Aggregate {
-    /// What all have.
+    /// The fields common to all kinds.
     #[serde(flatten)]
     pub head: Head,
-    /// What its kind has.
+    /// The fields specific to its kind.
     #[serde(flatten)]
     pub body: Body,
 }
@@ -102,11 +102,11 @@ pub struct Aggregate {
 macro_rules! kinds {
     ($(#[doc = $doc:tt] $kind:ident, $as:ident = $word:tt;)+) => {
         crate::words! {
-            /// What an aggregate is.
+            /// The type of an aggregate.
             Kind { $(#[doc = $doc] $kind = $word,)+ }
         }
 
-        /// What an aggregate of one kind has.
+        /// The fields specific to one kind of aggregate.
         #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
         #[serde(tag = "kind", content = "details")]
         pub enum Body {
@@ -114,7 +114,7 @@ macro_rules! kinds {
         }
 
         impl Aggregate {
-            /// What it is.
+            /// Returns the kind that matches its body.
             pub fn kind(&self) -> Kind {
                 match self.body {
                     $(Body::$kind(_) => Kind::$kind,)+
@@ -122,7 +122,7 @@ macro_rules! kinds {
             }
 
             $(
-                /// Its details, if it is of this kind.
+                /// Returns the details if the aggregate is of this kind.
                 pub fn $as(&self) -> Option<&$kind> {
                     match &self.body {
                         Body::$kind(details) => Some(details),
@@ -135,28 +135,29 @@ macro_rules! kinds {
 }
 
 kinds! {
-    /// A group that takes part.
+    /// A group that has joined the commons, or is voting on joining.
     Cooperative, cooperative = "cooperative";
-    /// The holder of one of its seats.
+    /// The holder of a seat in a cooperative.
     Member, member = "member";
-    /// Something that is shared.
+    /// Something that a cooperative shares.
     Resource, resource = "resource";
-    /// A resource for a time.
+    /// The use of a resource for a period.
     Booking, booking = "booking";
-    /// A resource for money, barter or hours.
+    /// The use of a resource in return for money, barter or hours of work.
     Exchange, exchange = "exchange";
-    /// Help without a return.
+    /// Help given with nothing in return.
     MutualAid, mutual_aid = "mutual_aid";
-    /// Work that was done.
+    /// A record of work done.
     Labour, labour = "labor";
-    /// Something that several pay for.
+    /// A project that several cooperatives pay for.
     Investment, investment = "investment";
-    /// A disagreement.
+    /// A disagreement about another aggregate.
     Dispute, dispute = "dispute";
 }
 
 impl Kind {
-    /// Whether something may be owed by it. A dispute holds such an aggregate, and may annul it.
+    /// Whether this kind is an agreement that can create obligations. A dispute suspends an agreement, and may annul
+    /// it.
     pub fn is_dealing(self) -> bool {
         matches!(
             self,
@@ -166,7 +167,7 @@ impl Kind {
 }
 
 impl Aggregate {
-    /// The resource and the time that it keeps from everybody else.
+    /// Returns the resource and the period that a held, confirmed or running booking reserves.
     pub fn slot(&self) -> Option<(Uuid, Period)> {
         let request = &self.booking()?.request;
         matches!(
@@ -194,14 +195,14 @@ impl Aggregate {
             .then_some((proposal.resource_id, days))
     }
 
-    /// Whether it is a dispute that is not over, with or without a resolution to vote on.
+    /// Whether this is an unresolved dispute, with or without a resolution to vote on.
     pub fn is_open_dispute(&self) -> bool {
         self.dispute().is_some() && matches!(self.head.status, Status::Open | Status::Proposed)
     }
 }
 
 impl Head {
-    /// What treasuries have still to pay.
+    /// Returns the payments that treasuries still have to make.
     pub fn owed(&self) -> &[Payment] {
         self.motion.as_ref().map_or(&[], |motion| &motion.payments)
     }

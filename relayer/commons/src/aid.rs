@@ -1,4 +1,4 @@
-//! Help without a return. All cooperatives read of it.
+//! Mutual aid: help with nothing in return. Every cooperative can read the requests.
 
 use std::collections::BTreeMap;
 
@@ -9,44 +9,44 @@ use uuid::Uuid;
 use crate::step::{Step, check_name};
 use crate::{Fact, Money, Refusal, Rule, Status, ensure};
 
-/// What a cooperative needs.
+/// A cooperative's request for help.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AidRequest {
-    /// In a line.
+    /// A one-line summary.
     pub need: String,
-    /// More about it.
+    /// Further details.
     #[serde(default)]
     pub description: String,
 }
 
-/// What another one would give.
+/// Another cooperative's offer of help.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AidOffer {
-    /// In a line.
+    /// A one-line summary.
     pub help: String,
-    /// Money, if that is part of it.
+    /// The money offered, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub amount: Option<Money>,
 }
 
-/// Which offer is taken.
+/// Selects the offer to accept.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AidAcceptance {
-    /// Who made it.
+    /// The cooperative that made the offer.
     pub cooperative: Uuid,
 }
 
-/// Help without a return.
+/// A request for help, and the offers made in response.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct MutualAid {
-    /// What is needed.
+    /// The help that is needed.
     pub request: AidRequest,
     /// Each cooperative's latest offer.
     pub offers: BTreeMap<Uuid, AidOffer>,
-    /// Whose offer was taken.
+    /// The cooperative whose offer was accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub helper: Option<Uuid>,
 }
@@ -108,7 +108,7 @@ impl MutualAid {
                 step.confirm()?;
                 step.becomes(Status::Fulfilled);
             }
-            // the need stays when an offer comes to nothing
+            // The request stays open when an accepted offer falls through.
             (Fact::Withdrawn(_) | Fact::Lapsed(_), Status::Proposed) => {
                 let helper = self.helper.take();
                 self.offers.retain(|by, _| Some(*by) != helper);

@@ -1,4 +1,4 @@
-//! A resource for a time. Its owner's server writes all its bookings, so they can't overlap.
+//! Bookings: the use of a resource for a period.
 
 use std::collections::BTreeSet;
 
@@ -12,48 +12,48 @@ use crate::state::unknown;
 use crate::step::{Mode, Step, distinct};
 use crate::{Access, CostModel, Fact, Money, Period, Refusal, Resource, Rule, Status, ensure};
 
-/// How long a time is held for those who have to confirm.
+/// How long a period is held while confirmations are outstanding.
 const HOLD: TimeDelta = TimeDelta::hours(24);
-/// How long after its end a hand-over can still be confirmed.
+/// How long after a booking's end its hand-over can still be confirmed.
 const GRACE: TimeDelta = TimeDelta::days(30);
-/// How long before its start it can.
+/// How long before a booking's start its hand-over can be confirmed.
 const EARLY: TimeDelta = TimeDelta::hours(24);
 
-/// What a member asks for.
+/// A member's request to book a resource.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BookingRequest {
-    /// The resource.
+    /// The resource to book.
     pub resource_id: Uuid,
-    /// The time.
+    /// When the resource is wanted.
     pub period: Period,
-    /// What for.
+    /// What the resource will be used for.
     #[serde(default)]
     pub purpose: String,
-    /// Who bears the cost; the member's cooperative if this is empty. Each of them confirms.
+    /// The cooperatives that share the cost, each of which must confirm. If empty, the member's cooperative pays.
     #[serde(default)]
     pub shares: Vec<Share>,
-    /// Whether they meet the resource's requirements.
+    /// The member's declaration that they meet the resource's requirements.
     #[serde(default)]
     pub meets_requirements: bool,
-    /// Only hold the time: they will confirm it themselves.
+    /// Only hold the period. The booker confirms it later.
     #[serde(default)]
     pub hold: bool,
-    /// The exchange that allows it and pays for it.
+    /// The exchange that allows the booking and pays for it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub exchange_id: Option<Uuid>,
-    /// What all bookings of its series have in common.
+    /// Shared by all bookings of a recurring series.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub series_id: Option<Uuid>,
 }
 
-/// A cooperative's part of a cost.
+/// A cooperative's share of a cost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Share {
-    /// Whose.
+    /// The cooperative that pays this share.
     pub cooperative: Uuid,
-    /// In proportion to the others'.
+    /// The size of the share, relative to the other weights.
     pub weight: u32,
 }
 
@@ -76,7 +76,7 @@ impl Share {
         Ok(())
     }
 
-    /// What each pays of a cost.
+    /// Splits a cost by weight, and returns each cooperative's amount.
     pub fn of(cost: Money, shares: &[Self]) -> Vec<(Uuid, Money)> {
         let weights: Vec<u32> = shares.iter().map(|share| share.weight).collect();
         shares
@@ -87,26 +87,26 @@ impl Share {
     }
 }
 
-/// In what state something came back.
+/// The condition in which a resource was returned.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Return {
-    /// At most the deposit. Both sides must name the same.
+    /// The cost of any damage, up to the deposit. Both sides must report the same amount.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub damage: Option<Money>,
 }
 
-/// A resource for a time.
+/// The use of a resource for a period.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Booking {
-    /// What was asked for, with its shares filled in.
+    /// The original request, with its default share filled in.
     pub request: BookingRequest,
-    /// The resource's terms at that time.
+    /// The resource's terms when the booking was made.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cost_model: Option<CostModel>,
-    /// Who has to confirm it, besides whoever asked.
+    /// The cooperatives that must confirm, apart from the booker.
     pub confirmers: Vec<Uuid>,
-    /// What was last named at its return.
+    /// The damage most recently reported on return.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub damage: Option<Money>,
 }
@@ -127,7 +127,7 @@ impl BookingRequest {
             period.in_zone(zone),
             time_in(zone, step.now)
         );
-        // the owner's server decides this, and earlier releases read some rules differently
+        // Only the owner's server checks opening hours, because earlier releases interpret some rules differently.
         if step.mode == Mode::Command && !step.state.is_open(self.resource_id, period) {
             let next = step.state.next_opening(self.resource_id, period);
             return Err(closed(resource, period, next));
@@ -142,7 +142,7 @@ impl BookingRequest {
     }
 }
 
-/// The refusal of a period outside the opening hours. It names the opening that is under way or comes next.
+/// Builds the error for a period outside the opening hours. It names the current or next opening.
 fn closed(resource: &Resource, period: Period, next: Option<Period>) -> Refusal {
     let (name, zone) = (&resource.name, resource.zone());
     let asked = period.in_zone(zone);
@@ -217,7 +217,7 @@ impl Booking {
         })
     }
 
-    /// A series is one act, so a mandate limits the price of all its dates together.
+    /// A series is a single commitment, so a mandate limits the total price of all its dates.
     pub(crate) fn check_series(&self, mut step: Step<'_>) -> Result<(), Refusal> {
         let Some((own, series)) = step.head.amount.zip(self.request.series_id) else {
             return Ok(());
@@ -228,7 +228,7 @@ impl Booking {
             .filter_map(|head| head.amount)
             .fold(own.cents, |sum, one| sum.saturating_add(one.cents));
         let whole = own.currency.cents(cents).check_size("the price")?;
-        // the later dates are not known here, so the sum is not the series'
+        // Later dates aren't known here, so the sum covers only part of the series.
         self.under_mandate(&mut step, Some(whole))
             .map_err(|Refusal { rule, detail }| {
                 rule.because(format!(
@@ -344,7 +344,7 @@ impl Booking {
 
     fn hand_over(&self, step: &mut Step<'_>) -> Result<(), Refusal> {
         let period = self.request.period;
-        // the owner's word alone must not cut the time for a free cancellation short
+        // The owner's confirmation alone must not shorten the free cancellation period.
         let is_alone = step.side() == step.head.home && step.head.awaiting.len() > 1;
         let rule = self
             .cost_model
@@ -365,13 +365,14 @@ impl Booking {
             step.becomes(Status::InUse);
             step.head.awaiting = sides(step);
         } else if step.side() == step.head.home {
-            // a booker who has it must not get it for nothing by keeping silent
+            // A booker who has the resource must not avoid paying by never confirming.
             step.head.lapses_at = None;
         }
         Ok(())
     }
 
-    /// An owner who cancels charges nothing, unless nobody came. Nor is a time charged for that is no longer offered.
+    /// Charges the late cancellation fee if it applies. There is none when the owner cancels, except for a no-show, or
+    /// when the period is no longer offered.
     fn cancel(&self, step: &mut Step<'_>) -> Result<(), Refusal> {
         step.by(&sides(step))?;
         let owner = step.head.home;
@@ -414,7 +415,7 @@ impl Booking {
             );
         }
         if damage != self.damage {
-            // what the other side confirmed was another figure
+            // The other side confirmed a different amount, so it must confirm again.
             step.head.awaiting = sides(step);
             self.damage = damage;
         }
@@ -433,12 +434,12 @@ impl Booking {
         (self.request.period).in_zone(step.zone_of(self.request.resource_id))
     }
 
-    /// What may be charged for damage.
+    /// Returns the most that can be charged for damage.
     pub fn deposit(&self) -> Option<Money> {
         self.cost_model?.deposit
     }
 
-    /// A price is shared. Damage is the booker's alone.
+    /// Splits the price by shares. The booker alone pays for damage.
     fn charges(
         &self,
         step: &Step<'_>,
@@ -461,7 +462,6 @@ impl Booking {
     }
 }
 
-/// Owner and booker.
 fn sides(step: &Step<'_>) -> Vec<Uuid> {
     distinct([step.head.home, step.head.initiator.cooperative])
 }

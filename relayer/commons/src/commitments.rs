@@ -1,4 +1,4 @@
-//! Keeps the promises that bookings and exchanges make about a resource.
+//! Stops an owner from changing or withdrawing a resource that bookings and exchanges rely on.
 //!
 //! These checks apply to new commands only. They need all bookings, which only the owner's server has.
 
@@ -13,7 +13,7 @@ use crate::{
 
 /// A resource that moves by less than this has only had its coordinates corrected.
 const MOVED_KM: u32 = 1;
-/// Bookings and exchanges that a refusal names.
+/// The most bookings and exchanges that an error lists.
 const MAX_NAMED: usize = 5;
 
 /// `state` is from before the command, and `after` is the command's aggregate afterwards.
@@ -71,7 +71,7 @@ fn reserved(state: &State, resource: Uuid, taken: &Taken, booker: Option<Uuid>) 
     })
 }
 
-/// Refuses a revision, or else a withdrawal, that takes away a time which was promised.
+/// Refuses a revision that takes away a promised period. `revised` is `None` for a withdrawal.
 fn check_change(
     state: &State,
     id: Uuid,
@@ -95,7 +95,7 @@ fn check_change(
         let next = lost.partition_point(|lost| lost.end <= period.start);
         lost.get(next).is_some_and(|lost| lost.overlaps(period))
     };
-    // An exchange holds local days, which are other hours in another time zone.
+    // An exchange holds local days, which cover different hours in another time zone.
     let is_shifted = |one: &Aggregate| {
         let days = one.held_days().zip(revised);
         days.is_some_and(|((_, days), new)| days.period(old.zone()) != days.period(new.zone()))
@@ -146,7 +146,7 @@ fn promised(
 ) -> Vec<(&Aggregate, Period)> {
     let relies = |one: &Aggregate| match one.head.status {
         Status::InUse => false,
-        // after a withdrawal it can't be confirmed, and lapses within a day
+        // After a withdrawal, a held booking can't be confirmed and lapses within a day.
         Status::Held => stays_offered,
         _ => true,
     };
@@ -158,7 +158,7 @@ fn promised(
     all
 }
 
-/// Removing the location counts as a move, or a second revision could put the resource anywhere.
+/// Removing the location counts as a move. Otherwise a second revision could put the resource anywhere.
 fn has_moved(old: &Resource, new: &Resource) -> bool {
     match (&old.location, &new.location) {
         (Some(old), Some(new)) => {

@@ -1,4 +1,4 @@
-//! A group takes part by its own decision.
+//! Cooperatives: groups that have voted to join the commons.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -9,74 +9,74 @@ use crate::step::{Step, check_name};
 use crate::{Currency, Fact, Money, Proof, Refusal, State, Status, ensure};
 
 crate::words! {
-    /// The five ways to decide that the ICN names. The charter on chain has the exact rule.
+    /// The five decision models that the ICN defines. The on-chain charter has the exact rule.
     GovernanceModel {
-        /// Nobody blocks.
+        /// Passes if nobody blocks.
         Consensus = "consensus",
-        /// At most one blocks.
+        /// Passes if at most one member blocks.
         ConsensusMinusOne = "consensus_minus_one",
-        /// More than half.
+        /// Passes with more than half of the votes.
         Majority = "majority",
-        /// More than that.
+        /// Passes with a threshold above a simple majority.
         Supermajority = "supermajority",
-        /// Nobody objects.
+        /// Passes if nobody objects.
         SociocraticCircles = "sociocratic_circles",
     }
 }
 
-/// What a group decides when it takes part.
+/// The details that a group adopts when it joins the commons.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Registration {
-    /// Its name.
+    /// The cooperative's official name.
     pub legal_name: String,
-    /// Its name on the internet, in lower case. No two have the same.
+    /// Its internet domain, in lower case. Must be unique.
     pub domain: String,
-    /// How it decides.
+    /// How it makes decisions.
     pub governance_model: GovernanceModel,
-    /// Its contract, which has a seat in the network's.
+    /// The address of its group contract, which has a seat in the network's group.
     pub group: String,
-    /// How it is paid.
+    /// The currency and coin in which it is paid.
     pub tender: Tender,
-    /// What later decisions may change.
+    /// The settings that later decisions can change.
     pub arrangements: Arrangements,
 }
 
-/// The coin that a treasury takes for its currency.
+/// The coin that a treasury accepts for its currency.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Tender {
-    /// What its prices are in.
+    /// The currency of its prices.
     pub currency: Currency,
     /// The coin's denomination.
     pub denom: String,
-    /// So many of it are the currency's smallest unit.
+    /// How many units of the coin equal the currency's smallest unit.
     pub units_per_cent: u64,
 }
 
-/// How a cooperative takes part.
+/// The settings of a cooperative that it can change by a vote.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Arrangements {
     /// The origin of its server, such as `https://commons.example.coop`.
     pub server: String,
-    /// The seats that give roles.
+    /// The seats that can assign roles.
     pub stewards: Vec<u32>,
-    /// With a mandate its members book and work across cooperatives without a vote, as long as one booking can cost it
-    /// no more than this. Without one every dealing is voted on.
+    /// The most that one booking can cost the cooperative without a vote. A mandate lets members book and work across
+    /// cooperatives. Without one, every agreement needs a vote.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mandate: Option<Money>,
 }
 
-/// A group that takes part.
+/// A group that has joined the commons, or is voting on joining.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Cooperative {
-    /// With the arrangements in force.
+    /// Includes the arrangements currently in force.
     pub registration: Registration,
-    /// Arrangements that it is deciding on.
+    /// New arrangements that it is voting on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub proposed: Option<Arrangements>,
-    /// The mandate of each of its decisions, in the order of its proofs.
+    /// The mandate that each of its decisions set, in the order of its proofs.
     pub mandates: Vec<Option<Money>>,
 }
 
@@ -177,10 +177,10 @@ impl Cooperative {
 }
 
 impl Registration {
-    /// Checks that no cooperative but this one has its group or its domain.
+    /// Checks that no cooperative other than `own` has this group or domain.
     ///
     /// # Errors
-    /// One has.
+    /// Another cooperative has the same group or domain.
     pub fn check_unique(&self, state: &State, own: Uuid) -> Result<(), Refusal> {
         for (
             _,
@@ -209,7 +209,8 @@ impl Registration {
     }
 }
 
-/// A cooperative's latest mandate with its decision; or the one that an event names, which was the latest in its time.
+/// Returns a cooperative's latest mandate, and the decision that set it. A replayed event passes the decision that was
+/// the latest at the time as `named`.
 pub(crate) fn mandate<'s>(
     state: &'s State,
     id: Uuid,

@@ -1,4 +1,4 @@
-//! From a command to its event.
+//! The entry points of the rules: turns a command into an event, and verifies an event by replaying it.
 
 use chrono::{DateTime, Datelike, Utc};
 
@@ -10,24 +10,27 @@ use crate::{
     ValueFlows, commitments, dispute, ensure,
 };
 
-/// An event, and its aggregate afterwards.
+/// The result of an accepted command.
 #[derive(Clone, Debug)]
 pub struct Decided {
-    /// What is appended.
+    /// The event to append to the log.
     pub event: Event,
-    /// What is [put](State::put).
+    /// The aggregate after the event. Store it with [`State::put`].
     pub aggregate: Aggregate,
 }
 
-/// What comes of a command on its aggregate's home server. Whether the actor's roles allow it is for
-/// [`authorize`](crate::authorize) to say, and whether its proofs are the chain's for the caller.
+/// Applies the rules to a command, on the home server of its aggregate.
+///
+/// The caller must check the actor's roles with [`authorize`](crate::authorize), and verify the command's proofs on
+/// chain.
 ///
 /// # Errors
-/// The rule that it breaks.
+/// The command breaks a rule.
 pub fn decide(state: &State, command: &Command, now: DateTime<Utc>) -> Result<Decided, Refusal> {
     let decided = evolve(state, command, now, Mode::Command)?;
     commitments::check(state, command, &decided.aggregate, now)?;
-    // these hang on what only the home server knows, or on the order in which it learnt it
+    // Replay skips these checks. They depend on data that only the home server has, or on the order in which it
+    // arrived.
     if let Fact::BookingRequested(request) = &command.fact {
         ensure!(
             state
@@ -46,7 +49,7 @@ pub fn decide(state: &State, command: &Command, now: DateTime<Utc>) -> Result<De
             "the waiting list is full: it has {MAX_LIST} places"
         );
     }
-    // silence about damage is more often an oversight than a denial
+    // Leaving out the damage is more often an oversight than a denial.
     if let Fact::BookingReturned(Return { damage: None }) = command.fact
         && let Some(before) = state.get(command.aggregate_id)
         && let Some(named) = before.booking().and_then(|booking| booking.damage)
@@ -73,22 +76,22 @@ pub fn decide(state: &State, command: &Command, now: DateTime<Utc>) -> Result<De
     Ok(decided)
 }
 
-/// A dispute holds its dealing, and the bookings under an exchange that have not begun.
+/// An open dispute suspends its agreement. For an exchange, it also suspends the bookings that have not begun.
 fn check_disputes(state: &State, command: &Command, after: &Aggregate) -> Result<(), Refusal> {
     let (head, request) = (&after.head, after.booking().map(|booking| &booking.request));
     let is_by_owner = command.actor.cooperative == head.home;
     let exchange = match command.fact {
-        // a treasury that has paid has paid, and a hold must not outlast its time
+        // A payment has already happened on chain, and a hold must not outlast its deadline.
         Fact::PaymentMade(_)
         | Fact::Corrected(_)
         | Fact::Annulled(_)
         | Fact::Lapsed(_)
         | Fact::BookingOffered(_) => return Ok(()),
-        // by disputing nobody keeps an owner from their resource, or from claiming a fee before the booking lapses
+        // A dispute must not keep owners from their resource, or from claiming a fee before the booking lapses.
         Fact::BookingCancelled(_) if is_by_owner => return Ok(()),
         Fact::Withdrawn(_) if after.exchange().is_some() && is_by_owner => return Ok(()),
         Fact::BookingCancelled(_) | Fact::BookingReturned(_) => None,
-        // what has changed hands must be able to come back
+        // A resource that has changed hands must be returnable.
         Fact::BookingHandedOver(_) if head.status == Status::InUse && !is_by_owner => None,
         _ => request.and_then(|request| state.get(request.exchange_id?)),
     };
@@ -109,10 +112,10 @@ fn check_disputes(state: &State, command: &Command, after: &Aggregate) -> Result
     }
 }
 
-/// Works an event out again that was written before, or by another server.
+/// Verifies an event that is stored or that another server wrote, by recomputing it from its command.
 ///
 /// # Errors
-/// The rules refuse its command, or make another event of it.
+/// The rules refuse the command, or produce a different event.
 pub fn replay(state: &State, event: &Event) -> Result<Decided, Refusal> {
     replay_as(Mode::Replay, state, event).or_else(|refusal| match event.fact {
         Fact::BookingRequested(_) | Fact::BookingQueued(_) | Fact::BookingCancelled(_) => {
@@ -124,7 +127,7 @@ pub fn replay(state: &State, event: &Event) -> Result<Decided, Refusal> {
 
 fn replay_as(mode: Mode, state: &State, event: &Event) -> Result<Decided, Refusal> {
     let mut decided = evolve(state, &event.command(), event.timestamp, mode)?;
-    // the ValueFlows type of its fact is as true as that of its outcome, and no rule hangs on it
+    // Accept the ValueFlows type of the fact as well as that of its outcome. No rule depends on it.
     if event.valueflows == event.fact.valueflows() {
         decided.event.valueflows = event.valueflows;
     }
@@ -192,7 +195,7 @@ fn evolve(
         ..step.head
     };
     let event = event(command, now, &head);
-    // ICN, section 4: any intercooperative event requires governance proof from all affected cooperatives
+    // ICN, section 4: any intercooperative event requires governance proof from all affected cooperatives.
     if let Some(lacking) = event.unproven().filter(|_| event.participants.len() > 1) {
         ensure!(
             !matches!(event.valueflows, ValueFlows::Commitment | ValueFlows::Event),
@@ -207,7 +210,7 @@ fn evolve(
     })
 }
 
-/// What holds for every command, whoever has made it up.
+/// Checks that apply to every command, whatever its source.
 fn check_form(state: &State, command: &Command, now: DateTime<Utc>) -> Result<(), Refusal> {
     let Command {
         event_id,
@@ -216,7 +219,7 @@ fn check_form(state: &State, command: &Command, now: DateTime<Utc>) -> Result<()
         fact,
         ..
     } = command;
-    // before any other refusal could tell of it
+    // This check comes first, so that no other error reveals a hidden aggregate.
     if state
         .get(*aggregate_id)
         .is_some_and(|one| !one.head.public && !one.head.participants.contains(&actor.cooperative))
@@ -224,7 +227,8 @@ fn check_form(state: &State, command: &Command, now: DateTime<Utc>) -> Result<()
         return Err(unknown("aggregate", *aggregate_id));
     }
     let is_own = match fact {
-        // its actor's id is this very one, so it is of a kind that no other id is
+        // The actor's cooperative has this same id, so it can't be derived. Its UUID version keeps it apart from
+        // derived ids.
         Fact::CooperativeProposed(_) => event_id.get_version() != Some(uuid::Version::Sha1),
         _ => *event_id == actor.id_of(command.key_hash),
     };
@@ -259,7 +263,7 @@ fn event(command: &Command, now: DateTime<Utc>, head: &Head) -> Event {
         timestamp: now,
         fact: command.fact.clone(),
         valueflows: match (&command.fact, head.status) {
-            // a request that nobody has to confirm binds at once
+            // A request that needs no confirmation is binding immediately.
             (Fact::BookingRequested(_), Status::Confirmed) => ValueFlows::Commitment,
             (fact, _) => fact.valueflows(),
         },
@@ -299,7 +303,7 @@ fn blank(command: &Command, now: DateTime<Utc>) -> Head {
 
 fn open(step: &mut Step<'_>) -> Result<Body, Refusal> {
     let command = step.command;
-    // nobody chooses an id, which might be one that somebody else will need
+    // Ids are derived, so that nobody can take an id that someone else will need.
     let id = match &command.fact {
         Fact::MemberRegistered(enrolment) => Member::id(step.side(), enrolment.seat),
         _ => command.event_id,

@@ -1,4 +1,4 @@
-//! When the record is wrong or people disagree, something is added. Nothing is ever edited.
+//! Disputes and corrections. Both append events: the log is never edited.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -8,66 +8,66 @@ use crate::state::unknown;
 use crate::step::{Step, check_name};
 use crate::{Aggregate, Body, Fact, Head, Money, Refusal, Status, ensure};
 
-/// What somebody disagrees with.
+/// The grounds for a dispute.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Complaint {
-    /// The aggregate.
+    /// The disputed aggregate.
     pub about: Uuid,
-    /// Why, in a line.
+    /// A one-line reason.
     pub reason: String,
-    /// The cooperatives that it is with. For a member, the server puts in all that the aggregate affects.
+    /// The other parties. For a member's complaint, the server fills in all participants of the aggregate.
     #[serde(default)]
     pub against: Vec<Uuid>,
-    /// Whether all cooperatives read it. The server says so for mutual aid, whose annulment all must be able to check.
+    /// Whether all cooperatives can read it. The server sets this for mutual aid, so that all can verify an annulment.
     #[serde(default)]
     pub public: bool,
-    /// What shows it. A server puts here what each log says, word for word.
+    /// Supporting texts. When a server raises the dispute, it quotes each log verbatim.
     #[serde(default)]
     pub evidence: Vec<String>,
 }
 
-/// A way out.
+/// Proposed terms for ending a dispute.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Resolution {
-    /// What is agreed.
+    /// The text that the parties agree to.
     pub agreement: String,
-    /// Whether the dealing ends, with all that is still owed. Otherwise it goes on.
+    /// Whether to end the disputed agreement and cancel everything still owed. Otherwise it continues.
     #[serde(default)]
     pub annul: bool,
 }
 
-/// Why a dealing has ended.
+/// The grounds for annulling an agreement.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Annulment {
-    /// The dispute whose resolution says so.
+    /// The dispute whose resolution annuls it.
     pub dispute: Uuid,
 }
 
-/// What was wrong in an earlier event. It is one side's word, and changes nothing that is owed.
+/// Notes a mistake in an earlier event. It is one side's statement, and doesn't change what is owed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Correction {
-    /// That event's number in its stream.
+    /// The version of the mistaken event.
     pub version: u32,
-    /// What is right, in a line.
+    /// A one-line statement of what is correct.
     pub reason: String,
-    /// By how much an amount was too low; negative if it was too high.
+    /// The adjustment to an amount: positive if it was too low, negative if too high.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub amount: Option<Money>,
-    /// How long labour really took. It is confirmed anew.
+    /// The corrected duration of labour, which must then be confirmed again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub minutes: Option<u32>,
 }
 
-/// A disagreement. The server of whoever raises it writes it, so the other side can't keep it off the record.
+/// A disagreement. The complainant's server writes it, so the other side can't keep it off the record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Dispute {
-    /// What it is about.
+    /// The subject, parties and evidence.
     pub complaint: Complaint,
-    /// What is proposed, or was decided.
+    /// The resolution that is proposed or was adopted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub resolution: Option<Resolution>,
 }
@@ -75,7 +75,7 @@ pub struct Dispute {
 impl Dispute {
     pub(crate) fn open(step: &mut Step<'_>, complaint: &Complaint) -> Result<Self, Refusal> {
         step.titled("reason", &complaint.reason)?;
-        // not looked up here: the others may lack the aggregate, or have another version of it
+        // The aggregate isn't looked up, because other servers may lack it or have another version.
         step.between(step.side(), complaint.against.iter().copied())?;
         step.head.public = complaint.public;
         step.becomes(Status::Open);
@@ -118,7 +118,8 @@ impl Dispute {
         Ok(())
     }
 
-    /// Whether all that a dealing affects have decided, in this dispute, to end it.
+    /// Whether this dispute's resolution annuls `subject`. Every participant of the agreement must be a party to the
+    /// dispute.
     pub(crate) fn annuls(&self, head: &Head, subject: &Aggregate) -> bool {
         head.status == Status::Resolved
             && self.complaint.about == subject.head.id

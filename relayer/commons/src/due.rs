@@ -1,4 +1,4 @@
-//! What a server records by itself: what follows from time, from confirmations and from decisions.
+//! Commands that a server issues by itself, as a result of deadlines, confirmations and decisions.
 
 use chrono::{DateTime, Utc};
 
@@ -6,7 +6,7 @@ use crate::{
     Actor, Aggregate, Annulment, Body, Command, Fact, Head, Kind, Nothing, Proof, State, Status,
 };
 
-/// Commands that are due without asking a chain. Each is for its actor's server.
+/// Returns the commands that are due and need no chain query. Only the server of a command's actor may execute it.
 pub fn due(state: &State, now: DateTime<Utc>) -> impl Iterator<Item = Command> {
     state.pending().filter_map(move |one| {
         let head = &one.head;
@@ -41,7 +41,7 @@ pub fn due(state: &State, now: DateTime<Utc>) -> impl Iterator<Item = Command> {
     })
 }
 
-/// The command that records that an aggregate's motion was adopted.
+/// Builds the command that records the adoption of an aggregate's motion.
 pub fn carrying(aggregate: &Aggregate, proofs: Vec<Proof>) -> Command {
     let fact = match (aggregate.kind(), aggregate.head.status) {
         (Kind::Cooperative, _) => Fact::CooperativeRegistered,

@@ -1,4 +1,4 @@
-//! Commands and events.
+//! Commands, and the events that they produce.
 
 use chrono::{DateTime, TimeDelta, Utc};
 use serde::{Deserialize, Serialize};
@@ -7,19 +7,19 @@ use uuid::Uuid;
 
 use crate::{CostModel, Fact, Money, Proof, Refusal, Resource, State, ValueFlows, ensure};
 
-/// Who does something.
+/// The author of a command: a member, or a cooperative's server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Actor {
-    /// For which cooperative.
+    /// The cooperative that the actor acts for.
     pub cooperative: Uuid,
-    /// None for that cooperative's server.
+    /// Absent when the actor is the cooperative's server.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub member: Option<Uuid>,
 }
 
 impl Actor {
-    /// A cooperative's server.
+    /// Returns the actor that represents a cooperative's server.
     pub fn server(cooperative: Uuid) -> Self {
         Self {
             cooperative,
@@ -27,7 +27,7 @@ impl Actor {
         }
     }
 
-    /// The id of the event that comes of an idempotency key. Keys of different actors never meet.
+    /// Derives an event id from an idempotency key. Keys of different actors never collide.
     pub fn event_id(self, key: &str) -> Uuid {
         self.id_of(hashed(key))
     }
@@ -45,62 +45,63 @@ fn hashed(key: &str) -> Uuid {
     Uuid::new_v5(&Uuid::nil(), key.as_bytes())
 }
 
-/// A text signed by a group account (ADR-036).
+/// A signature by a group account (ADR-036).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Seal {
-    /// The group.
+    /// The address of the group.
     pub group: String,
-    /// A version of its charter that names the account.
+    /// A version of the group's charter that names the account.
     pub charter_version: u32,
-    /// The account.
+    /// The address of the signing account.
     pub account: String,
     /// Public key and signature, in base64.
     pub signature: String,
-    /// What a command was sealed for. The signature covers it.
+    /// The conditions under which a command was signed. The signature covers them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub caveats: Option<Caveats>,
 }
 
-/// What keeps another server from holding a command back until it costs more.
+/// Conditions that stop another server from delaying a command until it costs more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Caveats {
-    /// The latest time of its event, by the chain.
+    /// The latest chain time at which the command can be executed.
     pub until: DateTime<Utc>,
     /// For a booking, the price, deposit and cancellation rule that the booker saw.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cost_model: Option<CostModel>,
 }
 
-/// How long a sealed command is good. Two servers' nodes may be some blocks apart.
+/// How long a signed command is valid. It allows for two servers' nodes being a few blocks apart.
 const SEALED_FOR: TimeDelta = TimeDelta::minutes(10);
 
-/// The wish that a fact be recorded.
+/// A request to record a fact.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Command {
-    /// Of the event that it becomes.
+    /// The id of the resulting event.
     pub event_id: Uuid,
-    /// Of the idempotency key. The id follows from it, so that nobody can take an id that another will need.
+    /// The hash of the idempotency key. The event id is derived from it, so nobody can take an id that another actor
+    /// will need.
     pub key_hash: Uuid,
-    /// What it is about. What it creates has the event's id.
+    /// The target aggregate. Equal to `event_id` if the command creates one.
     pub aggregate_id: Uuid,
-    /// The version that the aggregate must still have.
+    /// If set, the command is refused unless the aggregate still has this version.
     pub expected_version: Option<u32>,
-    /// Who asks.
+    /// The author of the command.
     pub actor: Actor,
-    /// For what.
+    /// The fact to record.
     pub fact: Fact,
-    /// Decisions that were read from the chain. They never come from outside.
+    /// Decisions that the server read from the chain. They are never accepted from a client.
     #[serde(skip)]
     pub proofs: Vec<Proof>,
-    /// Of [`Command::sealed_text`], by the actor's cooperative, where another server writes the event.
+    /// The signature of [`Command::sealed_text`] by the actor's cooperative. Needed if another server writes the event.
     pub seal: Option<Seal>,
 }
 
 impl Command {
-    /// A command with an idempotency key, about an aggregate or else creating one.
+    /// Creates a command with an idempotency key. If `about` is `None`, the command creates an aggregate.
     pub fn new(actor: Actor, key: &str, about: Option<Uuid>, fact: Fact) -> Self {
         let event_id = actor.event_id(key);
         Self {
@@ -115,7 +116,7 @@ impl Command {
         }
     }
 
-    /// The cooperative whose server decides it.
+    /// Returns the cooperative whose server decides the command.
     pub fn home(&self, state: &State) -> Uuid {
         let near = match &self.fact {
             _ if self.aggregate_id != self.event_id => self.aggregate_id,
@@ -129,14 +130,14 @@ impl Command {
             .map_or(self.actor.cooperative, |one| one.head.home)
     }
 
-    /// What must be the same when its key comes again.
+    /// Returns the canonical text of the command. It must be the same when an idempotency key is used again.
     pub fn statement(&self) -> String {
         let said =
             serde_json::to_string(&(self.event_id, self.aggregate_id, self.actor, &self.fact));
         format!("folkmoot command {}", said.unwrap_or_default())
     }
 
-    /// The caveats to seal it with, by what the actor's server knows now.
+    /// Returns the caveats to sign the command with, based on the current state of the actor's server.
     pub fn caveats(&self, state: &State, now: DateTime<Utc>) -> Caveats {
         Caveats {
             until: now + SEALED_FOR,
@@ -144,7 +145,7 @@ impl Command {
         }
     }
 
-    /// What is signed to seal it with these caveats.
+    /// Returns the text to sign for the command with these caveats.
     pub fn text_to_seal(&self, caveats: Option<Caveats>) -> String {
         match caveats {
             Some(caveats) => {
@@ -155,7 +156,7 @@ impl Command {
         }
     }
 
-    /// What its seal must be a signature of.
+    /// Returns the text that the command's seal must be a signature of.
     pub fn sealed_text(&self) -> String {
         self.text_to_seal(self.sealed_for())
     }
@@ -184,7 +185,7 @@ impl Command {
         self.seal.as_ref()?.caveats
     }
 
-    /// The resource that it books.
+    /// Returns the resource that the command books, if it is offered to the actor.
     fn booked<'s>(&self, state: &'s State) -> Option<&'s Resource> {
         let (Fact::BookingRequested(request) | Fact::BookingQueued(request)) = &self.fact else {
             return None;
@@ -194,44 +195,45 @@ impl Command {
     }
 }
 
-/// Something that happened in the commons.
+/// An entry in an aggregate's stream.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Event {
-    /// Its id.
+    /// Unique across all servers.
     pub event_id: Uuid,
-    /// Of the idempotency key. The id follows from it, so that nobody can take an id that another will need.
+    /// The hash of the idempotency key. The event id is derived from it, so nobody can take an id that another actor
+    /// will need.
     pub key_hash: Uuid,
-    /// Its stream.
+    /// The aggregate whose stream the event belongs to.
     pub aggregate_id: Uuid,
-    /// Its number in the stream, from 1.
+    /// Its number in the stream, counted from 1.
     pub version: u32,
-    /// When, by the chain's time.
+    /// The chain time at which it was recorded.
     pub timestamp: DateTime<Utc>,
-    /// What.
+    /// The type and data of the event.
     #[serde(flatten)]
     pub fact: Fact,
-    /// What ValueFlows calls it.
+    /// Its class in the ValueFlows vocabulary.
     pub valueflows: ValueFlows,
-    /// Who.
+    /// The author of the command.
     pub initiator: Actor,
     /// The cooperative whose server wrote it.
     pub home: Uuid,
     /// The cooperatives that it affects.
     pub participants: Vec<Uuid>,
-    /// Whether all others may read it too.
+    /// Whether all other cooperatives may read it too.
     pub public: bool,
-    /// The money that it is about.
+    /// The price, payment or other sum involved.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub amount: Option<Money>,
-    /// The decisions that it rests on.
+    /// The on-chain decisions that authorize it.
     pub governance_approval: Vec<Proof>,
-    /// By the initiator's cooperative, where another server wrote it.
+    /// The signature of the initiator's cooperative, if another cooperative's server wrote the event.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seal: Option<Seal>,
 }
 
 impl Event {
-    /// The command that it came of.
+    /// Reconstructs the command that produced the event.
     pub fn command(&self) -> Command {
         Command {
             event_id: self.event_id,
@@ -245,7 +247,7 @@ impl Event {
         }
     }
 
-    /// A participant whose decision it lacks.
+    /// Returns a participant for which the event has no proof of a decision.
     pub fn unproven(&self) -> Option<Uuid> {
         self.participants.iter().copied().find(|one| {
             self.governance_approval

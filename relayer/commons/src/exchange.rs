@@ -1,4 +1,4 @@
-//! A resource for money, barter or hours, as in appendix A of the ICN document.
+//! Exchanges: the use of a resource in return for money, barter or hours, as in appendix A of the ICN document.
 
 use chrono::{DateTime, Datelike, NaiveDate, TimeDelta, Utc};
 use chrono_tz::Tz;
@@ -11,29 +11,30 @@ use crate::schedule::{MAX_DAYS, MAX_DAYS_AHEAD, YEARS, local, midnight};
 use crate::step::{Mode, Step, check_name};
 use crate::{Fact, Money, Period, Refusal, Status, ensure};
 
-/// What both cooperatives decide on.
+/// The terms that both cooperatives vote on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ExchangeProposal {
-    /// The resource.
+    /// The resource to be used.
     pub resource_id: Uuid,
-    /// Who wants it.
+    /// The cooperative that wants the resource.
     pub requesting_cooperative: Uuid,
-    /// Who owns it.
+    /// The cooperative that owns the resource.
     pub offering_cooperative: Uuid,
-    /// The days that it reserves, from its proposal on. Times within them are booked under the exchange.
+    /// The days to reserve, which are held as soon as the exchange is proposed. Periods within them are booked under
+    /// the exchange.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub requested_period: Option<Days>,
-    /// What is given in return.
+    /// What the requesting cooperative gives in return.
     #[serde(default)]
     pub exchange_terms: ExchangeTerms,
-    /// What for.
+    /// What the resource will be used for.
     #[serde(default)]
     pub purpose: String,
-    /// Whether it is insured.
+    /// Whether the use is insured.
     #[serde(default)]
     pub insurance_arranged: bool,
-    /// What both sides confirm, in order. Without any, the whole is one step.
+    /// The steps that both sides confirm, in order. If empty, the whole exchange is one step.
     #[serde(default)]
     pub steps: Vec<String>,
 }
@@ -42,9 +43,9 @@ pub struct ExchangeProposal {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Days {
-    /// The first.
+    /// The first day.
     pub start_date: NaiveDate,
-    /// The last.
+    /// The last day, inclusive.
     pub end_date: NaiveDate,
 }
 
@@ -54,7 +55,8 @@ impl Days {
             && local(zone, period.end - TimeDelta::seconds(1)).date() <= self.end_date
     }
 
-    /// Earlier releases accepted any dates. Those beyond today's limits reserve nothing.
+    /// Whether the days are within today's limits. Earlier releases accepted any dates, and those outside reserve
+    /// nothing.
     pub(crate) fn is_reservable(self) -> bool {
         YEARS.contains(&self.start_date.year()) && self.count() <= MAX_DAYS
     }
@@ -97,31 +99,31 @@ impl Days {
 #[serde(deny_unknown_fields)]
 #[serde(default)]
 pub struct ExchangeTerms {
-    /// In the smallest unit of the offering cooperative's currency.
+    /// Money, in the smallest unit of the offering cooperative's currency.
     pub cost_sharing_amount: i64,
     /// Goods or services.
     pub barter_offered: String,
-    /// Work.
+    /// Hours of work.
     pub labor_exchange_hours: u32,
 }
 
-/// Which step is confirmed.
+/// Identifies the step of an exchange to confirm.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct StepDone {
-    /// Its number, from 1.
+    /// The step's number, counted from 1.
     pub step: usize,
 }
 
-/// A resource for money, barter or hours.
+/// The use of a resource in return for money, barter or hours of work.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Exchange {
-    /// Its terms.
+    /// The terms as proposed.
     pub proposal: ExchangeProposal,
-    /// The resource's deposit when it was proposed, which holds for each booking under it.
+    /// The resource's deposit when the exchange was proposed. It applies to each booking under the exchange.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub deposit: Option<Money>,
-    /// The steps that both sides have confirmed.
+    /// The number of steps that both sides have confirmed.
     pub steps_done: usize,
 }
 

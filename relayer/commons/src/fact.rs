@@ -1,4 +1,4 @@
-//! Everything that can happen, in one table.
+//! The table of event types, with each type's data, ValueFlows class and required permission.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -11,31 +11,31 @@ use crate::{
 };
 
 crate::words! {
-    /// What an event is in the vocabulary of ValueFlows.
+    /// The class of an event in the ValueFlows vocabulary.
     ValueFlows {
-        /// About a cooperative or a member.
+        /// Concerns a cooperative or a member.
         Agent = "vf:Agent",
-        /// About something that is shared.
+        /// Concerns a shared resource.
         Resource = "vf:EconomicResource",
-        /// Something is wished for. It binds nobody.
+        /// A request or an offer, which is not binding.
         Intent = "vf:Intent",
-        /// Something is promised. Its proofs are the `vf:Agreement`.
+        /// A promise. Its proofs are the `vf:Agreement`.
         Commitment = "vf:Commitment",
-        /// Something was done.
+        /// An action that has taken place.
         Event = "vf:EconomicEvent",
-        /// Somebody holds that the record is not right.
+        /// A claim that the record is wrong.
         Claim = "vf:Claim",
     }
 }
 
-/// The data of a fact that its name says all about.
+/// The empty data of a fact that needs only its name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Nothing {}
 
 macro_rules! facts {
     ($(#[doc = $doc:tt] $variant:ident($data:ident) = $name:tt, $flow:ident, $permission:ident;)+) => {
-        /// What a command asks for and an event records.
+        /// The change that a command requests and an event records.
         #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
         #[serde(tag = "event_type", content = "data")]
         pub enum Fact {
@@ -43,24 +43,24 @@ macro_rules! facts {
         }
 
         impl Fact {
-            /// The names of all.
+            /// Every `event_type`.
             pub const NAMES: &[&str] = &[$($name),+];
 
-            /// Its `event_type`.
+            /// Returns the `event_type`.
             pub const fn name(&self) -> &'static str {
                 match self {
                     $(Self::$variant(_) => $name,)+
                 }
             }
 
-            /// What ValueFlows calls it.
+            /// Returns the class in the ValueFlows vocabulary.
             pub const fn valueflows(&self) -> ValueFlows {
                 match self {
                     $(Self::$variant(_) => ValueFlows::$flow,)+
                 }
             }
 
-            /// What it takes to ask for it.
+            /// Returns the permission needed to request this fact.
             pub const fn permission(&self) -> Permission {
                 match self {
                     $(Self::$variant(_) => Permission::$permission,)+
@@ -71,7 +71,7 @@ macro_rules! facts {
 }
 
 impl Fact {
-    /// Returns the opening hours that it sets.
+    /// Returns the opening hours that the fact sets.
     pub fn schedule(&self) -> &[Recurrence] {
         match self {
             Self::ResourceRegistered(one) | Self::ResourceRevised(one) => {
@@ -81,14 +81,14 @@ impl Fact {
         }
     }
 
-    /// Returns the number of days that are examined to compile its opening hours. It compiles them to find out.
+    /// Returns the number of days examined to compile the fact's opening hours. It compiles them to find out.
     pub fn schedule_cost(&self) -> usize {
-        // a longer schedule is refused before it is compiled
+        // A longer schedule is refused before it is compiled.
         let rules = self.schedule().iter().take(MAX_RULES);
         rules.map(Recurrence::cost).sum()
     }
 
-    /// Whether it always puts terms to a vote. A cancellation and a return do so only where something is owed.
+    /// Whether the fact always puts terms to a vote. A cancellation or a return does so only if money is owed.
     pub const fn proposes(&self) -> bool {
         matches!(
             self,
@@ -104,84 +104,84 @@ impl Fact {
 }
 
 facts! {
-    /// A seat of a group proposes that it takes part.
+    /// A member of a group proposes that it joins the commons.
     CooperativeProposed(Registration) = "cooperative_proposed", Agent, Apply;
-    /// Other arrangements are proposed.
+    /// A member proposes new arrangements for a cooperative.
     ArrangementsProposed(Arrangements) = "cooperative_arrangements_proposed", Agent, TakePart;
-    /// The group has decided for either.
+    /// The group has adopted its registration or its new arrangements.
     CooperativeRegistered(Nothing) = "cooperative_registered", Agent, Conclude;
-    /// The holder of a seat takes part.
+    /// The holder of a seat registers as a member.
     MemberRegistered(Enrolment) = "member_registered", Agent, Conclude;
-    /// Their email address and skills, encrypted.
+    /// A member's encrypted email address and skills are replaced.
     ProfileChanged(Profile) = "member_profile_changed", Agent, Conclude;
-    /// The key to all their profiles is destroyed.
+    /// The key to all versions of a member's profile is destroyed.
     MemberErased(Nothing) = "member_erased", Agent, Conclude;
-    /// Their roles from now on.
+    /// A member's roles are replaced.
     RolesAssigned(Roles) = "member_roles_assigned", Agent, AssignRoles;
-    /// A cooperative offers something.
+    /// A cooperative offers a resource.
     ResourceRegistered(Resource) = "resource_registered", Resource, Offer;
-    /// It is offered on other terms. Bookings keep theirs.
+    /// A resource's terms change. Existing bookings keep their terms.
     ResourceRevised(Resource) = "resource_revised", Resource, Offer;
-    /// A time is asked for, and held until all have confirmed.
+    /// A member requests a period, which is held until all parties have confirmed.
     BookingRequested(BookingRequest) = "booking_requested", Intent, TakePart;
-    /// The same, on the waiting list.
+    /// A member joins the waiting list for a period.
     BookingQueued(BookingRequest) = "booking_queued", Intent, TakePart;
-    /// Its time has become free, and is held for it.
+    /// The period of a waiting booking has become free, and is held for it.
     BookingOffered(Nothing) = "booking_offered", Intent, Conclude;
-    /// One cooperative confirms it.
+    /// One cooperative confirms a booking.
     BookingConfirmed(Nothing) = "booking_confirmed", Commitment, Represent;
-    /// It is given up, late perhaps and for a fee.
+    /// A booking is cancelled. A late cancellation may cost a fee.
     BookingCancelled(Nothing) = "booking_cancelled", Commitment, Represent;
     /// One side confirms the hand-over.
     BookingHandedOver(Nothing) = "booking_handed_over", Event, Represent;
-    /// One side confirms the return, and the damage.
+    /// One side confirms the return, and any damage.
     BookingReturned(Return) = "booking_returned", Event, Represent;
-    /// Terms are proposed to both cooperatives.
+    /// An exchange is proposed to both cooperatives.
     ExchangeProposed(ExchangeProposal) = "resource_exchange_proposed", Intent, TakePart;
-    /// Both have decided for them.
+    /// Both cooperatives have approved the exchange.
     ExchangeApproved(Nothing) = "resource_exchange_approved", Commitment, Conclude;
-    /// One side confirms a step.
+    /// One side confirms a step of the exchange.
     ExchangeStepConfirmed(StepDone) = "resource_exchange_step_confirmed", Event, Represent;
-    /// Both have confirmed all steps.
+    /// Both sides have confirmed all steps.
     ExchangeExecuted(Nothing) = "resource_exchange_executed", Event, Conclude;
-    /// One side confirms that barter and hours were given.
+    /// One side confirms that the barter and the hours of work were delivered.
     ExchangeCompensated(Nothing) = "resource_exchange_compensated", Event, Represent;
-    /// Nothing is owed any more.
+    /// Nothing more is owed for the exchange.
     ExchangeSettled(Nothing) = "resource_exchange_settled", Event, Conclude;
     /// A cooperative asks all others for help.
     AidRequested(AidRequest) = "mutual_aid_requested", Intent, TakePart;
-    /// Another one offers it.
+    /// Another cooperative offers help.
     AidOffered(AidOffer) = "mutual_aid_offered", Intent, TakePart;
-    /// An offer is put to both cooperatives.
+    /// An offer of help is put to a vote in both cooperatives.
     AidAccepted(AidAcceptance) = "mutual_aid_accepted", Intent, Represent;
-    /// Both have decided for it.
+    /// Both cooperatives have approved the offer.
     AidApproved(Nothing) = "mutual_aid_approved", Commitment, Conclude;
     /// The help has arrived.
     AidFulfilled(Nothing) = "mutual_aid_fulfilled", Event, Represent;
-    /// A member has worked.
+    /// A member records work that they did.
     LabourRecorded(Labour) = "labor_contribution_recorded", Event, TakePart;
-    /// Somebody else, of the cooperative that it was for, says so too.
+    /// Another member, from the cooperative that benefited, confirms the work.
     LabourConfirmed(Nothing) = "labor_contribution_confirmed", Event, TakePart;
     /// Several cooperatives are asked to pay for something together.
     InvestmentProposed(InvestmentProposal) = "infrastructure_investment_proposed", Intent, TakePart;
-    /// All have decided for it.
+    /// All cooperatives have approved the investment.
     InvestmentApproved(Nothing) = "infrastructure_investment_approved", Commitment, Conclude;
-    /// Its recipient asks for the next tranche.
+    /// The recipient of an investment requests the next tranche.
     TrancheCalled(Nothing) = "infrastructure_tranche_called", Commitment, Represent;
     /// A treasury has paid what it owed.
     PaymentMade(Nothing) = "payment_made", Event, Conclude;
-    /// What binds nobody yet is taken back.
+    /// Something that is not yet binding is withdrawn.
     Withdrawn(Nothing) = "withdrawn", Intent, Represent;
-    /// What nobody confirmed or decided in time is over.
+    /// The deadline for a confirmation or a decision has passed.
     Lapsed(Nothing) = "lapsed", Intent, Conclude;
-    /// An earlier event was wrong. It stays as it is.
+    /// A mistake in an earlier event is noted. That event stays unchanged.
     Corrected(Correction) = "correction_recorded", Claim, Represent;
-    /// A member disagrees, or a server has found a difference.
+    /// A member disagrees, or a server has found that two logs differ.
     DisputeRaised(Complaint) = "dispute_raised", Claim, TakePart;
-    /// A way out is put to all its parties.
+    /// A resolution is put to a vote of all parties to the dispute.
     ResolutionProposed(Resolution) = "dispute_resolution_proposed", Intent, Represent;
-    /// All have decided for it.
+    /// All parties have adopted the resolution.
     DisputeResolved(Nothing) = "dispute_resolved", Commitment, Conclude;
-    /// A dispute's resolution has ended it, and nothing more is owed.
+    /// A dispute's resolution has ended the agreement, and nothing more is owed.
     Annulled(Annulment) = "annulled", Commitment, Conclude;
 }

@@ -1,4 +1,4 @@
-//! Something that several cooperatives pay for, tranche by tranche.
+//! Investments: projects that several cooperatives pay for in tranches.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -7,29 +7,29 @@ use uuid::Uuid;
 use crate::step::Step;
 use crate::{Fact, Money, Refusal, Share, Status, ensure};
 
-/// What all who pay, and whoever is paid, decide on.
+/// The terms that the payers and the recipient vote on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct InvestmentProposal {
-    /// What is built or bought.
+    /// A one-line summary of what will be built or bought.
     pub title: String,
-    /// More about it.
+    /// Further details.
     #[serde(default)]
     pub description: String,
-    /// The cooperative that is paid, and sees to it.
+    /// The cooperative that receives the money and runs the project.
     pub recipient: Uuid,
-    /// Who bears each tranche.
+    /// How each tranche is split among the payers.
     pub shares: Vec<Share>,
-    /// In the order in which they are called.
+    /// The instalments, in the order in which they are called.
     pub tranches: Vec<Money>,
 }
 
-/// Something that several pay for.
+/// A project that several cooperatives pay for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Investment {
-    /// Its terms.
+    /// The terms as proposed.
     pub proposal: InvestmentProposal,
-    /// The tranches that all have paid.
+    /// The number of tranches paid in full.
     pub tranches_paid: usize,
 }
 

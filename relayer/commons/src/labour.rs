@@ -1,4 +1,4 @@
-//! Work that a member has done, and somebody else has seen.
+//! Labour: work that one member records and another confirms.
 
 use chrono::{Datelike, NaiveDate};
 use serde::{Deserialize, Serialize};
@@ -12,17 +12,17 @@ const MAX_MINUTES: u32 = 24 * 60;
 /// An earlier date is a typing error.
 const FIRST_YEAR: i32 = 2000;
 
-/// A day's work on one thing.
+/// One day's work on one task.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Labour {
-    /// What was done.
+    /// A one-line description of the work.
     pub work: String,
-    /// For which cooperative.
+    /// The cooperative that the work was for.
     pub beneficiary: Uuid,
-    /// On which day.
+    /// The day of the work.
     pub date: NaiveDate,
-    /// For how long.
+    /// The duration, from 1 to 1,440 minutes.
     pub minutes: u32,
 }
 
@@ -30,7 +30,7 @@ impl Labour {
     pub(crate) fn open(&self, step: &mut Step<'_>) -> Result<Self, Refusal> {
         step.titled("work", &self.work)?;
         step.between(step.side(), [self.beneficiary])?;
-        // in the east it is tomorrow already
+        // Allow one day ahead, because it may already be tomorrow in the member's time zone.
         ensure!(
             (self.date - step.now.date_naive()).num_days() <= 1,
             Invalid,
@@ -49,7 +49,7 @@ impl Labour {
         Ok(labour)
     }
 
-    /// Says how long it took, which is then to be confirmed.
+    /// Sets the duration, which the beneficiary must then confirm.
     pub(crate) fn takes(&mut self, step: &mut Step<'_>, minutes: u32) -> Result<(), Refusal> {
         ensure!(
             (1..=MAX_MINUTES).contains(&minutes),

@@ -1,13 +1,16 @@
-//! What cooperatives share, exchange and owe each other. Pure: no clock, no storage, no chain.
+//! The rules for resources, labour and money that cooperatives share. This crate is pure: it has no clock, storage or
+//! chain.
 //!
 //! ```text
 //! command + state ─► authorize ─► decide ─► event + aggregate, or a refusal that names the rule
 //! ```
 //!
-//! A [`Command`] asks for a [`Fact`] to be recorded. Every [`Aggregate`] is written by the server of one cooperative, its
-//! home; the others [`replay`] its events by the same rules. What needs a vote carries a [`Motion`] until each cooperative
-//! that it binds has a [`Proof`]. Names on the wire are those of the Intercooperative Network (ICN). `docs/commons.md` draws
-//! the state machines.
+//! A [`Command`] asks for a [`Fact`] to be recorded. Each [`Aggregate`] is written by the server of one cooperative,
+//! its home. Other servers [`replay`] its events under the same rules. An aggregate that needs a vote has a [`Motion`]
+//! until there is a [`Proof`] for each cooperative that it binds. Names on the wire follow the Intercooperative Network
+//! (ICN). `docs/commons.md` shows the state machines.
+//!
+//! The modules form layers. `model` has the data types, `state` stores and indexes them, and `rules` decides commands.
 
 mod access;
 mod aggregate;
@@ -60,7 +63,9 @@ pub use state::{State, Undo};
 pub use step::{DECIDING, MAX_LIST, MAX_NAME, MAX_TEXT};
 pub use uuid::Uuid;
 
-/// An enum of plain words, each with its name on the wire.
+/// Defines an enum that is serialized, displayed and parsed as one string for each variant.
+///
+/// It is in this module because parsing fails with a [`Refusal`], whose [`Rule`] is itself such an enum.
 macro_rules! words {
     ($(#[doc = $about:tt])+ $name:ident { $($(#[doc = $doc:tt])+ $variant:ident = $word:tt,)+ }) => {
         $(#[doc = $about])+
@@ -71,10 +76,10 @@ macro_rules! words {
         }
 
         impl $name {
-            /// All, in order.
+            /// Every variant, in declaration order.
             pub const ALL: &[Self] = &[$(Self::$variant),+];
 
-            /// Its name on the wire.
+            /// Returns the name used on the wire.
             pub const fn as_str(self) -> &'static str {
                 match self {
                     $(Self::$variant => $word,)+

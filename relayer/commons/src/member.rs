@@ -1,4 +1,4 @@
-//! The holder of a seat. Only their own cooperative reads of them.
+//! Members: the holders of a cooperative's seats. Other cooperatives can't read them.
 
 use std::collections::BTreeSet;
 
@@ -9,15 +9,16 @@ use uuid::Uuid;
 use crate::step::Step;
 use crate::{Fact, Refusal, Role, ensure};
 
-/// Which seat takes part.
+/// Identifies the seat that registers as a member.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Enrolment {
-    /// Its number in the cooperative's group.
+    /// The seat's number in the cooperative's group.
     pub seat: u32,
 }
 
-/// Personal data, under a key of that member alone. Once the key is destroyed nobody reads it, and every hash still holds.
+/// Personal data, encrypted with a key for this member only. Destroying the key erases the data and keeps every hash
+/// valid.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Profile {
@@ -25,7 +26,7 @@ pub struct Profile {
     pub ciphertext: String,
 }
 
-/// The roles that a steward gives.
+/// The roles that a steward assigns to a member.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Roles {
@@ -33,20 +34,20 @@ pub struct Roles {
     pub roles: BTreeSet<Role>,
 }
 
-/// The holder of a seat.
+/// The registered holder of a seat.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Member {
-    /// The seat.
+    /// The seat's number in the cooperative's group.
     pub seat: u32,
-    /// What they were given.
+    /// The roles assigned to the member.
     pub roles: BTreeSet<Role>,
-    /// What they tell of themselves.
+    /// Absent if it was never set or has been erased.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub profile: Option<Profile>,
 }
 
 impl Member {
-    /// The id of a seat's member, which outlasts a change of wallets.
+    /// Derives the id of a seat's member. It stays the same when the seat's wallets change.
     pub fn id(cooperative: Uuid, seat: u32) -> Uuid {
         Uuid::new_v5(&cooperative, format!("seat {seat}").as_bytes())
     }

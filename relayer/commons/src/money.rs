@@ -9,22 +9,22 @@ use utoipa::ToSchema;
 
 use crate::{Refusal, Rule, ensure};
 
-/// Far below 2⁵³, so that JavaScript reads every amount and every sum of a list exactly.
+/// Far below 2⁵³, so that JavaScript represents every amount, and the sum of any list, exactly.
 const MAX_CENTS: i64 = 10_000_000_000_000;
 
-/// A currency of ISO 4217, such as `EUR`.
+/// An ISO 4217 currency code, such as `EUR`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(try_from = "String", into = "&str")]
 #[schema(value_type = String, example = "EUR")]
 pub struct Currency(iso_currency::Currency);
 
 impl Currency {
-    /// Digits behind the decimal point.
+    /// Returns the number of digits after the decimal point.
     pub fn decimals(self) -> usize {
         self.0.exponent().unwrap_or(0).into()
     }
 
-    /// So many of its smallest unit.
+    /// Creates an amount from a number of the currency's smallest unit.
     pub fn cents(self, cents: i64) -> Money {
         Money {
             cents,
@@ -65,19 +65,19 @@ impl fmt::Display for Currency {
     }
 }
 
-/// An amount. As text it is `12.50 EUR`.
+/// An amount of money, written as `12.50 EUR` in text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Money {
     /// In the currency's smallest unit.
     pub cents: i64,
-    /// The currency.
+    /// Determines the size of the smallest unit.
     pub currency: Currency,
 }
 
 impl Money {
-    /// Shares by largest remainder, which add up to the whole. Of equal remainders the first gets the cent. Without any
-    /// weight there are no shares.
+    /// Splits the amount by the largest remainder method, so that the shares add up exactly. Ties go to the earlier
+    /// share. Returns no shares if the weights add up to zero.
     pub fn split(self, weights: &[u32]) -> Vec<Self> {
         let whole: i128 = weights.iter().copied().map(i128::from).sum();
         if whole == 0 {
@@ -93,7 +93,7 @@ impl Money {
         for (nth, _) in order.into_iter().zip(0..left) {
             shares[nth] += 1;
         }
-        // no share is larger than the whole
+        // The cast is safe, because no share is larger than the whole.
         shares
             .into_iter()
             .map(|share| self.currency.cents(share as i64))
@@ -110,7 +110,7 @@ impl Money {
         Ok(self)
     }
 
-    /// Checks an amount that is to be paid to somebody who takes this currency.
+    /// Checks an amount that is payable to a cooperative that accepts the currency `taken`.
     pub(crate) fn check(self, what: &str, taken: Currency) -> Result<Self, Refusal> {
         ensure!(
             self.cents >= 0,

@@ -1,4 +1,4 @@
-//! What cooperatives are asked to decide, and the proof that they did.
+//! Motions that cooperatives vote on, and proofs of their decisions.
 
 use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
@@ -7,44 +7,45 @@ use uuid::Uuid;
 
 use crate::{Money, Refusal, Rule, ensure};
 
-/// A document that some cooperatives must adopt on chain. Only its name, title and hash go there.
+/// A document that cooperatives must adopt on chain. Only its name, title and hash are stored there.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Motion {
-    /// Its name: `icn:` and the id of the event that moved it. So no decision is good for another event.
+    /// The document's name: `icn:` and the id of the event that proposed it. A decision can't be reused for another
+    /// event.
     pub document: String,
-    /// Its title.
+    /// The title shown on chain.
     pub title: String,
     /// The terms, as JSON.
     pub text: String,
-    /// Of the text, in hex.
+    /// The hash of `text`, in hex.
     pub sha256: String,
-    /// Since when it waits.
+    /// When the motion was proposed.
     pub moved_at: DateTime<Utc>,
-    /// Who must adopt it.
+    /// The cooperatives that must adopt it.
     pub deciders: Vec<Uuid>,
-    /// What each has still to pay. A payment adopts it by having it as its text.
+    /// The outstanding payments. A paying proposal adopts the motion by having it as its text.
     pub payments: Vec<Payment>,
 }
 
-/// Money from one treasury to another.
+/// A transfer from one treasury to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Payment {
     /// The cooperative that pays.
     pub from: Uuid,
-    /// The one that is paid.
+    /// The cooperative that is paid.
     pub to: Uuid,
-    /// How much.
+    /// In the recipient's currency.
     pub amount: Money,
 }
 
-/// A decision on chain by which a cooperative adopted a document.
+/// An on-chain decision by which a cooperative adopted a document.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 pub struct Proof {
-    /// The cooperative that it binds.
+    /// The cooperative that the decision binds.
     pub cooperative: Uuid,
-    /// Its own group, or the network's where it was a party.
+    /// The deciding group: the cooperative's own, or the network's if the cooperative was a party to the proposal.
     pub group: String,
-    /// The proposal.
+    /// The proposal's number in that group.
     pub proposal: u64,
     /// The proposal's version.
     pub version: u32,
@@ -52,19 +53,19 @@ pub struct Proof {
     pub content_hash: String,
     /// The document's name.
     pub document: String,
-    /// The document's version; none for a payment, whose text it is.
+    /// The document's version. Absent for a payment, where the document is the proposal's text.
     pub document_version: Option<u32>,
     /// The document's hash, in hex.
     pub sha256: String,
-    /// The block in which it was adopted.
+    /// The height of the block in which it was adopted.
     pub height: u64,
 }
 
 impl Motion {
-    /// What the names of all motions' documents begin with.
+    /// The prefix of every motion's document name.
     pub const PREFIX: &str = "icn:";
 
-    /// One proof for each decider.
+    /// Returns one proof for each decider, or an error if any is missing.
     pub(crate) fn proven_by(&self, proofs: &[Proof]) -> Result<Vec<Proof>, Refusal> {
         self.deciders
             .iter()
@@ -72,7 +73,7 @@ impl Motion {
             .collect()
     }
 
-    /// Strikes off the first payment that has a proof.
+    /// Removes and returns the first outstanding payment that has a proof.
     pub(crate) fn take_payment(&mut self, proofs: &[Proof]) -> Result<(Payment, Proof), Refusal> {
         let mut proven = self
             .payments

@@ -1,47 +1,47 @@
-//! Why something is not done.
+//! The error type of the commons, and the macros that produce it.
 
 crate::words! {
-    /// The rule that stands in the way.
+    /// The rule that a request breaks.
     Rule {
-        /// A value is outside of its limits.
+        /// A value is malformed or outside its limits.
         Invalid = "invalid",
-        /// Only a correction has a negative amount.
+        /// Only a correction can have a negative amount.
         NegativeAmount = "invalid-negative-amount",
-        /// An amount is in another currency than its payee takes.
+        /// An amount is not in the payee's currency.
         OtherCurrency = "other-currency",
-        /// There is no such thing, or the caller may not know of it.
+        /// The item doesn't exist, or is hidden from the caller.
         Unknown = "unknown",
-        /// Nobody has signed in.
+        /// The caller is not signed in.
         SignedOut = "signed-out",
         /// None of the caller's roles has the permission.
         Forbidden = "forbidden",
-        /// It is for another cooperative to say.
+        /// Only another cooperative can take this step.
         OtherSide = "other-side",
-        /// Labour is confirmed by somebody else.
+        /// Members can't confirm their own labour.
         OwnLabour = "own-labour",
         /// It is too early or too late for this step.
         OutOfTurn = "out-of-turn",
-        /// It exists already.
+        /// The item already exists.
         Duplicate = "duplicate",
-        /// The idempotency key was used for something else.
+        /// The idempotency key was used for a different request.
         KeyReused = "key-reused",
         /// The aggregate has changed since the caller read it.
         Stale = "stale",
-        /// Bookings never overlap.
+        /// The period is already reserved.
         Taken = "taken",
         /// The resource is not offered at that time.
         Closed = "closed",
-        /// What binds a cooperative needs its decision.
+        /// A commitment needs a decision by each cooperative that it binds.
         Unproven = "unproven",
-        /// A dispute holds it.
+        /// An open dispute has suspended the agreement.
         Disputed = "disputed",
-        /// A database, a node or another server is gone. The same command may be sent again.
+        /// A database, a node or another server is unreachable. It is safe to send the same command again.
         Unavailable = "unavailable",
     }
 }
 
 impl Rule {
-    /// A refusal by this rule.
+    /// Creates a [`Refusal`] under this rule, with an explanation.
     pub fn because(self, detail: impl ToString) -> Refusal {
         Refusal {
             rule: self,
@@ -49,7 +49,7 @@ impl Rule {
         }
     }
 
-    /// Its HTTP status.
+    /// Returns the HTTP status code.
     pub const fn status(self) -> u16 {
         match self {
             Self::SignedOut => 401,
@@ -68,17 +68,17 @@ impl Rule {
     }
 }
 
-/// Why something is not done. Nothing has changed.
+/// The error for a refused request. A refused request changes nothing.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{detail}")]
 pub struct Refusal {
-    /// The rule.
+    /// The machine-readable reason.
     pub rule: Rule,
-    /// The thing, the limit and the value, in English.
+    /// An English explanation that names the item, the limit and the value.
     pub detail: String,
 }
 
-/// Returns a [`Refusal`] by a [`Rule`] unless a condition holds.
+/// Returns early with a [`Refusal`] under a [`Rule`] unless the condition holds.
 #[macro_export]
 macro_rules! ensure {
     ($holds:expr, $rule:ident, $($detail:tt)+) => {

@@ -1,4 +1,4 @@
-//! The totals that the ICN asks of a pilot, from nothing but events.
+//! The statistics that the ICN requires of a pilot, computed from events alone.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,24 +8,24 @@ use uuid::Uuid;
 
 use crate::{Event, Fact, GovernanceModel};
 
-/// What a log amounts to.
+/// Totals over an event log.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Report {
-    /// Cooperatives that take part.
+    /// The number of registered cooperatives.
     pub cooperatives: u64,
-    /// Their ways to decide.
+    /// The decision models that they use.
     pub governance_models: BTreeSet<GovernanceModel>,
-    /// Members who have registered.
+    /// The number of registered members.
     pub members: u64,
-    /// Decisions on chain that events rest on, each counted once.
+    /// The number of distinct on-chain decisions that events refer to.
     pub decisions: u64,
-    /// All events.
+    /// The total number of events.
     pub events: u64,
-    /// Those that affect more than one cooperative.
+    /// The number of events that affect more than one cooperative.
     pub intercooperative_events: u64,
-    /// Bookings that were given their time.
+    /// The number of bookings that were granted their period.
     pub bookings: u64,
-    /// What treasuries paid each other, in the smallest unit of each currency.
+    /// The payments between treasuries, summed by currency in its smallest unit.
     pub paid: BTreeMap<String, i64>,
     #[serde(skip)]
     applicants: BTreeMap<Uuid, GovernanceModel>,
@@ -34,7 +34,7 @@ pub struct Report {
 }
 
 impl Report {
-    /// Takes in the next event.
+    /// Adds the next event of the log to the totals.
     pub fn add(&mut self, event: &Event) {
         self.events += 1;
         self.intercooperative_events += u64::from(event.participants.len() > 1);

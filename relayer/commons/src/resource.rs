@@ -1,4 +1,4 @@
-//! What a cooperative offers, when, and at what price.
+//! Resources: what a cooperative offers, when, where and at what price.
 
 use chrono_tz::Tz;
 use serde::{Deserialize, Serialize};
@@ -8,27 +8,27 @@ use crate::schedule::{Hours, days_begun, without, zone};
 use crate::step::{Mode, Step, check_name};
 use crate::{Fact, Money, Period, Recurrence, Refusal, Status, ensure};
 
-/// Rules of one schedule: two for each day of the week.
+/// The most rules in one schedule: two for each day of the week.
 pub(crate) const MAX_RULES: usize = 14;
 const EARTH_RADIUS_KM: f64 = 6_371.0;
 const MICRO: f64 = 1e6;
 
 crate::words! {
-    /// Who may book a resource. Its owner's members always may.
+    /// Who may book a resource. Members of the owning cooperative always may.
     Access {
         /// Every member of the network.
         Open = "open",
-        /// The same, if the owner confirms.
+        /// Every member of the network, if the owner confirms.
         OnRequest = "on_request",
-        /// Only under an exchange.
+        /// Other cooperatives, but only under an exchange.
         ByExchange = "by_exchange",
-        /// Nobody else, nor do they learn of it.
+        /// No other cooperative can book or see it.
         Internal = "internal",
     }
 }
 
 crate::words! {
-    /// What a price is for. One that has begun counts whole.
+    /// The unit that a rate applies to. A started unit is charged in full.
     Unit {
         /// An hour.
         Hour = "hour",
@@ -39,37 +39,37 @@ crate::words! {
     }
 }
 
-/// Something that is shared.
+/// Something that a cooperative shares.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Resource {
-    /// Its name.
+    /// The display name.
     pub name: String,
-    /// What it is, such as `vehicle` or `kitchen`.
+    /// A free-form category, such as `vehicle` or `kitchen`.
     pub resource_type: String,
-    /// More about it.
+    /// Further details.
     #[serde(default)]
     pub description: String,
-    /// Where it is.
+    /// Needed for searches by distance.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub location: Option<Location>,
-    /// When it can be had; always if this is empty. The first rule's time zone is that of the resource.
+    /// The opening hours. If empty, the resource is always available. The first rule sets the resource's time zone.
     #[serde(default)]
     pub availability_schedule: Vec<Recurrence>,
-    /// By whom.
+    /// Who may book it.
     pub access_model: Access,
-    /// At what price; free without one.
+    /// The price and terms. If absent, the resource is free.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cost_model: Option<CostModel>,
-    /// What whoever books must say that they meet, such as a driving licence.
+    /// Conditions that a booker must declare they meet, such as having a driving licence.
     #[serde(default)]
     pub requirements: Vec<String>,
-    /// The sha-256 of each photo, in hex.
+    /// The SHA-256 hash of each photo, in hex.
     #[serde(default)]
     pub photos: Vec<String>,
 }
 
-/// An angle, kept to a millionth of a degree so that all servers read the same.
+/// An angle, rounded to a millionth of a degree so that all servers read the same value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(from = "f64", into = "f64")]
 #[schema(value_type = f64)]
@@ -91,16 +91,16 @@ impl From<Degrees> for f64 {
     }
 }
 
-/// A place on earth.
+/// A geographic position.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Location {
-    /// In words.
+    /// A free-form address.
     #[serde(default)]
     pub address: String,
-    /// North of the equator.
+    /// Degrees north of the equator.
     pub latitude: Degrees,
-    /// East of Greenwich.
+    /// Degrees east of Greenwich.
     pub longitude: Degrees,
 }
 
@@ -124,7 +124,7 @@ impl Location {
         Ok(())
     }
 
-    /// From the middle of the earth, of length 1: distances then take no trigonometry.
+    /// Returns the unit vector from the centre of the earth, so that comparing distances needs no trigonometry.
     pub(crate) fn direction(&self) -> [f64; 3] {
         let [north, east] =
             [self.latitude, self.longitude].map(|degrees| f64::from(degrees).to_radians());
@@ -141,35 +141,35 @@ impl Location {
         squares.sum::<f64>() <= chord.powi(2)
     }
 
-    /// The straight line between two directions that are so far apart on the ground.
+    /// Converts a distance on the ground to the straight-line distance between two directions.
     pub(crate) fn chord(km: u32) -> f64 {
         2.0 * ((f64::from(km) / EARTH_RADIUS_KM).min(std::f64::consts::PI) / 2.0).sin()
     }
 }
 
-/// What a booking costs.
+/// The price and terms of a booking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CostModel {
-    /// The price.
+    /// The price of one unit.
     pub rate: Money,
-    /// What it is for.
+    /// The unit that the rate applies to.
     pub per: Unit,
-    /// What the booking cooperative pledges for damage. It is paid only if both sides find damage.
+    /// The most that the booking cooperative can be charged for damage. It is paid only if both sides report damage.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub deposit: Option<Money>,
-    /// Without it, cancelling is always free.
+    /// If absent, cancelling is always free.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cancellation: Option<Cancellation>,
 }
 
-/// What it costs to cancel late.
+/// The fee for cancelling late.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Cancellation {
-    /// It is free until so many hours before the start.
+    /// Cancelling is free until this many hours before the start.
     pub notice_hours: u16,
-    /// Later it costs so much of the price, rounded down.
+    /// The percentage of the price that is charged after that, rounded down.
     pub fee_percent: u8,
 }
 
@@ -189,7 +189,7 @@ impl Unit {
 }
 
 impl CostModel {
-    /// The price of a period if every day has 24 hours. [`Resource::price`] knows the local days.
+    /// Returns the price of a period, assuming 24-hour days. [`Resource::price`] uses local days.
     pub fn price(&self, period: Period) -> Money {
         let seconds = (period.end - period.start).num_seconds().unsigned_abs();
         let days = || seconds.div_ceil(86_400).cast_signed();
@@ -203,19 +203,20 @@ impl CostModel {
 }
 
 impl Resource {
-    /// When it is offered within a time and not booked, in order.
+    /// Returns the parts of `time` that are within the opening hours and not booked, in order.
     pub fn free(&self, time: Period, booked: impl IntoIterator<Item = Period>) -> Vec<Period> {
         let open = Hours::of(&self.availability_schedule).within(time);
         without(open, booked.into_iter().collect())
     }
 
-    /// The IANA name of the zone in which its days begin and end: that of its first rule. Without one, days are in UTC.
+    /// Returns the IANA time zone of the first schedule rule, in which the resource's days are counted. `None` means
+    /// UTC.
     pub fn time_zone(&self) -> Option<&'static str> {
         let first = self.availability_schedule.first()?;
         Some(zone(&first.time_zone).ok()?.name())
     }
 
-    /// The price of booking a period. Returns `None` if the resource is free of charge.
+    /// Returns the price of booking a period, or `None` if the resource is free of charge.
     pub fn price(&self, period: Period) -> Option<Money> {
         Some(self.cost_model?.price_in(self.zone(), period))
     }

@@ -1,4 +1,4 @@
-//! Periods, and periods that recur by the clock on the wall.
+//! Periods, recurrence rules and opening hours.
 
 mod clock;
 mod hours;
@@ -27,33 +27,34 @@ pub(crate) const MAX_DAYS: i64 = 366;
 /// How far ahead a booking or an exchange can start.
 pub(crate) const MAX_DAYS_AHEAD: i64 = 731;
 
-/// A time from its start up to, but without, its end.
+/// A time span that includes its start and excludes its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Period {
-    /// Its first second.
+    /// The first second of the period.
     pub start: DateTime<Utc>,
-    /// The first second after it.
+    /// The first second after the period.
     pub end: DateTime<Utc>,
 }
 
 impl Period {
-    /// Whether both have a second in common.
+    /// Whether the two periods have at least a second in common.
     pub fn overlaps(self, other: Self) -> bool {
         self.start < other.end && other.start < self.end
     }
 
-    /// Checks its bounds.
+    /// Validates the period.
     ///
     /// # Errors
-    /// It is empty, longer than a year, far away, or has fractions of a second.
+    /// The period is empty, is longer than 366 days, starts outside the years 2020 to 2099, or has fractions of a
+    /// second.
     pub fn check(self) -> Result<Self, Refusal> {
         self.check_in(Tz::UTC)
     }
 
     /// Like [`Period::check`], but a refusal gives local times.
     pub(crate) fn check_in(self, zone: Tz) -> Result<Self, Refusal> {
-        // converting an extreme date to local time can overflow
+        // Converting an extreme date to local time can overflow.
         let is_usual = |at: DateTime<Utc>| (1970..9999).contains(&at.year());
         let shown = || match is_usual(self.start) && is_usual(self.end) {
             true => self.in_zone(zone),
@@ -123,22 +124,22 @@ impl fmt::Display for Period {
     }
 }
 
-/// A period that recurs. Nine to five stays nine to five when the clocks change.
+/// A period that recurs in local time. Nine to five stays nine to five when the clocks change.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Recurrence {
-    /// When the first begins, in local time.
+    /// The start of the first occurrence, in local time.
     #[schema(value_type = String, example = "2027-01-04T09:00:00")]
     #[serde(deserialize_with = "local_time")]
     pub start: NaiveDateTime,
-    /// When the first ends, in local time.
+    /// The end of the first occurrence, in local time.
     #[schema(value_type = String, example = "2027-01-04T17:00:00")]
     #[serde(deserialize_with = "local_time")]
     pub end: NaiveDateTime,
     /// An IANA name, such as `Europe/Madrid`.
     pub time_zone: String,
-    /// A rule of RFC 5545 with at most one occurrence a day, such as `FREQ=WEEKLY;BYDAY=MO,TU`. It can have
-    /// `DTSTART`, `DTEND` and `EXDATE` lines.
+    /// An RFC 5545 rule with at most one occurrence a day, such as `FREQ=WEEKLY;BYDAY=MO,TU`. It can have `DTSTART`,
+    /// `DTEND` and `EXDATE` lines.
     pub rrule: String,
 }
 
@@ -153,17 +154,17 @@ fn local_time<'de, D: Deserializer<'de>>(deserializer: D) -> Result<NaiveDateTim
 }
 
 impl Recurrence {
-    /// The series that begins with a period.
+    /// Creates a series from its first period.
     ///
     /// # Errors
-    /// The zone or the period is wrong.
+    /// The time zone or the period is invalid.
     pub fn of(first: Period, time_zone: &str, rrule: &str) -> Result<Self, Refusal> {
         let zone = zone(time_zone)?;
         let first = first.check_in(zone)?;
         let [start, end] = [first.start, first.end].map(|at| local(zone, at));
         Ok(Self {
             start,
-            // when the clocks go back, a period can end at an earlier local time than it starts
+            // When the clocks go back, a period can end at an earlier local time than it starts.
             end: match end > start {
                 true => end,
                 false => start + (first.end - first.start),
@@ -173,7 +174,7 @@ impl Recurrence {
         })
     }
 
-    /// A schedule that is open all day, every day. It only says which time zone a resource is in.
+    /// Returns a schedule that is open all day, every day. It serves only to set a resource's time zone.
     pub fn always(time_zone: &str) -> Self {
         let first = NaiveDate::from_yo_opt(*YEARS.start(), 1).unwrap_or_default();
         let start = first.and_time(NaiveTime::MIN);
@@ -185,10 +186,10 @@ impl Recurrence {
         }
     }
 
-    /// All its periods.
+    /// Lists every occurrence.
     ///
     /// # Errors
-    /// It is wrong, or has none or more than [`MAX_LIST`].
+    /// The rule is invalid, or has no occurrences or more than [`MAX_LIST`].
     pub fn all(&self) -> Result<Vec<Period>, Refusal> {
         let (zone, pattern) = self.compile()?;
         let days = pattern.all().take(MAX_LIST + 1);
@@ -253,7 +254,8 @@ impl Recurrence {
         )
     }
 
-    /// A period in the hour that the clocks skip starts an hour later, and keeps its length.
+    /// Returns the occurrence on a date. One that starts in an hour that the clocks skip starts an hour later, and
+    /// keeps its length.
     fn on(&self, zone: Tz, date: NaiveDate) -> Option<Period> {
         let (first, length) = (date.and_time(self.start.time()), self.end - self.start);
         let start = clock::instant(zone, first)?;

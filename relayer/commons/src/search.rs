@@ -1,4 +1,4 @@
-//! Finding resources.
+//! Searches resources by text, type, owner, location, availability and price.
 
 mod index;
 mod scan;
@@ -17,57 +17,57 @@ use crate::{
     Access, Aggregate, Caller, Location, MAX_NAME, Money, Period, Refusal, Rule, State, ensure,
 };
 
-/// What is looked for. All that is given must hold.
+/// The filters of a search. A resource must match all that are given.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct Search {
-    /// Beginnings of words in name, type, description or address. Case, accents and regular plurals don't matter.
+    /// Word prefixes to find in the name, type, description or address. Case, accents and regular plurals don't matter.
     pub q: Option<String>,
-    /// The `resource_type`.
+    /// Only resources with this `resource_type`.
     #[serde(rename = "type")]
     pub resource_type: Option<String>,
-    /// The owner.
+    /// Only resources that this cooperative owns.
     pub owner: Option<Uuid>,
-    /// The `access_model`.
+    /// Only resources with this `access_model`.
     pub access: Option<Access>,
-    /// Near this place; needs `longitude` and `within_km`.
+    /// The latitude of the point to search around. Requires `longitude` and `within_km`.
     pub latitude: Option<f64>,
-    /// Of that place.
+    /// The longitude of that point.
     pub longitude: Option<f64>,
-    /// At most so far from it.
+    /// The greatest distance from that point.
     pub within_km: Option<u32>,
-    /// Free from this time; needs `free_until`.
+    /// The start of a period in which the resource must be free. Requires `free_until`.
     pub free_from: Option<DateTime<Utc>>,
-    /// And up to this one.
+    /// The end of that period.
     pub free_until: Option<DateTime<Utc>>,
-    /// Such as `50EUR`: the most for that time, or without a time the highest rate.
+    /// The highest price for that period, such as `50EUR`. Without a period, the highest rate.
     pub max_cost: Option<String>,
-    /// The `next` of the page before.
+    /// The `next` value of the previous page.
     pub after: Option<Uuid>,
-    /// Of a page: 50 unless told, and never more than 200.
+    /// The page size: 50 by default, and at most 200.
     pub limit: Option<u32>,
 }
 
-/// A page of resources, oldest first. What the caller may not see is not counted.
+/// A page of resources, oldest first. The counts exclude resources that the caller may not see.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Found {
-    /// This page.
+    /// The resources on this page.
     pub items: Vec<Aggregate>,
-    /// The `after` of the next page, if there is one.
+    /// The `after` value for the next page, if there is one.
     pub next: Option<Uuid>,
-    /// On all pages.
+    /// The number of matches on all pages.
     pub total: u64,
-    /// The same by `resource_type`, for the 1,000 commonest types.
+    /// The number of matches by `resource_type`, for the 1,000 commonest types.
     pub types: BTreeMap<String, u64>,
-    /// By owner.
+    /// The number of matches by owner.
     pub owners: BTreeMap<Uuid, u64>,
-    /// By `access_model`.
+    /// The number of matches by `access_model`.
     pub access: BTreeMap<Access, u64>,
 }
 
 impl Search {
-    /// A page of what fits, and the counts of all of it.
+    /// Returns one page of matches, and the counts of all matches. Resources of `departed` cooperatives are left out.
     ///
     /// # Errors
     /// The caller may not read, or a filter is incomplete or out of bounds.

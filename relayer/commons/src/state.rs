@@ -1,4 +1,4 @@
-//! All aggregates, and the ways to find them.
+//! The in-memory store of all aggregates, with its indexes and queries.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -11,7 +11,7 @@ use crate::{
     Status,
 };
 
-/// All that a server knows. Aggregates keep the order in which it learnt of them.
+/// All aggregates that a server knows, in the order in which it first saw them.
 #[derive(Debug, Default)]
 pub struct State {
     all: Vec<Aggregate>,
@@ -20,17 +20,17 @@ pub struct State {
     pub(crate) index: Index,
 }
 
-/// An index.
+/// The key of a secondary index over the aggregates.
 #[derive(Debug, PartialEq, Eq, Hash)]
 enum Shelf {
     Kind(Kind),
-    /// Bookings that hold a time of this resource, and exchanges that hold days.
+    /// Bookings and exchanges that reserve this resource.
     Calendar(Uuid),
-    /// Those that wait for one.
+    /// Bookings on this resource's waiting list.
     Waiting(Uuid),
     /// Disputes about this aggregate.
     Disputes(Uuid),
-    /// What a server may have to move on by itself.
+    /// Aggregates that a server may have to advance by itself.
     Pending,
 }
 
@@ -80,12 +80,12 @@ fn taken_by(place: usize, one: &Aggregate, zone: Tz) -> Option<Taken> {
     })
 }
 
-/// What takes a [`State::put`] back.
+/// The data needed to reverse one [`State::put`].
 #[derive(Debug)]
 pub struct Undo(Option<Aggregate>);
 
 impl State {
-    /// Keeps an aggregate in place of its earlier version.
+    /// Inserts an aggregate, or replaces its earlier version.
     pub fn put(&mut self, aggregate: Aggregate) -> Undo {
         let place = *self
             .places
@@ -105,7 +105,7 @@ impl State {
         }
     }
 
-    /// Takes the latest puts back, which are given in the order in which they were made.
+    /// Reverses the latest calls to [`State::put`]. Pass their results in the order of the calls.
     pub fn undo(&mut self, puts: Vec<Undo>) {
         for Undo(before) in puts.into_iter().rev() {
             match before {
@@ -161,17 +161,17 @@ impl State {
             .filter_map(|place| self.all.get(*place))
     }
 
-    /// All, oldest first.
+    /// Returns all aggregates, oldest first.
     pub fn all(&self) -> &[Aggregate] {
         &self.all
     }
 
-    /// All of a kind, oldest first.
+    /// Returns the aggregates of a kind, oldest first.
     pub fn of(&self, kind: Kind) -> impl DoubleEndedIterator<Item = &Aggregate> {
         self.on(Shelf::Kind(kind))
     }
 
-    /// Returns the aggregates of a kind that come after a place in [`State::all`], oldest first.
+    /// Returns the aggregates of a kind that come after an index in [`State::all`], oldest first.
     pub fn of_after(&self, kind: Kind, place: Option<usize>) -> impl Iterator<Item = &Aggregate> {
         let shelf = self.shelves.get(&Shelf::Kind(kind)).into_iter();
         shelf
@@ -179,32 +179,32 @@ impl State {
             .filter_map(|place| self.all.get(*place))
     }
 
-    /// One by its id.
+    /// Looks up an aggregate by id, without checking who may read it.
     pub fn get(&self, id: Uuid) -> Option<&Aggregate> {
         self.all.get(self.place(id)?)
     }
 
-    /// Its index in [`State::all`].
+    /// Returns an aggregate's index in [`State::all`].
     pub fn place(&self, id: Uuid) -> Option<usize> {
         self.places.get(&id).copied()
     }
 
-    /// Those that have a motion, may lapse, or may be concluded.
+    /// Returns the aggregates that have a motion, may lapse, or may be ready for the server to conclude.
     pub fn pending(&self) -> impl Iterator<Item = &Aggregate> {
         self.on(Shelf::Pending)
     }
 
-    /// The cooperatives that have decided to take part.
+    /// Returns the cooperatives whose registration was adopted.
     pub fn cooperatives(&self) -> impl Iterator<Item = (Uuid, &Cooperative)> {
         self.of(Kind::Cooperative)
             .filter(|one| one.head.status == Status::Active)
             .filter_map(|one| Some((one.head.id, one.cooperative()?)))
     }
 
-    /// One of them.
+    /// Looks up a registered cooperative.
     ///
     /// # Errors
-    /// There is none of this id.
+    /// No registered cooperative has this id.
     pub fn cooperative(&self, id: Uuid) -> Result<&Cooperative, Refusal> {
         let found = self
             .get(id)
@@ -213,12 +213,12 @@ impl State {
         found.ok_or_else(|| unknown("registered cooperative", id))
     }
 
-    /// A cooperative's group, even while that is deciding whether to take part.
+    /// Returns the address of a cooperative's group, even while it is still voting on its registration.
     pub fn group_of(&self, cooperative: Uuid) -> Option<&str> {
         Some(&self.get(cooperative)?.cooperative()?.registration.group)
     }
 
-    /// A resource that is offered to a cooperative.
+    /// Looks up a resource that is currently offered to the cooperative `to`.
     pub(crate) fn resource(&self, id: Uuid, to: Uuid) -> Result<(&Head, &Resource), Refusal> {
         let found = self
             .get(id)
@@ -234,7 +234,7 @@ impl State {
         Ok((head, resource))
     }
 
-    /// The times at which a resource is booked. Only its owner's server knows all of them.
+    /// Returns the periods in which a resource is booked. Only its owner's server knows all of them.
     pub fn booked(&self, resource: Uuid) -> impl Iterator<Item = Period> {
         self.on(Shelf::Calendar(resource))
             .filter_map(|one| Some(one.slot()?.1))
@@ -250,9 +250,9 @@ impl State {
         self.listing(resource).map_or(&[], |one| &one.taken)
     }
 
-    /// Returns days that an exchange reserves and that a booking would take away.
+    /// Returns an exchange's reservation that conflicts with a booking request.
     pub(crate) fn held_against(&self, request: &BookingRequest) -> Option<&Taken> {
-        // exchanges of earlier releases can overlap, and then each can book its own days
+        // Exchanges from earlier releases can overlap, and then each can book its own days.
         let own = request.exchange_id.and_then(|id| self.get(id)?.held_days());
         let mut held = self.taken(request.resource_id).iter();
         held.find(|one| own.is_none() && one.is_exchange && one.period.overlaps(request.period))
@@ -273,7 +273,7 @@ impl State {
         found.map_or(Tz::UTC, Resource::zone)
     }
 
-    /// The bookings of a series that hold a time, or wait for one.
+    /// Returns the bookings of a series that hold a period or are waiting for one.
     pub(crate) fn series(&self, resource: Uuid, series: Uuid) -> impl Iterator<Item = &Head> {
         self.on(Shelf::Calendar(resource))
             .chain(self.on(Shelf::Waiting(resource)))
@@ -284,13 +284,13 @@ impl State {
             .map(|one| &one.head)
     }
 
-    /// A resource's waiting list, in order.
+    /// Returns a resource's waiting list, in order.
     pub(crate) fn waiting(&self, resource: Uuid) -> impl Iterator<Item = (Uuid, &BookingRequest)> {
         self.on(Shelf::Waiting(resource))
             .filter_map(|one| Some((one.head.id, &one.booking()?.request)))
     }
 
-    /// The first of them who could have their time now, if it overlaps this one.
+    /// Returns the first waiting booking that overlaps `time` and could be granted now.
     pub(crate) fn next_in_line(&self, resource: Uuid, time: Period) -> Option<Uuid> {
         let booked = std::cell::LazyCell::new(|| self.booked(resource).collect::<Vec<_>>());
         self.waiting(resource)
@@ -303,12 +303,12 @@ impl State {
             .map(|(id, _)| id)
     }
 
-    /// All disputes about an aggregate.
+    /// Returns all disputes about an aggregate, including those that have ended.
     pub fn disputes(&self, about: Uuid) -> impl Iterator<Item = &Aggregate> {
         self.on(Shelf::Disputes(about))
     }
 
-    /// The dispute that holds a dealing: one that is not over, raised by one of its participants.
+    /// Returns the dispute that suspends an agreement: an unresolved one that a participant raised.
     pub fn held_by(&self, dealing: &Aggregate) -> Option<Uuid> {
         self.disputes(dealing.head.id)
             .find(|one| one.is_open_dispute() && dealing.head.participants.contains(&one.head.home))

@@ -1,4 +1,4 @@
-//! One command at work on one aggregate: what the rules of all kinds have in common.
+//! The context in which one command changes one aggregate, with the operations that the rules of all kinds share.
 
 use chrono::{DateTime, TimeDelta, Utc};
 use chrono_tz::Tz;
@@ -11,15 +11,15 @@ use crate::{
     Command, Currency, Head, Money, Motion, Payment, Refusal, Rule, State, Status, ensure,
 };
 
-/// Bytes of a name or a title.
+/// The maximum length of a name or a title, in bytes.
 pub const MAX_NAME: usize = 200;
-/// Bytes of any other text.
+/// The maximum length of any other text, in bytes.
 pub const MAX_TEXT: usize = 4_000;
-/// Entries of a list, and bookings of a series.
+/// The most entries in a list, and the most bookings in a series.
 pub const MAX_LIST: usize = 60;
-/// Bytes of a fact as JSON.
+/// The maximum total length of the texts in a fact, in bytes.
 const MAX_FACT: usize = 16_000;
-/// How long cooperatives have to decide.
+/// How long cooperatives have to adopt a motion before it lapses.
 pub const DECIDING: TimeDelta = TimeDelta::days(90);
 
 /// Which rules apply. A rule that is added after a release must not refuse that release's events.
@@ -29,7 +29,7 @@ pub(crate) enum Mode {
     Command,
     /// An event that is stored, or that another server wrote.
     Replay,
-    /// A booking's event as `f30740b` computed it: days are in UTC, and a late cancellation always costs its fee.
+    /// A booking's event as release f30740b computed it: days are in UTC, and a late cancellation always costs its fee.
     ReplayOld,
 }
 
@@ -38,12 +38,11 @@ pub(crate) struct Step<'a> {
     pub state: &'a State,
     pub command: &'a Command,
     pub now: DateTime<Utc>,
-    /// As it will be.
+    /// The aggregate's head, which the rules update in place.
     pub head: Head,
 }
 
 impl Step<'_> {
-    /// The actor's cooperative.
     pub fn side(&self) -> Uuid {
         self.command.actor.cooperative
     }
@@ -59,7 +58,7 @@ impl Step<'_> {
     pub fn name_of(&self, id: Uuid) -> String {
         self.state
             .get(id)
-            // the id may be the caller's choice, and of something that they may not read
+            // The caller may have chosen the id, so don't reveal the title of anything but a cooperative.
             .filter(|one| one.cooperative().is_some())
             .map_or_else(|| id.to_string(), |one| one.head.title.clone())
     }
@@ -79,7 +78,7 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// Says whose server writes it, and who else it affects. The actor is one of them.
+    /// Sets the home cooperative and the other participants. All must be registered, and the actor must belong to one.
     pub fn between(
         &mut self,
         home: Uuid,
@@ -128,7 +127,7 @@ impl Step<'_> {
         ))
     }
 
-    /// Moves it on. Whatever it was waiting for is over.
+    /// Sets the status, and clears any outstanding confirmations, motion and deadline.
     pub fn becomes(&mut self, status: Status) {
         self.head.status = status;
         self.head.awaiting.clear();
@@ -136,7 +135,7 @@ impl Step<'_> {
         self.head.lapses_at = None;
     }
 
-    /// Counts the actor's confirmation. Says whether it was the last.
+    /// Records the actor's confirmation. Returns true if it was the last one needed.
     pub fn confirm(&mut self) -> Result<bool, Refusal> {
         if self.head.awaiting.is_empty() {
             return Err(self.out_of_turn());
@@ -147,14 +146,15 @@ impl Step<'_> {
         Ok(self.head.awaiting.is_empty())
     }
 
-    /// Puts terms to all participants.
+    /// Puts terms to a vote of all participants.
     pub fn propose(&mut self, what: &str, terms: impl Serialize) {
         self.becomes(Status::Proposed);
         self.head.lapses_at = self.now.checked_add_signed(DECIDING);
         self.put_motion(what, terms, self.head.participants.clone(), Vec::new());
     }
 
-    /// Asks treasuries to pay. Nobody pays themselves, or nothing. Says whether anything is owed.
+    /// Creates a motion for treasuries to pay `to`, leaving out its own share and zero amounts. Returns true if
+    /// anything is owed.
     pub fn charge(&mut self, to: Uuid, charges: impl IntoIterator<Item = (Uuid, Money)>) -> bool {
         let owed = charges
             .into_iter()
@@ -188,7 +188,7 @@ impl Step<'_> {
             .map(|one| (one.to_string(), self.name_of(*one)))
             .collect();
         let mut text = json!({ "document": document, "about": self.head.id, "title": self.head.title, "amount": self.head.amount, "parties": parties, what: terms });
-        // the same bytes, however serde_json was built
+        // Sort the keys, so that the bytes don't depend on the features of `serde_json`.
         text.sort_all_objects();
         let text = text.to_string();
         let title = format!("Commons: {what} {:.8}", self.head.id.to_string());
@@ -203,7 +203,7 @@ impl Step<'_> {
         }));
     }
 
-    /// Takes the proofs that all have adopted its motion.
+    /// Replaces the motion with the command's proofs that every decider adopted it.
     pub fn carry(&mut self) -> Result<(), Refusal> {
         let motion = self.head.motion.take().ok_or_else(|| self.out_of_turn())?;
         self.head
@@ -212,7 +212,7 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// Takes the proof that one treasury has paid. Says whether it was the last.
+    /// Records one treasury's payment from the command's proofs. Returns true if it was the last one owed.
     pub fn pay(&mut self) -> Result<bool, Refusal> {
         let mut motion = self.head.motion.take().ok_or_else(|| self.out_of_turn())?;
         let (payment, proof) = motion.take_payment(&self.command.proofs)?;
@@ -222,7 +222,7 @@ impl Step<'_> {
         Ok(self.head.motion.is_none())
     }
 
-    /// Carries what is proposed, which then has this status.
+    /// Adopts the proposed terms, and moves to `status`.
     pub fn approve(&mut self, status: Status) -> Result<(), Refusal> {
         self.only_while(&[Status::Proposed])?;
         self.carry()?;
@@ -230,7 +230,8 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// Rests it on what each participant allowed its members when it last decided on its arrangements.
+    /// Checks each participant's `liability` against its mandate, and records the decisions that set the mandates as
+    /// proofs.
     pub fn under_mandate(
         &mut self,
         liability: impl Fn(Uuid) -> Option<Money>,
@@ -286,7 +287,7 @@ pub(crate) fn check_name(what: &str, name: &str) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Holds every text and list of a member's input to the limits, so that no field can be forgotten.
+/// Checks every text and list in a member's input against the limits. It walks the JSON, so no field can be forgotten.
 pub(crate) fn check_input(input: &impl Serialize) -> Result<(), Refusal> {
     let bytes = measure("data", &json!(input))?;
     ensure!(
@@ -299,7 +300,7 @@ pub(crate) fn check_input(input: &impl Serialize) -> Result<(), Refusal> {
 
 fn measure(what: &str, value: &Value) -> Result<usize, Refusal> {
     match value {
-        // calendar programs end their lines with CRLF
+        // Calendar programs end their lines with CRLF.
         Value::String(text) if what == "rrule" && text.contains("\r\n") => {
             measure(what, &text.replace('\r', "").into())
         }

@@ -1,4 +1,4 @@
-//! What a server and its clients say to each other, besides events and aggregates.
+//! The request and response types of the API, apart from events and aggregates.
 
 mod decisions;
 mod governance;
@@ -20,7 +20,7 @@ use crate::{
     ensure,
 };
 
-/// The size of a page: 50 unless told, and from 1 to 200.
+/// Returns the page size for a `limit` parameter: 50 by default, clamped to between 1 and 200.
 pub fn page_size(limit: Option<u32>) -> usize {
     limit.unwrap_or(50).clamp(1, 200) as usize
 }
@@ -28,19 +28,19 @@ pub fn page_size(limit: Option<u32>) -> usize {
 /// A command as a member sends it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Request {
-    /// What it is about; none where it creates something.
+    /// The target aggregate. Omit it for a command that creates one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub aggregate_id: Option<Uuid>,
-    /// Refuse it unless the aggregate still has this version.
+    /// If set, the command is refused unless the aggregate still has this version.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_version: Option<u32>,
-    /// What is to be recorded.
+    /// The fact to record.
     #[serde(flatten)]
     pub fact: Fact,
 }
 
 impl Request {
-    /// About an aggregate, whatever its version.
+    /// Creates a request for an existing aggregate, without a version check.
     pub fn about(id: Uuid, fact: Fact) -> Self {
         Self {
             aggregate_id: Some(id),
@@ -59,60 +59,60 @@ impl From<Fact> for Request {
     }
 }
 
-/// The answer to a command. It is on disk.
+/// The response to a command whose events are durably stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Accepted {
-    /// Always true: a refusal is a problem.
+    /// Always true. A refused command returns a problem document.
     pub success: bool,
-    /// Of the first event.
+    /// The id of the first event.
     pub event_id: Uuid,
-    /// Of its aggregate.
+    /// The aggregate of the first event.
     pub aggregate_id: Uuid,
-    /// One, or one for each booking of a series.
+    /// One event, or one for each booking of a series.
     pub events: Vec<Event>,
-    /// Whether it waits for decisions.
+    /// Whether the aggregate is now waiting for a vote.
     pub requires_voting: bool,
-    /// The proposal that each cooperative is to open for that.
+    /// The proposal that each cooperative must open for that vote.
     pub to_sign: Vec<ToSign>,
 }
 
 /// A proposal that adopts a motion.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ToSign {
-    /// Who decides.
+    /// The cooperative that must decide.
     pub cooperative: Uuid,
-    /// Its group.
+    /// The address of its group.
     pub group: String,
-    /// The message to that group: the `act` of an order, or that of a transaction.
+    /// The message to send to the group, as the `act` of a signed order or in a transaction.
     #[schema(value_type = Object)]
     pub act: Value,
 }
 
-/// One booking, or a series that is booked whole or not at all.
+/// A request for one booking, or for a series that is booked either completely or not at all.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Reservation {
-    /// The time; of a series, the first.
+    /// The period to book. For a series, the first occurrence.
     pub period: Period,
-    /// How it repeats.
+    /// Makes the booking recur.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub series: Option<Series>,
-    /// What for.
+    /// What the resource will be used for.
     #[serde(default)]
     pub purpose: String,
-    /// Who bears the cost; the member's cooperative if this is empty.
+    /// The cooperatives that share the cost. If empty, the member's cooperative pays.
     #[serde(default)]
     pub shares: Vec<Share>,
     /// Whether the member meets the resource's requirements.
     #[serde(default)]
     pub meets_requirements: bool,
-    /// Only hold the time, for a day.
+    /// Only hold the period, for up to a day.
     #[serde(default)]
     pub hold: bool,
     /// Join the waiting list.
     #[serde(default)]
     pub wait: bool,
-    /// The exchange that allows it and pays for it.
+    /// The exchange that allows the booking and pays for it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub exchange_id: Option<Uuid>,
 }
@@ -121,14 +121,14 @@ pub struct Reservation {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Series {
-    /// Such as `FREQ=WEEKLY;COUNT=10`.
+    /// An RFC 5545 rule, such as `FREQ=WEEKLY;COUNT=10`.
     pub rrule: String,
-    /// Where it keeps its time of day.
+    /// The IANA time zone in which every occurrence has the same time of day.
     pub time_zone: String,
 }
 
 impl Reservation {
-    /// A plain one.
+    /// Creates a single booking with default options.
     pub fn of(period: Period) -> Self {
         Self {
             period,
@@ -142,10 +142,10 @@ impl Reservation {
         }
     }
 
-    /// A request for each of its dates.
+    /// Returns one request for each occurrence.
     ///
     /// # Errors
-    /// Its series is wrong.
+    /// The series is invalid.
     pub fn requests(&self, resource_id: Uuid, series_id: Uuid) -> Result<Vec<Request>, Refusal> {
         let periods = match &self.series {
             Some(Series { rrule, time_zone }) => {
@@ -175,23 +175,23 @@ impl Reservation {
     }
 }
 
-/// What a member tells of themselves. It stays with their cooperative, and can be erased.
+/// A member's personal data. It stays on their cooperative's server, and can be erased.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Personal {
-    /// No two members have the same.
+    /// Must be unique among members.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// What they can do.
+    /// One line for each skill.
     #[serde(default)]
     pub skills: Vec<String>,
 }
 
 impl Personal {
-    /// Checks it against the limits.
+    /// Validates the email address and the skills.
     ///
     /// # Errors
-    /// What is wrong, without the value: refusals are kept.
+    /// A field is invalid. The error doesn't quote the value, because refusals are stored.
     pub fn check(&self) -> Result<(), Refusal> {
         crate::step::check_input(self)?;
         if let Some(email) = &self.email {
@@ -211,32 +211,32 @@ impl Personal {
     }
 }
 
-/// Which aggregates are listed.
+/// The filters for listing aggregates.
 #[derive(Clone, Debug, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct AggregateQuery {
-    /// Those of this kind.
+    /// Only aggregates of this kind.
     pub kind: Kind,
-    /// With this status.
+    /// Only aggregates with this status.
     pub status: Option<Status>,
-    /// The `next` of the page before.
+    /// The `next` value of the previous page.
     pub after: Option<Uuid>,
-    /// Of a page: 50 unless told, and never more than 200.
+    /// The page size: 50 by default, and at most 200.
     pub limit: Option<u32>,
 }
 
 /// A page of aggregates, oldest first.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Aggregates {
-    /// This page.
+    /// The aggregates on this page.
     pub items: Vec<Aggregate>,
-    /// The `after` of the next page, if there is one.
+    /// The `after` value for the next page, if there is one.
     pub next: Option<Uuid>,
 }
 
 impl Aggregates {
-    /// The first page of some.
+    /// Takes one page from the start of an iterator.
     pub fn page<'a>(mut all: impl Iterator<Item = &'a Aggregate>, limit: Option<u32>) -> Self {
         let items: Vec<_> = all.by_ref().take(page_size(limit)).cloned().collect();
         Self {
@@ -246,43 +246,43 @@ impl Aggregates {
     }
 }
 
-/// Which events are listed.
+/// The filters for listing events.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct EventQuery {
-    /// Those of this `event_type`.
+    /// Only events with this `event_type`.
     #[serde(rename = "type")]
     pub event_type: Option<String>,
-    /// Of this aggregate.
+    /// Only events of this aggregate.
     pub aggregate_id: Option<Uuid>,
-    /// Behind this position.
+    /// Only events after this position.
     pub after: Option<u64>,
-    /// Of a page: 50 unless told, and never more than 200.
+    /// The page size: 50 by default, and at most 200.
     pub limit: Option<u32>,
 }
 
 /// An event in one server's log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Logged {
-    /// Its number there, from 1.
+    /// Its number in the log, counted from 1.
     pub position: u64,
-    /// The log's hash up to it, in hex.
+    /// The hash of the log up to and including this event, in hex.
     pub hash: String,
-    /// The event.
+    /// The same on every server that has it.
     pub event: Event,
 }
 
 /// A page of events, oldest first.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Events {
-    /// This page.
+    /// The events on this page.
     pub items: Vec<Logged>,
-    /// The `after` of the next page, if there is one.
+    /// The `after` value for the next page, if there is one.
     pub next: Option<u64>,
 }
 
-/// Who wants to sign in.
+/// The wallet that wants to sign in.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Claimant {
@@ -290,59 +290,59 @@ pub struct Claimant {
     pub wallet: String,
 }
 
-/// What a wallet signs to sign in. It is good once, for five minutes.
+/// The text that a wallet signs to sign in. It can be used once, within five minutes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Challenge {
     /// For `personal_sign`, `signArbitrary` or WebAuthn.
     pub text: String,
 }
 
-/// What tokens are given for.
+/// The credential that is exchanged for tokens.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "grant_type", rename_all = "snake_case")]
 pub enum Grant {
     /// A signed challenge.
     Wallet {
-        /// The challenge.
+        /// The text of the challenge.
         text: String,
-        /// What the wallet answered, in any form that `docs/wallets.md` knows.
+        /// The wallet's signature, in any format that `docs/wallets.md` describes.
         signature: Value,
-        /// For which cooperative, where the wallet has seats in several.
+        /// The cooperative to act for, if the wallet has seats in several.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         cooperative: Option<Uuid>,
-        /// An access token of the identity provider, whose account stands for this wallet from now on.
+        /// An access token from the identity provider. Its account is linked to this wallet from now on.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         bind: Option<String>,
     },
-    /// A refresh token. A second use of it ends the session.
+    /// A refresh token. Using it a second time ends the session.
     RefreshToken {
-        /// The token.
+        /// From the latest token response.
         refresh_token: String,
     },
 }
 
-/// What somebody who has signed in shows.
+/// The credentials of a session.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct Tokens {
     /// For `Authorization: Bearer`.
     pub access_token: String,
-    /// Seconds for which it is good.
+    /// The lifetime of the access token, in seconds.
     pub expires_in: u64,
-    /// Good once, for the next pair.
+    /// Can be exchanged once for a new pair of tokens.
     pub refresh_token: String,
 }
 
-/// A refusal over HTTP (RFC 9457).
+/// An error response over HTTP (RFC 9457).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Problem {
-    /// `/problems/` and the rule.
+    /// `/problems/` followed by the name of the rule.
     #[serde(rename = "type")]
     pub kind: String,
-    /// The rule in words.
+    /// The name of the rule, in words.
     pub title: String,
     /// The HTTP status.
     pub status: u16,
-    /// The thing, the limit and the value.
+    /// An explanation that names the item, the limit and the value.
     pub detail: String,
 }
 

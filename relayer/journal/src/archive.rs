@@ -111,7 +111,7 @@ impl Packed {
 /// Seat, height and transaction hash. The numbers are big-endian, so that records sort by seat and then by height.
 type Record = ([u8; 4], [u8; 8], [u8; 32]);
 
-/// The transactions that carried one proposal's ballots, sorted by seat and then in the order of the chain.
+/// The transactions that contained one proposal's ballots, sorted by seat and then in chain order.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Transactions(Arc<[Record]>);
 
@@ -137,7 +137,7 @@ impl Transactions {
         (*found == seat).then(|| (u64::from_be_bytes(*height), TxHash::from(*tx)))
     }
 
-    /// Forgets the transactions above a height.
+    /// Removes the transactions above a height, after a rollback.
     pub(crate) fn set_back(&mut self, to: u64) {
         let is_kept = |(_, height, _): &&Record| u64::from_be_bytes(*height) <= to;
         self.0 = self.0.iter().filter(is_kept).copied().collect();

@@ -1,4 +1,4 @@
-//! What a block says about groups.
+//! Extracts the journal's events from a block.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,9 +9,9 @@ use crate::event::{Event, Place, names};
 const CONTRACT: &str = "_contract_address";
 const MESSAGE: &str = "msg_index";
 
-/// The events of a block about these groups, in order, each under the key `chain/height/transaction/message/index`.
+/// Returns a block's events about these groups, in order. Each has the key `chain/height/transaction/message/index`.
 ///
-/// `chain` tells the block from all others of its height.
+/// `chain` must distinguish the block from any other block that has had the same height.
 pub fn events_of(chain: &str, block: &BlockView, groups: &BTreeSet<String>) -> Vec<Event> {
     let done = block.txs.iter().enumerate().filter(|(_, tx)| tx.code == 0);
     let done = done.map(|(nth, tx)| (nth.to_string(), Some(tx.hash), &tx.events));
@@ -34,7 +34,8 @@ pub fn events_of(chain: &str, block: &BlockView, groups: &BTreeSet<String>) -> V
     events
 }
 
-/// The events of each message with its sender. What comes before the first, such as the fee, goes with that one.
+/// Splits a transaction's events by message, and returns each message's sender. Events before the first message, such
+/// as the fee, are grouped with it.
 fn messages(told: &[Told]) -> impl Iterator<Item = (&str, &[Told])> {
     let begins = |event: &Told| event.kind == "message" && event.attribute("action").is_some();
     let first = told.iter().find(|event| begins(event));
@@ -58,7 +59,7 @@ struct Message<'a> {
 }
 
 impl Message<'_> {
-    /// A transfer between two groups is an event of each.
+    /// Converts one chain event. A transfer between two groups gives an event for each.
     fn events(&self, index: usize, groups: &BTreeSet<String>) -> Vec<Event> {
         let told = &self.told[index];
         let group = |key| told.attribute(key).filter(|group| groups.contains(*group));
@@ -80,7 +81,7 @@ impl Message<'_> {
         vec![event]
     }
 
-    /// A contract tells why it pays before the bank does so.
+    /// Converts an outgoing transfer. The contract's event that explains a payment comes before the bank's event.
     fn paid(&self, index: usize, group: &str) -> Event {
         let to = self.told[index].attribute("recipient").unwrap_or_default();
         let before = || said_by(group, &self.told[..index]).rev();
@@ -96,7 +97,8 @@ impl Message<'_> {
         event
     }
 
-    /// Coins come before the call that they are sent with.
+    /// Converts an incoming transfer. The bank's event comes before the events of the call that the coins were sent
+    /// with.
     fn received(&self, index: usize, group: &str) -> Event {
         const CAUSES: [&str; 3] = ["contribution_received", "stake_received", "deposit_taken"];
         let from = self.told[index].attribute("sender").unwrap_or_default();
@@ -140,7 +142,7 @@ impl Message<'_> {
     }
 }
 
-/// The groups that a block has called. Not all that changes a contract has an event.
+/// Returns the contracts that a block called. A call can change a contract without emitting an event of its own.
 pub(crate) fn called(block: &BlockView) -> impl Iterator<Item = &str> {
     let told = block
         .txs

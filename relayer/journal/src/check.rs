@@ -1,4 +1,4 @@
-//! What differs between two sets of rows.
+//! Compares stored rows with rows read from the chain, and reports the differences.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,38 +8,38 @@ use serde_json::Value;
 use crate::rows::STAMP;
 use crate::store::Row;
 
-/// Characters of a value that are told.
+/// The most characters of a value that a difference quotes.
 const MAX_TOLD: usize = 200;
-/// Differences of one group that are told: a row that lacks its first seat differs in all others.
+/// The most differences reported for one group. A row that lacks its first seat differs in every later seat.
 const MAX_DIFFERENCES: usize = 100;
 
-/// What a check found.
+/// The result of checking the journal against the chain.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Checked {
-    /// How many events there are; each follows from the one before it.
+    /// The number of events, all of which passed the hash check.
     pub events: u64,
-    /// The last one's hash.
+    /// The hash of the last event, in hex.
     pub hash: String,
-    /// How many groups have read models.
+    /// The number of groups that have read models.
     pub groups: usize,
-    /// Groups of which all or some proposals can't be read, and so were not checked, with the reason.
+    /// Groups that were not fully checked because they or some of their proposals can't be read, with the reason.
     pub unread: BTreeMap<String, String>,
     /// Groups whose movements were not checked, because blocks up to this height are missing.
     pub incomplete: BTreeMap<String, u64>,
-    /// What was not as the chain says.
+    /// The stored values that didn't match the chain.
     pub differences: Vec<Difference>,
 }
 
-/// Something that is kept otherwise than the chain has it.
+/// A stored value that differs from the chain.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Difference {
-    /// Whose it is.
+    /// The address of the group.
     pub group: String,
-    /// The row and the place in it, such as `proposals/7/view/title`.
+    /// The row and the path within it, such as `proposals/7/view/title`.
     pub path: String,
-    /// What was kept, as JSON.
+    /// The stored value, as JSON.
     pub kept: String,
-    /// What the chain has.
+    /// The value on chain.
     pub found: String,
 }
 

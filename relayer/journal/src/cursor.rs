@@ -1,9 +1,9 @@
-//! How far a chain was read, with enough of the way to find where another branch parts from it.
+//! The follower's position in the chain, with enough checkpoints to find the fork after a rollback.
 
 use folkmoot_rules::{Height, Moment};
 use serde::{Deserialize, Serialize};
 
-/// Blocks that were read, ever fewer the longer ago.
+/// A sample of the blocks that were read. It gets sparser with age.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Cursor {
     pub(crate) chain: String,
@@ -20,7 +20,7 @@ pub(crate) struct Mark {
 }
 
 impl Cursor {
-    /// The last block that was read.
+    /// Returns the height and time of the last block that was read.
     pub(crate) fn now(&self) -> Moment {
         let moment = |mark: &Mark| Moment {
             at: mark.at,
@@ -29,7 +29,8 @@ impl Cursor {
         self.marks.last().map(moment).unwrap_or_default()
     }
 
-    /// One more was read. A mark goes once its neighbours are close for their age, so there are never more than a few dozen.
+    /// Records the next block. A checkpoint is dropped once its neighbours are close together for their age, so there
+    /// are never more than a few dozen.
     pub(crate) fn pass(&mut self, mark: Mark) {
         let head = mark.height;
         self.marks.push(mark);

@@ -1,5 +1,5 @@
-//! Fixed dues: who has paid an amount for a period, and who is short. A contract knows no dues; they are read out of what
-//! came in.
+//! Works out who has paid fixed dues for a period. Contracts have no concept of dues, so they are derived from incoming
+//! payments.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -12,48 +12,50 @@ use serde::Serialize;
 use crate::history::Movement;
 use crate::state::Seats;
 
-/// Why coins come that go into the common fund: a stake or a deposit stays its giver's.
+/// The causes of payments into the common fund. A stake or a deposit still belongs to the payer.
 const GIVEN: [&str; 2] = ["contribution_received", "transfer"];
 
-/// How a group's dues stand.
+/// The state of a group's dues for one period.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Dues<'a> {
-    /// Each seat that was held at some time of the period, in order.
+    /// Every seat that was held at some point in the period, in order.
     pub seats: Vec<Due<'a>>,
-    /// What was given by none of them: it may be meant for a member who has no account of their own.
+    /// Contributions from other addresses. They may be meant for members who have no account of their own.
     pub from_others: Vec<&'a Movement>,
 }
 
-/// How one seat's dues stand.
+/// The state of one seat's dues.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Due<'a> {
-    /// Its number.
+    /// The seat that owes the dues.
     pub seat: SeatId,
-    /// Its name.
+    /// The seat's current name.
     pub name: &'a str,
-    /// What it gave, which may be more than is due.
+    /// The total paid, which may be more than is due.
     pub paid: Uint256,
-    /// What is missing.
+    /// The amount still owed.
     pub short: Uint256,
-    /// When it last gave, unix seconds.
+    /// The time of the latest payment, in Unix seconds.
     pub last_paid_at: Option<u64>,
 }
 
 impl Dues<'_> {
-    /// How many seats have paid all.
+    /// Counts the seats that have paid in full.
     pub fn settled(&self) -> usize {
         self.seats.iter().filter(|due| due.short.is_zero()).count()
     }
 
-    /// What is missing of all together.
+    /// Returns the total that all seats still owe.
     pub fn short(&self) -> Uint256 {
         let all = self.seats.iter().map(|due| due.short);
         all.fold(Uint256::zero(), Uint256::saturating_add)
     }
 }
 
-/// What each seat gave to the common fund in a period of unix seconds, held against the amount that each owes. A payment
-/// counts for the seat that has its wallet now, or had it as it ended; who left and came back owes once.
+/// Compares each seat's contributions to the common fund with the `amount` that each owes. `period` is in Unix seconds.
+///
+/// A payment counts for the seat that has the paying wallet now, or had it when the seat ended. A member who left and
+/// came back owes only once.
 pub fn dues<'a>(
     seats: &'a Seats,
     movements: &'a [Movement],
@@ -64,7 +66,7 @@ pub fn dues<'a>(
         seat.since < period.end && seat.left_at.is_none_or(|left| left >= period.start)
     };
     let held = seats.all().iter().filter(was_held);
-    // of several seats with one wallet the latest stays
+    // If several seats have had the same wallet, the latest one wins.
     let payers: BTreeMap<&str, SeatId> = held
         .clone()
         .flat_map(|seat| seat.holder.keys().into_iter().map(|key| (key, seat.seat)))

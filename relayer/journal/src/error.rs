@@ -1,49 +1,49 @@
-//! What can go wrong.
+//! The journal's error type.
 
 use std::path::PathBuf;
 
 use folkmoot_chain::ChainError;
 
-/// Why the journal can't be read or kept.
+/// A failure to read or update the journal.
 #[derive(Debug, thiserror::Error)]
 pub enum JournalError {
-    /// Its file.
+    /// The SQLite file can't be opened.
     #[error("journal {path} can't be opened: {source}")]
     Open {
-        /// The file.
+        /// The path of the file.
         path: PathBuf,
-        /// Why.
+        /// The driver's error.
         source: sqlx::Error,
     },
-    /// Its database.
+    /// A database operation failed.
     #[error("the journal's database: {0}")]
     Database(#[from] sqlx::Error),
-    /// Something in it has another form than it was written in.
+    /// Stored JSON can't be decoded.
     #[error("the journal holds something that can't be read: {0}")]
     Form(#[from] serde_json::Error),
-    /// The chain of hashes does not hold.
+    /// The hash chain is broken.
     #[error(
         "the journal was altered: event {position} is missing, or is not the one that was written; move the file away, and it is made anew from the chain"
     )]
     Altered {
-        /// The first event that does not follow from those before it.
+        /// The position of the first event that fails the check.
         position: u64,
     },
-    /// It belongs to another chain.
+    /// The journal belongs to a different chain than the node.
     #[error("the journal is of chain {kept}, the node of chain {found}")]
     OtherChain {
-        /// The journal's.
+        /// The chain id in the journal.
         kept: String,
-        /// The node's.
+        /// The chain id that the node reports.
         found: String,
     },
-    /// A node has named a block that it does not give, or gave blocks that don't follow each other.
+    /// The node didn't return a block that it should have, or returned blocks that don't link up.
     #[error("block {height} can't be had just now")]
     NoBlock {
-        /// Its height.
+        /// The height of the block.
         height: u64,
     },
-    /// The node.
+    /// A request to the node failed.
     #[error(transparent)]
     Chain(#[from] ChainError),
 }

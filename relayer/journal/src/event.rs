@@ -1,4 +1,4 @@
-//! Events, and the chain of hashes over them.
+//! The journal's events, and the hash chain that protects them.
 
 use std::collections::BTreeMap;
 use std::str::FromStr;
@@ -8,7 +8,8 @@ use folkmoot_rules::ProposalId;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-/// Names of events that are not the contract's own. The first four are those of the Intercooperative Network (ICN).
+/// Event names that the journal defines, as opposed to the contract. The first four come from the Intercooperative
+/// Network (ICN).
 pub mod names {
     /// A proposal or a mirror was opened.
     pub const PROPOSAL_CREATED: &str = "proposal_created";
@@ -16,78 +17,78 @@ pub mod names {
     pub const VOTE_CAST: &str = "vote_cast";
     /// A proposal's receipt says that it passed.
     pub const CONSENSUS_REACHED: &str = "consensus_reached";
-    /// A proposal's receipt says that it did not; `outcome` says how.
+    /// A proposal's receipt says that it did not pass. `outcome` has the details.
     pub const PROPOSAL_REJECTED: &str = "proposal_rejected";
-    /// The bank moved `coins` `to` or `from` somebody.
+    /// The bank transferred `coins` `to` or `from` another address.
     pub const COINS_MOVED: &str = "coins_moved";
-    /// The bank holds a `balance` that the movements don't add up to: the `coins` that are the difference moved
-    /// `in` or `out` (`way`) at some time before, in a block that was not read or without an event.
+    /// The bank's `balance` doesn't match the recorded movements. The difference, `coins`, moved `in` or `out` (`way`)
+    /// at some earlier time, either in a block that was not read or without an event.
     pub const COINS_UNEXPLAINED: &str = "coins_unexplained";
-    /// The `content` of a `version` that may be amended: a contract keeps only the last.
+    /// Saves the `content` of a `version` that may be amended, because a contract keeps only the latest.
     pub const CONTENT_SEEN: &str = "content_seen";
-    /// The journal has all that could be found of a group's past, and follows it from here.
+    /// The journal has read all the history of a group that it could find, and follows the group from here on.
     pub const GROUP_FOLLOWED: &str = "group_followed";
-    /// Blocks up to the height `to` could not be had.
+    /// Blocks up to the height `to` were unavailable.
     pub const BLOCKS_MISSING: &str = "blocks_missing";
-    /// What earlier events say of blocks above the height `to` did not happen.
+    /// The chain was rolled back to the height `to`. Earlier events from higher blocks no longer count.
     pub const CHAIN_SET_BACK: &str = "chain_set_back";
-    /// A check found a row that is not what the contract says.
+    /// A check found a row that differs from the contract's state.
     pub const DIFFERENCE_FOUND: &str = "difference_found";
-    /// A group's read models are to be made anew.
+    /// The read models must be rebuilt.
     pub const REBUILD_REQUESTED: &str = "rebuild_requested";
 }
 
-/// Something that happened.
+/// Something that happened on chain, or that the journal observed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Event {
-    /// What it is known by: a second event of the same key is not appended.
+    /// The deduplication key. A second event with the same key is not appended.
     pub key: String,
-    /// Whom it is about: a group's address; empty for all.
+    /// The address of the group that the event is about. Empty if it applies to all groups.
     pub stream: String,
-    /// One of [`names`], or else the contract's.
+    /// One of [`names`], or otherwise the contract's name for the event.
     pub name: String,
-    /// What the contract calls it, if it is the contract's.
+    /// The contract's name for the event, if the contract emitted it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contract_name: Option<String>,
-    /// When, in unix seconds of the chain.
+    /// The chain time, in Unix seconds.
     pub at: u64,
-    /// The block that it is in, or the last one that was read before it.
+    /// The height of the event's block. For the journal's own events, the last block that had been read.
     pub height: u64,
-    /// The transaction that it is in.
+    /// The transaction and message that emitted the event, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub place: Option<Place>,
-    /// Its attributes.
+    /// The event's attributes, by name.
     pub data: BTreeMap<String, String>,
 }
 
-/// Where in a block an event stands.
+/// The message in a block that emitted an event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Place {
-    /// The transaction.
+    /// The hash of the transaction.
     pub tx: TxHash,
-    /// Its message, from 0.
+    /// The index of the message in the transaction, counted from 0.
     pub message: usize,
-    /// Who sent that message.
+    /// The address that sent the message.
     pub sender: String,
 }
 
 impl Event {
-    /// An attribute; empty if it has none of this name.
+    /// Returns an attribute, or an empty string if it is missing.
     pub fn text(&self, key: &str) -> &str {
         self.data.get(key).map_or("", String::as_str)
     }
 
-    /// An attribute that is a number.
+    /// Parses an attribute. Returns `None` if it is missing or malformed.
     pub fn number<T: FromStr>(&self, key: &str) -> Option<T> {
         self.text(key).parse().ok()
     }
 
-    /// The most exact of its names.
+    /// Returns the most specific name: the contract's if there is one.
     pub fn kind(&self) -> &str {
         self.contract_name.as_deref().unwrap_or(&self.name)
     }
 
-    /// The proposal of its own group that it is about.
+    /// Returns the proposal that the event is about, if it belongs to the event's own group.
     pub fn proposal(&self) -> Option<ProposalId> {
         const OF_PROPOSALS: [&str; 5] = [
             "execution_failed",
@@ -106,7 +107,7 @@ impl Event {
         }
     }
 
-    /// Whether a house tells it of another group's proposal.
+    /// Whether an oversight group emitted the event about another group's proposal.
     pub(crate) fn is_of_a_notice(&self) -> bool {
         ["notice_", "concern_", "veto_"]
             .iter()
@@ -114,22 +115,22 @@ impl Event {
     }
 }
 
-/// A sha-256; all zeros stand before the first event.
+/// A SHA-256 hash. The hash before the first event is all zeros.
 pub type Hash = [u8; 32];
 
-/// An event as it is kept.
+/// An event in its stored form.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
-    /// Its number, from 1 and without gaps.
+    /// The sequence number, counted from 1 without gaps.
     pub position: u64,
-    /// The [`Event`] as JSON: the very bytes that were hashed.
+    /// The [`Event`] as JSON, exactly as it was hashed.
     pub body: String,
-    /// Of the hash before it and its body.
+    /// The hash of the previous entry's hash followed by `body`.
     pub hash: Hash,
 }
 
 impl Entry {
-    /// The entry that follows one of this position and hash.
+    /// Creates the entry that follows the one with this position and hash.
     pub fn behind((position, hash): (u64, Hash), body: String) -> Self {
         Self {
             position: position + 1,
@@ -142,10 +143,10 @@ impl Entry {
         }
     }
 
-    /// What it says.
+    /// Decodes the body.
     ///
     /// # Errors
-    /// It is no event.
+    /// The body is not a valid event.
     pub fn event(&self) -> Result<Event, serde_json::Error> {
         serde_json::from_str(&self.body)
     }

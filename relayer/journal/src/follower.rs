@@ -1,7 +1,7 @@
-//! Keeps the journal and the read models up with a chain.
+//! Keeps the journal and the read models up to date with a chain.
 //!
-//! What it knows it has read back from the store, its own events too. So a second process may append beside it, and a new
-//! start finds all as it was.
+//! The follower learns every event by reading it back from the store, even those that it appended itself. A second
+//! process can therefore append to the same store, and a restart loses nothing.
 
 mod balancing;
 mod blocks;
@@ -29,16 +29,16 @@ use crate::stale::Stale;
 use crate::state::Proposal;
 use crate::store::{PAGE, Store};
 
-/// The most rounds that a group sits out which can't be read.
+/// Caps the backoff for an unreadable group, in rounds.
 const MAX_REST: u32 = 64;
 
-/// Follows groups.
+/// Reads new blocks into the journal, and maintains the read models of a set of groups.
 pub struct Follower {
     store: Arc<dyn Store>,
     client: Client,
     at_once: usize,
     cursor: Cursor,
-    /// The last event that was taken in.
+    /// The position of the last event that was applied.
     position: u64,
     /// That event's hash.
     hash: Hash,
@@ -46,13 +46,13 @@ pub struct Follower {
     snapshot_position: u64,
     /// Whether the ballots of decided proposals are archived.
     archives: bool,
-    /// The heights that the chain was set back to, in order.
+    /// The heights that the chain was rolled back to, in order.
     set_backs: Vec<u64>,
-    /// The last block that was gone, until one behind it is there.
+    /// The latest unavailable block. It is cleared once a later block has been read.
     gone: Option<u64>,
     /// Whether the node was below the cursor when it was last asked.
     is_ahead: bool,
-    /// Searches in a row that have failed.
+    /// The number of consecutive index searches that have failed.
     failed_searches: u32,
     groups: BTreeMap<String, Followed>,
     /// Groups that could not be read.
@@ -72,10 +72,10 @@ struct Trouble {
 }
 
 impl Follower {
-    /// Takes up a journal where it stands. It will have so many requests under way at most.
+    /// Opens a journal and replays its events. The follower sends at most `at_once` concurrent requests to the node.
     ///
     /// # Errors
-    /// The journal can't be read, or is of another chain.
+    /// The journal can't be read, or belongs to another chain.
     pub async fn open(
         store: Arc<dyn Store>,
         client: Client,
@@ -145,14 +145,14 @@ impl Follower {
         })
     }
 
-    /// The same, but that these groups have no read models. What blocks say of them is still kept, so that none has a
-    /// gap in its past when it is taken up again.
+    /// Excludes these groups from the read models. Their events are still recorded, so that their history has no gap if
+    /// they are included again.
     #[must_use]
     pub fn without(self, left_out: BTreeSet<String>) -> Self {
         Self { left_out, ..self }
     }
 
-    /// The read models as they are now.
+    /// Returns a snapshot of the current read models.
     pub fn model(&mut self) -> Model {
         let groups = (self.groups.iter_mut())
             .filter(|(address, _)| !self.left_out.contains(*address))
@@ -170,11 +170,13 @@ impl Follower {
         }
     }
 
-    /// Reads all new blocks, and what they and time have changed. These groups are followed from now on, beside all that ever
-    /// were. One that can't be read is named in the model, and keeps no other waiting.
+    /// Reads all new blocks, and refreshes the state that they or the passing of time have changed.
+    ///
+    /// `groups` are followed from now on, in addition to all that were followed before. A group that can't be read is
+    /// listed in [`Model::unread`], and doesn't hold up the others.
     ///
     /// # Errors
-    /// The node or the store is gone. Nothing is lost: the next call goes on.
+    /// The node or the store is unreachable. Nothing is lost: the next call continues from the same point.
     pub async fn catch_up(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
         self.read_on(groups).await?;
         self.balance(groups).await
@@ -221,7 +223,7 @@ impl Follower {
             && matches!(self.client.contract_info(group).await, Ok(None))
     }
 
-    /// Makes all read models anew, out of the events and the contracts.
+    /// Rebuilds all read models from the events and the contracts.
     ///
     /// # Errors
     /// As [`Follower::catch_up`].
@@ -241,7 +243,7 @@ impl Follower {
         Ok(())
     }
 
-    /// Projects the events that are new in the store.
+    /// Applies the events that were added to the store since the last call.
     async fn take_in(&mut self) -> Result<(), JournalError> {
         loop {
             let entries = self.store.entries(self.position, PAGE).await?;
@@ -250,7 +252,7 @@ impl Follower {
                 if event.name == names::CHAIN_SET_BACK {
                     let to = event.number("to").unwrap_or_default();
                     self.set_backs.push(to);
-                    // another process may have seen it first
+                    // Another process may have detected the rollback and moved the cursor.
                     if let Some(kept) = self.store.cursor().await? {
                         self.cursor = serde_json::from_str(&kept)?;
                     }
@@ -295,7 +297,7 @@ impl Follower {
         }
     }
 
-    /// Reads what is stale of a group.
+    /// Reads the stale parts of a group's state from its contract, and saves them.
     async fn refresh(&mut self, address: &str) -> Result<(), JournalError> {
         if !self.groups.get(address).is_some_and(|group| group.has_past) {
             self.read_past(address).await?;
@@ -308,7 +310,7 @@ impl Follower {
         let before = group.state.as_ref().filter(|_| !stale.all);
         if let Some(state) = before {
             stale.by_time(state, &group.history, group.stamp.at, now);
-            // no event of its own tells that it has lost its admin
+            // A contract emits no event when its admin is removed.
             stale.about |= stale.notices && !state.about.group.sealed;
             stale.notices &= stale.about || !state.about.reviewed.is_empty();
             if stale.is_nothing() {
@@ -316,7 +318,7 @@ impl Follower {
             }
         }
         let mut state = self.reader(address).state(before, &stale).await?;
-        // first what can't be read again later
+        // Append these before saving the state, because they can't be read again later.
         let learnt: Vec<Event> = state
             .proposals
             .values()
@@ -325,7 +327,7 @@ impl Follower {
         if !learnt.is_empty() {
             self.store.append(&learnt, None).await?;
         }
-        // the row of a proposal that has become unreadable must go, and rows go only all together
+        // The row of a proposal that has become unreadable must be deleted, which only a full rewrite does.
         let before = before.filter(|before| state.unreadable.is_subset(&before.unreadable));
         let mut archived = group.history.ballots.clone();
         archived.retain(|id| !stale.all && !stale.proposals.contains(id));
@@ -353,7 +355,8 @@ impl Follower {
         self.take_in().await
     }
 
-    /// Events that no block has: a decision falls by time alone as well, and a text is in no event.
+    /// Returns the events that no block contains. A proposal can be decided by a deadline alone, and no event has its
+    /// text.
     fn learnt(&self, group: &str, history: &History, proposal: &Proposal) -> Vec<Event> {
         let (view, now) = (&proposal.view, self.cursor.now());
         let (id, timeline) = (view.proposal, history.timelines.get(&view.proposal));
@@ -377,7 +380,7 @@ impl Follower {
                 ));
             }
         }
-        // a contract may be ahead of the blocks that were read; it is read again when they are
+        // The contract may be ahead of the blocks that were read. It is read again once they catch up.
         if let Some(receipt) = &proposal.receipt
             && receipt.decided_at <= now.at
             && receipt.height.is_none_or(|height| height <= now.height)
@@ -400,7 +403,7 @@ impl Follower {
         events
     }
 
-    /// An event of the journal's own. Two processes that see the same make the same key.
+    /// Builds an event that the journal itself reports. Two processes that observe the same thing produce the same key.
     fn own_event<const N: usize>(
         &self,
         stream: &str,
@@ -424,7 +427,8 @@ impl Follower {
         }
     }
 
-    /// The chain's id, and how often a block of this height was lost, if ever.
+    /// Returns the prefix for event keys: the chain id, and the number of rollbacks that have discarded this height, if
+    /// any.
     fn branch(&self, height: u64) -> String {
         match self.set_backs.iter().filter(|to| **to < height).count() {
             0 => self.cursor.chain.clone(),

@@ -1,4 +1,5 @@
-//! What only events know: when, by whom and in which transaction; where coins went; what earlier versions said.
+//! The read model built from events: when and in which transaction things happened, where coins went, and what earlier
+//! versions of proposals said.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -13,20 +14,20 @@ use serde::{Deserialize, Deserializer, Serialize};
 use crate::archive::{Ballots, Transactions};
 use crate::event::{Event, Place, names};
 
-/// A group's past. Cloning it is cheap.
+/// A group's history. Cloning it is cheap.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct History {
-    /// Of each proposal.
+    /// The timeline of each proposal.
     pub timelines: BTreeMap<ProposalId, Arc<Timeline>>,
-    /// Of its coins, oldest first.
+    /// Incoming and outgoing payments, oldest first.
     pub movements: Arc<Vec<Movement>>,
-    /// When announced pay-out addresses come into force, unix seconds.
+    /// When announced pay-out addresses take effect, in Unix seconds.
     pub(crate) pay_out_changes: Vec<u64>,
     /// Announcements and cancellations of recovery plans, oldest first.
     pub(crate) plan_changes: Vec<PlanChange>,
-    /// The paths of the differences about movements that checks have told.
+    /// The paths of the movement differences that checks have already reported.
     pub(crate) told: BTreeSet<String>,
-    /// The height up to which something may be missing, if so.
+    /// If blocks were unavailable, the height up to which events may be missing.
     pub missing_to: Option<u64>,
     /// Transactions that were moved out of the timelines.
     pub(crate) transactions: BTreeMap<ProposalId, Transactions>,
@@ -45,15 +46,15 @@ pub(crate) struct PlanChange {
     from: Option<u64>,
 }
 
-/// A proposal's past.
+/// The history of one proposal.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Timeline {
-    /// All but ballots, in order.
+    /// Every event except ballots, in order.
     pub steps: Vec<Step>,
     /// Each seat's ballots in order, by height and transaction. Use [`Group::ballot_transaction`](crate::Group::ballot_transaction)
     /// to find archived ones too.
     pub ballots: BTreeMap<SeatId, Vec<(u64, TxHash)>>,
-    /// What its versions said, as far as the journal has seen them; by content hash.
+    /// The content of each version that the journal has seen, by content hash.
     pub contents: BTreeMap<String, ContentView>,
 }
 
@@ -63,11 +64,11 @@ pub struct Step {
     /// One of [`Step::KINDS`].
     #[serde(deserialize_with = "step_kind")]
     pub kind: StepKind,
-    /// When, unix seconds.
+    /// The chain time, in Unix seconds.
     pub at: u64,
-    /// In which block, or the first that showed it.
+    /// The height of its block, or of the block at which the journal first noticed it.
     pub height: u64,
-    /// In which transaction; none where it was read from the contract.
+    /// The transaction, or `None` if the step was read from the contract's state.
     pub place: Option<Place>,
 }
 
@@ -81,7 +82,7 @@ fn step_kind<'de, D: Deserializer<'de>>(deserializer: D) -> Result<StepKind, D::
 }
 
 impl Step {
-    /// The events that are steps.
+    /// The names of the events that become steps.
     pub const KINDS: [&str; 14] = [
         "proposal_opened",
         "mirror_opened",
@@ -99,45 +100,45 @@ impl Step {
         "execution_failed",
     ];
 
-    /// Whether it is the decision.
+    /// Whether this step is the proposal's decision.
     pub fn decides(&self) -> bool {
         [names::CONSENSUS_REACHED, names::PROPOSAL_REJECTED].contains(&self.kind)
     }
 }
 
-/// Coins that came or went, as the bank tells it.
+/// A transfer of coins into or out of a group, as the bank reported it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Movement {
-    /// When, unix seconds.
+    /// The chain time, in Unix seconds.
     pub at: u64,
-    /// In which block.
+    /// The height of its block.
     pub height: u64,
-    /// In which transaction.
+    /// `None` for a movement outside a transaction, or an unexplained one.
     pub tx: Option<TxHash>,
-    /// Whether they came.
+    /// Whether the group received the coins.
     pub is_incoming: bool,
-    /// The payer or payee; empty where it is unexplained.
+    /// The payer or payee. Empty for an unexplained movement.
     pub other: String,
-    /// How much.
+    /// The amount and denomination.
     pub coin: Coin,
-    /// The contract's event that says why, `transfer`, or [`Movement::UNEXPLAINED`].
+    /// The name of the contract event that explains it, `transfer`, or [`Movement::UNEXPLAINED`].
     pub cause: String,
-    /// The decision that paid.
+    /// The proposal whose execution made the payment.
     pub proposal: Option<ProposalId>,
-    /// What the group held of that denomination afterwards; not known behind blocks that are missing.
+    /// The group's balance in this denomination afterwards. Unknown after missing blocks.
     pub balance: Option<Uint256>,
 }
 
 impl Movement {
-    /// The cause of one that is known only by the bank's balance. Its time is that at which it was noticed.
+    /// The cause of a movement that was inferred from the bank's balance. Its time is when it was noticed.
     pub const UNEXPLAINED: &str = "unexplained";
 }
 
-/// How the path of a difference about movements begins.
+/// The path prefix of a difference that concerns movements.
 pub(crate) const MOVEMENTS: &str = "movements/";
 
 impl History {
-    /// Takes in the group's next event.
+    /// Applies the group's next event.
     pub fn apply(&mut self, event: &Event) {
         match event.name.as_str() {
             names::COINS_MOVED => self.coins_moved(event),
@@ -161,7 +162,7 @@ impl History {
         }
     }
 
-    /// What the movements add up to in a denomination, unless some may be missing.
+    /// Returns the balance that the movements add up to, or `None` if some may be missing.
     pub fn balance(&self, denom: &str) -> Option<Uint256> {
         let last = self
             .movements
@@ -279,7 +280,7 @@ impl Timeline {
                 );
             }
             "attention_needed" if event.text("what") == "execution_failed" => {
-                // the contract tells of an execution before it knows how that ends
+                // The contract emits `proposal_executed` before it knows whether the actions succeed.
                 self.steps.pop_if(|step| step.kind == "proposal_executed");
                 self.step("execution_failed", event);
             }
@@ -297,7 +298,7 @@ impl Timeline {
             height: event.height,
             place: event.place.clone(),
         };
-        // a decision is read from its receipt, which may be after what followed from it
+        // A decision is read from its receipt, so it may be recorded after steps that followed it.
         let is_before =
             |other: &Step| !step.decides() || other.at < step.at || other.kind.ends_with("_opened");
         self.steps

@@ -73,7 +73,7 @@ impl<'a> InboxItem<'a> {
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
 pub enum Topic<'a> {
-    /// A part to take in a decision. It is never [`Matter::Wallet`], which [`Topic::WalletRemoval`] replaces.
+    /// An action to take in a decision. It is never [`Matter::Wallet`], which [`Topic::WalletRemoval`] replaces.
     Matter(Matter<'a>),
     /// A proposal that is undecided, or passed and not yet executed, would affect the reader's seat.
     SeatProposal(&'a Proposal, SeatEffect),

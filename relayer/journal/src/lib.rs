@@ -1,13 +1,14 @@
-//! What happened, in order, for good; and what is so now.
+//! A permanent, ordered log of what happened in each group, and the read models built from it.
 //!
 //! Data flows one way:
 //!
 //! ```text
-//! blocks ─► events ─► store ─► history ─┐
-//!                        └───► what is stale ─► contracts' state ─┴─► model
+//! blocks ─► events ─► store ─► history ─────────────────────────┐
+//!                       └───► stale parts ─► contract state ─┴─► model
 //! ```
 //!
-//! [`events_of`] and [`History::apply`] are pure, storage is behind [`Store`], and only the [`Follower`] and [`Model::read`] talk to a chain.
+//! [`events_of`] and [`History::apply`] are pure, and the [`Store`] trait abstracts the database. Only the [`Follower`]
+//! and [`Model::read`] talk to a chain.
 
 mod archive;
 mod blocks;

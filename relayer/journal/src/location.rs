@@ -1,4 +1,4 @@
-//! Which database.
+//! Selects and opens the journal's database.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -8,20 +8,20 @@ use secrecy::{ExposeSecret, SecretString};
 use crate::postgres::PostgresStore;
 use crate::{JournalError, SqliteStore, Store};
 
-/// Where events are kept.
+/// The database that stores the journal.
 #[derive(Clone, Debug)]
 pub enum Location {
-    /// In a file.
+    /// An SQLite file.
     Sqlite(PathBuf),
-    /// In the database of this URL, which may hold a password.
+    /// A PostgreSQL URL, which may contain a password.
     Postgres(SecretString),
 }
 
 impl Location {
-    /// Opens the journal there, or makes it.
+    /// Opens the journal, and creates it if necessary.
     ///
     /// # Errors
-    /// The database is gone, or is something else.
+    /// The database is unreachable, or is not a journal.
     pub async fn open(&self) -> Result<Arc<dyn Store>, JournalError> {
         self.check_pooling().await?;
         Ok(match self {

@@ -1,4 +1,4 @@
-//! All groups as of one moment: what pages and commands read.
+//! The read models that pages and commands query: every group's state and history at one moment.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -15,40 +15,42 @@ use crate::history::{History, Timeline};
 use crate::record::has_hash;
 use crate::state::{Notice, Proposal, State};
 
-/// The read models. It never changes: the follower makes a new one, which shares what is the same.
+/// An immutable snapshot of the read models. The follower makes a new one after each change, which shares the unchanged
+/// data.
 #[derive(Debug, Clone, Default)]
 pub struct Model {
-    /// The last block that was read.
+    /// The height and time of the last block that was read.
     pub now: Moment,
-    /// The last event.
+    /// The position of the last event that was applied.
     pub position: u64,
-    /// By address.
+    /// The followed groups, by address.
     pub groups: BTreeMap<String, Arc<Group>>,
-    /// Groups that could not be read the last time, with the reason: what is here of them may be old.
+    /// Groups whose latest read failed, with the reason. Their data in `groups` may be out of date.
     pub unread: BTreeMap<String, String>,
 }
 
-/// A group, now and before.
+/// A group's current state and its history.
 #[derive(Debug, Clone)]
 pub struct Group {
-    /// What its contract says.
+    /// Read from the contract.
     pub state: State,
-    /// What its events say.
+    /// Built from the events.
     pub history: History,
 }
 
 impl Group {
-    /// Its contract.
+    /// Returns the address of the group's contract.
     pub fn address(&self) -> &str {
         &self.state.about.group.address
     }
 
-    /// Its name.
+    /// Returns the group's current name.
     pub fn name(&self) -> &str {
         &self.state.about.group.name
     }
 
-    /// What its decisions may spend. A contract does not list a denomination that was only ever sent to it unasked.
+    /// Returns the amount that proposals may spend. It falls back on the history, because a contract doesn't list a
+    /// denomination that it only received by plain transfers.
     pub fn common_fund(&self, denom: &str) -> Uint256 {
         let listed = self
             .state
@@ -62,17 +64,17 @@ impl Group {
             .unwrap_or_default()
     }
 
-    /// Its proposals, oldest first.
+    /// Returns the group's proposals, oldest first.
     pub fn proposals(&self) -> impl DoubleEndedIterator<Item = &Proposal> + Clone {
         self.state.proposals.values().map(AsRef::as_ref)
     }
 
-    /// One of them.
+    /// Looks up a proposal. Returns `None` if it is unknown or unreadable.
     pub fn proposal(&self, proposal: ProposalId) -> Option<&Proposal> {
         self.state.proposals.get(&proposal).map(AsRef::as_ref)
     }
 
-    /// What happened to one.
+    /// Returns a proposal's history, if the journal has any events about it.
     pub fn timeline(&self, proposal: ProposalId) -> Option<&Timeline> {
         self.history.timelines.get(&proposal).map(AsRef::as_ref)
     }
@@ -96,14 +98,14 @@ impl Group {
         recent().or_else(|| self.history.transactions.get(&proposal)?.last_of(seat))
     }
 
-    /// Its latest mirror of another group's proposal.
+    /// Returns this group's latest mirror of another group's proposal.
     pub fn mirror_of(&self, group: &str, proposal: ProposalId) -> Option<&Proposal> {
         self.proposals()
             .rev()
             .find(|one| one.mirrors() == Some((group, proposal)))
     }
 
-    /// Its notice of another group's decision.
+    /// Returns the notice that this oversight group has of another group's decision.
     pub fn notice(&self, group: &str, proposal: ProposalId) -> Option<&Notice> {
         self.state
             .notices
@@ -111,7 +113,7 @@ impl Group {
             .find(|one| one.view.group == group && one.view.proposal == proposal)
     }
 
-    /// Its proposals to stop another group's decision.
+    /// Returns this group's proposals to veto another group's decision.
     pub fn vetoes(&self, group: &str, proposal: ProposalId) -> impl Iterator<Item = &Proposal> {
         self.proposals()
             .filter(move |one| one.content.veto() == Some((group, proposal)))
@@ -119,19 +121,20 @@ impl Group {
 }
 
 impl Model {
-    /// A group by its address.
+    /// Looks up a group by its address.
     pub fn group(&self, address: &str) -> Option<&Group> {
         self.groups.get(address).map(AsRef::as_ref)
     }
 
-    /// Where a proposal was written: itself, or what it mirrors at any depth. None where that group is not followed.
+    /// Follows mirrors to the original proposal, which may be `proposal` itself. Returns `None` if a group on the way
+    /// is not followed.
     pub fn original<'a>(
         &'a self,
         group: &'a Group,
         proposal: &'a Proposal,
     ) -> Option<(&'a Group, &'a Proposal)> {
         let mut found = (group, proposal);
-        // a house's mirror is one more step than the levels of a joint proposal
+        // An oversight group's mirror adds one step to the levels of a joint proposal.
         for _ in 0..=MAX_DEPTH + 1 {
             let Some((above, id)) = found.1.mirrors() else {
                 return Some(found);
@@ -142,8 +145,8 @@ impl Model {
         None
     }
 
-    /// What a proposal or a mirror is about, with its version: only a content whose hash, computed here, is the one that is
-    /// voted on.
+    /// Returns the version and content that a proposal or a mirror votes on. The content hash is recomputed, and a
+    /// mismatch gives `None`.
     pub fn content<'a>(
         &'a self,
         group: &'a Group,

@@ -1,4 +1,4 @@
-//! The part of the inbox that release f30740b has. Programs match on [`Matter`] exhaustively, so add new kinds to [`Topic`].
+//! The inbox types that release f30740b has. Programs match on [`Matter`] exhaustively, so add new kinds to `Topic`.
 
 use folkmoot_api::msg::SeatView;
 use folkmoot_rules::SeatId;
@@ -7,21 +7,21 @@ use crate::inbox::Topic;
 use crate::model::{Group, Model};
 use crate::state::{Notice, Proposal};
 
-/// Something that a seat can still do something about.
+/// An action that a seat can still take.
 #[derive(Debug, Clone, Copy)]
 pub struct Need<'a> {
-    /// Where.
+    /// The group that the seat belongs to.
     pub group: &'a Group,
-    /// Who.
+    /// The seat that can act.
     pub seat: SeatId,
-    /// What.
+    /// The kind of action, with its details.
     pub matter: Matter<'a>,
-    /// Until when, unix seconds.
+    /// The deadline, in Unix seconds.
     pub until: u64,
 }
 
 impl Need<'_> {
-    /// What it is about, as members wrote it.
+    /// Names the proposal, role or seat concerned. Members wrote this text, so escape it before display.
     pub fn subject(&self) -> String {
         match self.matter {
             Matter::Vote(one) | Matter::Amend(one) | Matter::Objection(one) => {
@@ -40,25 +40,25 @@ impl Need<'_> {
     }
 }
 
-/// What a need is.
+/// The kinds of [`Need`].
 #[derive(Debug, Clone, Copy)]
 pub enum Matter<'a> {
-    /// It has not voted, nor a delegate for it.
+    /// Neither the seat nor its delegate has voted.
     Vote(&'a Proposal),
-    /// Its own proposal is blocked.
+    /// The seat's own proposal is blocked.
     Amend(&'a Proposal),
-    /// Its objection is being resolved.
+    /// The seat's objection is being resolved.
     Objection(&'a Proposal),
-    /// Its group may stop another's decision.
+    /// The seat's group may veto another group's decision.
     Notice(&'a Notice),
-    /// Somebody gets this role unless it objects.
+    /// A nominee gets this role unless the seat objects.
     Nomination(&'a str),
-    /// One of its wallets is being dropped.
+    /// One of the seat's wallets is being removed.
     Wallet,
 }
 
 impl Matter<'_> {
-    /// Its kind in a word.
+    /// Returns the kind as a lower-case word.
     pub const fn as_str(&self) -> &'static str {
         match self {
             Self::Vote(_) => "vote",
@@ -72,7 +72,7 @@ impl Matter<'_> {
 }
 
 impl Model {
-    /// The seats that a wallet holds or held.
+    /// Returns the seat that a wallet holds, or last held, in each group.
     pub fn seats_of<'a>(&'a self, wallet: &str) -> impl Iterator<Item = (&'a Group, &'a SeatView)> {
         self.groups
             .values()

@@ -1,43 +1,43 @@
-//! What is worth telling: in a feed, a calendar or a mail.
+//! The notifications and reminders for feeds, calendars and mail.
 
 use folkmoot_rules::{SeatId, Seconds, Status};
 
 use crate::model::Group;
 use crate::state::Proposal;
 
-/// How long before a deadline those are reminded who have not voted; half of a shorter period.
+/// How long before a deadline non-voters are reminded. It is capped at half of the voting period.
 const REMINDER: Seconds = Seconds::days(1);
-/// How long before a term's end; half of a shorter term.
+/// How long before the end of a term its holder is reminded. It is capped at half of the term.
 const NOTICE: Seconds = Seconds::days(7);
 
-/// Something that has happened or is about to.
+/// A notification of something that has happened or is about to.
 #[derive(Debug, Clone)]
 pub struct News<'a> {
-    /// Where.
+    /// The group that it concerns.
     pub group: &'a Group,
-    /// What.
+    /// The kind of notification, with its details.
     pub what: Happening<'a>,
-    /// Since when it is news, unix seconds.
+    /// When the notification became due, in Unix seconds.
     pub at: u64,
 }
 
-/// What news is.
+/// The kinds of [`News`].
 #[derive(Debug, Clone, Copy)]
 pub enum Happening<'a> {
-    /// A proposal, or a version of it, takes ballots.
+    /// A proposal, or a new version of it, is open for voting.
     Opened(&'a Proposal),
-    /// It closes soon, and the seat has not voted.
+    /// Voting closes soon, and the seat has not voted.
     Closing(&'a Proposal),
-    /// It was decided.
+    /// A proposal was decided.
     Decided(&'a Proposal),
-    /// A house stopped it.
+    /// An oversight group vetoed a proposal.
     Vetoed(&'a Proposal),
-    /// The seat's term in a role ends at this unix second.
+    /// The seat's term in this role ends at this time, in Unix seconds.
     OfficeEnding(&'a str, u64),
 }
 
 impl News<'_> {
-    /// What it is known by for good.
+    /// Returns a permanent identifier, for deduplication.
     pub fn key(&self) -> String {
         let what = match self.what {
             Happening::Opened(one) => format!("opened/{}/{}", one.view.proposal, one.view.version),
@@ -53,7 +53,7 @@ impl News<'_> {
 }
 
 impl Group {
-    /// Its news up to now, for everybody or for one seat.
+    /// Returns the notifications that are due by `now`. With a seat, they include that seat's reminders.
     pub fn news(&self, seat: Option<SeatId>, now: u64) -> Vec<News<'_>> {
         let before = |since: u64, end: u64, lead: Seconds| {
             end.saturating_sub(lead.0.min(end.saturating_sub(since) / 2))

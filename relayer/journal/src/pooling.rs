@@ -9,8 +9,8 @@ use sqlx::postgres::PgPoolOptions;
 use sqlx::{Executor, Row};
 
 const TIMEOUT: Duration = Duration::from_secs(5);
-/// Which of two connections asks for its server process. Shared processes then show, whether the pooler reuses the latest
-/// one or takes them in turn.
+/// The order in which two connections query their server process id. It exposes shared processes, whether the pooler
+/// reuses the latest one or rotates through them.
 const TURNS: [usize; 6] = [0, 1, 1, 0, 0, 1];
 
 pub(crate) async fn check(url: &str) -> Result<(), sqlx::Error> {

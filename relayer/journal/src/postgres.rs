@@ -1,4 +1,4 @@
-//! The journal in PostgreSQL.
+//! Stores the journal in PostgreSQL.
 
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use sqlx::postgres::{PgPool, PgPoolOptions};
 use crate::store::{chained, hash_at};
 use crate::{Entry, Event, Hash, JournalError, Row, Store};
 
-/// How long a database that is gone is waited for, before whoever asked tries again.
+/// How long to wait for a connection before failing, so that the caller can retry.
 const PATIENCE: Duration = Duration::from_secs(5);
 
 pub(crate) struct PostgresStore(PgPool);
@@ -29,7 +29,7 @@ impl PostgresStore {
 impl Store for PostgresStore {
     async fn append(&self, events: &[Event], cursor: Option<&str>) -> Result<usize, JournalError> {
         let mut db = self.0.begin().await?;
-        // one writer at a time: each hash needs the one before
+        // Allow one writer at a time, because each hash depends on the previous one.
         sqlx::query("LOCK TABLE cursor IN EXCLUSIVE MODE")
             .execute(&mut *db)
             .await?;

@@ -23,7 +23,8 @@ use crate::state::{About, Notice, Proposal, SeatSet, Seats, State, Treasury};
 
 type Read<T> = Result<T, ChainError>;
 
-/// All pages of a list: its query, how an entry names the place to go on at, and what else the query takes.
+/// Reads every page of a list. Takes the query, a closure that gives an entry's pagination key, and any other query
+/// fields.
 macro_rules! list {
     ($reader:expr, $query:ident, $after:expr $(, $field:ident: $value:expr)*) => {
         $reader.client.list($reader.group, usize::MAX, |last, limit| QueryMsg::$query {
@@ -35,10 +36,11 @@ macro_rules! list {
 }
 
 impl Model {
-    /// For whoever keeps no journal: adds a group as its contract has it, with these proposals, without stakes and history.
+    /// Adds a group straight from its contract, for callers without a journal. It has only the given proposals, and no
+    /// stakes or history.
     ///
     /// # Errors
-    /// It can't be read.
+    /// The contract can't be read.
     pub async fn read(
         &mut self,
         client: &Client,
@@ -72,16 +74,17 @@ impl Model {
     }
 }
 
-/// One group's contract.
+/// Queries one group's contract.
 pub(crate) struct Reader<'a> {
     pub(crate) client: &'a Client,
     pub(crate) group: &'a str,
-    /// Requests at once.
+    /// The most concurrent requests.
     pub(crate) at_once: usize,
 }
 
 impl Reader<'_> {
-    /// The state now: what is stale of one that was read before. Without one, of stakes and proposals only what is stale.
+    /// Returns the current state, and reuses the parts of `before` that are not stale. Without `before` it reads
+    /// everything, except for stakes and proposals that aren't marked stale.
     pub(crate) async fn state(&self, before: Option<&State>, stale: &Stale) -> Read<State> {
         let fresh = |is_stale: bool| before.filter(|_| !is_stale);
         let about = match fresh(stale.about) {
@@ -272,7 +275,7 @@ impl Reader<'_> {
         self.each(views, with_concerns).await
     }
 
-    /// One of a kind that is newer than this program keeps no other from being read.
+    /// Returns `None` for a proposal that is too new for this program to decode, so that it doesn't block the others.
     async fn proposal_if_known(&self, id: ProposalId, state: &State) -> Read<Option<Proposal>> {
         match self.proposal(id, state).await {
             Err(error @ ChainError::Decode { .. }) => {
@@ -289,7 +292,7 @@ impl Reader<'_> {
             .consent
             .is_none_or(|course| course.phase != Phase::Fallback)
         {
-            // time changes it even where that round never comes
+            // The fallback tally changes with time alone, even if that round never starts.
             view.rounds.fallback = Tally::default();
         }
         let before = state.proposals.get(&id);
@@ -309,7 +312,7 @@ impl Reader<'_> {
         let electorate = match before {
             Some(before) => before.electorate.clone(),
             None => {
-                // all versions have the electorate of the first
+                // Every version has the electorate of the first.
                 let opened_at = versions
                     .first()
                     .map_or(view.opened_at, |first| first.opened_at);
@@ -361,14 +364,16 @@ impl Reader<'_> {
             })
             .await
         {
-            // a sunset has ended it before it was decided
+            // The group's sunset ended the proposal before it was decided.
             Err(ChainError::Refused { .. }) if view.status == Status::Expired => Ok(None),
             read => read.map(Some),
         }
     }
 
-    /// A contract tells how many seats decide a proposal, and of one seat at a time whether it does. So seats are asked about,
-    /// the doubtful ones first, until the count leaves no doubt about the rest; mostly that takes no question at all.
+    /// Works out which seats can vote on a proposal.
+    ///
+    /// The contract reports the size of the electorate, but membership only one seat at a time. This queries the
+    /// doubtful seats first, until the size settles the rest. Usually no query is needed.
     async fn electorate(
         &self,
         view: &ProposalView,
@@ -401,7 +406,7 @@ impl Reader<'_> {
     }
 }
 
-/// All seats without a ballot that may be in a proposal's electorate, the doubtful ones last.
+/// Returns the seats that have not voted and may be in a proposal's electorate, with the doubtful ones last.
 fn candidates(view: &ProposalView, seats: &Seats, voted: &[SeatId]) -> Vec<SeatId> {
     let may_decide = |seat: &&SeatView| {
         let is_changed = seat.revision > 1;
@@ -410,7 +415,7 @@ fn candidates(view: &ProposalView, seats: &Seats, voted: &[SeatId]) -> Vec<SeatI
             ElectorateKind::GroupSeats => seat.holder.is_group(),
             ElectorateKind::Representatives | ElectorateKind::Role(_) => true,
         };
-        // a mirror's electorate is older than the mirror
+        // A mirror's electorate was fixed before the mirror opened.
         let was_gone =
             !view.origin.is_mirror() && seat.left_at.is_some_and(|at| at < view.opened_at);
         (is_changed || (is_of_the_kind && seat.since <= view.opened_at))

@@ -1,4 +1,4 @@
-//! The record of a decision: its receipt, with all that the receipt can be worked out from.
+//! The verifiable record of a decision: its receipt, and the data needed to recompute the receipt.
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::action::Action;
@@ -13,51 +13,51 @@ use serde::{Deserialize, Serialize};
 use crate::model::{Group, Model};
 use crate::state::Proposal;
 
-/// A decision, for the minutes.
+/// A self-contained record of a decision, for the minutes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Record {
-    /// As the contract answers the query `receipt`.
+    /// The contract's response to the `receipt` query.
     pub receipt: Receipt,
     /// The proposal's title.
     pub title: String,
-    /// The version of the content; of a mirror, the original's.
+    /// The version of the content. For a mirror, it is the version of the original.
     pub version: u32,
-    /// What was decided on.
+    /// The text and actions that were voted on.
     pub content: ContentView,
-    /// By which rule.
+    /// The voting rule that applied.
     pub rule: Rule,
     /// The ballots that count, in order of their seats.
     pub ballots: Vec<BallotView>,
 }
 
-/// What of a record does not fit its receipt.
+/// A mismatch between a record and its receipt.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RecordError {
-    /// The content.
+    /// The content doesn't have this hash.
     #[error("title, text and actions are not those of the receipt's content hash {0}")]
     Content(HexBinary),
-    /// A seat.
+    /// This seat's ballot is duplicated or out of order.
     #[error("the ballot of seat {0} is there twice, or out of order")]
     Doubled(SeatId),
-    /// A ballot.
+    /// A ballot can't be added to the tally.
     #[error("the ballots can't be counted: {0}")]
     Uncountable(#[from] TallyError),
-    /// The tally.
+    /// The ballots give a different tally.
     #[error("the ballots don't add up to the receipt's tally")]
     Tally,
-    /// The outcome.
+    /// The tally gives a different outcome.
     #[error("by its rule the tally makes it {computed}, the receipt says {told}")]
     Outcome {
-        /// By the rule.
+        /// The outcome under the record's rule.
         computed: Outcome,
-        /// By the receipt.
+        /// The outcome in the receipt.
         told: Outcome,
     },
 }
 
 impl Record {
-    /// None before the decision, or where the content is not known.
+    /// Builds the record of a proposal. Returns `None` if it is undecided, or its content is unknown.
     pub fn of(model: &Model, group: &Group, proposal: &Proposal) -> Option<Self> {
         let (version, content) = model.content(group, proposal)?;
         Some(Self {
@@ -75,10 +75,11 @@ impl Record {
         })
     }
 
-    /// Works content hash, tally and outcome out again. That receipt, rule and ballots are the chain's only a node can say.
+    /// Recomputes the content hash, the tally and the outcome. Only a node can confirm that the receipt, rule and
+    /// ballots are those on chain.
     ///
     /// # Errors
-    /// The first of them that is not the receipt's.
+    /// The first value that doesn't match the receipt.
     pub fn check(&self) -> Result<(), RecordError> {
         let receipt = &self.receipt;
         if !has_hash(
@@ -96,7 +97,7 @@ impl Record {
         {
             return Err(RecordError::Doubled(pair[1].seat));
         }
-        // a group that was not asked is not cast, and has no ballot
+        // A group that was never asked counts in `not_cast` but has no ballot, so ignore that field.
         let cast = |tally: &Tally| {
             [tally.weight, tally.seats].map(|measure| Measure {
                 not_cast: 0,
@@ -143,7 +144,7 @@ impl Record {
     }
 }
 
-/// The content hash of a version; none for what no contract would have taken.
+/// Computes the content hash of a version. Returns `None` for content that no contract would accept.
 pub fn hash_of(version: u32, title: &str, content: &ContentView) -> Option<[u8; 32]> {
     content_hash(&hashed(version, title, content)?).ok()
 }

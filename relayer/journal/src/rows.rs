@@ -1,4 +1,4 @@
-//! A state as rows, and back.
+//! Converts a group's state to and from stored rows.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,21 +10,21 @@ use crate::error::JournalError;
 use crate::state::{About, Proposal, State};
 use crate::store::{Row, Store};
 
-/// The row that says how new the others are.
+/// The row that records when the others were read.
 pub(crate) const STAMP: &str = "stamp";
 const ABOUT: &str = "about";
 const PROPOSALS: &str = "proposals/";
 
-/// A state holds all that happened up to here, and perhaps more.
+/// The point at which a state was read. The state reflects everything up to here, and possibly later changes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Stamp {
-    /// The journal's last event.
+    /// The position of the journal's last event.
     pub(crate) position: u64,
-    /// The chain's time, unix seconds.
+    /// The chain time, in Unix seconds.
     pub(crate) at: u64,
 }
 
-/// The rows in which a state differs from the one before it; all, if there was none.
+/// Returns the rows that changed since `before`, or all rows if there is no earlier state.
 pub(crate) fn rows(
     state: &State,
     before: Option<&State>,
@@ -75,8 +75,9 @@ fn row<T: Serialize + Eq>(
     (before != Some(now)).then(written)
 }
 
-/// None where a row is missing or has another form: then the group is read anew. Each proposal goes through `shrink` before
-/// the next is parsed, so that a long history is never in memory whole.
+/// Decodes a state. Returns `None` if a row is missing or has another format, and the group is then read again.
+///
+/// Each proposal goes through `shrink` before the next is parsed, so that a long history is never fully in memory.
 pub(crate) fn state(
     rows: Vec<Row>,
     mut shrink: impl FnMut(&mut Arc<Proposal>),
@@ -101,10 +102,11 @@ pub(crate) fn state(
 }
 
 impl About {
-    /// A group's as a journal last read it, without asking a node. None if it has none.
+    /// Loads a group's details as the journal last stored them, without querying a node. Returns `None` if there are
+    /// none.
     ///
     /// # Errors
-    /// Its database is gone.
+    /// The database is unreachable.
     pub async fn kept(store: &dyn Store, group: &str) -> Result<Option<Arc<Self>>, JournalError> {
         Ok(part(&store.rows(group).await?, ABOUT))
     }

@@ -21,7 +21,7 @@ pub struct Departure {
     pub address: Option<String>,
 }
 
-/// Returns the seat whose present holder an action sends away.
+/// Returns the seat whose current holder an action removes or replaces.
 pub(crate) const fn departing_seat(action: &Action) -> Option<SeatId> {
     match action {
         Action::RemoveSeat { seat }

@@ -1,4 +1,4 @@
-//! The journal in a file of its own, so that it never keeps the relayer's book of work waiting.
+//! Stores the journal in SQLite. It has its own file, so that it never blocks the relayer's job queue.
 
 use std::path::Path;
 use std::time::Duration;
@@ -13,20 +13,20 @@ use crate::event::{Entry, Event, Hash};
 use crate::store::{Row, Store};
 use crate::store::{chained, hash_at};
 
-/// How long another process may hold the file.
+/// How long to wait for another process to release the file.
 const BUSY_TIMEOUT: Duration = Duration::from_secs(10);
-/// Events in one statement.
+/// The most events in one statement.
 const AT_ONCE: usize = 250;
 
-/// A journal in SQLite.
+/// A [`Store`] in an SQLite file.
 #[derive(Debug, Clone)]
 pub struct SqliteStore(SqlitePool);
 
 impl SqliteStore {
-    /// Opens a file, or makes it.
+    /// Opens the file, and creates it if necessary.
     ///
     /// # Errors
-    /// It can't be written, or is something else.
+    /// The file can't be written, or is not a journal.
     pub async fn open(path: &Path) -> Result<Self, JournalError> {
         let options = SqliteConnectOptions::new()
             .filename(path)
@@ -135,8 +135,10 @@ impl Store for SqliteStore {
     }
 }
 
-/// A transaction that holds the lock for writing from its start. One that is not committed takes its connection along: on a
-/// full disk SQLite rolls back by itself, and the driver would go on counting a transaction that is over.
+/// A transaction that takes the write lock immediately.
+///
+/// Dropping it uncommitted closes its connection. On a full disk SQLite rolls back by itself, and the driver would
+/// otherwise treat the transaction as still open.
 struct Writing {
     db: PoolConnection<Sqlite>,
     is_committed: bool,

@@ -1,4 +1,4 @@
-//! Which parts of a group have to be read again: by what happened, and by time alone.
+//! Tracks which parts of a group's state must be read again, because of events or the passing of time.
 
 use std::collections::BTreeSet;
 
@@ -30,7 +30,7 @@ const IDLE: [&str; 8] = [
     names::PROPOSAL_REJECTED,
     names::CONTENT_SEEN,
 ];
-/// Events behind which nothing that was read before is relied on.
+/// Events that invalidate everything that was read before them.
 const ANEW: [&str; 5] = [
     names::GROUP_FOLLOWED,
     names::BLOCKS_MISSING,
@@ -39,18 +39,18 @@ const ANEW: [&str; 5] = [
     names::REBUILD_REQUESTED,
 ];
 
-/// What of a group may have changed since it was read.
+/// The parts of a group's state that may have changed since it was read.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Stale {
     pub(crate) all: bool,
     pub(crate) about: bool,
     pub(crate) seats: bool,
     pub(crate) treasury: bool,
-    /// Of the treasury only these: a stranger's dust must not have every stake read.
+    /// Only the treasury's totals. A tiny transfer from a stranger must not cause every stake to be read.
     pub(crate) sums: bool,
     pub(crate) notices: bool,
     pub(crate) proposals: BTreeSet<ProposalId>,
-    /// Seats that may have got a stake.
+    /// Seats that may have gained a stake.
     pub(crate) stakers: BTreeSet<SeatId>,
 }
 
@@ -80,7 +80,7 @@ impl Stale {
         self.stakers.extend(stakers);
     }
 
-    /// Something has happened. What is not known to change little is taken to change much.
+    /// Marks the parts that an event may have changed. An unknown event marks everything except other proposals.
     pub(crate) fn by_event(&mut self, event: &Event) {
         let kind = event.kind();
         if IDLE.contains(&kind) {
@@ -106,7 +106,7 @@ impl Stale {
         }
     }
 
-    /// Time has passed from `read`, unix seconds, to `now`.
+    /// Marks the parts that may have changed between `read`, in Unix seconds, and `now`.
     pub(crate) fn by_time(&mut self, state: &State, history: &History, read: u64, now: Moment) {
         let has_come = |instant: u64| read < instant && instant <= now.at;
         let changes = history.pay_out_changes.iter().copied();

@@ -1,4 +1,4 @@
-//! What a group's contract says, in parts that are read and kept each by itself.
+//! A group's contract state, in parts that are read and stored separately.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -17,20 +17,20 @@ use serde::{Deserialize, Serialize};
 
 use crate::safeguards::{Departure, SeatsRow, departing_seat};
 
-/// A group as its contract has it. Cloning it is cheap.
+/// The state of a group's contract. Cloning it is cheap.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct State {
-    /// Its rules, links and offices.
+    /// The group's rules, links and roles.
     pub about: Arc<About>,
-    /// Who belongs or belonged.
+    /// Current and former members.
     pub seats: Arc<Seats>,
-    /// Its coins.
+    /// The group's funds.
     pub treasury: Arc<Treasury>,
-    /// What it looks at as a house.
+    /// Other groups' decisions that this group reviews as an oversight group.
     pub notices: Arc<Vec<Notice>>,
-    /// Its proposals and mirrors, but for the unreadable ones.
+    /// The proposals and mirrors, except for unreadable ones.
     pub proposals: BTreeMap<ProposalId, Arc<Proposal>>,
-    /// Those that can't be decoded, as when they are of a kind that is newer than this program.
+    /// Proposals that can't be decoded, for example because they are of a kind that is newer than this program.
     pub unreadable: Arc<BTreeSet<ProposalId>>,
 }
 
@@ -46,7 +46,8 @@ impl State {
             .collect()
     }
 
-    /// Takes a proposal as it was read; none if it could not be decoded, and then what was known of it may be wrong.
+    /// Stores a proposal that was just read. `None` means that it couldn't be decoded, so the old copy is dropped as
+    /// unreliable.
     pub(crate) fn put(&mut self, id: ProposalId, read: Option<Proposal>) {
         let unreadable = Arc::make_mut(&mut self.unreadable);
         match read {
@@ -62,35 +63,35 @@ impl State {
     }
 }
 
-/// A group's rules, links and offices.
+/// A group's rules, links to other groups, and roles.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct About {
-    /// The group.
+    /// The group's name, address and counters.
     pub group: GroupView,
     /// The charter in force.
     pub charter: CharterView,
-    /// Those before it, oldest first.
+    /// The previous charters, oldest first.
     pub earlier_charters: Vec<CharterView>,
-    /// The groups above.
+    /// The joint groups that it belongs to.
     pub uplinks: Vec<UplinkView>,
-    /// Its houses.
+    /// The oversight groups that review its decisions.
     pub houses: Vec<HouseView>,
-    /// The groups whose house it is.
+    /// The groups whose decisions it reviews.
     pub reviewed: Vec<HouseView>,
     /// The groups that it founded.
     pub subgroups: Vec<SubgroupView>,
-    /// Who may propose above.
+    /// The seats that may make proposals in its joint groups.
     pub representatives: Vec<SeatId>,
-    /// Its roles.
+    /// The roles, with their holders and nominations.
     pub roles: Vec<RoleView>,
-    /// Who lets whom carry their weight.
+    /// Which seats have delegated their vote, and to whom.
     pub delegations: Vec<DelegationView>,
     /// The latest version of each document.
     pub documents: Vec<DocumentView>,
 }
 
 impl About {
-    /// A version of its charter.
+    /// Looks up the current or an earlier charter by version.
     pub fn charter_of(&self, version: u32) -> Option<&CharterSpec> {
         self.earlier_charters
             .iter()
@@ -100,13 +101,13 @@ impl About {
     }
 }
 
-/// All seats, those that have ended too, by number and by wallet.
+/// All seats, including ended ones, indexed by number and by wallet.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "SeatsRow", into = "SeatsRow")]
 pub struct Seats {
     all: Vec<SeatView>,
     by_key: BTreeMap<String, SeatId>,
-    /// In order of their seats.
+    /// Sorted by seat.
     pub(crate) keys: Vec<KeysView>,
     pub(crate) departures: Vec<Departure>,
 }
@@ -169,17 +170,17 @@ impl From<Seats> for Vec<SeatView> {
 }
 
 impl Seats {
-    /// All, in order.
+    /// Returns all seats, including ended ones, in order of their numbers.
     pub fn all(&self) -> &[SeatView] {
         &self.all
     }
 
-    /// Those that have not ended.
+    /// Returns the seats that have not ended.
     pub fn held(&self) -> impl Iterator<Item = &SeatView> + Clone {
         self.all.iter().filter(|seat| seat.left_at.is_none())
     }
 
-    /// One by its number.
+    /// Looks up a seat by its number.
     pub fn get(&self, seat: SeatId) -> Option<&SeatView> {
         self.all
             .get(self.all.binary_search_by_key(&seat, |one| one.seat).ok()?)
@@ -198,69 +199,69 @@ impl Seats {
         all.find(|one| one.seat == seat && !one.coins.is_empty())
     }
 
-    /// The one that a wallet or a contract holds, or else held last.
+    /// Returns the seat that a wallet or a contract holds, or otherwise the one that it held last.
     pub fn last_of(&self, key: &str) -> Option<&SeatView> {
         self.get(*self.by_key.get(key)?)
     }
 
-    /// The one that a wallet or a contract holds.
+    /// Returns the seat that a wallet or a contract currently holds.
     pub fn of(&self, key: &str) -> Option<&SeatView> {
         self.last_of(key).filter(|seat| seat.left_at.is_none())
     }
 }
 
-/// A group's coins.
+/// A group's funds.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Treasury {
-    /// By denomination.
+    /// The totals for each denomination.
     pub sums: Vec<TreasurySum>,
-    /// Of the seats that have any.
+    /// Only seats that have a stake are listed.
     pub stakes: BTreeMap<SeatId, Vec<StakeView>>,
-    /// Of all denominations.
+    /// The cycles of all denominations.
     pub cycles: Vec<CycleView>,
-    /// What is due.
+    /// The amounts that the group owes.
     pub claims: Vec<ClaimView>,
 }
 
-/// A notice with its concerns.
+/// An oversight group's notice of another group's decision.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Notice {
-    /// The notice.
+    /// The decision under review, and the review's status.
     pub view: NoticeView,
-    /// What seats raised about it.
+    /// The concerns that seats have raised about it.
     pub concerns: Vec<ConcernView>,
 }
 
 impl Notice {
-    /// Whether the house may still speak.
+    /// Whether the oversight group can still respond.
     pub fn is_open(&self) -> bool {
         self.view.runs && !self.view.closed
     }
 }
 
-/// All that a contract has of a proposal.
+/// Everything that a contract stores about a proposal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proposal {
-    /// How it stands.
+    /// The status, rule, deadlines and tally.
     pub view: ProposalView,
-    /// What it says and does.
+    /// The text and actions.
     pub content: ContentView,
-    /// Its earlier versions.
+    /// The earlier versions, if it was amended.
     pub versions: Vec<VersionView>,
-    /// The seats that decide it.
+    /// The seats that can vote on it.
     pub electorate: SeatSet,
     /// In order of their seats. Empty if they are archived: see [`Follower::resume`](crate::Follower::resume).
     pub ballots: Vec<BallotView>,
-    /// Its blocks, and what became of them.
+    /// The blocks raised against it, and how each ended.
     pub objections: Vec<ObjectionView>,
-    /// How its group seats were asked.
+    /// The state of the fan-out to each member group.
     pub asks: Vec<AskView>,
-    /// Once it is decided.
+    /// Set once the proposal is decided.
     pub receipt: Option<Receipt>,
 }
 
 impl Proposal {
-    /// A seat's ballot in the round that counts.
+    /// Returns a seat's ballot in the round that counts.
     pub fn ballot(&self, seat: SeatId) -> Option<&BallotView> {
         let place = self
             .ballots
@@ -269,33 +270,33 @@ impl Proposal {
         self.ballots.get(place).filter(|ballot| !ballot.lapsed)
     }
 
-    /// The seats of its electorate that have no such ballot.
+    /// Returns the seats in the electorate that have no ballot in the round that counts.
     pub fn silent(&self) -> impl Iterator<Item = SeatId> {
         self.electorate
             .iter()
             .filter(|seat| self.ballot(*seat).is_none())
     }
 
-    /// Whether it takes ballots and has none of this seat's.
+    /// Whether voting is open, and this seat can vote but hasn't.
     pub fn waits_for(&self, seat: SeatId) -> bool {
         self.view.status == Status::Open
             && self.electorate.contains(seat)
             && self.ballot(seat).is_none()
     }
 
-    /// Whether an objection of this seat stands.
+    /// Whether this seat has an unresolved objection.
     pub fn has_objection_of(&self, seat: SeatId) -> bool {
         self.objections
             .iter()
             .any(|one| one.seat == seat && one.state == ObjectionState::Raised)
     }
 
-    /// Whether its group is still at it.
+    /// Whether the group is still voting or resolving objections.
     pub fn is_undecided(&self) -> bool {
         matches!(self.view.status, Status::Open | Status::Resolving { .. })
     }
 
-    /// When the stage ends that it is in, unix seconds; none once all are behind it.
+    /// Returns the end of the current stage, in Unix seconds, or `None` once no timed stage remains.
     pub fn until(&self) -> Option<u64> {
         match self.view.status {
             Status::Open => Some(self.view.deadline),
@@ -306,7 +307,7 @@ impl Proposal {
         }
     }
 
-    /// The group and the proposal that it mirrors, if it does.
+    /// For a mirror, returns the group and the proposal that it mirrors.
     pub fn mirrors(&self) -> Option<(&str, ProposalId)> {
         match &self.view.origin {
             Origin::Mirror {
@@ -320,19 +321,19 @@ impl Proposal {
     }
 }
 
-/// Seats as runs of numbers: an electorate of thousands is mostly one.
+/// A set of seats, stored as ranges of numbers. An electorate of thousands is usually a single range.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SeatSet(Vec<(u32, u32)>);
 
 impl SeatSet {
-    /// Whether a seat is among them.
+    /// Whether the seat is in the set.
     pub fn contains(&self, seat: SeatId) -> bool {
         self.0
             .iter()
             .any(|(first, last)| (first..=last).contains(&&seat.0))
     }
 
-    /// All, in order.
+    /// Iterates over the seats in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = SeatId> {
         self.0
             .iter()

@@ -1,4 +1,4 @@
-//! Where the journal is kept.
+//! The storage interface, and the hash chain logic that its implementations share.
 
 use std::collections::HashSet;
 
@@ -7,33 +7,33 @@ use async_trait::async_trait;
 use crate::error::JournalError;
 use crate::event::{Entry, Event, Hash};
 
-/// Entries that are read at once.
+/// The number of entries to read in one query.
 pub(crate) const PAGE: u32 = 2_000;
 
-/// A part of a group's read model.
+/// One stored part of a group's read model.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Row {
-    /// Its name, such as `seats` or `proposals/7`.
+    /// The name of the part, such as `seats` or `proposals/7`.
     pub part: String,
-    /// Its JSON.
+    /// The part's data, as JSON.
     pub body: String,
 }
 
-/// A journal's storage. Several processes may use one at a time.
+/// A journal's storage. Several processes may use the same store concurrently.
 #[async_trait]
 pub trait Store: Send + Sync {
-    /// Appends those of the events whose keys are new, and keeps the cursor if there is one: all of it durably, or nothing.
-    /// Says how many were new.
+    /// Appends the events whose keys are new, and saves the cursor if one is given, in one durable transaction. Returns
+    /// the number of new events.
     async fn append(&self, events: &[Event], cursor: Option<&str>) -> Result<usize, JournalError>;
 
-    /// Entries behind a position, in order.
+    /// Returns up to `limit` entries after a position, in order.
     async fn entries(&self, after: u64, limit: u32) -> Result<Vec<Entry>, JournalError>;
 
-    /// The cursor that was kept last.
+    /// Returns the most recently saved cursor.
     async fn cursor(&self) -> Result<Option<String>, JournalError>;
 
-    /// Keeps rows that were read behind a position, but none over one that was read later. If they are `whole`, the stream has
-    /// no other older ones afterwards.
+    /// Saves rows that were read at `position`, without overwriting any that were read later. If `whole` is true, the
+    /// stream's other rows up to that position are deleted.
     async fn save(
         &self,
         stream: &str,
@@ -42,15 +42,15 @@ pub trait Store: Send + Sync {
         whole: bool,
     ) -> Result<(), JournalError>;
 
-    /// A stream's rows.
+    /// Returns all rows of a stream.
     async fn rows(&self, stream: &str) -> Result<Vec<Row>, JournalError>;
 }
 
-/// Computes the whole chain of hashes again. Gives the last position and hash: whoever notes them elsewhere can tell later
-/// that nothing was cut off or written anew.
+/// Recomputes the whole hash chain, and returns the last position and hash. Record them elsewhere to detect later
+/// whether the log was truncated or rewritten.
 ///
 /// # Errors
-/// An event was changed, or taken out.
+/// An event was changed or removed.
 pub async fn verify(store: &dyn Store) -> Result<(u64, Hash), JournalError> {
     let mut last = (0, Hash::default());
     loop {
@@ -70,7 +70,7 @@ pub async fn verify(store: &dyn Store) -> Result<(u64, Hash), JournalError> {
     }
 }
 
-/// The entries, with their keys, that events not yet known make behind the last one.
+/// Chains the events whose keys are not `known` onto the `last` entry. Returns each new entry with its key.
 pub(crate) fn chained(
     events: &[Event],
     known: &[String],

@@ -1,4 +1,5 @@
-//! Seats that a decision gave to another holder. A seat keeps its number, and the contract only its present name.
+//! Finds seats that a decision gave to a new holder. A seat keeps its number, and the contract stores only its current
+//! name.
 
 use std::collections::BTreeMap;
 
@@ -7,19 +8,19 @@ use folkmoot_rules::{ProposalId, SeatId, Status};
 
 use crate::{Group, Proposal};
 
-/// When a seat got another holder.
+/// The transfer of a seat to a new holder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Succession {
-    /// The decision.
+    /// The proposal that transferred the seat.
     pub proposal: ProposalId,
-    /// When it was executed, unix seconds.
+    /// When it was executed, in Unix seconds.
     pub at: u64,
-    /// In which block.
+    /// The height at which it was executed.
     pub height: u64,
 }
 
 impl Group {
-    /// The latest succession of each seat that has had one, as far as the journal has seen it executed.
+    /// Returns the latest succession of each seat, among those whose execution the journal has seen.
     pub fn successions(&self) -> BTreeMap<SeatId, Succession> {
         let mut all: Vec<(SeatId, Succession)> = Vec::new();
         let executed = self
@@ -54,7 +55,7 @@ impl Group {
         all.into_iter().collect()
     }
 
-    /// The seats whose ballot on a proposal was cast by an earlier holder than the one whose name they have now.
+    /// Returns the seats whose ballot on a proposal was cast by a previous holder.
     pub fn former_voters(&self, proposal: &Proposal) -> BTreeMap<SeatId, Succession> {
         let (mut all, id) = (self.successions(), proposal.view.proposal);
         all.retain(|seat, since| match self.ballot_transaction(id, *seat) {

@@ -125,7 +125,7 @@ impl Pattern {
             let last = pattern.all().nth(count as usize - 1);
             pattern.last = last.unwrap_or(pattern.last);
         }
-        // after COUNT, because excluded dates count towards it
+        // Exclusions are applied after `COUNT`, because excluded dates count towards it.
         if !excluded.is_empty() {
             let days = &mut pattern.filters.get_or_insert_default().excluded;
             days.extend(excluded.iter().copied().map(day_of));
@@ -230,7 +230,7 @@ impl Pattern {
         match self.frequency {
             Frequency::Yearly => from(date.ordinal0(), year_length(date)),
             Frequency::Monthly => from(date.day0(), date.num_days_in_month().into()),
-            // as in dateutil and the rrule crate, the first week begins with the rule
+            // As in `dateutil` and the `rrule` crate, the first week begins on the rule's start date.
             Frequency::Weekly => self.week(day).max(self.start)..=self.week(day) + 6,
             _ => day..=day,
         }
@@ -297,10 +297,10 @@ impl Filters {
         let date = date_of(day);
         let in_month = (date.day0() as i32, i32::from(date.num_days_in_month()));
         let in_year = (date.ordinal0() as i32, year_length(date));
-        // the number of this weekday in its month or year, from the start and from the end
+        // The number of this weekday in its month or year, from the start and from the end.
         let ordinals =
             |(index, length): (i32, i32)| [index / 7 + 1, -((length - 1 - index) / 7 + 1)];
-        // a week belongs to the year of its fourth day
+        // A week belongs to the year of its fourth day.
         let is_in_weeks = || {
             let fourth = date_of(week + 3);
             let numbers = ordinals((fourth.ordinal0() as i32, year_length(fourth)));

@@ -155,7 +155,7 @@ impl Reader<'_> {
             Invalid,
             "FREQ is {frequency}, and must be DAILY, WEEKLY, MONTHLY or YEARLY; give one rule for each time of day"
         );
-        // some programs repeat the start's time of day in the rule
+        // Some programs repeat the start's time of day in the rule.
         for (part, given, own) in [
             ("BYHOUR", rule.get_by_hour(), start.hour()),
             ("BYMINUTE", rule.get_by_minute(), start.minute()),

@@ -1,4 +1,4 @@
-//! What a search reads. It is copied on write, so a search can run on a snapshot without holding the state.
+//! The search index. It is copied on write, so a search can run on a snapshot without holding the state.
 
 use std::collections::{BTreeMap, HashMap};
 use std::hash::Hash;
@@ -11,7 +11,7 @@ use super::words::Text;
 use crate::schedule::Hours;
 use crate::{Access, Location, Money, Period, Resource, Unit};
 
-/// Consecutive places in the state that share a chunk. A write during a search copies one chunk.
+/// How many consecutive indexes of the state share a chunk. A write during a search copies one chunk.
 const CHUNK: usize = 256;
 
 /// An offered resource.
@@ -29,10 +29,10 @@ pub(crate) struct Listing {
     pub taken: Vec<Taken>,
 }
 
-/// A time that a booking or an exchange keeps from others.
+/// A period that a booking or an exchange reserves.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Taken {
-    /// The place of that booking or exchange in the state.
+    /// The index of that booking or exchange in the state.
     pub place: usize,
     pub period: Period,
     pub is_exchange: bool,

@@ -1,4 +1,4 @@
-//! How a program learns what groups have decided.
+//! Responses that report the progress and outcome of groups' votes.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use uuid::Uuid;
 use crate::Aggregate;
 
 crate::words! {
-    /// How far a cooperative has come with a motion.
+    /// A cooperative's progress in deciding a motion.
     DecisionState {
         /// No proposal about it is open, and none was voted down.
         NotProposed = "not_proposed",

@@ -1,4 +1,4 @@
-//! Proposals and votes under the names of the ICN.
+//! Proposals and votes, with the field names of the ICN.
 
 use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
@@ -10,80 +10,80 @@ use uuid::Uuid;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewProposal {
-    /// The aggregate whose motion it adopts. Without one it is a plain resolution.
+    /// The aggregate whose motion the proposal adopts. If absent, the proposal is a plain resolution.
     pub aggregate_id: Option<Uuid>,
-    /// Its title; by default the motion's.
+    /// Defaults to the motion's title.
     pub title: Option<String>,
-    /// Its text. Like the title, it is public on the chain.
+    /// The proposal's text. Like the title, it is public on the chain.
     pub description: Option<String>,
-    /// Without it the answer is what is to be signed.
+    /// If absent, the response contains the text to sign.
     pub signed: Option<Signature>,
 }
 
-/// A ballot.
+/// A ballot to cast.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewVote {
     /// `yes`, `no`, `abstain`, `stand_aside` or `block`.
     pub vote_type: String,
-    /// Why.
+    /// The voter's reason.
     #[serde(default)]
     pub reasoning: String,
-    /// Without it the answer is what is to be signed.
+    /// If absent, the response contains the text to sign.
     pub signed: Option<Signature>,
 }
 
-/// A wallet's answer to a [`Signing`].
+/// A wallet's response to a [`Signing`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Signature {
-    /// Of the text or the typed data, in any form that `docs/wallets.md` knows.
+    /// The signature of the text or the typed data, in any format that `docs/wallets.md` describes.
     pub signature: Value,
-    /// As it was given.
+    /// Copied from the signing request.
     pub expires: u64,
 }
 
-/// What a wallet is to sign, and afterwards the receipt.
+/// The data for a wallet to sign, and the receipt once it is signed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Signing {
     /// For `personal_sign`, `signArbitrary` or WebAuthn.
     pub text: String,
-    /// The same for `eth_signTypedData_v4`.
+    /// The same request, for `eth_signTypedData_v4`.
     pub typed_data: Value,
-    /// Until when it is good, unix seconds.
+    /// When the signature expires, in Unix seconds.
     pub expires: u64,
-    /// Once it is signed: `/api/v1/receipts/` and this tells when it is in a block.
+    /// Set once signed. Append it to `/api/v1/receipts/` to find out when the action is in a block.
     pub receipt: Option<String>,
 }
 
-/// How a proposal stands.
+/// The current state of a proposal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Results {
-    /// Its id here.
+    /// The proposal's id in this API.
     pub id: Uuid,
-    /// Its group.
+    /// The address of its group.
     pub group: String,
-    /// Its number there.
+    /// Its number in that group.
     pub proposal: u64,
-    /// Its title.
+    /// The title, as stored on chain.
     pub title: String,
-    /// Its text, where the contract keeps it.
+    /// The text, if the contract stores it.
     pub description: Option<String>,
     /// The member who opened it.
     pub initiator_id: Option<Uuid>,
     /// The event whose motion it adopts.
     pub related_event_id: Option<Uuid>,
-    /// By what it is decided.
+    /// The rule that decides it.
     pub voting_rules: GovernanceRules,
     /// Such as `open` or `executed`.
     pub status: String,
     /// `undecided`, `passed`, `rejected`, `no_quorum` or `blocked`.
     pub outcome: String,
-    /// When it opened.
+    /// When voting opened.
     pub created_at: DateTime<Utc>,
-    /// When its ballots end.
+    /// When voting closes.
     pub deadline: DateTime<Utc>,
-    /// The seats that decide.
+    /// The number of seats that can vote.
     pub electorate: u32,
     /// The ballots that count.
     pub votes: Vec<Vote>,
@@ -92,35 +92,35 @@ pub struct Results {
 /// A ballot that counts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Vote {
-    /// The seat.
+    /// The number of the voting seat.
     pub seat: u32,
-    /// Its member.
+    /// The member who holds the seat.
     pub voter_id: Option<Uuid>,
     /// The choice, or a group's signal.
     pub vote_type: String,
-    /// Why.
+    /// The voter's reason.
     pub reasoning: String,
-    /// What it weighs.
+    /// The seat's voting weight.
     pub vote_weight: u64,
-    /// When.
+    /// When the ballot was cast.
     pub cast_at: DateTime<Utc>,
 }
 
 /// A proposal's rule in the terms of the ICN document.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct GovernanceRules {
-    /// The model that comes nearest.
+    /// The model closest to the exact rule.
     pub model: crate::GovernanceModel,
     /// The share that must take part, from 0 to 1.
     #[schema(value_type = f64)]
     pub quorum_threshold: Value,
-    /// The share that must agree; null where it is decided by consent.
+    /// The share that must agree, or null for a decision by consent.
     #[schema(value_type = Option<f64>)]
     pub approval_threshold: Value,
-    /// From its opening to its deadline, rounded up.
+    /// The time from opening to deadline, rounded up.
     pub voting_period_hours: u64,
     /// Whether the charter lets a seat vote for another.
     pub delegate_voting_allowed: bool,
-    /// The exact rule, as the contract has it.
+    /// The exact rule, as the contract stores it.
     pub rule: Value,
 }

@@ -1,5 +1,7 @@
-//! Holds the movements against the bank. A node's index names transactions only, so coins that move at the end of a block
-//! are not found where blocks are skipped; and not every module of a chain tells a transfer.
+//! Reconciles the recorded movements with the bank's balances.
+//!
+//! Movements can be missed. A node's index covers only transactions, so a search skips coins that move at the end of a
+//! block. Some chain modules also move coins without emitting a transfer event.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +14,7 @@ use crate::error::JournalError;
 use crate::event::{Event, names};
 use crate::history::History;
 
-/// What came in, what went out, and what the bank holds, of one denomination.
+/// The totals received and sent in one denomination, and the bank's balance.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 struct Sums {
     came: Uint256,
@@ -42,13 +44,14 @@ fn gaps(history: &History, held: Vec<(String, u128)>) -> Gaps {
 }
 
 impl Follower {
-    /// Appends what is unexplained, for each group that may have missed something.
+    /// Appends an event for each unexplained difference in a group that may have missed a movement.
     pub(super) async fn balance(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
         let first = self.look_for_gaps().await?;
         if first.is_empty() {
             return Ok(());
         }
-        // the bank may have been ahead of the blocks that were read, or the node behind them: only what stays is a gap
+        // The bank may have been ahead of the blocks that were read, or the node behind them. Only a gap that persists
+        // is real.
         self.read_on(groups).await?;
         if self.client.status().await?.height < self.cursor.now().height.0 {
             return Ok(());
@@ -69,11 +72,11 @@ impl Follower {
         self.read_on(groups).await
     }
 
-    /// A group is looked at again and again until it has none.
+    /// Finds the gaps of every group that is not known to balance. A group is checked on each call until it has none.
     async fn look_for_gaps(&mut self) -> Result<BTreeMap<String, Gaps>, JournalError> {
         let mut found = BTreeMap::new();
         for (address, group) in &mut self.groups {
-            // where blocks are missing, that is said already
+            // Missing blocks have been reported already, and explain any gap.
             let is_whole = group.has_past && group.history.missing_to.is_none();
             let is_read = !self.troubles.contains_key(address) && !self.left_out.contains(address);
             if group.is_balanced || !is_whole || !is_read {

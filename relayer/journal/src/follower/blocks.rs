@@ -1,4 +1,4 @@
-//! Which blocks are read: each new one; of a long stretch those that the node's index names.
+//! Chooses and reads blocks: every block of a short range, and for a long range those that the node's index lists.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -14,16 +14,16 @@ use crate::cursor::Mark;
 use crate::error::JournalError;
 use crate::event::{Event, names};
 
-/// Blocks for each group that are read rather than searched.
+/// A range of up to this many blocks for each group is read in full instead of searched.
 const READ_ALL: u64 = 20;
 /// From this many blocks on, it is worth asking how many transactions a search would find.
 const COUNT_FIRST: u64 = 10_000;
-/// The most blocks that are read where a node has no index.
+/// The most blocks that are read from a node without an index.
 const MAX_UNINDEXED: u64 = 10_000;
-/// How often a search or a block may fail before it is done without.
+/// How often a search or a block request may fail before the follower gives up on it.
 const TRIES: u32 = 3;
 const CALLED: &str = "execute._contract_address";
-/// Attributes by which a node finds what a transaction did with a group.
+/// The indexed attributes that identify a transaction involving a group.
 const INDEXED: [&str; 3] = [
     "instantiate._contract_address",
     CALLED,
@@ -37,8 +37,8 @@ impl Follower {
         self.is_ahead
     }
 
-    /// Takes the node's chain as the true one, even if it is shorter. Blocks that it does not have leave the read models at
-    /// once, and the next [`Follower::catch_up`] reads every group again.
+    /// Accepts the node's chain as the true one, even if it is shorter. Blocks that the node doesn't have are removed
+    /// from the read models immediately, and the next [`Follower::catch_up`] reads every group again.
     ///
     /// # Errors
     /// The node or the store is unreachable.
@@ -55,7 +55,7 @@ impl Follower {
         Ok(())
     }
 
-    /// Reads up to the node's height.
+    /// Reads blocks up to the node's height, and rewinds first if the chain has forked.
     pub(super) async fn read_blocks(&mut self) -> Result<(), JournalError> {
         let head = self.client.status().await?;
         self.is_ahead = !head.is_starting() && head.height < self.cursor.now().height.0;
@@ -67,7 +67,7 @@ impl Follower {
         let groups: BTreeSet<String> = groups.map(|(address, _)| address.clone()).collect();
         let stretch = self.cursor.now().height.0 + 1..=head.height;
         let mut heights = self.heights(&groups, &stretch).await?;
-        // the cursor comes to rest on a block that was read
+        // Always read the head, so that the cursor ends on a block that was read.
         if !stretch.is_empty() && heights.last() != Some(&head.height) {
             heights.push(head.height);
         }
@@ -119,9 +119,9 @@ impl Follower {
         Ok(())
     }
 
-    /// Reads what happened to a group before the cursor.
+    /// Reads a newly followed group's events from the blocks up to the cursor.
     pub(super) async fn read_past(&mut self, group: &str) -> Result<(), JournalError> {
-        // an address that is no group must not be followed for good
+        // Fail early for an address that is not a group, so that it isn't followed permanently.
         self.client
             .smart::<_, GroupView>(group, &QueryMsg::Group {})
             .await?;
@@ -134,7 +134,7 @@ impl Follower {
             .await?
             .and_then(|info| info.created);
         if created.is_some_and(|created| created <= now && !heights.contains(&created)) {
-            // the node's index begins later
+            // The node's index starts after the group was created.
             let to = heights.first().map_or(now, |first| first - 1);
             self.append(&[self.missing(group, to)]).await?;
         }
@@ -146,7 +146,7 @@ impl Follower {
             .await
     }
 
-    /// The heights of a stretch that may have something about these groups, in order.
+    /// Returns the heights in a range that may have events about these groups, in order.
     async fn heights(
         &mut self,
         groups: &BTreeSet<String>,
@@ -159,7 +159,8 @@ impl Follower {
         {
             return Ok(stretch.clone().collect());
         }
-        // an index is written behind its blocks; and where the first is gone, the index may have lost as much
+        // The index lags behind the blocks, so always read the last two. Read the first too: if it was pruned, the
+        // index may have been pruned as well.
         let mut heights = BTreeSet::from([last.saturating_sub(1).max(first), last]);
         heights.extend((first > 1).then_some(first));
         for group in groups {
@@ -173,7 +174,7 @@ impl Follower {
                     Ok(None) | Err(_) => return self.without_index(groups, first, last).await,
                 }
             }
-            // an index may have holes
+            // The index may have holes, so read the whole state again.
             self.groups
                 .entry(group.clone())
                 .and_modify(|group| group.stale.all = true);
@@ -221,7 +222,7 @@ impl Follower {
         Ok((from..=last).collect())
     }
 
-    /// These blocks, as far as there are any, and their events.
+    /// Reads the blocks that are still available, and extracts their events.
     async fn read(
         &self,
         heights: &[u64],
@@ -233,7 +234,8 @@ impl Follower {
         for (height, block) in heights.iter().zip(&found) {
             match block {
                 Some(block) => events.extend(events_of(&self.branch(*height), block, groups)),
-                // a node that gives no block at all has the groups read anew once in a hundred
+                // One key for each 100 heights, so a node that serves no blocks causes only one full refresh in that
+                // range.
                 None => events.extend(groups.iter().map(|group| {
                     self.own_event(
                         group,
@@ -247,7 +249,7 @@ impl Follower {
         Ok((found.into_iter().flatten().collect(), events))
     }
 
-    /// None if it is gone for good.
+    /// Returns `None` if the block is permanently unavailable.
     async fn block(&self, height: u64) -> Result<Option<BlockView>, JournalError> {
         let mut found = self.client.block(height).await;
         for _ in 1..TRIES {
@@ -261,12 +263,13 @@ impl Follower {
         }
     }
 
-    /// It has the group read anew.
+    /// Builds the event that reports missing blocks. It makes the follower read the whole group again.
     pub(super) fn missing(&self, group: &str, to: u64) -> Event {
         self.own_event(group, names::BLOCKS_MISSING, to, [("to", to.to_string())])
     }
 
-    /// Whether the node's chain may be the one that was read. Where it is higher, the next block tells.
+    /// Whether the node's chain is consistent with the blocks that were read. If the node is ahead, the next block's
+    /// parent hash is checked instead.
     async fn is_on_the_way(&self, head: &Status) -> Result<bool, JournalError> {
         if head.height > self.cursor.now().height.0 {
             return Ok(true);
@@ -279,7 +282,7 @@ impl Follower {
         {
             Some(mark) if mark.height == head.height => Ok(mark.hash == head.hash),
             Some(mark) => self.has(mark).await,
-            // lower than all that was read: nothing tells, and nothing can be read
+            // The node is below every checkpoint, so there is nothing to compare or to read.
             None if !self.cursor.marks.is_empty() => Err(JournalError::NoBlock {
                 height: self.cursor.now().height.0,
             }),
@@ -287,7 +290,8 @@ impl Follower {
         }
     }
 
-    /// Only another hash proves a block lost: a node that is lower may just lag.
+    /// Whether a block may still be on the node's chain. Only a different hash proves otherwise, because a lower node
+    /// may just lag.
     async fn has(&self, mark: &Mark) -> Result<bool, JournalError> {
         Ok(self
             .block(mark.height)
@@ -295,7 +299,8 @@ impl Follower {
             .is_none_or(|block| block.hash == mark.hash))
     }
 
-    /// Goes back to the last block that is still the same, and says so.
+    /// Moves the cursor back to the last checkpoint that is still on the node's chain, and records the rollback as an
+    /// event.
     async fn go_back(&mut self, head: &Status) -> Result<(), JournalError> {
         let mut cursor = self.cursor.clone();
         while let Some(mark) = cursor.marks.last() {

@@ -1,4 +1,4 @@
-//! Holds the rows against the contracts.
+//! Checks the journal's integrity, and compares its read models with the chain.
 
 use std::collections::BTreeSet;
 
@@ -13,11 +13,11 @@ use crate::stale::Stale;
 use crate::store::verify;
 
 impl Follower {
-    /// Checks the chain of hashes, every row against its contract, and the movements against the bank. Each difference is
-    /// appended as an event, behind which its group is read anew.
+    /// Checks the hash chain, every row against its contract, and the movements against the bank. Each difference is
+    /// appended as an event, which causes its group to be read again.
     ///
     /// # Errors
-    /// The events were altered; the node or the store is gone.
+    /// The events were altered, or the node or the store is unreachable.
     pub async fn check(&mut self, groups: &BTreeSet<String>) -> Result<Checked, JournalError> {
         verify(self.store.as_ref()).await?;
         self.troubles.clear();
@@ -47,7 +47,7 @@ impl Follower {
             }
             let first = self.compare(group).await?;
             if !first.is_empty() {
-                // the chain goes on meanwhile: only what stays is a difference
+                // The chain keeps moving, so only a difference that persists is real.
                 self.catch_up(groups).await?;
                 found.extend(
                     self.compare(group)
@@ -117,7 +117,7 @@ impl Follower {
     }
 }
 
-/// The unexplained movements that no check has told yet, whoever noticed them.
+/// Returns the unexplained movements that no check has reported yet, whichever process noticed them.
 fn untold(group: &str, history: &History) -> Vec<Difference> {
     let unexplained = history
         .movements

@@ -1,4 +1,4 @@
-//! What a follower knows of one group.
+//! The follower's working state for one group.
 
 use std::sync::Arc;
 
@@ -13,9 +13,9 @@ use crate::store::Row;
 
 #[derive(Default)]
 pub(super) struct Followed {
-    /// Whether all of its past is in the journal.
+    /// Whether the group's earlier blocks have been read into the journal.
     pub has_past: bool,
-    /// Whether its movements have added up to what the bank holds since it was last read whole.
+    /// Whether the movements have matched the bank's balances since the group was last read in full.
     pub is_balanced: bool,
     /// Whether nothing has changed since [`Followed::archive`] last ran.
     pub is_archived: bool,
@@ -23,7 +23,7 @@ pub(super) struct Followed {
     pub state: Option<State>,
     pub stamp: Stamp,
     pub stale: Stale,
-    /// History and state as models have them, until one of them changes.
+    /// The copy of `history` and `state` that models share. It is cleared when either changes.
     pub shown: Option<Arc<Group>>,
     patterns: Patterns,
 }

@@ -81,7 +81,7 @@ impl Snapshot {
             file.into_inner()?.sync_all()
         });
         if written.is_err() {
-            // The disk may be full, and ballots need the room more.
+            // The disk may be full, and ballots need the space more.
             drop(fs::remove_file(&unfinished));
         }
         written.and_then(|()| fs::rename(unfinished, path))
@@ -128,7 +128,7 @@ impl Follower {
         self.position - self.snapshot_position
     }
 
-    /// Continues from a snapshot, unless it is of other events than the store's, as after a backup was restored.
+    /// Continues from a snapshot, unless its hash doesn't match the store's events, as after restoring a backup.
     pub(super) async fn restore(&mut self, snapshot: Snapshot) -> Result<(), JournalError> {
         let Snapshot { header, groups } = snapshot;
         let last = self.store.entries(header.position.saturating_sub(1), 1);

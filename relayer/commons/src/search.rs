@@ -2,7 +2,7 @@
 
 mod index;
 mod scan;
-mod words;
+mod text;
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
-pub(crate) use self::index::{Index, Listing, Taken};
+pub(crate) use self::index::{Index, Listing, ReservedPeriod};
 pub use self::scan::{Matches, Scan};
 use crate::{
     Access, Aggregate, Caller, Location, MAX_NAME, Money, Period, Refusal, Rule, State, ensure,
@@ -129,7 +129,7 @@ impl Search {
         Ok(Some(most))
     }
 
-    fn words(&self) -> Result<words::Query, Refusal> {
+    fn words(&self) -> Result<text::Query, Refusal> {
         let asked = self.q.as_deref().unwrap_or_default();
         ensure!(
             asked.len() <= MAX_NAME,
@@ -137,7 +137,7 @@ impl Search {
             "q has {} bytes, at most {MAX_NAME} are allowed",
             asked.len()
         );
-        let query = words::Query::of(asked);
+        let query = text::Query::of(asked);
         ensure!(
             !query.is_empty() || matches!(asked.trim(), "" | "*"),
             Invalid,

@@ -5,7 +5,8 @@ use std::collections::{BTreeSet, HashMap};
 use chrono_tz::Tz;
 use uuid::Uuid;
 
-use crate::search::{Index, Listing, Taken};
+use crate::error::not_found;
+use crate::search::{Index, Listing, ReservedPeriod};
 use crate::{
     Aggregate, Body, BookingRequest, Cooperative, Head, Kind, Period, Refusal, Resource, Rule,
     Status,
@@ -16,13 +17,13 @@ use crate::{
 pub struct State {
     all: Vec<Aggregate>,
     places: HashMap<Uuid, usize>,
-    shelves: HashMap<Shelf, BTreeSet<usize>>,
-    pub(crate) index: Index,
+    indexes: HashMap<IndexKey, BTreeSet<usize>>,
+    pub(crate) search_index: Index,
 }
 
 /// The key of a secondary index over the aggregates.
 #[derive(Debug, PartialEq, Eq, Hash)]
-enum Shelf {
+enum IndexKey {
     Kind(Kind),
     /// Bookings and exchanges that reserve this resource.
     Calendar(Uuid),
@@ -34,48 +35,48 @@ enum Shelf {
     Pending,
 }
 
-fn shelves(one: &Aggregate) -> impl Iterator<Item = Shelf> + use<> {
-    let head = &one.head;
-    let (own, is_pending) = match &one.body {
+fn index_keys(aggregate: &Aggregate) -> impl Iterator<Item = IndexKey> + use<> {
+    let head = &aggregate.head;
+    let (own, is_pending) = match &aggregate.body {
         Body::Booking(booking) if head.status == Status::Waiting => {
-            (Some(Shelf::Waiting(booking.request.resource_id)), false)
+            (Some(IndexKey::Waiting(booking.request.resource_id)), false)
         }
-        Body::Booking(booking) if one.slot().is_some() => {
-            (Some(Shelf::Calendar(booking.request.resource_id)), false)
+        Body::Booking(booking) if aggregate.slot().is_some() => {
+            (Some(IndexKey::Calendar(booking.request.resource_id)), false)
         }
         Body::Dispute(dispute) => (
-            Some(Shelf::Disputes(dispute.complaint.about)),
+            Some(IndexKey::Disputes(dispute.complaint.about)),
             head.status == Status::Resolved,
         ),
         Body::Exchange(_) => (
-            one.held_days().map(|(id, _)| Shelf::Calendar(id)),
+            aggregate.held_days().map(|(id, _)| IndexKey::Calendar(id)),
             matches!(head.status, Status::Approved | Status::Executed),
         ),
         _ => (None, false),
     };
     let is_pending = is_pending || head.motion.is_some() || head.lapses_at.is_some();
     [
-        Some(Shelf::Kind(one.kind())),
+        Some(IndexKey::Kind(aggregate.kind())),
         own,
-        is_pending.then_some(Shelf::Pending),
+        is_pending.then_some(IndexKey::Pending),
     ]
     .into_iter()
     .flatten()
 }
 
-fn reserved_resource(one: &Aggregate) -> Option<Uuid> {
-    (one.slot().map(|(id, _)| id)).or_else(|| one.held_days().map(|(id, _)| id))
+fn reserved_resource(aggregate: &Aggregate) -> Option<Uuid> {
+    (aggregate.slot().map(|(id, _)| id)).or_else(|| aggregate.held_days().map(|(id, _)| id))
 }
 
-fn taken_by(place: usize, one: &Aggregate, zone: Tz) -> Option<Taken> {
-    let booked = one.slot().map(|(_, period)| period);
-    let approved = one
+fn reserved_period(place: usize, aggregate: &Aggregate, zone: Tz) -> Option<ReservedPeriod> {
+    let booked = aggregate.slot().map(|(_, period)| period);
+    let approved = aggregate
         .exchange()
-        .filter(|_| one.head.status == Status::Approved);
-    Some(Taken {
+        .filter(|_| aggregate.head.status == Status::Approved);
+    Some(ReservedPeriod {
         place,
-        period: booked.or_else(|| one.held_days()?.1.period(zone))?,
-        is_exchange: one.exchange().is_some(),
+        period: booked.or_else(|| aggregate.held_days()?.1.period(zone))?,
+        is_exchange: aggregate.exchange().is_some(),
         held_for: approved.map(|it| it.proposal.requesting_cooperative),
     })
 }
@@ -91,11 +92,11 @@ impl State {
             .places
             .entry(aggregate.head.id)
             .or_insert(self.all.len());
-        self.unshelve(place);
-        for shelf in shelves(&aggregate) {
-            self.shelves.entry(shelf).or_default().insert(place);
+        self.remove_from_indexes(place);
+        for key in index_keys(&aggregate) {
+            self.indexes.entry(key).or_default().insert(place);
         }
-        self.add_to_index(place, &aggregate);
+        self.add_to_search_index(place, &aggregate);
         match self.all.get_mut(place) {
             Some(kept) => Undo(Some(std::mem::replace(kept, aggregate))),
             None => {
@@ -111,7 +112,7 @@ impl State {
             match before {
                 Some(before) => drop(self.put(before)),
                 None => {
-                    self.unshelve(self.all.len().saturating_sub(1));
+                    self.remove_from_indexes(self.all.len().saturating_sub(1));
                     if let Some(last) = self.all.pop() {
                         self.places.remove(&last.head.id);
                     }
@@ -120,42 +121,50 @@ impl State {
         }
     }
 
-    fn add_to_index(&mut self, place: usize, one: &Aggregate) {
-        if let Some(resource) = one.resource().filter(|_| one.head.status == Status::Active) {
+    fn add_to_search_index(&mut self, place: usize, aggregate: &Aggregate) {
+        if let Some(resource) = aggregate
+            .resource()
+            .filter(|_| aggregate.head.status == Status::Active)
+        {
             let zone = resource.zone();
-            let calendar = self.shelves.get(&Shelf::Calendar(one.head.id));
+            let calendar = self.indexes.get(&IndexKey::Calendar(aggregate.head.id));
             let taken = (calendar.into_iter().flatten())
-                .filter_map(|place| taken_by(*place, self.all.get(*place)?, zone))
+                .filter_map(|place| reserved_period(*place, self.all.get(*place)?, zone))
                 .collect();
-            self.index.insert(place, one.head.home, resource, taken);
-        } else if let Some(listing) = reserved_resource(one).and_then(|id| self.listing_mut(id)) {
-            listing.taken.extend(taken_by(place, one, listing.zone));
+            self.search_index
+                .insert(place, aggregate.head.home, resource, taken);
+        } else if let Some(listing) =
+            reserved_resource(aggregate).and_then(|id| self.listing_mut(id))
+        {
+            listing
+                .taken
+                .extend(reserved_period(place, aggregate, listing.zone));
         }
     }
 
     fn listing(&self, resource: Uuid) -> Option<&Listing> {
-        self.index.get(self.place(resource)?)
+        self.search_index.get(self.place(resource)?)
     }
 
     fn listing_mut(&mut self, resource: Uuid) -> Option<&mut Listing> {
         let place = self.place(resource)?;
-        self.index.get_mut(place)
+        self.search_index.get_mut(place)
     }
 
-    fn unshelve(&mut self, place: usize) {
-        self.index.remove(place);
+    fn remove_from_indexes(&mut self, place: usize) {
+        self.search_index.remove(place);
         let resource = self.all.get(place).and_then(reserved_resource);
         if let Some(listing) = resource.and_then(|id| self.listing_mut(id)) {
             listing.taken.retain(|taken| taken.place != place);
         }
-        for shelf in self.all.get(place).into_iter().flat_map(shelves) {
-            self.shelves.entry(shelf).or_default().remove(&place);
+        for key in self.all.get(place).into_iter().flat_map(index_keys) {
+            self.indexes.entry(key).or_default().remove(&place);
         }
     }
 
-    fn on(&self, shelf: Shelf) -> impl DoubleEndedIterator<Item = &Aggregate> {
-        self.shelves
-            .get(&shelf)
+    fn indexed(&self, key: IndexKey) -> impl DoubleEndedIterator<Item = &Aggregate> {
+        self.indexes
+            .get(&key)
             .into_iter()
             .flatten()
             .filter_map(|place| self.all.get(*place))
@@ -168,13 +177,13 @@ impl State {
 
     /// Returns the aggregates of a kind, oldest first.
     pub fn of(&self, kind: Kind) -> impl DoubleEndedIterator<Item = &Aggregate> {
-        self.on(Shelf::Kind(kind))
+        self.indexed(IndexKey::Kind(kind))
     }
 
     /// Returns the aggregates of a kind that come after an index in [`State::all`], oldest first.
     pub fn of_after(&self, kind: Kind, place: Option<usize>) -> impl Iterator<Item = &Aggregate> {
-        let shelf = self.shelves.get(&Shelf::Kind(kind)).into_iter();
-        shelf
+        let index = self.indexes.get(&IndexKey::Kind(kind)).into_iter();
+        index
             .flat_map(move |places| places.range(place.map_or(0, |place| place + 1)..))
             .filter_map(|place| self.all.get(*place))
     }
@@ -191,7 +200,7 @@ impl State {
 
     /// Returns the aggregates that have a motion, may lapse, or may be ready for the server to conclude.
     pub fn pending(&self) -> impl Iterator<Item = &Aggregate> {
-        self.on(Shelf::Pending)
+        self.indexed(IndexKey::Pending)
     }
 
     /// Returns the cooperatives whose registration was adopted.
@@ -210,7 +219,7 @@ impl State {
             .get(id)
             .filter(|one| one.head.status == Status::Active)
             .and_then(Aggregate::cooperative);
-        found.ok_or_else(|| unknown("registered cooperative", id))
+        found.ok_or_else(|| not_found("registered cooperative", id))
     }
 
     /// Returns the address of a cooperative's group, even while it is still voting on its registration.
@@ -224,7 +233,7 @@ impl State {
             .get(id)
             .filter(|one| one.head.public || one.head.home == to)
             .and_then(|one| Some((&one.head, one.resource()?)));
-        let (head, resource) = found.ok_or_else(|| unknown("resource", id))?;
+        let (head, resource) = found.ok_or_else(|| not_found("resource", id))?;
         crate::ensure!(
             head.status == Status::Active,
             Closed,
@@ -236,7 +245,7 @@ impl State {
 
     /// Returns the periods in which a resource is booked. Only its owner's server knows all of them.
     pub fn booked(&self, resource: Uuid) -> impl Iterator<Item = Period> {
-        self.on(Shelf::Calendar(resource))
+        self.indexed(IndexKey::Calendar(resource))
             .filter_map(|one| Some(one.slot()?.1))
     }
 
@@ -246,12 +255,12 @@ impl State {
         (taken.filter(move |taken| taken.excludes(to))).map(|taken| taken.period)
     }
 
-    pub(crate) fn taken(&self, resource: Uuid) -> &[Taken] {
+    pub(crate) fn taken(&self, resource: Uuid) -> &[ReservedPeriod] {
         self.listing(resource).map_or(&[], |one| &one.taken)
     }
 
     /// Returns an exchange's reservation that conflicts with a booking request.
-    pub(crate) fn held_against(&self, request: &BookingRequest) -> Option<&Taken> {
+    pub(crate) fn conflicting_exchange(&self, request: &BookingRequest) -> Option<&ReservedPeriod> {
         // Exchanges from earlier releases can overlap, and then each can book its own days.
         let own = request.exchange_id.and_then(|id| self.get(id)?.held_days());
         let mut held = self.taken(request.resource_id).iter();
@@ -275,8 +284,8 @@ impl State {
 
     /// Returns the bookings of a series that hold a period or are waiting for one.
     pub(crate) fn series(&self, resource: Uuid, series: Uuid) -> impl Iterator<Item = &Head> {
-        self.on(Shelf::Calendar(resource))
-            .chain(self.on(Shelf::Waiting(resource)))
+        self.indexed(IndexKey::Calendar(resource))
+            .chain(self.indexed(IndexKey::Waiting(resource)))
             .filter(move |one| {
                 one.booking()
                     .is_some_and(|it| it.request.series_id == Some(series))
@@ -286,7 +295,7 @@ impl State {
 
     /// Returns a resource's waiting list, in order.
     pub(crate) fn waiting(&self, resource: Uuid) -> impl Iterator<Item = (Uuid, &BookingRequest)> {
-        self.on(Shelf::Waiting(resource))
+        self.indexed(IndexKey::Waiting(resource))
             .filter_map(|one| Some((one.head.id, &one.booking()?.request)))
     }
 
@@ -297,7 +306,7 @@ impl State {
             .find(|(_, wanted)| {
                 wanted.period.overlaps(time)
                     && !booked.iter().any(|booked| booked.overlaps(wanted.period))
-                    && self.held_against(wanted).is_none()
+                    && self.conflicting_exchange(wanted).is_none()
                     && self.is_open(resource, wanted.period)
             })
             .map(|(id, _)| id)
@@ -305,18 +314,16 @@ impl State {
 
     /// Returns all disputes about an aggregate, including those that have ended.
     pub fn disputes(&self, about: Uuid) -> impl Iterator<Item = &Aggregate> {
-        self.on(Shelf::Disputes(about))
+        self.indexed(IndexKey::Disputes(about))
     }
 
     /// Returns the dispute that suspends an agreement: an unresolved one that a participant raised.
-    pub fn held_by(&self, dealing: &Aggregate) -> Option<Uuid> {
-        self.disputes(dealing.head.id)
-            .find(|one| one.is_open_dispute() && dealing.head.participants.contains(&one.head.home))
-            .filter(|_| dealing.kind().is_dealing())
+    pub fn held_by(&self, agreement: &Aggregate) -> Option<Uuid> {
+        self.disputes(agreement.head.id)
+            .find(|one| {
+                one.is_open_dispute() && agreement.head.participants.contains(&one.head.home)
+            })
+            .filter(|_| agreement.kind().is_dealing())
             .map(|dispute| dispute.head.id)
     }
-}
-
-pub(crate) fn unknown(what: &str, id: Uuid) -> Refusal {
-    Rule::Unknown.because(format!("there is no {what} {id}"))
 }

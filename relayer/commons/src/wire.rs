@@ -14,7 +14,7 @@ pub use decisions::{
 };
 pub use governance::{GovernanceRules, NewProposal, NewVote, Results, Signature, Signing, Vote};
 
-use crate::step::check_name;
+use crate::limits::{check_input, check_name};
 use crate::{
     Aggregate, BookingRequest, Event, Fact, Kind, Period, Recurrence, Refusal, Rule, Share, Status,
     ensure,
@@ -193,7 +193,7 @@ impl Personal {
     /// # Errors
     /// A field is invalid. The error doesn't quote the value, because refusals are stored.
     pub fn check(&self) -> Result<(), Refusal> {
-        crate::step::check_input(self)?;
+        check_input(self)?;
         if let Some(email) = &self.email {
             check_name("email", email)?;
             ensure!(

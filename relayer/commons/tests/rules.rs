@@ -2,12 +2,12 @@
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 mod rules {
+    mod agreements;
     mod bookings;
     mod commitments;
-    mod dealings;
     mod examples;
+    mod fixture;
     mod properties;
     mod recurrence;
-    mod scene;
     mod search;
 }

@@ -7,8 +7,8 @@ use std::sync::Arc;
 use chrono_tz::Tz;
 use uuid::Uuid;
 
-use super::words::Text;
-use crate::schedule::Hours;
+use super::text::Text;
+use crate::schedule::OpeningHours;
 use crate::{Access, Location, Money, Period, Resource, Unit};
 
 /// How many consecutive indexes of the state share a chunk. A write during a search copies one chunk.
@@ -25,13 +25,13 @@ pub(crate) struct Listing {
     pub(super) direction: Option<[f64; 3]>,
     pub(super) rate: Option<(Money, Unit)>,
     pub zone: Tz,
-    pub hours: Hours,
-    pub taken: Vec<Taken>,
+    pub hours: OpeningHours,
+    pub taken: Vec<ReservedPeriod>,
 }
 
 /// A period that a booking or an exchange reserves.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Taken {
+pub(crate) struct ReservedPeriod {
     /// The index of that booking or exchange in the state.
     pub place: usize,
     pub period: Period,
@@ -40,7 +40,7 @@ pub(crate) struct Taken {
     pub held_for: Option<Uuid>,
 }
 
-impl Taken {
+impl ReservedPeriod {
     pub fn excludes(&self, cooperative: Option<Uuid>) -> bool {
         self.held_for.is_none() || self.held_for != cooperative
     }
@@ -71,18 +71,28 @@ pub(crate) struct Index {
 }
 
 impl Index {
-    pub fn insert(&mut self, place: usize, owner: Uuid, one: &Resource, taken: Vec<Taken>) {
-        let address = one.location.as_ref().map_or("", |place| &place.address);
+    pub fn insert(
+        &mut self,
+        place: usize,
+        owner: Uuid,
+        resource: &Resource,
+        taken: Vec<ReservedPeriod>,
+    ) {
+        let address = resource
+            .location
+            .as_ref()
+            .map_or("", |place| &place.address);
+        let (name, description) = (resource.name.as_str(), resource.description.as_str());
         let listing = Listing {
             place,
-            text: Text::of(&[&one.name, &one.resource_type, &one.description, address].join(" ")),
-            resource_type: self.types.number(one.resource_type.to_lowercase()),
+            text: Text::of(&[name, &resource.resource_type, description, address].join(" ")),
+            resource_type: self.types.number(resource.resource_type.to_lowercase()),
             owner: self.owners.number(owner),
-            access: one.access_model,
-            direction: one.location.as_ref().map(Location::direction),
-            rate: one.cost_model.map(|cost| (cost.rate, cost.per)),
-            zone: one.zone(),
-            hours: Hours::of(&one.availability_schedule),
+            access: resource.access_model,
+            direction: resource.location.as_ref().map(Location::direction),
+            rate: resource.cost_model.map(|cost| (cost.rate, cost.per)),
+            zone: resource.zone(),
+            hours: OpeningHours::of(&resource.availability_schedule),
             taken,
         };
         let chunk = Arc::make_mut(self.chunks.entry(place / CHUNK).or_default());

@@ -7,9 +7,9 @@ use chrono::{DateTime, TimeDelta, Utc};
 use uuid::Uuid;
 
 use super::index::Listing;
-use super::words::Query;
+use super::text::Query;
 use super::{Found, Search};
-use crate::schedule::{ByZone, Window, days_begun};
+use crate::schedule::{ByZone, Window, days_started};
 use crate::wire::page_size;
 use crate::{Access, Caller, Location, Money, Period, Permission, Refusal, State, ensure};
 
@@ -67,7 +67,7 @@ impl Search {
         departed: &[Uuid],
     ) -> Result<Scan, Refusal> {
         caller.needs(Permission::Read)?;
-        let (index, time) = (&state.index, self.time()?);
+        let (index, time) = (&state.search_index, self.time()?);
         let wanted = |owner: &Uuid| {
             let is_wanted = self.owner.is_none_or(|id| id == *owner) && !departed.contains(owner);
             [true, false].map(|is_public| is_wanted && caller.is_among(is_public, &[*owner]))
@@ -168,7 +168,10 @@ impl Matches {
     pub fn found(self, state: &State) -> Found {
         let page = self.page.iter().filter_map(|place| state.all().get(*place));
         let items: Vec<_> = page.cloned().collect();
-        let (types, owners) = (&state.index.types.values, &state.index.owners.values);
+        let (types, owners) = (
+            &state.search_index.types.values,
+            &state.search_index.owners.values,
+        );
         Found {
             next: items
                 .last()
@@ -198,43 +201,49 @@ fn named<T: Clone, M: FromIterator<(T, u64)>>(
 
 impl Filter {
     /// The cheapest checks come first.
-    fn matches(&mut self, one: &Listing) -> bool {
-        self.owners[one.owner as usize][usize::from(one.access == Access::Internal)]
-            && self.resource_type.is_none_or(|it| it == one.resource_type)
-            && self.access.is_none_or(|access| access == one.access)
-            && self.is_near(one)
-            && self.is_affordable(one)
-            && self.words.matches(&one.text, &mut self.bytes)
-            && self.is_free(one)
+    fn matches(&mut self, listing: &Listing) -> bool {
+        self.owners[listing.owner as usize][usize::from(listing.access == Access::Internal)]
+            && self
+                .resource_type
+                .is_none_or(|it| it == listing.resource_type)
+            && self.access.is_none_or(|access| access == listing.access)
+            && self.is_near(listing)
+            && self.is_affordable(listing)
+            && self.words.matches(&listing.text, &mut self.bytes)
+            && self.is_free(listing)
     }
 
-    fn is_near(&self, one: &Listing) -> bool {
+    fn is_near(&self, listing: &Listing) -> bool {
         self.circle.is_none_or(|(middle, chord)| {
-            (one.direction).is_some_and(|place| Location::is_within(middle, place, chord))
+            (listing.direction).is_some_and(|place| Location::is_within(middle, place, chord))
         })
     }
 
-    fn is_affordable(&mut self, one: &Listing) -> bool {
-        let Some((most, (rate, per))) = self.max_cost.zip(one.rate) else {
+    fn is_affordable(&mut self, listing: &Listing) -> bool {
+        let Some((most, (rate, per))) = self.max_cost.zip(listing.rate) else {
             return true;
         };
         let price = self.time.map_or(rate, |time| {
-            let days = || *self.days.get(one.zone, || days_begun(one.zone, time));
+            let days = || {
+                *self
+                    .days
+                    .get(listing.zone, || days_started(listing.zone, time))
+            };
             per.price(rate, time, days)
         });
         price.cents == 0 || price.currency == most.currency && price.cents <= most.cents
     }
 
-    fn is_free(&mut self, one: &Listing) -> bool {
+    fn is_free(&mut self, listing: &Listing) -> bool {
         let Some(time) = self.time else {
             return true;
         };
-        self.steps += one.taken.len();
-        let mut taken = one.taken.iter();
+        self.steps += listing.taken.len();
+        let mut taken = listing.taken.iter();
         !taken.any(|taken| taken.period.overlaps(time) && taken.excludes(self.cooperative))
             && self.windows.iter_mut().all(|window| {
-                self.steps += one.hours.cost(window.days());
-                window.is_covered_by(&one.hours)
+                self.steps += listing.hours.cost(window.days());
+                window.is_covered_by(&listing.hours)
             })
     }
 }
@@ -259,7 +268,7 @@ mod tests {
         }))
         .unwrap();
         let mut state = State::default();
-        state.index.insert(0, Uuid::nil(), &van, Vec::new());
+        state.search_index.insert(0, Uuid::nil(), &van, Vec::new());
         let auditor = Caller {
             wallet: String::new(),
             actor: None,

@@ -8,8 +8,9 @@ use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::Aggregate;
+use crate::error::string_enum;
 
-crate::words! {
+string_enum! {
     /// A cooperative's progress in deciding a motion.
     DecisionState {
         /// No proposal about it is open, and none was voted down.

@@ -3,7 +3,7 @@
 use folkmoot_commons::{Recurrence, Role, Rule, Search, Uuid};
 use serde_json::{Value, json};
 
-use super::scene::{IDS, Scene, eur, hours, shares, with};
+use super::fixture::{IDS, Scene, eur, hours, shares, with};
 
 fn schedule(start: &str, end: &str, rrule: &str) -> Value {
     json!({ "start": start, "end": end, "time_zone": "Europe/Madrid", "rrule": rrule })

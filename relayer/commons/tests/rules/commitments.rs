@@ -3,7 +3,7 @@
 use folkmoot_commons::{Event, Period, Refusal, Role, Rule, Search, State, Uuid, decide, replay};
 use serde_json::{Value, json};
 
-use super::scene::{IDS, Scene, eur, hours, with};
+use super::fixture::{IDS, Scene, eur, hours, with};
 
 fn days(first: &str, last: &str) -> Value {
     json!({ "requested_period": { "start_date": first, "end_date": last } })

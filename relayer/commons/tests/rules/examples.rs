@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use folkmoot_commons::{Actor, Command, Fact, Member, State, replay};
 use serde_json::json;
 
-use super::scene::{IDS, Scene, eur, hours, shares};
+use super::fixture::{IDS, Scene, eur, hours, shares};
 
 const FILE: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),

@@ -5,7 +5,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use serde_json::json;
 
-use super::scene::{IDS, Scene, hours, shares};
+use super::fixture::{IDS, Scene, hours, shares};
 
 const STEPS: [&str; 6] = [
     "booking_confirmed",

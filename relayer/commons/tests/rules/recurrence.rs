@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use serde_json::{Value, json};
 
-use super::scene::{Scene, hours};
+use super::fixture::{Scene, hours};
 
 /// From 09:00 to 17:00 in Madrid, starting on Monday, 1 March 2027.
 fn office_hours(rule: &str) -> Value {

@@ -3,7 +3,7 @@
 use folkmoot_commons::{Found, Refusal, Role, Search};
 use serde_json::{Value, json};
 
-use super::scene::{Scene, hours};
+use super::fixture::{Scene, hours};
 
 fn search(scene: &Scene, filters: Value) -> Result<Found, Refusal> {
     let search: Search = serde_json::from_value(filters).unwrap();

@@ -102,13 +102,13 @@ impl Event {
                 self.number("subject")
             }
             "veto_failed" => self.number("veto"),
-            _ if self.is_of_a_notice() => None,
+            _ if self.is_about_a_notice() => None,
             _ => self.number("mirror").or_else(|| self.number("proposal")),
         }
     }
 
     /// Whether an oversight group emitted the event about another group's proposal.
-    pub(crate) fn is_of_a_notice(&self) -> bool {
+    pub(crate) fn is_about_a_notice(&self) -> bool {
         ["notice_", "concern_", "veto_"]
             .iter()
             .any(|start| self.kind().starts_with(start))

@@ -3,10 +3,13 @@
 //! The follower learns every event by reading it back from the store, even those that it appended itself. A second
 //! process can therefore append to the same store, and a restart loses nothing.
 
-mod balancing;
-mod blocks;
-mod checking;
-mod followed;
+mod check;
+mod cursor;
+pub(crate) mod diff;
+mod group;
+mod read_blocks;
+mod reconcile;
+mod rollback;
 mod snapshot;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,27 +19,27 @@ use folkmoot_chain::Client;
 use folkmoot_rules::Outcome;
 use tracing::warn;
 
-use self::followed::Followed;
+use self::cursor::Cursor;
+use self::group::FollowedGroup;
 pub use self::snapshot::Snapshot;
-use crate::cursor::Cursor;
 use crate::error::JournalError;
 use crate::event::{Event, Hash, names};
-use crate::history::History;
 use crate::model::Model;
-use crate::reading::Reader;
-use crate::rows::{self, Stamp};
-use crate::stale::Stale;
-use crate::state::Proposal;
-use crate::store::{PAGE, Store};
+use crate::model::history::History;
+use crate::model::state::Proposal;
+use crate::reader::Reader;
+use crate::reader::stale::Stale;
+use crate::store::rows::{self, Stamp};
+use crate::store::{PAGE_SIZE, Store};
 
 /// Caps the backoff for an unreadable group, in rounds.
-const MAX_REST: u32 = 64;
+const MAX_BACKOFF_ROUNDS: u32 = 64;
 
 /// Reads new blocks into the journal, and maintains the read models of a set of groups.
 pub struct Follower {
     store: Arc<dyn Store>,
     client: Client,
-    at_once: usize,
+    concurrency: usize,
     cursor: Cursor,
     /// The position of the last event that was applied.
     position: u64,
@@ -47,70 +50,49 @@ pub struct Follower {
     /// Whether the ballots of decided proposals are archived.
     archives: bool,
     /// The heights that the chain was rolled back to, in order.
-    set_backs: Vec<u64>,
+    rollbacks: Vec<u64>,
     /// The latest unavailable block. It is cleared once a later block has been read.
-    gone: Option<u64>,
+    last_missing_block: Option<u64>,
     /// Whether the node was below the cursor when it was last asked.
     is_ahead: bool,
     /// The number of consecutive index searches that have failed.
     failed_searches: u32,
-    groups: BTreeMap<String, Followed>,
+    groups: BTreeMap<String, FollowedGroup>,
     /// Groups that could not be read.
-    troubles: BTreeMap<String, Trouble>,
+    failures: BTreeMap<String, ReadFailure>,
     /// Groups that are neither read nor shown.
-    left_out: BTreeSet<String>,
+    excluded: BTreeSet<String>,
 }
 
 #[derive(Default)]
-struct Trouble {
+struct ReadFailure {
     reason: String,
-    failures: u32,
+    attempts: u32,
     /// Rounds until the next try.
-    rest: u32,
+    rounds_to_skip: u32,
     /// The chain lost the group's contract in a rollback, so there is nothing to read.
     is_lost: bool,
 }
 
 impl Follower {
-    /// Opens a journal and replays its events. The follower sends at most `at_once` concurrent requests to the node.
+    /// Opens a journal and replays its events. The follower sends at most `concurrency` concurrent requests to the node.
     ///
     /// # Errors
     /// The journal can't be read, or belongs to another chain.
     pub async fn open(
         store: Arc<dyn Store>,
         client: Client,
-        at_once: usize,
+        concurrency: usize,
     ) -> Result<Self, JournalError> {
-        let mut follower = Self::before_first_event(store, client, at_once).await?;
-        follower.take_in().await?;
+        let mut follower = Self::empty(store, client, concurrency).await?;
+        follower.apply_new_events().await?;
         Ok(follower)
     }
 
-    /// Like [`Follower::open`], for a server with a long history. Only the events after the snapshot are replayed, and the
-    /// ballots of decided proposals are archived to save memory. Read those through [`Group::ballots`](crate::Group::ballots),
-    /// [`Group::ballot`](crate::Group::ballot) and [`Group::ballot_transaction`](crate::Group::ballot_transaction).
-    ///
-    /// # Errors
-    /// As [`Follower::open`]. A snapshot of another journal is ignored.
-    pub async fn resume(
+    async fn empty(
         store: Arc<dyn Store>,
         client: Client,
-        at_once: usize,
-        snapshot: Option<Snapshot>,
-    ) -> Result<Self, JournalError> {
-        let mut follower = Self::before_first_event(store, client, at_once).await?;
-        follower.archives = true;
-        if let Some(snapshot) = snapshot {
-            follower.restore(snapshot).await?;
-        }
-        follower.take_in().await?;
-        Ok(follower)
-    }
-
-    async fn before_first_event(
-        store: Arc<dyn Store>,
-        client: Client,
-        at_once: usize,
+        concurrency: usize,
     ) -> Result<Self, JournalError> {
         let found = client.chain_id().to_owned();
         let cursor = match store.cursor().await? {
@@ -129,43 +111,43 @@ impl Follower {
         Ok(Self {
             store,
             client,
-            at_once: at_once.max(1),
+            concurrency: concurrency.max(1),
             cursor,
             position: 0,
             hash: Hash::default(),
             snapshot_position: 0,
             archives: false,
-            set_backs: Vec::new(),
-            gone: None,
+            rollbacks: Vec::new(),
+            last_missing_block: None,
             is_ahead: false,
             failed_searches: 0,
             groups: BTreeMap::new(),
-            troubles: BTreeMap::new(),
-            left_out: BTreeSet::new(),
+            failures: BTreeMap::new(),
+            excluded: BTreeSet::new(),
         })
     }
 
     /// Excludes these groups from the read models. Their events are still recorded, so that their history has no gap if
     /// they are included again.
     #[must_use]
-    pub fn without(self, left_out: BTreeSet<String>) -> Self {
-        Self { left_out, ..self }
+    pub fn without(self, excluded: BTreeSet<String>) -> Self {
+        Self { excluded, ..self }
     }
 
     /// Returns a snapshot of the current read models.
     pub fn model(&mut self) -> Model {
         let groups = (self.groups.iter_mut())
-            .filter(|(address, _)| !self.left_out.contains(*address))
-            .filter_map(|(address, group)| Some((address.clone(), group.show()?)));
+            .filter(|(address, _)| !self.excluded.contains(*address))
+            .filter_map(|(address, group)| Some((address.clone(), group.shared()?)));
         Model {
             now: self.cursor.now(),
             position: self.position,
             groups: groups.collect(),
             unread: self
-                .troubles
+                .failures
                 .iter()
-                .filter(|(_, trouble)| !trouble.is_lost)
-                .map(|(group, trouble)| (group.clone(), trouble.reason.clone()))
+                .filter(|(_, failure)| !failure.is_lost)
+                .map(|(group, failure)| (group.clone(), failure.reason.clone()))
                 .collect(),
         }
     }
@@ -178,35 +160,38 @@ impl Follower {
     /// # Errors
     /// The node or the store is unreachable. Nothing is lost: the next call continues from the same point.
     pub async fn catch_up(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
-        self.read_on(groups).await?;
-        self.balance(groups).await
+        self.sync(groups).await?;
+        self.reconcile(groups).await
     }
 
-    async fn read_on(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
-        self.take_in().await?;
+    async fn sync(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
+        self.apply_new_events().await?;
         self.read_blocks().await?;
         let all: BTreeSet<String> = self.groups.keys().chain(groups).cloned().collect();
-        for group in &all - &self.left_out {
-            if let Some(trouble) = self
-                .troubles
+        for group in &all - &self.excluded {
+            if let Some(failure) = self
+                .failures
                 .get_mut(&group)
-                .filter(|trouble| trouble.rest > 0)
+                .filter(|failure| failure.rounds_to_skip > 0)
             {
-                trouble.rest -= 1;
+                failure.rounds_to_skip -= 1;
                 continue;
             }
             match self.refresh(&group).await {
-                Ok(()) => drop(self.troubles.remove(&group)),
+                Ok(()) => drop(self.failures.remove(&group)),
                 Err(JournalError::Chain(error)) => {
                     let is_lost = !error.is_retry() && self.is_lost(&group).await;
                     if !is_lost {
                         warn!(group, %error, "the journal can't read a group");
                     }
-                    let trouble = self.troubles.entry(group).or_default();
-                    trouble.is_lost = is_lost;
-                    trouble.reason = error.to_string();
-                    trouble.rest = 2_u32.saturating_pow(trouble.failures).min(MAX_REST) - 1;
-                    trouble.failures = trouble.failures.saturating_add(1);
+                    let failure = self.failures.entry(group).or_default();
+                    failure.is_lost = is_lost;
+                    failure.reason = error.to_string();
+                    failure.rounds_to_skip = 2_u32
+                        .saturating_pow(failure.attempts)
+                        .min(MAX_BACKOFF_ROUNDS)
+                        - 1;
+                    failure.attempts = failure.attempts.saturating_add(1);
                     if error.is_retry() {
                         return Err(error.into());
                     }
@@ -218,7 +203,7 @@ impl Follower {
     }
 
     async fn is_lost(&self, group: &str) -> bool {
-        let was_dropped = |group: &Followed| group.has_past && group.state.is_none();
+        let was_dropped = |group: &FollowedGroup| group.is_backfilled && group.state.is_none();
         self.groups.get(group).is_some_and(was_dropped)
             && matches!(self.client.contract_info(group).await, Ok(None))
     }
@@ -228,9 +213,9 @@ impl Follower {
     /// # Errors
     /// As [`Follower::catch_up`].
     pub async fn rebuild(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
-        self.take_in().await?;
-        self.troubles.clear();
-        self.append(&[self.own_event("", names::REBUILD_REQUESTED, self.position, [])])
+        self.apply_new_events().await?;
+        self.failures.clear();
+        self.append(&[self.journal_event("", names::REBUILD_REQUESTED, self.position, [])])
             .await?;
         self.catch_up(groups).await
     }
@@ -238,20 +223,20 @@ impl Follower {
     async fn append(&mut self, events: &[Event]) -> Result<(), JournalError> {
         if !events.is_empty() {
             self.store.append(events, None).await?;
-            self.take_in().await?;
+            self.apply_new_events().await?;
         }
         Ok(())
     }
 
     /// Applies the events that were added to the store since the last call.
-    async fn take_in(&mut self) -> Result<(), JournalError> {
+    async fn apply_new_events(&mut self) -> Result<(), JournalError> {
         loop {
-            let entries = self.store.entries(self.position, PAGE).await?;
+            let entries = self.store.entries(self.position, PAGE_SIZE).await?;
             for entry in &entries {
                 let event = entry.event()?;
                 if event.name == names::CHAIN_SET_BACK {
                     let to = event.number("to").unwrap_or_default();
-                    self.set_backs.push(to);
+                    self.rollbacks.push(to);
                     // Another process may have detected the rollback and moved the cursor.
                     if let Some(kept) = self.store.cursor().await? {
                         self.cursor = serde_json::from_str(&kept)?;
@@ -259,7 +244,7 @@ impl Follower {
                 }
                 if event.kind() == "group_founded" {
                     // A lost group may be founded again at the same address.
-                    self.troubles.remove(&event.stream);
+                    self.failures.remove(&event.stream);
                 }
                 if event.stream.is_empty() {
                     self.groups
@@ -273,17 +258,17 @@ impl Follower {
                 (self.position, self.hash) = (entry.position, entry.hash);
             }
             if self.archives {
-                self.groups.values_mut().for_each(Followed::archive);
+                self.groups.values_mut().for_each(FollowedGroup::archive);
             }
-            if entries.len() < PAGE as usize {
+            if entries.len() < PAGE_SIZE as usize {
                 return Ok(());
             }
         }
     }
 
-    async fn followed(&mut self, group: &str) -> Result<&mut Followed, JournalError> {
+    async fn followed(&mut self, group: &str) -> Result<&mut FollowedGroup, JournalError> {
         if !self.groups.contains_key(group) {
-            let new = Followed::load(self.store.rows(group).await?, self.archives);
+            let new = FollowedGroup::load(self.store.rows(group).await?, self.archives);
             self.groups.insert(group.to_owned(), new);
         }
         Ok(self.groups.entry(group.to_owned()).or_default())
@@ -293,14 +278,18 @@ impl Follower {
         Reader {
             client: &self.client,
             group,
-            at_once: self.at_once,
+            concurrency: self.concurrency,
         }
     }
 
     /// Reads the stale parts of a group's state from its contract, and saves them.
     async fn refresh(&mut self, address: &str) -> Result<(), JournalError> {
-        if !self.groups.get(address).is_some_and(|group| group.has_past) {
-            self.read_past(address).await?;
+        if !self
+            .groups
+            .get(address)
+            .is_some_and(|group| group.is_backfilled)
+        {
+            self.backfill(address).await?;
         }
         let (now, Some(group)) = (self.cursor.now(), self.groups.get(address)) else {
             return Ok(());
@@ -309,23 +298,23 @@ impl Follower {
         stale.all |= group.state.is_none();
         let before = group.state.as_ref().filter(|_| !stale.all);
         if let Some(state) = before {
-            stale.by_time(state, &group.history, group.stamp.at, now);
+            stale.mark_for_elapsed_time(state, &group.history, group.stamp.at, now);
             // A contract emits no event when its admin is removed.
             stale.about |= stale.notices && !state.about.group.sealed;
             stale.notices &= stale.about || !state.about.reviewed.is_empty();
-            if stale.is_nothing() {
+            if stale.is_empty() {
                 return Ok(());
             }
         }
         let mut state = self.reader(address).state(before, &stale).await?;
         // Append these before saving the state, because they can't be read again later.
-        let learnt: Vec<Event> = state
+        let derived: Vec<Event> = state
             .proposals
             .values()
-            .flat_map(|one| self.learnt(address, &group.history, one))
+            .flat_map(|one| self.derived_events(address, &group.history, one))
             .collect();
-        if !learnt.is_empty() {
-            self.store.append(&learnt, None).await?;
+        if !derived.is_empty() {
+            self.store.append(&derived, None).await?;
         }
         // The row of a proposal that has become unreadable must be deleted, which only a full rewrite does.
         let before = before.filter(|before| state.unreadable.is_subset(&before.unreadable));
@@ -350,14 +339,14 @@ impl Follower {
         let group = self.followed(address).await?;
         group.is_balanced &= !stale.all;
         (group.history.ballots, group.is_archived) = (archived, false);
-        (group.state, group.stamp, group.stale, group.shown) =
+        (group.state, group.stamp, group.stale, group.cached) =
             (Some(state), stamp, Stale::default(), None);
-        self.take_in().await
+        self.apply_new_events().await
     }
 
     /// Returns the events that no block contains. A proposal can be decided by a deadline alone, and no event has its
     /// text.
-    fn learnt(&self, group: &str, history: &History, proposal: &Proposal) -> Vec<Event> {
+    fn derived_events(&self, group: &str, history: &History, proposal: &Proposal) -> Vec<Event> {
         let (view, now) = (&proposal.view, self.cursor.now());
         let (id, timeline) = (view.proposal, history.timelines.get(&view.proposal));
         let about = || ("proposal", id.to_string());
@@ -372,7 +361,7 @@ impl Follower {
                     ("content_hash", hash.clone()),
                     ("content", content),
                 ];
-                events.push(self.own_event(
+                events.push(self.journal_event(
                     group,
                     names::CONTENT_SEEN,
                     format!("{id}/{hash}"),
@@ -397,14 +386,14 @@ impl Follower {
             ];
             events.push(Event {
                 at: receipt.decided_at,
-                ..self.own_event(group, name, id, data)
+                ..self.journal_event(group, name, id, data)
             });
         }
         events
     }
 
     /// Builds an event that the journal itself reports. Two processes that observe the same thing produce the same key.
-    fn own_event<const N: usize>(
+    fn journal_event<const N: usize>(
         &self,
         stream: &str,
         name: &str,
@@ -430,7 +419,7 @@ impl Follower {
     /// Returns the prefix for event keys: the chain id, and the number of rollbacks that have discarded this height, if
     /// any.
     fn branch(&self, height: u64) -> String {
-        match self.set_backs.iter().filter(|to| **to < height).count() {
+        match self.rollbacks.iter().filter(|to| **to < height).count() {
             0 => self.cursor.chain.clone(),
             times => format!("{}~{times}", self.cursor.chain),
         }

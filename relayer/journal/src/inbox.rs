@@ -1,162 +1,17 @@
 //! Everything that needs a member's attention.
 
+pub(crate) mod item;
+pub(crate) mod need;
+mod recovery;
+
 use std::collections::BTreeSet;
 
-use folkmoot_api::action::Action;
-use folkmoot_api::msg::{Approval, Origin, PendingChange, SeatView};
-use folkmoot_rules::{ReviewMode, SeatId, Status};
+use folkmoot_api::msg::{Origin, PendingChange, SeatView};
+use folkmoot_rules::{ReviewMode, Status};
 
+use self::item::{InboxItem, RecoveryNeed, SeatEffect, Topic};
+use self::need::{Matter, Need};
 use crate::model::{Group, Model};
-use crate::needs::{Matter, Need};
-use crate::recoveries::{self, RecoveryNeed};
-use crate::state::Proposal;
-
-/// A task for a member, or a pending change that they should know about.
-#[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
-pub struct InboxItem<'a> {
-    /// The group that the seat belongs to.
-    pub group: &'a Group,
-    /// The reader's seat. For a recovery, it is the seat that is being recovered.
-    pub seat: SeatId,
-    /// The kind of item, with its details.
-    pub topic: Topic<'a>,
-    /// The time by which the inbox is sorted, in Unix seconds. Show [`InboxItem::deadline`] to people.
-    pub until: u64,
-}
-
-impl<'a> InboxItem<'a> {
-    /// The same as `until`, but `None` for an item that waits indefinitely, and for one that is already due.
-    pub fn deadline(&self, now: u64) -> Option<u64> {
-        let is_frozen =
-            matches!(self.topic, Topic::Recovery(RecoveryNeed::Own(one)) if one.is_contested());
-        (self.until > now && !is_frozen).then_some(self.until)
-    }
-
-    /// Names the proposal, role, wallet or seat concerned. Members wrote this text, so escape it before display.
-    pub fn subject(&self) -> String {
-        let seat = self.group.state.seats.get(self.seat);
-        let name = seat.map_or("", |seat| seat.name.as_str());
-        match self.topic {
-            Topic::Matter(matter) => self.need(matter).subject(),
-            Topic::SeatProposal(one, _) => format!("#{} {}", one.view.proposal, one.view.title),
-            Topic::Offer(key) | Topic::PayOut(key) => key.to_owned(),
-            Topic::Recovery(RecoveryNeed::Own(one)) => one.wallet.key().to_owned(),
-            Topic::Approval(one) => one.wallet.key().to_owned(),
-            Topic::Recovery(RecoveryNeed::Approve(one)) => {
-                format!("{name} ({})", one.wallet.key())
-            }
-            Topic::WalletRemoval(_) | Topic::RecoveryPlan | Topic::Recovery(_) => name.to_owned(),
-        }
-    }
-
-    /// Returns the proposal of this group that the item is about, if any.
-    pub const fn proposal(&self) -> Option<&'a Proposal> {
-        match self.topic {
-            Topic::Matter(Matter::Vote(one) | Matter::Amend(one) | Matter::Objection(one))
-            | Topic::SeatProposal(one, _) => Some(one),
-            _ => None,
-        }
-    }
-
-    pub(crate) const fn need(&self, matter: Matter<'a>) -> Need<'a> {
-        Need {
-            group: self.group,
-            seat: self.seat,
-            matter,
-            until: self.until,
-        }
-    }
-}
-
-/// The kinds of inbox item.
-#[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
-pub enum Topic<'a> {
-    /// An action to take in a decision. It is never [`Matter::Wallet`], which [`Topic::WalletRemoval`] replaces.
-    Matter(Matter<'a>),
-    /// A proposal that is undecided, or passed and not yet executed, would affect the reader's seat.
-    SeatProposal(&'a Proposal, SeatEffect),
-    /// The wallet with this key will be removed from the seat, unless a wallet of the seat keeps it.
-    WalletRemoval(&'a str),
-    /// The wallet with this key can join the seat.
-    Offer(&'a str),
-    /// The seat will be paid to this address.
-    PayOut(&'a str),
-    /// The seat's guardians or recovery code will change.
-    RecoveryPlan,
-    /// Another wallet may replace all of the seat's wallets.
-    Recovery(RecoveryNeed<'a>),
-    /// Another member has approved a new wallet for the seat. Enough approvals start a recovery.
-    Approval(&'a Approval),
-}
-
-/// What a proposal would do to a seat, from the least to the most serious.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
-pub enum SeatEffect {
-    /// Change its name, standing or weight.
-    Change,
-    /// Start or uphold a recovery, which replaces its wallets.
-    Recovery,
-    /// Give it to another person.
-    Handover,
-    /// End it.
-    Removal,
-}
-
-impl SeatEffect {
-    fn of(action: &Action, own: &SeatView) -> Option<Self> {
-        let (seat, effect) = match action {
-            Action::RemoveSeat { seat } => (seat, Self::Removal),
-            // Another decision has changed the seat since, so this action can't be executed.
-            Action::ChangeSeat { revision, .. } if *revision < own.revision => return None,
-            Action::ChangeSeat {
-                seat,
-                holder: Some(_),
-                ..
-            } => (seat, Self::Handover),
-            Action::ChangeSeat { seat, .. } => (seat, Self::Change),
-            Action::RecoverSeat { seat, .. }
-            | Action::SettleRecovery {
-                seat,
-                wallet: Some(_),
-            } => (seat, Self::Recovery),
-            _ => return None,
-        };
-        (*seat == own.seat).then_some(effect)
-    }
-
-    const fn as_str(self, status: Status) -> &'static str {
-        let is_undecided = matches!(status, Status::Open | Status::Resolving { .. });
-        match (self, is_undecided) {
-            (Self::Change, true) => "seat-change",
-            (Self::Change, false) => "seat-change-passed",
-            (Self::Recovery, true) => "seat-recovery",
-            (Self::Recovery, false) => "seat-recovery-passed",
-            (Self::Handover, true) => "seat-handover",
-            (Self::Handover, false) => "seat-handover-passed",
-            (Self::Removal, true) => "seat-removal",
-            (Self::Removal, false) => "seat-removal-passed",
-        }
-    }
-}
-
-impl Topic<'_> {
-    /// Returns the kind as it appears in JSON, and in catalog keys after `need-`.
-    pub const fn as_str(&self) -> &'static str {
-        match self {
-            Self::Matter(matter) => matter.as_str(),
-            Self::SeatProposal(one, effect) => effect.as_str(one.view.status),
-            Self::WalletRemoval(_) => "wallet",
-            Self::Offer(_) => "offer",
-            Self::PayOut(_) => "pay-out",
-            Self::RecoveryPlan => "recovery-plan",
-            Self::Recovery(one) => one.as_str(),
-            Self::Approval(_) => "recovery-approval",
-        }
-    }
-}
 
 impl Model {
     /// Returns everything that needs a wallet's attention in all groups, nearest deadline first.
@@ -178,10 +33,24 @@ impl Model {
             }));
         }
         for group in self.groups.values() {
-            all.extend(recoveries::tasks(group, wallet, now));
+            all.extend(recovery::tasks(group, wallet, now));
         }
         all.sort_by_key(|item| item.until);
         all
+    }
+
+    /// Returns the items of [`Model::inbox`] that a [`Matter`] can describe, nearest deadline first.
+    pub fn needs(&self, wallet: &str) -> Vec<Need<'_>> {
+        let items = self.inbox(wallet).into_iter();
+        let needs = items.filter_map(|item| {
+            let matter = match item.topic {
+                Topic::Matter(matter) => matter,
+                Topic::WalletRemoval(_) => Matter::Wallet,
+                _ => return None,
+            };
+            Some(item.need(matter))
+        });
+        needs.collect()
     }
 }
 
@@ -215,10 +84,10 @@ fn matters<'a>(
             .filter(move |one| one.until > now && one.objection.is_none() && one.by != seat);
         open.map(|one| (Matter::Nomination(&role.role.name), one.until))
     });
-    let of_the_core = notices
+    let core_only = notices
         .map(|one| (Matter::Notice(one), one.view.ends.at))
         .chain(nominations);
-    proposals.chain(of_the_core.filter(|_| own.standing.is_core()))
+    proposals.chain(core_only.filter(|_| own.standing.is_core()))
 }
 
 /// Unfinished proposals that affect a seat, each with its most serious effect. A proposal that can be executed is due now.

@@ -1,19 +1,28 @@
 //! The read models that pages and commands query: every group's state and history at one moment.
 
+pub(crate) mod ballot_archive;
+pub(crate) mod content_hash;
+pub(crate) mod dues;
+pub(crate) mod freeze;
+pub(crate) mod history;
+pub(crate) mod seats;
+pub(crate) mod state;
+pub(crate) mod succession;
+
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use cosmwasm_std::Uint256;
 use folkmoot_api::limits::MAX_DEPTH;
-use folkmoot_api::msg::{BallotView, ContentView};
+use folkmoot_api::msg::{BallotView, ContentView, SeatView};
 use folkmoot_chain::TxHash;
 use folkmoot_rules::{Moment, ProposalId, SeatId};
 use folkmoot_words::Names;
 
-use crate::history::{History, Timeline};
-use crate::record::has_hash;
-use crate::state::{Notice, Proposal, State};
+use self::content_hash::has_hash;
+use self::history::{History, Timeline};
+use self::state::{Notice, Proposal, State};
 
 /// An immutable snapshot of the read models. The follower makes a new one after each change, which shares the unchanged
 /// data.
@@ -124,6 +133,13 @@ impl Model {
     /// Looks up a group by its address.
     pub fn group(&self, address: &str) -> Option<&Group> {
         self.groups.get(address).map(AsRef::as_ref)
+    }
+
+    /// Returns the seat that a wallet holds, or last held, in each group.
+    pub fn seats_of<'a>(&'a self, wallet: &str) -> impl Iterator<Item = (&'a Group, &'a SeatView)> {
+        self.groups
+            .values()
+            .filter_map(move |group| Some((group.as_ref(), group.state.seats.last_of(wallet)?)))
     }
 
     /// Follows mirrors to the original proposal, which may be `proposal` itself. Returns `None` if a group on the way

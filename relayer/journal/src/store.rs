@@ -1,5 +1,11 @@
 //! The storage interface, and the hash chain logic that its implementations share.
 
+pub(crate) mod location;
+mod pooler_check;
+mod postgres;
+pub(crate) mod rows;
+pub(crate) mod sqlite;
+
 use std::collections::HashSet;
 
 use async_trait::async_trait;
@@ -8,7 +14,7 @@ use crate::error::JournalError;
 use crate::event::{Entry, Event, Hash};
 
 /// The number of entries to read in one query.
-pub(crate) const PAGE: u32 = 2_000;
+pub(crate) const PAGE_SIZE: u32 = 2_000;
 
 /// One stored part of a group's read model.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -54,7 +60,7 @@ pub trait Store: Send + Sync {
 pub async fn verify(store: &dyn Store) -> Result<(u64, Hash), JournalError> {
     let mut last = (0, Hash::default());
     loop {
-        let entries = store.entries(last.0, PAGE).await?;
+        let entries = store.entries(last.0, PAGE_SIZE).await?;
         if entries.is_empty() {
             return Ok(last);
         }
@@ -71,7 +77,7 @@ pub async fn verify(store: &dyn Store) -> Result<(u64, Hash), JournalError> {
 }
 
 /// Chains the events whose keys are not `known` onto the `last` entry. Returns each new entry with its key.
-pub(crate) fn chained(
+pub(crate) fn chain_new_events(
     events: &[Event],
     known: &[String],
     mut last: (u64, Hash),

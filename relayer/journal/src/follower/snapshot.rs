@@ -6,17 +6,21 @@ use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, BufRead, BufReader, BufWriter, Write};
 use std::path::Path;
+use std::sync::Arc;
 
+use folkmoot_chain::Client;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use super::{Followed, Follower};
+use super::Follower;
+use super::group::FollowedGroup;
 use crate::error::JournalError;
 use crate::event::Hash;
-use crate::history::History;
-use crate::stale::Stale;
+use crate::model::history::History;
+use crate::reader::stale::Stale;
+use crate::store::Store;
 
-/// Raise it whenever [`History::apply`] or [`Stale::by_event`] gives another result for the same events.
+/// Raise it whenever [`History::apply`] or [`Stale::mark_for_event`] gives another result for the same events.
 const VERSION: u32 = 2;
 
 /// What a [`Follower`] has computed from the events up to one position.
@@ -100,11 +104,32 @@ fn write_line(file: &mut impl Write, value: &impl Serialize) -> io::Result<()> {
 }
 
 impl Follower {
+    /// Like [`Follower::open`], for a server with a long history. Only the events after the snapshot are replayed, and the
+    /// ballots of decided proposals are archived to save memory. Read those through [`Group::ballots`](crate::Group::ballots),
+    /// [`Group::ballot`](crate::Group::ballot) and [`Group::ballot_transaction`](crate::Group::ballot_transaction).
+    ///
+    /// # Errors
+    /// As [`Follower::open`]. A snapshot of another journal is ignored.
+    pub async fn resume(
+        store: Arc<dyn Store>,
+        client: Client,
+        concurrency: usize,
+        snapshot: Option<Snapshot>,
+    ) -> Result<Self, JournalError> {
+        let mut follower = Self::empty(store, client, concurrency).await?;
+        follower.archives = true;
+        if let Some(snapshot) = snapshot {
+            follower.restore(snapshot).await?;
+        }
+        follower.apply_new_events().await?;
+        Ok(follower)
+    }
+
     /// Takes a snapshot for [`Follower::resume`]. It shares its memory with the follower.
     pub fn snapshot(&mut self) -> Snapshot {
         self.snapshot_position = self.position;
-        let saved = |group: &Followed| Saved {
-            has_past: group.has_past,
+        let saved = |group: &FollowedGroup| Saved {
+            has_past: group.is_backfilled,
             history: group.history.clone(),
             read_at: group.state.is_some().then_some(group.stamp.position),
             stale: group.stale.clone(),
@@ -114,7 +139,7 @@ impl Follower {
                 version: VERSION,
                 position: self.position,
                 hash: self.hash,
-                set_backs: self.set_backs.clone(),
+                set_backs: self.rollbacks.clone(),
                 groups: self.groups.len(),
             },
             groups: (self.groups.iter())
@@ -129,7 +154,7 @@ impl Follower {
     }
 
     /// Continues from a snapshot, unless its hash doesn't match the store's events, as after restoring a backup.
-    pub(super) async fn restore(&mut self, snapshot: Snapshot) -> Result<(), JournalError> {
+    async fn restore(&mut self, snapshot: Snapshot) -> Result<(), JournalError> {
         let Snapshot { header, groups } = snapshot;
         let last = self.store.entries(header.position.saturating_sub(1), 1);
         if last.await?.first().map(|entry| entry.hash) != Some(header.hash) {
@@ -137,7 +162,7 @@ impl Follower {
         }
         for (address, saved) in groups {
             let group = self.followed(&address).await?;
-            group.has_past = saved.has_past;
+            group.is_backfilled = saved.has_past;
             let archived = std::mem::take(&mut group.history.ballots);
             group.history = saved.history;
             (group.history.ballots, group.is_archived) = (archived, false);
@@ -151,7 +176,7 @@ impl Follower {
             }
         }
         (self.position, self.hash) = (header.position, header.hash);
-        (self.snapshot_position, self.set_backs) = (header.position, header.set_backs);
+        (self.snapshot_position, self.rollbacks) = (header.position, header.set_backs);
         Ok(())
     }
 }

@@ -1,11 +1,9 @@
 //! The inbox types that release f30740b has. Programs match on [`Matter`] exhaustively, so add new kinds to `Topic`.
 
-use folkmoot_api::msg::SeatView;
 use folkmoot_rules::SeatId;
 
-use crate::inbox::Topic;
-use crate::model::{Group, Model};
-use crate::state::{Notice, Proposal};
+use crate::model::Group;
+use crate::model::state::{Notice, Proposal};
 
 /// An action that a seat can still take.
 #[derive(Debug, Clone, Copy)]
@@ -68,28 +66,5 @@ impl Matter<'_> {
             Self::Nomination(_) => "nomination",
             Self::Wallet => "wallet",
         }
-    }
-}
-
-impl Model {
-    /// Returns the seat that a wallet holds, or last held, in each group.
-    pub fn seats_of<'a>(&'a self, wallet: &str) -> impl Iterator<Item = (&'a Group, &'a SeatView)> {
-        self.groups
-            .values()
-            .filter_map(move |group| Some((group.as_ref(), group.state.seats.last_of(wallet)?)))
-    }
-
-    /// Returns the items of [`Model::inbox`] that a [`Matter`] can describe, nearest deadline first.
-    pub fn needs(&self, wallet: &str) -> Vec<Need<'_>> {
-        let items = self.inbox(wallet).into_iter();
-        let needs = items.filter_map(|item| {
-            let matter = match item.topic {
-                Topic::Matter(matter) => matter,
-                Topic::WalletRemoval(_) => Matter::Wallet,
-                _ => return None,
-            };
-            Some(item.need(matter))
-        });
-        needs.collect()
     }
 }

@@ -7,7 +7,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::error::JournalError;
-use crate::state::{About, Proposal, State};
+use crate::model::state::{About, Proposal, State};
 use crate::store::{Row, Store};
 
 /// The row that records when the others were read.

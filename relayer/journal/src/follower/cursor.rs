@@ -8,12 +8,12 @@ use serde::{Deserialize, Serialize};
 pub(crate) struct Cursor {
     pub(crate) chain: String,
     /// Oldest first.
-    pub(crate) marks: Vec<Mark>,
+    pub(crate) marks: Vec<Checkpoint>,
 }
 
 /// A block that was read.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(crate) struct Mark {
+pub(crate) struct Checkpoint {
     pub(crate) height: u64,
     pub(crate) hash: String,
     pub(crate) at: u64,
@@ -22,19 +22,19 @@ pub(crate) struct Mark {
 impl Cursor {
     /// Returns the height and time of the last block that was read.
     pub(crate) fn now(&self) -> Moment {
-        let moment = |mark: &Mark| Moment {
-            at: mark.at,
-            height: Height(mark.height),
+        let moment = |checkpoint: &Checkpoint| Moment {
+            at: checkpoint.at,
+            height: Height(checkpoint.height),
         };
         self.marks.last().map(moment).unwrap_or_default()
     }
 
     /// Records the next block. A checkpoint is dropped once its neighbours are close together for their age, so there
     /// are never more than a few dozen.
-    pub(crate) fn pass(&mut self, mark: Mark) {
-        let head = mark.height;
-        self.marks.push(mark);
-        let is_close = |three: &[Mark]| {
+    pub(crate) fn advance(&mut self, checkpoint: Checkpoint) {
+        let head = checkpoint.height;
+        self.marks.push(checkpoint);
+        let is_close = |three: &[Checkpoint]| {
             three[2].height.saturating_sub(three[0].height) <= head.saturating_sub(three[2].height)
         };
         while let Some(place) = self.marks.windows(3).position(is_close) {
@@ -54,7 +54,7 @@ mod tests {
             marks: Vec::new(),
         };
         for height in 1..=100_000 {
-            cursor.pass(Mark {
+            cursor.advance(Checkpoint {
                 height,
                 hash: String::new(),
                 at: 0,
@@ -66,7 +66,7 @@ mod tests {
                 .marks
                 .iter()
                 .rev()
-                .find(|mark| mark.height <= 100_000 - back);
+                .find(|checkpoint| checkpoint.height <= 100_000 - back);
             assert!(
                 100_000 - below.unwrap().height <= 2 * back,
                 "{back}: {below:?}"

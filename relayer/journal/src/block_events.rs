@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use folkmoot_chain::{BlockView, Event as Told, TxHash};
+use folkmoot_chain::{BlockView, Event as ChainEvent, TxHash};
 
 use crate::event::{Event, Place, names};
 
@@ -13,11 +13,11 @@ const MESSAGE: &str = "msg_index";
 ///
 /// `chain` must distinguish the block from any other block that has had the same height.
 pub fn events_of(chain: &str, block: &BlockView, groups: &BTreeSet<String>) -> Vec<Event> {
-    let done = block.txs.iter().enumerate().filter(|(_, tx)| tx.code == 0);
-    let done = done.map(|(nth, tx)| (nth.to_string(), Some(tx.hash), &tx.events));
+    let succeeded = block.txs.iter().enumerate().filter(|(_, tx)| tx.code == 0);
+    let succeeded = succeeded.map(|(nth, tx)| (nth.to_string(), Some(tx.hash), &tx.events));
     let mut events = Vec::new();
-    for (nth, tx, told) in done.chain([("block".to_owned(), None, &block.events)]) {
-        for (number, (sender, told)) in messages(told).enumerate() {
+    for (nth, tx, emitted) in succeeded.chain([("block".to_owned(), None, &block.events)]) {
+        for (number, (sender, emitted)) in messages(emitted).enumerate() {
             let message = Message {
                 key: format!("{chain}/{}/{nth}/{number}", block.height),
                 block,
@@ -26,9 +26,9 @@ pub fn events_of(chain: &str, block: &BlockView, groups: &BTreeSet<String>) -> V
                     message: number,
                     sender: sender.to_owned(),
                 }),
-                told,
+                emitted,
             };
-            events.extend((0..told.len()).flat_map(|index| message.events(index, groups)));
+            events.extend((0..emitted.len()).flat_map(|index| message.events(index, groups)));
         }
     }
     events
@@ -36,17 +36,19 @@ pub fn events_of(chain: &str, block: &BlockView, groups: &BTreeSet<String>) -> V
 
 /// Splits a transaction's events by message, and returns each message's sender. Events before the first message, such
 /// as the fee, are grouped with it.
-fn messages(told: &[Told]) -> impl Iterator<Item = (&str, &[Told])> {
-    let begins = |event: &Told| event.kind == "message" && event.attribute("action").is_some();
-    let first = told.iter().find(|event| begins(event));
-    let is_first = move |event: &Told| first.is_some_and(|first| std::ptr::eq(first, event));
-    told.chunk_by(move |_, next| !begins(next) || is_first(next))
-        .map(move |told| {
-            let head = told.iter().find(|event| begins(event));
+fn messages(emitted: &[ChainEvent]) -> impl Iterator<Item = (&str, &[ChainEvent])> {
+    let begins =
+        |event: &ChainEvent| event.kind == "message" && event.attribute("action").is_some();
+    let first = emitted.iter().find(|event| begins(event));
+    let is_first = move |event: &ChainEvent| first.is_some_and(|first| std::ptr::eq(first, event));
+    emitted
+        .chunk_by(move |_, next| !begins(next) || is_first(next))
+        .map(move |emitted| {
+            let head = emitted.iter().find(|event| begins(event));
             (
                 head.and_then(|head| head.attribute("sender"))
                     .unwrap_or_default(),
-                told,
+                emitted,
             )
         })
 }
@@ -55,25 +57,29 @@ struct Message<'a> {
     key: String,
     block: &'a BlockView,
     place: Option<Place>,
-    told: &'a [Told],
+    emitted: &'a [ChainEvent],
 }
 
 impl Message<'_> {
     /// Converts one chain event. A transfer between two groups gives an event for each.
     fn events(&self, index: usize, groups: &BTreeSet<String>) -> Vec<Event> {
-        let told = &self.told[index];
-        let group = |key| told.attribute(key).filter(|group| groups.contains(*group));
-        if told.kind == "transfer" {
+        let emitted = &self.emitted[index];
+        let group = |key| {
+            emitted
+                .attribute(key)
+                .filter(|group| groups.contains(*group))
+        };
+        if emitted.kind == "transfer" {
             let paid = group("sender").map(|group| self.paid(index, group));
             let received = group("recipient").map(|group| self.received(index, group));
             return paid.into_iter().chain(received).collect();
         }
-        let Some((name, group)) = told.kind.strip_prefix("wasm-").zip(group(CONTRACT)) else {
+        let Some((name, group)) = emitted.kind.strip_prefix("wasm-").zip(group(CONTRACT)) else {
             return Vec::new();
         };
         let mut event = self.event(&index.to_string(), group, standard_name(name));
         event.contract_name = Some(name.to_owned());
-        let own = told
+        let own = emitted
             .attributes
             .iter()
             .filter(|(key, _)| key != CONTRACT && key != MESSAGE);
@@ -83,13 +89,15 @@ impl Message<'_> {
 
     /// Converts an outgoing transfer. The contract's event that explains a payment comes before the bank's event.
     fn paid(&self, index: usize, group: &str) -> Event {
-        let to = self.told[index].attribute("recipient").unwrap_or_default();
-        let before = || said_by(group, &self.told[..index]).rev();
-        let cause = before().find(|(_, told)| told.attribute("to") == Some(to));
-        let mut event = self.moved(index, group, ("to", to), cause.map(|(name, _)| name));
+        let to = self.emitted[index]
+            .attribute("recipient")
+            .unwrap_or_default();
+        let before = || emitted_by(group, &self.emitted[..index]).rev();
+        let cause = before().find(|(_, emitted)| emitted.attribute("to") == Some(to));
+        let mut event = self.coins_moved(index, group, ("to", to), cause.map(|(name, _)| name));
         if cause.is_none_or(|(name, _)| name == "coins_paid") {
             let executed = before().find(|(name, _)| *name == "proposal_executed");
-            let proposal = executed.and_then(|(_, told)| told.attribute("proposal"));
+            let proposal = executed.and_then(|(_, emitted)| emitted.attribute("proposal"));
             event
                 .data
                 .extend(proposal.map(|id| ("proposal".to_owned(), id.to_owned())));
@@ -101,12 +109,12 @@ impl Message<'_> {
     /// with.
     fn received(&self, index: usize, group: &str) -> Event {
         const CAUSES: [&str; 3] = ["contribution_received", "stake_received", "deposit_taken"];
-        let from = self.told[index].attribute("sender").unwrap_or_default();
-        let behind = self.told[index + 1..]
-            .split(|told| told.kind == "transfer")
+        let from = self.emitted[index].attribute("sender").unwrap_or_default();
+        let after = self.emitted[index + 1..]
+            .split(|emitted| emitted.kind == "transfer")
             .next();
-        let mut names = said_by(group, behind.unwrap_or_default()).map(|(name, _)| name);
-        self.moved(
+        let mut names = emitted_by(group, after.unwrap_or_default()).map(|(name, _)| name);
+        self.coins_moved(
             index,
             group,
             ("from", from),
@@ -114,9 +122,15 @@ impl Message<'_> {
         )
     }
 
-    fn moved(&self, index: usize, group: &str, other: (&str, &str), cause: Option<&str>) -> Event {
+    fn coins_moved(
+        &self,
+        index: usize,
+        group: &str,
+        other: (&str, &str),
+        cause: Option<&str>,
+    ) -> Event {
         let mut event = self.event(&format!("{index}/{}", other.0), group, names::COINS_MOVED);
-        let coins = self.told[index].attribute("amount").unwrap_or_default();
+        let coins = self.emitted[index].attribute("amount").unwrap_or_default();
         let data = [
             other,
             ("coins", coins),
@@ -143,24 +157,25 @@ impl Message<'_> {
 }
 
 /// Returns the contracts that a block called. A call can change a contract without emitting an event of its own.
-pub(crate) fn called(block: &BlockView) -> impl Iterator<Item = &str> {
-    let told = block
+pub(crate) fn called_contracts(block: &BlockView) -> impl Iterator<Item = &str> {
+    let emitted = block
         .txs
         .iter()
         .filter(|tx| tx.code == 0)
         .flat_map(|tx| &tx.events);
-    told.chain(&block.events)
-        .filter_map(|told| told.attribute(CONTRACT))
+    emitted
+        .chain(&block.events)
+        .filter_map(|emitted| emitted.attribute(CONTRACT))
 }
 
-fn said_by<'a>(
+fn emitted_by<'a>(
     group: &'a str,
-    told: &'a [Told],
-) -> impl DoubleEndedIterator<Item = (&'a str, &'a Told)> {
-    let own = told
+    emitted: &'a [ChainEvent],
+) -> impl DoubleEndedIterator<Item = (&'a str, &'a ChainEvent)> {
+    let own = emitted
         .iter()
-        .filter(move |told| told.attribute(CONTRACT) == Some(group));
-    own.filter_map(|told| Some((told.kind.strip_prefix("wasm-")?, told)))
+        .filter(move |emitted| emitted.attribute(CONTRACT) == Some(group));
+    own.filter_map(|emitted| Some((emitted.kind.strip_prefix("wasm-")?, emitted)))
 }
 
 fn standard_name(contract_name: &str) -> &str {

@@ -3,12 +3,12 @@
 use folkmoot_rules::{SeatId, Seconds, Status};
 
 use crate::model::Group;
-use crate::state::Proposal;
+use crate::model::state::Proposal;
 
 /// How long before a deadline non-voters are reminded. It is capped at half of the voting period.
-const REMINDER: Seconds = Seconds::days(1);
+const VOTE_REMINDER_LEAD: Seconds = Seconds::days(1);
 /// How long before the end of a term its holder is reminded. It is capped at half of the term.
-const NOTICE: Seconds = Seconds::days(7);
+const TERM_REMINDER_LEAD: Seconds = Seconds::days(7);
 
 /// A notification of something that has happened or is about to.
 #[derive(Debug, Clone)]
@@ -16,14 +16,14 @@ pub struct News<'a> {
     /// The group that it concerns.
     pub group: &'a Group,
     /// The kind of notification, with its details.
-    pub what: Happening<'a>,
+    pub what: NewsKind<'a>,
     /// When the notification became due, in Unix seconds.
     pub at: u64,
 }
 
 /// The kinds of [`News`].
 #[derive(Debug, Clone, Copy)]
-pub enum Happening<'a> {
+pub enum NewsKind<'a> {
     /// A proposal, or a new version of it, is open for voting.
     Opened(&'a Proposal),
     /// Voting closes soon, and the seat has not voted.
@@ -40,13 +40,13 @@ impl News<'_> {
     /// Returns a permanent identifier, for deduplication.
     pub fn key(&self) -> String {
         let what = match self.what {
-            Happening::Opened(one) => format!("opened/{}/{}", one.view.proposal, one.view.version),
-            Happening::Closing(one) => {
+            NewsKind::Opened(one) => format!("opened/{}/{}", one.view.proposal, one.view.version),
+            NewsKind::Closing(one) => {
                 format!("closing/{}/{}", one.view.proposal, one.view.deadline)
             }
-            Happening::Decided(one) => format!("decided/{}", one.view.proposal),
-            Happening::Vetoed(one) => format!("vetoed/{}", one.view.proposal),
-            Happening::OfficeEnding(role, until) => format!("office/{}/{until}", hex::encode(role)),
+            NewsKind::Decided(one) => format!("decided/{}", one.view.proposal),
+            NewsKind::Vetoed(one) => format!("vetoed/{}", one.view.proposal),
+            NewsKind::OfficeEnding(role, until) => format!("office/{}/{until}", hex::encode(role)),
         };
         format!("{}/{what}", self.group.address())
     }
@@ -72,19 +72,19 @@ impl Group {
             };
             let opened = last("proposal_amended").unwrap_or(view.opened_at);
             let decided = one.receipt.as_ref().map(|receipt| receipt.decided_at);
-            all.push((Happening::Opened(one), opened));
+            all.push((NewsKind::Opened(one), opened));
             all.extend(seat.filter(|seat| one.waits_for(*seat)).map(|_| {
                 (
-                    Happening::Closing(one),
-                    before(opened, view.deadline, REMINDER),
+                    NewsKind::Closing(one),
+                    before(opened, view.deadline, VOTE_REMINDER_LEAD),
                 )
             }));
-            all.extend(decided.map(|at| (Happening::Decided(one), at)));
+            all.extend(decided.map(|at| (NewsKind::Decided(one), at)));
             all.extend(
                 last("house_spoke")
                     .or(decided)
                     .filter(|_| view.status == Status::Vetoed)
-                    .map(|at| (Happening::Vetoed(one), at)),
+                    .map(|at| (NewsKind::Vetoed(one), at)),
             );
         }
         for role in &self.state.about.roles {
@@ -95,8 +95,8 @@ impl Group {
                 .filter_map(|holder| Some((holder.since, holder.until?)));
             all.extend(terms.map(|(since, until)| {
                 (
-                    Happening::OfficeEnding(&role.role.name, until),
-                    before(since, until, NOTICE),
+                    NewsKind::OfficeEnding(&role.role.name, until),
+                    before(since, until, TERM_REMINDER_LEAD),
                 )
             }));
         }

@@ -2,33 +2,33 @@
 
 use std::sync::Arc;
 
-use crate::archive::Patterns;
 use crate::event::{Event, names};
-use crate::history::History;
 use crate::model::Group;
-use crate::rows::{self, Stamp};
-use crate::stale::Stale;
-use crate::state::State;
+use crate::model::ballot_archive::Patterns;
+use crate::model::history::History;
+use crate::model::state::State;
+use crate::reader::stale::Stale;
 use crate::store::Row;
+use crate::store::rows::{self, Stamp};
 
 #[derive(Default)]
-pub(super) struct Followed {
+pub(super) struct FollowedGroup {
     /// Whether the group's earlier blocks have been read into the journal.
-    pub has_past: bool,
+    pub is_backfilled: bool,
     /// Whether the movements have matched the bank's balances since the group was last read in full.
     pub is_balanced: bool,
-    /// Whether nothing has changed since [`Followed::archive`] last ran.
+    /// Whether nothing has changed since [`FollowedGroup::archive`] last ran.
     pub is_archived: bool,
     pub history: History,
     pub state: Option<State>,
     pub stamp: Stamp,
     pub stale: Stale,
     /// The copy of `history` and `state` that models share. It is cleared when either changes.
-    pub shown: Option<Arc<Group>>,
+    pub cached: Option<Arc<Group>>,
     patterns: Patterns,
 }
 
-impl Followed {
+impl FollowedGroup {
     /// Starts from the state that the store has, if it has one.
     pub(super) fn load(rows: Vec<Row>, archives: bool) -> Self {
         let (mut history, mut patterns) = (History::default(), Patterns::default());
@@ -58,18 +58,18 @@ impl Followed {
     }
 
     pub(super) fn apply(&mut self, position: u64, event: &Event) {
-        (self.shown, self.is_archived) = (None, false);
+        (self.cached, self.is_archived) = (None, false);
         self.history.apply(event);
-        self.has_past |= event.name == names::GROUP_FOLLOWED;
+        self.is_backfilled |= event.name == names::GROUP_FOLLOWED;
         if position > self.stamp.position {
-            self.stale.by_event(event);
+            self.stale.mark_for_event(event);
             // The state may have been read from a block that is now lost.
             self.state.take_if(|_| event.name == names::CHAIN_SET_BACK);
         }
     }
 
     /// Returns `None` until the group's state has been read.
-    pub(super) fn show(&mut self) -> Option<Arc<Group>> {
+    pub(super) fn shared(&mut self) -> Option<Arc<Group>> {
         let state = self.state.as_ref()?;
         let group = || {
             Arc::new(Group {
@@ -77,7 +77,7 @@ impl Followed {
                 history: self.history.clone(),
             })
         };
-        Some(Arc::clone(self.shown.get_or_insert_with(group)))
+        Some(Arc::clone(self.cached.get_or_insert_with(group)))
     }
 
     /// Moves the ballots of decided proposals, and their transactions, into the archive.

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use super::Follower;
-use crate::check::{Checked, Difference, differences};
+use super::diff::{CheckReport, Difference, differences};
 use crate::error::JournalError;
 use crate::event::{Event, names};
-use crate::history::{History, MOVEMENTS, Movement};
 use crate::model::Group;
-use crate::rows::{Stamp, rows};
-use crate::stale::Stale;
+use crate::model::history::{History, MOVEMENTS, Movement};
+use crate::reader::stale::Stale;
+use crate::store::rows::{Stamp, rows};
 use crate::store::verify;
 
 impl Follower {
@@ -18,9 +18,9 @@ impl Follower {
     ///
     /// # Errors
     /// The events were altered, or the node or the store is unreachable.
-    pub async fn check(&mut self, groups: &BTreeSet<String>) -> Result<Checked, JournalError> {
+    pub async fn check(&mut self, groups: &BTreeSet<String>) -> Result<CheckReport, JournalError> {
         verify(self.store.as_ref()).await?;
-        self.troubles.clear();
+        self.failures.clear();
         for group in self.groups.values_mut() {
             group.is_balanced = false;
         }
@@ -33,7 +33,7 @@ impl Follower {
             .iter()
             .map(|(address, group)| (address, &**group))
         {
-            found.extend(untold(group, history));
+            found.extend(unreported_movements(group, history));
             if !state.unreadable.is_empty() {
                 let ids: Vec<String> = state.unreadable.iter().map(ToString::to_string).collect();
                 let reason = format!(
@@ -57,11 +57,11 @@ impl Follower {
                 );
             }
         }
-        let events: Vec<Event> = found.iter().map(|one| self.told(one)).collect();
+        let events: Vec<Event> = found.iter().map(|one| self.difference_event(one)).collect();
         self.append(&events).await?;
         self.catch_up(groups).await?;
         let (events, hash) = verify(self.store.as_ref()).await?;
-        Ok(Checked {
+        Ok(CheckReport {
             events,
             hash: hex::encode(hash),
             groups: model.groups.len(),
@@ -94,7 +94,7 @@ impl Follower {
         ))
     }
 
-    fn told(
+    fn difference_event(
         &self,
         Difference {
             group,
@@ -108,7 +108,7 @@ impl Follower {
             ("kept", kept.clone()),
             ("found", found.clone()),
         ];
-        self.own_event(
+        self.journal_event(
             group,
             names::DIFFERENCE_FOUND,
             format!("{}/{path}", self.position),
@@ -118,7 +118,7 @@ impl Follower {
 }
 
 /// Returns the unexplained movements that no check has reported yet, whichever process noticed them.
-fn untold(group: &str, history: &History) -> Vec<Difference> {
+fn unreported_movements(group: &str, history: &History) -> Vec<Difference> {
     let unexplained = history
         .movements
         .iter()

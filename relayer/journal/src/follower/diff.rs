@@ -5,17 +5,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::rows::STAMP;
 use crate::store::Row;
+use crate::store::rows::STAMP;
 
 /// The most characters of a value that a difference quotes.
-const MAX_TOLD: usize = 200;
+const MAX_VALUE_CHARS: usize = 200;
 /// The most differences reported for one group. A row that lacks its first seat differs in every later seat.
 const MAX_DIFFERENCES: usize = 100;
 
 /// The result of checking the journal against the chain.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Checked {
+pub struct CheckReport {
     /// The number of events, all of which passed the hash check.
     pub events: u64,
     /// The hash of the last event, in hex.
@@ -56,7 +56,7 @@ pub(crate) fn differences(group: &str, kept: &[Row], found: &[Row]) -> Vec<Diffe
             serde_json::from_str(body).unwrap_or_else(|_| (*body).into())
         })
     };
-    let told = |value: &Value| value.to_string().chars().take(MAX_TOLD).collect();
+    let quote = |value: &Value| value.to_string().chars().take(MAX_VALUE_CHARS).collect();
     let mut all = Vec::new();
     for part in kept.keys().chain(found.keys()).collect::<BTreeSet<_>>() {
         if kept.get(part) != found.get(part) {
@@ -68,8 +68,8 @@ pub(crate) fn differences(group: &str, kept: &[Row], found: &[Row]) -> Vec<Diffe
                     all.push(Difference {
                         group: group.to_owned(),
                         path: path.to_owned(),
-                        kept: told(kept),
-                        found: told(found),
+                        kept: quote(kept),
+                        found: quote(found),
                     });
                 },
             );

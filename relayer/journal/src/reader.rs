@@ -1,5 +1,8 @@
 //! Reads a group's state from its contract.
 
+mod seats;
+pub(crate) mod stale;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -15,11 +18,11 @@ use futures::{StreamExt, TryStreamExt, stream};
 use serde::de::DeserializeOwned;
 use tracing::warn;
 
-use crate::history::History;
+use self::stale::Stale;
+use crate::model::history::History;
+use crate::model::seats::{SeatSet, Seats};
+use crate::model::state::{About, Notice, Proposal, State, Treasury};
 use crate::model::{Group, Model};
-use crate::safeguards;
-use crate::stale::Stale;
-use crate::state::{About, Notice, Proposal, SeatSet, Seats, State, Treasury};
 
 type Read<T> = Result<T, ChainError>;
 
@@ -51,7 +54,7 @@ impl Model {
         let state = Reader {
             client,
             group,
-            at_once: 4,
+            concurrency: 4,
         }
         .state(
             None,
@@ -79,7 +82,7 @@ pub(crate) struct Reader<'a> {
     pub(crate) client: &'a Client,
     pub(crate) group: &'a str,
     /// The most concurrent requests.
-    pub(crate) at_once: usize,
+    pub(crate) concurrency: usize,
 }
 
 impl Reader<'_> {
@@ -97,7 +100,7 @@ impl Reader<'_> {
                 Arc::clone(&state.about)
             }
             Some(state) => Arc::new(About {
-                group: self.ask(QueryMsg::Group {}).await?,
+                group: self.query(QueryMsg::Group {}).await?,
                 ..About::clone(&state.about)
             }),
             None => Arc::new(self.about(before).await?),
@@ -108,27 +111,17 @@ impl Reader<'_> {
         };
         let treasury = match fresh(stale.treasury) {
             Some(state) if stale.sums => {
-                let TreasuryView { sums, .. } = self.ask(QueryMsg::Treasury {}).await?;
+                let TreasuryView { sums, .. } = self.query(QueryMsg::Treasury {}).await?;
                 Arc::new(Treasury {
                     sums,
                     ..Treasury::clone(&state.treasury)
                 })
             }
             Some(state) => Arc::clone(&state.treasury),
-            None => {
-                let stakers = match before {
-                    Some(state) => state
-                        .treasury
-                        .stakes
-                        .keys()
-                        .chain(&stale.stakers)
-                        .copied()
-                        .collect(),
-                    None if stale.all => seats.all().iter().map(|seat| seat.seat).collect(),
-                    None => BTreeSet::new(),
-                };
-                Arc::new(self.treasury(stakers).await?)
-            }
+            None => Arc::new(
+                self.treasury(possible_stakers(before, stale, &seats))
+                    .await?,
+            ),
         };
         let notices = match fresh(stale.notices) {
             Some(state) => Arc::clone(&state.notices),
@@ -152,7 +145,7 @@ impl Reader<'_> {
                 .unwrap_or_default(),
         };
         let read = self
-            .each(wanted.clone(), |id| self.proposal_if_known(id, &state))
+            .map_concurrently(wanted.clone(), |id| self.proposal_if_known(id, &state))
             .await?;
         for (id, read) in wanted.into_iter().zip(read) {
             state.put(id, read);
@@ -163,7 +156,7 @@ impl Reader<'_> {
 
     async fn seats(&self) -> Read<Seats> {
         let mut seats = Seats::from(list!(self, Seats, |one: &SeatView| one.seat).await?);
-        seats.keys = safeguards::keys(self.client, self.group).await?;
+        seats.keys = seats::keys(self.client, self.group).await?;
         Ok(seats)
     }
 
@@ -171,7 +164,7 @@ impl Reader<'_> {
         let (seats, known) = (state.departing_seats(), &state.seats.departures);
         if is_stale || !known.iter().map(|one| &one.seat).eq(&seats) {
             let claims = &state.treasury.claims;
-            let read = safeguards::departures(self.client, self.group, seats, claims).await?;
+            let read = seats::departures(self.client, self.group, seats, claims).await?;
             if read != *known {
                 Arc::make_mut(&mut state.seats).departures = read;
             }
@@ -179,53 +172,53 @@ impl Reader<'_> {
         Ok(())
     }
 
-    async fn ask<R: DeserializeOwned>(&self, query: QueryMsg) -> Read<R> {
+    async fn query<R: DeserializeOwned>(&self, query: QueryMsg) -> Read<R> {
         self.client.smart(self.group, &query).await
     }
 
-    async fn each<I, T, F: Future<Output = Read<T>>>(
+    async fn map_concurrently<I, T, F: Future<Output = Read<T>>>(
         &self,
         all: Vec<I>,
         read: impl Fn(I) -> F,
     ) -> Read<Vec<T>> {
         stream::iter(all)
             .map(read)
-            .buffered(self.at_once)
+            .buffered(self.concurrency)
             .try_collect()
             .await
     }
 
     async fn about(&self, before: Option<&State>) -> Read<About> {
-        let charter: CharterView = self.ask(QueryMsg::Charter { version: None }).await?;
+        let charter: CharterView = self.query(QueryMsg::Charter { version: None }).await?;
         let mut earlier_charters = before
             .map(|state| state.about.earlier_charters.clone())
             .unwrap_or_default();
         for version in (1..charter.version).skip(earlier_charters.len()) {
             earlier_charters.push(
-                self.ask(QueryMsg::Charter {
+                self.query(QueryMsg::Charter {
                     version: Some(version),
                 })
                 .await?,
             );
         }
-        let representatives: Vec<SeatView> = self.ask(QueryMsg::Representatives {}).await?;
+        let representatives: Vec<SeatView> = self.query(QueryMsg::Representatives {}).await?;
         Ok(About {
-            group: self.ask(QueryMsg::Group {}).await?,
+            group: self.query(QueryMsg::Group {}).await?,
             charter,
             earlier_charters,
             uplinks: list!(self, Uplinks, |one: &UplinkView| one.group.clone()).await?,
-            houses: self.ask(QueryMsg::Houses {}).await?,
+            houses: self.query(QueryMsg::Houses {}).await?,
             reviewed: list!(self, Reviewed, |one: &HouseView| one.group.clone()).await?,
             subgroups: list!(self, Subgroups, |one: &SubgroupView| one.number).await?,
             representatives: representatives.iter().map(|seat| seat.seat).collect(),
-            roles: self.ask(QueryMsg::Roles {}).await?,
+            roles: self.query(QueryMsg::Roles {}).await?,
             delegations: list!(self, Delegations, |one: &DelegationView| one.seat).await?,
             documents: list!(self, Documents, |one: &DocumentView| one.kind.clone()).await?,
         })
     }
 
     async fn treasury(&self, stakers: BTreeSet<SeatId>) -> Read<Treasury> {
-        let TreasuryView { sums, .. } = self.ask(QueryMsg::Treasury {}).await?;
+        let TreasuryView { sums, .. } = self.query(QueryMsg::Treasury {}).await?;
         let mut cycles = Vec::new();
         for sum in &sums {
             if sum.last_cycle.is_some() {
@@ -237,8 +230,11 @@ impl Reader<'_> {
             || cycles.iter().any(|one| !one.unsettled.amount.is_zero())
         {
             let of_seat =
-                |seat| async move { Ok((seat, self.ask(QueryMsg::Stakes { seat }).await?)) };
-            stakes.extend(self.each(stakers.into_iter().collect(), of_seat).await?);
+                |seat| async move { Ok((seat, self.query(QueryMsg::Stakes { seat }).await?)) };
+            stakes.extend(
+                self.map_concurrently(stakers.into_iter().collect(), of_seat)
+                    .await?,
+            );
             stakes.retain(|_, of_seat| {
                 of_seat.retain(|stake| !stake.free.is_zero() || stake.committed.is_some());
                 !of_seat.is_empty()
@@ -272,7 +268,7 @@ impl Reader<'_> {
                     .await?;
             Ok(Notice { view, concerns })
         };
-        self.each(views, with_concerns).await
+        self.map_concurrently(views, with_concerns).await
     }
 
     /// Returns `None` for a proposal that is too new for this program to decode, so that it doesn't block the others.
@@ -287,7 +283,7 @@ impl Reader<'_> {
     }
 
     async fn proposal(&self, id: ProposalId, state: &State) -> Read<Proposal> {
-        let mut view: ProposalView = self.ask(QueryMsg::ProposalView { proposal: id }).await?;
+        let mut view: ProposalView = self.query(QueryMsg::ProposalView { proposal: id }).await?;
         if view
             .consent
             .is_none_or(|course| course.phase != Phase::Fallback)
@@ -300,12 +296,12 @@ impl Reader<'_> {
         {
             Some(same) => (same.content.clone(), same.versions.clone()),
             None if view.version == 1 => (
-                self.ask(QueryMsg::Content { proposal: id }).await?,
+                self.query(QueryMsg::Content { proposal: id }).await?,
                 Vec::new(),
             ),
             None => (
-                self.ask(QueryMsg::Content { proposal: id }).await?,
-                self.ask(QueryMsg::Versions { proposal: id }).await?,
+                self.query(QueryMsg::Content { proposal: id }).await?,
+                self.query(QueryMsg::Versions { proposal: id }).await?,
             ),
         };
         let ballots = list!(self, Ballots, |one: &BallotView| one.seat, proposal: id).await?;
@@ -359,7 +355,7 @@ impl Reader<'_> {
             return Ok(None);
         }
         match self
-            .ask(QueryMsg::Receipt {
+            .query(QueryMsg::Receipt {
                 proposal: view.proposal,
             })
             .await
@@ -383,26 +379,46 @@ impl Reader<'_> {
         if !view.parties.is_empty() {
             return Ok(view.parties.clone().into());
         }
-        let mut sure: Vec<SeatId> = ballots.iter().map(|ballot| ballot.seat).collect();
-        let mut open = candidates(view, seats, &sure);
+        let mut confirmed: Vec<SeatId> = ballots.iter().map(|ballot| ballot.seat).collect();
+        let mut unconfirmed = candidates(view, seats, &confirmed);
         let size = view.electorate.seats as usize;
-        while sure.len() < size && sure.len() + open.len() > size {
-            let asked = open.split_off(open.len().saturating_sub(self.at_once));
+        while confirmed.len() < size && confirmed.len() + unconfirmed.len() > size {
+            let asked = unconfirmed.split_off(unconfirmed.len().saturating_sub(self.concurrency));
             let decides = |seat| async move {
                 let WeightView { weight, .. } = self
-                    .ask(QueryMsg::Weight {
+                    .query(QueryMsg::Weight {
                         proposal: view.proposal,
                         seat,
                     })
                     .await?;
                 Ok((weight > 0).then_some(seat))
             };
-            sure.extend(self.each(asked, decides).await?.into_iter().flatten());
+            confirmed.extend(
+                self.map_concurrently(asked, decides)
+                    .await?
+                    .into_iter()
+                    .flatten(),
+            );
         }
-        if sure.len() < size {
-            sure.append(&mut open);
+        if confirmed.len() < size {
+            confirmed.append(&mut unconfirmed);
         }
-        Ok(sure.into())
+        Ok(confirmed.into())
+    }
+}
+
+/// Returns the seats whose stakes must be queried.
+fn possible_stakers(before: Option<&State>, stale: &Stale, seats: &Seats) -> BTreeSet<SeatId> {
+    match before {
+        Some(state) => state
+            .treasury
+            .stakes
+            .keys()
+            .chain(&stale.stakers)
+            .copied()
+            .collect(),
+        None if stale.all => seats.all().iter().map(|seat| seat.seat).collect(),
+        None => BTreeSet::new(),
     }
 }
 
@@ -422,12 +438,12 @@ fn candidates(view: &ProposalView, seats: &Seats, voted: &[SeatId]) -> Vec<SeatI
             && !was_gone
             && voted.binary_search(&seat.seat).is_err()
     };
-    let mut open: Vec<&SeatView> = seats.all().iter().filter(may_decide).collect();
-    open.sort_by_key(|seat| {
+    let mut eligible: Vec<&SeatView> = seats.all().iter().filter(may_decide).collect();
+    eligible.sort_by_key(|seat| {
         (
             seat.weight == 0,
             seat.revision > 1 || seat.holder.is_group(),
         )
     });
-    open.into_iter().map(|seat| seat.seat).collect()
+    eligible.into_iter().map(|seat| seat.seat).collect()
 }

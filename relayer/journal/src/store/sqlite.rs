@@ -10,13 +10,12 @@ use sqlx::{QueryBuilder, Sqlite, SqliteConnection, SqlitePool};
 
 use crate::error::JournalError;
 use crate::event::{Entry, Event, Hash};
-use crate::store::{Row, Store};
-use crate::store::{chained, hash_at};
+use crate::store::{Row, Store, chain_new_events, hash_at};
 
 /// How long to wait for another process to release the file.
 const BUSY_TIMEOUT: Duration = Duration::from_secs(10);
 /// The most events in one statement.
-const AT_ONCE: usize = 250;
+const BATCH_SIZE: usize = 250;
 
 /// A [`Store`] in an SQLite file.
 #[derive(Debug, Clone)]
@@ -52,18 +51,18 @@ impl SqliteStore {
 #[async_trait]
 impl Store for SqliteStore {
     async fn append(&self, events: &[Event], cursor: Option<&str>) -> Result<usize, JournalError> {
-        let mut writing = Writing::begin(&self.0).await?;
+        let mut tx = WriteTransaction::begin(&self.0).await?;
         let mut new = 0;
-        for events in events.chunks(AT_ONCE) {
-            new += append(&mut writing.db, events).await?;
+        for events in events.chunks(BATCH_SIZE) {
+            new += append(&mut tx.db, events).await?;
         }
         if let Some(cursor) = cursor {
             sqlx::query("REPLACE INTO cursor (id, body) VALUES (1, ?)")
                 .bind(cursor)
-                .execute(&mut *writing.db)
+                .execute(&mut *tx.db)
                 .await?;
         }
-        writing.commit().await?;
+        tx.commit().await?;
         Ok(new)
     }
 
@@ -99,12 +98,12 @@ impl Store for SqliteStore {
         whole: bool,
     ) -> Result<(), JournalError> {
         let position = position.cast_signed();
-        let mut writing = Writing::begin(&self.0).await?;
+        let mut tx = WriteTransaction::begin(&self.0).await?;
         if whole {
             sqlx::query("DELETE FROM read_models WHERE stream = ? AND position <= ?")
                 .bind(stream)
                 .bind(position)
-                .execute(&mut *writing.db)
+                .execute(&mut *tx.db)
                 .await?;
         }
         for row in rows {
@@ -116,10 +115,10 @@ impl Store for SqliteStore {
             .bind(&row.part)
             .bind(position)
             .bind(&row.body)
-            .execute(&mut *writing.db)
+            .execute(&mut *tx.db)
             .await?;
         }
-        writing.commit().await
+        tx.commit().await
     }
 
     async fn rows(&self, stream: &str) -> Result<Vec<Row>, JournalError> {
@@ -139,21 +138,19 @@ impl Store for SqliteStore {
 ///
 /// Dropping it uncommitted closes its connection. On a full disk SQLite rolls back by itself, and the driver would
 /// otherwise treat the transaction as still open.
-struct Writing {
+struct WriteTransaction {
     db: PoolConnection<Sqlite>,
     is_committed: bool,
 }
 
-impl Writing {
+impl WriteTransaction {
     async fn begin(pool: &SqlitePool) -> Result<Self, JournalError> {
-        let mut writing = Self {
+        let mut tx = Self {
             db: pool.acquire().await?,
             is_committed: false,
         };
-        sqlx::query("BEGIN IMMEDIATE")
-            .execute(&mut *writing.db)
-            .await?;
-        Ok(writing)
+        sqlx::query("BEGIN IMMEDIATE").execute(&mut *tx.db).await?;
+        Ok(tx)
     }
 
     async fn commit(mut self) -> Result<(), JournalError> {
@@ -163,7 +160,7 @@ impl Writing {
     }
 }
 
-impl Drop for Writing {
+impl Drop for WriteTransaction {
     fn drop(&mut self) {
         if !self.is_committed {
             self.db.close_on_drop();
@@ -183,7 +180,7 @@ async fn append(db: &mut SqliteConnection, events: &[Event]) -> Result<usize, Jo
         Some((position, hash)) => (position, hash_at(position, hash)?),
         None => (0, Hash::default()),
     };
-    let new = chained(events, &known, last)?;
+    let new = chain_new_events(events, &known, last)?;
     let count = new.len();
     if count > 0 {
         let mut insert = QueryBuilder::new("INSERT INTO events (position, key, body, hash) ");

@@ -1,17 +1,15 @@
 //! The verifiable record of a decision: its receipt, and the data needed to recompute the receipt.
 
 use cosmwasm_std::HexBinary;
-use folkmoot_api::action::Action;
-use folkmoot_api::msg::{BallotView, Cast, ContentView, Receipt, TextView};
+use folkmoot_api::msg::{BallotView, Cast, ContentView, Receipt};
 use folkmoot_rules::{
-    Content, Measure, Outcome, Rule, SeatId, Tally, TallyError, TextRef, UpstreamBallot, Voter,
-    content_hash, outcome,
+    Measure, Outcome, Rule, SeatId, Tally, TallyError, UpstreamBallot, Voter, outcome,
 };
-use folkmoot_upgrade::old_content_hash;
 use serde::{Deserialize, Serialize};
 
+use crate::model::content_hash::has_hash;
+use crate::model::state::Proposal;
 use crate::model::{Group, Model};
-use crate::state::Proposal;
 
 /// A self-contained record of a decision, for the minutes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -142,37 +140,4 @@ impl Record {
         }
         Ok(tally)
     }
-}
-
-/// Computes the content hash of a version. Returns `None` for content that no contract would accept.
-pub fn hash_of(version: u32, title: &str, content: &ContentView) -> Option<[u8; 32]> {
-    content_hash(&hashed(version, title, content)?).ok()
-}
-
-/// Checks a version against its content hash, which release 26a1be1 may have computed with other field names.
-pub(crate) fn has_hash(version: u32, title: &str, content: &ContentView, hash: &[u8]) -> bool {
-    hashed(version, title, content).is_some_and(|content| {
-        content_hash(&content).is_ok_and(|current| current == hash)
-            || old_content_hash(&content).is_some_and(|old| old == hash)
-    })
-}
-
-fn hashed<'a>(
-    version: u32,
-    title: &'a str,
-    content: &'a ContentView,
-) -> Option<Content<'a, Action>> {
-    let text = match &content.text {
-        TextView::None {} => TextRef::Text(""),
-        TextView::Stored { text } => TextRef::Text(text),
-        TextView::Carried { sha256 } | TextView::Linked { sha256, .. } => {
-            TextRef::Sha256(sha256.to_array().ok()?)
-        }
-    };
-    Some(Content {
-        version,
-        title,
-        text,
-        actions: &content.actions,
-    })
 }

@@ -1,38 +1,13 @@
-//! Reads what members need to protect their keys and stakes: pending changes, and where a removed member's money would go.
+//! Queries the details of seats: pending changes to their keys, and where a removed member's money would go.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Coin, Uint256};
-use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ClaimView, Claimant, KeysView, PayOutView, QueryMsg, SeatView, StakeView};
+use folkmoot_api::msg::{ClaimView, Claimant, KeysView, PayOutView, QueryMsg, StakeView};
 use folkmoot_chain::{ChainError, Client};
 use folkmoot_rules::SeatId;
-use serde::{Deserialize, Serialize};
 
-/// The money of a seat that an unfinished proposal would remove or hand to another person.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct Departure {
-    /// The seat that the proposal names.
-    pub seat: SeatId,
-    /// Free stakes, shares of cycles and claims, summed by denomination.
-    pub coins: Vec<Coin>,
-    /// Where they would be paid. Without an address they would be locked.
-    pub address: Option<String>,
-}
-
-/// Returns the seat whose current holder an action removes or replaces.
-pub(crate) const fn departing_seat(action: &Action) -> Option<SeatId> {
-    match action {
-        Action::RemoveSeat { seat }
-        | Action::ChangeSeat {
-            seat,
-            holder: Some(_),
-            ..
-        } => Some(*seat),
-        _ => None,
-    }
-}
+use crate::model::seats::Departure;
 
 /// Reads the `keys` list. A contract of an earlier release has none.
 pub(crate) async fn keys(client: &Client, group: &str) -> Result<Vec<KeysView>, ChainError> {
@@ -82,16 +57,4 @@ fn owned(seat: SeatId, stakes: &[StakeView], claims: &[ClaimView]) -> Vec<Coin> 
     }
     let coins = sums.into_iter();
     coins.map(|(denom, sum)| Coin::new(sum, denom)).collect()
-}
-
-/// The stored row of a group's seats. It stays a plain list, as earlier releases wrote it, while there is nothing to add.
-#[derive(Serialize, Deserialize)]
-#[serde(untagged)]
-pub(crate) enum SeatsRow {
-    Plain(Vec<SeatView>),
-    Full {
-        all: Vec<SeatView>,
-        keys: Vec<KeysView>,
-        departures: Vec<Departure>,
-    },
 }

@@ -5,11 +5,11 @@ use std::time::Duration;
 use async_trait::async_trait;
 use sqlx::postgres::{PgPool, PgPoolOptions};
 
-use crate::store::{chained, hash_at};
+use crate::store::{chain_new_events, hash_at};
 use crate::{Entry, Event, Hash, JournalError, Row, Store};
 
 /// How long to wait for a connection before failing, so that the caller can retry.
-const PATIENCE: Duration = Duration::from_secs(5);
+const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(5);
 
 pub(crate) struct PostgresStore(PgPool);
 
@@ -17,7 +17,7 @@ impl PostgresStore {
     pub(crate) async fn open(url: &str) -> Result<Self, sqlx::Error> {
         let pool = PgPoolOptions::new()
             .max_connections(1)
-            .acquire_timeout(PATIENCE)
+            .acquire_timeout(ACQUIRE_TIMEOUT)
             .connect(url)
             .await?;
         sqlx::migrate!("./migrations/postgres").run(&pool).await?;
@@ -48,7 +48,7 @@ impl Store for PostgresStore {
             ),
             None => (0, Hash::default()),
         };
-        let new = chained(events, &known, last)?
+        let new = chain_new_events(events, &known, last)?
             .into_iter()
             .map(|(key, entry)| (entry.position.cast_signed(), key, entry.body, entry.hash));
         let (positions, keys, bodies, hashes): (Vec<_>, Vec<_>, Vec<_>, Vec<_>) = new.collect();

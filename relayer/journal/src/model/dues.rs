@@ -9,11 +9,11 @@ use folkmoot_api::msg::SeatView;
 use folkmoot_rules::SeatId;
 use serde::Serialize;
 
-use crate::history::Movement;
-use crate::state::Seats;
+use crate::model::history::Movement;
+use crate::model::seats::Seats;
 
 /// The causes of payments into the common fund. A stake or a deposit still belongs to the payer.
-const GIVEN: [&str; 2] = ["contribution_received", "transfer"];
+const CONTRIBUTION_CAUSES: [&str; 2] = ["contribution_received", "transfer"];
 
 /// The state of a group's dues for one period.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -84,20 +84,20 @@ pub fn dues<'a>(
     });
     let mut owing: BTreeMap<SeatId, Due<'a>> = owing.map(|due| (due.seat, due)).collect();
     let mut from_others = Vec::new();
-    for given in movements.iter().filter(|one| {
+    for payment in movements.iter().filter(|one| {
         one.is_incoming
             && one.coin.denom == amount.denom
             && period.contains(&one.at)
-            && GIVEN.contains(&one.cause.as_str())
+            && CONTRIBUTION_CAUSES.contains(&one.cause.as_str())
     }) {
-        let seat = payers.get(given.other.as_str());
+        let seat = payers.get(payment.other.as_str());
         match seat.and_then(|seat| owing.get_mut(seat)) {
             Some(due) => {
-                due.paid = due.paid.saturating_add(given.coin.amount);
+                due.paid = due.paid.saturating_add(payment.coin.amount);
                 due.short = amount.amount.saturating_sub(due.paid);
-                due.last_paid_at = Some(given.at);
+                due.last_paid_at = Some(payment.at);
             }
-            None => from_others.push(given),
+            None => from_others.push(payment),
         }
     }
     Dues {

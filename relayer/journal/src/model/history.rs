@@ -11,8 +11,8 @@ use folkmoot_rules::{ProposalId, SeatId};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
 
-use crate::archive::{Ballots, Transactions};
 use crate::event::{Event, Place, names};
+use crate::model::ballot_archive::{Ballots, Transactions};
 
 /// A group's history. Cloning it is cheap.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -153,7 +153,7 @@ impl History {
                 self.plan_changed(event, None);
             }
             names::BLOCKS_MISSING => self.missing_to = self.missing_to.max(event.number("to")),
-            names::CHAIN_SET_BACK => self.set_back(event.number("to").unwrap_or_default()),
+            names::CHAIN_SET_BACK => self.roll_back(event.number("to").unwrap_or_default()),
             _ => {
                 if let Some(proposal) = event.proposal() {
                     Arc::make_mut(self.timelines.entry(proposal).or_default()).apply(event);
@@ -241,7 +241,7 @@ impl History {
         Arc::make_mut(&mut self.movements).extend(movement);
     }
 
-    fn set_back(&mut self, to: u64) {
+    fn roll_back(&mut self, to: u64) {
         Arc::make_mut(&mut self.movements).retain(|movement| movement.height <= to);
         self.plan_changes.retain(|change| change.height <= to);
         self.missing_to = self
@@ -249,7 +249,7 @@ impl History {
             .map(|missing| missing.min(to))
             .filter(|missing| *missing > 0);
         for transactions in self.transactions.values_mut() {
-            transactions.set_back(to);
+            transactions.roll_back(to);
         }
         for timeline in self.timelines.values_mut().map(Arc::make_mut) {
             timeline.steps.retain(|step| step.height <= to);

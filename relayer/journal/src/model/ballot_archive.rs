@@ -13,7 +13,7 @@ use folkmoot_rules::{ProposalId, SeatId};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use crate::state::{Proposal, State};
+use crate::model::state::{Proposal, State};
 
 /// The most patterns of one seat that a new ballot is compared with. It bounds the cost for a seat whose weight keeps changing.
 const RECENT_PATTERNS: usize = 8;
@@ -138,7 +138,7 @@ impl Transactions {
     }
 
     /// Removes the transactions above a height, after a rollback.
-    pub(crate) fn set_back(&mut self, to: u64) {
+    pub(crate) fn roll_back(&mut self, to: u64) {
         let is_kept = |(_, height, _): &&Record| u64::from_be_bytes(*height) <= to;
         self.0 = self.0.iter().filter(is_kept).copied().collect();
     }

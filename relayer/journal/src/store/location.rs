@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use secrecy::{ExposeSecret, SecretString};
 
-use crate::postgres::PostgresStore;
+use super::pooler_check;
+use super::postgres::PostgresStore;
 use crate::{JournalError, SqliteStore, Store};
 
 /// The database that stores the journal.
@@ -37,7 +38,7 @@ impl Location {
     pub async fn check_pooling(&self) -> Result<(), sqlx::Error> {
         match self {
             Self::Sqlite(_) => Ok(()),
-            Self::Postgres(url) => crate::pooling::check(url.expose_secret()).await,
+            Self::Postgres(url) => pooler_check::check(url.expose_secret()).await,
         }
     }
 }

@@ -5,37 +5,11 @@ use std::collections::BTreeSet;
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::GUARDIAN_ROLE;
 use folkmoot_api::limits::MAX_GUARDIANS;
-use folkmoot_api::msg::{Approval, KeysView, Recovery, RecoveryState, SeatView};
+use folkmoot_api::msg::{Approval, KeysView, RecoveryState, SeatView};
 use folkmoot_rules::SeatId;
 
-use crate::inbox::{InboxItem, Topic};
+use super::item::{InboxItem, RecoveryNeed, Topic};
 use crate::model::Group;
-
-/// The part that the reader of an inbox has in a recovery.
-#[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
-pub enum RecoveryNeed<'a> {
-    /// The reader's own seat is being recovered.
-    Own(&'a Recovery),
-    /// Another member has approved a new wallet, and the reader's approval would count too.
-    Approve(&'a Approval),
-    /// The recovery of another seat is contested, and nobody has proposed a settlement.
-    Settle(&'a Recovery),
-    /// The reader is the new wallet, and the notice has ended.
-    Complete(&'a Recovery),
-}
-
-impl RecoveryNeed<'_> {
-    pub(crate) const fn as_str(&self) -> &'static str {
-        match self {
-            Self::Own(one) if one.is_contested() => "recovery-contested",
-            Self::Own(_) => "recovery",
-            Self::Approve(_) => "recovery-approve",
-            Self::Settle(_) => "recovery-settle",
-            Self::Complete(_) => "recovery-complete",
-        }
-    }
-}
 
 /// Returns a wallet's tasks in the recoveries of a group. The wallet doesn't need a seat in it.
 pub(crate) fn tasks<'a>(group: &'a Group, wallet: &str, now: u64) -> Vec<InboxItem<'a>> {

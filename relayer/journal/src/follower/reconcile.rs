@@ -12,13 +12,13 @@ use tracing::warn;
 use super::Follower;
 use crate::error::JournalError;
 use crate::event::{Event, names};
-use crate::history::History;
+use crate::model::history::History;
 
 /// The totals received and sent in one denomination, and the bank's balance.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 struct Sums {
-    came: Uint256,
-    went: Uint256,
+    received: Uint256,
+    sent: Uint256,
     held: Uint256,
 }
 
@@ -33,31 +33,34 @@ fn gaps(history: &History, held: Vec<(String, u128)>) -> Gaps {
     for one in history.movements.iter() {
         let sums = all.entry(one.coin.denom.clone()).or_default();
         let sum = if one.is_incoming {
-            &mut sums.came
+            &mut sums.received
         } else {
-            &mut sums.went
+            &mut sums.sent
         };
         *sum = sum.saturating_add(one.coin.amount);
     }
-    all.retain(|_, sums| sums.came != sums.went.saturating_add(sums.held));
+    all.retain(|_, sums| sums.received != sums.sent.saturating_add(sums.held));
     all
 }
 
 impl Follower {
     /// Appends an event for each unexplained difference in a group that may have missed a movement.
-    pub(super) async fn balance(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
-        let first = self.look_for_gaps().await?;
+    pub(super) async fn reconcile(
+        &mut self,
+        groups: &BTreeSet<String>,
+    ) -> Result<(), JournalError> {
+        let first = self.find_gaps().await?;
         if first.is_empty() {
             return Ok(());
         }
         // The bank may have been ahead of the blocks that were read, or the node behind them. Only a gap that persists
         // is real.
-        self.read_on(groups).await?;
+        self.sync(groups).await?;
         if self.client.status().await?.height < self.cursor.now().height.0 {
             return Ok(());
         }
         let mut events = Vec::new();
-        for (group, gaps) in self.look_for_gaps().await? {
+        for (group, gaps) in self.find_gaps().await? {
             let before = first.get(&group);
             let stays = |(denom, sums): &(&String, &Sums)| {
                 before.and_then(|gaps| gaps.get(*denom)) == Some(*sums)
@@ -69,16 +72,16 @@ impl Follower {
             );
         }
         self.append(&events).await?;
-        self.read_on(groups).await
+        self.sync(groups).await
     }
 
     /// Finds the gaps of every group that is not known to balance. A group is checked on each call until it has none.
-    async fn look_for_gaps(&mut self) -> Result<BTreeMap<String, Gaps>, JournalError> {
+    async fn find_gaps(&mut self) -> Result<BTreeMap<String, Gaps>, JournalError> {
         let mut found = BTreeMap::new();
         for (address, group) in &mut self.groups {
             // Missing blocks have been reported already, and explain any gap.
-            let is_whole = group.has_past && group.history.missing_to.is_none();
-            let is_read = !self.troubles.contains_key(address) && !self.left_out.contains(address);
+            let is_whole = group.is_backfilled && group.history.missing_to.is_none();
+            let is_read = !self.failures.contains_key(address) && !self.excluded.contains(address);
             if group.is_balanced || !is_whole || !is_read {
                 continue;
             }
@@ -91,7 +94,7 @@ impl Follower {
                 Err(error) if error.is_retry() => return Err(error.into()),
                 Err(error) => {
                     warn!(group = address, %error, "the journal can't hold a group's movements against the bank");
-                    self.troubles.entry(address.clone()).or_default().reason = error.to_string();
+                    self.failures.entry(address.clone()).or_default().reason = error.to_string();
                 }
             }
         }
@@ -99,17 +102,21 @@ impl Follower {
     }
 
     fn unexplained(&self, group: &str, denom: &str, sums: Sums) -> Event {
-        let Sums { came, went, held } = sums;
-        let due = went.saturating_add(held);
+        let Sums {
+            received,
+            sent,
+            held,
+        } = sums;
+        let due = sent.saturating_add(held);
         let data = [
-            ("way", if due > came { "in" } else { "out" }.to_owned()),
-            ("coins", format!("{}{denom}", due.abs_diff(came))),
+            ("way", if due > received { "in" } else { "out" }.to_owned()),
+            ("coins", format!("{}{denom}", due.abs_diff(received))),
             ("balance", held.to_string()),
         ];
-        self.own_event(
+        self.journal_event(
             group,
             names::COINS_UNEXPLAINED,
-            format!("{denom}/{came}/{went}/{held}"),
+            format!("{denom}/{received}/{sent}/{held}"),
             data,
         )
     }

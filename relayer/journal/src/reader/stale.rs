@@ -6,11 +6,11 @@ use folkmoot_rules::{Moment, ProposalId, SeatId};
 use serde::{Deserialize, Serialize};
 
 use crate::event::{Event, names};
-use crate::history::History;
-use crate::state::{Proposal, State};
+use crate::model::history::History;
+use crate::model::state::{Proposal, State};
 
 /// Events that change their proposal and nothing else.
-const OF_BALLOTS: [&str; 7] = [
+const BALLOT_EVENTS: [&str; 7] = [
     "ballot_cast",
     "ballots_carried",
     "signal_counted",
@@ -20,7 +20,7 @@ const OF_BALLOTS: [&str; 7] = [
     "objection_ended",
 ];
 /// Events that change nothing.
-const IDLE: [&str; 8] = [
+const NO_OP_EVENTS: [&str; 8] = [
     "ballot_refused",
     "order_refused",
     "order_carried",
@@ -31,7 +31,7 @@ const IDLE: [&str; 8] = [
     names::CONTENT_SEEN,
 ];
 /// Events that invalidate everything that was read before them.
-const ANEW: [&str; 5] = [
+const RESET_EVENTS: [&str; 5] = [
     names::GROUP_FOLLOWED,
     names::BLOCKS_MISSING,
     names::CHAIN_SET_BACK,
@@ -55,7 +55,7 @@ pub(crate) struct Stale {
 }
 
 impl Stale {
-    pub(crate) fn is_nothing(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         *self == Self::default()
     }
 
@@ -81,15 +81,15 @@ impl Stale {
     }
 
     /// Marks the parts that an event may have changed. An unknown event marks everything except other proposals.
-    pub(crate) fn by_event(&mut self, event: &Event) {
+    pub(crate) fn mark_for_event(&mut self, event: &Event) {
         let kind = event.kind();
-        if IDLE.contains(&kind) {
+        if NO_OP_EVENTS.contains(&kind) {
             return;
         }
-        self.all |= ANEW.contains(&kind);
+        self.all |= RESET_EVENTS.contains(&kind);
         self.proposals.extend(event.proposal());
         match kind {
-            _ if OF_BALLOTS.contains(&kind) => {}
+            _ if BALLOT_EVENTS.contains(&kind) => {}
             names::COINS_MOVED | "contribution_received" => self.sums = true,
             "proposal_opened" | "mirror_opened" | "proposal_decided" | "rolled_up" => {
                 self.notices = true
@@ -107,17 +107,23 @@ impl Stale {
     }
 
     /// Marks the parts that may have changed between `read`, in Unix seconds, and `now`.
-    pub(crate) fn by_time(&mut self, state: &State, history: &History, read: u64, now: Moment) {
-        let has_come = |instant: u64| read < instant && instant <= now.at;
+    pub(crate) fn mark_for_elapsed_time(
+        &mut self,
+        state: &State,
+        history: &History,
+        read: u64,
+        now: Moment,
+    ) {
+        let has_passed = |instant: u64| read < instant && instant <= now.at;
         let changes = history.pay_out_changes.iter().copied();
         self.treasury |= changes
             .chain(state.about.charter.charter.sunset)
-            .any(has_come);
+            .any(has_passed);
         for role in &state.about.roles {
             let terms = role.holders.iter().filter_map(|holder| holder.until);
             let nominations = role.nominations.iter().map(|nomination| nomination.lapses);
             let period = role.allowance.as_ref().and_then(|left| left.until);
-            self.about |= terms.chain(nominations).chain(period).any(has_come);
+            self.about |= terms.chain(nominations).chain(period).any(has_passed);
         }
         let mut dropping = state.seats.all().iter().flat_map(|seat| &seat.dropping);
         self.seats |= dropping.any(|wallet| wallet.from <= now.at);
@@ -134,15 +140,15 @@ impl Stale {
         let mut notices = state.notices.iter().map(|notice| &notice.view);
         self.notices |=
             notices.any(|one| one.runs && one.ends.at <= now.at && one.ends.height <= now.height);
-        let has_moved = |Proposal { view, asks, .. }: &Proposal| {
-            (!asks.is_empty() && has_come(view.ask_until))
-                || has_come(view.deadline)
+        let has_changed = |Proposal { view, asks, .. }: &Proposal| {
+            (!asks.is_empty() && has_passed(view.ask_until))
+                || has_passed(view.deadline)
                 || (!view.status.is_final() && view.at(now).course.status != view.status)
         };
-        let moved = state
+        let changed = state
             .proposals
             .iter()
-            .filter(|(_, proposal)| has_moved(proposal));
-        self.proposals.extend(moved.map(|(id, _)| *id));
+            .filter(|(_, proposal)| has_changed(proposal));
+        self.proposals.extend(changed.map(|(id, _)| *id));
     }
 }

@@ -4,107 +4,89 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use folkmoot_api::msg::{GroupView, QueryMsg};
-use folkmoot_chain::{BlockView, ChainError, Node, Status};
+use folkmoot_chain::{BlockView, ChainError, Node};
 use futures::future::try_join_all;
-use tracing::warn;
 
 use super::Follower;
-use crate::blocks::{called, events_of};
-use crate::cursor::Mark;
+use super::cursor::Checkpoint;
+use crate::block_events::{called_contracts, events_of};
 use crate::error::JournalError;
 use crate::event::{Event, names};
 
 /// A range of up to this many blocks for each group is read in full instead of searched.
-const READ_ALL: u64 = 20;
+const MAX_BLOCKS_WITHOUT_SEARCH: u64 = 20;
 /// From this many blocks on, it is worth asking how many transactions a search would find.
-const COUNT_FIRST: u64 = 10_000;
+const MIN_BLOCKS_TO_COUNT: u64 = 10_000;
 /// The most blocks that are read from a node without an index.
 const MAX_UNINDEXED: u64 = 10_000;
 /// How often a search or a block request may fail before the follower gives up on it.
-const TRIES: u32 = 3;
+const MAX_ATTEMPTS: u32 = 3;
 const CALLED: &str = "execute._contract_address";
 /// The indexed attributes that identify a transaction involving a group.
-const INDEXED: [&str; 3] = [
+const INDEXED_ATTRIBUTES: [&str; 3] = [
     "instantiate._contract_address",
     CALLED,
     "transfer.recipient",
 ];
 
 impl Follower {
-    /// Whether the journal has read blocks above the node's height. Either the node lags, or the chain was rolled back.
-    /// Only a caller with a clock can decide which: see [`Follower::accept_rollback`].
-    pub fn is_ahead_of_node(&self) -> bool {
-        self.is_ahead
-    }
-
-    /// Accepts the node's chain as the true one, even if it is shorter. Blocks that the node doesn't have are removed
-    /// from the read models immediately, and the next [`Follower::catch_up`] reads every group again.
-    ///
-    /// # Errors
-    /// The node or the store is unreachable.
-    pub async fn accept_rollback(&mut self) -> Result<(), JournalError> {
-        self.take_in().await?;
-        let head = self.client.status().await?;
-        self.go_back(&head).await?;
-        self.client.set_back_to(head.height);
-        self.is_ahead = false;
-        // Contract state may have been read from a lost block that the cursor had not reached.
-        for group in self.groups.values_mut() {
-            group.stale.all = true;
-        }
-        Ok(())
-    }
-
     /// Reads blocks up to the node's height, and rewinds first if the chain has forked.
     pub(super) async fn read_blocks(&mut self) -> Result<(), JournalError> {
         let head = self.client.status().await?;
         self.is_ahead = !head.is_starting() && head.height < self.cursor.now().height.0;
-        if !self.is_on_the_way(&head).await? {
-            self.go_back(&head).await?;
+        if !self.is_same_chain(&head).await? {
+            self.rewind(&head).await?;
             self.is_ahead = false;
         }
-        let groups = self.groups.iter().filter(|(_, group)| group.has_past);
+        let groups = self.groups.iter().filter(|(_, group)| group.is_backfilled);
         let groups: BTreeSet<String> = groups.map(|(address, _)| address.clone()).collect();
-        let stretch = self.cursor.now().height.0 + 1..=head.height;
-        let mut heights = self.heights(&groups, &stretch).await?;
+        let range = self.cursor.now().height.0 + 1..=head.height;
+        let mut heights = self.heights(&groups, &range).await?;
         // Always read the head, so that the cursor ends on a block that was read.
-        if !stretch.is_empty() && heights.last() != Some(&head.height) {
+        if !range.is_empty() && heights.last() != Some(&head.height) {
             heights.push(head.height);
         }
-        for heights in heights.chunks(self.at_once) {
+        for heights in heights.chunks(self.concurrency) {
             let (blocks, mut events) = self.read(heights, &groups).await?;
             let is_there = |height: &u64| blocks.iter().any(|block| block.height == *height);
-            self.gone = heights
+            self.last_missing_block = heights
                 .iter()
                 .copied()
                 .rfind(|height| !is_there(height))
-                .or(self.gone);
-            if let Some(to) = self.gone.take_if(|_| heights.last().is_some_and(is_there)) {
-                events.extend(groups.iter().map(|group| self.missing(group, to)));
+                .or(self.last_missing_block);
+            if let Some(to) = self
+                .last_missing_block
+                .take_if(|_| heights.last().is_some_and(is_there))
+            {
+                events.extend(
+                    groups
+                        .iter()
+                        .map(|group| self.missing_blocks_event(group, to)),
+                );
             }
             let mut cursor = self.cursor.clone();
             for block in &blocks {
                 if cursor.marks.last().is_some_and(|last| {
                     last.height + 1 == block.height && !block.follows(&last.hash)
                 }) {
-                    self.go_back(&head).await?;
+                    self.rewind(&head).await?;
                     return Err(JournalError::NoBlock {
                         height: block.height,
                     });
                 }
-                cursor.pass(Mark {
+                cursor.advance(Checkpoint {
                     height: block.height,
                     hash: block.hash.clone(),
                     at: block.time,
                 });
-                for group in called(block) {
+                for group in called_contracts(block) {
                     self.groups
                         .entry(group.to_owned())
                         .and_modify(|group| group.stale.notices = true);
                 }
             }
             if heights.last() == Some(&head.height) && cursor.now().height.0 < head.height {
-                cursor.pass(Mark {
+                cursor.advance(Checkpoint {
                     height: head.height,
                     hash: head.hash.clone(),
                     at: head.time,
@@ -114,13 +96,13 @@ impl Follower {
                 .append(&events, Some(&serde_json::to_string(&cursor)?))
                 .await?;
             self.cursor = cursor;
-            self.take_in().await?;
+            self.apply_new_events().await?;
         }
         Ok(())
     }
 
     /// Reads a newly followed group's events from the blocks up to the cursor.
-    pub(super) async fn read_past(&mut self, group: &str) -> Result<(), JournalError> {
+    pub(super) async fn backfill(&mut self, group: &str) -> Result<(), JournalError> {
         // Fail early for an address that is not a group, so that it isn't followed permanently.
         self.client
             .smart::<_, GroupView>(group, &QueryMsg::Group {})
@@ -136,13 +118,13 @@ impl Follower {
         if created.is_some_and(|created| created <= now && !heights.contains(&created)) {
             // The node's index starts after the group was created.
             let to = heights.first().map_or(now, |first| first - 1);
-            self.append(&[self.missing(group, to)]).await?;
+            self.append(&[self.missing_blocks_event(group, to)]).await?;
         }
-        for heights in heights.chunks(self.at_once) {
+        for heights in heights.chunks(self.concurrency) {
             let (_, events) = self.read(heights, &groups).await?;
             self.append(&events).await?;
         }
-        self.append(&[self.own_event(group, names::GROUP_FOLLOWED, "", [])])
+        self.append(&[self.journal_event(group, names::GROUP_FOLLOWED, "", [])])
             .await
     }
 
@@ -150,24 +132,24 @@ impl Follower {
     async fn heights(
         &mut self,
         groups: &BTreeSet<String>,
-        stretch: &RangeInclusive<u64>,
+        range: &RangeInclusive<u64>,
     ) -> Result<Vec<u64>, JournalError> {
-        let (first, last) = (*stretch.start(), *stretch.end());
-        if stretch.is_empty()
-            || last - first < READ_ALL.saturating_mul(groups.len() as u64)
-            || last - first >= COUNT_FIRST && self.is_busy(groups, stretch).await
+        let (first, last) = (*range.start(), *range.end());
+        if range.is_empty()
+            || last - first < MAX_BLOCKS_WITHOUT_SEARCH.saturating_mul(groups.len() as u64)
+            || last - first >= MIN_BLOCKS_TO_COUNT && self.is_busy(groups, range).await
         {
-            return Ok(stretch.clone().collect());
+            return Ok(range.clone().collect());
         }
         // The index lags behind the blocks, so always read the last two. Read the first too: if it was pruned, the
         // index may have been pruned as well.
         let mut heights = BTreeSet::from([last.saturating_sub(1).max(first), last]);
         heights.extend((first > 1).then_some(first));
         for group in groups {
-            for attribute in INDEXED {
-                match self.client.heights_with(attribute, group, stretch).await {
+            for attribute in INDEXED_ATTRIBUTES {
+                match self.client.heights_with(attribute, group, range).await {
                     Ok(Some(found)) => heights.extend(found),
-                    Err(error) if self.failed_searches < TRIES => {
+                    Err(error) if self.failed_searches < MAX_ATTEMPTS => {
                         self.failed_searches += 1;
                         return Err(error.into());
                     }
@@ -184,16 +166,16 @@ impl Follower {
     }
 
     /// Whether the groups have so many transactions that reading every block is faster than searching.
-    async fn is_busy(&self, groups: &BTreeSet<String>, stretch: &RangeInclusive<u64>) -> bool {
+    async fn is_busy(&self, groups: &BTreeSet<String>, range: &RangeInclusive<u64>) -> bool {
         let mut calls = 0;
         for group in groups {
-            match self.client.count_with(CALLED, group, stretch).await {
+            match self.client.count_with(CALLED, group, range).await {
                 Ok(count) => calls += count,
                 // The search reports the error.
                 Err(_) => return false,
             }
         }
-        calls > (stretch.end() - stretch.start()) / 2
+        calls > (range.end() - range.start()) / 2
     }
 
     async fn without_index(
@@ -215,7 +197,7 @@ impl Follower {
         if from > oldest {
             let missing: Vec<Event> = groups
                 .iter()
-                .map(|group| self.missing(group, from - 1))
+                .map(|group| self.missing_blocks_event(group, from - 1))
                 .collect();
             self.append(&missing).await?;
         }
@@ -237,7 +219,7 @@ impl Follower {
                 // One key for each 100 heights, so a node that serves no blocks causes only one full refresh in that
                 // range.
                 None => events.extend(groups.iter().map(|group| {
-                    self.own_event(
+                    self.journal_event(
                         group,
                         names::BLOCKS_MISSING,
                         format!("{}xx", height / 100),
@@ -250,9 +232,9 @@ impl Follower {
     }
 
     /// Returns `None` if the block is permanently unavailable.
-    async fn block(&self, height: u64) -> Result<Option<BlockView>, JournalError> {
+    pub(super) async fn block(&self, height: u64) -> Result<Option<BlockView>, JournalError> {
         let mut found = self.client.block(height).await;
-        for _ in 1..TRIES {
+        for _ in 1..MAX_ATTEMPTS {
             if let Err(ChainError::Decode { .. }) = found {
                 found = self.client.block(height).await;
             }
@@ -264,60 +246,7 @@ impl Follower {
     }
 
     /// Builds the event that reports missing blocks. It makes the follower read the whole group again.
-    pub(super) fn missing(&self, group: &str, to: u64) -> Event {
-        self.own_event(group, names::BLOCKS_MISSING, to, [("to", to.to_string())])
-    }
-
-    /// Whether the node's chain is consistent with the blocks that were read. If the node is ahead, the next block's
-    /// parent hash is checked instead.
-    async fn is_on_the_way(&self, head: &Status) -> Result<bool, JournalError> {
-        if head.height > self.cursor.now().height.0 {
-            return Ok(true);
-        }
-        match self
-            .cursor
-            .marks
-            .iter()
-            .rfind(|mark| mark.height <= head.height)
-        {
-            Some(mark) if mark.height == head.height => Ok(mark.hash == head.hash),
-            Some(mark) => self.has(mark).await,
-            // The node is below every checkpoint, so there is nothing to compare or to read.
-            None if !self.cursor.marks.is_empty() => Err(JournalError::NoBlock {
-                height: self.cursor.now().height.0,
-            }),
-            None => Ok(true),
-        }
-    }
-
-    /// Whether a block may still be on the node's chain. Only a different hash proves otherwise, because a lower node
-    /// may just lag.
-    async fn has(&self, mark: &Mark) -> Result<bool, JournalError> {
-        Ok(self
-            .block(mark.height)
-            .await?
-            .is_none_or(|block| block.hash == mark.hash))
-    }
-
-    /// Moves the cursor back to the last checkpoint that is still on the node's chain, and records the rollback as an
-    /// event.
-    async fn go_back(&mut self, head: &Status) -> Result<(), JournalError> {
-        let mut cursor = self.cursor.clone();
-        while let Some(mark) = cursor.marks.last() {
-            if mark.height <= head.height && self.has(mark).await? {
-                break;
-            }
-            cursor.marks.pop();
-        }
-        let (from, to) = (self.cursor.now().height, cursor.now().height);
-        if to < from {
-            warn!(%from, %to, "the chain was set back: the journal reads on from there");
-            let event = self.own_event("", names::CHAIN_SET_BACK, "", [("to", to.to_string())]);
-            self.store
-                .append(&[event], Some(&serde_json::to_string(&cursor)?))
-                .await?;
-            self.cursor = cursor;
-        }
-        self.take_in().await
+    pub(super) fn missing_blocks_event(&self, group: &str, to: u64) -> Event {
+        self.journal_event(group, names::BLOCKS_MISSING, to, [("to", to.to_string())])
     }
 }

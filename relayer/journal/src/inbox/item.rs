@@ -1,0 +1,182 @@
+//! The items of an inbox, and their kinds.
+
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{Approval, Recovery, SeatView};
+use folkmoot_rules::{SeatId, Status};
+
+use super::need::{Matter, Need};
+use crate::model::Group;
+use crate::model::state::Proposal;
+
+/// A task for a member, or a pending change that they should know about.
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub struct InboxItem<'a> {
+    /// The group that the seat belongs to.
+    pub group: &'a Group,
+    /// The reader's seat. For a recovery, it is the seat that is being recovered.
+    pub seat: SeatId,
+    /// The kind of item, with its details.
+    pub topic: Topic<'a>,
+    /// The time by which the inbox is sorted, in Unix seconds. Show [`InboxItem::deadline`] to people.
+    pub until: u64,
+}
+
+impl<'a> InboxItem<'a> {
+    /// The same as `until`, but `None` for an item that waits indefinitely, and for one that is already due.
+    pub fn deadline(&self, now: u64) -> Option<u64> {
+        let is_frozen =
+            matches!(self.topic, Topic::Recovery(RecoveryNeed::Own(one)) if one.is_contested());
+        (self.until > now && !is_frozen).then_some(self.until)
+    }
+
+    /// Names the proposal, role, wallet or seat concerned. Members wrote this text, so escape it before display.
+    pub fn subject(&self) -> String {
+        let seat = self.group.state.seats.get(self.seat);
+        let name = seat.map_or("", |seat| seat.name.as_str());
+        match self.topic {
+            Topic::Matter(matter) => self.need(matter).subject(),
+            Topic::SeatProposal(one, _) => format!("#{} {}", one.view.proposal, one.view.title),
+            Topic::Offer(key) | Topic::PayOut(key) => key.to_owned(),
+            Topic::Recovery(RecoveryNeed::Own(one)) => one.wallet.key().to_owned(),
+            Topic::Approval(one) => one.wallet.key().to_owned(),
+            Topic::Recovery(RecoveryNeed::Approve(one)) => {
+                format!("{name} ({})", one.wallet.key())
+            }
+            Topic::WalletRemoval(_) | Topic::RecoveryPlan | Topic::Recovery(_) => name.to_owned(),
+        }
+    }
+
+    /// Returns the proposal of this group that the item is about, if any.
+    pub const fn proposal(&self) -> Option<&'a Proposal> {
+        match self.topic {
+            Topic::Matter(Matter::Vote(one) | Matter::Amend(one) | Matter::Objection(one))
+            | Topic::SeatProposal(one, _) => Some(one),
+            _ => None,
+        }
+    }
+
+    pub(crate) const fn need(&self, matter: Matter<'a>) -> Need<'a> {
+        Need {
+            group: self.group,
+            seat: self.seat,
+            matter,
+            until: self.until,
+        }
+    }
+}
+
+/// The kinds of inbox item.
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub enum Topic<'a> {
+    /// An action to take in a decision. It is never [`Matter::Wallet`], which [`Topic::WalletRemoval`] replaces.
+    Matter(Matter<'a>),
+    /// A proposal that is undecided, or passed and not yet executed, would affect the reader's seat.
+    SeatProposal(&'a Proposal, SeatEffect),
+    /// The wallet with this key will be removed from the seat, unless a wallet of the seat keeps it.
+    WalletRemoval(&'a str),
+    /// The wallet with this key can join the seat.
+    Offer(&'a str),
+    /// The seat will be paid to this address.
+    PayOut(&'a str),
+    /// The seat's guardians or recovery code will change.
+    RecoveryPlan,
+    /// Another wallet may replace all of the seat's wallets.
+    Recovery(RecoveryNeed<'a>),
+    /// Another member has approved a new wallet for the seat. Enough approvals start a recovery.
+    Approval(&'a Approval),
+}
+
+impl Topic<'_> {
+    /// Returns the kind as it appears in JSON, and in catalog keys after `need-`.
+    pub const fn as_str(&self) -> &'static str {
+        match self {
+            Self::Matter(matter) => matter.as_str(),
+            Self::SeatProposal(one, effect) => effect.as_str(one.view.status),
+            Self::WalletRemoval(_) => "wallet",
+            Self::Offer(_) => "offer",
+            Self::PayOut(_) => "pay-out",
+            Self::RecoveryPlan => "recovery-plan",
+            Self::Recovery(one) => one.as_str(),
+            Self::Approval(_) => "recovery-approval",
+        }
+    }
+}
+
+/// What a proposal would do to a seat, from the least to the most serious.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum SeatEffect {
+    /// Change its name, standing or weight.
+    Change,
+    /// Start or uphold a recovery, which replaces its wallets.
+    Recovery,
+    /// Give it to another person.
+    Handover,
+    /// End it.
+    Removal,
+}
+
+impl SeatEffect {
+    pub(super) fn of(action: &Action, own: &SeatView) -> Option<Self> {
+        let (seat, effect) = match action {
+            Action::RemoveSeat { seat } => (seat, Self::Removal),
+            // Another decision has changed the seat since, so this action can't be executed.
+            Action::ChangeSeat { revision, .. } if *revision < own.revision => return None,
+            Action::ChangeSeat {
+                seat,
+                holder: Some(_),
+                ..
+            } => (seat, Self::Handover),
+            Action::ChangeSeat { seat, .. } => (seat, Self::Change),
+            Action::RecoverSeat { seat, .. }
+            | Action::SettleRecovery {
+                seat,
+                wallet: Some(_),
+            } => (seat, Self::Recovery),
+            _ => return None,
+        };
+        (*seat == own.seat).then_some(effect)
+    }
+
+    const fn as_str(self, status: Status) -> &'static str {
+        let is_undecided = matches!(status, Status::Open | Status::Resolving { .. });
+        match (self, is_undecided) {
+            (Self::Change, true) => "seat-change",
+            (Self::Change, false) => "seat-change-passed",
+            (Self::Recovery, true) => "seat-recovery",
+            (Self::Recovery, false) => "seat-recovery-passed",
+            (Self::Handover, true) => "seat-handover",
+            (Self::Handover, false) => "seat-handover-passed",
+            (Self::Removal, true) => "seat-removal",
+            (Self::Removal, false) => "seat-removal-passed",
+        }
+    }
+}
+
+/// The part that the reader of an inbox has in a recovery.
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub enum RecoveryNeed<'a> {
+    /// The reader's own seat is being recovered.
+    Own(&'a Recovery),
+    /// Another member has approved a new wallet, and the reader's approval would count too.
+    Approve(&'a Approval),
+    /// The recovery of another seat is contested, and nobody has proposed a settlement.
+    Settle(&'a Recovery),
+    /// The reader is the new wallet, and the notice has ended.
+    Complete(&'a Recovery),
+}
+
+impl RecoveryNeed<'_> {
+    pub(crate) const fn as_str(&self) -> &'static str {
+        match self {
+            Self::Own(one) if one.is_contested() => "recovery-contested",
+            Self::Own(_) => "recovery",
+            Self::Approve(_) => "recovery-approve",
+            Self::Settle(_) => "recovery-settle",
+            Self::Complete(_) => "recovery-complete",
+        }
+    }
+}

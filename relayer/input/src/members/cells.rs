@@ -1,6 +1,6 @@
 //! Splits rows into cells. The `csv` crate can't be used, because it accepts broken quoting without reporting it.
 
-use super::Fault;
+use super::problem::Fault;
 
 /// The characters that can separate cells. When a line has several, the earliest here wins.
 pub const DELIMITERS: [char; 4] = ['\t', ';', ',', '|'];

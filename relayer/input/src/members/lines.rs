@@ -1,8 +1,9 @@
 //! Reads a list without headings. Each line may have its own delimiter, because people add typed lines to pasted ones.
 
 use super::cells::{Cursor, DELIMITERS, is_blank, is_declaration};
+use super::list::{Member, MemberList};
+use super::problem::{Fault, Notice};
 use super::values::{self, emails, has_wallet, is_wallet};
-use super::{Fault, Member, MemberList, Notice};
 
 /// Marks where a wallet, an email address or a standing was taken out of a row.
 const TAKEN: char = '\0';

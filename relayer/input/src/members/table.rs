@@ -9,8 +9,9 @@ use super::headings::{
     EMAIL, FIRST_NAME, Headings, LAST_NAME, MAYBE_STANDING, MAYBE_WALLET, MAYBE_WEIGHT, NAME,
     PERSON, SECOND_LAST_NAME, SHORT_NAME, STANDING, WALLET, WEIGHT,
 };
+use super::list::{Member, MemberList};
+use super::problem::{Column, Fault, Notice};
 use super::values::{self, emails, has_wallet, is_wallet};
-use super::{Column, Fault, Member, MemberList, Notice};
 
 struct Row {
     line: usize,

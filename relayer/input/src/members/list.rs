@@ -1,0 +1,136 @@
+//! A parsed list, and the validation of its rows.
+
+use std::collections::HashMap;
+
+use folkmoot_api::limits::MAX_NAME;
+use folkmoot_api::msg::{SeatSpec, Standing};
+use folkmoot_api::wallet::Holder;
+use folkmoot_rules::check_line;
+
+use super::problem::{Fault, Notice, Problem};
+use super::values::{self, has_email, has_full_email};
+
+/// A list as it was read. Use [`MemberList::seats`] or [`MemberList::members`] to get its rows.
+#[derive(Debug, Clone, Default)]
+pub struct MemberList {
+    members: Vec<Member>,
+    problems: Vec<Problem>,
+    pub(super) notices: Vec<Notice>,
+}
+
+/// One row of a list. It has a wallet, an email address or both.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Member {
+    /// The line on which the row starts, counted from 1.
+    pub line: usize,
+    /// Valid as a seat's name, and free of email addresses.
+    pub name: String,
+    /// The cell as written. [`MemberList::seats`] validates it.
+    pub wallet: Option<String>,
+    /// The cell as written, which may not be a valid address. It must stay off the chain.
+    pub email: Option<String>,
+    /// `Core` if the list doesn't say.
+    pub standing: Standing,
+    /// Counts only in groups with fixed weights.
+    pub weight: Option<u64>,
+}
+
+impl MemberList {
+    /// Counts the rows, including those with problems.
+    pub fn row_count(&self) -> usize {
+        self.members.len() + self.problems.len()
+    }
+
+    /// Returns the rows, whether or not they have wallets, and the notices.
+    ///
+    /// # Errors
+    /// Every row that can't be read, in order.
+    pub fn members(mut self) -> Result<(Vec<Member>, Vec<Notice>), Vec<Problem>> {
+        self.problems.sort_by_key(|problem| problem.line);
+        match self.problems.is_empty() {
+            true => Ok((self.members, self.notices)),
+            false => Err(self.problems),
+        }
+    }
+
+    /// Returns a seat for each row, and the notices. `holder` validates a wallet cell, or explains why it is invalid.
+    ///
+    /// # Errors
+    /// Every row that can't be read, has no valid wallet or repeats a wallet, in order.
+    pub fn seats(
+        mut self,
+        holder: impl Fn(&str) -> Result<Holder, String>,
+    ) -> Result<(Vec<SeatSpec>, Vec<Notice>), Vec<Problem>> {
+        if self.members.iter().any(|member| member.email.is_some()) {
+            self.notices.push(Notice::UnusedEmails);
+        }
+        let (mut seats, mut first_lines) = (Vec::new(), HashMap::new());
+        for member in std::mem::take(&mut self.members) {
+            let line = member.line;
+            match member.into_seat(&holder, &mut first_lines) {
+                Ok(seat) => seats.push(seat),
+                Err(fault) => self.problems.push(Problem { line, fault }),
+            }
+        }
+        self.members().map(|(_, notices)| (seats, notices))
+    }
+
+    pub(super) fn add(&mut self, line: usize, row: Result<Member, Fault>) {
+        match row.and_then(Member::checked) {
+            Ok(member) => self.members.push(Member { line, ..member }),
+            Err(fault) => self.problems.push(Problem { line, fault }),
+        }
+    }
+
+    /// Adds a notice about some lines or columns, if there are any.
+    pub(super) fn note<T>(&mut self, notice: fn(Vec<T>) -> Notice, about: Vec<T>) {
+        if !about.is_empty() {
+            self.notices.push(notice(about));
+        }
+    }
+}
+
+impl Member {
+    fn checked(self) -> Result<Self, Fault> {
+        let parts = self.name.split(['\n', '\t']).map(str::trim);
+        let parts: Vec<&str> = parts.filter(|part| !part.is_empty()).collect();
+        let name = parts.join(" ");
+        let holder = self.wallet.as_deref().unwrap_or_default();
+        let is_person = !holder.starts_with("group:") && !holder.starts_with("contract:");
+        let has_address = if is_person { has_email } else { has_full_email };
+        if self.wallet.is_none() && self.email.is_none() {
+            Err(Fault::NoWallet)
+        } else if has_address(&name) {
+            Err(Fault::EmailInName)
+        } else if name.is_empty()
+            || values::is_error(&name)
+            || name.len() > MAX_NAME
+            || check_line("name", &name).is_err()
+        {
+            Err(Fault::Name)
+        } else {
+            Ok(Self { name, ..self })
+        }
+    }
+
+    fn into_seat(
+        self,
+        holder: impl Fn(&str) -> Result<Holder, String>,
+        first_lines: &mut HashMap<String, usize>,
+    ) -> Result<SeatSpec, Fault> {
+        let holder = holder(&self.wallet.ok_or(Fault::NoWallet)?).map_err(Fault::Wallet)?;
+        for key in holder.keys() {
+            if let Some(&first) = first_lines.get(key) {
+                return Err(Fault::Duplicate { first });
+            }
+            first_lines.insert(key.to_owned(), self.line);
+        }
+        Ok(SeatSpec {
+            name: self.name,
+            holder,
+            standing: self.standing,
+            weight: self.weight,
+        })
+    }
+}

@@ -1,0 +1,96 @@
+//! The problems and notices that reading a list can produce.
+
+/// A row that must be corrected before the list can be used.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Problem {
+    /// Counted from 1.
+    pub line: usize,
+    /// What is wrong with the row.
+    pub fault: Fault,
+}
+
+/// What can be wrong with a row.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Fault {
+    /// A quoted cell never ends, or swallows later rows.
+    OpenQuote,
+    /// The row starts with `#`, so it could be a member or a comment.
+    Commented,
+    /// The row has a wallet but comes before the headings.
+    AboveHeadings,
+    /// Without headings, it isn't clear which cells are the name.
+    NeedsHeadings,
+    /// The row has more cells than headings, and its name may have been cut short.
+    ExtraCells,
+    /// The name is missing, too long or unprintable.
+    Name,
+    /// The name, which will be public, contains an email address.
+    EmailInName,
+    /// The row has no wallet.
+    NoWallet,
+    /// The caller refused the wallet, for this reason.
+    Wallet(String),
+    /// An earlier row has the same wallet.
+    Duplicate {
+        /// The earlier row's line.
+        first: usize,
+    },
+    /// This cell isn't a standing.
+    Standing(String),
+    /// This cell isn't a weight.
+    Weight(String),
+    /// The headings start a second table beside the first.
+    SecondTable {
+        /// The second table's name column, counted from 1.
+        name: usize,
+        /// The second table's column of wallets or email addresses, counted from 1.
+        wallet: usize,
+    },
+    /// A column without a heading says that this member doesn't vote.
+    StandingWithoutHeading {
+        /// Counted from 1.
+        column: usize,
+        /// The cell as written.
+        value: String,
+    },
+}
+
+/// How a message refers to a column.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Column {
+    /// The heading as written.
+    Heading(String),
+    /// The position of a column without a heading, counted from 1.
+    Number(usize),
+}
+
+/// Something that the reader left out or assumed. Show every notice to the user.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Notice {
+    /// These lines were skipped as titles, comments or repeated headings.
+    SkippedLines(Vec<usize>),
+    /// These lines have a wallet, but were skipped because they start with `#`.
+    SkippedWallets(Vec<usize>),
+    /// These columns weren't read.
+    IgnoredColumns(Vec<Column>),
+    /// Every member votes, although an ignored column names a contributor or an observer.
+    IgnoredStanding {
+        /// The first line with such a cell.
+        line: usize,
+        /// The column's heading.
+        column: String,
+        /// The cell as written.
+        value: String,
+    },
+    /// The column with this heading was read as the standing.
+    ReadAsStanding(String),
+    /// The column with this heading was read as the fixed weight.
+    ReadAsWeight(String),
+    /// On these lines, several cells were joined into the name.
+    JoinedNames(Vec<usize>),
+    /// The list has email addresses, which seats don't use.
+    UnusedEmails,
+}

@@ -1,34 +1,43 @@
-//! Who was refused what.
+//! The audit log of refused requests.
+
+use std::sync::Arc;
 
 use chrono::{DateTime, Utc};
+use folkmoot_chain::clock::Clock;
 use folkmoot_commons::wire::page_size;
 use folkmoot_commons::{Caller, Permission, Refusal, Rule};
+use folkmoot_rules::Seconds;
+use prometheus_client::metrics::counter::Counter;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
+use serde_json::{Value, json};
+use tokio::sync::Mutex;
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
-use crate::Hub;
-use crate::database::{DatabaseError, Service};
-use crate::hub::instant;
+use crate::database::{Database, DatabaseError, Service};
+use crate::metrics::{Labelled, Metrics};
+use crate::permissions::scope;
+use crate::time::utc;
 
-/// Refusals that wait in memory while the database is gone. More are only logged and counted.
-const MAX_WAITING: usize = 10_000;
-/// Characters of a text that is kept.
-const KEPT: usize = 400;
+/// The most refusals to buffer while the database is unreachable. Further ones are only logged and counted.
+const MAX_BUFFERED: usize = 10_000;
+/// The stored action and detail are truncated to this many characters.
+const MAX_CHARS: usize = 400;
+/// How long a refusal is kept.
+const REFUSAL_RETENTION: Seconds = Seconds::days(365);
 
-/// A refusal of somebody who had proven who they are.
+/// A refused request by an authenticated caller.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Refused {
-    /// When.
+    /// When the request was refused.
     pub at: DateTime<Utc>,
-    /// Who.
+    /// The caller's wallet.
     pub wallet: String,
-    /// What they tried.
+    /// The action that the caller attempted.
     pub action: String,
-    /// The rule.
+    /// The rule that the request broke.
     pub rule: Rule,
-    /// What they were told.
+    /// The message that the caller received.
     pub detail: String,
 }
 
@@ -74,113 +83,89 @@ impl RefusalQuery {
     }
 }
 
-impl Hub {
-    /// Notes a refusal. Every interface does so. That of a stranger is only logged and counted, so that they can't fill the
+/// Buffers refusals in memory, so that a refused request never waits for the database.
+pub(crate) struct AuditLog {
+    database: Database,
+    clock: Arc<dyn Clock>,
+    refusal_count: Labelled<Counter>,
+    /// Rows that haven't been written yet.
+    pending: Mutex<Vec<Value>>,
+}
+
+impl AuditLog {
+    pub fn new(database: &Database, metrics: &Metrics, clock: &Arc<dyn Clock>) -> Self {
+        Self {
+            database: database.clone(),
+            clock: Arc::clone(clock),
+            refusal_count: metrics.refusals.clone(),
+            pending: Mutex::default(),
+        }
+    }
+
+    /// Records a refusal in the audit log.
+    ///
+    /// Every interface calls this. Anonymous refusals are only logged and counted, so that strangers can't fill the
     /// database.
-    pub async fn note(&self, caller: Option<&Caller>, action: &str, refusal: &Refusal) {
+    pub async fn record(&self, caller: Option<&Caller>, action: &str, refusal: &Refusal) {
         let rule = refusal.rule;
-        self.metrics
-            .refusals
+        self.refusal_count
             .get_or_create(&[("rule", rule.to_string())])
             .inc();
         tracing::info!(%rule, action, wallet = caller.map(|caller| &caller.wallet), "refused");
         if let Some(caller) = caller {
             let cooperative = caller.cooperative().unwrap_or_default();
-            self.keep_refusal(&caller.wallet, cooperative, action, refusal)
+            self.buffer(&caller.wallet, cooperative, action, refusal)
                 .await;
         }
     }
 
-    /// Passes an outcome on. A refusal is kept if the wallet, which has proven itself, has or had a seat in a cooperative:
-    /// the interfaces know nobody to keep it for, since signing in is what has failed.
-    pub(crate) async fn audited<T>(
-        &self,
-        wallet: &str,
-        action: &str,
-        outcome: Result<T, Refusal>,
-    ) -> Result<T, Refusal> {
-        if let Err(refusal) = &outcome
-            && let Some(cooperative) = self.home_of(wallet)
-        {
-            self.keep_refusal(wallet, cooperative, action, refusal)
-                .await;
-        }
-        outcome
-    }
-
-    fn home_of(&self, wallet: &str) -> Option<Uuid> {
-        let model = self.model();
-        let has_sat = |group: &str| {
-            model
-                .group(group)
-                .is_some_and(|group| group.state.seats.last_of(wallet).is_some())
-        };
-        self.read(|state| {
-            let mut all = state.cooperatives();
-            all.find_map(|(id, one)| has_sat(&one.registration.group).then_some(id))
-        })
-    }
-
-    pub(crate) async fn keep_refusal(
+    /// Queues a refusal for the next [`Self::flush`], without logging or counting it.
+    pub async fn buffer(
         &self,
         wallet: &str,
         cooperative: Uuid,
         action: &str,
         Refusal { rule, detail }: &Refusal,
     ) {
-        let (mut waiting, now) = (self.refusals.lock().await, self.clock.now());
-        if waiting.len() < MAX_WAITING {
+        let (mut buffer, now) = (self.pending.lock().await, self.clock.now());
+        if buffer.len() < MAX_BUFFERED {
             let refused = Refused {
-                at: instant(now),
+                at: utc(now),
                 wallet: wallet.to_owned(),
-                action: format!("{action:.KEPT$}"),
+                action: format!("{action:.MAX_CHARS$}"),
                 rule: *rule,
-                detail: format!("{detail:.KEPT$}"),
+                detail: format!("{detail:.MAX_CHARS$}"),
             };
-            waiting.push(json!({ "id": Uuid::new_v4(), "at": now, "readers": cooperative, "body": json!(refused).to_string() }));
+            buffer.push(json!({ "id": Uuid::new_v4(), "at": now, "readers": cooperative, "body": json!(refused).to_string() }));
         }
     }
 
-    /// Writes the refusals that were noted.
-    ///
-    /// # Errors
-    /// The database is gone; they wait.
-    pub async fn keep_refusals(&self) -> Result<(), Refusal> {
-        let rows = self.refusals.lock().await.clone();
+    /// Writes the buffered refusals to the database.
+    pub async fn flush(&self) -> Result<(), Refusal> {
+        let rows = self.pending.lock().await.clone();
         if let Some(last) = rows.last() {
             self.database
-                .keep(Service::Identity, "refusals", &rows)
+                .upsert(Service::Identity, "refusals", &rows)
                 .await?;
-            let mut waiting = self.refusals.lock().await;
-            let written = waiting
+            let mut buffer = self.pending.lock().await;
+            let written = buffer
                 .iter()
                 .position(|row| row == last)
                 .map_or(0, |place| place + 1);
-            waiting.drain(..written);
+            buffer.drain(..written);
         }
         Ok(())
     }
 
-    /// The latest 200 refusals in the caller's cooperative, or for an auditor in all; the newest first.
-    ///
-    /// # Errors
-    /// They may not audit.
-    pub async fn refusals(&self, caller: &Caller) -> Result<Vec<Refused>, Refusal> {
-        Ok(self.refusal_page(caller, &RefusalQuery::default()).await?.0)
-    }
-
-    /// A page of those refusals, and the `after` of the next page if there is one.
-    ///
-    /// # Errors
-    /// The caller may not audit, or the query is malformed.
-    pub async fn refusal_page(
+    /// Returns a page of refusals, newest first, and the `after` of the next page if there is one.
+    pub async fn page(
         &self,
         caller: &Caller,
         query: &RefusalQuery,
     ) -> Result<(Vec<Refused>, Option<String>), Refusal> {
-        let scope = crate::queries::scope(caller, Permission::Audit)?.map(|id| id.to_string());
+        let scope = scope(caller, Permission::Audit)?.map(|id| id.to_string());
         let (limit, (at, id)) = (page_size(query.limit.or(Some(u32::MAX))), query.cursor()?);
-        self.keep_refusals().await?;
+        self.flush().await?;
         let rows = sqlx::query_as(
             "SELECT at, id, body FROM refusals WHERE $1 IN ('', readers) AND body LIKE $2 \
              AND at <= $3 AND (at < $3 OR id < $4) ORDER BY at DESC, id DESC LIMIT $5",
@@ -191,7 +176,7 @@ impl Hub {
         .bind(id)
         .bind(limit as i64 + 1);
         let rows: Vec<(i64, String, String)> = rows
-            .fetch_all(self.database.of(Service::Identity))
+            .fetch_all(self.database.pool(Service::Identity))
             .await
             .map_err(DatabaseError::from)?;
         let last = rows.get(limit).and(rows.get(limit - 1));
@@ -201,5 +186,16 @@ impl Hub {
             .collect();
         let next = last.map(|(at, id, _)| format!("{at}.{id}"));
         Ok((page.map_err(DatabaseError::from)?, next))
+    }
+
+    /// Deletes refusals that are older than [`REFUSAL_RETENTION`].
+    pub async fn prune(&self) -> Result<(), Refusal> {
+        let cutoff = self.clock.now().saturating_sub(REFUSAL_RETENTION.0);
+        sqlx::query("DELETE FROM refusals WHERE at < $1")
+            .bind(cutoff.cast_signed())
+            .execute(self.database.pool(Service::Identity))
+            .await
+            .map_err(DatabaseError::from)?;
+        Ok(())
     }
 }

@@ -9,8 +9,6 @@ use std::time::{Duration, Instant};
 use tokio::runtime::{Handle, RuntimeFlavor};
 use tokio::sync::Semaphore;
 
-use crate::Hub;
-
 /// Most locks are held for less than this, and then waiting is cheaper than handing the worker's tasks to another thread.
 const SHORT_WAIT: Duration = Duration::from_micros(200);
 
@@ -54,27 +52,27 @@ pub(crate) fn lock<G>(
     }
 }
 
-/// Lets heavy requests use half of the cores. With at least two permits, one slow request doesn't delay the next.
-pub(crate) fn heavy_permits() -> Semaphore {
-    let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    Semaphore::new((cores / 2).max(2))
-}
+/// Limits how many heavy requests compute at the same time.
+pub(crate) struct HeavyLimiter(Semaphore);
 
-impl Hub {
-    /// Runs a request that may compute for more than a millisecond, such as a search, off the runtime's workers.
-    ///
-    /// Only a few such requests compute at once, and the others queue. A request that waits for the database or another server
-    /// doesn't count. Calls must not be nested.
-    pub async fn run_heavy<F: Future>(&self, request: F) -> F::Output {
+impl HeavyLimiter {
+    /// Lets heavy requests use half of the cores. With at least two permits, one slow request doesn't delay the next.
+    pub fn new() -> Self {
+        let cores = std::thread::available_parallelism().map_or(1, usize::from);
+        Self(Semaphore::new((cores / 2).max(2)))
+    }
+
+    /// Runs a request off the runtime's workers, holding a permit only while it is being polled.
+    pub async fn run<F: Future>(&self, request: F) -> F::Output {
         let mut request = Box::pin(request);
         loop {
-            let permit = self.heavy.acquire().await;
+            let permit = self.0.acquire().await;
             let step = poll_fn(|context| Poll::Ready(offload(|| request.as_mut().poll(context))));
-            if let Poll::Ready(answer) = step.await {
-                return answer;
+            if let Poll::Ready(output) = step.await {
+                return output;
             }
             drop(permit);
-            // the request has this task's waker
+            // The request has registered this task's waker.
             futures::pending!();
         }
     }

@@ -1,25 +1,47 @@
-//! From what a member asks for to what is on disk, here or on the aggregate's home server.
+//! Authorizes members' requests, and writes them locally or forwards them to their home server.
 
 use std::sync::Arc;
 
 use folkmoot_commons::wire::{Accepted, Request, Reservation};
 use folkmoot_commons::{
-    Actor, Caller, Command, Complaint, Event, Fact, Head, MAX_NAME, Member, Motion, Permission,
-    Refusal, Registration, Rule, authorize, ensure,
+    Actor, Caller, Command, Complaint, Event, Fact, Head, Member, Motion, Permission, Refusal,
+    Registration, Rule, authorize, ensure,
 };
 use uuid::Uuid;
 
-use crate::Hub;
-use crate::book::Item;
+use crate::chain::{ChainReader, GroupAccounts};
+use crate::event_store::{EventStore, check_batch_size, check_idempotency_key};
+use crate::federation::FederationClient;
+use crate::governance::Motions;
 
-/// Commands that are taken together.
-const MAX_BATCH: usize = 1_000;
+pub(crate) struct Commands {
+    chain: Arc<ChainReader>,
+    accounts: Arc<GroupAccounts>,
+    store: Arc<EventStore>,
+    motions: Arc<Motions>,
+    federation: Arc<FederationClient>,
+}
 
-impl Hub {
-    /// Records a fact. The same key gives the same event again; with other content it is refused.
+impl Commands {
+    pub fn new(
+        chain: &Arc<ChainReader>,
+        accounts: &Arc<GroupAccounts>,
+        store: &Arc<EventStore>,
+        motions: &Arc<Motions>,
+        federation: &Arc<FederationClient>,
+    ) -> Self {
+        Self {
+            chain: Arc::clone(chain),
+            accounts: Arc::clone(accounts),
+            store: Arc::clone(store),
+            motions: Arc::clone(motions),
+            federation: Arc::clone(federation),
+        }
+    }
+
+    /// Records a fact under an idempotency key.
     ///
-    /// # Errors
-    /// The rule that it breaks. A refusal does not use the key up.
+    /// Repeating the key returns the same event. Reusing it with different content is refused.
     pub async fn submit(
         &self,
         caller: &Caller,
@@ -32,10 +54,7 @@ impl Hub {
         )
     }
 
-    /// Books a resource once, or for a whole series.
-    ///
-    /// # Errors
-    /// The rule that the first date which can't be had breaks.
+    /// Books a resource, once or as a series.
     pub async fn reserve(
         &self,
         caller: &Caller,
@@ -43,7 +62,8 @@ impl Hub {
         resource: Uuid,
         reservation: &Reservation,
     ) -> Result<Accepted, Refusal> {
-        // in every date, so that the same key with a longer or shorter series is other content
+        // Every booking carries the series id, so reusing the key for a longer or shorter series counts as different
+        // content.
         let series = caller
             .acting()?
             .event_id(&format!("{key} {}", serde_json::json!(reservation.series)));
@@ -63,24 +83,24 @@ impl Hub {
         )
     }
 
-    /// Records several facts, each with its key: all or none.
-    ///
-    /// # Errors
-    /// The first refusal; or they are too many, or for different servers.
+    /// Records several facts atomically, each with its own idempotency key.
     #[tracing::instrument(name = "command", skip_all, fields(facts = requests.len()))]
     pub async fn submit_all(
         &self,
         caller: &Caller,
         requests: Vec<(String, Request)>,
     ) -> Result<Vec<Event>, Refusal> {
-        Self::check_batch_size(requests.len())?;
+        check_batch_size(requests.len())?;
         let mut commands = Vec::new();
         for (key, request) in requests {
-            commands.push(self.command(caller, &key, request).await?);
+            commands.push(self.build_command(caller, &key, request).await?);
         }
         let mut servers = commands
             .iter()
-            .map(|command| self.home_server(command))
+            .map(|command| {
+                self.store
+                    .read(|state| self.accounts.home_server(state, command))
+            })
             .collect::<Result<Vec<_>, _>>()?;
         servers.dedup();
         ensure!(
@@ -88,56 +108,48 @@ impl Hub {
             Invalid,
             "the commands of a batch must be for one server"
         );
-        // a key that comes again is answered from this log, whatever has become of the other server
-        let is_new = |one: &Command| !self.database.index.has(one.event_id);
+        // A repeated key is answered from the local log, even if the home server is down.
+        let is_new = |one: &Command| !self.store.log().contains(one.event_id);
         match servers
             .pop()
             .flatten()
             .filter(|_| commands.iter().any(is_new))
         {
-            None => self.write(commands).await,
+            None => self.store.append(commands).await,
             Some(server) => {
                 self.check_homes(&commands)?;
-                // boxed, as each rare and large future here, which would else be moved about with every command
-                Box::pin(self.forward(&server, commands)).await
+                // Rarely used large futures are boxed here, so that they don't enlarge every command's future.
+                Box::pin(self.federation.forward(&server, commands)).await
             }
         }
     }
 
-    /// Lets an interface refuse a batch before it parses the commands.
-    ///
-    /// # Errors
-    /// The batch is empty or too long.
-    pub fn check_batch_size(commands: usize) -> Result<(), Refusal> {
-        ensure!(
-            (1..=MAX_BATCH).contains(&commands),
-            Invalid,
-            "a batch has 1 to {MAX_BATCH} commands, not {commands}"
-        );
-        Ok(())
-    }
-
-    /// The server of a cooperative that has left can't be relied on to say so.
+    /// Refuses to create aggregates at a cooperative that has left the network. Its own server can't be trusted to
+    /// refuse.
     fn check_homes(&self, commands: &[Command]) -> Result<(), Refusal> {
-        let bars = self.bars();
+        let eligibility = self.store.eligibility();
         let mut new = commands
             .iter()
             .filter(|one| one.aggregate_id == one.event_id);
-        self.read(|state| new.try_for_each(|one| bars.check_present(state, one.home(state))))
+        self.store
+            .read(|state| new.try_for_each(|one| eligibility.check_present(state, one.home(state))))
     }
 
-    /// Puts in whom a dispute is with. A key that comes again gets what it got first, though the dealing may have moved on.
-    fn address(
+    /// Fills in a dispute's respondents and visibility. A repeated key gets the original values, even if the agreement
+    /// has changed.
+    fn fill_respondents(
         &self,
         caller: &Caller,
         key: &str,
         complaint: &mut Complaint,
     ) -> Result<(), Refusal> {
         let (about, id) = (
-            self.aggregate(caller, complaint.about)?,
+            self.store.aggregate(caller, complaint.about)?,
             caller.acting()?.event_id(key),
         );
-        let first = self.read(|state| Some(state.get(id)?.dispute()?.complaint.clone()));
+        let first = self
+            .store
+            .read(|state| Some(state.get(id)?.dispute()?.complaint.clone()));
         (complaint.public, complaint.against) = match first {
             Some(first) => (first.public, first.against),
             None => (about.mutual_aid().is_some(), about.head.participants),
@@ -145,17 +157,17 @@ impl Hub {
         Ok(())
     }
 
-    /// One wallet may have seats in two cooperatives, and is one person all the same.
+    /// Stops members from confirming their own labour through a seat in another cooperative.
     fn check_witness(&self, caller: &Caller, labour: Uuid) -> Result<(), Refusal> {
         let Head {
             home,
             initiator,
             title,
             ..
-        } = self.aggregate(caller, labour)?.head;
-        let model = self.model();
+        } = self.store.aggregate(caller, labour)?.head;
+        let model = self.chain.model();
         let seat = model
-            .group(&self.group_of(home)?)
+            .group(&self.store.group_of(home)?)
             .and_then(|group| group.state.seats.last_of(&caller.wallet));
         ensure!(
             seat.is_none_or(|seat| initiator.member != Some(Member::id(home, seat.seat.0))),
@@ -165,13 +177,13 @@ impl Hub {
         Ok(())
     }
 
-    async fn command(
+    async fn build_command(
         &self,
         caller: &Caller,
         key: &str,
         request: Request,
     ) -> Result<Command, Refusal> {
-        check_key(key)?;
+        check_idempotency_key(key)?;
         let Request {
             aggregate_id,
             expected_version,
@@ -179,10 +191,10 @@ impl Hub {
         } = request;
         let actor = match (&mut fact, aggregate_id) {
             (Fact::CooperativeProposed(registration), None) => {
-                return Box::pin(self.application(caller, key, registration.clone())).await;
+                return Box::pin(self.build_registration(caller, key, registration.clone())).await;
             }
             (Fact::DisputeRaised(complaint), _) => {
-                self.address(caller, key, complaint)?;
+                self.fill_respondents(caller, key, complaint)?;
                 caller.acting()?
             }
             (Fact::LabourConfirmed(_), Some(labour)) => {
@@ -192,7 +204,7 @@ impl Hub {
             (Fact::RolesAssigned(_), Some(member))
                 if caller.may_everywhere(Permission::AssignRoles) =>
             {
-                Actor::server(self.aggregate(caller, member)?.head.home)
+                Actor::server(self.store.aggregate(caller, member)?.head.home)
             }
             _ => caller.acting()?,
         };
@@ -200,12 +212,13 @@ impl Hub {
             expected_version,
             ..Command::new(actor, key, aggregate_id, fact)
         };
-        self.read(|state| authorize(state, caller, &command))?;
+        self.store
+            .read(|state| authorize(state, caller, &command))?;
         Ok(command)
     }
 
-    /// There is no cooperative yet: its id will be that of this event.
-    async fn application(
+    /// Builds the command that registers a cooperative. The event's id becomes the cooperative's id.
+    async fn build_registration(
         &self,
         caller: &Caller,
         key: &str,
@@ -213,16 +226,16 @@ impl Hub {
     ) -> Result<Command, Refusal> {
         caller.needs(Permission::Apply)?;
         let (group, wallet) = (&registration.group, &caller.wallet);
-        let seat = self.seat_of(group, wallet).ok_or_else(|| {
+        let seat = self.accounts.seat_of(group, wallet).ok_or_else(|| {
             Rule::Forbidden.because(format!(
                 "{wallet} has no seat in group {group}, or this server does not work for it"
             ))
         })?;
         ensure!(
-            self.belongs(group).await?,
+            self.chain.has_joined(group).await?,
             Forbidden,
             "group {group} has not taken a seat in the network {}",
-            self.settings.network
+            self.chain.network
         );
         ensure!(
             folkmoot_chain::is_denom(&registration.tender.denom),
@@ -230,14 +243,15 @@ impl Hub {
             "denom is {:?}, which no coin can have",
             registration.tender.denom
         );
-        // a server that can't sign for it could never be heard by the others
-        self.seal(group, "folkmoot trial").await?;
+        // Peers would ignore a server that can't sign for the group.
+        self.accounts.seal(group, "folkmoot trial").await?;
         let id = Uuid::new_v5(
             &Uuid::NAMESPACE_URL,
             format!("folkmoot:{wallet}/{key}").as_bytes(),
         );
         let id = uuid::Builder::from_custom_bytes(id.into_bytes()).into_uuid();
-        self.read(|state| registration.check_unique(state, id))?;
+        self.store
+            .read(|state| registration.check_unique(state, id))?;
         let actor = Actor {
             cooperative: id,
             member: Some(Member::id(id, seat)),
@@ -253,40 +267,16 @@ impl Hub {
         })
     }
 
-    /// None where it is this one.
-    pub(crate) fn home_server(&self, command: &Command) -> Result<Option<String>, Refusal> {
-        self.read(|state| match command.home(state) {
-            home if state.get(home).is_none() || self.serves(state, home) => Ok(None),
-            home => Ok(Some(
-                state
-                    .cooperative(home)?
-                    .registration
-                    .arrangements
-                    .server
-                    .clone(),
-            )),
-        })
-    }
-
-    pub(crate) async fn write(&self, commands: Vec<Command>) -> Result<Vec<Event>, Refusal> {
-        let (now, bars) = (self.now()?, Arc::new(self.bars()));
-        self.book
-            .write(
-                commands
-                    .into_iter()
-                    .map(|command| Item::Own(command, now, Arc::clone(&bars)))
-                    .collect(),
-            )
-            .await
-    }
-
-    pub(crate) fn accepted(&self, events: Vec<Event>) -> Result<Accepted, Refusal> {
+    /// Builds the response to a write, including the proposals that its motion needs.
+    pub fn accepted(&self, events: Vec<Event>) -> Result<Accepted, Refusal> {
         let first = events.first().ok_or_else(|| {
             Rule::Unavailable.because("no event was written; try again with the same key")
         })?;
         let document = format!("{}{}", Motion::PREFIX, first.event_id);
-        let head = self.read(|state| state.get(first.aggregate_id).map(|one| one.head.clone()));
-        // the same when its key comes again, after the vote
+        let head = self
+            .store
+            .read(|state| state.get(first.aggregate_id).map(|one| one.head.clone()));
+        // A key that is repeated after the vote must give the same `requires_voting`.
         let was_adopted = head
             .iter()
             .flat_map(|head| &head.proofs)
@@ -298,7 +288,7 @@ impl Hub {
         });
         let to_sign = moved
             .as_ref()
-            .map(|head| self.to_sign(head))
+            .map(|head| self.motions.to_sign(head))
             .unwrap_or_default();
         Ok(Accepted {
             success: true,
@@ -309,14 +299,4 @@ impl Hub {
             events,
         })
     }
-}
-
-pub(crate) fn check_key(key: &str) -> Result<(), Refusal> {
-    ensure!(
-        (1..=MAX_NAME).contains(&key.len()),
-        Invalid,
-        "an idempotency key has 1 to {MAX_NAME} bytes, not {}",
-        key.len()
-    );
-    Ok(())
 }

@@ -3,17 +3,18 @@
 //! The signature is the member `signature` of the file's object, or of the last object in its array. It covers the rest of
 //! the file, whatever its spacing and key order. `docs/commons-api.md` gives the format, which must never change.
 
+use std::sync::Arc;
+
 use folkmoot_chain::Signer;
 use folkmoot_commons::{Caller, Refusal, Rule, Seal};
 use folkmoot_journal::Group;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 use utoipa::ToSchema;
-use uuid::Uuid;
 
-use crate::Hub;
-use crate::chain::check_signature;
-use crate::log::digest;
+use crate::chain::{ChainReader, GroupAccounts, check_signature};
+use crate::event_store::EventStore;
+use crate::hash::digest;
 
 const FIELD: &str = "signature";
 
@@ -151,47 +152,44 @@ fn canonical(value: &Value) -> String {
     }
 }
 
-impl Hub {
-    /// A proposal's results, signed by its group if this server has that group's account.
-    ///
-    /// # Errors
-    /// As [`Hub::results`].
-    pub async fn signed_results(&self, caller: &Caller, id: Uuid) -> Result<Value, Refusal> {
-        let results = self.results(caller, id)?;
-        let group = Some(results.group.clone());
-        Ok(self
-            .signed(Download::Results, json!(results), group, caller)
-            .await)
-    }
+/// Chooses the group account that signs a download.
+pub(crate) struct DownloadSigner {
+    chain: Arc<ChainReader>,
+    accounts: Arc<GroupAccounts>,
+    store: Arc<EventStore>,
+}
 
-    /// All events of an aggregate, signed.
-    ///
-    /// # Errors
-    /// The caller may not read the aggregate.
-    pub async fn signed_trail(&self, caller: &Caller, id: Uuid) -> Result<Value, Refusal> {
-        self.aggregate(caller, id)?;
-        let trail = json!(self.trails(caller, &[id]).await?);
-        Ok(self.signed(Download::Trail, trail, None, caller).await)
+impl DownloadSigner {
+    pub fn new(
+        chain: &Arc<ChainReader>,
+        accounts: &Arc<GroupAccounts>,
+        store: &Arc<EventStore>,
+    ) -> Self {
+        Self {
+            chain: Arc::clone(chain),
+            accounts: Arc::clone(accounts),
+            store: Arc::clone(store),
+        }
     }
 
     /// Signs for the first group that this server can sign for: the preferred one, the caller's, or another cooperative's.
     /// If there is none, the file stays unsigned, and members can still read it.
-    async fn signed(
+    pub async fn sign(
         &self,
         kind: Download,
         mut file: Value,
         preferred: Option<String>,
         caller: &Caller,
     ) -> Value {
-        let groups: Vec<String> = self.read(|state| {
+        let groups: Vec<String> = self.store.read(|state| {
             let all = state.cooperatives().map(|(id, _)| id);
             let groups = caller.cooperative().into_iter().chain(all);
             let groups = groups.filter_map(|id| state.group_of(id).map(str::to_owned));
             preferred.into_iter().chain(groups).collect()
         });
-        let (model, chain_id) = (self.model(), self.client.chain_id());
+        let (model, chain_id) = (self.chain.model(), self.chain.chain_id());
         for address in &groups {
-            if let Some((group, signer)) = model.group(address).zip(self.relayer.signer(address))
+            if let Some((group, signer)) = model.group(address).zip(self.accounts.signer(address))
                 && kind
                     .sign(&mut file, chain_id, group, &*signer)
                     .await

@@ -1,49 +1,46 @@
-//! A server of the commons, for one cooperative or many. [`Hub`] is its one door: pages, REST, GraphQL and gRPC all go through it.
+//! The commons server, for one cooperative or many. The web app, REST, GraphQL and gRPC all use it through [`Hub`].
 //!
 //! ```text
-//! members ─► commands ─┐                ┌─► feeds ─► other servers
-//! the chain ─► clerk ──┼─► book ─► log ─┼─► projections
-//! other servers ───────┘                └─► topics
+//! members ───► commands ───┐                ┌─► federation ─► peers
+//! the chain ─► reconciler ─┼─► event store ─┼─► projections
+//! peers ─────► federation ─┘                └─► topics
 //! ```
+//!
+//! `Hub` only wires the components together and delegates to them. Each component owns its state, and its constructor lists
+//! the collaborators that it needs.
 
 mod audit;
-mod bars;
 mod blocking;
-mod book;
-mod bulk;
 mod chain;
-mod checkpoint;
-mod clerk;
 mod commands;
-mod cost;
 mod database;
-mod decisions;
+mod disputes;
 mod downloads;
+mod event_store;
 mod federation;
 mod governance;
-mod governance_events;
+mod hash;
 mod hub;
 mod identity;
-mod index;
-mod keys;
-mod log;
-mod members;
 mod metrics;
+mod permissions;
 mod projections;
 mod queries;
-mod readiness;
+mod reconciler;
+mod relayer;
 mod reports;
-mod strays;
+mod settings;
+mod time;
 
 pub use audit::{RefusalQuery, Refused};
-pub use checkpoint::{Checkpoint, Verified, VerifyError, verify};
 pub use database::{DatabaseError, migrate};
 pub use downloads::{Download, DownloadSignature};
+pub use event_store::{Checkpoint, Entry, Verified, VerifyError, verify};
 pub use federation::{Feed, FeedEntry, FeedRequest, is_loopback};
 pub use folkmoot_journal::Location;
-pub use governance::proposal_id;
-pub use hub::{Hub, OpenError, Relayer, Settings};
-pub use identity::{Claims, Provider, ProviderOptions};
-pub use log::Entry;
+pub use governance::{cited, proposal_id};
+pub use hub::{Hub, OpenError};
+pub use identity::Claims;
 pub use metrics::Metrics;
-pub use strays::cited;
+pub use relayer::Relayer;
+pub use settings::{Provider, ProviderOptions, Settings};

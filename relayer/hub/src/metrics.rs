@@ -1,4 +1,4 @@
-//! The figures of the commons.
+//! Prometheus metrics for the commons.
 
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
@@ -6,25 +6,26 @@ use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::metrics::histogram::{Histogram, exponential_buckets};
 use prometheus_client::registry::{Metric, Registry};
 
-type By<M> = Family<[(&'static str, String); 1], M>;
+/// A metric family with one label.
+pub(crate) type Labelled<M> = Family<[(&'static str, String); 1], M>;
 
-/// What `/metrics` tells under `folkmoot_commons_`.
+/// The metrics that `/metrics` exports with the prefix `folkmoot_commons_`.
 pub struct Metrics {
-    /// How often the database was asked.
+    /// The number of database accesses.
     pub database_uses: Counter,
     /// Events that a broker has not acknowledged.
     pub topic_lag: Gauge,
-    /// HTTP answers, by `status`.
-    pub responses: By<Counter>,
-    /// How long HTTP answers took, in seconds.
+    /// HTTP responses, by `status`.
+    pub responses: Labelled<Counter>,
+    /// HTTP response times, in seconds.
     pub answering: Histogram,
     pub(crate) deciding: Histogram,
     pub(crate) events: Gauge,
     pub(crate) projection_lag: Gauge,
     pub(crate) disputes_open: Gauge,
     pub(crate) oldest_motion: Gauge,
-    pub(crate) peer_up: By<Gauge>,
-    pub(crate) refusals: By<Counter>,
+    pub(crate) peer_up: Labelled<Gauge>,
+    pub(crate) refusals: Labelled<Counter>,
     registry: Registry,
 }
 
@@ -71,10 +72,10 @@ impl Metrics {
         }
     }
 
-    /// In the OpenMetrics text format, without the line that ends it.
+    /// Encodes the metrics as OpenMetrics text, without the final `# EOF` line.
     ///
     /// # Errors
-    /// A figure can't be written.
+    /// A metric can't be encoded.
     pub fn text(&self) -> Result<String, std::fmt::Error> {
         let mut text = String::new();
         prometheus_client::encoding::text::encode_registry(&mut text, &self.registry)?;

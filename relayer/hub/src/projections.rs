@@ -1,93 +1,132 @@
-//! The tables of the ICN document, for reports in SQL. The server itself reads none of them.
+//! Maintains the SQL tables that operators use for reports. The server itself never reads them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use folkmoot_chain::clock::Clock;
+use folkmoot_commons::wire::Vote;
 use folkmoot_commons::{Aggregate, Body, Event, Fact, Kind, Refusal, Status, ValueFlows};
 use folkmoot_journal::Proposal;
+use prometheus_client::metrics::gauge::Gauge;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
+use tokio::sync::Mutex;
 use uuid::Uuid;
 
-use crate::bulk::Bulk;
-use crate::database::{DatabaseError, Service, Type, readers};
-use crate::{Entry, Hub, proposal_id};
+use crate::chain::ChainReader;
+use crate::database::{BulkInsert, ColumnType, DatabaseError, Service, readers};
+use crate::event_store::{Entry, EventStore};
+use crate::governance::{Proposals, proposal_id};
+use crate::identity::Members;
+use crate::metrics::Metrics;
 
 const BOOKMARK: &str = "projections";
-/// How long a page waits at most for the writer to have nothing to do.
-const GIVING_WAY: Duration = Duration::from_secs(1);
-const ECONOMIC_EVENTS: [(&str, Type); 10] = [
-    ("id", Type::Uuid),
-    ("event_type", Type::Text),
-    ("aggregate_id", Type::Uuid),
-    ("initiator_id", Type::Uuid),
-    ("participants", Type::Json),
-    ("event_data", Type::Json),
-    ("governance_status", Type::Text),
-    ("governance_metadata", Type::Json),
-    ("created_at", Type::Timestamp),
-    ("readers", Type::Text),
+/// The longest that projecting a page waits for the writer to become idle.
+const MAX_YIELD: Duration = Duration::from_secs(1);
+const ECONOMIC_EVENTS: [(&str, ColumnType); 10] = [
+    ("id", ColumnType::Uuid),
+    ("event_type", ColumnType::Text),
+    ("aggregate_id", ColumnType::Uuid),
+    ("initiator_id", ColumnType::Uuid),
+    ("participants", ColumnType::Json),
+    ("event_data", ColumnType::Json),
+    ("governance_status", ColumnType::Text),
+    ("governance_metadata", ColumnType::Json),
+    ("created_at", ColumnType::Timestamp),
+    ("readers", ColumnType::Text),
 ];
 
-/// What the tables have.
+/// How far the tables are up to date.
 #[derive(Default)]
-pub(crate) struct Projected {
+struct Progress {
     position: Option<u64>,
-    /// Whether what was erased is gone from the disk too. After a start nobody knows.
+    /// Whether erased data is gone from the disk too. This is unknown at startup, so it starts as false.
     is_scrubbed: bool,
-    /// The chain's height, the journal's position and the number of cooperatives.
+    /// The block height, journal position and number of cooperatives that `proposals` reflects.
     moment: (u64, u64, usize),
     proposals: BTreeMap<Uuid, Arc<Proposal>>,
 }
 
-impl Hub {
+pub(crate) struct Projector {
+    progress: Mutex<Progress>,
+    events: Gauge,
+    projection_lag: Gauge,
+    chain: Arc<ChainReader>,
+    store: Arc<EventStore>,
+    proposals: Arc<Proposals>,
+    members: Arc<Members>,
+    clock: Arc<dyn Clock>,
+}
+
+impl Projector {
+    pub fn new(
+        metrics: &Metrics,
+        chain: &Arc<ChainReader>,
+        store: &Arc<EventStore>,
+        proposals: &Arc<Proposals>,
+        members: &Arc<Members>,
+        clock: &Arc<dyn Clock>,
+    ) -> Self {
+        Self {
+            progress: Mutex::default(),
+            events: metrics.events.clone(),
+            projection_lag: metrics.projection_lag.clone(),
+            chain: Arc::clone(chain),
+            store: Arc::clone(store),
+            proposals: Arc::clone(proposals),
+            members: Arc::clone(members),
+            clock: Arc::clone(clock),
+        }
+    }
+
     /// Brings the tables up to date.
-    pub(crate) async fn project(&self) -> Result<(), Refusal> {
-        let (mut done, end) = (self.projected.lock().await, self.position());
-        let mut position = match done.position {
+    pub async fn project(&self) -> Result<(), Refusal> {
+        let (mut progress, end) = (self.progress.lock().await, self.store.position());
+        let mut position = match progress.position {
             Some(position) => position,
-            None => self.database.bookmark(BOOKMARK).await?,
+            None => self.store.database().bookmark(BOOKMARK).await?,
         };
-        self.metrics.events.set(end.cast_signed());
+        self.events.set(end.cast_signed());
         loop {
-            done.position = Some(position);
-            self.metrics
-                .projection_lag
-                .set(self.position().saturating_sub(position).cast_signed());
+            progress.position = Some(position);
+            self.projection_lag
+                .set(self.store.position().saturating_sub(position).cast_signed());
             if position >= end {
-                done.is_scrubbed = done.is_scrubbed || self.database.scrub().await?;
-                return Ok(self.project_proposals(&mut done).await?);
+                progress.is_scrubbed =
+                    progress.is_scrubbed || self.store.database().scrub().await?;
+                return Ok(self.project_proposals(&mut progress).await?);
             }
-            // members wait for their commands, and nobody for these tables
+            // Yield to the writer, because members wait for their commands and nobody waits for these tables.
             tokio::select! {
-                () = self.book.idle() => {}
-                () = self.clock.sleep(GIVING_WAY) => {}
+                () = self.store.idle() => {}
+                () = self.clock.sleep(MAX_YIELD) => {}
             }
-            position = self.project_page(&mut done, position, end).await?;
+            position = self.project_page(&mut progress, position, end).await?;
         }
     }
 
     async fn project_page(
         &self,
-        done: &mut Projected,
+        progress: &mut Progress,
         after: u64,
         end: u64,
     ) -> Result<u64, Refusal> {
-        // no further than the state has come
+        // Don't run ahead of the in-memory state.
         let page: Vec<_> = self
-            .database
+            .store
+            .log()
             .page(after)
             .await?
             .into_iter()
             .filter(|entry| entry.position <= end)
             .collect();
         let last = page.last().ok_or(DatabaseError::Shortened(end))?.position;
-        let mut events = Bulk::replacing("economic_events", ECONOMIC_EVENTS);
+        let mut events = BulkInsert::replacing("economic_events", ECONOMIC_EVENTS);
         let mut touched = BTreeSet::new();
         for entry in page {
             let event = entry.event()?;
-            done.is_scrubbed &= !matches!(event.fact, Fact::MemberErased(_));
+            progress.is_scrubbed &= !matches!(event.fact, Fact::MemberErased(_));
             touched.insert(event.aggregate_id);
             add_economic(&mut events, &entry, &event)?;
         }
@@ -97,7 +136,7 @@ impl Hub {
                 Kind::Cooperative | Kind::Member | Kind::Resource
             )
         };
-        let touched: Vec<Aggregate> = self.read(|state| {
+        let touched: Vec<Aggregate> = self.store.read(|state| {
             touched
                 .iter()
                 .filter_map(|id| state.get(*id))
@@ -105,7 +144,7 @@ impl Hub {
                 .cloned()
                 .collect()
         });
-        // by name, cooperatives come before what refers to them
+        // Tables are written in name order, which puts cooperatives before the rows that refer to them.
         let mut tables: BTreeMap<&'static str, Vec<Value>> = BTreeMap::new();
         for one in touched
             .iter()
@@ -119,18 +158,19 @@ impl Hub {
             "bookmarks",
             vec![json!({ "id": BOOKMARK, "body": last.to_string() })],
         );
-        let mut writing = self.database.write(Service::Projections).await?;
+        let database = self.store.database();
+        let mut transaction = database.begin_write(Service::Projections).await?;
         for (table, rows) in tables {
-            writing.upsert(table, &rows).await?;
+            transaction.upsert(table, &rows).await?;
         }
-        writing.insert(events).await?;
+        transaction.insert(events).await?;
         for one in touched
             .iter()
             .filter(|one| one.head.status == Status::Withdrawn)
         {
-            writing.delete("shared_resources", one.head.id).await?;
+            transaction.delete("shared_resources", one.head.id).await?;
         }
-        writing.commit().await?;
+        transaction.commit().await?;
         Ok(last)
     }
 
@@ -145,7 +185,7 @@ impl Hub {
                 ),
             ),
             Body::Member(member) => {
-                let personal = self.opened(one).await?;
+                let personal = self.members.decrypt_profile(one).await?;
                 (
                     "members",
                     json!({ "member_id": head.title, "home_cooperative_id": head.home, "email": personal.email, "roles": member.roles, "skills": personal.skills }),
@@ -167,22 +207,22 @@ impl Hub {
         Ok(Some((table, row)))
     }
 
-    /// From the journal, which shares a proposal between its models until that changes.
-    async fn project_proposals(&self, done: &mut Projected) -> Result<(), DatabaseError> {
-        let model = self.model();
+    /// Updates the proposals and votes. The journal keeps the same `Arc` for a proposal until it changes.
+    async fn project_proposals(&self, progress: &mut Progress) -> Result<(), DatabaseError> {
+        let model = self.chain.model();
         let moment = (
             model.now.height.0,
             model.position,
-            self.read(|state| state.cooperatives().count()),
+            self.store.read(|state| state.cooperatives().count()),
         );
-        if moment == done.moment {
+        if moment == progress.moment {
             return Ok(());
         }
         let (mut all, mut proposals, mut votes) = (BTreeMap::new(), Vec::new(), Vec::new());
-        // a new cooperative gives ids to voters who had none
-        let is_kept = |id: &Uuid, one: &Arc<Proposal>| {
-            moment.2 == done.moment.2
-                && done
+        // A new cooperative gives its voters ids, so all rows must be rewritten.
+        let is_unchanged = |id: &Uuid, one: &Arc<Proposal>| {
+            moment.2 == progress.moment.2
+                && progress
                     .proposals
                     .get(id)
                     .is_some_and(|kept| Arc::ptr_eq(kept, one))
@@ -190,56 +230,57 @@ impl Hub {
         for group in model
             .groups
             .values()
-            .filter(|group| self.is_of_the_network(group.address()))
+            .filter(|group| self.chain.is_in_network(group.address()))
         {
             for (number, one) in &group.state.proposals {
                 let id = proposal_id(group.address(), number.0);
                 all.insert(id, Arc::clone(one));
-                if is_kept(&id, one) {
+                if is_unchanged(&id, one) {
                     continue;
                 }
-                let results = self.results_of(group, one);
+                let results = self.proposals.results_of(group, one);
                 let mut row = columns(
                     &results,
                     "id title description initiator_id related_event_id voting_rules status deadline created_at",
                 );
                 (row["stakeholders"], row["readers"]) = (
-                    json!(self.cooperative_of(group.address()).as_slice()),
+                    json!(self.store.cooperative_of(group.address()).as_slice()),
                     json!("*"),
                 );
                 proposals.push(row);
-                votes.extend(results.votes.iter().map(|vote| {
-                    let mut row = columns(vote, "voter_id vote_type reasoning vote_weight cast_at");
-                    (row["id"], row["proposal_id"], row["readers"]) = (
-                        json!(Uuid::new_v5(&id, &vote.seat.to_be_bytes())),
-                        json!(id),
-                        json!("*"),
-                    );
-                    row
-                }));
+                votes.extend(results.votes.iter().map(|vote| vote_row(id, vote)));
             }
         }
         let stale: BTreeSet<Uuid> = all
             .keys()
-            .chain(done.proposals.keys())
+            .chain(progress.proposals.keys())
             .copied()
-            .filter(|id| !all.get(id).is_some_and(|one| is_kept(id, one)))
+            .filter(|id| !all.get(id).is_some_and(|one| is_unchanged(id, one)))
             .collect();
         if !stale.is_empty() {
-            let mut writing = self.database.write(Service::Projections).await?;
+            let database = self.store.database();
+            let mut transaction = database.begin_write(Service::Projections).await?;
             for id in stale {
-                writing.delete("proposals", id).await?;
+                transaction.delete("proposals", id).await?;
             }
-            writing.upsert("proposals", &proposals).await?;
-            writing.upsert("votes", &votes).await?;
-            writing.commit().await?;
+            transaction.upsert("proposals", &proposals).await?;
+            transaction.upsert("votes", &votes).await?;
+            transaction.commit().await?;
         }
-        (done.moment, done.proposals) = (moment, all);
+        (progress.moment, progress.proposals) = (moment, all);
         Ok(())
     }
 }
 
-/// The fields of these names.
+fn vote_row(proposal: Uuid, vote: &Vote) -> Value {
+    let mut row = columns(vote, "voter_id vote_type reasoning vote_weight cast_at");
+    row["id"] = json!(Uuid::new_v5(&proposal, &vote.seat.to_be_bytes()));
+    row["proposal_id"] = json!(proposal);
+    row["readers"] = json!("*");
+    row
+}
+
+/// Selects the fields named in a space-separated list.
 fn columns(of: &impl serde::Serialize, names: &str) -> Value {
     let mut all = json!(of);
     names
@@ -248,8 +289,12 @@ fn columns(of: &impl serde::Serialize, names: &str) -> Value {
         .collect()
 }
 
-/// Adds an event's row, unless it is about an agent or a resource. Its JSON is copied from the log as it stands.
-fn add_economic(rows: &mut Bulk<10>, entry: &Entry, event: &Event) -> Result<(), DatabaseError> {
+/// Adds an event's row, unless it is about an agent or a resource. Its JSON is copied from the log verbatim.
+fn add_economic(
+    rows: &mut BulkInsert<10>,
+    entry: &Entry,
+    event: &Event,
+) -> Result<(), DatabaseError> {
     #[derive(serde::Deserialize)]
     struct Parts<'a> {
         timestamp: &'a str,

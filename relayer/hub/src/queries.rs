@@ -1,4 +1,4 @@
-//! What a caller may read.
+//! Reads aggregates and events on behalf of a caller.
 
 use std::sync::Arc;
 
@@ -6,47 +6,39 @@ use folkmoot_commons::wire::{
     AggregateQuery, Aggregates, EventQuery, Events, GovernanceEvent, Logged, page_size,
 };
 use folkmoot_commons::{
-    Aggregate, Caller, Fact, Found, Period, Permission, Refusal, Rule, Search, Status, ensure,
+    Caller, Fact, Found, Period, Permission, Refusal, Rule, Search, Status, ensure,
 };
-use futures::Stream;
 use uuid::Uuid;
 
-use crate::Hub;
 use crate::blocking::offload;
-use crate::log::{Entry, PAGE};
+use crate::chain::ChainReader;
+use crate::event_store::{Entry, EventStore};
+use crate::permissions::scope;
 
-/// Events of the trails that are asked for at once.
-const MAX_TRAILS: usize = 10_000;
+/// The most events that one request for audit trails may return.
+const MAX_TRAIL_EVENTS: usize = 10_000;
 
-/// The cooperative in which a caller has a permission; none where they have it in all.
-pub(crate) fn scope(caller: &Caller, permission: Permission) -> Result<Option<Uuid>, Refusal> {
-    caller.needs(permission)?;
-    match caller.may_everywhere(permission) {
-        true => Ok(None),
-        false => Ok(Some(caller.acting()?.cooperative)),
-    }
+pub(crate) struct Queries {
+    chain: Arc<ChainReader>,
+    store: Arc<EventStore>,
 }
 
-impl Hub {
-    /// One aggregate.
-    ///
-    /// # Errors
-    /// There is none that the caller may read.
-    pub fn aggregate(&self, caller: &Caller, id: Uuid) -> Result<Aggregate, Refusal> {
-        self.read(|state| caller.find(state, id).cloned())
+impl Queries {
+    pub fn new(chain: &Arc<ChainReader>, store: &Arc<EventStore>) -> Self {
+        Self {
+            chain: Arc::clone(chain),
+            store: Arc::clone(store),
+        }
     }
 
-    /// A page of aggregates.
-    ///
-    /// # Errors
-    /// The caller may not read.
+    /// Returns a page of the aggregates of one kind that the caller may read.
     pub fn aggregates(
         &self,
         caller: &Caller,
         query: &AggregateQuery,
     ) -> Result<Aggregates, Refusal> {
         caller.needs(Permission::Read)?;
-        self.read(|state| {
+        self.store.read(|state| {
             if let Some(after) = query.after {
                 ensure!(
                     (state.get(after))
@@ -66,44 +58,43 @@ impl Hub {
         })
     }
 
-    /// Finds resources among those of the cooperatives that are in the network. Writes go on during the search.
-    ///
-    /// # Errors
-    /// The caller may not read, or the search is out of bounds.
+    /// Searches the resources of the network's current cooperatives. Writes continue during the search.
     pub fn search(&self, caller: &Caller, search: &Search) -> Result<Found, Refusal> {
-        let scan = self.read(|state| search.prepare(state, caller, &self.departed(state)))?;
+        let scan = self
+            .store
+            .read(|state| search.prepare(state, caller, &self.chain.departed(state)))?;
         let scan = match search.free_from {
-            Some(_) => scan.as_of(self.now()?),
+            Some(_) => scan.as_of(self.chain.now()?),
             None => scan,
         };
         let matches = offload(|| scan.run())?;
-        Ok(self.read(|state| matches.found(state)))
+        Ok(self.store.read(|state| matches.found(state)))
     }
 
-    /// When the caller's cooperative can book a resource within a time, as far as this server knows.
-    ///
-    /// # Errors
-    /// There is no such resource, or the time is out of bounds.
+    /// Returns the periods within `time` in which the caller's cooperative can book a resource, as far as this server
+    /// knows.
     pub fn availability(
         &self,
         caller: &Caller,
         id: Uuid,
         time: Period,
     ) -> Result<Vec<Period>, Refusal> {
-        let found = self.aggregate(caller, id)?;
+        let found = self.store.aggregate(caller, id)?;
         let resource = found
             .resource()
             .ok_or_else(|| Rule::Unknown.because(format!("there is no resource {id}")))?;
-        let time = time.check()?.bookable_part(self.now()?);
+        let time = time.check()?.bookable_part(self.chain.now()?);
         let Some(time) = time.filter(|_| found.head.status == Status::Active) else {
             return Ok(Vec::new());
         };
-        let taken: Vec<_> =
-            self.read(|state| state.unavailable(id, caller.cooperative()).collect());
+        let taken: Vec<_> = self
+            .store
+            .read(|state| state.unavailable(id, caller.cooperative()).collect());
         Ok(resource.free(time, taken))
     }
 
-    async fn entries(
+    /// Returns up to `limit` unparsed events that the caller may read.
+    pub async fn entries(
         &self,
         caller: &Caller,
         query: &EventQuery,
@@ -119,7 +110,8 @@ impl Hub {
             );
         }
         Ok(self
-            .database
+            .store
+            .log()
             .entries(
                 scope(caller, Permission::Read)?,
                 query,
@@ -129,10 +121,7 @@ impl Hub {
             .await?)
     }
 
-    /// A page of events.
-    ///
-    /// # Errors
-    /// The caller may not read, or there is no such type.
+    /// Returns a page of the events that the caller may read.
     pub async fn events(&self, caller: &Caller, query: &EventQuery) -> Result<Events, Refusal> {
         let limit = page_size(query.limit);
         let mut found = self.entries(caller, query, limit + 1).await?.into_iter();
@@ -147,10 +136,7 @@ impl Hub {
         })
     }
 
-    /// All events of some aggregates, in one question to the database.
-    ///
-    /// # Errors
-    /// The caller may not read, or they are too many.
+    /// Returns all events of the aggregates, using one database query.
     pub async fn trails(
         &self,
         caller: &Caller,
@@ -160,117 +146,23 @@ impl Hub {
             return Ok(Vec::new());
         }
         let found = self
-            .database
+            .store
+            .log()
             .entries(
                 scope(caller, Permission::Read)?,
                 &EventQuery::default(),
                 aggregates,
-                MAX_TRAILS + 1,
+                MAX_TRAIL_EVENTS + 1,
             )
             .await?;
         ensure!(
-            found.len() <= MAX_TRAILS,
+            found.len() <= MAX_TRAIL_EVENTS,
             Invalid,
-            "the trails have more than {MAX_TRAILS} events; ask for them page by page"
+            "the trails have more than {MAX_TRAIL_EVENTS} events; ask for them page by page"
         );
         Ok(found
             .into_iter()
             .map(Entry::logged)
             .collect::<Result<_, _>>()?)
-    }
-
-    /// Events, a page at a time; if it `follows`, those to come as well. The token is checked anew for each page, so the stream
-    /// ends with it. If the query selects governance events, each entry's body is a [`GovernanceEvent`].
-    pub fn stream(
-        self: Arc<Self>,
-        token: String,
-        query: EventQuery,
-        follows: bool,
-    ) -> impl Stream<Item = Result<Vec<Entry>, Refusal>> {
-        futures::stream::try_unfold(
-            (self, token, query),
-            move |(hub, token, mut query)| async move {
-                loop {
-                    let caller = hub.authenticate(&token).await?;
-                    let (page, has_more) = hub.next_page(&caller, &mut query).await?;
-                    if !page.is_empty() {
-                        return Ok(Some((page, (hub, token, query))));
-                    }
-                    if !(has_more || follows && hub.wait_for_more(&query).await) {
-                        return Ok(None);
-                    }
-                }
-            },
-        )
-    }
-
-    /// Reads a page of a stream, and moves `query.after` past it. Also returns whether more remains to be searched.
-    async fn next_page(
-        &self,
-        caller: &Caller,
-        query: &mut EventQuery,
-    ) -> Result<(Vec<Entry>, bool), Refusal> {
-        let (end, (page, next)) = if GovernanceEvent::is_selected_by(query.event_type.as_deref()) {
-            (
-                self.journal_position(),
-                self.governance_entries(caller, query).await?,
-            )
-        } else {
-            let (end, page) = (self.position(), self.entries(caller, query, PAGE).await?);
-            let next = page.last().map(|last| last.position);
-            (end, (page, next))
-        };
-        let last = page.last().map(|last| last.position);
-        query.after = next.or(query.after.max(last).max(Some(end)));
-        Ok((page, next.is_some()))
-    }
-
-    /// Waits for an event after `query.after`. Returns false if the server has stopped.
-    async fn wait_for_more(&self, query: &EventQuery) -> bool {
-        let after = query.after.unwrap_or(0);
-        if GovernanceEvent::is_selected_by(query.event_type.as_deref()) {
-            let mut models = self.model.clone();
-            models
-                .wait_for(|model| model.position > after)
-                .await
-                .is_ok()
-        } else {
-            let mut tips = self.book.tip.clone();
-            tips.wait_for(|tip| tip.position > after).await.is_ok()
-        }
-    }
-
-    /// The number of events in the log.
-    pub fn position(&self) -> u64 {
-        self.book.tip.borrow().position
-    }
-
-    /// The same for the journal.
-    pub fn journal_position(&self) -> u64 {
-        self.model().position
-    }
-
-    /// The next page of the whole log, for a part of the server that works for all cooperatives.
-    ///
-    /// # Errors
-    /// The database is gone.
-    pub async fn log_after(&self, position: u64) -> Result<Vec<Entry>, Refusal> {
-        Ok(self.database.page(position).await?)
-    }
-
-    /// How far such a part has come.
-    ///
-    /// # Errors
-    /// The database is gone.
-    pub async fn bookmark(&self, name: &str) -> Result<u64, Refusal> {
-        Ok(self.database.bookmark(name).await?)
-    }
-
-    /// Notes that.
-    ///
-    /// # Errors
-    /// The database is gone.
-    pub async fn set_bookmark(&self, name: &str, position: u64) -> Result<(), Refusal> {
-        Ok(self.database.set_bookmark(name, position).await?)
     }
 }

@@ -1,40 +1,56 @@
 //! Running totals of the log, so that no report reads an event twice.
 
 use std::collections::HashMap;
+use std::sync::Arc;
 
 use folkmoot_commons::wire::EventQuery;
 use folkmoot_commons::{Caller, Permission, Refusal, Report};
+use tokio::sync::Mutex;
 use uuid::Uuid;
 
-use crate::Hub;
 use crate::blocking::offload;
-use crate::log::{Entry, PAGE};
-use crate::queries::scope;
+use crate::event_store::{Entry, EventStore, PAGE_SIZE};
+use crate::permissions::scope;
 
-/// By the cooperative that reads, or `None` for the whole log: the totals, and the position that they reach.
-pub(crate) type Reports = HashMap<Option<Uuid>, (Report, u64)>;
+/// The totals and the position that they reach, keyed by the reading cooperative or `None` for the whole log.
+type Totals = HashMap<Option<Uuid>, (Report, u64)>;
 
-impl Hub {
-    /// The totals of all events that the caller may read. Only the first report after a start reads the whole log.
+pub(crate) struct Reports {
+    store: Arc<EventStore>,
+    totals: Mutex<Totals>,
+}
+
+impl Reports {
+    pub fn new(store: &Arc<EventStore>) -> Self {
+        Self {
+            store: Arc::clone(store),
+            totals: Mutex::default(),
+        }
+    }
+
+    /// Returns the totals of all events that the caller may read.
     ///
-    /// # Errors
-    /// The caller may not read.
+    /// Only the first report after startup reads the whole log.
     pub async fn report(&self, caller: &Caller) -> Result<Report, Refusal> {
         let reader = scope(caller, Permission::Read)?;
         loop {
-            // locked for one page at a time, so that other cooperatives' reports take turns
-            let mut reports = self.reports.lock().await;
-            let (report, position) = reports.entry(reader).or_default();
-            let end = self.position();
+            // Lock for one page at a time, so that cooperatives' reports take turns.
+            let mut totals = self.totals.lock().await;
+            let (report, position) = totals.entry(reader).or_default();
+            let end = self.store.position();
             let query = EventQuery {
                 after: Some(*position),
                 ..EventQuery::default()
             };
-            let page = self.database.entries(reader, &query, &[], PAGE).await?;
+            let page = self
+                .store
+                .log()
+                .entries(reader, &query, &[], PAGE_SIZE)
+                .await?;
             let events: Result<Vec<_>, _> = offload(|| page.iter().map(Entry::event).collect());
             events?.iter().for_each(|event| report.add(event));
             *position = page.last().map_or(*position, |last| last.position);
-            if page.len() < PAGE {
+            if page.len() < PAGE_SIZE {
                 *position = end.max(*position);
                 return Ok(report.clone());
             }

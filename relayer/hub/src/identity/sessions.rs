@@ -1,4 +1,4 @@
-//! Short access tokens, and refresh tokens that are good once. Their key is never stored: a restart signs everybody out.
+//! Short-lived access tokens and single-use refresh tokens. The signing key is never stored, so a restart signs everyone out.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -10,24 +10,22 @@ use ring::hmac;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-/// Seconds for which an access token is good.
-pub(super) const ACCESS: u64 = 600;
-/// Seconds for which a refresh token is.
-const REFRESH: u64 = 3_600;
-/// Sessions of one wallet. A script may sign in for each command.
+pub(super) const ACCESS_TOKEN_SECS: u64 = 600;
+const REFRESH_TOKEN_SECS: u64 = 3_600;
+/// The most sessions for one wallet. It is high because a script may sign in for each command.
 const MAX_SESSIONS: usize = 5_000;
 
-pub(crate) struct Sessions {
+pub(super) struct Sessions {
     secret: [u8; 32],
     nonces: hmac::Key,
-    /// By the nonce that began them.
+    /// Keyed by the nonce of the challenge that started the session.
     all: Mutex<HashMap<String, Session>>,
 }
 
 struct Session {
     wallet: String,
     cooperative: Option<Uuid>,
-    /// Of its one good refresh token; none once it has ended.
+    /// The generation of the only valid refresh token. `None` once the session is revoked.
     generation: Option<u64>,
     until: u64,
 }
@@ -37,11 +35,11 @@ struct Claims {
     sub: String,
     sid: String,
     exp: u64,
-    /// Only a refresh token has one.
+    /// Set only in refresh tokens.
     generation: Option<u64>,
 }
 
-fn over() -> Refusal {
+fn invalid_token() -> Refusal {
     Rule::SignedOut.because("the token has expired, or is not this server's; sign in again")
 }
 
@@ -58,18 +56,18 @@ impl Sessions {
         self.all.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The time, some randomness, and this server's mark on both.
+    /// Creates a nonce from the time, random bytes and an HMAC of both.
     pub fn nonce(&self, now: u64) -> String {
-        let said = [now.to_be_bytes(), rand::random()].concat();
-        hex::encode([&said, hmac::sign(&self.nonces, &said).as_ref()].concat())
+        let payload = [now.to_be_bytes(), rand::random()].concat();
+        hex::encode([&payload, hmac::sign(&self.nonces, &payload).as_ref()].concat())
     }
 
-    /// When one of its nonces was made.
+    /// Returns the time at which a nonce was created, if this server created it.
     pub fn issued(&self, nonce: &str) -> Option<u64> {
         let bytes = hex::decode(nonce).ok()?;
-        let (said, mark) = bytes.split_at_checked(16)?;
-        hmac::verify(&self.nonces, said, mark).ok()?;
-        said.first_chunk().copied().map(u64::from_be_bytes)
+        let (payload, tag) = bytes.split_at_checked(16)?;
+        hmac::verify(&self.nonces, payload, tag).ok()?;
+        payload.first_chunk().copied().map(u64::from_be_bytes)
     }
 
     pub fn begin(
@@ -108,8 +106,8 @@ impl Sessions {
         let session = all
             .get_mut(&claims.sid)
             .filter(|_| claims.generation.is_some())
-            .ok_or_else(over)?;
-        // two hold this token, and nobody knows which of them is the thief
+            .ok_or_else(invalid_token)?;
+        // A reused token has two holders, and we can't tell which is the thief, so revoke the session.
         session
             .generation
             .take_if(|generation| Some(*generation) != claims.generation);
@@ -121,23 +119,25 @@ impl Sessions {
         self.issue(&claims.sid, session, now)
     }
 
-    /// The wallet that a token was given to, whether or not its session goes on.
+    /// Returns the wallet that a token was issued to, even if its session was revoked.
     pub fn subject(&self, token: &str, now: u64) -> Result<String, Refusal> {
         Ok(self.claims(token, now)?.sub)
     }
 
-    /// The wallet and the cooperative of an access token.
+    /// Returns the wallet and the cooperative of a valid access token.
     pub fn holder(&self, token: &str, now: u64) -> Result<(String, Option<Uuid>), Refusal> {
         let (claims, all) = (self.claims(token, now)?, self.all());
         let session = all
             .get(&claims.sid)
             .filter(|session| session.generation.is_some() && claims.generation.is_none());
-        Ok((claims.sub, session.ok_or_else(over)?.cooperative))
+        Ok((claims.sub, session.ok_or_else(invalid_token)?.cooperative))
     }
 
     fn issue(&self, id: &str, session: &mut Session, now: u64) -> Result<Tokens, Refusal> {
-        (session.generation, session.until) =
-            (session.generation.map(|last| last + 1), now + REFRESH);
+        (session.generation, session.until) = (
+            session.generation.map(|last| last + 1),
+            now + REFRESH_TOKEN_SECS,
+        );
         let token = |exp, generation| {
             let claims = Claims {
                 sub: session.wallet.clone(),
@@ -153,15 +153,15 @@ impl Sessions {
             .map_err(|error| Rule::Unavailable.because(error))
         };
         Ok(Tokens {
-            access_token: token(now + ACCESS, None)?,
-            expires_in: ACCESS,
+            access_token: token(now + ACCESS_TOKEN_SECS, None)?,
+            expires_in: ACCESS_TOKEN_SECS,
             refresh_token: token(session.until, session.generation)?,
         })
     }
 
     fn claims(&self, token: &str, now: u64) -> Result<Claims, Refusal> {
         let mut validation = Validation::default();
-        // by the relayer's clock, below
+        // Expiry is checked below, against the relayer's clock.
         validation.validate_exp = false;
         let read = jsonwebtoken::decode::<Claims>(
             token,
@@ -171,6 +171,6 @@ impl Sessions {
         read.ok()
             .map(|read| read.claims)
             .filter(|claims| now < claims.exp)
-            .ok_or_else(over)
+            .ok_or_else(invalid_token)
     }
 }

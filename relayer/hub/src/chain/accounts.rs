@@ -1,0 +1,129 @@
+//! The group accounts that this server holds. They determine which cooperatives and members it works for.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use folkmoot_api::msg::LinkState;
+use folkmoot_api::wallet::Holder;
+use folkmoot_chain::Signer;
+use folkmoot_commons::{Command, Refusal, Rule, Seal, State, ensure};
+use uuid::Uuid;
+
+use super::reader::ChainReader;
+use crate::relayer::Relayer;
+
+/// Signs for groups, using the relayer's keys.
+pub(crate) struct GroupAccounts {
+    prefix: String,
+    chain: Arc<ChainReader>,
+    relayer: Arc<dyn Relayer>,
+}
+
+impl GroupAccounts {
+    pub fn new(prefix: &str, chain: &Arc<ChainReader>, relayer: &Arc<dyn Relayer>) -> Self {
+        Self {
+            prefix: prefix.to_owned(),
+            chain: Arc::clone(chain),
+            relayer: Arc::clone(relayer),
+        }
+    }
+
+    /// Returns the key of a group's account, if this server has it.
+    pub fn signer(&self, group: &str) -> Option<Arc<dyn Signer>> {
+        self.relayer.signer(group)
+    }
+
+    /// Returns true if this server writes for the cooperative.
+    pub fn serves(&self, state: &State, cooperative: Uuid) -> bool {
+        state
+            .group_of(cooperative)
+            .is_some_and(|group| self.signer(group).is_some())
+    }
+
+    /// Returns the origin of the server that must decide a command, or `None` if it is this one.
+    pub fn home_server(&self, state: &State, command: &Command) -> Result<Option<String>, Refusal> {
+        let home = command.home(state);
+        if state.get(home).is_none() || self.serves(state, home) {
+            return Ok(None);
+        }
+        let registration = &state.cooperative(home)?.registration;
+        Ok(Some(registration.arrangements.server.clone()))
+    }
+
+    /// Signs a text with a group's account.
+    pub async fn seal(&self, group: &str, text: &str) -> Result<Seal, Refusal> {
+        let (signer, model) = (self.signer(group), self.chain.model());
+        let (signer, known) = signer.zip(model.group(group)).ok_or_else(|| {
+            Rule::Forbidden.because(format!("this server has no account of group {group}"))
+        })?;
+        let signed = folkmoot_wallets::sign_adr036(&*signer, &self.prefix, text)
+            .await
+            .map_err(|error| Rule::Unavailable.because(error))?;
+        let (account, charter) = (signed.wallet.key().to_owned(), &known.state.about.charter);
+        ensure!(
+            charter.charter.group_accounts.contains(&account),
+            Forbidden,
+            "the charter of group {group} does not name this server's account {account}"
+        );
+        Ok(Seal {
+            group: group.to_owned(),
+            charter_version: charter.version,
+            account,
+            signature: signed.signature.to_base64(),
+            caveats: None,
+        })
+    }
+
+    /// Signs a text for each of the groups that this server can still sign for.
+    pub async fn seal_all(&self, groups: &BTreeSet<String>, text: &str) -> Vec<Seal> {
+        futures::future::join_all(groups.iter().map(|group| self.seal(group, text)))
+            .await
+            .into_iter()
+            .flatten()
+            .collect()
+    }
+
+    /// Returns the seat that a wallet controls by itself, in a group that this server signs for.
+    pub fn seat_of(&self, group: &str, wallet: &str) -> Option<u32> {
+        let model = self.chain.model();
+        let seat = model.group(group)?.state.seats.of(wallet)?;
+        (matches!(seat.holder, Holder::Keys { signatures: 1, .. }) && self.signer(group).is_some())
+            .then_some(seat.seat.0)
+    }
+
+    /// Returns the network's groups that this server signs for and in which the wallet controls a seat by itself.
+    pub fn groups_of(&self, wallet: &str) -> Vec<String> {
+        let model = self.chain.model();
+        let seats = model
+            .group(&self.chain.network)
+            .into_iter()
+            .flat_map(|network| network.state.seats.held());
+        let groups = seats.flat_map(|seat| seat.holder.keys());
+        groups
+            .filter(|group| self.seat_of(group, wallet).is_some())
+            .map(str::to_owned)
+            .collect()
+    }
+
+    /// Checks that the network's group has been read, and each member group that this server signs for.
+    pub fn check_ready(&self) -> Result<(), Refusal> {
+        let model = self.chain.model_with_network()?;
+        let network = model.group(&self.chain.network).into_iter();
+        let seats = network.flat_map(|network| network.state.seats.held());
+        let linked = seats.filter(|seat| seat.link == Some(LinkState::Linked));
+        for group in linked.flat_map(|seat| seat.holder.keys()) {
+            ensure!(
+                model.group(group).is_some() || self.signer(group).is_none(),
+                Unavailable,
+                "the commons have not read group {group} yet"
+            );
+        }
+        Ok(())
+    }
+
+    /// Waits until [`Self::check_ready`] passes or the journal stops.
+    pub async fn ready(&self) {
+        let mut models = self.chain.subscribe();
+        while self.check_ready().is_err() && models.changed().await.is_ok() {}
+    }
+}

@@ -1,0 +1,121 @@
+//! Transactions, and the row operations that run in them.
+
+use serde_json::{Map, Value};
+use sqlx::any::AnyArguments;
+use sqlx::pool::PoolConnection;
+use sqlx::query::Query;
+use sqlx::{Any, AssertSqlSafe};
+use uuid::Uuid;
+
+use super::bulk::BulkInsert;
+use super::error::DatabaseError;
+use super::sql::{insert_sizes, on_conflict, sqlite_values};
+
+/// A transaction. Dropping it uncommitted closes the connection, so that no state leaks to the next user.
+pub(crate) struct Transaction {
+    pub db: PoolConnection<Any>,
+    is_postgres: bool,
+    is_committed: bool,
+}
+
+impl Transaction {
+    pub(super) fn new(db: PoolConnection<Any>, is_postgres: bool) -> Self {
+        Self {
+            db,
+            is_postgres,
+            is_committed: false,
+        }
+    }
+
+    /// Inserts rows, replacing those with the same ids. Each row is an object whose keys are column names, which must
+    /// not come from input.
+    pub async fn upsert(
+        &mut self,
+        table: &'static str,
+        rows: &[Value],
+    ) -> Result<(), DatabaseError> {
+        let columns: Vec<_> = columns(rows).collect();
+        let (names, conflict) = (columns.join(", "), on_conflict(columns.iter().copied()));
+        if self.is_postgres && !rows.is_empty() {
+            // Going through JSON converts each value to its column's type.
+            let source = format!("json_populate_recordset(NULL::{table}, $1::json)");
+            let statement =
+                format!("INSERT INTO {table} ({names}) SELECT {names} FROM {source} {conflict}");
+            let query = sqlx::query(AssertSqlSafe(statement)).bind(serde_json::to_string(rows)?);
+            return Ok(query.execute(&mut *self.db).await.map(drop)?);
+        }
+        let mut cells = rows
+            .iter()
+            .filter_map(Value::as_object)
+            .flat_map(Map::values);
+        for count in insert_sizes(rows.len()) {
+            let statement = sqlite_values(table, &names, columns.len(), count, &conflict);
+            let values = cells.by_ref().take(count * columns.len());
+            let query = values.fold(sqlx::query(AssertSqlSafe(statement)), bind);
+            query.execute(&mut *self.db).await?;
+        }
+        Ok(())
+    }
+
+    /// Inserts rows in bulk.
+    pub async fn insert<const N: usize>(
+        &mut self,
+        rows: BulkInsert<N>,
+    ) -> Result<(), DatabaseError> {
+        for statement in rows.into_statements(self.is_postgres) {
+            statement.execute(&mut *self.db).await?;
+        }
+        Ok(())
+    }
+
+    /// Deletes a row of a read model.
+    pub async fn delete(&mut self, table: &'static str, id: Uuid) -> Result<(), DatabaseError> {
+        let cast = if self.is_postgres { "::uuid" } else { "" };
+        sqlx::query(AssertSqlSafe(format!(
+            "DELETE FROM {table} WHERE id = $1{cast}"
+        )))
+        .bind(id.to_string())
+        .execute(&mut *self.db)
+        .await?;
+        Ok(())
+    }
+
+    pub async fn commit(self) -> Result<(), DatabaseError> {
+        self.commit_with(sqlx::query("COMMIT")).await
+    }
+
+    /// Commits by running a statement that ends with `COMMIT`.
+    pub async fn commit_with(
+        mut self,
+        last: Query<'static, Any, AnyArguments>,
+    ) -> Result<(), DatabaseError> {
+        last.execute(&mut *self.db).await?;
+        self.is_committed = true;
+        Ok(())
+    }
+}
+
+impl Drop for Transaction {
+    fn drop(&mut self) {
+        if !self.is_committed {
+            self.db.close_on_drop();
+        }
+    }
+}
+
+/// Binds a JSON value. Arrays and objects are stored as JSON text.
+fn bind<'q>(query: Query<'q, Any, AnyArguments>, cell: &Value) -> Query<'q, Any, AnyArguments> {
+    match cell {
+        Value::String(text) => query.bind(text.as_str()),
+        _ if cell.is_null() || cell.is_i64() => query.bind(cell.as_i64()),
+        _ => query.bind(cell.to_string()),
+    }
+}
+
+fn columns(rows: &[Value]) -> impl Iterator<Item = &str> {
+    rows.first()
+        .and_then(Value::as_object)
+        .into_iter()
+        .flatten()
+        .map(|(name, _)| name.as_str())
+}

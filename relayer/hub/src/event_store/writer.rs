@@ -1,0 +1,441 @@
+//! The single writer of the event log, with group commit.
+//!
+//! Queued jobs are decided in order and committed in one transaction. Readers see their effects only after the commit. Under
+//! load, the next batch is decided while the previous one is being stored.
+
+use std::collections::{HashMap, HashSet};
+use std::sync::{Arc, RwLock, RwLockReadGuard};
+
+use chrono::{DateTime, Utc};
+use folkmoot_commons::{
+    Command, Decided, Event, Fact, Refusal, Rule, State, Undo, decide, ensure, replay,
+};
+use tokio::runtime::Handle;
+use tokio::sync::{mpsc, oneshot, watch};
+use tokio::task::spawn_blocking;
+use uuid::Uuid;
+
+use super::commit::{PreparedAppend, WarmConnection};
+use super::eligibility::Eligibility;
+use super::entry::{Entry, Tip};
+use super::limits::estimate_cost;
+use super::log::Log;
+use crate::blocking::{lock, offload_if};
+use crate::database::DatabaseError;
+
+/// The most jobs in one transaction.
+const MAX_BATCH_JOBS: usize = 256;
+/// The cost from which a batch is decided while the previous one is stored. Smaller batches wait and share a commit.
+const PIPELINE_COST: usize = 256;
+/// A batch takes no more jobs once it costs as much as this many commands, so that readers get the lock in between.
+const MAX_BATCH_COST: usize = 2_000;
+/// The cost from which a batch is decided off the runtime's workers.
+const OFFLOAD_COST: usize = 64;
+/// How many times a batch is attempted while other processes keep appending first.
+const MAX_ATTEMPTS: usize = 20;
+
+/// The source of one event.
+pub(super) enum Item {
+    /// A command, with the time and the eligibility checks under which to decide it.
+    Command(Command, DateTime<Utc>, Arc<Eligibility>),
+    /// An event that another server has written.
+    Replica(Event),
+}
+
+impl Item {
+    fn fact(&self) -> &Fact {
+        match self {
+            Self::Command(command, ..) => &command.fact,
+            Self::Replica(event) => &event.fact,
+        }
+    }
+
+    fn id(&self) -> Uuid {
+        match self {
+            Self::Command(command, ..) => command.event_id,
+            Self::Replica(event) => event.event_id,
+        }
+    }
+}
+
+type Outcome = Result<Vec<Event>, Refusal>;
+
+/// Items that are written atomically.
+struct Job {
+    items: Vec<Item>,
+    /// In units of one simple command.
+    cost: usize,
+    reply: oneshot::Sender<Outcome>,
+}
+
+/// A handle to the writer task and the state that it maintains.
+pub(super) struct Writer {
+    state: Arc<RwLock<State>>,
+    jobs: mpsc::Sender<Job>,
+    pub tip: watch::Receiver<Tip>,
+    is_busy: watch::Receiver<bool>,
+}
+
+impl Writer {
+    /// Loads the state from the snapshots and starts the writer task, which ends when the handle is dropped.
+    pub async fn open(log: Log) -> Result<Self, DatabaseError> {
+        let task = WriterTask {
+            log,
+            state: Arc::default(),
+            tip: watch::Sender::default(),
+            is_busy: watch::Sender::default(),
+        };
+        task.catch_up().await?;
+        let (jobs, queue) = mpsc::channel(MAX_BATCH_JOBS);
+        let handle = Self {
+            state: Arc::clone(&task.state),
+            jobs,
+            tip: task.tip.subscribe(),
+            is_busy: task.is_busy.subscribe(),
+        };
+        task.start(queue);
+        Ok(handle)
+    }
+
+    pub fn state(&self) -> RwLockReadGuard<'_, State> {
+        lock(|| self.state.try_read(), || self.state.read())
+    }
+
+    pub async fn write(&self, items: Vec<Item>) -> Outcome {
+        let cost = estimate_cost(&items.iter().map(Item::fact).collect::<Vec<_>>())?;
+        let (reply, response) = oneshot::channel();
+        drop(self.jobs.send(Job { items, cost, reply }).await);
+        response
+            .await
+            .unwrap_or_else(|_| Err(Rule::Unavailable.because("the server's writer has stopped")))
+    }
+
+    /// Waits until no command is queued or being written.
+    pub async fn idle(&self) {
+        drop(self.is_busy.clone().wait_for(|is_busy| !is_busy).await);
+    }
+
+    pub async fn stopped(&self) {
+        self.jobs.closed().await;
+    }
+}
+
+struct WriterTask {
+    log: Log,
+    state: Arc<RwLock<State>>,
+    tip: watch::Sender<Tip>,
+    is_busy: watch::Sender<bool>,
+}
+
+/// The result of deciding a batch. It is valid only if the log still ends where it did then.
+struct Plan {
+    outcomes: Vec<Outcome>,
+    /// The new events, each with its aggregate's index in the state.
+    new: Vec<(usize, Decided)>,
+    /// `None` if there are no new events, or once the commit has started.
+    statements: Option<PreparedAppend>,
+    /// The tip after the commit.
+    tip: Tip,
+    is_slow: bool,
+}
+
+/// Jobs taken from the queue, with their plan if they were decided ahead.
+#[derive(Default)]
+struct Batch {
+    jobs: Vec<Job>,
+    plan: Option<Plan>,
+    /// The connection that committed the previous batch.
+    warm: Option<WarmConnection>,
+}
+
+impl WriterTask {
+    /// Spawns the task. Doing this in an `async fn` would make every crate that opens a hub compile the writer again.
+    fn start(self, queue: mpsc::Receiver<Job>) {
+        tokio::spawn(self.run(queue));
+    }
+
+    async fn run(self, mut queue: mpsc::Receiver<Job>) {
+        let mut next = Batch::default();
+        loop {
+            let Batch {
+                mut jobs,
+                plan,
+                warm,
+            } = std::mem::take(&mut next);
+            if jobs.is_empty() {
+                self.is_busy.send_replace(!queue.is_empty());
+                if !receive(&mut queue, &mut jobs).await {
+                    return;
+                }
+                self.is_busy.send_replace(true);
+            }
+            let mut outcomes = self.write(&jobs, plan, warm, &mut queue, &mut next).await;
+            for _ in 1..MAX_ATTEMPTS {
+                if outcomes.as_ref().is_err_and(DatabaseError::is_conflict) {
+                    outcomes = match self.catch_up().await {
+                        Ok(_) => self.write(&jobs, None, None, &mut queue, &mut next).await,
+                        Err(error) => Err(error),
+                    };
+                }
+            }
+            let outcomes = outcomes.unwrap_or_else(|error| vec![Err(error.into()); jobs.len()]);
+            for (job, outcome) in jobs.into_iter().zip(outcomes) {
+                drop(job.reply.send(outcome));
+            }
+        }
+    }
+
+    /// Stores a batch while collecting and planning the next. The next plan is kept only if this batch commits.
+    async fn write(
+        &self,
+        jobs: &[Job],
+        plan: Option<Plan>,
+        warm: Option<WarmConnection>,
+        queue: &mut mpsc::Receiver<Job>,
+        next: &mut Batch,
+    ) -> Result<Vec<Outcome>, DatabaseError> {
+        let mut plan = match plan {
+            Some(plan) => plan,
+            None => self.plan(jobs, None).await?,
+        };
+        // A commit detects that another process has appended. With nothing to commit, we have to check.
+        if plan.statements.is_none() && self.catch_up().await? {
+            plan = self.plan(jobs, None).await?;
+        }
+        let Some(statements) = plan.statements.take() else {
+            return Ok(plan.outcomes);
+        };
+        let mut storing = self.store(statements, warm, plan.new.len());
+        let mut ahead = None;
+        let stored = tokio::select! {
+            biased;
+            () = gather(queue, &mut next.jobs) => {
+                // If planning ahead fails, the batch is planned again when its turn comes.
+                ahead = self.plan(&next.jobs, Some(&plan)).await.ok();
+                storing.await
+            }
+            stored = &mut storing => stored,
+        };
+        next.warm = stored.map_err(|_| sqlx::Error::WorkerCrashed)??;
+        next.plan = ahead;
+        let ids = plan.new.iter().map(|(_, one)| one.event.event_id);
+        let first = self.tip.borrow().position + 1;
+        self.log.extend_index(ids.zip(first..));
+        let changed = plan.new.into_iter().map(|(_, one)| one.aggregate);
+        offload_if(plan.is_slow, || self.publish(changed, plan.tip));
+        Ok(plan.outcomes)
+    }
+
+    /// Starts a commit. A large one gets its own thread, because the runtime's workers are busy deciding the next
+    /// batch. For a small one, waking a thread costs more than it saves.
+    fn store(
+        &self,
+        statements: PreparedAppend,
+        warm: Option<WarmConnection>,
+        events: usize,
+    ) -> oneshot::Receiver<Result<Option<WarmConnection>, DatabaseError>> {
+        let (database, runtime) = (self.log.database().clone(), Handle::current());
+        let (mut reply, stored) = oneshot::channel();
+        let commit = async move {
+            tokio::select! {
+                biased;
+                // The runtime is shutting down and is waiting for this thread.
+                () = reply.closed() => {}
+                done = statements.commit(&database, warm) => drop(reply.send(done)),
+            }
+        };
+        if events < PIPELINE_COST {
+            runtime.spawn(commit);
+        } else {
+            spawn_blocking(move || runtime.block_on(commit));
+        }
+        stored
+    }
+
+    /// Decides jobs against the current state, plus the previous plan if that is still being stored.
+    async fn plan(&self, jobs: &[Job], previous: Option<&Plan>) -> Result<Plan, DatabaseError> {
+        let known = self.known(jobs, previous).await?;
+        let is_slow = cost(jobs) >= OFFLOAD_COST || previous.is_some_and(|plan| plan.is_slow);
+        offload_if(is_slow, || self.decide(jobs, known, previous))
+    }
+
+    fn decide(
+        &self,
+        jobs: &[Job],
+        known: HashMap<Uuid, Event>,
+        previous: Option<&Plan>,
+    ) -> Result<Plan, DatabaseError> {
+        let (outcomes, new) = self.change(|state| {
+            let earlier = previous.iter().flat_map(|plan| &plan.new);
+            let earlier = earlier
+                .map(|(_, one)| state.put(one.aggregate.clone()))
+                .collect();
+            let mut draft = Draft {
+                state,
+                known,
+                new: Vec::new(),
+                added: HashMap::new(),
+                undo_log: Vec::new(),
+            };
+            let outcomes = jobs
+                .iter()
+                .map(|job| draft.add_atomically(&job.items))
+                .collect();
+            draft.state.undo(draft.undo_log);
+            draft.state.undo(earlier);
+            (outcomes, draft.new)
+        });
+        let tip = previous.map_or_else(|| self.tip.borrow().clone(), |plan| plan.tip.clone());
+        let (statements, tip) = self.log.prepare_append(tip, &new)?;
+        Ok(Plan {
+            statements: (!new.is_empty()).then_some(statements),
+            outcomes,
+            new,
+            tip,
+            is_slow: cost(jobs) >= OFFLOAD_COST,
+        })
+    }
+
+    /// Returns the jobs' events that already exist, in the log or in the previous plan.
+    async fn known(
+        &self,
+        jobs: &[Job],
+        previous: Option<&Plan>,
+    ) -> Result<HashMap<Uuid, Event>, DatabaseError> {
+        let ids: Vec<Uuid> = jobs
+            .iter()
+            .flat_map(|job| &job.items)
+            .map(Item::id)
+            .collect();
+        let found = self.log.find(&ids).await?;
+        let wanted: HashSet<&Uuid> = previous.iter().flat_map(|_| &ids).collect();
+        let planned = previous
+            .iter()
+            .flat_map(|plan| &plan.new)
+            .map(|(_, one)| &one.event)
+            .filter(|event| wanted.contains(&event.event_id))
+            .cloned();
+        let all = found.iter().map(Entry::event).chain(planned.map(Ok));
+        all.map(|event| event.map(|event| (event.event_id, event)))
+            .collect()
+    }
+
+    /// Loads events that this writer hasn't seen, and returns whether there were any. They come from another process,
+    /// or from a commit whose response was lost.
+    async fn catch_up(&self) -> Result<bool, DatabaseError> {
+        let last = self.tip.borrow().clone();
+        if self.log.tip_at(u64::MAX).await? == last {
+            return Ok(false);
+        }
+        if self.log.tip_at(last.position).await? != last {
+            return Err(DatabaseError::Shortened(last.position));
+        }
+        let (changed, tip) = self.log.snapshots(last.position).await?;
+        let ids = self.log.ids(last.position, tip.position).await?;
+        self.log.extend_index(ids);
+        offload_if(changed.len() >= OFFLOAD_COST, || self.publish(changed, tip));
+        Ok(true)
+    }
+
+    fn publish(&self, changed: impl IntoIterator<Item = folkmoot_commons::Aggregate>, tip: Tip) {
+        self.change(|state| changed.into_iter().for_each(|one| drop(state.put(one))));
+        self.tip.send_replace(tip);
+    }
+
+    fn change<T>(&self, change: impl FnOnce(&mut State) -> T) -> T {
+        change(&mut lock(|| self.state.try_write(), || self.state.write()))
+    }
+}
+
+/// Takes jobs from the queue until the batch is worth deciding ahead. This is cancel safe.
+async fn gather(queue: &mut mpsc::Receiver<Job>, jobs: &mut Vec<Job>) {
+    while jobs.len() < MAX_BATCH_JOBS && cost(jobs) < PIPELINE_COST {
+        if !receive(queue, jobs).await {
+            std::future::pending().await
+        }
+    }
+}
+
+/// Waits for a job, and then takes the waiting ones until the batch is full. Returns false if the queue is closed.
+async fn receive(queue: &mut mpsc::Receiver<Job>, jobs: &mut Vec<Job>) -> bool {
+    let Some(first) = queue.recv().await else {
+        return false;
+    };
+    jobs.push(first);
+    let mut total = cost(jobs);
+    while jobs.len() < MAX_BATCH_JOBS
+        && total < MAX_BATCH_COST
+        && let Ok(job) = queue.try_recv()
+    {
+        total += job.cost;
+        jobs.push(job);
+    }
+    true
+}
+
+fn cost(jobs: &[Job]) -> usize {
+    jobs.iter().map(|job| job.cost).sum()
+}
+
+/// The state with a batch's changes applied, and the records needed to undo them.
+struct Draft<'s> {
+    state: &'s mut State,
+    known: HashMap<Uuid, Event>,
+    /// The new events, each with its aggregate's index in the state.
+    new: Vec<(usize, Decided)>,
+    /// Maps an event's id to its index in `new`.
+    added: HashMap<Uuid, usize>,
+    undo_log: Vec<Undo>,
+}
+
+impl Draft<'_> {
+    fn add_atomically(&mut self, items: &[Item]) -> Outcome {
+        let before = self.new.len();
+        let outcome: Outcome = items.iter().map(|item| self.add(item)).collect();
+        if outcome.is_err() {
+            self.state.undo(self.undo_log.split_off(before));
+            for (_, undone) in self.new.drain(before..) {
+                self.added.remove(&undone.event.event_id);
+            }
+        }
+        outcome
+    }
+
+    fn add(&mut self, item: &Item) -> Result<Event, Refusal> {
+        let added = self
+            .added
+            .get(&item.id())
+            .map(|nth| &self.new[*nth].1.event);
+        if let Some(known) = added.or_else(|| self.known.get(&item.id())) {
+            let is_same = match item {
+                Item::Command(command, ..) => command.statement() == known.command().statement(),
+                Item::Replica(event) => event == known,
+            };
+            ensure!(
+                is_same,
+                KeyReused,
+                "this idempotency key made event {}, which says something else",
+                known.event_id
+            );
+            return Ok(known.clone());
+        }
+        let decided = match item {
+            Item::Command(command, now, eligibility) => {
+                let decided = decide(self.state, command, *now)?;
+                eligibility.check(self.state, &decided.aggregate)?;
+                decided
+            }
+            Item::Replica(event) => replay(self.state, event)?,
+        };
+        let event = decided.event.clone();
+        let place = self
+            .state
+            .place(event.aggregate_id)
+            .unwrap_or(self.state.all().len());
+        self.undo_log
+            .push(self.state.put(decided.aggregate.clone()));
+        self.added.insert(event.event_id, self.new.len());
+        self.new.push((place, decided));
+        Ok(event)
+    }
+}

@@ -1,0 +1,171 @@
+//! Reads governance events from the journal, for every interface and for the topics.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use folkmoot_commons::wire::{
+    EventQuery, GovernanceEvent, GovernanceEvents, LoggedGovernanceEvent, page_size,
+};
+use folkmoot_commons::{Caller, Permission, Refusal, Rule, ensure};
+use folkmoot_journal::{Model, Store};
+use uuid::Uuid;
+
+use super::content::cited;
+use super::proposals::proposal_id;
+use crate::chain::ChainReader;
+use crate::database::DatabaseError;
+use crate::event_store::Entry;
+use crate::time::utc;
+
+/// Journal entries that are read at once.
+const BATCH: u32 = 500;
+/// The most batches that one request searches. The journal has no index by type.
+const MAX_BATCHES: usize = 20;
+
+pub(crate) struct GovernanceLog {
+    chain: Arc<ChainReader>,
+    journal: Arc<dyn Store>,
+}
+
+impl GovernanceLog {
+    pub fn new(chain: &Arc<ChainReader>, journal: &Arc<dyn Store>) -> Self {
+        Self {
+            chain: Arc::clone(chain),
+            journal: Arc::clone(journal),
+        }
+    }
+
+    /// Returns a page of the governance events of the network's groups.
+    ///
+    /// `aggregate_id` selects a proposal, or all proposals about an aggregate. Like the proposals on chain, these
+    /// events are public to everyone who has signed in.
+    pub async fn events(
+        &self,
+        caller: &Caller,
+        query: &EventQuery,
+    ) -> Result<GovernanceEvents, Refusal> {
+        caller.needs(Permission::Read)?;
+        let wanted = query.event_type.as_deref();
+        ensure!(
+            wanted.is_none() || GovernanceEvent::is_selected_by(wanted),
+            Invalid,
+            "type is {:?}, and must be one of {}",
+            wanted.unwrap_or_default(),
+            GovernanceEvent::TYPES.join(", ")
+        );
+        let wanted = wanted.filter(|name| *name != GovernanceEvent::ANY_TYPE);
+        let matches = |event: &GovernanceEvent| {
+            let is_about = |id| id == event.aggregate_id || Some(id) == event.related_aggregate_id;
+            wanted.is_none_or(|name| name == event.event_type)
+                && query.aggregate_id.is_none_or(is_about)
+                && self.chain.is_in_network(&event.group)
+        };
+        let (model, limit) = (self.chain.model_with_network()?, page_size(query.limit));
+        let (mut items, mut after) = (Vec::new(), query.after.unwrap_or(0));
+        for _ in 0..MAX_BATCHES {
+            if items.len() > limit || after >= model.position {
+                break;
+            }
+            let (batch, end) = self.read_batch(&model, after).await?;
+            items.extend(batch.into_iter().filter(|one| matches(&one.event)));
+            after = end;
+        }
+        if items.len() > limit {
+            items.truncate(limit);
+            after = items.last().map_or(after, |last| last.position);
+        }
+        let next = (after < model.position).then_some(after);
+        Ok(GovernanceEvents { items, next })
+    }
+
+    /// Returns a page in the form that streams send, and the position up to which the journal was searched.
+    pub async fn entries(
+        &self,
+        caller: &Caller,
+        query: &EventQuery,
+    ) -> Result<(Vec<Entry>, Option<u64>), Refusal> {
+        let page = self.events(caller, query).await?;
+        let entry = |one: LoggedGovernanceEvent| {
+            Ok(Entry {
+                position: one.position,
+                id: one.event.event_id.to_string(),
+                body: serde_json::to_string(&one.event)?,
+                event_type: one.event.event_type,
+                hash: one.hash,
+            })
+        };
+        let entries: Result<_, DatabaseError> = page.items.into_iter().map(entry).collect();
+        Ok((entries?, page.next))
+    }
+
+    /// Returns the next governance events to publish, and the position up to which the journal was searched.
+    ///
+    /// A publisher never goes back, so this fails rather than omit the events of a group that the journal doesn't know
+    /// as a member yet.
+    pub async fn after(&self, position: u64) -> Result<(Vec<LoggedGovernanceEvent>, u64), Refusal> {
+        let model = self.chain.model_with_network()?;
+        let (batch, end) = self.read_batch(&model, position).await?;
+        let (events, others): (Vec<_>, Vec<_>) = batch
+            .into_iter()
+            .partition(|one| self.chain.is_in_network(&one.event.group));
+        for group in BTreeSet::from_iter(others.into_iter().map(|one| one.event.group)) {
+            ensure!(
+                self.chain.network_seat(&group).await?.is_none(),
+                Unavailable,
+                "the journal has not read yet that group {group} has joined the network"
+            );
+        }
+        Ok((events, end))
+    }
+
+    /// The governance events of all groups in one batch, and the batch's last position. Stops where the model does.
+    async fn read_batch(
+        &self,
+        model: &Model,
+        after: u64,
+    ) -> Result<(Vec<LoggedGovernanceEvent>, u64), Refusal> {
+        let unreadable = |error: &dyn std::fmt::Display| {
+            tracing::warn!(%error, "the journal can't be read");
+            Rule::Unavailable.because("the server's journal can't be read; try again soon")
+        };
+        let entries = self.journal.entries(after, BATCH).await;
+        let entries = entries.map_err(|error| unreadable(&error))?;
+        let (mut events, mut end) = (Vec::new(), after);
+        for entry in entries.iter().filter(|one| one.position <= model.position) {
+            let event = entry.event().map_err(|error| unreadable(&error))?;
+            events.extend(translate(model, event).map(|event| LoggedGovernanceEvent {
+                position: entry.position,
+                hash: hex::encode(entry.hash),
+                event,
+            }));
+            end = entry.position;
+        }
+        ensure!(
+            end > after || after >= model.position,
+            Unavailable,
+            "the journal no longer has event {}; restart the server after a restore",
+            model.position
+        );
+        Ok((events, end))
+    }
+}
+
+fn translate(model: &Model, event: folkmoot_journal::Event) -> Option<GovernanceEvent> {
+    if !GovernanceEvent::TYPES.contains(&event.name.as_str()) {
+        return None;
+    }
+    let number = event.proposal()?;
+    let related = model.group(&event.stream).and_then(|group| {
+        let (_, original) = model.original(group, group.proposal(number)?)?;
+        cited(&original.content)
+    });
+    Some(GovernanceEvent {
+        event_id: Uuid::new_v5(&Uuid::NAMESPACE_URL, event.key.as_bytes()),
+        event_type: event.name,
+        aggregate_id: proposal_id(&event.stream, number.0),
+        related_aggregate_id: related.map(|(id, _)| id),
+        timestamp: utc(event.at),
+        group: event.stream,
+        data: event.data,
+    })
+}

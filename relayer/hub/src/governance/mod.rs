@@ -1,0 +1,55 @@
+//! Connects the commons to the proposals and votes on chain.
+
+mod content;
+mod events;
+mod motions;
+mod proofs;
+mod proposals;
+mod voting;
+
+use std::sync::Arc;
+
+use folkmoot_journal::Store;
+
+use self::events::GovernanceLog;
+use self::voting::Voting;
+use crate::chain::{ChainReader, GroupAccounts};
+use crate::event_store::EventStore;
+use crate::relayer::Relayer;
+
+pub(crate) use content::adopted_motion;
+pub use content::cited;
+pub(crate) use motions::Motions;
+pub(crate) use proofs::Proofs;
+pub(crate) use proposals::Proposals;
+pub use proposals::proposal_id;
+
+/// The governance components, wired together.
+pub(crate) struct Governance {
+    pub motions: Arc<Motions>,
+    pub proofs: Arc<Proofs>,
+    pub proposals: Arc<Proposals>,
+    pub voting: Voting,
+    pub log: GovernanceLog,
+}
+
+impl Governance {
+    pub fn new(
+        origin: &str,
+        chain: &Arc<ChainReader>,
+        accounts: &Arc<GroupAccounts>,
+        store: &Arc<EventStore>,
+        journal: &Arc<dyn Store>,
+        relayer: &Arc<dyn Relayer>,
+    ) -> Self {
+        let motions = Arc::new(Motions::new(origin, chain, store));
+        let proposals = Arc::new(Proposals::new(chain, accounts, store));
+        Self {
+            proofs: Arc::new(Proofs::new(chain, store, &motions)),
+            voting: Voting::new(store, &motions, &proposals, relayer),
+            log: GovernanceLog::new(chain, journal),
+            motions,
+            proposals,
+        }
+    }
+}

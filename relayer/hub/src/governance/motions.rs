@@ -1,0 +1,229 @@
+//! Turns an aggregate's motion into proposals, and finds the proposals that decide it.
+
+use std::sync::Arc;
+
+use cosmwasm_std::{Coin, HexBinary};
+use folkmoot_api::action::Action;
+use folkmoot_api::document::{DocumentKind, DocumentSpec};
+use folkmoot_api::msg::{ContentView, ExecuteMsg, ProposalSpec, ProposalView, Text};
+use folkmoot_commons::wire::{Decision, DecisionState, ToSign};
+use folkmoot_commons::{Head, Motion, Refusal, Rule, State};
+use folkmoot_journal::Proposal;
+use folkmoot_rules::{Outcome, Status};
+use uuid::Uuid;
+
+use super::content::{adopted_motion, linked_hash};
+use super::proposals::proposal_id;
+use crate::chain::ChainReader;
+use crate::event_store::EventStore;
+
+pub(crate) struct Motions {
+    origin: String,
+    chain: Arc<ChainReader>,
+    store: Arc<EventStore>,
+}
+
+impl Motions {
+    pub fn new(origin: &str, chain: &Arc<ChainReader>, store: &Arc<EventStore>) -> Self {
+        Self {
+            origin: origin.to_owned(),
+            chain: Arc::clone(chain),
+            store: Arc::clone(store),
+        }
+    }
+
+    /// Builds the proposal by which a cooperative adopts an aggregate's motion or pays its share.
+    ///
+    /// A proposal without payments may instead be opened in the network's group, between the parties.
+    pub fn proposal_for(&self, head: &Head, cooperative: Uuid) -> Result<ProposalSpec, Refusal> {
+        let motion = head
+            .motion
+            .as_ref()
+            .filter(|motion| motion.deciders.contains(&cooperative));
+        let motion = motion.ok_or_else(|| {
+            Rule::OutOfTurn.because(format!(
+                "{:?} waits for no decision of cooperative {cooperative}",
+                head.title
+            ))
+        })?;
+        if let Some(earlier) = self
+            .deciding(motion, cooperative)
+            .filter(|one| is_alive(one))
+        {
+            let ProposalView {
+                proposal, status, ..
+            } = earlier.view;
+            return Err(Rule::Duplicate.because(format!(
+                "proposal {proposal} is about this already, and is {status}"
+            )));
+        }
+        let (title, uri, sha256) = (
+            motion.title.clone(),
+            format!("{}/commons/{}", self.origin, head.id),
+            HexBinary::from_hex(&motion.sha256).unwrap_or_default(),
+        );
+        if motion.payments.is_empty() {
+            let document = DocumentSpec {
+                kind: DocumentKind::Other(motion.document.clone()),
+                title: title.clone(),
+                uri,
+                sha256,
+                answers: Vec::new(),
+            };
+            return Ok(ProposalSpec {
+                title,
+                text: Text::None,
+                actions: vec![Action::AdoptDocument(Box::new(document))],
+                parties: Vec::new(),
+            });
+        }
+        // Link the terms as the text, because a charter may have different procedures for documents and for spending.
+        let spends = self
+            .store
+            .read(|state| spends(state, motion, cooperative))?
+            .into_iter()
+            .map(|(to, amount)| Action::Spend {
+                to,
+                amount,
+                cycle: None,
+            });
+        Ok(ProposalSpec {
+            title,
+            text: Text::Linked { uri, sha256 },
+            actions: spends.collect(),
+            parties: Vec::new(),
+        })
+    }
+
+    /// Finds the proposal or mirror in a cooperative's group that fulfils a motion, according to the journal.
+    ///
+    /// Prefers an executed proposal, then one that can still be executed, then the latest.
+    pub fn deciding(&self, motion: &Motion, cooperative: Uuid) -> Option<Arc<Proposal>> {
+        let model = self.chain.model();
+        let group = model.group(&self.store.group_of(cooperative).ok()?)?;
+        let fits = |one: &Proposal| {
+            model.original(group, one).is_some_and(|(above, original)| {
+                // A mirror is executed whatever its outcome, so it counts only while its original can bind the
+                // cooperative.
+                let may_bind = motion.payments.is_empty()
+                    && above.address() == self.chain.network
+                    && !original.view.parties.is_empty()
+                    && is_alive(original);
+                (one.mirrors().is_none() || may_bind)
+                    && self.fulfils(motion, cooperative, &original.content)
+            })
+        };
+        group
+            .state
+            .proposals
+            .values()
+            .filter(|one| fits(one))
+            .max_by_key(|one| (one.view.status == Status::Executed, is_alive(one)))
+            .cloned()
+    }
+
+    /// Returns a proposal to sign for each decider that hasn't put the aggregate's motion to a vote yet.
+    pub fn to_sign(&self, head: &Head) -> Vec<ToSign> {
+        let deciders = head
+            .motion
+            .iter()
+            .flat_map(|motion| motion.deciders.iter().copied());
+        deciders
+            .filter_map(|cooperative| {
+                let proposal = self.proposal_for(head, cooperative).ok()?;
+                Some(ToSign {
+                    cooperative,
+                    group: self.store.group_of(cooperative).ok()?,
+                    act: serde_json::json!(ExecuteMsg::Propose { proposal }),
+                })
+            })
+            .collect()
+    }
+
+    /// Returns true if a proposal does everything that a motion requires of a cooperative.
+    ///
+    /// One decision proves only one event, so the proposal must not adopt any other motion.
+    pub fn fulfils(&self, motion: &Motion, cooperative: Uuid, content: &ContentView) -> bool {
+        let (actions, has_motion_hash) = (&content.actions, |hash: &HexBinary| {
+            hash.to_hex() == motion.sha256
+        });
+        let mut adopted = actions.iter().filter_map(adopted_motion);
+        if motion.payments.is_empty() {
+            let has_hash = |action: &Action| {
+                matches!(action, Action::AdoptDocument(one) if has_motion_hash(&one.sha256))
+                    && adopted_motion(action).is_some()
+            };
+            return adopted.eq([&motion.document]) && actions.iter().any(has_hash);
+        }
+        let is_paid = |(payee, coins): &(String, Vec<Coin>)| {
+            actions.iter().any(|action| matches!(action, Action::Spend { to, amount, .. } if to == payee && amount == coins))
+        };
+        linked_hash(content).is_some_and(has_motion_hash)
+            && adopted.next().is_none()
+            && self
+                .store
+                .read(|state| spends(state, motion, cooperative))
+                .is_ok_and(|all| all.iter().all(is_paid))
+    }
+
+    /// Returns each decider's progress with the aggregate's current motion, or nothing if it has none.
+    pub fn decisions(&self, head: &Head) -> Vec<Decision> {
+        let Some(motion) = &head.motion else {
+            return Vec::new();
+        };
+        let decision = |&cooperative: &Uuid| {
+            let proposal = self.deciding(motion, cooperative);
+            let status = proposal.as_ref().map(|one| one.view.status);
+            let group = self.store.group_of(cooperative).ok();
+            Decision {
+                cooperative,
+                state: proposal
+                    .as_ref()
+                    .map_or(DecisionState::NotProposed, |one| state_of(&one.view)),
+                proposal_id: proposal
+                    .zip(group)
+                    .map(|(one, group)| proposal_id(&group, one.view.proposal.0)),
+                proposal_status: status.map(|status| status.as_str().to_owned()),
+            }
+        };
+        motion.deciders.iter().map(decision).collect()
+    }
+}
+
+/// Returns the payments that a motion requires of a cooperative, as each payee's group and coins.
+fn spends(
+    state: &State,
+    motion: &Motion,
+    payer: Uuid,
+) -> Result<Vec<(String, Vec<Coin>)>, Refusal> {
+    let own = motion
+        .payments
+        .iter()
+        .filter(|payment| payment.from == payer);
+    own.map(|payment| {
+        let payee = &state.cooperative(payment.to)?.registration;
+        let units = u128::from(payment.amount.cents.unsigned_abs())
+            * u128::from(payee.tender.units_per_cent);
+        Ok((
+            payee.group.clone(),
+            cosmwasm_std::coins(units, &payee.tender.denom),
+        ))
+    })
+    .collect()
+}
+
+/// Returns true if a proposal was executed or still can be.
+fn is_alive(proposal: &Proposal) -> bool {
+    proposal.view.status == Status::Executed || !proposal.view.status.is_final()
+}
+
+fn state_of(proposal: &ProposalView) -> DecisionState {
+    match (proposal.status, proposal.outcome) {
+        (Status::Withdrawn, _) => DecisionState::NotProposed,
+        (Status::Executed, _) => DecisionState::Approved,
+        // A lost vote stays open until its deadline, but no ballot can change it.
+        (Status::Open, Outcome::Rejected | Outcome::NoQuorum) => DecisionState::Rejected,
+        (status, _) if status.is_final() => DecisionState::Rejected,
+        _ => DecisionState::Pending,
+    }
+}

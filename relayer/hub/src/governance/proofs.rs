@@ -1,0 +1,217 @@
+//! Finds and verifies proofs that a group has made a decision. A proof always comes from a node, never from the journal.
+
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+
+use cosmwasm_std::HexBinary;
+use folkmoot_api::document::DocumentKind;
+use folkmoot_api::msg::{
+    ContentView, DocumentView, Origin, ProposalView, QueryMsg, Receipt, SeatView,
+};
+use folkmoot_commons::{Motion, Proof, Refusal};
+use folkmoot_journal::Group;
+use folkmoot_rules::{Outcome, ProposalId, Status};
+use uuid::Uuid;
+
+use super::content::linked_hash;
+use super::motions::Motions;
+use crate::chain::ChainReader;
+use crate::event_store::EventStore;
+
+pub(crate) struct Proofs {
+    chain: Arc<ChainReader>,
+    store: Arc<EventStore>,
+    motions: Arc<Motions>,
+}
+
+impl Proofs {
+    pub fn new(chain: &Arc<ChainReader>, store: &Arc<EventStore>, motions: &Arc<Motions>) -> Self {
+        Self {
+            chain: Arc::clone(chain),
+            store: Arc::clone(store),
+            motions: Arc::clone(motions),
+        }
+    }
+
+    /// Finds the decision by which a cooperative adopted a motion: its own, or one between parties in the network.
+    pub async fn find(&self, motion: &Motion, cooperative: Uuid) -> Result<Option<Proof>, Refusal> {
+        let own = self.store.group_of(cooperative)?;
+        if !motion.payments.is_empty() {
+            let Some(paid) = self
+                .motions
+                .deciding(motion, cooperative)
+                .filter(|one| one.view.status == Status::Executed)
+            else {
+                return Ok(None);
+            };
+            let found = self
+                .payment_proof(cooperative, paid.view.proposal, &motion.document)
+                .await?;
+            return Ok(found
+                .filter(|(_, content)| self.motions.fulfils(motion, cooperative, content))
+                .map(|(proof, _)| proof));
+        }
+        for group in [own, self.chain.network.clone()] {
+            if let Some((proof, content)) = self
+                .adoption_proof(cooperative, &group, &motion.document, None)
+                .await?
+                && self.motions.fulfils(motion, cooperative, &content)
+            {
+                return Ok(Some(proof));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Returns the hashes that each of the network's groups has adopted, according to the journal. This hint saves node
+    /// queries.
+    pub fn adopted_hashes(&self) -> HashMap<String, HashSet<String>> {
+        let hashes = |group: &Group| {
+            let executed = group
+                .proposals()
+                .filter(|one| one.view.status == Status::Executed);
+            let documents = group.state.about.documents.iter().map(|one| &one.sha256);
+            executed
+                .filter_map(|one| linked_hash(&one.content))
+                .chain(documents)
+                .map(HexBinary::to_hex)
+                .collect()
+        };
+        let model = self.chain.model();
+        let groups = model
+            .groups
+            .values()
+            .filter(|group| self.chain.is_in_network(group.address()));
+        groups
+            .map(|group| (group.address().to_owned(), hashes(group)))
+            .collect()
+    }
+
+    /// Checks a proof against the chain and, given a motion, that the decision fulfils it.
+    pub async fn verify(&self, proof: &Proof, motion: Option<&Motion>) -> Result<bool, Refusal> {
+        let found = match proof.document_version {
+            None => {
+                self.payment_proof(
+                    proof.cooperative,
+                    ProposalId(proof.proposal),
+                    &proof.document,
+                )
+                .await?
+            }
+            version => {
+                self.adoption_proof(proof.cooperative, &proof.group, &proof.document, version)
+                    .await?
+            }
+        };
+        Ok(found.is_some_and(|(found, content)| {
+            found == *proof
+                && motion
+                    .is_none_or(|motion| self.motions.fulfils(motion, proof.cooperative, &content))
+        }))
+    }
+
+    /// Returns the proof of an executed proposal in the cooperative's own group whose text is the document.
+    async fn payment_proof(
+        &self,
+        cooperative: Uuid,
+        proposal: ProposalId,
+        document: &str,
+    ) -> Result<Option<(Proof, ContentView)>, Refusal> {
+        let group = self.store.group_of(cooperative)?;
+        let view: Option<ProposalView> = self
+            .chain
+            .query(&group, QueryMsg::ProposalView { proposal })
+            .await?;
+        match view.map(|view| (view.status, view.origin)) {
+            Some((Status::Executed, Origin::Own { .. } | Origin::Outside { .. })) => {
+                self.decision_proof(cooperative, &group, proposal, document)
+                    .await
+            }
+            _ => Ok(None),
+        }
+    }
+
+    /// Returns the proof of the decision that adopted a document in a group.
+    async fn adoption_proof(
+        &self,
+        cooperative: Uuid,
+        group: &str,
+        document: &str,
+        version: Option<u32>,
+    ) -> Result<Option<(Proof, ContentView)>, Refusal> {
+        if group != self.store.group_of(cooperative)? && group != self.chain.network {
+            return Ok(None);
+        }
+        let kind = DocumentKind::Other(document.to_owned());
+        let Some(adopted) = self
+            .chain
+            .query::<DocumentView>(group, QueryMsg::Document { kind, version })
+            .await?
+        else {
+            return Ok(None);
+        };
+        let found = self
+            .decision_proof(cooperative, group, adopted.proposal, document)
+            .await?;
+        let (document_version, sha256, height) = (
+            Some(adopted.version),
+            adopted.sha256.to_hex(),
+            adopted.height.0,
+        );
+        Ok(found.map(|(proof, content)| {
+            (
+                Proof {
+                    document_version,
+                    sha256,
+                    height,
+                    ..proof
+                },
+                content,
+            )
+        }))
+    }
+
+    /// Builds a proof from a decision's receipt, if the decision binds the cooperative.
+    async fn decision_proof(
+        &self,
+        cooperative: Uuid,
+        group: &str,
+        proposal: ProposalId,
+        document: &str,
+    ) -> Result<Option<(Proof, ContentView)>, Refusal> {
+        let own = self.store.group_of(cooperative)?;
+        let (receipt, content) = tokio::try_join!(
+            self.chain
+                .query::<Receipt>(group, QueryMsg::Receipt { proposal }),
+            self.chain
+                .query::<ContentView>(group, QueryMsg::Content { proposal })
+        )?;
+        let Some((receipt, content)) = receipt.zip(content) else {
+            return Ok(None);
+        };
+        // A majority of the network binds nobody, and parties within a cooperative don't bind all of it.
+        let mut binds = group == own && receipt.parties.is_empty();
+        for seat in receipt.parties.iter().copied().filter(|_| group != own) {
+            let seat: Option<SeatView> = self.chain.query(group, QueryMsg::Seat { seat }).await?;
+            binds |= seat.is_some_and(|seat| seat.holder.keys() == [own.as_str()]);
+        }
+        let proof = Proof {
+            cooperative,
+            group: receipt.group,
+            proposal: proposal.0,
+            version: receipt.version,
+            content_hash: receipt.content_hash.to_hex(),
+            document: document.to_owned(),
+            document_version: None,
+            sha256: linked_hash(&content)
+                .map(HexBinary::to_hex)
+                .unwrap_or_default(),
+            height: receipt.height.map_or(0, |height| height.0),
+        };
+        // A blocked proposal that was executed anyway was escalated, as its group's charter allows.
+        Ok(
+            (binds && matches!(receipt.outcome, Outcome::Passed | Outcome::Blocked))
+                .then_some((proof, content)),
+        )
+    }
+}

@@ -1,0 +1,213 @@
+//! Presents on-chain proposals and their votes in the format of the commons API.
+
+use std::sync::Arc;
+
+use folkmoot_api::charter::Delegating;
+use folkmoot_api::msg::{BallotView, Cast, ContentView, Origin, ProposalView, TextView};
+use folkmoot_commons::wire::{GovernanceRules, Results, Vote};
+use folkmoot_commons::{Caller, GovernanceModel, Member, Motion, Permission, Refusal, Rule};
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{ProposalId, Ratio, SeatId, Silence};
+use serde_json::json;
+use uuid::Uuid;
+
+use super::content::{adopted_motion, cited};
+use crate::chain::{ChainReader, GroupAccounts};
+use crate::event_store::EventStore;
+use crate::time::utc;
+
+/// The bits of an id that hold the proposal's number. The others are a hash of its group.
+const NUMBER_MASK: u128 = (1 << 48) - 1;
+/// The most proposals of one group that are listed for an aggregate. Any member can open more.
+const MAX_LISTED: usize = 50;
+
+/// Returns the UUID by which the commons API identifies a group's proposal.
+pub fn proposal_id(group: &str, proposal: u64) -> Uuid {
+    Uuid::from_u128(
+        Uuid::new_v5(&Uuid::NAMESPACE_URL, group.as_bytes()).as_u128() & !NUMBER_MASK
+            | u128::from(proposal) & NUMBER_MASK,
+    )
+}
+
+pub(crate) struct Proposals {
+    chain: Arc<ChainReader>,
+    accounts: Arc<GroupAccounts>,
+    store: Arc<EventStore>,
+}
+
+impl Proposals {
+    pub fn new(
+        chain: &Arc<ChainReader>,
+        accounts: &Arc<GroupAccounts>,
+        store: &Arc<EventStore>,
+    ) -> Self {
+        Self {
+            chain: Arc::clone(chain),
+            accounts: Arc::clone(accounts),
+            store: Arc::clone(store),
+        }
+    }
+
+    /// Returns a proposal's status, rule and votes.
+    pub fn results(&self, caller: &Caller, id: Uuid) -> Result<Results, Refusal> {
+        caller.needs(Permission::Read)?;
+        let (model, number) = (self.chain.model(), (id.as_u128() & NUMBER_MASK) as u64);
+        let group = model
+            .groups
+            .values()
+            .find(|group| proposal_id(group.address(), number) == id);
+        let found = group
+            .and_then(|group| Some(self.results_of(group, group.proposal(ProposalId(number))?)));
+        found.ok_or_else(|| Rule::Unknown.because(format!("there is no proposal {id}")))
+    }
+
+    /// Lists the proposals of the caller's group after a proposal number, oldest first.
+    pub fn list(&self, caller: &Caller, after: u64, limit: usize) -> Result<Vec<Results>, Refusal> {
+        let (model, own) = (self.chain.model(), self.own_group(caller)?);
+        let all = model
+            .group(&own)
+            .into_iter()
+            .flat_map(|group| group.proposals().map(move |one| (group, one)));
+        Ok(all
+            .filter(|(_, one)| one.view.proposal.0 > after)
+            .take(limit)
+            .map(|(group, one)| self.results_of(group, one))
+            .collect())
+    }
+
+    /// Lists the proposals that cite an aggregate, in its parties' groups and the network's, oldest first.
+    pub fn about(&self, caller: &Caller, id: Uuid) -> Result<Vec<Results>, Refusal> {
+        let (head, model) = (self.store.aggregate(caller, id)?.head, self.chain.model());
+        let parties = head.participants.iter();
+        let addresses = parties.filter_map(|party| self.store.group_of(*party).ok());
+        let mut found = Vec::new();
+        for address in addresses.chain([self.chain.network.clone()]) {
+            let Some(group) = model.group(&address) else {
+                continue;
+            };
+            let about = group
+                .proposals()
+                .rev()
+                .filter(|one| cited(&one.content).is_some_and(|(about, _)| about == id));
+            found.extend(
+                about
+                    .take(MAX_LISTED)
+                    .map(|one| self.results_of(group, one)),
+            );
+        }
+        found.sort_by_key(|one| (one.created_at, one.proposal));
+        Ok(found)
+    }
+
+    /// Returns the group of the caller's cooperative, or else an unregistered group in which they have a seat.
+    pub fn own_group(&self, caller: &Caller) -> Result<String, Refusal> {
+        match caller.acting() {
+            Ok(actor) => self.store.group_of(actor.cooperative),
+            Err(refusal) => self.accounts.groups_of(&caller.wallet).pop().ok_or(refusal),
+        }
+    }
+
+    pub fn results_of(&self, group: &Group, proposal: &Proposal) -> Results {
+        let (view, cooperative, model) = (
+            &proposal.view,
+            self.store.cooperative_of(group.address()),
+            self.chain.model(),
+        );
+        let member = |seat: SeatId| cooperative.map(|id| Member::id(id, seat.0));
+        let vote = |ballot: &BallotView| {
+            let vote_type = match &ballot.cast {
+                Cast::Choice(choice) | Cast::Carried { choice, .. } => choice.as_str(),
+                Cast::Upstream { ballot, .. } => ballot.signal().as_str(),
+                Cast::Absent {} => return None,
+            };
+            Some(Vote {
+                seat: ballot.seat.0,
+                voter_id: member(ballot.seat),
+                vote_type: vote_type.to_owned(),
+                reasoning: ballot.reason.clone(),
+                vote_weight: ballot.weight,
+                cast_at: utc(ballot.at),
+            })
+        };
+        let content = model
+            .content(group, proposal)
+            .map_or(&proposal.content, |(_, content)| content);
+        Results {
+            id: proposal_id(group.address(), view.proposal.0),
+            group: group.address().to_owned(),
+            proposal: view.proposal.0,
+            title: view.title.clone(),
+            description: match &content.text {
+                TextView::Stored { text } => Some(text.clone()),
+                _ => None,
+            },
+            initiator_id: match view.origin {
+                Origin::Own { seat } => member(seat),
+                _ => None,
+            },
+            related_event_id: self.related_event(content),
+            voting_rules: rules_of(group, view),
+            status: view.status.as_str().to_owned(),
+            outcome: view.outcome.as_str().to_owned(),
+            created_at: utc(view.opened_at),
+            deadline: utc(view.deadline),
+            electorate: view.electorate.seats,
+            votes: group
+                .ballots(proposal)
+                .iter()
+                .filter(|ballot| !ballot.lapsed)
+                .filter_map(vote)
+                .collect(),
+        }
+    }
+
+    /// The event whose motion a proposal adopts or pays. A payment names only the aggregate and the hash of its terms.
+    fn related_event(&self, content: &ContentView) -> Option<Uuid> {
+        let event_of = |document: &str| document.strip_prefix(Motion::PREFIX)?.parse().ok();
+        if let Some(document) = content.actions.iter().find_map(adopted_motion) {
+            return event_of(document);
+        }
+        let (id, hash) = cited(content)?;
+        self.store.read(|state| {
+            let head = &state.get(id)?.head;
+            let open = head.motion.iter().map(|one| (&one.sha256, &one.document));
+            let paid = head.proofs.iter().map(|one| (&one.sha256, &one.document));
+            let (_, document) = open.chain(paid).find(|(sha256, _)| **sha256 == hash)?;
+            event_of(document)
+        })
+    }
+}
+
+fn rules_of(group: &Group, view: &ProposalView) -> GovernanceRules {
+    let share = |ratio: Ratio| ratio.numerator() as f64 / ratio.denominator() as f64;
+    let (model, quorum, approval) = match view.rule {
+        folkmoot_rules::Rule::Threshold(rule) => {
+            let model = if share(rule.threshold) > 0.5 {
+                GovernanceModel::Supermajority
+            } else {
+                GovernanceModel::Majority
+            };
+            (model, Some(rule.quorum), Some(rule.threshold))
+        }
+        folkmoot_rules::Rule::Consent(rule) => {
+            let model = match (rule.max_objections, rule.silence) {
+                (1.., _) => GovernanceModel::ConsensusMinusOne,
+                (0, Silence::Lazy) => GovernanceModel::SociocraticCircles,
+                (0, _) => GovernanceModel::Consensus,
+            };
+            (model, rule.quorum, None)
+        }
+    };
+    GovernanceRules {
+        model,
+        quorum_threshold: quorum.map_or(0.0, share).into(),
+        approval_threshold: approval.map(share).into(),
+        voting_period_hours: view.deadline.saturating_sub(view.opened_at).div_ceil(3_600),
+        delegate_voting_allowed: match group.state.about.charter.charter.delegation {
+            Delegating::Nowhere => false,
+            Delegating::InVotes => approval.is_some(),
+            Delegating::Everywhere => true,
+        },
+        rule: json!(view.rule),
+    }
+}

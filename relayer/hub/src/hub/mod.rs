@@ -1,0 +1,197 @@
+//! [`Hub`] and its construction. The submodules hold its methods by topic, and delegate to the components.
+
+mod commands;
+mod governance;
+mod identity;
+mod jobs;
+mod network;
+mod queries;
+mod stream;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use folkmoot_chain::Client;
+use folkmoot_chain::clock::Clock;
+use folkmoot_journal::{JournalError, Model, Store};
+use tokio::sync::watch;
+
+use crate::audit::AuditLog;
+use crate::blocking::HeavyLimiter;
+use crate::chain::{ChainReader, GroupAccounts};
+use crate::commands::Commands;
+use crate::database::{Database, DatabaseError, migrate};
+use crate::downloads::DownloadSigner;
+use crate::event_store::{Checkpoints, EventStore};
+use crate::federation::{FederationClient, FederationServer, Importer, Peers};
+use crate::governance::Governance;
+use crate::identity::{Authenticator, Members};
+use crate::metrics::Metrics;
+use crate::projections::Projector;
+use crate::queries::Queries;
+use crate::reconciler::Reconciler;
+use crate::relayer::Relayer;
+use crate::reports::Reports;
+use crate::settings::Settings;
+
+/// Timeout for HTTP requests to other servers.
+const HTTP_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// An error from [`Hub::open`].
+#[derive(Debug, thiserror::Error)]
+pub enum OpenError {
+    /// The commons database can't be opened.
+    #[error(transparent)]
+    Database(#[from] DatabaseError),
+    /// The journal can't be opened.
+    #[error(transparent)]
+    Journal(#[from] JournalError),
+    /// The HTTP client can't be built, usually because of an invalid certificate.
+    #[error("no connections to other servers can be made: {0}")]
+    Connections(#[from] reqwest::Error),
+}
+
+impl OpenError {
+    /// Returns true if a database is unreachable, so that a later attempt may succeed.
+    pub fn is_retry(&self) -> bool {
+        let (Self::Database(DatabaseError::Sql(error))
+        | Self::Journal(JournalError::Database(error))) = self
+        else {
+            return false;
+        };
+        let is_gone =
+            |error: &sqlx::Error| matches!(error, sqlx::Error::Io(_) | sqlx::Error::PoolTimedOut);
+        matches!(error, sqlx::Error::Migrate(error) if matches!(&**error, sqlx::migrate::MigrateError::Execute(error) if is_gone(error)))
+            || is_gone(error)
+    }
+}
+
+/// A commons server: the facade through which every interface reads and writes.
+pub struct Hub {
+    /// The configuration that the server was opened with.
+    pub settings: Settings,
+    /// The server's Prometheus metrics.
+    pub metrics: Metrics,
+    /// The journal of the chain's events.
+    pub journal: Arc<dyn Store>,
+    clock: Arc<dyn Clock>,
+    heavy: HeavyLimiter,
+    chain: Arc<ChainReader>,
+    accounts: Arc<GroupAccounts>,
+    store: Arc<EventStore>,
+    checkpoints: Arc<Checkpoints>,
+    audit: Arc<AuditLog>,
+    governance: Governance,
+    authenticator: Authenticator,
+    members: Arc<Members>,
+    federation_client: Arc<FederationClient>,
+    federation_server: FederationServer,
+    commands: Commands,
+    queries: Queries,
+    reports: Reports,
+    downloads: DownloadSigner,
+    reconciler: Reconciler,
+    projector: Projector,
+}
+
+impl Hub {
+    /// Migrates the database and loads the state from its snapshots.
+    ///
+    /// # Errors
+    /// A database is unreachable or has an unknown schema, or a certificate is invalid.
+    pub async fn open(
+        settings: Settings,
+        client: Client,
+        model: watch::Receiver<Arc<Model>>,
+        relayer: Arc<dyn Relayer>,
+        clock: Arc<dyn Clock>,
+    ) -> Result<Arc<Self>, OpenError> {
+        migrate(&settings.database, None).await?;
+        let database = Database::open(&settings.database)?;
+        let http = http_client(&settings.authorities)?;
+        let journal = settings.journal.open().await?;
+        let chain = Arc::new(ChainReader::new(&settings.network, client, model));
+        let store = Arc::new(EventStore::open(database, &chain).await?);
+        Ok(Arc::new(Self::assemble(
+            settings, &http, journal, chain, store, &relayer, clock,
+        )))
+    }
+
+    fn assemble(
+        settings: Settings,
+        http: &reqwest::Client,
+        journal: Arc<dyn Store>,
+        chain: Arc<ChainReader>,
+        store: Arc<EventStore>,
+        relayer: &Arc<dyn Relayer>,
+        clock: Arc<dyn Clock>,
+    ) -> Self {
+        let origin = &settings.origin;
+        let metrics = Metrics::new(store.database().use_count.clone());
+        let accounts = Arc::new(GroupAccounts::new(&settings.prefix, &chain, relayer));
+        let audit = Arc::new(AuditLog::new(store.database(), &metrics, &clock));
+        let checkpoints = Checkpoints::new(origin, &chain, &accounts, &store, &journal);
+        let checkpoints = Arc::new(checkpoints);
+        let members = Arc::new(Members::new(&settings, &chain, &accounts, &store));
+        let governance = Governance::new(origin, &chain, &accounts, &store, &journal, relayer);
+        let (motions, proofs) = (&governance.motions, &governance.proofs);
+        let peers = Peers::new(&settings, http);
+        let importer = Importer::new(&chain, &accounts, &store, proofs, &clock);
+        let federation_client = Arc::new(FederationClient::new(
+            peers, importer, &metrics, &chain, &accounts, &store, &clock,
+        ));
+        Self {
+            heavy: HeavyLimiter::new(),
+            authenticator: Authenticator::new(
+                &settings, http, &chain, &accounts, &store, &audit, &clock,
+            ),
+            federation_server: FederationServer::new(
+                origin,
+                &chain,
+                &accounts,
+                &store,
+                &checkpoints,
+                &audit,
+                &clock,
+            ),
+            commands: Commands::new(&chain, &accounts, &store, motions, &federation_client),
+            queries: Queries::new(&chain, &store),
+            reports: Reports::new(&store),
+            downloads: DownloadSigner::new(&chain, &accounts, &store),
+            reconciler: Reconciler::new(&metrics, &chain, &accounts, &store, proofs, &members),
+            projector: Projector::new(
+                &metrics,
+                &chain,
+                &store,
+                &governance.proposals,
+                &members,
+                &clock,
+            ),
+            settings,
+            metrics,
+            journal,
+            clock,
+            chain,
+            accounts,
+            store,
+            checkpoints,
+            audit,
+            governance,
+            members,
+            federation_client,
+        }
+    }
+}
+
+/// Builds the client for peers and the identity provider. It trusts `authorities` as well as the system's certificates.
+fn http_client(authorities: &[u8]) -> reqwest::Result<reqwest::Client> {
+    // A relayer closes idle connections after ten seconds.
+    let builder = reqwest::Client::builder()
+        .timeout(HTTP_TIMEOUT)
+        .pool_idle_timeout(HTTP_TIMEOUT / 2)
+        .redirect(reqwest::redirect::Policy::none());
+    reqwest::Certificate::from_pem_bundle(authorities)?
+        .into_iter()
+        .fold(builder, reqwest::ClientBuilder::add_root_certificate)
+        .build()
+}

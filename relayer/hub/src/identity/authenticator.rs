@@ -1,0 +1,321 @@
+//! Identifies callers. A token only names a wallet: its seat and roles are looked up for each request, and it can't vote.
+
+use std::sync::Arc;
+
+use folkmoot_chain::clock::Clock;
+use folkmoot_commons::wire::{Challenge, Grant, Tokens};
+use folkmoot_commons::{Actor, Aggregate, Caller, Member, Refusal, Role, Rule, ensure};
+use folkmoot_wallets::SignIn;
+use serde_json::json;
+use uuid::Uuid;
+
+use super::oidc::{Claims, OidcClient, is_provider_token};
+use super::sessions::Sessions;
+use crate::audit::AuditLog;
+use crate::chain::{ChainReader, GroupAccounts};
+use crate::database::{DatabaseError, Service};
+use crate::event_store::EventStore;
+use crate::settings::Settings;
+
+/// How long a sign-in challenge is valid.
+const CHALLENGE_SECS: u64 = 300;
+
+/// Owns the sessions and the identity provider's client.
+pub(crate) struct Authenticator {
+    origin: String,
+    admins: Vec<String>,
+    auditors: Vec<String>,
+    sessions: Sessions,
+    oidc: OidcClient,
+    chain: Arc<ChainReader>,
+    accounts: Arc<GroupAccounts>,
+    store: Arc<EventStore>,
+    audit: Arc<AuditLog>,
+    clock: Arc<dyn Clock>,
+}
+
+impl Authenticator {
+    pub fn new(
+        settings: &Settings,
+        http: &reqwest::Client,
+        chain: &Arc<ChainReader>,
+        accounts: &Arc<GroupAccounts>,
+        store: &Arc<EventStore>,
+        audit: &Arc<AuditLog>,
+        clock: &Arc<dyn Clock>,
+    ) -> Self {
+        Self {
+            origin: settings.origin.clone(),
+            admins: settings.admins.clone(),
+            auditors: settings.auditors.clone(),
+            sessions: Sessions::new(),
+            oidc: OidcClient::new(settings.provider.clone(), http, clock),
+            chain: Arc::clone(chain),
+            accounts: Arc::clone(accounts),
+            store: Arc::clone(store),
+            audit: Arc::clone(audit),
+            clock: Arc::clone(clock),
+        }
+    }
+
+    pub fn oidc(&self) -> &OidcClient {
+        &self.oidc
+    }
+
+    /// Looks up an authenticated wallet's seat and roles.
+    ///
+    /// Without a `cooperative`, it uses the first one in which the wallet is a member.
+    pub fn caller(&self, wallet: &str, cooperative: Option<Uuid>) -> Result<Caller, Refusal> {
+        self.chain.model_with_network()?;
+        let groups = self.accounts.groups_of(wallet);
+        let found = self.store.read(|state| {
+            let own = state.cooperatives().filter(|(id, one)| {
+                cooperative.is_none_or(|wanted| wanted == *id)
+                    && groups.contains(&one.registration.group)
+            });
+            let memberships = own.filter_map(|(id, one)| {
+                let seat = self.accounts.seat_of(&one.registration.group, wallet)?;
+                let member = Member::id(id, seat);
+                let mut roles = state
+                    .get(member)
+                    .and_then(Aggregate::member)
+                    .map(|one| one.roles.clone())
+                    .unwrap_or_default();
+                roles.extend(
+                    one.registration
+                        .arrangements
+                        .stewards
+                        .contains(&seat)
+                        .then_some(Role::Steward),
+                );
+                Some((
+                    Actor {
+                        cooperative: id,
+                        member: Some(member),
+                    },
+                    roles,
+                ))
+            });
+            memberships.min_by_key(|(_, roles)| !roles.contains(&Role::Member))
+        });
+        ensure!(
+            found.is_some() || cooperative.is_none(),
+            Forbidden,
+            "{wallet} has no seat in cooperative {}",
+            cooperative.unwrap_or_default()
+        );
+        let (actor, roles) = found.unzip();
+        let (mut roles, is_in) = (roles.unwrap_or_default(), |list: &[String]| {
+            list.iter().any(|one| one == wallet)
+        });
+        let more = [
+            (Role::Guest, !groups.is_empty()),
+            (Role::Auditor, is_in(&self.auditors)),
+            (Role::NetworkAdmin, is_in(&self.admins)),
+        ];
+        roles.extend(
+            more.into_iter()
+                .filter_map(|(role, has_it)| has_it.then_some(role)),
+        );
+        ensure!(
+            !roles.is_empty(),
+            Forbidden,
+            "{wallet} has no seat in a group of the network that this server works for"
+        );
+        Ok(Caller {
+            wallet: wallet.to_owned(),
+            actor,
+            roles,
+        })
+    }
+
+    /// Identifies the caller from a bearer token issued by this server or its identity provider.
+    pub async fn authenticate(&self, token: &str) -> Result<Caller, Refusal> {
+        ensure!(
+            !token.is_empty(),
+            SignedOut,
+            "sign in first, and send the access token as `Authorization: Bearer …`"
+        );
+        if is_provider_token(token) {
+            return Box::pin(async {
+                self.federated(&self.oidc.verify_bearer(token).await?).await
+            })
+            .await;
+        }
+        let (wallet, cooperative) = self.sessions.holder(token, self.clock.now())?;
+        self.audited(&wallet, "use a token", self.caller(&wallet, cooperative))
+            .await
+    }
+
+    /// Returns the text that a wallet signs to sign in.
+    ///
+    /// Challenges aren't stored, so requesting many can't evict anyone else's.
+    pub fn challenge(&self, wallet: &str) -> Result<Challenge, Refusal> {
+        Ok(Challenge {
+            text: self
+                .sign_in_text(wallet, &self.sessions.nonce(self.clock.now()))?
+                .1,
+        })
+    }
+
+    fn sign_in_text(
+        &self,
+        wallet: &str,
+        nonce: &str,
+    ) -> Result<(folkmoot_api::wallet::Wallet, String), Refusal> {
+        let wallet = folkmoot_wallets::wallet_of(wallet)
+            .map_err(|error| Rule::Invalid.because(format!("wallet {wallet:?}: {error}")))?;
+        let issued = self
+            .sessions
+            .issued(nonce)
+            .filter(|issued| self.clock.now() < issued + CHALLENGE_SECS);
+        let issued = issued.ok_or_else(|| {
+            Rule::SignedOut.because(format!(
+                "the challenge is not this server's, or is older than {CHALLENGE_SECS} s"
+            ))
+        })?;
+        let text = SignIn {
+            wallet: &wallet,
+            origin: &self.origin,
+            chain_id: self.chain.chain_id(),
+            nonce,
+            issued,
+            expires: issued + CHALLENGE_SECS,
+        }
+        .to_string();
+        Ok((wallet, text))
+    }
+
+    /// Issues tokens for a signed challenge or a refresh token.
+    pub async fn grant(&self, grant: Grant) -> Result<Tokens, Refusal> {
+        match grant {
+            Grant::RefreshToken { refresh_token } => {
+                let now = self.clock.now();
+                let wallet = self.sessions.subject(&refresh_token, now)?;
+                self.audited(
+                    &wallet,
+                    "refresh a token",
+                    self.sessions.refresh(&refresh_token, now),
+                )
+                .await
+            }
+            Grant::Wallet {
+                text,
+                signature,
+                cooperative,
+                bind,
+            } => {
+                let nonce = text
+                    .lines()
+                    .find_map(|line| line.strip_prefix("Nonce: "))
+                    .unwrap_or_default();
+                let (wallet, text) =
+                    self.sign_in_text(text.lines().nth(1).unwrap_or_default(), nonce)?;
+                // A sign-in has no typed data, so pass a random digest that nobody can have signed.
+                folkmoot_wallets::collect(&wallet, &signature, &rand::random(), &text)
+                    .map_err(|error| Rule::SignedOut.because(error))?;
+                let signing_in = async {
+                    let caller = self.caller(wallet.key(), cooperative)?;
+                    let tokens =
+                        self.sessions
+                            .begin(nonce, wallet.key(), cooperative, self.clock.now())?;
+                    if let Some(token) = bind {
+                        self.bind(&caller, &self.oidc.verify_bearer(&token).await?)
+                            .await?;
+                    }
+                    Ok(tokens)
+                };
+                self.audited(wallet.key(), "sign in", signing_in.await)
+                    .await
+            }
+        }
+    }
+
+    /// Identifies the caller from an account at the identity provider.
+    pub async fn federated(&self, claims: &Claims) -> Result<Caller, Refusal> {
+        let found = sqlx::query_as("SELECT wallet, readers FROM identities WHERE id = $1")
+            .bind(claims.account());
+        let found: Option<(String, String)> = found
+            .fetch_optional(self.store.database().pool(Service::Identity))
+            .await
+            .map_err(DatabaseError::from)?;
+        let (wallet, cooperative) = found.ok_or_else(|| Rule::Forbidden.because("this account is bound to no seat; sign in once by wallet, with this token as `bind`"))?;
+        let seated = self
+            .caller(&wallet, cooperative.parse().ok())
+            .and_then(|caller| self.check_home(&caller, claims).map(|()| caller));
+        let mut caller = self.audited(&wallet, "use an account", seated).await?;
+        // A provider can grant no more than a steward could, and its accounts have no network-wide roles.
+        let given = claims
+            .roles
+            .as_array()
+            .filter(|_| claims.cooperative.is_some());
+        let given = given.into_iter().flatten();
+        let given = given.filter_map(|role| role.as_str()?.parse().ok());
+        caller
+            .roles
+            .extend(given.filter(|role| matches!(role, Role::Member | Role::Coordinator)));
+        caller.roles.retain(|role| !role.is_network_wide());
+        Ok(caller)
+    }
+
+    /// Binds a provider's account to the seat of a caller who has signed in by wallet.
+    pub async fn bind(&self, caller: &Caller, claims: &Claims) -> Result<(), Refusal> {
+        let actor = caller.acting()?;
+        self.check_home(caller, claims)?;
+        let row = json!({ "id": claims.account(), "readers": actor.cooperative, "member_id": actor.member, "wallet": caller.wallet });
+        Ok(self
+            .store
+            .database()
+            .upsert(Service::Identity, "identities", &[row])
+            .await?)
+    }
+
+    /// Checks that a token's `cooperative` claim, if any, is the domain of the caller's cooperative.
+    fn check_home(&self, caller: &Caller, claims: &Claims) -> Result<(), Refusal> {
+        self.store.read(|state| {
+            let domain = &state
+                .cooperative(caller.acting()?.cooperative)?
+                .registration
+                .domain;
+            let claimed = claims.cooperative.as_ref().unwrap_or(domain);
+            ensure!(
+                claimed == domain,
+                Forbidden,
+                "the token is for {claimed}, and the seat is in {domain}"
+            );
+            Ok(())
+        })
+    }
+
+    /// Audits a failed sign-in if the authenticated wallet has or had a seat in a cooperative. The interfaces can't do
+    /// this, because they have no caller to attribute it to.
+    async fn audited<T>(
+        &self,
+        wallet: &str,
+        action: &str,
+        outcome: Result<T, Refusal>,
+    ) -> Result<T, Refusal> {
+        if let Err(refusal) = &outcome
+            && let Some(cooperative) = self.home_of(wallet)
+        {
+            self.audit
+                .buffer(wallet, cooperative, action, refusal)
+                .await;
+        }
+        outcome
+    }
+
+    /// Returns a cooperative in which the wallet has or had a seat.
+    fn home_of(&self, wallet: &str) -> Option<Uuid> {
+        let model = self.chain.model();
+        let had_seat = |group: &str| {
+            model
+                .group(group)
+                .is_some_and(|group| group.state.seats.last_of(wallet).is_some())
+        };
+        self.store.read(|state| {
+            let mut all = state.cooperatives();
+            all.find_map(|(id, one)| had_seat(&one.registration.group).then_some(id))
+        })
+    }
+}

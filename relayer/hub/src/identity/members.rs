@@ -1,0 +1,297 @@
+//! Members and their profiles. The log holds profiles only in encrypted form, so destroying a key erases one.
+
+use std::sync::Arc;
+
+use folkmoot_commons::wire::Personal;
+use folkmoot_commons::{
+    Actor, Aggregate, Caller, Command, Enrolment, Event, Fact, Head, Kind, Member, Nothing,
+    Permission, Profile, Refusal, Role, Roles, Rule, ensure,
+};
+use folkmoot_journal::{Group, Succession};
+use folkmoot_rules::{SeatId, Seconds};
+use serde_json::json;
+use tokio::sync::Mutex;
+use uuid::Uuid;
+
+use super::member_keys::MemberKeys;
+use crate::chain::{ChainReader, GroupAccounts};
+use crate::database::{DatabaseError, Service};
+use crate::event_store::{EventStore, check_idempotency_key};
+use crate::hash::digest;
+use crate::settings::Settings;
+
+/// How long a profile is kept after its member has left.
+const PROFILE_RETENTION: Seconds = Seconds::days(90);
+
+pub(crate) struct Members {
+    keys: MemberKeys,
+    /// Held while a member's key is used or destroyed.
+    key_lock: Mutex<()>,
+    chain: Arc<ChainReader>,
+    accounts: Arc<GroupAccounts>,
+    store: Arc<EventStore>,
+}
+
+impl Members {
+    pub fn new(
+        settings: &Settings,
+        chain: &Arc<ChainReader>,
+        accounts: &Arc<GroupAccounts>,
+        store: &Arc<EventStore>,
+    ) -> Self {
+        Self {
+            keys: MemberKeys::new(settings, accounts, store),
+            key_lock: Mutex::default(),
+            chain: Arc::clone(chain),
+            accounts: Arc::clone(accounts),
+            store: Arc::clone(store),
+        }
+    }
+
+    /// Registers the caller as a member of their cooperative if necessary, and stores their profile.
+    pub async fn enrol(
+        &self,
+        caller: &Caller,
+        key: &str,
+        personal: &Personal,
+    ) -> Result<Vec<Event>, Refusal> {
+        caller.needs(Permission::Apply)?;
+        check_idempotency_key(key)?;
+        personal.check()?;
+        let home = caller.acting()?.cooperative;
+        let seat = self
+            .accounts
+            .seat_of(&self.store.group_of(home)?, &caller.wallet)
+            .ok_or_else(|| Rule::Forbidden.because("the seat has ended"))?;
+        let (id, _guard) = (Member::id(home, seat), self.key_lock.lock().await);
+        self.reset_if_transferred(home, seat).await?;
+        // Addresses are unique only within a cooperative, so that a refusal doesn't reveal another's members.
+        let email_hash = |personal: &Personal| {
+            personal
+                .email
+                .as_ref()
+                .map(|email| digest(&format!("{home} {}", email.to_lowercase())))
+        };
+        let taken = sqlx::query("SELECT id FROM member_keys WHERE email_hash = $1 AND id <> $2")
+            .bind(email_hash(personal).unwrap_or_default())
+            .bind(id.to_string());
+        let is_free = taken
+            .fetch_optional(self.store.database().pool(Service::Identity))
+            .await
+            .map_err(DatabaseError::from)?
+            .is_none();
+        ensure!(is_free, Duplicate, "another member has this email address");
+        let secret = self.keys.get_or_create(id, home).await?;
+        let stored = self.keys.wrap(id, home, &secret).await?;
+        let mut row = json!({ "id": id, "readers": home, "secret": stored });
+        self.store
+            .database()
+            .upsert(Service::Identity, "member_keys", &[row.clone()])
+            .await?;
+        let profile = Profile {
+            ciphertext: secret.encrypt(&json!(personal).to_string())?,
+        };
+        let key = format!("profile {id} {key}");
+        let changed = Command::new(
+            Actor::server(home),
+            &key,
+            Some(id),
+            Fact::ProfileChanged(profile),
+        );
+        let events = self
+            .store
+            .append(vec![registration(home, seat), changed])
+            .await?;
+        // Hash the address in the latest profile, which a repeated key doesn't change.
+        row["email_hash"] = email_hash(
+            &self
+                .decrypt_profile(&self.store.aggregate(caller, id)?)
+                .await?,
+        )
+        .into();
+        self.store
+            .database()
+            .upsert(Service::Identity, "member_keys", &[row])
+            .await?;
+        Ok(events)
+    }
+
+    /// Returns a member's profile to that member, or to a caller who may assign their roles.
+    pub async fn profile(&self, caller: &Caller, member: Uuid) -> Result<Personal, Refusal> {
+        let found = self.authorized_member(caller, member)?;
+        if let Some(Member { seat, .. }) = found.member() {
+            let _guard = self.key_lock.lock().await;
+            self.reset_if_transferred(found.head.home, *seat).await?;
+        }
+        self.decrypt_profile(&found).await
+    }
+
+    /// Destroys a member's key, and unbinds their accounts at the identity provider.
+    pub async fn erase(&self, caller: &Caller, member: Uuid) -> Result<(), Refusal> {
+        let (member, _guard) = (
+            self.authorized_member(caller, member)?,
+            self.key_lock.lock().await,
+        );
+        self.shred(&member.head).await
+    }
+
+    /// Returns a member's aggregate if the caller may manage their profile.
+    fn authorized_member(&self, caller: &Caller, id: Uuid) -> Result<Aggregate, Refusal> {
+        let member = self.store.aggregate(caller, id)?;
+        ensure!(
+            member.kind() == Kind::Member,
+            Unknown,
+            "there is no member {id}"
+        );
+        if caller.actor.and_then(|actor| actor.member) != Some(id) {
+            caller.needs(Permission::AssignRoles)?;
+            ensure!(
+                caller.cooperative() == Some(member.head.home)
+                    || caller.may_everywhere(Permission::AssignRoles),
+                Forbidden,
+                "member {id} is of another cooperative"
+            );
+        }
+        Ok(member)
+    }
+
+    /// Resets a seat that a decision has transferred, so that the new holder inherits no profile, accounts or roles.
+    /// The caller must hold `key_lock`.
+    async fn reset_if_transferred(&self, home: Uuid, seat: u32) -> Result<(), Refusal> {
+        let (model, group) = (self.chain.model(), self.store.group_of(home)?);
+        let successions = model.group(&group).map(Group::successions);
+        match successions.and_then(|mut all| all.remove(&SeatId(seat))) {
+            Some(since) => self.reset_seat(home, seat, since).await,
+            None => Ok(()),
+        }
+    }
+
+    /// Resets a transferred seat, once for each transfer. The caller must hold `key_lock`.
+    async fn reset_seat(&self, home: Uuid, seat: u32, since: Succession) -> Result<(), Refusal> {
+        let id = Member::id(home, seat);
+        let (key, roles) = (
+            format!("succeed {id} {}", since.proposal),
+            [Role::Member].into(),
+        );
+        let reset = Command::new(
+            Actor::server(home),
+            &key,
+            Some(id),
+            Fact::RolesAssigned(Roles { roles }),
+        );
+        let is_done = || self.store.log().contains(reset.event_id);
+        if !is_done() {
+            // Another process may have reset the seat, and the stored key would then be the new holder's.
+            self.store.catch_up().await?;
+        }
+        if is_done() {
+            return Ok(());
+        }
+        if let Some(before) = self
+            .store
+            .read(|state| state.get(id).map(|one| one.head.clone()))
+        {
+            self.shred(&before).await?;
+        }
+        self.store
+            .append(vec![registration(home, seat), reset])
+            .await
+            .map(drop)
+    }
+
+    /// Deletes a member's key and bound accounts, and records the erasure. The caller must hold `key_lock`.
+    async fn shred(
+        &self,
+        Head {
+            id, home, version, ..
+        }: &Head,
+    ) -> Result<(), Refusal> {
+        for statement in [
+            "DELETE FROM member_keys WHERE id = $1",
+            "DELETE FROM identities WHERE member_id = $1",
+        ] {
+            sqlx::query(statement)
+                .bind(id.to_string())
+                .execute(self.store.database().pool(Service::Identity))
+                .await
+                .map_err(DatabaseError::from)?;
+        }
+        self.store
+            .append(vec![Command::new(
+                Actor::server(*home),
+                &format!("erase {id} {version}"),
+                Some(*id),
+                Fact::MemberErased(Nothing {}),
+            )])
+            .await
+            .map(drop)
+    }
+
+    /// Resets every seat that a decision has transferred to another holder.
+    pub async fn reset_transferred_seats(&self) -> Result<(), Refusal> {
+        let (model, _guard) = (self.chain.model(), self.key_lock.lock().await);
+        for group in model.groups.values() {
+            let Some(home) = self.store.cooperative_of(group.address()) else {
+                continue;
+            };
+            for (SeatId(seat), since) in group.successions() {
+                if self.store.read(|state| {
+                    state.get(Member::id(home, seat)).is_some() && self.accounts.serves(state, home)
+                }) {
+                    self.reset_seat(home, seat, since).await?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Erases the profiles of members who left more than [`PROFILE_RETENTION`] ago.
+    pub async fn erase_departed(&self) -> Result<(), Refusal> {
+        let (model, _guard) = (self.chain.model(), self.key_lock.lock().await);
+        let departed: Vec<Head> = self.store.read(|state| {
+            let left_at = |one: &Aggregate| {
+                let member = one.member().filter(|member| member.profile.is_some())?;
+                model
+                    .group(state.group_of(one.head.home)?)?
+                    .state
+                    .seats
+                    .get(SeatId(member.seat))?
+                    .left_at
+            };
+            state
+                .of(Kind::Member)
+                .filter(|one| {
+                    left_at(one).is_some_and(|at| PROFILE_RETENTION.after(at) <= model.now.at)
+                })
+                .map(|one| one.head.clone())
+                .collect()
+        });
+        for member in &departed {
+            self.shred(member).await?;
+        }
+
+        Ok(())
+    }
+
+    /// Wraps every member's key with their group's current account.
+    pub async fn rewrap_keys(&self) -> Result<(), Refusal> {
+        self.keys.rewrap().await
+    }
+
+    /// Decrypts a member's profile. Returns an empty one if the key is gone.
+    pub async fn decrypt_profile(&self, member: &Aggregate) -> Result<Personal, Refusal> {
+        let key = self.keys.get(member.head.id, member.head.home).await?;
+        let both = key.zip(member.member().and_then(|one| one.profile.as_ref()));
+        Ok(both
+            .and_then(|(key, profile)| key.decrypt(&profile.ciphertext))
+            .and_then(|text| serde_json::from_str(&text).ok())
+            .unwrap_or_default())
+    }
+}
+
+/// Builds the idempotent command that registers a seat's member.
+fn registration(home: Uuid, seat: u32) -> Command {
+    let id = Member::id(home, seat);
+    let fact = Fact::MemberRegistered(Enrolment { seat });
+    Command::new(Actor::server(home), &format!("enrol {id}"), Some(id), fact)
+}

@@ -1,0 +1,13 @@
+//! The scope of a caller's permissions.
+
+use folkmoot_commons::{Caller, Permission, Refusal};
+use uuid::Uuid;
+
+/// Returns the cooperative to which a caller's permission is limited, or `None` if it is network-wide.
+pub(crate) fn scope(caller: &Caller, permission: Permission) -> Result<Option<Uuid>, Refusal> {
+    caller.needs(permission)?;
+    match caller.may_everywhere(permission) {
+        true => Ok(None),
+        false => Ok(Some(caller.acting()?.cooperative)),
+    }
+}

@@ -1,0 +1,75 @@
+//! Detects recorded decisions that the chain has lost, for example in a rollback.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use folkmoot_commons::{Head, Kind, Proof, Refusal};
+use folkmoot_rules::ProposalId;
+use uuid::Uuid;
+
+use super::Reconciler;
+
+impl Reconciler {
+    /// Checks the recorded proofs against the chain. Each lost one raises a dispute and blocks new agreements that rely on it.
+    pub async fn check_proofs(&self) -> Result<(), Refusal> {
+        let mut lost = BTreeSet::new();
+        for (proof, about) in self.unconfirmed_proofs() {
+            if self.proofs.verify(&proof, None).await? {
+                continue;
+            }
+            if let Some(Head {
+                id, participants, ..
+            }) = about.and_then(|id| self.store.read(|state| Some(state.get(id)?.head.clone())))
+            {
+                let reason = format!(
+                    "The chain no longer has decision {} of group {}",
+                    proof.proposal, proof.group
+                );
+                let evidence = vec![serde_json::json!(proof).to_string()];
+                self.disputes
+                    .raise(id, &reason, participants, evidence)
+                    .await?;
+            }
+            lost.insert(proof);
+        }
+        self.store.set_lost_decisions(lost);
+        Ok(())
+    }
+
+    /// Returns the proofs that the journal doesn't confirm, each with the first dependent aggregate that involves this
+    /// server's cooperatives. Another cooperative's mandate may have no such aggregate yet.
+    fn unconfirmed_proofs(&self) -> BTreeMap<Proof, Option<Uuid>> {
+        let model = self.chain.model();
+        let is_confirmed = |proof: &Proof| {
+            let proposal = model
+                .group(&proof.group)
+                .and_then(|group| group.proposal(ProposalId(proof.proposal)));
+            proposal.is_some_and(|one| {
+                one.view.status == folkmoot_rules::Status::Executed
+                    && one.view.content_hash.to_hex() == proof.content_hash
+            })
+        };
+        self.store.read(|state| {
+            let own = state
+                .all()
+                .iter()
+                .rev()
+                .map(|one| &one.head)
+                .filter(|head| {
+                    !head.proofs.is_empty()
+                        && head
+                            .participants
+                            .iter()
+                            .any(|id| self.accounts.serves(state, *id))
+                });
+            let mandates = state
+                .of(Kind::Cooperative)
+                .filter_map(|one| one.head.proofs.last());
+            let mut all: BTreeMap<&Proof, _> = mandates.map(|proof| (proof, None)).collect();
+            all.extend(own.flat_map(|head| head.proofs.iter().map(|proof| (proof, Some(head.id)))));
+            all.into_iter()
+                .filter(|(proof, _)| !is_confirmed(proof))
+                .map(|(proof, about)| (proof.clone(), about))
+                .collect()
+        })
+    }
+}

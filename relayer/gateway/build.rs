@@ -1,4 +1,4 @@
-//! Makes the gRPC services out of `schema/icn/icn.proto`, without `protoc`.
+//! Generates the gRPC services from `schema/icn/icn.proto`, without `protoc`.
 
 use protox::prost::Message;
 

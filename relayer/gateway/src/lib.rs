@@ -1,10 +1,14 @@
-//! The commons for other programs. Each interface only translates: what is allowed is for the [`Hub`](folkmoot_hub::Hub) to say.
+//! The commons over REST, GraphQL, gRPC and message topics.
+//!
+//! Each interface only translates requests. The [`Hub`](folkmoot_hub::Hub) decides what is allowed.
 
 mod graphql;
 pub mod grpc;
+mod parsing;
 mod rest;
+mod router;
 mod schemas;
 pub mod topics;
 
-pub use rest::routes;
+pub use router::routes;
 pub use schemas::schemas;

@@ -1,4 +1,4 @@
-//! What others rely on, made from the code that serves it.
+//! Generates the published API schemas from the code that serves them.
 
 use axum::http::StatusCode;
 use folkmoot_commons::wire::Problem;
@@ -10,7 +10,7 @@ use crate::topics::TOPICS;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// The files of `schema/icn` that are generated, by name.
+/// Returns the name and content of each generated file in `schema/icn`.
 pub fn schemas() -> [(&'static str, String); 4] {
     let permissions: Value = Permission::ALL
         .iter()
@@ -25,7 +25,7 @@ pub fn schemas() -> [(&'static str, String); 4] {
 }
 
 pub(crate) fn openapi() -> Value {
-    let mut api = json!(crate::rest::described().into_openapi());
+    let mut api = json!(crate::rest::documented_routes().into_openapi());
     api["info"] = json!({ "title": "ICN API", "version": VERSION, "license": { "name": "Apache-2.0", "identifier": "Apache-2.0" } });
     api["servers"] = json!([{ "url": "/" }]);
     api["security"] = json!([{ "bearer": [] }]);

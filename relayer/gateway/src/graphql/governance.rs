@@ -4,7 +4,7 @@ use async_graphql::{ComplexObject, Context, ID, Json, Result, SimpleObject};
 use folkmoot_commons::wire;
 use serde_json::{Value, json};
 
-use super::sized;
+use super::context::sized;
 
 /// A proposal in one of the network's groups.
 #[derive(SimpleObject)]
@@ -87,7 +87,7 @@ pub(super) struct GovernanceEvents {
     next: Option<u64>,
 }
 
-/// Something that happened to a proposal.
+/// An event in the life of a proposal.
 #[derive(SimpleObject)]
 struct GovernanceEvent {
     /// The same as on the governance topics.

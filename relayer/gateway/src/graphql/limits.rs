@@ -6,7 +6,8 @@ use async_graphql::parser::types::{ExecutableDocument, Selection, SelectionSet};
 use async_graphql::{Request, ServerError};
 use folkmoot_commons::{MAX_NAME, Refusal, ensure};
 
-use super::MAX_COST;
+/// The most fields in a response, assuming that every list is full.
+pub(super) const MAX_COST: usize = 20_000;
 
 /// Levels of brackets, and of selections including fragments. The library has the same limit for selections.
 const MAX_NESTING: usize = 32;
@@ -15,8 +16,8 @@ const MAX_MEGABYTES: usize = 16;
 
 /// Parses a request and counts its fields, in time proportional to its length and at most [`MAX_COST`] further steps.
 pub(super) fn check(request: &mut Request) -> Result<(), ServerError> {
-    let refused = |refusal: Refusal| async_graphql::Error::new_with_source(refusal);
-    let located = |refusal| refused(refusal).into_server_error(Default::default());
+    let to_error = |refusal: Refusal| async_graphql::Error::new_with_source(refusal);
+    let located = |refusal| to_error(refusal).into_server_error(Default::default());
     check_nesting(deepest_bracket(&request.query)).map_err(located)?;
     let variables = serde_json::to_vec(&request.variables).map_or(0, |json| json.len());
     let kilobytes = (request.query.len() + variables) / 1_024;
@@ -28,7 +29,7 @@ pub(super) fn check(request: &mut Request) -> Result<(), ServerError> {
     };
     let operations = document.operations.iter();
     let operations = operations.map(|(_, one)| &one.node.selection_set.node);
-    // validation also visits the fragments that nothing uses
+    // Validation also visits unused fragments.
     let fragments = document.fragments.values();
     operations
         .chain(fragments.map(|one| &one.node.selection_set.node))
@@ -62,7 +63,7 @@ fn deepest_bracket(query: &str) -> usize {
             }
             (b'"', [b'"', b'"', text @ ..]) => match after(text, b"\"\"\"", &[b"\\\"\"\""]) {
                 Some(rest) => rest,
-                // the parser would read this in another way, so assume that every bracket opens a level
+                // The parser would read this differently, so assume that every bracket opens a level.
                 None => {
                     return deepest
                         .max(open + text.iter().filter(|byte| b"{[(".contains(byte)).count());

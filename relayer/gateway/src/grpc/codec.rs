@@ -9,7 +9,7 @@ use tonic::Status;
 use tonic::codec::{Codec, DecodeBuf, Decoder};
 use tonic_prost::ProstCodec;
 
-/// More than a batch may have, so that a batch that is slightly too long gets the usual refusal.
+/// Larger than the batch limit, so that a batch that is slightly too long gets the usual error.
 const MAX_FIELDS: usize = 10_000;
 
 pub(crate) struct Bounded<T, U>(ProstCodec<T, U>);
@@ -47,7 +47,7 @@ impl<D: Decoder<Error = Status>> Decoder for Counting<D> {
 
     fn decode(&mut self, message: &mut DecodeBuf<'_>) -> Result<Option<D::Item>, Status> {
         let mut rest = message.chunk();
-        // malformed input ends the count, and the decoder then reports it
+        // Malformed input ends the count, and the decoder then reports it.
         let fields = std::iter::from_fn(|| {
             let (tag, wire_type) = decode_key(&mut rest).ok()?;
             skip_field(wire_type, tag, &mut rest, DecodeContext::default()).ok()

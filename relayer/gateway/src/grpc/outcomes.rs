@@ -7,13 +7,13 @@ use tonic::Request;
 
 use super::icn::outcomes_server::Outcomes;
 use super::icn::{AggregateRef, Decisions, PartyDecision, ReceiptRef, ReceiptStatus};
-use super::{Answer, Services, id};
+use super::{RpcResult, Services, id};
 
 #[tonic::async_trait]
 impl Outcomes for Services {
-    async fn get_receipt(&self, request: Request<ReceiptRef>) -> Answer<ReceiptStatus> {
-        let read = |_, asked: ReceiptRef| async move {
-            let receipt = self.0.receipt(&asked.receipt).await?;
+    async fn get_receipt(&self, request: Request<ReceiptRef>) -> RpcResult<ReceiptStatus> {
+        let read = |_, message: ReceiptRef| async move {
+            let receipt = self.0.receipt(&message.receipt).await?;
             let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
             Ok::<_, Refusal>(ReceiptStatus {
                 state: text(&receipt["state"]),
@@ -24,9 +24,9 @@ impl Outcomes for Services {
         self.call("GetReceipt", request, read).await
     }
 
-    async fn list_decisions(&self, request: Request<AggregateRef>) -> Answer<Decisions> {
-        let list = |caller, asked: AggregateRef| async move {
-            let id = id(asked.id)?.ok_or_else(|| Rule::Invalid.because("id is empty"))?;
+    async fn list_decisions(&self, request: Request<AggregateRef>) -> RpcResult<Decisions> {
+        let list = |caller, message: AggregateRef| async move {
+            let id = id(message.id)?.ok_or_else(|| Rule::Invalid.because("id is empty"))?;
             let decisions = self.0.decisions(&self.0.aggregate(&caller, id)?.head);
             let decisions = decisions.into_iter().map(party_decision).collect();
             Ok::<_, Refusal>(Decisions { decisions })

@@ -1,28 +1,36 @@
-//! The parts of a request. Whatever is wrong with one is a problem that names it.
+//! Extractors whose errors are problem responses that name the invalid part of the request.
+
+use std::sync::Arc;
 
 use axum::body::Bytes;
-use axum::extract::{FromRequest, FromRequestParts, Path, Query, Request};
+use axum::extract::{FromRequest, FromRequestParts, Path, Query, Request, State};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use folkmoot_commons::wire::Problem;
 use folkmoot_commons::{Caller, Refusal, Rule};
+use folkmoot_hub::Hub;
+use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde::{Deserializer, Serialize};
 use utoipa::IntoParams;
 use uuid::Uuid;
 
-pub(crate) struct Failure(Refusal);
+use crate::parsing::parse;
 
-pub(crate) type Reply<T = Response> = Result<T, Failure>;
+pub(crate) type HubState = State<Arc<Hub>>;
 
-impl From<Refusal> for Failure {
+/// A refusal, sent as `application/problem+json`.
+pub(crate) struct ApiError(Refusal);
+
+pub(crate) type Reply<T = Response> = Result<T, ApiError>;
+
+impl From<Refusal> for ApiError {
     fn from(refusal: Refusal) -> Self {
         Self(refusal)
     }
 }
 
-impl IntoResponse for Failure {
+impl IntoResponse for ApiError {
     fn into_response(self) -> Response {
         let Self(refusal) = self;
         let status = StatusCode::from_u16(refusal.rule.status())
@@ -43,30 +51,11 @@ impl IntoResponse for Failure {
     }
 }
 
-/// Reads a value, and says at which field it fails.
-pub(crate) fn parse<'de, T: DeserializeOwned>(
-    what: &str,
-    from: impl Deserializer<'de>,
-) -> Result<T, Refusal> {
-    serde_path_to_error::deserialize(from)
-        .map_err(|error| Rule::Invalid.because(format!("{what} can't be read: {error}")))
-}
-
-/// The access token; empty without one.
-pub(crate) fn bearer(headers: &HeaderMap) -> &str {
-    let given = headers
-        .get(header::AUTHORIZATION)
-        .and_then(|value| value.to_str().ok()?.split_once(' '));
-    given
-        .filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer"))
-        .map_or("", |(_, token)| token.trim())
-}
-
-/// A body.
+/// A JSON request or response body.
 pub(crate) struct Json<T>(pub T);
 
 impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Json<T> {
-    type Rejection = Failure;
+    type Rejection = ApiError;
 
     async fn from_request(request: Request, state: &S) -> Reply<Self> {
         let bytes = Bytes::from_request(request, state)
@@ -86,11 +75,11 @@ impl<T: Serialize> IntoResponse for Json<T> {
     }
 }
 
-/// A query.
-pub(crate) struct Asked<T>(pub T);
+/// The parameters of the query string.
+pub(crate) struct QueryParams<T>(pub T);
 
-impl<T: DeserializeOwned, S: Sync> FromRequestParts<S> for Asked<T> {
-    type Rejection = Failure;
+impl<T: DeserializeOwned, S: Sync> FromRequestParts<S> for QueryParams<T> {
+    type Rejection = ApiError;
 
     async fn from_request_parts(head: &mut Parts, _: &S) -> Reply<Self> {
         Ok(Self(
@@ -129,11 +118,11 @@ fn unreadable_query(uri: &Uri, error: &str) -> Refusal {
     Rule::Invalid.because(format!("{name} is {value:?}, and must be {allowed}"))
 }
 
-/// Somebody who has signed in.
-pub(crate) struct Who(pub Caller);
+/// The signed-in caller, as identified by the middleware.
+pub(crate) struct Authenticated(pub Caller);
 
-impl<S: Sync> FromRequestParts<S> for Who {
-    type Rejection = Failure;
+impl<S: Sync> FromRequestParts<S> for Authenticated {
+    type Rejection = ApiError;
 
     async fn from_request_parts(head: &mut Parts, _: &S) -> Reply<Self> {
         let found = head.extensions.remove::<Result<Caller, Refusal>>();
@@ -146,12 +135,12 @@ impl<S: Sync> FromRequestParts<S> for Who {
 #[derive(IntoParams)]
 #[into_params(names("id"), parameter_in = Path)]
 pub(crate) struct Id(
-    /// Its id.
+    /// The record's UUID.
     pub Uuid,
 );
 
 impl<S: Send + Sync> FromRequestParts<S> for Id {
-    type Rejection = Failure;
+    type Rejection = ApiError;
 
     async fn from_request_parts(head: &mut Parts, state: &S) -> Reply<Self> {
         let id = Path::from_request_parts(head, state).await;
@@ -169,14 +158,15 @@ impl<S: Send + Sync> FromRequestParts<S> for Id {
 
 #[derive(IntoParams)]
 #[into_params(names("Idempotency-Key"), parameter_in = Header)]
-pub(crate) struct Key(
-    /// Any text of the caller's choice. The same key gives the same event again; with other content it is refused.
+pub(crate) struct IdempotencyKey(
+    /// Any text of the caller's choice. Repeating the key returns the same event. Reusing it with different content is
+    /// refused.
     #[param(min_length = 1, max_length = 200)]
     pub String,
 );
 
-impl<S: Sync> FromRequestParts<S> for Key {
-    type Rejection = Failure;
+impl<S: Sync> FromRequestParts<S> for IdempotencyKey {
+    type Rejection = ApiError;
 
     async fn from_request_parts(head: &mut Parts, _: &S) -> Reply<Self> {
         let key = head
@@ -192,8 +182,8 @@ impl<S: Sync> FromRequestParts<S> for Key {
     }
 }
 
-/// The number in a header, such as the version in `If-Match`.
-pub(crate) fn number<T: std::str::FromStr>(
+/// Parses a numeric header, such as the version in `If-Match`.
+pub(crate) fn numeric_header<T: std::str::FromStr>(
     headers: &HeaderMap,
     name: &str,
 ) -> Result<Option<T>, Refusal> {

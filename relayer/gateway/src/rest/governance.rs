@@ -1,4 +1,4 @@
-//! Proposals and votes. Each is asked twice: for what is to be signed, and with the signature.
+//! Proposals and votes. Each takes two requests: one for the text to sign, and one with the signature.
 
 use axum::extract::State;
 use axum::http::{StatusCode, Uri, header};
@@ -9,27 +9,27 @@ use serde::Deserialize;
 use serde_json::Value;
 use utoipa::{IntoParams, ToSchema};
 
-use super::Shared;
-use super::extract::{Asked, Id, Json, Reply, Who};
+use super::extract::{Authenticated, HubState, Id, Json, QueryParams, Reply};
+use super::response;
 
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Page {
-    /// Behind the proposal of this number.
+    /// List the proposals after this number.
     after: Option<u64>,
-    /// Of a page: 50 unless told, and never more than 200.
+    /// The size of a page. The default is 50 and the maximum is 200.
     limit: Option<u32>,
 }
 
 /// Create proposal
 #[utoipa::path(post, path = "/api/v1/proposals", request_body = NewProposal, responses((status = OK, body = Signing), (status = CREATED, body = Signing)))]
 pub(super) async fn create_proposal(
-    State(hub): Shared,
-    Who(caller): Who,
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
     Json(new): Json<NewProposal>,
 ) -> Reply {
-    Ok(answer(hub.propose(&caller, new).await?))
+    Ok(signing_response(hub.propose(&caller, new).await?))
 }
 
 /// List the proposals of the caller's group
@@ -37,28 +37,28 @@ pub(super) async fn create_proposal(
 /// The `Link` header names the next page.
 #[utoipa::path(get, path = "/api/v1/proposals", params(Page), responses((status = OK, body = Vec<Results>)))]
 pub(super) async fn proposals(
-    State(hub): Shared,
-    Who(caller): Who,
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
     uri: Uri,
-    Asked(page): Asked<Page>,
+    QueryParams(page): QueryParams<Page>,
 ) -> Reply {
     let limit = page_size(page.limit);
     let mut found = hub.proposals(&caller, page.after.unwrap_or(0), limit + 1)?;
     let last = found.get(limit).and(found.get(limit - 1));
     let next = last.map(|last| last.proposal.to_string());
     found.truncate(limit);
-    Ok(super::page(found, &uri, next))
+    Ok(response::page(found, &uri, next))
 }
 
 /// Vote
 #[utoipa::path(post, path = "/api/v1/proposals/{id}/vote", params(Id), request_body = NewVote, responses((status = OK, body = Signing), (status = CREATED, body = Signing)))]
 pub(super) async fn vote(
-    State(hub): Shared,
-    Who(caller): Who,
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
     Id(id): Id,
     Json(new): Json<NewVote>,
 ) -> Reply {
-    Ok(answer(hub.vote(&caller, id, new).await?))
+    Ok(signing_response(hub.vote(&caller, id, new).await?))
 }
 
 /// A proposal's results, which `folkmoot verify` can check.
@@ -71,17 +71,17 @@ struct SignedResults {
     signature: Option<DownloadSignature>,
 }
 
-/// Show how a proposal stands
+/// Show a proposal's results
 #[utoipa::path(get, path = "/api/v1/proposals/{id}/results", params(Id), responses((status = OK, body = SignedResults)))]
 pub(super) async fn results(
-    State(hub): Shared,
-    Who(caller): Who,
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
     Id(id): Id,
 ) -> Reply<Json<Value>> {
     Ok(Json(hub.signed_results(&caller, id).await?))
 }
 
-fn answer(signing: Signing) -> Response {
+fn signing_response(signing: Signing) -> Response {
     match &signing.receipt {
         Some(receipt) => (
             StatusCode::CREATED,

@@ -1,4 +1,4 @@
-//! Cooperatives, resources, and all else as it is now.
+//! The current state of cooperatives, resources and other aggregates.
 
 use axum::Extension;
 use axum::extract::State;
@@ -11,15 +11,15 @@ use folkmoot_commons::{Aggregate, Fact, Found, Period, Registration, Resource, S
 use folkmoot_hub::Hub;
 use serde_json::Value;
 
-use super::extract::{Asked, Id, Json, Key, Reply, Who};
-use super::{ChangesWithinVersion, Shared, created};
+use super::extract::{Authenticated, HubState, Id, IdempotencyKey, Json, QueryParams, Reply};
+use super::response::{ChangesWithinVersion, created};
 
 /// Propose registering the caller's group as a cooperative
-#[utoipa::path(post, path = "/api/v1/cooperatives", params(Key), request_body = Registration, responses((status = CREATED, body = Accepted)))]
+#[utoipa::path(post, path = "/api/v1/cooperatives", params(IdempotencyKey), request_body = Registration, responses((status = CREATED, body = Accepted)))]
 pub(super) async fn register_cooperative(
-    State(hub): Shared,
-    Who(caller): Who,
-    Key(key): Key,
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
+    IdempotencyKey(key): IdempotencyKey,
     Json(registration): Json<Registration>,
 ) -> Reply {
     Ok(created(
@@ -30,7 +30,11 @@ pub(super) async fn register_cooperative(
 
 /// Show a cooperative
 #[utoipa::path(get, path = "/api/v1/cooperatives/{id}", params(Id), responses((status = OK, body = AggregateWithDecisions)))]
-pub(super) async fn cooperative(State(hub): Shared, Who(caller): Who, Id(id): Id) -> Reply {
+pub(super) async fn cooperative(
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
+    Id(id): Id,
+) -> Reply {
     let found = hub.aggregate(&caller, id)?;
     ensure!(
         found.cooperative().is_some(),
@@ -41,11 +45,11 @@ pub(super) async fn cooperative(State(hub): Shared, Who(caller): Who, Id(id): Id
 }
 
 /// Offer a resource
-#[utoipa::path(post, path = "/api/v1/resources", params(Key), request_body = Resource, responses((status = CREATED, body = Accepted)))]
+#[utoipa::path(post, path = "/api/v1/resources", params(IdempotencyKey), request_body = Resource, responses((status = CREATED, body = Accepted)))]
 pub(super) async fn register_resource(
-    State(hub): Shared,
-    Who(caller): Who,
-    Key(key): Key,
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
+    IdempotencyKey(key): IdempotencyKey,
     Json(resource): Json<Resource>,
 ) -> Reply {
     Ok(created(
@@ -57,20 +61,20 @@ pub(super) async fn register_resource(
 /// Find resources
 #[utoipa::path(get, path = "/api/v1/resources/search", params(Search), responses((status = OK, body = Found)))]
 pub(super) async fn search_resources(
-    State(hub): Shared,
-    Who(caller): Who,
-    Asked(search): Asked<Search>,
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
+    QueryParams(search): QueryParams<Search>,
 ) -> Reply<Json<Found>> {
     Ok(Json(hub.search(&caller, &search)?))
 }
 
 /// Book a resource
-#[utoipa::path(post, path = "/api/v1/resources/{id}/request", params(Id, Key), request_body = Reservation, responses((status = CREATED, body = Accepted)))]
+#[utoipa::path(post, path = "/api/v1/resources/{id}/request", params(Id, IdempotencyKey), request_body = Reservation, responses((status = CREATED, body = Accepted)))]
 pub(super) async fn request_resource(
-    State(hub): Shared,
-    Who(caller): Who,
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
     Id(id): Id,
-    Key(key): Key,
+    IdempotencyKey(key): IdempotencyKey,
     Json(reservation): Json<Reservation>,
 ) -> Reply {
     Ok(created(hub.reserve(&caller, &key, id, &reservation).await?))
@@ -84,10 +88,10 @@ pub(super) async fn request_resource(
     responses((status = OK, body = Vec<Period>)),
 )]
 pub(super) async fn availability(
-    State(hub): Shared,
-    Who(caller): Who,
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
     Id(id): Id,
-    Asked(time): Asked<Period>,
+    QueryParams(time): QueryParams<Period>,
 ) -> Reply<Json<Vec<Period>>> {
     Ok(Json(hub.availability(&caller, id, time)?))
 }
@@ -95,16 +99,20 @@ pub(super) async fn availability(
 /// List cooperatives, members, bookings, exchanges and so on
 #[utoipa::path(get, path = "/api/v1/aggregates", params(AggregateQuery), responses((status = OK, body = Aggregates)))]
 pub(super) async fn aggregates(
-    State(hub): Shared,
-    Who(caller): Who,
-    Asked(query): Asked<AggregateQuery>,
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
+    QueryParams(query): QueryParams<AggregateQuery>,
 ) -> Reply<Json<Aggregates>> {
     Ok(Json(hub.aggregates(&caller, &query)?))
 }
 
-/// Show one of any kind
+/// Show an aggregate of any kind
 #[utoipa::path(get, path = "/api/v1/aggregates/{id}", params(Id), responses((status = OK, body = AggregateWithDecisions)))]
-pub(super) async fn aggregate(State(hub): Shared, Who(caller): Who, Id(id): Id) -> Reply {
+pub(super) async fn aggregate(
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
+    Id(id): Id,
+) -> Reply {
     Ok(versioned(&hub, hub.aggregate(&caller, id)?))
 }
 
@@ -113,8 +121,8 @@ pub(super) async fn aggregate(State(hub): Shared, Who(caller): Who, Id(id): Id) 
 /// Oldest first, and at most the latest 50 of each group.
 #[utoipa::path(get, path = "/api/v1/aggregates/{id}/proposals", params(Id), responses((status = OK, body = Vec<Results>)))]
 pub(super) async fn aggregate_proposals(
-    State(hub): Shared,
-    Who(caller): Who,
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
     Id(id): Id,
 ) -> Reply<Json<Vec<Results>>> {
     Ok(Json(hub.proposals_about(&caller, id)?))
@@ -124,11 +132,15 @@ pub(super) async fn aggregate_proposals(
 ///
 /// The last item also has a `signature` of the whole list, which `folkmoot verify` checks.
 #[utoipa::path(get, path = "/api/v1/aggregates/{id}/trail", params(Id), responses((status = OK, body = Vec<Logged>)))]
-pub(super) async fn trail(State(hub): Shared, Who(caller): Who, Id(id): Id) -> Reply<Json<Value>> {
+pub(super) async fn trail(
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
+    Id(id): Id,
+) -> Reply<Json<Value>> {
     Ok(Json(hub.signed_trail(&caller, id).await?))
 }
 
-/// Its tag is its version, which a command takes as `If-Match`.
+/// Responds with an aggregate. The `ETag` is its version, which a command accepts as `If-Match`.
 fn versioned(hub: &Hub, aggregate: Aggregate) -> Response {
     let decisions = hub.decisions(&aggregate.head);
     let is_voted_on = decisions.iter().any(|one| one.proposal_id.is_some());

@@ -7,7 +7,8 @@ use folkmoot_commons::{Refusal, Rule};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::extract::{Failure, Json, Reply, parse};
+use super::extract::{ApiError, Json, Reply};
+use crate::parsing::parse;
 
 /// A body whose type can't refuse unknown fields by itself.
 pub(super) trait Fields {
@@ -44,7 +45,7 @@ impl Fields for Grant {
         "bind",
         "refresh_token",
     ];
-    /// OAuth libraries add the first three, and the challenge was asked for with `wallet`.
+    /// OAuth libraries add the first three, and `wallet` is a field of the challenge request.
     const IGNORED: &[&str] = &["client_id", "client_secret", "scope", "wallet"];
 }
 
@@ -52,7 +53,7 @@ impl Fields for Grant {
 pub(super) struct Strict<T>(pub T);
 
 impl<T: Fields + DeserializeOwned, S: Send + Sync> FromRequest<S> for Strict<T> {
-    type Rejection = Failure;
+    type Rejection = ApiError;
 
     async fn from_request(request: Request, state: &S) -> Reply<Self> {
         let Json(body) = Json::<Value>::from_request(request, state).await?;
@@ -70,8 +71,8 @@ impl<T: Fields + DeserializeOwned, S: Send + Sync> FromRequest<S> for Strict<T> 
     }
 }
 
-/// Refuses a query string on a route that has no parameters, where it would look like a condition or a filter. Lists check
-/// their own, and reading one record can't be misled.
+/// Refuses a query string on a route that has no parameters, where it would look like a condition or a filter. Lists
+/// check their own parameters, and a stray one is harmless when reading a single record.
 pub(super) fn check_query(method: &Method, uri: &Uri) -> Result<(), Refusal> {
     let is_read = matches!(*method, Method::GET | Method::HEAD);
     // GraphQL clients add the operation's name, for access logs.

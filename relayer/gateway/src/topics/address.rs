@@ -1,18 +1,17 @@
-//! Where a broker is, and how it is spoken to.
+//! Parses a message broker's URL.
 
 use std::str::FromStr;
 
 use percent_encoding::percent_decode_str;
 use secrecy::SecretString;
 
-/// Which broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Nats,
     Kafka(Mechanism),
 }
 
-/// How Kafka checks a password.
+/// The SASL mechanism for Kafka.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Mechanism {
     Plain,
@@ -20,20 +19,20 @@ pub(super) enum Mechanism {
     ScramSha512,
 }
 
-/// A broker's URL: `SCHEME://[USER:PASSWORD@]HOST:PORT,…`, with user and password percent-encoded.
+/// A broker's URL: `SCHEME://[USER:PASSWORD@]HOST:PORT,…`, with the user and password percent-encoded.
 ///
-/// The scheme is `nats` or `kafka`, or by TLS `tls` (NATS) or `kafka+tls`. Kafka's password is checked by SCRAM-SHA-512,
-/// unless `?sasl=scram-sha-256` or `?sasl=plain` follows.
+/// The scheme is `nats` or `kafka`, or with TLS, `tls` (NATS) or `kafka+tls`. Kafka authenticates with SCRAM-SHA-512
+/// unless the URL ends in `?sasl=scram-sha-256` or `?sasl=plain`.
 #[derive(Clone, Debug)]
 pub struct Address {
     pub(super) kind: Kind,
-    pub(super) by_tls: bool,
+    pub(super) uses_tls: bool,
     pub(super) servers: Vec<String>,
     pub(super) login: Option<(String, SecretString)>,
 }
 
 impl FromStr for Address {
-    /// What was expected. It repeats nothing of the URL, which may hold a password.
+    /// Describes what was expected. It never quotes the URL, which may contain a password.
     type Err = &'static str;
 
     fn from_str(url: &str) -> Result<Self, Self::Err> {
@@ -69,7 +68,7 @@ impl FromStr for Address {
         };
         Ok(Self {
             kind,
-            by_tls: scheme.ends_with("tls"),
+            uses_tls: scheme.ends_with("tls"),
             servers,
             login,
         })
@@ -92,7 +91,7 @@ mod tests {
         assert_eq!((&*user, password.expose_secret()), ("icn", "p@ss:"));
         assert_eq!(address.servers, ["a:9093", "b:9093"]);
         assert_eq!(address.kind, Kind::Kafka(Mechanism::Plain));
-        let is_safe = |url: &str| url.parse::<Address>().unwrap().by_tls;
+        let is_safe = |url: &str| url.parse::<Address>().unwrap().uses_tls;
         assert_eq!(
             ["nats://a", "tls://a", "kafka://a", "kafka+tls://a"].map(is_safe),
             [false, true, false, true]

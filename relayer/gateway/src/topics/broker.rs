@@ -1,4 +1,4 @@
-//! NATS JetStream and Kafka.
+//! Clients for NATS JetStream and Kafka.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,19 +15,21 @@ use uuid::Uuid;
 
 use super::address::{Address, Kind, Mechanism};
 
-pub(super) type Failure = Box<dyn std::error::Error + Send + Sync>;
+pub(super) type BrokerError = Box<dyn std::error::Error + Send + Sync>;
 
-/// Of a Kafka topic that has to be made.
+/// How long the broker may take to accept a connection, or to acknowledge one message.
+pub(super) const TIMEOUT: Duration = Duration::from_secs(30);
+/// The number of partitions in a Kafka topic that we create.
 const PARTITIONS: i32 = 3;
-/// How long Kafka's client tries a request again before it gives its reason.
-const RETRIES: Duration = Duration::from_secs(10);
+/// How long Kafka's client retries a request before it reports the error.
+const RETRY_DEADLINE: Duration = Duration::from_secs(10);
 
 pub(super) struct Message {
-    /// Of the event in its log.
+    /// The event's position in its log.
     pub position: u64,
     pub topic: &'static str,
     pub id: Uuid,
-    /// What keeps its order.
+    /// Messages with the same stream id stay in order.
     pub stream: Uuid,
     pub payload: String,
 }
@@ -38,13 +40,17 @@ pub(super) enum Broker {
 }
 
 impl Broker {
-    /// Makes the stream or the topics, unless the operator has. The authorities, as PEM, are trusted besides the system's.
+    /// Connects, and creates the stream or topics if they don't exist. Trusts the PEM `authorities` as well as the
+    /// system's.
     pub async fn connect(
         address: &Address,
         authorities: &[u8],
         topics: &[&'static str],
-    ) -> Result<Self, Failure> {
-        let tls = address.by_tls.then(|| trusting(authorities)).transpose()?;
+    ) -> Result<Self, BrokerError> {
+        let tls = address
+            .uses_tls
+            .then(|| tls_config(authorities))
+            .transpose()?;
         let login = address.login.as_ref();
         let login =
             login.map(|(user, password)| (user.clone(), password.expose_secret().to_owned()));
@@ -62,19 +68,19 @@ impl Broker {
             Kind::Kafka(mechanism) => {
                 let mut client = ClientBuilder::new(address.servers.clone());
                 if let Some((user, password)) = login {
-                    let checked_by = match mechanism {
+                    let sasl = match mechanism {
                         Mechanism::Plain => SaslConfig::Plain,
                         Mechanism::ScramSha256 => SaslConfig::ScramSha256,
                         Mechanism::ScramSha512 => SaslConfig::ScramSha512,
                     };
-                    client = client.sasl_config(checked_by(Credentials::new(user, password)));
+                    client = client.sasl_config(sasl(Credentials::new(user, password)));
                 }
                 if let Some(tls) = tls {
                     client = client.tls_config(Arc::new(tls));
                 }
-                // by itself it tries for ever, and so never says that a password or a certificate is wrong
+                // By default the client retries forever, and never reports a wrong password or certificate.
                 let client = client.backoff_config(rskafka::BackoffConfig {
-                    deadline: Some(RETRIES),
+                    deadline: Some(RETRY_DEADLINE),
                     ..Default::default()
                 });
                 Self::kafka(client.build().await?, topics).await
@@ -82,9 +88,12 @@ impl Broker {
         }
     }
 
-    async fn nats(client: async_nats::Client, topics: &[&'static str]) -> Result<Self, Failure> {
+    async fn nats(
+        client: async_nats::Client,
+        topics: &[&'static str],
+    ) -> Result<Self, BrokerError> {
         let mut context = jetstream::new(client);
-        context.set_timeout(super::TIMEOUT);
+        context.set_timeout(TIMEOUT);
         let subjects = topics.iter().map(ToString::to_string).collect();
         context
             .get_or_create_stream(jetstream::stream::Config {
@@ -99,7 +108,7 @@ impl Broker {
     async fn kafka(
         client: rskafka::client::Client,
         topics: &[&'static str],
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, BrokerError> {
         let (known, mut all) = (client.list_topics().await?, BTreeMap::<_, Vec<_>>::new());
         for name in topics.iter().copied() {
             let partitions = known
@@ -107,7 +116,7 @@ impl Broker {
                 .find(|topic| topic.name == name)
                 .map(|topic| topic.partitions.clone());
             if partitions.is_none() {
-                // -1: as many replicas as the cluster has by default
+                // A replication factor of -1 means the cluster's default.
                 client
                     .controller_client()?
                     .create_topic(name, PARTITIONS, -1, 10_000)
@@ -125,7 +134,7 @@ impl Broker {
     }
 
     /// Returns once the broker has acknowledged the message.
-    pub async fn send(&self, message: &Message) -> Result<(), Failure> {
+    pub async fn send(&self, message: &Message) -> Result<(), BrokerError> {
         let (id, payload) = (message.id.to_string(), message.payload.clone());
         match self {
             Self::Nats(context) => {
@@ -155,7 +164,7 @@ impl Broker {
     }
 }
 
-fn trusting(authorities: &[u8]) -> Result<ClientConfig, Failure> {
+fn tls_config(authorities: &[u8]) -> Result<ClientConfig, BrokerError> {
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
     for certificate in CertificateDer::pem_slice_iter(authorities) {

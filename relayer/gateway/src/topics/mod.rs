@@ -1,5 +1,7 @@
-//! The topics of the ICN. The logs are the outbox: a bookmark moves once the broker has acknowledged, so each event is
-//! delivered at least once, with its id, and in its stream's order.
+//! Publishes events to a message broker.
+//!
+//! The logs act as the outbox. A bookmark advances only after the broker's acknowledgement, so each event is delivered
+//! at least once, with its id and in its stream's order.
 
 mod address;
 mod broker;
@@ -19,9 +21,9 @@ use tokio::sync::Mutex;
 use tokio::time::timeout;
 
 pub use address::Address;
-use broker::{Broker, Failure, Message};
+use broker::{Broker, BrokerError, Message, TIMEOUT};
 
-/// All topics, each with what is on it.
+/// The name and description of every topic.
 pub const TOPICS: [(&str, &str); 6] = [
     (
         "icn.events.economic.proposed",
@@ -43,8 +45,6 @@ pub const TOPICS: [(&str, &str); 6] = [
     ("icn.events.governance.votes", "vote_cast."),
 ];
 
-/// How long the broker may take to accept a connection, or to acknowledge one message.
-const TIMEOUT: Duration = Duration::from_secs(30);
 /// The most messages that wait for their acknowledgements together.
 const MAX_IN_FLIGHT: usize = 32;
 /// The most messages between two moves of a bookmark, and so the most that a crash repeats.
@@ -52,7 +52,7 @@ const MAX_UNSAVED: usize = 256;
 const COMMONS_BOOKMARK: &str = "topics of the commons";
 const JOURNAL_BOOKMARK: &str = "topics of the journal";
 
-/// Carries events to a broker.
+/// Publishes the commons log and the governance events to a broker.
 pub struct Publisher {
     hub: Arc<Hub>,
     address: Address,
@@ -60,7 +60,7 @@ pub struct Publisher {
 }
 
 impl Publisher {
-    /// It connects once there is something to publish.
+    /// Creates a publisher. It connects only when there is something to publish.
     pub fn new(hub: Arc<Hub>, address: Address) -> Self {
         Self {
             hub,
@@ -69,7 +69,7 @@ impl Publisher {
         }
     }
 
-    /// Publishes for ever.
+    /// Publishes new events twice a second. Never returns.
     pub async fn run(&self) {
         self.hub
             .every("publishing", Duration::from_millis(500), || {
@@ -87,11 +87,11 @@ impl Publisher {
         }
     }
 
-    /// Publishes all that is new.
+    /// Publishes all new events.
     ///
     /// # Errors
-    /// The broker or the database is gone, or the journal has not read the network's group yet. What the broker has
-    /// acknowledged is not sent again.
+    /// The broker or the database is unreachable, or the journal has not read the network's group yet. Acknowledged
+    /// events are not sent again.
     pub async fn publish(&self) -> Result<(), Refusal> {
         let mut connection = self.connection.lock().await;
         loop {
@@ -113,7 +113,7 @@ impl Publisher {
         let governance = hub
             .journal_position()
             .saturating_sub(hub.bookmark(JOURNAL_BOOKMARK).await?);
-        // Until the groups are read, nobody knows how many events wait. Zero would claim that none does.
+        // The lag is unknown until the groups have been read, and zero would claim that nothing is waiting.
         let lag = (economic + governance).max(hub.check_ready().is_err().into());
         hub.metrics.topic_lag.set(lag.cast_signed());
         Ok(())
@@ -177,7 +177,7 @@ impl Publisher {
         connection: &mut Option<Broker>,
         messages: &[Message],
         acknowledged: &mut usize,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), BrokerError> {
         let broker = match connection.take() {
             Some(broker) => broker,
             None => {
@@ -225,7 +225,7 @@ fn economic(position: u64, event: &Event) -> Option<Message> {
         ValueFlows::Agent | ValueFlows::Resource => return None,
     };
     let mut payload = json!(event);
-    // appendix B has another name for it than appendix A
+    // The topics' schema calls this field `event_data`, while the REST API calls it `data`.
     payload["event_data"] = payload.as_object_mut()?.remove("data")?;
     Some(Message {
         position,

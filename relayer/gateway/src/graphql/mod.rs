@@ -1,5 +1,6 @@
-//! GraphQL. Aggregates are in memory, and the events of a whole list are read with one question to the database.
+//! The GraphQL API. Aggregates are in memory, and the events of a whole list are loaded with one database query.
 
+mod context;
 mod governance;
 mod limits;
 
@@ -11,28 +12,25 @@ use async_graphql::{
 };
 use axum::extract::State;
 use folkmoot_commons::wire::{AggregateQuery, EventQuery, Logged, Request, page_size};
-use folkmoot_commons::{self as commons, Caller, Refusal, Search};
-use folkmoot_hub::Hub;
+use folkmoot_commons::{self as commons, Refusal, Search};
 use serde_json::{Value, json};
 use tokio::sync::OnceCell;
 use uuid::Uuid;
 
+use self::context::{JsonValue, count_bytes, hub_and_caller, sized, to_error};
 use self::governance::{Decision, GovernanceEvents, Proposal};
-use self::limits::ResponseSize;
-use crate::rest::{Json, Shared, Who, parse};
+use self::limits::{MAX_COST, ResponseSize};
+use crate::parsing::parse;
+use crate::rest::{Authenticated, HubState, Json};
 
-/// As deep as the introspection that tools send.
+/// Deep enough for the introspection queries that tools send.
 const MAX_DEPTH: usize = 15;
-/// Fields of an answer, with each list taken to be full.
-const MAX_COST: usize = 20_000;
-/// What a question to the database, a search or a command costs.
-const DEAR: usize = 1_000;
-/// Bytes of the response's limit that reading the trails of one list uses up.
+/// The cost of a database query, a search or a command.
+const OPERATION_COST: usize = 1_000;
+/// The bytes charged to the response's limit for reading the trails of one list.
 const TRAILS_BYTES: usize = 50_000;
-/// The same for each event of those trails, and for finding what an aggregate waits for.
+/// The bytes charged for each event of those trails, and for looking up an aggregate's pending decisions.
 const ITEM_BYTES: usize = 500;
-
-type Untyped = async_graphql::Json<Value>;
 
 pub(crate) static SCHEMA: LazyLock<Schema<Query, Mutation, EmptySubscription>> =
     LazyLock::new(|| {
@@ -43,9 +41,9 @@ pub(crate) static SCHEMA: LazyLock<Schema<Query, Mutation, EmptySubscription>> =
             .finish()
     });
 
-pub(crate) async fn answer(
-    State(hub): Shared,
-    Who(caller): Who,
+pub(crate) async fn handle(
+    State(hub): HubState,
+    Authenticated(caller): Authenticated,
     Json(mut request): Json<async_graphql::Request>,
 ) -> Json<async_graphql::Response> {
     let mut response = match limits::check(&mut request) {
@@ -66,51 +64,31 @@ pub(crate) async fn answer(
     Json(response)
 }
 
-fn asker<'c>(context: &Context<'c>) -> Result<&'c (Arc<Hub>, Caller)> {
-    context.data()
-}
-
-fn refused(refusal: Refusal) -> async_graphql::Error {
-    async_graphql::Error::new_with_source(refusal)
-}
-
-fn count_bytes(context: &Context<'_>, bytes: usize) -> Result<()> {
-    context.data::<ResponseSize>()?.add(bytes).map_err(refused)
-}
-
-/// Returns a field whose size the query doesn't show, unless the response is too large already.
-fn sized(context: &Context<'_>, value: impl FnOnce() -> Value) -> Result<Untyped> {
-    count_bytes(context, 0)?;
-    let value = value();
-    count_bytes(context, value.to_string().len())?;
-    Ok(value.into())
-}
-
 fn arguments<T: serde::de::DeserializeOwned>(given: Value) -> Result<T> {
-    parse("the arguments", given).map_err(refused)
+    parse("the arguments", given).map_err(to_error)
 }
 
-/// Capped, so that no nesting overflows it.
+/// Returns the cost of a list. The cost of each item is capped, so that nesting can't overflow it.
 fn cost(first: Option<u32>, each: usize) -> usize {
-    DEAR + page_size(first) * each.min(MAX_COST)
+    OPERATION_COST + page_size(first) * each.min(MAX_COST)
 }
 
-/// What the caller may read.
+/// Reads the records that the caller may see.
 pub(crate) struct Query;
 
 #[Object]
 impl Query {
-    /// A cooperative, a booking, an exchange and so on.
+    /// One aggregate, such as a cooperative, a booking or an exchange.
     async fn aggregate(&self, context: &Context<'_>, id: ID) -> Result<Option<Aggregate>> {
-        let (hub, caller) = asker(context)?;
-        Ok(listed(vec![
+        let (hub, caller) = hub_and_caller(context)?;
+        Ok(to_nodes(vec![
             hub.aggregate(caller, arguments(json!(id))?)
-                .map_err(refused)?,
+                .map_err(to_error)?,
         ])
         .pop())
     }
 
-    /// Those of a kind, oldest first. `after` is the id of the last of the page before.
+    /// The aggregates of one kind, oldest first. `after` is the last id of the previous page.
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn aggregates(
         &self,
@@ -120,39 +98,41 @@ impl Query {
         after: Option<ID>,
         first: Option<u32>,
     ) -> Result<Vec<Aggregate>> {
-        let (hub, caller) = asker(context)?;
+        let (hub, caller) = hub_and_caller(context)?;
         let query: AggregateQuery =
             arguments(json!({ "kind": kind, "status": status, "after": after, "limit": first }))?;
-        Ok(listed(
-            hub.aggregates(caller, &query).map_err(refused)?.items,
+        Ok(to_nodes(
+            hub.aggregates(caller, &query).map_err(to_error)?.items,
         ))
     }
 
-    /// Resources by words, and by the other parameters of `/api/v1/resources/search`.
+    /// Searches resources by words, and by the other parameters of `/api/v1/resources/search`.
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn resources(
         &self,
         context: &Context<'_>,
         words: Option<String>,
-        filter: Option<Untyped>,
+        filter: Option<JsonValue>,
         first: Option<u32>,
     ) -> Result<Vec<Aggregate>> {
-        let (hub, caller) = asker(context)?;
+        let (hub, caller) = hub_and_caller(context)?;
         let search: Search = arguments(filter.map_or_else(|| json!({}), |filter| filter.0))?;
         let search = Search {
             q: words.or(search.q),
             limit: first,
             ..search
         };
-        Ok(listed(hub.search(caller, &search).map_err(refused)?.items))
+        Ok(to_nodes(
+            hub.search(caller, &search).map_err(to_error)?.items,
+        ))
     }
 
-    /// How a proposal stands.
+    /// A proposal and its results.
     #[graphql(complexity = "cost(Some(1), child_complexity)")]
     async fn proposal(&self, context: &Context<'_>, id: ID) -> Result<Proposal> {
-        let (hub, caller) = asker(context)?;
+        let (hub, caller) = hub_and_caller(context)?;
         let results = hub.results(caller, arguments(json!(id))?);
-        Ok(results.map_err(refused)?.into())
+        Ok(results.map_err(to_error)?.into())
     }
 
     /// The proposals of the caller's group after a number, oldest first.
@@ -163,13 +143,17 @@ impl Query {
         after: Option<u64>,
         first: Option<u32>,
     ) -> Result<Vec<Proposal>> {
-        let (hub, caller) = asker(context)?;
+        let (hub, caller) = hub_and_caller(context)?;
         let page = hub.proposals(caller, after.unwrap_or(0), page_size(first));
-        Ok(page.map_err(refused)?.into_iter().map(Into::into).collect())
+        Ok(page
+            .map_err(to_error)?
+            .into_iter()
+            .map(Into::into)
+            .collect())
     }
 
-    /// What happened to proposals. `aggregateId` is a proposal's id, or the id of the aggregate that proposals are about.
-    #[graphql(complexity = "4 * DEAR + cost(first, child_complexity)")]
+    /// Governance events. `aggregateId` is a proposal's id, or the id of the aggregate that proposals are about.
+    #[graphql(complexity = "4 * OPERATION_COST + cost(first, child_complexity)")]
     async fn governance_events(
         &self,
         context: &Context<'_>,
@@ -178,13 +162,13 @@ impl Query {
         after: Option<u64>,
         first: Option<u32>,
     ) -> Result<GovernanceEvents> {
-        let (hub, caller) = asker(context)?;
+        let (hub, caller) = hub_and_caller(context)?;
         let query = json!({ "type": event_type, "aggregate_id": aggregate_id, "after": after, "limit": first });
         let page = hub.governance_events(caller, &arguments(query)?).await;
-        Ok(page.map_err(refused)?.into())
+        Ok(page.map_err(to_error)?.into())
     }
 
-    /// Events behind a position, oldest first.
+    /// The events after a position, oldest first.
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn events(
         &self,
@@ -194,7 +178,7 @@ impl Query {
         first: Option<u32>,
     ) -> Result<Vec<Event>> {
         let ((hub, caller), query) = (
-            asker(context)?,
+            hub_and_caller(context)?,
             EventQuery {
                 event_type,
                 aggregate_id: None,
@@ -205,7 +189,7 @@ impl Query {
         Ok(hub
             .events(caller, &query)
             .await
-            .map_err(refused)?
+            .map_err(to_error)?
             .items
             .iter()
             .map(Event::from)
@@ -213,45 +197,45 @@ impl Query {
     }
 }
 
-/// What the caller may do.
+/// Records events on behalf of the caller.
 pub(crate) struct Mutation;
 
 #[Object]
 impl Mutation {
-    /// Records a fact, as `POST /api/v1/events` does. Gives its aggregate.
+    /// Records a fact, as `POST /api/v1/events` does, and returns its aggregate.
     #[graphql(complexity = "cost(Some(1), child_complexity)")]
     async fn record(
         &self,
         context: &Context<'_>,
         idempotency_key: String,
         event_type: String,
-        data: Untyped,
+        data: JsonValue,
         aggregate_id: Option<ID>,
         expected_version: Option<u32>,
     ) -> Result<Option<Aggregate>> {
-        let (hub, caller) = asker(context)?;
+        let (hub, caller) = hub_and_caller(context)?;
         let request: Request = arguments(
             json!({ "event_type": event_type, "data": data, "aggregate_id": aggregate_id, "expected_version": expected_version }),
         )?;
         let accepted = hub
             .submit(caller, &idempotency_key, request)
             .await
-            .map_err(refused)?;
+            .map_err(to_error)?;
         Query.aggregate(context, accepted.aggregate_id.into()).await
     }
 }
 
-/// What a stream of events amounts to.
+/// The current state of a stream of events.
 #[derive(SimpleObject)]
 #[graphql(complex)]
 pub(crate) struct Aggregate {
-    /// Its id.
+    /// A UUID, for `aggregate(id:)`.
     id: ID,
     /// Such as `resource` or `exchange`.
     kind: &'static str,
-    /// What people call it.
+    /// The name shown to members.
     title: String,
-    /// Where it stands.
+    /// The stage of its life cycle, such as `active`.
     status: &'static str,
     /// The number of its events.
     version: u32,
@@ -265,13 +249,13 @@ pub(crate) struct Aggregate {
     list: Arc<List>,
 }
 
-/// What the aggregates of one list share.
+/// Shared by the aggregates of one list, so that their trails are loaded together.
 struct List {
     ids: Vec<Uuid>,
     trails: OnceCell<Result<Vec<Logged>, Refusal>>,
 }
 
-fn listed(all: Vec<commons::Aggregate>) -> Vec<Aggregate> {
+fn to_nodes(all: Vec<commons::Aggregate>) -> Vec<Aggregate> {
     let list = Arc::new(List {
         ids: all.iter().map(|one| one.head.id).collect(),
         trails: OnceCell::new(),
@@ -292,8 +276,8 @@ fn listed(all: Vec<commons::Aggregate>) -> Vec<Aggregate> {
 
 #[ComplexObject]
 impl Aggregate {
-    /// What its kind has, as in REST.
-    async fn details(&self, context: &Context<'_>) -> Result<Untyped> {
+    /// The fields specific to its kind, as in REST.
+    async fn details(&self, context: &Context<'_>) -> Result<JsonValue> {
         sized(context, || json!(self.body)["details"].take())
     }
 
@@ -315,7 +299,7 @@ impl Aggregate {
                 is_awaited: self.head.awaiting.contains(id),
             })
         };
-        Ok(asker(context)?.0.read(|state| {
+        Ok(hub_and_caller(context)?.0.read(|state| {
             self.head
                 .participants
                 .iter()
@@ -325,8 +309,8 @@ impl Aggregate {
     }
 
     /// The proposals that it waits for, as `to_sign` in REST.
-    async fn to_sign(&self, context: &Context<'_>) -> Result<Untyped> {
-        let (hub, _) = asker(context)?;
+    async fn to_sign(&self, context: &Context<'_>) -> Result<JsonValue> {
+        let (hub, _) = hub_and_caller(context)?;
         count_bytes(context, ITEM_BYTES)?;
         sized(context, || json!(hub.to_sign(&self.head)))
     }
@@ -335,24 +319,24 @@ impl Aggregate {
     #[graphql(complexity = "20 * child_complexity")]
     async fn decisions(&self, context: &Context<'_>) -> Result<Vec<Decision>> {
         count_bytes(context, ITEM_BYTES)?;
-        let decisions = asker(context)?.0.decisions(&self.head);
+        let decisions = hub_and_caller(context)?.0.decisions(&self.head);
         Ok(decisions.into_iter().map(Into::into).collect())
     }
 
     /// Its audit trail.
     #[graphql(complexity = "20 * child_complexity")]
     async fn events(&self, context: &Context<'_>) -> Result<Vec<Event>> {
-        let (hub, caller) = asker(context)?;
+        let (hub, caller) = hub_and_caller(context)?;
         let size = context.data::<ResponseSize>()?;
         let read = || async {
-            // one list at a time, so that the limit stops the later ones before they are read
-            let _turn = size.reading.lock().await;
+            // Read one list at a time, so that the size limit stops later lists before they are read.
+            let _guard = size.reading.lock().await;
             size.add(TRAILS_BYTES)?;
             let all = hub.trails(caller, &self.list.ids).await?;
             size.add(all.len() * ITEM_BYTES).map(|()| all)
         };
         let all = self.list.trails.get_or_init(read).await;
-        let all = all.as_ref().map_err(|refusal| refused(refusal.clone()))?;
+        let all = all.as_ref().map_err(|refusal| to_error(refusal.clone()))?;
         let own: Vec<_> = (all.iter())
             .filter(|one| one.event.aggregate_id == self.head.id)
             .collect();
@@ -361,36 +345,36 @@ impl Aggregate {
     }
 }
 
-/// A cooperative that something affects.
+/// A cooperative that takes part in an aggregate.
 #[derive(SimpleObject)]
 struct Cooperative {
-    /// Its id.
+    /// A UUID, for `aggregate(id:)`.
     id: ID,
-    /// Its name.
+    /// The name under which it is legally registered.
     legal_name: String,
-    /// Its name on the internet.
+    /// Its internet domain.
     domain: String,
-    /// Its contract.
+    /// The address of its group's contract.
     group: String,
-    /// Whether the next step lacks its confirmation.
+    /// Whether the next step is waiting for its confirmation.
     is_awaited: bool,
 }
 
-/// Something that happened.
+/// An event in the commons log.
 #[derive(SimpleObject)]
 #[graphql(complex)]
 struct Event {
-    /// Its id.
+    /// The event's UUID.
     id: ID,
-    /// Its aggregate's.
+    /// The aggregate that the event changed.
     aggregate_id: ID,
-    /// Its number in this server's log.
+    /// The position in this server's log.
     position: u64,
-    /// The log's hash up to it.
+    /// The log's hash up to and including this event.
     hash: String,
     /// Such as `resource_exchange_proposed`.
     event_type: &'static str,
-    /// What ValueFlows calls it.
+    /// The event's category in the ValueFlows vocabulary.
     valueflows: &'static str,
     /// RFC 3339.
     timestamp: String,
@@ -402,13 +386,13 @@ struct Event {
 
 #[ComplexObject]
 impl Event {
-    /// What its type has.
-    async fn data(&self, context: &Context<'_>) -> Result<Untyped> {
+    /// The fields specific to its type.
+    async fn data(&self, context: &Context<'_>) -> Result<JsonValue> {
         sized(context, || json!(self.fact)["data"].take())
     }
 
-    /// The decisions that it rests on.
-    async fn governance_approval(&self, context: &Context<'_>) -> Result<Untyped> {
+    /// The on-chain decisions that authorize it.
+    async fn governance_approval(&self, context: &Context<'_>) -> Result<JsonValue> {
         sized(context, || json!(self.proofs))
     }
 }

@@ -1,4 +1,4 @@
-//! gRPC, with reflection and health.
+//! The gRPC services, with reflection and health checks.
 
 mod codec;
 mod outcomes;
@@ -29,7 +29,7 @@ use self::icn::{
     BatchResult, EconomicEvent, EventBatch, EventQuery, EventResult, GovernanceResult, ProposalRef,
     VotingRequest, VotingSession,
 };
-use crate::rest::{bearer, parse};
+use crate::parsing::{bearer, parse};
 
 /// Messages, servers and clients of `schema/icn/icn.proto`.
 #[allow(unused_qualifications, clippy::unwrap_used, reason = "generated")]
@@ -37,14 +37,14 @@ pub mod icn {
     tonic::include_proto!("icn");
 }
 
-const PATIENCE: Duration = Duration::from_secs(30);
-/// Bytes of one event's data. The texts of a fact are limited to 16,000 bytes, and JSON can take six times as many.
+const TIMEOUT: Duration = Duration::from_secs(30);
+/// The most bytes in one event's data. A fact's texts are limited to 16,000 bytes, and JSON can take six times as many.
 const MAX_EVENT_DATA: usize = 128 * 1024;
 
-/// Serves until it is told to stop; by TLS if it is given a certificate and its key, as PEM.
+/// Serves gRPC until `stop` is cancelled. `tls` is an optional certificate and its key, as PEM.
 ///
 /// # Errors
-/// They can't be used.
+/// The certificate or key is invalid, or the server fails.
 pub async fn serve(
     hub: Arc<Hub>,
     listener: TcpListener,
@@ -52,22 +52,22 @@ pub async fn serve(
     stop: CancellationToken,
 ) -> Result<(), Box<dyn std::error::Error + Send + Sync>> {
     let (reporter, health) = tonic_health::server::health_reporter();
-    report(&reporter, ServingStatus::NotServing).await;
+    report_health(&reporter, ServingStatus::NotServing).await;
     let becoming_ready = async {
         hub.ready().await;
-        report(&reporter, ServingStatus::Serving).await;
+        report_health(&reporter, ServingStatus::Serving).await;
     };
     let reflection = || {
         tonic_reflection::server::Builder::configure()
             .register_encoded_file_descriptor_set(tonic::include_file_descriptor_set!("icn"))
             .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
     };
-    let mut server = Server::builder().timeout(PATIENCE);
+    let mut server = Server::builder().timeout(TIMEOUT);
     if let Some((certificate, key)) = tls {
         server = server.tls_config(
             ServerTlsConfig::new()
                 .identity(Identity::from_pem(certificate, key))
-                .timeout(PATIENCE),
+                .timeout(TIMEOUT),
         )?;
     }
     let serving = server
@@ -81,14 +81,14 @@ pub async fn serve(
             TcpIncoming::from(listener).with_nodelay(Some(true)),
             stop.cancelled(),
         );
-    // a stream that follows never ends by itself, so none is waited for
+    // Don't wait for open streams, because one that follows the log never ends.
     let ended =
         stop.run_until_cancelled(futures::future::try_join(serving, becoming_ready.map(Ok)));
     ended.await.transpose()?;
     Ok(())
 }
 
-async fn report(reporter: &HealthReporter, status: ServingStatus) {
+async fn report_health(reporter: &HealthReporter, status: ServingStatus) {
     // The empty name means the whole server.
     for service in ["", "icn.EventStore", "icn.Governance", "icn.Outcomes"] {
         reporter.set_service_status(service, status).await;
@@ -97,16 +97,16 @@ async fn report(reporter: &HealthReporter, status: ServingStatus) {
 
 struct Services(Arc<Hub>);
 
-type Answer<T> = Result<Response<T>, Status>;
+type RpcResult<T> = Result<Response<T>, Status>;
 
 impl Services {
-    /// Does something for whoever asks, and notes a refusal.
+    /// Authenticates the caller, runs a handler in a span, and audits any refusal.
     async fn call<M, T, F: Future<Output = Result<T, Refusal>>>(
         &self,
         name: &str,
         request: Request<M>,
         work: impl FnOnce(Caller, M) -> F,
-    ) -> Answer<T> {
+    ) -> RpcResult<T> {
         let (metadata, _, message) = request.into_parts();
         let caller = self.0.authenticate(bearer(metadata.as_ref())).await;
         let working = async { work(caller.clone()?, message).await };
@@ -174,16 +174,16 @@ impl Services {
 impl EventStore for Services {
     type StreamEventsStream = BoxStream<'static, Result<EconomicEvent, Status>>;
 
-    async fn append_event(&self, request: Request<EconomicEvent>) -> Answer<EventResult> {
-        let answer = self
+    async fn append_event(&self, request: Request<EconomicEvent>) -> RpcResult<EventResult> {
+        let response = self
             .call("AppendEvent", request, |caller, event| {
                 self.append(caller, vec![event])
             })
             .await?;
-        Ok(answer.map(|mut batch| batch.results.pop().unwrap_or_default()))
+        Ok(response.map(|mut batch| batch.results.pop().unwrap_or_default()))
     }
 
-    async fn append_events(&self, request: Request<EventBatch>) -> Answer<BatchResult> {
+    async fn append_events(&self, request: Request<EventBatch>) -> RpcResult<BatchResult> {
         self.call("AppendEvents", request, |caller, batch| {
             self.0.run_heavy(self.append(caller, batch.events))
         })
@@ -193,18 +193,18 @@ impl EventStore for Services {
     async fn stream_events(
         &self,
         request: Request<EventQuery>,
-    ) -> Answer<Self::StreamEventsStream> {
+    ) -> RpcResult<Self::StreamEventsStream> {
         let token = bearer(request.metadata().as_ref()).to_owned();
-        let open = |_, asked: EventQuery| async move {
+        let open = |_, message: EventQuery| async move {
             let query = wire::EventQuery {
-                event_type: given(asked.event_type),
-                aggregate_id: id(asked.aggregate_id)?,
-                after: Some(asked.after),
+                event_type: non_empty(message.event_type),
+                aggregate_id: id(message.aggregate_id)?,
+                after: Some(message.after),
                 limit: None,
             };
-            let pages = Arc::clone(&self.0).stream(token, query, asked.follow);
-            Ok(ahead(pages)
-                .map_ok(|page| stream::iter(page).map(told))
+            let pages = Arc::clone(&self.0).stream(token, query, message.follow);
+            Ok(prefetch(pages)
+                .map_ok(|page| stream::iter(page).map(to_message))
                 .try_flatten()
                 .map_err(status)
                 .boxed())
@@ -215,16 +215,16 @@ impl EventStore for Services {
 
 #[tonic::async_trait]
 impl Governance for Services {
-    async fn initiate_voting(&self, request: Request<VotingRequest>) -> Answer<VotingSession> {
-        let initiate = |caller, asked: VotingRequest| async move {
-            let signed = given(asked.signature).map(|signature| wire::Signature {
+    async fn initiate_voting(&self, request: Request<VotingRequest>) -> RpcResult<VotingSession> {
+        let initiate = |caller, message: VotingRequest| async move {
+            let signed = non_empty(message.signature).map(|signature| wire::Signature {
                 signature: signature.into(),
-                expires: asked.expires,
+                expires: message.expires,
             });
             let new = wire::NewProposal {
-                aggregate_id: id(asked.aggregate_id)?,
-                title: given(asked.title),
-                description: given(asked.description),
+                aggregate_id: id(message.aggregate_id)?,
+                title: non_empty(message.title),
+                description: non_empty(message.description),
                 signed,
             };
             let wire::Signing {
@@ -242,10 +242,10 @@ impl Governance for Services {
         self.call("InitiateVoting", request, initiate).await
     }
 
-    async fn tally(&self, request: Request<ProposalRef>) -> Answer<GovernanceResult> {
-        let tally = |caller, asked: ProposalRef| async move {
-            let id = id(asked.id)?
-                .unwrap_or_else(|| folkmoot_hub::proposal_id(&asked.group, asked.proposal));
+    async fn tally(&self, request: Request<ProposalRef>) -> RpcResult<GovernanceResult> {
+        let tally = |caller, message: ProposalRef| async move {
+            let id = id(message.id)?
+                .unwrap_or_else(|| folkmoot_hub::proposal_id(&message.group, message.proposal));
             let Results {
                 status,
                 outcome,
@@ -269,14 +269,14 @@ impl Governance for Services {
     }
 }
 
-/// Reads the next item while the last is being sent.
-fn ahead<T: Send + 'static>(
+/// Reads the next item while the previous one is being sent.
+fn prefetch<T: Send + 'static>(
     items: impl Stream<Item = T> + Send + 'static,
 ) -> impl Stream<Item = T> {
     let (sender, receiver) = futures::channel::mpsc::channel(1);
     let (reading, wanted) = items.map(Ok).forward(sender).remote_handle();
     tokio::spawn(reading);
-    // the reading ends when the handle is dropped
+    // Dropping the handle cancels the reading task.
     receiver.chain(wanted.into_stream().flat_map(|_| stream::empty()))
 }
 
@@ -288,15 +288,15 @@ fn explain_unknown(mut refusal: Refusal) -> Refusal {
     refusal
 }
 
-fn given(text: String) -> Option<String> {
+fn non_empty(text: String) -> Option<String> {
     Some(text).filter(|text| !text.is_empty())
 }
 
 fn id(text: String) -> Result<Option<uuid::Uuid>, Refusal> {
-    parse("an id", json!(given(text)))
+    parse("an id", json!(non_empty(text)))
 }
 
-fn told(entry: Entry) -> Result<EconomicEvent, Refusal> {
+fn to_message(entry: Entry) -> Result<EconomicEvent, Refusal> {
     #[derive(serde::Deserialize)]
     struct Parts<'a> {
         event_id: String,

@@ -1,0 +1,111 @@
+//! Middleware for every HTTP endpoint: tracing, authentication, auditing and caching.
+
+use axum::extract::{MatchedPath, Request, State};
+use axum::http::{HeaderValue, Method, StatusCode, header};
+use axum::middleware::Next;
+use axum::response::{IntoResponse, Response};
+use folkmoot_commons::Refusal;
+use sha2::{Digest, Sha256};
+use tracing::Instrument;
+
+use super::extract::{ApiError, HubState};
+use super::response::ChangesWithinVersion;
+use super::strict;
+use crate::parsing::bearer;
+
+/// Gives each request a span, named after its route so that it holds no ids or search terms.
+pub(crate) async fn trace_request(route: MatchedPath, request: Request, next: Next) -> Response {
+    let span = tracing::info_span!(
+        "request",
+        otel.name = %format_args!("{} {}", request.method(), route.as_str()),
+        status = tracing::field::Empty,
+    );
+    let response = next.run(request).instrument(span.clone()).await;
+    span.record("status", response.status().as_u16());
+    response
+}
+
+/// Authenticates the caller, audits refusals, records metrics and sets the caching headers.
+pub(crate) async fn handle_request(
+    State(hub): HubState,
+    mut request: Request,
+    next: Next,
+) -> Response {
+    let caller = hub.authenticate(bearer(request.headers())).await;
+    let (method, uri, if_none_match) = (
+        request.method().clone(),
+        request.uri().clone(),
+        request.headers().get(header::IF_NONE_MATCH).cloned(),
+    );
+    request.extensions_mut().insert(caller.clone());
+    let started = std::time::Instant::now();
+    let mut response = match strict::check_query(&method, &uri) {
+        Ok(()) if is_heavy(&method, uri.path()) => hub.run_heavy(next.run(request)).await,
+        Ok(()) => next.run(request).await,
+        Err(refusal) => ApiError::from(refusal).into_response(),
+    };
+    hub.metrics
+        .answering
+        .observe(started.elapsed().as_secs_f64());
+    if let Some(refusal) = response.extensions_mut().remove::<Refusal>() {
+        hub.note(
+            caller.as_ref().ok(),
+            &format!("{method} {}", uri.path()),
+            &refusal,
+        )
+        .await;
+    }
+    hub.metrics
+        .responses
+        .get_or_create(&[("status", response.status().as_str().to_owned())])
+        .inc();
+    let is_read = method == Method::GET
+        && response
+            .headers()
+            .get(header::CONTENT_TYPE)
+            .is_some_and(|kind| kind == "application/json");
+    match is_read {
+        true => (
+            [(header::CACHE_CONTROL, "private, no-cache")],
+            with_etag(response, if_none_match).await,
+        )
+            .into_response(),
+        false => ([(header::CACHE_CONTROL, "no-store")], response).into_response(),
+    }
+}
+
+/// Whether the work of a request grows with the data, or with what the caller asks for.
+fn is_heavy(method: &Method, path: &str) -> bool {
+    match path.rsplit('/').next().unwrap_or_default() {
+        "graphql" | "feed" | "commands" => true,
+        "me" | "stream" => false,
+        last => method == Method::GET && last.parse::<uuid::Uuid>().is_err(),
+    }
+}
+
+/// Adds an `ETag`, and responds with 304 if it matches `If-None-Match`.
+async fn with_etag(response: Response, if_none_match: Option<HeaderValue>) -> Response {
+    let (head, body) = response.into_parts();
+    // The body is already in memory.
+    let body = axum::body::to_bytes(body, usize::MAX)
+        .await
+        .unwrap_or_default();
+    let own = head
+        .headers
+        .get(header::ETAG)
+        .and_then(|tag| tag.to_str().ok());
+    let tag = own.map_or_else(
+        || format!("\"{:.32}\"", hex::encode(Sha256::digest(&body))),
+        str::to_owned,
+    );
+    let if_none_match =
+        if_none_match.filter(|_| head.extensions.get::<ChangesWithinVersion>().is_none());
+    match if_none_match.is_some_and(|tags| tags.to_str().is_ok_and(|tags| tags.contains(&tag))) {
+        true => (StatusCode::NOT_MODIFIED, [(header::ETAG, tag)]).into_response(),
+        false => (
+            [(header::ETAG, tag)],
+            Response::from_parts(head, axum::body::Body::from(body)),
+        )
+            .into_response(),
+    }
+}

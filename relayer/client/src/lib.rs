@@ -1,7 +1,7 @@
-//! A client of the commons' REST interface (`schema/icn/openapi.json`).
+//! A client for the commons REST API (`schema/icn/openapi.json`).
 //!
-//! Every call fails with the server's [`Refusal`]. A server that can't be reached is [`Rule::Unavailable`]: send the same
-//! command with the same key again.
+//! A failed call returns the server's [`Refusal`]. An unreachable server gives [`Rule::Unavailable`], after which it is
+//! safe to send the same command with the same idempotency key.
 
 use folkmoot_commons::wire::{
     Accepted, AggregateQuery, AggregateWithDecisions, Aggregates, Challenge, Claimant, EventQuery,
@@ -14,7 +14,7 @@ use secrecy::{ExposeSecret, SecretString};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-/// One server, as one caller sees it.
+/// A connection to one server on behalf of one caller.
 #[derive(Clone, Debug)]
 pub struct Client {
     http: reqwest::Client,
@@ -23,7 +23,7 @@ pub struct Client {
 }
 
 impl Client {
-    /// Of the server at an origin such as `https://commons.example.coop`, not signed in.
+    /// Creates a signed-out client for an origin such as `https://commons.example.coop`.
     pub fn new(http: reqwest::Client, origin: &str) -> Self {
         Self {
             http,
@@ -32,7 +32,7 @@ impl Client {
         }
     }
 
-    /// The same with an access token.
+    /// Returns a client that sends this access token.
     #[must_use]
     pub fn with_token(self, token: &str) -> Self {
         Self {
@@ -41,8 +41,10 @@ impl Client {
         }
     }
 
-    /// What a wallet signs to sign in. It is refused unless it is a sign-in to this very server: a wallet would as
-    /// readily sign a ballot.
+    /// Requests the text that a wallet signs to sign in.
+    ///
+    /// Fails unless the text is a sign-in to this server, because a malicious server could otherwise get a ballot
+    /// signed.
     pub async fn challenge(&self, wallet: &str) -> Result<String, Refusal> {
         let Challenge { text } = self
             .post(
@@ -66,12 +68,12 @@ impl Client {
         Ok(text)
     }
 
-    /// Tokens for a signed challenge, or for a refresh token.
+    /// Exchanges a signed challenge or a refresh token for new tokens.
     pub async fn token(&self, grant: &Grant) -> Result<Tokens, Refusal> {
         self.post("auth/token", "", grant).await
     }
 
-    /// The caller's cooperative and roles.
+    /// Returns the caller's cooperative and roles.
     pub async fn me(&self) -> Result<Caller, Refusal> {
         self.get("me", &()).await
     }
@@ -90,18 +92,18 @@ impl Client {
         self.post("members", key, personal).await
     }
 
-    /// A member's email address and skills.
+    /// Returns a member's email address and skills.
     pub async fn personal(&self, member: Uuid) -> Result<Personal, Refusal> {
         self.get(&format!("members/{member}/profile"), &()).await
     }
 
-    /// Erases them for good.
+    /// Permanently erases a member's email address and skills.
     pub async fn erase(&self, member: Uuid) -> Result<(), Refusal> {
         self.send(self.request(Method::DELETE, &format!("members/{member}/profile")))
             .await
     }
 
-    /// Books a resource.
+    /// Books a resource, once or as a series.
     pub async fn reserve(
         &self,
         key: &str,
@@ -112,23 +114,23 @@ impl Client {
             .await
     }
 
-    /// Finds resources.
+    /// Searches the network's resources.
     pub async fn search(&self, search: &Search) -> Result<Found, Refusal> {
         self.get("resources/search", search).await
     }
 
-    /// When a resource is free within a time.
+    /// Returns the periods within `time` in which a resource is free.
     pub async fn availability(&self, resource: Uuid, time: Period) -> Result<Vec<Period>, Refusal> {
         self.get(&format!("resources/{resource}/availability"), &time)
             .await
     }
 
-    /// One aggregate.
+    /// Returns an aggregate's current state.
     pub async fn aggregate(&self, id: Uuid) -> Result<Aggregate, Refusal> {
         self.get(&format!("aggregates/{id}"), &()).await
     }
 
-    /// One aggregate, and how each cooperative has decided on its current motion.
+    /// Returns an aggregate, and how each cooperative has decided on its current motion.
     pub async fn aggregate_with_decisions(
         &self,
         id: Uuid,
@@ -136,49 +138,49 @@ impl Client {
         self.get(&format!("aggregates/{id}"), &()).await
     }
 
-    /// A page of the events of the network's proposals.
+    /// Returns a page of events about the network's proposals.
     pub async fn governance_events(&self, query: &EventQuery) -> Result<GovernanceEvents, Refusal> {
         self.get("governance/events", query).await
     }
 
-    /// A page of aggregates.
+    /// Returns a page of the aggregates of one kind.
     pub async fn aggregates(&self, query: &AggregateQuery) -> Result<Aggregates, Refusal> {
         self.get("aggregates", query).await
     }
 
-    /// A page of events.
+    /// Returns a page of the events that the caller may read.
     pub async fn events(&self, query: &EventQuery) -> Result<Events, Refusal> {
         self.get("events", query).await
     }
 
-    /// The totals of the events that the caller may read.
+    /// Returns the totals of the events that the caller may read.
     pub async fn report(&self) -> Result<Report, Refusal> {
         self.get("report", &()).await
     }
 
-    /// Asks what is to be signed for a proposal, or hands the signature in.
+    /// Requests the text to sign for a proposal, or submits the proposal if `new` has a signature.
     pub async fn propose(&self, new: &NewProposal) -> Result<Signing, Refusal> {
         self.post("proposals", "", new).await
     }
 
-    /// The same for a ballot.
+    /// Requests the text to sign for a ballot, or casts the ballot if `new` has a signature.
     pub async fn vote(&self, proposal: Uuid, new: &NewVote) -> Result<Signing, Refusal> {
         self.post(&format!("proposals/{proposal}/vote"), "", new)
             .await
     }
 
-    /// A page of the proposals of the caller's group, behind a number.
+    /// Returns a page of the caller's group's proposals, after a proposal number.
     pub async fn proposals(&self, after: u64) -> Result<Vec<Results>, Refusal> {
         self.get("proposals", &[("after", after)]).await
     }
 
-    /// How a proposal stands.
+    /// Returns a proposal's status, rule and votes.
     pub async fn results(&self, proposal: Uuid) -> Result<Results, Refusal> {
         self.get(&format!("proposals/{proposal}/results"), &())
             .await
     }
 
-    /// A request to any path below `/api/v1/`, with the caller's token.
+    /// Builds a request to any path below `/api/v1/`, with the caller's token.
     pub fn request(&self, method: Method, path: &str) -> RequestBuilder {
         self.http
             .request(method, format!("{}/api/v1/{path}", self.origin))
@@ -209,25 +211,28 @@ impl Client {
     }
 
     async fn send<T: DeserializeOwned>(&self, request: RequestBuilder) -> Result<T, Refusal> {
-        let gone = |why: &dyn std::fmt::Display| {
+        let unreachable = |cause: &dyn std::fmt::Display| {
             Rule::Unavailable.because(format!(
-                "no server of the commons answers at {}: {why}",
+                "no server of the commons answers at {}: {cause}",
                 self.origin
             ))
         };
-        let answer = request
+        let response = request
             .send()
             .await
-            .map_err(|error| gone(&error.without_url()))?;
+            .map_err(|error| unreachable(&error.without_url()))?;
         let (status, body) = (
-            answer.status(),
-            answer.bytes().await.map_err(|error| gone(&error))?,
+            response.status(),
+            response
+                .bytes()
+                .await
+                .map_err(|error| unreachable(&error))?,
         );
         match status.is_success() {
             true => serde_json::from_slice(if body.is_empty() { b"null" } else { &body })
-                .map_err(|error| gone(&error)),
+                .map_err(|error| unreachable(&error)),
             false => Err(serde_json::from_slice::<Problem>(&body)
-                .map_or_else(|_| gone(&status), Refusal::from)),
+                .map_or_else(|_| unreachable(&status), Refusal::from)),
         }
     }
 }

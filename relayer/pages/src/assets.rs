@@ -1,4 +1,5 @@
-//! Style and scripts, in the binary and under the hash of all of them, so that a browser keeps them for good.
+//! The style sheet and scripts, embedded in the binary. Their URLs contain a hash, so browsers can cache them
+//! permanently.
 
 use std::sync::LazyLock;
 
@@ -11,7 +12,7 @@ use crate::respond::{gzip, takes_gzip};
 
 const SCRIPT: &str = "text/javascript; charset=utf-8";
 
-/// Name, media type, content.
+/// The name, media type and content of each asset.
 const ASSETS: [(&str, &str, &str); 11] = [
     (
         "style.css",
@@ -42,7 +43,7 @@ const ASSETS: [(&str, &str, &str); 11] = [
     ("webauthn.js", SCRIPT, include_str!("../assets/webauthn.js")),
 ];
 
-/// The folder that they are served from.
+/// The URL prefix of the assets. It changes whenever any of them does.
 pub(crate) static FOLDER: LazyLock<String> = LazyLock::new(|| {
     let hash = ASSETS.iter().fold(Sha256::new(), |hash, (.., content)| {
         hash.chain_update(content)

@@ -1,4 +1,4 @@
-//! What pages need of a relayer.
+//! The interface through which the web app reaches the relayer.
 
 use std::sync::Arc;
 
@@ -12,43 +12,43 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::Words;
 use serde_json::Value;
 
-/// A message to a group that a member sends and pays for.
+/// A contract call that a member sends and pays for from their own account.
 #[derive(Debug, Clone, Copy)]
 pub struct Call<'a> {
-    /// Whence it was asked for, unless that address is not limited.
+    /// The client's IP address, or `None` if the client is exempt from rate limits.
     pub from: Option<std::net::IpAddr>,
-    /// Their account.
+    /// The member's account.
     pub sender: &'a str,
-    /// The group.
+    /// The address of the group's contract.
     pub group: &'a str,
-    /// The message.
+    /// The message to execute.
     pub message: &'a ExecuteMsg,
-    /// The coins that go with it.
+    /// The coins to send with the message.
     pub funds: &'a [Coin],
 }
 
-/// Takes what members sign.
+/// The relayer, as the web app uses it: for queries, signed messages and the creation of groups.
 #[async_trait]
 pub trait Intake: Send + Sync {
-    /// Asks the REST API of `docs/api.md`, at a path below `/api/v1/`: by POST if there is a body.
+    /// Calls the REST API (`docs/api.md`) at a path under `/api/v1/`. Uses POST if there is a body.
     async fn ask(&self, path: &str, body: Option<Value>) -> Result<Value, Refusal>;
 
-    /// Sends a message that anybody may send, at the wish of a seat and the group's cost. Gives the height of its block.
+    /// Sends a permissionless message at a seat's request and the group's expense. Returns the block height.
     async fn call(&self, group: &str, seat: SeatId, message: &ExecuteMsg) -> Result<u64, Refusal>;
 
-    /// What a Cosmos wallet signs to make a call itself: an amino document.
+    /// Builds the amino document that a Cosmos wallet signs to send the call itself.
     async fn draft(&self, call: Call<'_>) -> Result<Value, Refusal>;
 
-    /// Sends that call with what the wallet answered. Gives height and hash.
+    /// Broadcasts a drafted call with the wallet's signed response. Returns the block height and the transaction hash.
     async fn send(&self, call: Call<'_>, answer: &Value) -> Result<(u64, String), Refusal>;
 
-    /// The account that founds groups, and their code.
+    /// Returns the account that creates groups, and the contract code that they run.
     async fn founder(&self) -> Result<(String, CodeInfo), Refusal>;
 
-    /// Founds a group unless it is there, and works for it from now on.
+    /// Creates a group unless it already exists, and starts relaying for it.
     async fn found(&self, founding: &Founding) -> Result<(), Refusal>;
 
-    /// The relayer's clock, unix seconds.
+    /// Returns the relayer's wall clock in Unix seconds.
     fn now(&self) -> u64;
 
     /// The key of a group's account, for signing downloads. By default there is none, and downloads are unsigned.
@@ -57,18 +57,18 @@ pub trait Intake: Send + Sync {
     }
 }
 
-/// Why something is not done or shown.
+/// The reason why a request failed, with its HTTP status.
 #[derive(Debug, Clone)]
 pub struct Refusal {
     pub(crate) status: StatusCode,
-    /// As the API names its problems.
+    /// The problem type, as the REST API names it.
     slug: String,
-    /// The figures, in English.
+    /// The specifics, such as amounts and limits, in English.
     pub(crate) detail: String,
 }
 
 impl Refusal {
-    /// Of problem details as the API gives them.
+    /// Converts a problem details object from the REST API.
     pub fn of_problem(problem: &Value) -> Self {
         let text = |key: &str| problem[key].as_str().unwrap_or_default();
         let status = problem["status"]
@@ -101,7 +101,7 @@ impl Refusal {
         }
     }
 
-    /// What happened, and what to do.
+    /// Explains what happened and what to do about it, in the reader's language.
     pub(crate) fn sentence(&self, words: &Words) -> String {
         let slug = match self.slug.as_str() {
             slug if words.knows(&format!("problem-{slug}")) => slug,

@@ -1,8 +1,8 @@
-//! What members see in a browser: what needs them, what it means, and one signature away.
+//! The server-rendered web app, in which members read proposals, discuss them and vote.
 //!
-//! Pages read the journal's [`Model`](folkmoot_journal::Model), never a node, and hand what is signed to an [`Intake`]. A
-//! page is a function from a visit to blocks (`views/`); the blocks become HTML in one place (`ui/`, `templates/`), so that
-//! nothing a member wrote is ever anything but text. All of it works without JavaScript.
+//! Pages read the journal's [`Model`](folkmoot_journal::Model), never a node, and pass signed messages to an
+//! [`Intake`]. A page is a function from a request to blocks (`views/`). Blocks become HTML in one place (`ui/` and
+//! `templates/`), so text that members wrote is always escaped. Every page works without JavaScript.
 
 mod acts;
 mod assets;

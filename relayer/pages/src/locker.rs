@@ -1,4 +1,4 @@
-//! Things that are kept for a while under a token that nobody can guess.
+//! An in-memory cache whose entries expire, and whose keys are unguessable tokens.
 
 use std::collections::{HashMap, VecDeque};
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -7,35 +7,35 @@ use folkmoot_rules::Seconds;
 
 use crate::visit::Visitor;
 
-/// What all may weigh together, in bytes.
+/// The capacity of one cache, in bytes.
 const ROOM: usize = 32 << 20;
-/// What each weighs beside its own bytes.
+/// The bytes that each entry counts for in addition to its own size.
 const OVERHEAD: usize = 2_048;
 
-/// 128 random bits in hexadecimal.
+/// Returns 128 random bits in hexadecimal.
 pub(crate) fn token() -> String {
     hex::encode(rand::random::<[u8; 16]>())
 }
 
-/// Anybody may put something in. When it is full, the address that takes the most room loses its oldest.
+/// Any client can add entries. When the cache is full, the client that uses the most space loses its oldest entry.
 pub(crate) struct Locker<T> {
     lifetime: Seconds,
     inner: Mutex<Inner<T>>,
 }
 
 struct Inner<T> {
-    /// With the time at which it was put in.
+    /// Each value with the time of its insertion.
     things: HashMap<String, (u64, T)>,
     shelves: HashMap<Visitor, Shelf>,
     bytes: usize,
-    /// When what had expired was last thrown out.
+    /// When expired entries were last removed.
     swept_at: u64,
 }
 
-/// What one address has put in.
+/// The entries of one client address.
 #[derive(Default)]
 struct Shelf {
-    /// With their weights, oldest first.
+    /// Each token with the size of its entry, oldest first.
     tokens: VecDeque<(String, usize)>,
     bytes: usize,
 }
@@ -54,7 +54,7 @@ impl<T: Clone> Locker<T> {
         }
     }
 
-    /// With nothing in it that has expired.
+    /// Locks the cache and removes expired entries.
     fn open(&self, now: u64) -> MutexGuard<'_, Inner<T>> {
         let mut inner = self.inner.lock().unwrap_or_else(PoisonError::into_inner);
         if std::mem::replace(&mut inner.swept_at, now) != now {
@@ -79,7 +79,7 @@ impl<T: Clone> Locker<T> {
         inner
     }
 
-    /// Keeps a thing of about so many bytes. Gives its token.
+    /// Stores a value whose approximate size is `bytes`, and returns its token.
     pub(crate) fn put(&self, thing: T, bytes: usize, from: Visitor, now: u64) -> String {
         let (token, weight, inner) = (token(), bytes + OVERHEAD, &mut *self.open(now));
         inner.things.insert(token.clone(), (now, thing));
@@ -102,7 +102,7 @@ impl<T: Clone> Locker<T> {
         self.change(token, now, |_| {})
     }
 
-    /// Gives it as it is afterwards.
+    /// Updates an entry in place, and returns the new value.
     pub(crate) fn change(&self, token: &str, now: u64, change: impl FnOnce(&mut T)) -> Option<T> {
         let mut inner = self.open(now);
         let (_, thing) = inner.things.get_mut(token)?;

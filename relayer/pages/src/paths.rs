@@ -1,4 +1,4 @@
-//! Where things are.
+//! Builds the paths of pages.
 
 use folkmoot_rules::{ProposalId, SeatId};
 
@@ -6,7 +6,7 @@ pub(crate) fn group(group: &str) -> String {
     format!("/groups/{group}")
 }
 
-/// A page below a group.
+/// Returns the path of one of a group's pages.
 pub(crate) fn below(group: &str, page: &str) -> String {
     format!("/groups/{group}/{page}")
 }
@@ -19,12 +19,12 @@ pub(crate) fn seat(group: &str, seat: SeatId) -> String {
     format!("/groups/{group}/seats/{seat}")
 }
 
-/// The page for choosing a wallet, which then leads to `back`.
+/// Returns the path of the page for choosing a wallet, which then redirects to `back`.
 pub(crate) fn wallet(back: &str) -> String {
     with("/wallet", &[("back", local(back))])
 }
 
-/// A path with a query.
+/// Appends query parameters to a path.
 pub(crate) fn with(path: &str, query: &[(&str, &str)]) -> String {
     match serde_urlencoded::to_string(query)
         .unwrap_or_default()
@@ -36,7 +36,7 @@ pub(crate) fn with(path: &str, query: &[(&str, &str)]) -> String {
     }
 }
 
-/// A path of this site, or else the home page: nobody is sent elsewhere.
+/// Returns `path` if it stays on this site, and otherwise the home page. This prevents open redirects.
 pub(crate) fn local(path: &str) -> &str {
     let is_plain = path
         .bytes()

@@ -30,7 +30,7 @@ impl Renderer {
     }
 }
 
-/// Queues a visit behind earlier ones from its address, and then runs its page.
+/// Queues a request behind earlier ones from its address, and then runs its handler.
 pub(crate) async fn render<F>(visit: Visit, page: impl FnOnce(Visit) -> F) -> Response
 where
     F: Future<Output = Response> + Send + 'static,

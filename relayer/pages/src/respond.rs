@@ -1,4 +1,4 @@
-//! From what a page answers to HTTP.
+//! Turns a handler's result into an HTTP response, with its cookies and security headers.
 
 use std::io::Write;
 
@@ -15,7 +15,7 @@ use crate::site::{SESSION, Site};
 use crate::ui::Page;
 use crate::visit::{CSRF, Visit};
 
-/// How long a browser keeps what its owner chose.
+/// The lifetime of cookies that hold preferences.
 const REMEMBERED: Seconds = Seconds::days(365);
 
 const HEADERS: [(&str, &str); 5] = [
@@ -33,20 +33,20 @@ const HEADERS: [(&str, &str); 5] = [
     ("vary", "accept-encoding, accept-language, cookie"),
 ];
 
-/// What a page answers.
+/// The result of a page handler.
 pub(crate) type Reply = Result<Answer, Refusal>;
 
 pub(crate) enum Answer {
     Html(StatusCode, String),
-    /// To be saved under this name, which ends in `.csv` or `.json`.
+    /// An export to save under this name, which ends in `.csv` or `.json`.
     File(String, Vec<u8>),
-    /// What a member has sent, under the name that they gave it.
+    /// A file that a member uploaded, with the name that they gave it.
     Download(String, Vec<u8>),
-    /// Of this media type.
+    /// A media type and a body.
     Document(&'static str, String),
-    /// Go there, with these cookies; an empty one is forgotten.
+    /// A path, and cookies to set. A cookie with an empty value is deleted.
     Elsewhere(String, Vec<(&'static str, String)>),
-    /// What the browser shows is still so.
+    /// The content that the browser shows is still current.
     Unchanged,
 }
 
@@ -61,7 +61,7 @@ impl Site {
         self.settings.origin.starts_with("https://")
     }
 
-    /// With `__Host-` no neighbouring domain can plant a cookie.
+    /// The `__Host-` prefix stops a neighbouring domain from planting a cookie.
     pub(crate) fn cookie_prefix(&self) -> &'static str {
         if self.is_secure() {
             "__Host-folkmoot-"
@@ -122,7 +122,7 @@ impl Visit {
             Ok(Answer::Unchanged) => StatusCode::NO_CONTENT.into_response(),
             Err(refusal) => refusal.status.into_response(),
         };
-        // what members say to each other stays on no disk; elsewhere going back finds a form as it was left
+        // Private discussions must not reach a disk cache. Other pages may, so that Back restores a half-filled form.
         let kept = if self.cookie("session").is_empty() {
             "private, no-cache"
         } else {
@@ -142,7 +142,7 @@ impl Visit {
 
     fn body(&self, kind: &'static str, bytes: Vec<u8>) -> Response {
         let kind = [(header::CONTENT_TYPE, kind)];
-        // another site that chooses part of a page must not learn the rest from its compressed length
+        // A site that controls part of a page must not learn the rest from its compressed length (the BREACH attack).
         let is_steered = self.uri.query().is_some()
             && self
                 .headers
@@ -155,7 +155,8 @@ impl Visit {
     }
 }
 
-/// Only ever saved: of a type that no browser shows, and that with `nosniff` none takes for a script or a style.
+/// Forces a download. No browser displays this media type, and with `nosniff` none runs it as a script or a style
+/// sheet.
 fn download(name: &str, bytes: Vec<u8>) -> Response {
     let escaped = |byte: u8| match byte.is_ascii_alphanumeric() || b".-_".contains(&byte) {
         true => char::from(byte).to_string(),
@@ -183,7 +184,7 @@ pub(crate) fn takes_gzip(headers: &HeaderMap) -> bool {
 
 pub(crate) fn gzip(bytes: &[u8]) -> Vec<u8> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
-    // writing to memory does not fail
+    // Writing to memory can't fail.
     encoder
         .write_all(bytes)
         .and_then(|()| encoder.finish())

@@ -1,4 +1,4 @@
-//! The notice that shows members which period was lost when a backup was restored.
+//! Records each restore from a backup, so that pages can show members which period was lost.
 
 use std::ops::Range;
 use std::path::Path;
@@ -48,13 +48,13 @@ pub async fn record_restore(
     Ok(revoked.rows_affected())
 }
 
-/// Newest first.
+/// Returns all restores, newest first.
 pub(crate) async fn read(talk: &Talk) -> Result<Vec<Restore>, sqlx::Error> {
     let all = sqlx::query_as("SELECT * FROM restores ORDER BY restored_at DESC");
     all.fetch_all(&talk.0).await
 }
 
-/// One paragraph for each recent restore.
+/// Returns a paragraph for each recent restore.
 pub(crate) fn notices(visit: &Visit) -> Vec<String> {
     let (words, restores) = (&visit.words, visit.site.restores.iter());
     let recent = restores.filter(|one| visit.clock().saturating_sub(one.restored_at) < SHOWN_FOR.0);

@@ -1,4 +1,4 @@
-//! Which page answers where.
+//! Maps URLs to page handlers.
 
 use axum::Router;
 use axum::extract::{Request, State};
@@ -20,10 +20,10 @@ use crate::views::{
 use crate::visit::Visit;
 use crate::{acts, assets, setup, signing, talk, told, wizards};
 
-/// The most that a problem's JSON has, in bytes.
+/// The largest problem details body that is read, in bytes.
 const MAX_PROBLEM: usize = 4_096;
 
-/// A page answers its own forms, so that what is wrong with one stands beside what was typed.
+/// Routes both GET and POST to a handler. A page handles its own forms, so errors appear next to the input.
 macro_rules! page {
     ($show:path $(, $wait:tt)?) => {
         on(MethodFilter::GET.or(MethodFilter::POST), |visit: Visit| {
@@ -33,7 +33,8 @@ macro_rules! page {
 }
 
 impl Pages {
-    /// All pages, behind the limits that `guarded` puts before them. What those refuse is told on a page as well.
+    /// Returns the router for all pages. `guarded` wraps it in the caller's limits, whose rejections are shown as pages
+    /// too.
     pub fn routes(&self, guarded: impl FnOnce(Router) -> Router) -> Router {
         let of_a_group = Router::new()
             .route("/", page!(group::show))
@@ -103,12 +104,12 @@ impl Pages {
     }
 }
 
-/// Where a mail program opens the address for one click in a browser.
+/// Redirects to the unsubscribe page, for mail clients that open the one-click link in a browser.
 async fn to_stop(visit: Visit) -> Response {
     visit.respond(Ok(Answer::at(format!("{}/stop", visit.uri.path()))))
 }
 
-/// Around the limits: tells them of a member's file, and puts what they refuse into words.
+/// Middleware outside the limits. It raises the body limit for a member's upload, and renders JSON errors as pages.
 async fn around_limits(State(pages): State<Pages>, request: Request, next: Next) -> Response {
     let (mut head, body) = request.into_parts();
     if let Some(upload) = Upload::of(&pages, &head) {

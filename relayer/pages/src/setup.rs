@@ -1,4 +1,4 @@
-//! The two steps behind a site's one-time setup link: its address and mail, then its first founder.
+//! The two steps of a site's one-time setup link: its address and mail, then its first founder.
 
 use std::sync::Arc;
 
@@ -42,7 +42,7 @@ pub(crate) fn address(visit: &Visit) -> Reply {
     if let Some(url) = form.taken(url) {
         match host.configure(&url, mail) {
             Ok(()) => {
-                // a link and not a redirect: the address may need a proxy that is not set up yet
+                // Show a link instead of redirecting, because the address may need a proxy that isn't set up yet.
                 let next = format!("{url}/setup/{}/founder", visit.segment("token"));
                 page.text(say!(words, "setup-saved", url = url));
                 page.buttons([visit.link("setup-continue", next)]);

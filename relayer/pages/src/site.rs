@@ -1,4 +1,4 @@
-//! What all visits share.
+//! The web app's settings, and the state that all requests share.
 
 use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
@@ -20,33 +20,33 @@ use crate::signing::Paper;
 use crate::talk::{Talk, TalkError, anchor_older_posts};
 use crate::told::{Mail, Retries, Streams};
 
-/// How long somebody stays signed in.
+/// How long a session lasts.
 pub(crate) const SESSION: Seconds = Seconds::hours(1);
-/// How long something waits for its signatures.
+/// How long a signing request or a planned group is kept.
 const PAPER: Seconds = Seconds::days(1);
-/// How long a page waits for the journal to show what was just done.
+/// How long a page waits for the journal to catch up with a change.
 const PATIENCE: Duration = Duration::from_secs(3);
 
-/// Where pages are served, and for which chain.
+/// The configuration of the web app.
 #[derive(Debug, Clone)]
 pub struct Settings {
-    /// Scheme, host and port as members type them. Signing in is bound to it.
+    /// The scheme, host and port that members use. Sign-in messages are bound to it.
     pub origin: String,
-    /// The chain.
+    /// The ID of the chain that the groups are on.
     pub chain_id: String,
-    /// The prefix of its addresses.
+    /// The chain's bech32 address prefix.
     pub prefix: String,
-    /// Its coin.
+    /// The chain's native denomination.
     pub denom: String,
-    /// Denominations that have a name and decimals.
+    /// Display names and decimals for denominations.
     pub denominations: Arc<[Denomination]>,
-    /// The file of what members say off chain.
+    /// The SQLite file for off-chain data, such as discussions and mail subscriptions.
     pub talk: PathBuf,
-    /// Wallets that may found groups, or [`ANYBODY`](crate::ANYBODY).
+    /// The wallets that may create groups, or [`ANYBODY`](crate::ANYBODY).
     pub founders: Vec<String>,
-    /// Who sends mail, if anybody.
+    /// The mail server. Without one, no mail is sent.
     pub mail: Option<Mail>,
-    /// Streams of events that may be open at once.
+    /// The limit on open server-sent event streams.
     pub max_streams: usize,
 }
 
@@ -67,25 +67,25 @@ impl ChainEndpoints {
     }
 }
 
-/// What a visitor of a demo may ask for.
+/// A command that a visitor can give to a demo site.
 #[derive(Debug, Clone)]
 pub enum Wish {
-    /// A seat of this name in a group that has something to decide.
+    /// Give this name and wallet a seat in a group that has an open proposal.
     Seat(String, Wallet),
-    /// That the chain's time goes on.
+    /// Advance the chain's clock.
     Forward(Seconds),
-    /// So many blocks.
+    /// Produce this many blocks.
     Mine(u64),
-    /// Coins for this address.
+    /// Send coins to this address.
     Coins(String),
 }
 
 type Asked = (Wish, oneshot::Sender<Result<(), String>>);
 
-/// Visitors' wishes, each with the way to say that it is granted, or why not.
+/// Receives playground commands, each with a channel for reporting success or an error.
 pub type Wishes = mpsc::Receiver<Asked>;
 
-/// The pages. Cloning them shares them.
+/// The web app. Clones share the same state.
 #[derive(Clone)]
 pub struct Pages(pub(crate) Arc<Site>);
 
@@ -96,11 +96,11 @@ pub(crate) struct Site {
     pub(crate) hub: Option<Arc<folkmoot_hub::Hub>>,
     pub(crate) intake: Box<dyn Intake>,
     pub(crate) papers: Locker<Paper>,
-    /// Wallets that have signed in.
+    /// The wallet of each session.
     pub(crate) sessions: Locker<String>,
-    /// The sessions of those who signed in at the identity provider.
+    /// The sessions of members who signed in through the identity provider.
     pub(crate) accounts: Locker<folkmoot_hub::Claims>,
-    /// Groups that wait to be founded together with a joint venture.
+    /// Groups that will be created together with a joint venture or a partnership.
     pub(crate) planned: Locker<Arc<Founding>>,
     pub(crate) talk: Talk,
     /// Read once: a restore needs the site to be stopped.
@@ -116,10 +116,10 @@ pub(crate) struct Site {
 }
 
 impl Pages {
-    /// Pages that show the latest of these models.
+    /// Opens the web app's database. Pages always show the latest value of `model`.
     ///
     /// # Errors
-    /// The file for talk can't be opened.
+    /// The database can't be opened.
     pub async fn open(
         settings: Settings,
         model: watch::Receiver<Arc<Model>>,
@@ -149,17 +149,18 @@ impl Pages {
         })))
     }
 
-    /// Where they are.
+    /// Returns the public address of the web app.
     pub fn url(&self) -> &str {
         &self.0.settings.origin
     }
 
-    /// Makes them the pages of a site that runs its own chain. Only the first call has an effect.
+    /// Connects the web app to a site that runs its own chain. Only the first call has an effect.
     pub fn set_host(&self, host: Arc<dyn Host>) {
         self.0.host.get_or_init(|| host);
     }
 
-    /// Opens the page on which anybody may ask for a seat and move time on the chain of this node. Only the first caller hears of wishes.
+    /// Enables the playground, where anybody can ask for a seat and advance time on this node's chain. Only the first
+    /// caller receives commands.
     pub fn open_playground(&self, node: &str) -> Wishes {
         let (asking, wishes) = mpsc::channel(1);
         if self.0.playground.set(asking).is_ok() {
@@ -182,13 +183,13 @@ impl Site {
         [self.settings.founders.clone(), added.unwrap_or_default()].concat()
     }
 
-    /// The model, once it has a block; or as it is, if that takes too long.
+    /// Waits for the model to reach a block. Returns the current model on timeout.
     pub(crate) async fn model_at(&self, height: u64) -> Arc<Model> {
         self.model_once(PATIENCE, |model| model.now.height.0 >= height)
             .await
     }
 
-    /// The same once it has a group, all of which has to be read first.
+    /// Waits for the model to include a group. The timeout is longer, because the journal must read the whole group.
     pub(crate) async fn model_with(&self, group: &str) -> Arc<Model> {
         self.model_once(4 * PATIENCE, |model| model.group(group).is_some())
             .await

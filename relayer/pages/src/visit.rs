@@ -1,4 +1,4 @@
-//! One request: who asks for what, in which language, and the model that it is answered from.
+//! The context of one request: its parameters, the visitor's wallet and language, and a snapshot of the model.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -19,16 +19,16 @@ use crate::intake::Refusal;
 use crate::locker::token;
 use crate::site::{Pages, Site};
 
-/// Names with values: a query, a form, cookies.
+/// The name-value pairs of a query string, a form or a cookie header.
 pub(crate) type Values = BTreeMap<String, String>;
 
-/// The cookie and the field that must be the same in every POST.
+/// The name of the cookie and of the form field that must match in every POST.
 pub(crate) const CSRF: &str = "csrf";
 
-/// The one field that may hold a file.
+/// The only form field that may contain a file.
 pub(crate) const FILE: &str = "file";
 
-/// The address that a request comes from, as an extension of it; none for the machine itself.
+/// A request extension with the client's IP address. It is `None` for requests from the server's own machine.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Visitor(pub Option<IpAddr>);
 
@@ -39,13 +39,13 @@ pub(crate) struct Visit {
     pub(crate) uri: Uri,
     pub(crate) headers: HeaderMap,
     pub(crate) from: Visitor,
-    /// Whose pages these are. It proves nothing: all that it shows is public.
+    /// The wallet named in a cookie. It is unauthenticated, so it may only be used to select public data.
     pub(crate) wallet: Option<Wallet>,
-    /// This browser's token against forged requests.
+    /// This browser's CSRF token.
     pub(crate) csrf: String,
     pub(crate) query: Values,
     pub(crate) posted: Values,
-    /// What is in the file that was posted; its name is among the values.
+    /// The content of the uploaded file. Its name is in `posted`.
     pub(crate) file: Bytes,
     segments: Values,
     cookies: Values,
@@ -74,7 +74,7 @@ impl Visit {
         let model = Arc::clone(&site.model.borrow());
         let query: Values =
             serde_urlencoded::from_str(head.uri.query().unwrap_or_default()).unwrap_or_default();
-        // a feed reader has no cookies
+        // Feed readers send no cookies, so preferences may also be in the query.
         let chosen = |name| cookies.get(name).or_else(|| query.get(name));
         let words = Words {
             language: chosen("language")
@@ -89,7 +89,7 @@ impl Visit {
             group: String::new(),
             isolates: true,
         };
-        // a nested router sees only the end of the path
+        // A nested router sees only the end of the path.
         let uri = head
             .extensions
             .get::<axum::extract::OriginalUri>()
@@ -116,17 +116,17 @@ impl Visit {
         }
     }
 
-    /// Path and query.
+    /// Returns the path and query of this request.
     pub(crate) fn here(&self) -> &str {
         crate::paths::local(self.uri.path_and_query().map_or("/", |here| here.as_str()))
     }
 
-    /// The chain's time, unix seconds.
+    /// Returns the time of the latest block, in Unix seconds.
     pub(crate) fn now(&self) -> u64 {
         self.model.now.at
     }
 
-    /// The relayer's.
+    /// Returns the relayer's wall clock, in Unix seconds.
     pub(crate) fn clock(&self) -> u64 {
         self.site.intake.now()
     }
@@ -147,14 +147,14 @@ impl Visit {
         value(&self.segments, name)
     }
 
-    /// The number in the path.
+    /// Parses the `{id}` segment of the path.
     pub(crate) fn id<T: FromStr>(&self) -> Result<T, Refusal> {
         self.segment("id")
             .parse()
             .map_err(|_| Refusal::missing("no-such-path"))
     }
 
-    /// The group in the path.
+    /// Returns the group that the path names.
     pub(crate) fn group(&self) -> Result<&Group, Refusal> {
         self.group_at(self.segment("group"))
     }
@@ -168,7 +168,7 @@ impl Visit {
         })
     }
 
-    /// The proposal in the path.
+    /// Returns the proposal that the path names, with its group.
     pub(crate) fn proposal(&self) -> Result<(&Group, &Proposal), Refusal> {
         let (group, id) = (self.group()?, self.id()?);
         match group.proposal(id) {
@@ -181,12 +181,12 @@ impl Visit {
         }
     }
 
-    /// The seat of the visitor's wallet.
+    /// Returns the seat that the visitor's wallet holds in a group.
     pub(crate) fn seat_in<'g>(&self, group: &'g Group) -> Option<&'g SeatView> {
         group.state.seats.of(self.wallet.as_ref()?.key())
     }
 
-    /// The visitor's wallet, if it has signed in.
+    /// Returns the visitor's wallet if it has a valid session.
     pub(crate) fn signed_in(&self) -> Option<&str> {
         let proven = self
             .site
@@ -203,7 +203,7 @@ pub(crate) fn value<'a>(values: &'a Values, name: &str) -> &'a str {
     values.get(name).map_or("", String::as_str)
 }
 
-/// A form's values and its file. None if it can't be read.
+/// Parses a URL-encoded or multipart form into its values and its file. Returns `None` if the body is malformed.
 async fn posted(headers: &HeaderMap, body: Bytes) -> Option<(Values, Bytes)> {
     let kind = headers
         .get(header::CONTENT_TYPE)
@@ -217,7 +217,7 @@ async fn posted(headers: &HeaderMap, body: Bytes) -> Option<(Values, Bytes)> {
     while let Some(part) = parts.next_field().await.ok()? {
         let name = part.name()?.to_owned();
         let value = if name == FILE {
-            // some browsers send the folders too
+            // Some browsers send the whole path.
             let path = part.file_name().unwrap_or_default().to_owned();
             file = part.bytes().await.ok()?;
             path.rsplit(['/', '\\']).next()?.to_owned()

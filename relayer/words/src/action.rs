@@ -1,4 +1,4 @@
-//! What a decision does, and who sits in a seat.
+//! Describes actions, seat holders, recoveries and ballots.
 
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
@@ -10,8 +10,8 @@ use folkmoot_rules::{BallotOptions, Choice, SeatId, Shares, UpstreamBallot};
 use crate::{Words, say};
 
 impl Words {
-    /// What an action does, in a sentence. A charter, a list of seats or answers, or a proposal that it holds is left to
-    /// the caller, who shows it below.
+    /// Describes an action in one sentence. Nested content, such as a charter, a list of seats or a proposal, is left
+    /// for the caller to show.
     #[rustfmt::skip]
     pub fn action(&self, action: &Action) -> String {
         let (at, seat) = (|address: &str| self.address(address), |seat: &_| self.seat(*seat));
@@ -144,7 +144,7 @@ impl Words {
         )
     }
 
-    /// A seat of a group that is to be founded.
+    /// Describes a seat in a group that is about to be created.
     pub fn new_seat(&self, seat: &SeatSpec) -> String {
         let key = if seat.standing.is_core() {
             "new-seat"
@@ -170,7 +170,7 @@ impl Words {
         said
     }
 
-    /// Who sits in a seat.
+    /// Describes the wallets, group or contract that hold a seat.
     pub fn holder(&self, holder: &Holder) -> String {
         match holder {
             Holder::Keys {
@@ -200,7 +200,7 @@ impl Words {
         }
     }
 
-    /// A kind of document as people call it.
+    /// Returns the display name of a kind of document.
     pub fn document(&self, kind: &DocumentKind) -> String {
         match kind {
             DocumentKind::Other(name) => say!(self, "document-other", name = self.foreign(name)),
@@ -208,7 +208,7 @@ impl Words {
         }
     }
 
-    /// Which agreement answers a requirement.
+    /// Says which agreement meets a requirement.
     pub fn answer(
         &self,
         Answer {
@@ -224,7 +224,7 @@ impl Words {
         )
     }
 
-    /// A choice as its round calls it.
+    /// Returns the label of a choice, which depends on the kind of ballot.
     pub fn choice(&self, choice: Choice, options: BallotOptions) -> String {
         match (options, choice) {
             (BallotOptions::Circle, Choice::Yes) => say!(self, "choice-consent"),
@@ -233,7 +233,7 @@ impl Words {
         }
     }
 
-    /// What a seat cast.
+    /// Describes a seat's vote, including how it was cast.
     pub fn cast(&self, cast: &Cast, options: BallotOptions) -> String {
         match cast {
             Cast::Choice(choice) => self.choice(*choice, options),
@@ -264,7 +264,8 @@ impl Words {
         }
     }
 
-    /// A group's vote above; of a split one also what the group decided, where its members' shares don't show it.
+    /// Describes a group's vote in a joint group. A split vote also names the group's decision if the shares don't show
+    /// it.
     pub fn upstream_ballot(&self, ballot: &UpstreamBallot) -> String {
         let split = |shares: &Shares| {
             let of = |part| self.percent(part, shares.of);

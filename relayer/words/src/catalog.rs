@@ -1,4 +1,4 @@
-//! The languages, and their messages.
+//! The supported languages and their Fluent catalogs.
 
 use std::sync::LazyLock;
 
@@ -23,7 +23,7 @@ macro_rules! catalog {
     };
 }
 
-/// A language in which everything can be said.
+/// A language that has a complete catalog.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Language {
     /// `en`
@@ -33,10 +33,10 @@ pub enum Language {
 }
 
 impl Language {
-    /// All there are.
+    /// Every supported language.
     pub const ALL: [Self; 2] = [Self::English, Self::Spanish];
 
-    /// Its code of ISO 639-1.
+    /// Returns the ISO 639-1 code.
     pub const fn code(self) -> &'static str {
         match self {
             Self::English => "en",
@@ -44,7 +44,7 @@ impl Language {
         }
     }
 
-    /// The first that a list such as `de, es-MX;q=0.8` names.
+    /// Returns the first supported language in a list such as `de, es-MX;q=0.8`.
     pub fn among(tags: &str) -> Option<Self> {
         let mut codes = tags
             .split(',')
@@ -74,21 +74,21 @@ impl Language {
         }
     }
 
-    /// A test holds that the catalogs have no faults.
+    /// Ignores syntax errors, because a test checks that the catalogs have none.
     fn load(self) -> FluentBundle<FluentResource> {
         let resource = FluentResource::try_new(self.source().to_owned())
             .unwrap_or_else(|(readable, _)| readable);
         let mut bundle = FluentBundle::new_concurrent(self.code().parse().into_iter().collect());
-        // only what members wrote is isolated, and only where it needs it
+        // Only members' text is isolated, and only where it contains right-to-left characters.
         bundle.set_use_isolating(false);
         bundle.add_resource_overriding(resource);
         bundle
     }
 }
 
-/// What can be put into a message. A number chooses between its singular and plural.
+/// A value that can be interpolated into a message. Numbers also select the plural form.
 pub trait Argument: Sync {
-    /// As Fluent takes it.
+    /// Converts the value for Fluent.
     fn value(&self) -> FluentValue<'_>;
 }
 
@@ -120,7 +120,7 @@ macro_rules! numbers {
     ($($number:ty),*) => {
         $(impl Argument for $number {
             fn value(&self) -> FluentValue<'_> {
-                // Fluent's numbers are floats, which would round a large one
+                // Fluent's numbers are floats, so a large one is passed as a string to avoid rounding.
                 i32::try_from(*self).map_or_else(|_| self.to_string().into(), Into::into)
             }
         })*
@@ -130,12 +130,13 @@ macro_rules! numbers {
 numbers!(u32, u64, u128, usize);
 
 impl Words {
-    /// Whether there is a message of this key.
+    /// Whether the catalog has a message with this key.
     pub fn knows(&self, key: &str) -> bool {
         self.language.bundle().has_message(key)
     }
 
-    /// What [`say!`](crate::say) calls. A key without a message is said as it is.
+    /// Formats a message. Prefer the [`say!`](crate::say) macro. An unknown key is returned unchanged, or panics in a
+    /// debug build.
     pub fn message(
         &self,
         key: &impl AsRef<str>,
@@ -160,7 +161,7 @@ impl Words {
         said.unwrap_or_else(|| key.to_owned())
     }
 
-    /// The message for a word of the contract, such as `status-no_quorum`.
+    /// Returns the message `{topic}-{word}` for one of the contract's terms, such as `status-no_quorum`.
     pub fn term(&self, topic: &str, word: &str) -> String {
         self.message(&format!("{topic}-{word}"), &[])
     }
@@ -172,7 +173,7 @@ mod tests {
 
     use super::*;
 
-    /// Each message's key with the arguments that it takes.
+    /// Returns each message's key with the arguments that it takes.
     fn messages(language: Language) -> BTreeMap<&'static str, BTreeSet<&'static str>> {
         let (mut all, mut key) = (BTreeMap::new(), "");
         for line in language

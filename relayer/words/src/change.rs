@@ -1,4 +1,4 @@
-//! What differs between two texts or two charters.
+//! Compares two texts or two charters line by line.
 
 use std::time::{Duration, Instant};
 
@@ -8,21 +8,21 @@ use similar::{Algorithm, ChangeTag, capture_diff_slices_deadline};
 
 use crate::Words;
 
-/// After this a comparison settles for a longer difference than the shortest.
+/// After this time, the algorithm settles for a diff that may not be minimal.
 const PATIENCE: Duration = Duration::from_millis(200);
 
-/// A line of a difference.
+/// One line of a diff.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Change {
-    /// The title of the section that the next changes are in.
+    /// The title of the section that contains the following changes.
     Within(String),
-    /// It is there no more.
+    /// A line that is only in the old version.
     Removed(String),
-    /// It is new.
+    /// A line that is only in the new version.
     Added(String),
 }
 
-/// Whether each that differs is new.
+/// Returns the items that differ, each with `true` if it was added and `false` if it was removed.
 fn differing<T: Ord + std::hash::Hash + Clone>(old: &[T], new: &[T]) -> Vec<(bool, T)> {
     let steps =
         capture_diff_slices_deadline(Algorithm::Myers, old, new, Some(Instant::now() + PATIENCE));
@@ -42,13 +42,13 @@ fn change((is_new, line): (bool, String)) -> Change {
     }
 }
 
-/// The lines that differ.
+/// Returns the lines that were removed or added.
 pub fn changes(old: &[String], new: &[String]) -> Vec<Change> {
     differing(old, new).into_iter().map(change).collect()
 }
 
 impl Words {
-    /// The sentences in which two charters are explained differently.
+    /// Compares the explanations of two charters, sentence by sentence.
     pub fn charter_changes(&self, old: &CharterSpec, new: &CharterSpec) -> Vec<Change> {
         let (mut all, mut within) = (Vec::new(), String::new());
         for (is_new, (title, line)) in differing(&self.sentences(old), &self.sentences(new)) {
@@ -61,7 +61,7 @@ impl Words {
         all
     }
 
-    /// Each with the title of its section.
+    /// Returns each sentence of a charter's explanation, with the title of its section.
     fn sentences(&self, charter: &CharterSpec) -> Vec<(String, String)> {
         let sections = self.explain(charter, None).into_iter();
         sections
@@ -73,7 +73,7 @@ impl Words {
             .collect()
     }
 
-    /// An action with all that it holds, a sentence a line.
+    /// Describes an action and its nested content, one sentence per line.
     pub fn action_in_full(&self, action: &Action) -> Vec<String> {
         let charter = |charter| {
             self.sentences(charter)

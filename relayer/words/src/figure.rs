@@ -1,4 +1,4 @@
-//! Figures and times. Nothing is rounded to a figure that isn't so.
+//! Formats and parses dates, times and durations in the reader's time zone.
 
 use folkmoot_rules::{Seconds, UNITS_PER_WEIGHT};
 use jiff::Timestamp;
@@ -14,7 +14,7 @@ const UNITS: [(&str, u64); 4] = [
 ];
 
 impl Words {
-    /// A share in per cent: exact, or cut off behind the second digit and marked so.
+    /// Formats a share as a percentage. If it isn't exact, it is truncated to two decimals and followed by an ellipsis.
     pub fn percent(&self, part: u128, whole: u128) -> String {
         let Some(scaled) = part.checked_mul(10_000).filter(|_| whole > 0) else {
             return "– %".to_owned();
@@ -26,12 +26,13 @@ impl Words {
         }
     }
 
-    /// The weight of some units of a tally, with as many digits as it has.
+    /// Formats tally units as a weight, with as many decimals as it needs.
     pub fn weight(&self, units: u128) -> String {
         self.decimal(&units.to_string(), UNITS_PER_WEIGHT.ilog10() as usize, 0)
     }
 
-    /// Digits of which so many are decimals, without zeros behind the `least` of them.
+    /// Inserts a decimal mark before the last `decimals` digits. Trailing zeros are dropped, but `least` decimals are
+    /// kept.
     pub(crate) fn decimal(&self, digits: &str, decimals: usize, least: usize) -> String {
         let digits = format!("{digits:0>width$}", width = decimals + 1);
         let (whole, fraction) = digits.split_at(digits.len() - decimals);
@@ -50,7 +51,7 @@ impl Words {
         }
     }
 
-    /// A length of time as people say it: `7 days`, `1 day 12 hours`.
+    /// Formats a duration, such as `7 days` or `1 day 12 hours`.
     pub fn time(&self, length: Seconds) -> String {
         self.units(length.0, UNITS.len())
     }
@@ -76,7 +77,7 @@ impl Words {
         }
     }
 
-    /// How far a unix second is from another: `in 6 days 23 hours`.
+    /// Describes one Unix time relative to another, such as `in 6 days 23 hours`.
     pub fn distance(&self, then: u64, now: u64) -> String {
         let key = match then.cmp(&now) {
             std::cmp::Ordering::Greater => "in-time",
@@ -86,12 +87,12 @@ impl Words {
         say!(self, key, time = self.units(then.abs_diff(now), 2))
     }
 
-    /// A unix second in the reader's zone: `2026-11-28 05:00:00 CET`.
+    /// Formats a Unix time in the reader's zone, such as `2026-11-28 05:00:00 CET`.
     pub fn instant(&self, seconds: u64) -> String {
         self.local(seconds, "%F %T %Z")
     }
 
-    /// Its month: `2026-11`.
+    /// Formats the month of a Unix time in the reader's zone, such as `2026-11`.
     pub fn month(&self, seconds: u64) -> String {
         self.local(seconds, "%Y-%m")
     }
@@ -109,8 +110,9 @@ impl Words {
         }
     }
 
-    /// The unix second at which a day such as `2026-11-28`, or a minute such as `2026-11-28T19:30`, begins for the reader.
-    /// A time with an offset, such as `2026-11-28T19:30+01:00`, is the same instant for every reader.
+    /// Parses a day such as `2026-11-28` or a minute such as `2026-11-28T19:30` in the reader's zone, and returns its
+    /// start in Unix seconds. A time with an offset, such as `2026-11-28T19:30+01:00`, is the same instant for every
+    /// reader.
     pub fn read_date(&self, text: &str) -> Option<u64> {
         let local = || {
             // A civil time would accept a zone in brackets, and ignore it.
@@ -132,7 +134,7 @@ impl Words {
         })
     }
 
-    /// The first unix second behind a day such as `2026-11-28`, for the reader.
+    /// Parses a day such as `2026-11-28` in the reader's zone, and returns the start of the next day in Unix seconds.
     pub fn read_end_of_day(&self, text: &str) -> Option<u64> {
         let next = text.parse::<Date>().ok()?.tomorrow().ok()?;
         self.read_date(&next.to_string())
@@ -170,7 +172,7 @@ mod tests {
         ] {
             assert!(!words.is_skipped_time(exists), "{exists}");
         }
-        // the day on which the clocks go forward
+        // The clocks go forward on this day.
         let short = words.read_date("2027-03-28").unwrap();
         assert_eq!(
             words.read_end_of_day("2027-03-28"),

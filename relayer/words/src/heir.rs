@@ -1,8 +1,8 @@
-//! The heir of a group that has named none, on a site whose host must not inherit.
+//! The burn address, which inherits from a group that names no heir on a site whose host must not inherit.
 
 use bech32::{Bech32, Hrp};
 
-/// Nobody knows a key whose hash is these bytes.
+/// No known key hashes to these bytes.
 const NOBODY: [u8; 20] = [0; 20];
 
 /// An address whose coins can never be spent. `None` if no address can have this prefix.

@@ -1,6 +1,6 @@
-//! Charters, actions, figures and times in plain words, in the reader's language: for pages and the command line alike.
+//! Localised text for charters, actions, amounts, times and errors, shared by the web app and the command line.
 //!
-//! All sentences stand in the [Fluent](https://projectfluent.org) catalogs below `locales/`.
+//! All sentences are in the [Fluent](https://projectfluent.org) catalogs under `locales/`.
 
 mod action;
 mod catalog;
@@ -28,7 +28,7 @@ pub use money::{Denomination, DenominationError};
 pub use needs::Test;
 pub use sheet::{csv, csv_with_columns, read_csv, spreadsheet_time};
 
-/// A message of the catalogs with its arguments: `say!(words, "seat", seat = 3)`.
+/// Formats a message from the catalogs: `say!(words, "seat", seat = 3)`.
 #[macro_export]
 macro_rules! say {
     ($words:expr, $key:expr $(, $name:ident = $value:expr)* $(,)?) => {
@@ -36,29 +36,30 @@ macro_rules! say {
     };
 }
 
-/// What seats and addresses are called.
+/// Looks up display names for seats and addresses.
 pub trait Names: Send + Sync {
-    /// A seat of a group.
+    /// Returns the name of a seat in a group.
     fn of_seat(&self, group: &str, seat: SeatId) -> Option<&str>;
 
-    /// Another group, or a wallet as this group knows it.
+    /// Returns the name of another group, or the name that `group` has for a wallet.
     fn of_address(&self, group: &str, address: &str) -> Option<&str>;
 }
 
-/// How things are said to one reader. By default in English and UTC, with numbers and addresses for names.
+/// Formats text for one reader. The default uses English and UTC, and shows seat numbers and addresses without names.
 #[derive(Clone)]
 pub struct Words {
     /// The reader's language.
     pub language: Language,
     /// The reader's time zone.
     pub zone: TimeZone,
-    /// Denominations that have a name and decimals.
+    /// Display names and decimals for denominations.
     pub denominations: Arc<[Denomination]>,
-    /// Who is called what.
+    /// The source of names for seats and addresses.
     pub names: Option<Arc<dyn Names>>,
-    /// The group whose seats are spoken of.
+    /// The address of the group that seat numbers refer to.
     pub group: String,
-    /// Whether what is written from right to left is fenced in, so that a browser does not reorder the figures beside it.
+    /// Whether to wrap right-to-left text in Unicode isolates, so that a browser doesn't reorder the numbers next to
+    /// it.
     pub isolates: bool,
 }
 
@@ -76,7 +77,7 @@ impl Default for Words {
 }
 
 impl Words {
-    /// The same about another group.
+    /// Returns a copy that refers to the seats of another group.
     #[must_use]
     pub fn within(&self, group: &str) -> Self {
         Self {
@@ -85,12 +86,12 @@ impl Words {
         }
     }
 
-    /// What somebody wrote, on one line, with a mark for each sign that can't be seen.
+    /// Makes untrusted text safe to show on one line, with a visible mark for each invisible character.
     pub fn foreign(&self, text: &str) -> String {
         self.isolated(visible(text, false))
     }
 
-    /// The same with its line breaks: each further line is marked as theirs.
+    /// Like [`Words::foreign`], but keeps line breaks. Each further line starts with `|` to mark it as quoted.
     pub fn aside(&self, text: &str) -> String {
         let lines: Vec<String> = visible(text, true)
             .split('\n')
@@ -107,7 +108,7 @@ impl Words {
         }
     }
 
-    /// A seat's number with its name: names may look alike.
+    /// Formats a seat's number and name. The number is always shown, because names can look alike.
     pub fn seat(&self, seat: SeatId) -> String {
         match self
             .names
@@ -119,7 +120,7 @@ impl Words {
         }
     }
 
-    /// An address behind its name: anybody can take any name.
+    /// Formats an address after its name. The address is always shown, because anybody can choose any name.
     pub fn address(&self, address: &str) -> String {
         match self
             .names
@@ -131,12 +132,12 @@ impl Words {
         }
     }
 
-    /// What somebody wrote, in quotation marks.
+    /// Puts untrusted text in quotation marks.
     pub fn quoted(&self, text: &str) -> String {
         say!(self, "quoted", text = self.foreign(text))
     }
 
-    /// `a, b and c`; `nothing` of none.
+    /// Joins items as `a, b and c`. An empty list gives `nothing`.
     pub fn list(&self, all: impl IntoIterator<Item = String>) -> String {
         match all.into_iter().collect::<Vec<_>>().as_slice() {
             [] => say!(self, "nothing"),
@@ -145,7 +146,7 @@ impl Words {
         }
     }
 
-    /// `a or b or c`.
+    /// Joins items as `a or b or c`.
     pub fn either(&self, all: impl IntoIterator<Item = String>) -> String {
         all.into_iter()
             .reduce(|first, last| say!(self, "or", first = first, last = last))

@@ -29,7 +29,7 @@ impl Words {
         lines.join("\n")
     }
 
-    /// Says what the reader left out or assumed.
+    /// Explains what the parser skipped or assumed.
     pub fn list_notice(&self, notice: &Notice) -> String {
         let rows = |lines: &[usize]| self.abridged(lines, usize::to_string);
         match notice {

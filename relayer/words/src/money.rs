@@ -1,4 +1,4 @@
-//! Amounts as people write them.
+//! Formats and parses amounts of money.
 
 use std::str::FromStr;
 
@@ -7,10 +7,10 @@ use folkmoot_input::{AmountError, AmountFormat};
 
 use crate::{Words, say};
 
-/// More decimals than an amount has digits make no sense.
+/// A 128-bit amount has no more full digits than this.
 const MAX_DECIMALS: usize = 38;
 
-/// What people call a denomination, written as `uatom:6:ATOM`.
+/// A denomination's decimals and display name, parsed from text such as `uatom:6:ATOM`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Denomination {
     denom: String,
@@ -18,7 +18,7 @@ pub struct Denomination {
     name: String,
 }
 
-/// It is not written as one.
+/// The text isn't a valid [`Denomination`]. The message describes the expected format.
 #[derive(Debug, thiserror::Error)]
 #[error("a denomination, its decimals up to {MAX_DECIMALS} and its name, such as uatom:6:ATOM")]
 pub struct DenominationError;
@@ -52,17 +52,17 @@ impl Words {
         self.denominations.iter().find(|known| known.denom == denom)
     }
 
-    /// How many decimals a denomination has.
+    /// Returns a denomination's number of decimals, or 0 if it is unknown.
     pub fn decimals(&self, denom: &str) -> usize {
         self.known(denom).map_or(0, |known| known.decimals)
     }
 
-    /// Its name.
+    /// Returns a denomination's display name, or the denomination itself if it is unknown.
     pub fn denomination(&self, denom: &str) -> String {
         self.foreign(self.known(denom).map_or(denom, |known| &known.name))
     }
 
-    /// The denomination that people call so.
+    /// Finds the denomination that has this display name.
     pub fn denom_called(&self, name: &str) -> Option<&str> {
         let known = self.denominations.iter().find(|known| known.name == name)?;
         Some(&known.denom)
@@ -78,12 +78,12 @@ impl Words {
         Some(format!("{number}{}", self.foreign(&known.name)))
     }
 
-    /// So many of its smallest units, without its name: `12.50`.
+    /// Formats an amount given in the smallest unit, without the denomination: `12.50`.
     pub fn amount(&self, amount: impl Into<Uint256>, denom: &str) -> String {
         self.decimal(&amount.into().to_string(), self.decimals(denom), 2)
     }
 
-    /// `12.50 EUR`, or `500 ustake` where nothing is known of the denomination.
+    /// Formats a coin as `12.50 EUR`, or as `500 ustake` if the denomination is unknown.
     pub fn coin(&self, coin: &Coin) -> String {
         format!(
             "{} {}",
@@ -92,7 +92,7 @@ impl Words {
         )
     }
 
-    /// Several.
+    /// Formats several coins as a list.
     pub fn coins(&self, coins: &[Coin]) -> String {
         self.list(coins.iter().map(|coin| self.coin(coin)))
     }

@@ -1,4 +1,4 @@
-//! What a proposal has of what it needs.
+//! Explains which of a rule's requirements a tally meets, and how many more votes it needs.
 
 use folkmoot_rules::{
     Base, Consent, Count, Electorate, Measure, Outcome, Ratio, Rule, Silence, Tally, Threshold,
@@ -7,14 +7,14 @@ use folkmoot_rules::{
 
 use crate::{Words, say};
 
-/// One of the things that a rule asks for. A proposal passes exactly when all of them are met.
+/// One requirement of a voting rule. A proposal passes if and only if it meets all of them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Test {
-    /// What is looked at.
+    /// The requirement's label, such as the quorum.
     pub name: String,
-    /// Whether it is enough.
+    /// Whether the tally currently satisfies the requirement.
     pub is_met: bool,
-    /// What there is, and what is needed.
+    /// The actual and the required value.
     pub detail: String,
 }
 
@@ -23,7 +23,7 @@ struct Counted<'a> {
     by: &'static str,
     measure: &'a Measure,
     all: u128,
-    /// What one seat or one of weight is in it.
+    /// The size of one seat, or of a weight of 1, in the units of `measure`.
     unit: u128,
 }
 
@@ -52,13 +52,13 @@ impl<'a> Counted<'a> {
     }
 }
 
-/// Where every seat weighs 1 both measures say the same.
+/// Whether every seat has a weight of 1, in which case both measures agree.
 fn is_alike(electorate: &Electorate) -> bool {
     electorate.weight == u64::from(electorate.seats)
 }
 
 impl Words {
-    /// How ballots stand against each thing that the rule asks for.
+    /// Checks a tally against each requirement of the rule.
     pub fn tests(&self, rule: &Rule, electorate: &Electorate, tally: &Tally) -> Vec<Test> {
         let (weight, seats) = (
             Counted::weight(electorate, tally),
@@ -184,7 +184,7 @@ impl Words {
         all.into_iter().flatten().collect()
     }
 
-    /// How much more yes an undecided proposal needs to pass if nobody else votes.
+    /// Says how many more yes votes an undecided proposal needs if nobody else votes.
     pub fn missing_yes(
         &self,
         rule: &Rule,
@@ -215,7 +215,7 @@ impl Words {
         let more_weight = say!(self, "more-weight", count = weight);
         let counted = match rule {
             Rule::Threshold(threshold) => threshold.count,
-            // a quorum counts weight, consent counts seats
+            // The quorum counts weight, and consent counts seats.
             Rule::Consent(_) => Count::Both,
         };
         let more = match counted {
@@ -228,7 +228,7 @@ impl Words {
     }
 }
 
-/// The least number up to `most` for which `enough` holds, given that it holds for `most` and stays so once it does.
+/// Finds the smallest number up to `most` for which `enough` holds. `enough` must be monotonic, and hold for `most`.
 fn least(most: u128, enough: impl Fn(u128) -> bool) -> u128 {
     let (mut low, mut high) = (0, most);
     while low < high {

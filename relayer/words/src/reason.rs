@@ -1,5 +1,7 @@
-//! Reasons for a refusal. They come from the chain as English text, with times in seconds. The catalogs have that text
-//! under `why-…`, by which it is recognised and said in another language.
+//! Cleans up and translates error messages from the chain and the commons.
+//!
+//! Errors arrive as English text with times in Unix seconds. The English catalog has the same text under `why-…` keys,
+//! so matching an error against it gives the key and the arguments for a translation.
 
 use std::cmp::Reverse;
 use std::sync::LazyLock;
@@ -7,17 +9,17 @@ use std::sync::LazyLock;
 use crate::catalog::Argument;
 use crate::{Language, Words};
 
-/// Reasons within reasons.
+/// How deeply errors may be nested within errors.
 const MAX_DEPTH: usize = 5;
-/// Stands behind one of the times in a reason.
+/// The suffix that follows one of the times in an error.
 const MARK: &str = " (unix seconds)";
-/// What stands before its other times.
+/// The prefixes that mark the error's other times.
 const LEADS: [&str; 3] = ["it is ", "after ", "not at "];
 
 /// All that a contract learns, and can report, when the bank refuses a payment for lack of funds.
 const INSUFFICIENT_FUNDS: &str = "codespace: sdk, code: 5";
 
-/// Those with the most words of their own first.
+/// The templates, with the longest literal text first so that the most specific one matches.
 static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| {
     let mut all: Vec<_> = Language::English
         .source()
@@ -28,7 +30,7 @@ static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| {
     all
 });
 
-/// An English reason: its variables, and the words before, between and behind them.
+/// An English error message, split into its variables and the literal text around them.
 struct Template {
     key: &'static str,
     words: Vec<&'static str>,
@@ -52,7 +54,7 @@ impl Template {
         })
     }
 
-    /// What a text has in place of the variables, if it is this reason.
+    /// Returns the values of the variables, if `text` matches this template.
     fn values<'t>(&self, text: &'t str) -> Option<Vec<&'t str>> {
         let [first, between @ .., last] = &self.words[..] else {
             return (self.words == [text]).then(Vec::new);
@@ -69,19 +71,21 @@ impl Template {
 }
 
 impl Words {
-    /// A reason in English, with dates for its times, and without what chain and libraries wrap around it.
+    /// Returns an error in English, with its times formatted and without the wrapping that the chain and its libraries
+    /// add.
     #[must_use]
     pub fn reason(&self, text: &str) -> String {
         dated(&self.in_local_time(&unwrapped(text)), |at| self.instant(at))
     }
 
-    /// The same in the reader's language, if that is another and the catalogs know the reason.
+    /// Like [`Words::reason`], in the reader's language. Returns `None` for English, or if the catalogs don't have the
+    /// error.
     pub fn translated_reason(&self, text: &str) -> Option<String> {
         (self.language != Language::English)
             .then(|| self.translate(&self.in_local_time(&unwrapped(text)), MAX_DEPTH))?
     }
 
-    /// The commons tell their times in UTC.
+    /// Converts the UTC timestamps in errors from the commons to the reader's zone.
     fn in_local_time(&self, text: &str) -> String {
         let local = |word: &str| {
             let time = word.trim_end_matches([' ', ',', ';']);
@@ -105,7 +109,7 @@ impl Words {
         let said: Vec<_> = values
             .map(|((value, name), before)| {
                 let said = match *name {
-                    // what a member has chosen stays as it is
+                    // Never translate text that a member wrote.
                     "name" | "title" => None,
                     _ if before.ends_with('\'') => None,
                     _ if name.ends_with("_at") => value.parse().ok().map(|at| self.instant(at)),
@@ -137,10 +141,10 @@ fn unwrapped(text: &str) -> String {
     {
         text = [before, behind].concat();
     }
-    // a simulation's own figure, and an error code that says nothing
+    // Drop the gas figure of a simulation, and the uninformative error code after it.
     text.truncate(text.rfind(" with gas used: '").unwrap_or(text.len()));
     for call in ["execute", "instantiate", "query", "migrate"] {
-        // the chain appends more behind its own words, such as gas figures
+        // The chain appends more after this phrase, such as gas figures.
         text.truncate(
             text.find(&format!(": {call} wasm contract failed"))
                 .unwrap_or(text.len()),
@@ -211,7 +215,7 @@ mod tests {
             })
             .collect();
         assert!(texts.len() > 300);
-        // one that has hardly a word would fit anything
+        // A template with hardly any literal text would match everything.
         texts.retain(|text| !known.contains(text) && text.matches(char::is_alphabetic).count() > 3);
         assert_eq!(
             texts, [""; 0],

@@ -1,11 +1,11 @@
-//! A rule in a sentence or two.
+//! Describes a voting rule in a sentence or two.
 
 use folkmoot_rules::{Base, Consent, Count, Ratio, Rule, Silence, Threshold};
 
 use crate::{Words, say};
 
 impl Words {
-    /// What passes under it. In English these are the words of [`Rule::describe`].
+    /// Describes what it takes to pass under a rule. The English text matches [`Rule::describe`].
     pub fn rule(&self, rule: &Rule) -> String {
         match rule {
             Rule::Threshold(rule) => self.threshold(rule),
@@ -79,7 +79,7 @@ impl Words {
         sentences.join(" ")
     }
 
-    /// `of` is the key of the base.
+    /// Describes a share of a total. `of` is the catalog key for the total.
     fn share(&self, ratio: Ratio, strict: bool, of: &str) -> String {
         match ratio.is_one() && !strict {
             true => self.term("all", of),
@@ -87,7 +87,7 @@ impl Words {
         }
     }
 
-    /// `more than half`, `at least 60 %`.
+    /// Describes a threshold, such as `more than half` or `at least 60 %`.
     pub(crate) fn bar(&self, ratio: Ratio, strict: bool) -> String {
         let key = format!("ratio-{}-{}", ratio.numerator(), ratio.denominator());
         let share = match ratio.denominator() {

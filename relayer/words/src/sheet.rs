@@ -1,13 +1,13 @@
-//! Tables for spreadsheets.
+//! Reads and writes CSV for spreadsheets.
 
 use csv::{QuoteStyle, ReaderBuilder, Trim, WriterBuilder};
 use jiff::Timestamp;
 
-/// What a formula begins with.
+/// The characters that start a spreadsheet formula.
 const FORMULA: [char; 4] = ['=', '+', '-', '@'];
 
-/// The rows of CSV with the numbers of their lines, as [`csv()`] writes it or a spreadsheet saves it: its first line shows
-/// whether commas, semicolons or tabs separate. Empty rows are left out.
+/// Parses CSV from [`csv()`] or from a spreadsheet, and returns the non-empty rows with their line numbers. The
+/// delimiter is the first comma, semicolon or tab in the first line.
 ///
 /// Broken quoting isn't reported. Read member lists with [`folkmoot_input::members`] instead.
 pub fn read_csv(text: &str) -> Vec<(u64, Vec<String>)> {
@@ -25,7 +25,7 @@ pub fn read_csv(text: &str) -> Vec<(u64, Vec<String>)> {
         .delimiter(between.unwrap_or(b','))
         .from_reader(text.as_bytes())
         .into_records()
-        // reading rows of any length out of UTF-8 in memory does not fail
+        // Reading rows of any length from UTF-8 in memory can't fail.
         .flatten()
         .filter(|row| row.iter().any(|cell| !cell.is_empty()))
         .map(|row| {
@@ -35,7 +35,7 @@ pub fn read_csv(text: &str) -> Vec<(u64, Vec<String>)> {
         .collect()
 }
 
-/// CSV in which no cell is taken for a formula.
+/// Writes CSV, escaping any cell that a spreadsheet would run as a formula.
 pub fn csv<const N: usize>(
     columns: [&str; N],
     rows: impl IntoIterator<Item = [String; N]>,
@@ -60,7 +60,7 @@ pub fn csv_with_columns(
     columns: Vec<String>,
     rows: impl IntoIterator<Item = Vec<String>>,
 ) -> String {
-    // the mark tells a spreadsheet that it is UTF-8; the quotes keep a cell whole where semicolons separate
+    // The byte order mark signals UTF-8. The quotes keep a cell whole in locales that split on semicolons.
     let mut file = WriterBuilder::new()
         .quote_style(QuoteStyle::NonNumeric)
         .from_writer(Vec::from("\u{feff}"));
@@ -76,7 +76,7 @@ pub fn csv_with_columns(
         .into_iter()
         .chain(rows)
         .try_for_each(|row| file.write_record(row.into_iter().map(harmless)));
-    // writing text to memory does not fail
+    // Writing text to memory can't fail.
     written
         .ok()
         .and_then(|()| String::from_utf8(file.into_inner().ok()?).ok())

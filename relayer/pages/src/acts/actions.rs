@@ -1,4 +1,4 @@
-//! A form for each kind of action. Each asks for all its fields before it gives up on any.
+//! A form for each kind of action that can be proposed. Each form must add all its fields before it returns early.
 
 use cosmwasm_std::{Binary, HexBinary};
 use folkmoot_api::action::{Action, Ground};
@@ -15,12 +15,12 @@ use super::rules;
 use crate::ui::{Control, Form};
 use crate::views::house::{concern_key, notice_key};
 
-/// Its name in a path, and what reads it.
+/// A form's name in the URL, and the function that builds and parses it.
 type Kind = (&'static str, fn(&mut Form<'_>, &Group) -> Option<Action>);
 
 const STANDINGS: [Standing; 3] = [Standing::Core, Standing::Contributor, Standing::Observer];
 
-/// By topic. What is proposed in a group above is written in that group's forms.
+/// The forms, grouped by topic. A proposal for a joint group is written in that group's forms.
 #[rustfmt::skip]
 pub(super) const KINDS: [(&str, &[Kind]); 6] = [
     ("topic-everyday", &[
@@ -83,7 +83,7 @@ fn above(form: &mut Form<'_>, own: &Group) -> Option<String> {
     form.group_among(own.state.about.uplinks.iter().map(|link| &link.group))
 }
 
-/// One of a group's proposals.
+/// A choice among the group's proposals that match `may_be`.
 pub(super) fn proposal(
     form: &mut Form<'_>,
     group: &Group,
@@ -102,7 +102,7 @@ pub(super) fn proposal(
     )
 }
 
-/// One of the decisions that a house looks at.
+/// A choice among the decisions that a house is reviewing.
 pub(super) fn notice(form: &mut Form<'_>, house: &Group) -> Option<(String, ProposalId)> {
     let (visit, open) = (
         form.visit,
@@ -124,7 +124,7 @@ pub(super) fn notice(form: &mut Form<'_>, house: &Group) -> Option<(String, Prop
     form.choice("notice", options)
 }
 
-/// Asked only while a cycle runs.
+/// An optional choice of a cycle's pool to pay from. The field appears only while a cycle is running.
 pub(super) fn pool(form: &mut Form<'_>, group: &Group) -> Option<u32> {
     let (words, mut running) = (
         &form.visit.words,
@@ -222,7 +222,7 @@ fn document(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     })))
 }
 
-/// Where a document is, and its hash: elsewhere, or the proposal's own text.
+/// Reads a document's URI and hash. If both are empty, the document is the proposal's own text.
 fn whereabouts(form: &mut Form<'_>, group: &Group) -> Option<(String, HexBinary)> {
     let (visit, text) = (form.visit, form.text("text"));
     match (
@@ -248,7 +248,7 @@ fn whereabouts(form: &mut Form<'_>, group: &Group) -> Option<(String, HexBinary)
     }
 }
 
-/// Asked only where seats weigh what is decided.
+/// Reads a seat's weight. The field appears only if the charter uses fixed weights.
 fn weight(form: &mut Form<'_>, group: &Group) -> Option<u64> {
     let is_fixed =
         group.state.about.charter.charter.weighting.basis == folkmoot_api::charter::Basis::Fixed;

@@ -1,4 +1,4 @@
-//! What a member sets going by a form: proposals, and what a seat does by itself.
+//! The forms with which members make proposals, or act without a vote.
 
 mod actions;
 mod own;
@@ -21,9 +21,9 @@ use crate::ui::{Form, Page, Text};
 use crate::visit::Visit;
 use crate::{paths, signing, talk};
 
-/// Bytes of a text: escaped for a form it must still fit into a request.
+/// The longest proposal text, in bytes. It must still fit in a request after URL encoding.
 const MAX_TEXT: usize = 16_000;
-/// Proposals that most groups make, each with its kind of form.
+/// Templates for common proposals, each with the form that it uses.
 const TEMPLATES: [(&str, &str); 4] = [
     ("invoice", "spend"),
     ("expenses", "spend"),
@@ -50,7 +50,7 @@ impl Visit {
             .is_some_and(|own| group.is_frozen(own.seat, self.now()))
     }
 
-    /// A link to the form for a proposal, with some fields filled in.
+    /// Returns a link to a proposal form, with some fields prefilled.
     pub(crate) fn proposing(&self, group: &Group, kind: &str, filled: &[(&str, &str)]) -> Text {
         Text::link(
             self.words.term("propose", kind),
@@ -61,7 +61,8 @@ impl Visit {
         )
     }
 
-    /// The same for what a seat does by itself. The text is empty if the visitor's seat is frozen and can't do it.
+    /// Returns a link to the form for a direct action. Its text is empty if the visitor's seat is frozen and can't take
+    /// the action.
     pub(crate) fn doing(&self, group: &Group, kind: &str, filled: &[(&str, &str)]) -> Text {
         if REFUSED_WHEN_FROZEN.contains(&kind) && self.is_frozen_in(group) {
             return Text::default();
@@ -75,13 +76,13 @@ impl Visit {
         )
     }
 
-    /// The proposal of which a new version is being written.
+    /// Returns the proposal that is being amended, if the query names one.
     fn amended<'g>(&self, group: &'g Group) -> Option<&'g Proposal> {
         group.proposal(self.asked("amends").parse().ok()?)
     }
 }
 
-/// All that can be proposed.
+/// Lists the kinds of proposal.
 pub(crate) fn menu(visit: &Visit) -> Reply {
     let group = visit.group()?;
     let amends = visit
@@ -121,7 +122,7 @@ pub(crate) fn menu(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// The form for one kind of proposal.
+/// Shows and handles the form for one kind of proposal.
 pub(crate) async fn propose(visit: &Visit) -> Reply {
     let (group, kind, words) = (visit.group()?, visit.segment("kind"), &visit.words);
     if !words.knows(&format!("propose-{kind}")) {
@@ -178,7 +179,7 @@ pub(crate) async fn propose(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// The visitor's seat in a group, or else in one that sits in it.
+/// Returns the visitor's seat in the group, or else their seat in one of its member groups.
 fn own_seat<'v>(visit: &'v Visit, group: &'v Group) -> Option<(&'v Group, SeatId)> {
     let linked = group
         .state
@@ -192,7 +193,8 @@ fn own_seat<'v>(visit: &'v Visit, group: &'v Group) -> Option<(&'v Group, SeatId
         .find_map(|own| Some((own, visit.seat_in(own)?.seat)))
 }
 
-/// What a seat orders in its own group, to open or amend a proposal there or in the group above.
+/// Builds the message that a seat sends to its own group, to open or amend a proposal there or in the joint group
+/// `above`.
 fn proposing(
     spec: ProposalSpec,
     old: Option<ProposalId>,
@@ -253,7 +255,7 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
     {
         form.fault("amount", say!(form.visit.words, "fault-zero"));
     }
-    // the chain knows no names for outsiders; in the text the name is part of what is voted on
+    // The chain has no names for non-members. Putting the name in the text makes it part of what is voted on.
     let payee = (kind == "spend")
         .then(|| form.optional(|form| form.line("payee-name", MAX_TITLE)))
         .flatten()
@@ -271,7 +273,8 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
     }))
 }
 
-/// The form for something that a seat does by itself: by a signed order, or, where anybody may, by asking the relayer.
+/// Shows and handles the form for a direct action. The member signs an order, or the relayer sends a permissionless
+/// message.
 pub(crate) async fn act(visit: &Visit) -> Reply {
     let (group, kind) = (visit.group()?, visit.segment("kind"));
     match kind {
@@ -288,7 +291,7 @@ pub(crate) async fn act(visit: &Visit) -> Reply {
     about(&mut page, kind);
     let mut form = Form::new(visit, if is_call { "call" } else { "review" }).linked();
     let message = read(&mut form, group);
-    // who has left still has their claims; a wallet that is offered a place has no seat yet
+    // A former member still has claims, and a wallet that is being added has no seat yet.
     let seat = visit
         .wallet
         .as_ref()
@@ -344,7 +347,7 @@ pub(crate) async fn act(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// Coins go only with their owner's own transaction.
+/// Handles a contribution or a stake. Coins can only be sent in their owner's own transaction.
 async fn pay_in(visit: &Visit, group: &Group, kind: &str, message: &ExecuteMsg) -> Reply {
     let name = visit.words.term("act", kind);
     let (mut page, mut form) = (Page::new(visit, name.clone()), Form::new(visit, "review"));
@@ -362,7 +365,7 @@ async fn pay_in(visit: &Visit, group: &Group, kind: &str, message: &ExecuteMsg) 
     page.done()
 }
 
-/// What one should know of a form, if anything.
+/// Adds the form's help text `about-{kind}`, if there is one.
 pub(crate) fn about(page: &mut Page<'_>, kind: &str) {
     let key = format!("about-{kind}");
     if page.visit.words.knows(&key) {

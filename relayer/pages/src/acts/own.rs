@@ -1,4 +1,4 @@
-//! What a seat does without a decision.
+//! Forms for the actions that a member can take directly, without a vote.
 
 use folkmoot_api::charter::UPSTREAM;
 use folkmoot_api::limits::{MAX_CONCERN, MAX_REASON};
@@ -10,10 +10,10 @@ use super::actions::{notice, proposal};
 use crate::ui::Form;
 use crate::views::treasury::{claimant, is_payable};
 
-/// Its name in a path, and what reads it.
+/// A form's name in the URL, and the function that builds and parses it.
 pub(super) type Kind = (&'static str, fn(&mut Form<'_>, &Group) -> Option<Act>);
 
-/// What a seat signs.
+/// Actions that the member signs as an order.
 #[rustfmt::skip]
 pub(super) const ORDERS: &[Kind] = &[
     ("withdraw", |form, group| Some(Act::Withdraw { proposal: proposal(form, group, Proposal::is_undecided)? })),
@@ -39,7 +39,7 @@ pub(super) const ORDERS: &[Kind] = &[
     ("leave", |_, _| Some(Act::Leave {})),
 ];
 
-/// What anybody may send, and so no order can carry.
+/// Permissionless messages, which an order can't contain. The relayer sends them on request.
 #[rustfmt::skip]
 pub(super) const CALLS: &[Kind] = &[
     ("rotate", |form, group| Some(Act::Rotate { role: form.role(group)? })),

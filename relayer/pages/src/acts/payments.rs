@@ -1,4 +1,4 @@
-//! One proposal that pays several payees: all of them, or none.
+//! The form for one proposal that pays several payees atomically.
 
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
@@ -10,7 +10,7 @@ use super::actions::pool;
 use crate::ui::Form;
 use crate::visit::Visit;
 
-/// An address and an amount on each line, of one denomination and out of one fund.
+/// Reads an address and an amount per line. All payments share a denomination and a fund.
 pub(super) fn several(form: &mut Form<'_>, group: &Group) -> Option<Vec<Action>> {
     let (visit, denom) = (form.visit, form.raw("denom").to_owned());
     let rows = form.rows("payments", 1..=MAX_ACTIONS, |line, _| {

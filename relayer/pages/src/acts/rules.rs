@@ -1,4 +1,4 @@
-//! Forms that write charters.
+//! Forms that amend a charter or create a subgroup.
 
 use folkmoot_api::action::{Action, ActionKind};
 use folkmoot_api::charter::{
@@ -17,7 +17,7 @@ use crate::wizards::PRESETS;
 /// How long a nomination waits for objections.
 const ACCLAMATION: Seconds = Seconds::days(7);
 
-/// The charter in force, changed.
+/// Builds an action that applies `change` to the current charter.
 fn amended(group: &Group, change: impl FnOnce(&mut CharterSpec) -> Option<()>) -> Option<Action> {
     let mut view = group.state.about.charter.clone();
     change(&mut view.charter)?;
@@ -123,7 +123,7 @@ pub(super) fn add_role(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     })
 }
 
-/// A budget that comes anew with each period.
+/// Reads a role's budget, which is renewed each period.
 fn allowance(form: &mut Form<'_>, group: &Group) -> Option<Allowance> {
     form.preset("allowance-days", 30);
     let (amount, period) = form.optional(|form| {
@@ -147,7 +147,7 @@ fn allowance(form: &mut Form<'_>, group: &Group) -> Option<Allowance> {
     })
 }
 
-/// One of the charters to begin with.
+/// A choice among the ready-made charters whose names match `may_be`.
 pub(crate) fn preset(form: &mut Form<'_>, may_be: impl Fn(&str) -> bool) -> Option<Preset> {
     let (words, made) = (
         &form.visit.words,
@@ -159,7 +159,7 @@ pub(crate) fn preset(form: &mut Form<'_>, may_be: impl Fn(&str) -> bool) -> Opti
     )
 }
 
-/// How the group decides is the preset's; whom it trusts, its houses, its roles and its end stay.
+/// Takes the decision rules from a preset. The group keeps its trusted accounts and code, houses, roles and sunset.
 pub(super) fn replace_charter(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let has_groups = group.state.seats.held().any(|seat| seat.link.is_some());
     let (about, preset) = (
@@ -199,7 +199,8 @@ pub(super) fn replace_charter(form: &mut Form<'_>, group: &Group) -> Option<Acti
     })
 }
 
-/// Whatever a house looked at under the old procedures, it looks at under the new. Escalation goes with its round.
+/// Copies review stages, so that a house still reviews everything that it did under the old procedures. Escalation
+/// isn't copied, because it belongs to its round.
 fn keep_houses(old: &[Procedure], new: &mut Vec<Procedure>) -> Option<()> {
     let is_named = |all: &[Procedure], kind: &ActionKind| {
         all.iter()
@@ -239,7 +240,7 @@ fn keep_houses(old: &[Procedure], new: &mut Vec<Procedure>) -> Option<()> {
     Some(())
 }
 
-/// The kinds that a procedure names; none if it covers all the rest.
+/// Returns the kinds of action that a procedure names. The catch-all procedure names none.
 fn kinds(procedure: &Procedure) -> &[ActionKind] {
     match &procedure.covers {
         Covers::Kinds(kinds) => kinds,
@@ -248,7 +249,8 @@ fn kinds(procedure: &Procedure) -> &[ActionKind] {
     }
 }
 
-/// The house may stop payments, and must agree to documents and rules. Each is decided as it was before.
+/// Lets a house veto payments, and requires its approval for documents, charters and upgrades. The voting rules don't
+/// change.
 pub(super) fn guard(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let houses = &group.state.about.houses;
     let address = form.group_among(
@@ -302,7 +304,7 @@ pub(super) fn guard(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     })
 }
 
-/// A house has one stage in a procedure: the stronger of what it had and what it gets.
+/// Adds a review stage. A house has only one stage per procedure, so an existing stage is strengthened instead.
 fn refer(procedure: &mut Procedure, stage: &Stage) {
     for old in &mut procedure.stages {
         if let (Stage::Refer(old), Stage::Refer(new)) = (old, stage)
@@ -310,7 +312,7 @@ fn refer(procedure: &mut Procedure, stage: &Stage) {
         {
             let escalated = old.mode == ReviewMode::Escalate;
             old.strengthen(new);
-            // a charter that escalates to nobody is refused
+            // The contract rejects a charter that escalates but has no escalation stage.
             if escalated
                 && let Some(resolving) =
                     deciding(procedure).and_then(|round| round.resolving.as_mut())

@@ -1,4 +1,4 @@
-//! Signing in at the identity provider. Such a session is good for the commons only, and signs nothing.
+//! Sign-in through an OpenID Connect provider. Such a session is valid only for the commons, and can't sign anything.
 
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -14,10 +14,10 @@ use crate::ui::{Page, Text};
 use crate::visit::Visit;
 use crate::{Refusal, paths};
 
-/// Where the provider sends people back to.
+/// The path that the provider redirects back to.
 pub(crate) const CALLBACK: &str = "/callback";
 
-/// Who has signed in, by wallet or by account.
+/// Returns the caller who has signed in, with either a wallet or an account.
 pub(super) async fn caller(visit: &Visit, hub: &Hub) -> Result<Option<Caller>, Refusal> {
     if let Some(wallet) = visit.signed_in() {
         let chosen = hub.caller(wallet, visit.cookie("cooperative").parse().ok());
@@ -31,13 +31,13 @@ pub(super) async fn caller(visit: &Visit, hub: &Hub) -> Result<Option<Caller>, R
         return Ok(None);
     };
     match hub.federated(&claims).await {
-        // it was unlinked meanwhile
+        // The account was unlinked after the session began.
         Err(refusal) if refusal.rule == Rule::Forbidden => Ok(None),
         caller => Ok(Some(caller?)),
     }
 }
 
-/// Links to the provider, if there is one: for a cooperative, or for each that this server serves.
+/// Adds sign-in links if there is a provider: for the cooperative `only`, or else for each that this server hosts.
 pub(super) async fn offer(page: &mut Page<'_>, hub: &Hub, lead: &str, only: Option<Uuid>) {
     let (visit, Some(endpoint)) = (page.visit, hub.authorization_endpoint().await) else {
         return;
@@ -60,7 +60,7 @@ pub(super) async fn offer(page: &mut Page<'_>, hub: &Hub, lead: &str, only: Opti
                 &hashed(&secret(visit, "verifier", &attempt)),
             ),
             ("code_challenge_method", "S256"),
-            // on a shared computer, whoever signed out here is still known there
+            // On a shared computer, the previous user may still be signed in at the provider.
             ("prompt", "login"),
         ];
         Text::link(
@@ -81,7 +81,7 @@ pub(super) async fn offer(page: &mut Page<'_>, hub: &Hub, lead: &str, only: Opti
     });
 }
 
-/// Links the account for somebody who has signed in by wallet, and signs anybody else in.
+/// Handles the provider's redirect. Links the account if the visitor has a wallet session, and otherwise signs them in.
 pub(crate) async fn callback(visit: &Visit) -> Reply {
     let hub = super::hub(visit)?;
     let (attempt, mark) = visit.asked("state").rsplit_once('~').unwrap_or_default();
@@ -127,7 +127,8 @@ fn redirect_uri(visit: &Visit) -> String {
     format!("{}{CALLBACK}", visit.site.settings.origin)
 }
 
-/// Only this browser in this session arrives at it, so nothing is kept between going and coming back.
+/// Derives a secret from the browser's CSRF token and session, so the server needs no state between the redirect and
+/// the callback.
 fn secret(visit: &Visit, purpose: &str, attempt: &str) -> String {
     hashed(&serde_json::json!([purpose, attempt, visit.csrf, visit.cookie("session")]).to_string())
 }

@@ -1,4 +1,4 @@
-//! Two weeks of a resource, day by day in the reader's zone.
+//! A resource's availability over two weeks, by day in the visitor's time zone.
 
 use chrono::{DateTime, Utc};
 use folkmoot_commons::{Period, Uuid};
@@ -12,7 +12,7 @@ use crate::{Refusal, paths};
 
 const DAYS: usize = 14;
 
-/// Each free time is a link that puts it into the form for a booking.
+/// Shows the calendar. Each free period is a link that prefills the booking form.
 pub(super) fn show(desk: &mut Desk<'_>, resource: Uuid) -> Result<(), Refusal> {
     let (visit, now) = (desk.visit, desk.hub.now()?);
     let ahead: u8 = visit.asked("ahead").parse().unwrap_or(0);
@@ -81,7 +81,7 @@ pub(super) fn show(desk: &mut Desk<'_>, resource: Uuid) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Whether another server writes its bookings.
+/// Whether another server is responsible for the resource's bookings.
 fn is_elsewhere(desk: &Desk<'_>, resource: Uuid) -> bool {
     desk.hub.read(|state| {
         let owner = state.get(resource).map(|one| one.head.home);
@@ -95,7 +95,7 @@ pub(super) fn local(visit: &Visit, at: DateTime<Utc>) -> ZonedDateTime {
         .to_zoned_datetime(visit.words.zone.clone())
 }
 
-/// From a Monday on. Where the clocks change, a day has 23 or 25 hours.
+/// Returns two weeks of days, starting on a Monday. A day has 23 or 25 hours when the clocks change.
 fn days(visit: &Visit, now: DateTime<Utc>, ahead: u8) -> Vec<Period> {
     let today = local(visit, now).date();
     let monday = today.saturating_sub(today.weekday().to_monday_zero_offset().days());

@@ -1,4 +1,4 @@
-//! What every page of the commons has at hand.
+//! The context that every page of the commons works with, and helpers for displaying its data.
 
 use chrono::{DateTime, Utc};
 use folkmoot_api::msg::ProposalSpec;
@@ -33,13 +33,13 @@ pub(super) struct Desk<'v> {
     pub wish: Option<Wish>,
 }
 
-/// What a form that was sent asks for.
+/// The command that a submitted form asks for.
 pub(super) enum Wish {
     Record(Box<Request>),
     Reserve(Uuid, Reservation),
     Enrol(Personal),
     Erase(Uuid),
-    /// In this group.
+    /// Open a proposal in the group with this address.
     Propose(String, ProposalSpec),
 }
 
@@ -54,7 +54,7 @@ pub(super) fn path(below: impl std::fmt::Display) -> String {
 }
 
 impl<'v> Desk<'v> {
-    /// Begins one of the named pages.
+    /// Starts a page whose title is the message `page-{name}`.
     pub fn section(&mut self, name: &str) {
         self.begin(self.visit.words.term("page", name));
     }
@@ -80,13 +80,13 @@ impl<'v> Desk<'v> {
         }
     }
 
-    /// Shows a form, and takes its wish if it was sent and is sound.
+    /// Adds a form, and saves its command if it was submitted without errors.
     pub fn ask(&mut self, name: &'static str, fields: impl FnOnce(&mut Form<'v>) -> Option<Wish>) {
         let form = self.form(name, fields);
         self.page.form(form);
     }
 
-    /// The same for one that is seldom needed, which stays folded until it is.
+    /// Like [`Self::ask`], for a rarely used form. It stays collapsed until it is submitted.
     pub fn ask_aside(
         &mut self,
         name: &'static str,
@@ -111,7 +111,7 @@ impl<'v> Desk<'v> {
         form
     }
 
-    /// What the caller may read of a kind, the newest first.
+    /// Returns the aggregates of a kind that the caller may read, newest first.
     pub fn all(&self, kind: Kind) -> Vec<Aggregate> {
         self.hub.read(|state| {
             state
@@ -132,7 +132,8 @@ impl Visit {
         self.site.hub.as_ref()?.read(look)
     }
 
-    /// Only for what the visitor may read.
+    /// Links to an aggregate by its title. This doesn't check permissions, so call it only for aggregates that the
+    /// visitor may read.
     pub(super) fn aggregate_link(&self, id: Uuid) -> Text {
         let title = self.in_commons(|state| {
             let one = state.get(id)?;

@@ -1,4 +1,4 @@
-//! Fields that only the commons have.
+//! Form fields that are specific to the commons.
 
 use std::str::FromStr;
 
@@ -9,7 +9,7 @@ use folkmoot_words::{Words, say};
 use crate::ui::{Control, Form};
 
 impl Form<'_> {
-    /// Something that reads itself; its hint says how.
+    /// A value that is parsed with `FromStr`. The field's hint describes the format.
     pub(super) fn parsed<T: FromStr>(&mut self, name: &'static str, control: Control) -> Option<T> {
         self.read_by(name, control, |text| text.parse().ok())
     }
@@ -43,7 +43,7 @@ impl Form<'_> {
         self.preset(name, figure(amount).replace('.', &mark));
     }
 
-    /// In the visitor's zone.
+    /// A date and time in the visitor's time zone.
     pub(super) fn minute(&mut self, name: &'static str) -> Option<DateTime<Utc>> {
         let words = &self.visit.words;
         self.field(name, Control::Minute, |text| {
@@ -74,13 +74,13 @@ impl Form<'_> {
         })
     }
 
-    /// A text that may be left out.
+    /// An optional text area.
     pub(super) fn remark(&mut self, name: &'static str) -> String {
         self.optional(|form| form.lines(name, MAX_TEXT))
             .unwrap_or_default()
     }
 
-    /// One entry a line.
+    /// An optional list with one entry per line.
     pub(super) fn entries(&mut self, name: &'static str) -> Vec<String> {
         self.remark(name)
             .lines()

@@ -1,4 +1,4 @@
-//! Reads the search on the page Find and book.
+//! Parses the search filters of the page "Find and book".
 
 use folkmoot_commons::{Access, Currency, MAX_NAME, Refusal, Search, Uuid, ensure};
 use folkmoot_words::say;

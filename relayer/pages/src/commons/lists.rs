@@ -1,4 +1,4 @@
-//! Lists, with the forms that add to them.
+//! The pages that list aggregates, with the forms for adding to them.
 
 use folkmoot_commons::{
     Aggregate, AidRequest, Body, Caller, Fact, InvestmentProposal, Kind, Labour, MAX_LIST,
@@ -207,7 +207,7 @@ pub(super) fn calendar(desk: &mut Desk<'_>) {
         .attempt(Ok(calendar_of(desk.visit, &name, &dates)));
 }
 
-/// The bookings of a group's cooperative, for one of its members.
+/// Returns the bookings of a group's cooperative, for a member's private calendar.
 pub(crate) fn bookings_of(visit: &Visit, group: &str, wallet: &str) -> Vec<Date> {
     let Some(hub) = visit.site.hub.as_deref() else {
         return Vec::new();
@@ -216,7 +216,7 @@ pub(crate) fn bookings_of(visit: &Visit, group: &str, wallet: &str) -> Vec<Date>
         .cooperative_of(group)
         .and_then(|own| hub.caller(wallet, Some(own)).ok());
     caller.map_or_else(Vec::new, |mut caller| {
-        // a link that calendar services keep is to show no more than a member's own cooperative has booked
+        // Calendar services store this link, so it must show only the bookings of the member's own cooperative.
         caller.roles.retain(|role| !role.is_network_wide());
         bookings(visit, hub, &caller)
     })
@@ -229,7 +229,7 @@ fn bookings(visit: &Visit, hub: &Hub, caller: &Caller) -> Vec<Date> {
         let status = match one.head.status {
             Status::Held => DateStatus::Tentative,
             _ if one.slot().is_some() => DateStatus::Confirmed,
-            // a program that imported the booking earlier removes it only when told to
+            // A program that imported the booking earlier removes it only if it is listed as cancelled.
             Status::Cancelled | Status::Lapsed | Status::Annulled if until > visit.now() => {
                 DateStatus::Cancelled
             }

@@ -1,4 +1,5 @@
-//! The commons, for members who have signed in. A page only reads, and says what its form wishes; that is done here.
+//! The pages of the commons, for signed-in members. A page only reads data and returns its form's command, which is
+//! executed here.
 
 pub(crate) mod account;
 mod calendar;
@@ -24,7 +25,7 @@ use crate::signing::{self, require_sign_in};
 use crate::ui::Page;
 use crate::visit::Visit;
 
-/// Any page below `/commons`.
+/// Handles every page under `/commons`.
 pub(crate) async fn show(visit: &Visit) -> Reply {
     let (hub, mut page) = (hub(visit)?, Page::named(visit, "commons"));
     let Some(caller) = account::caller(visit, hub).await? else {
@@ -141,7 +142,7 @@ async fn grant(
             .await;
         }
     };
-    // so that the next page shows what follows from it; if that fails, it follows a moment later
+    // Process the consequences now, so that the next page shows them. If this fails, they follow shortly anyway.
     drop(hub.run_heavy(hub.conclude()).await);
     Ok(Answer::at(format!("{next}?recorded=yes")))
 }

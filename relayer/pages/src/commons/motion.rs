@@ -1,4 +1,4 @@
-//! On a proposal's page, the terms that it adopts or pays. The chain has only their hash.
+//! The section of a proposal's page with the commons terms that it adopts or pays. The chain stores only their hash.
 
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
@@ -8,7 +8,8 @@ use super::desk::{Desk, path};
 use super::one::facts;
 use crate::ui::Page;
 
-/// Shows them to whoever may read them, and says so if they are not what the dealing waits for.
+/// Shows the terms to visitors who may read them, and warns if the proposal isn't the one that the agreement is waiting
+/// for.
 pub(crate) async fn show(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     let visit = page.visit;
     let content = visit.model.content(group, proposal);
@@ -23,7 +24,8 @@ pub(crate) async fn show(page: &mut Page<'_>, group: &Group, proposal: &Proposal
         return page.text(visit.link("commons-read-first", path(id)));
     };
     let head = &one.head;
-    // anybody can copy the hash into a proposal that pays somebody else; the network's group is no cooperative, and pays nothing
+    // Anybody can copy the hash into a proposal that pays somebody else, so check the payments too. The network's own
+    // group isn't a cooperative, and pays nothing.
     let own = hub.cooperative_of(group.address());
     let is_awaited = head.motion.as_deref().is_some_and(|motion| {
         let mut deciders = motion.deciders.iter().copied();

@@ -1,4 +1,4 @@
-//! Cooperatives, members and roles.
+//! The network page, with its cooperatives and members, and the member's own profile.
 
 use folkmoot_api::charter::Covers;
 use folkmoot_commons::wire::Personal;
@@ -186,7 +186,8 @@ pub(super) async fn profile(desk: &mut Desk<'_>) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// The rule in the group's charter. The registration's model is only the applicant's word, and the charter may have changed.
+/// Describes the rule in the group's charter. The registration's model is only the applicant's claim, and the charter
+/// may have changed.
 fn ordinary_rule(visit: &Visit, registration: &Registration) -> String {
     let rule = visit.model.group(&registration.group).and_then(|group| {
         let mut procedures = group.state.about.charter.charter.procedures.iter();

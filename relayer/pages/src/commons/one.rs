@@ -1,4 +1,4 @@
-//! One aggregate: its terms, each cooperative's decision, the next step, and all that happened.
+//! The page of one aggregate: its terms, each cooperative's decision, the next steps and the audit trail.
 
 use folkmoot_commons::{Aggregate, Fact, Head, Motion, Status};
 use folkmoot_rules::ProposalId;
@@ -41,7 +41,7 @@ pub(super) async fn show(desk: &mut Desk<'_>, one: &Aggregate) -> Result<(), Ref
     }
 }
 
-/// How it stands, and its terms.
+/// Returns the aggregate's status and terms.
 pub(super) fn facts(desk: &Desk<'_>, one: &Aggregate) -> Vec<(&'static str, Text)> {
     let (visit, head) = (desk.visit, &one.head);
     let first = [
@@ -63,7 +63,7 @@ pub(super) fn facts(desk: &Desk<'_>, one: &Aggregate) -> Vec<(&'static str, Text
         .collect()
 }
 
-/// Each cooperative's decision, side by side.
+/// Shows each cooperative's decision in one table.
 fn deciding(desk: &mut Desk<'_>, head: &Head, motion: &Motion) {
     let (visit, hub) = (desk.visit, desk.hub);
     let group_of = |id| visit.in_commons(|state| visit.model.group(state.group_of(id)?));
@@ -122,7 +122,7 @@ async fn trail(desk: &mut Desk<'_>, head: &Head) -> Result<(), Refusal> {
                 Fact::PaymentMade(_) => visit.money(event.amount).text,
                 _ => String::new(),
             };
-            // members are known only within their own cooperative
+            // A member's name is visible only within their own cooperative.
             let member = by.member.map_or_else(
                 || visit.say("commons-server"),
                 |id| {

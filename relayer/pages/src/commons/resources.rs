@@ -1,4 +1,4 @@
-//! Finding, offering and booking.
+//! The pages for finding, offering and booking resources.
 
 use chrono::{NaiveDate, NaiveTime, TimeDelta};
 use folkmoot_commons::wire::{Request, Reservation, Series};
@@ -17,7 +17,7 @@ use crate::paths;
 use crate::ui::{Control, Form, Text};
 use crate::visit::Visit;
 
-/// The schedules that the form offers, with their rules. Others come by the command line or the API.
+/// The schedules that the form offers, with their recurrence rules. Others can be set with the command line or the API.
 const OPEN_ON: [(&str, &str); 3] = [
     ("daily", "FREQ=DAILY"),
     ("weekdays", "FREQ=WEEKLY;BYDAY=MO,TU,WE,TH,FR"),
@@ -119,10 +119,10 @@ pub(super) fn find(desk: &mut Desk<'_>) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Resources in a file: each page of them is a search of its own.
+/// The most resources in an export. Each page of results takes a separate search.
 const MAX_EXPORT: u64 = 5_000;
 
-/// A page of them, or all if they are asked for as a file.
+/// Returns one page of results, or all of them for an export.
 fn found(desk: &Desk<'_>, search: Search) -> Result<Found, Refusal> {
     if desk.visit.asked("table").is_empty() {
         return Ok(desk.hub.search(&desk.caller, &search)?);
@@ -280,7 +280,7 @@ fn cost(form: &mut Form<'_>, currency: Option<Currency>) -> Option<CostModel> {
     .filter(|cost| cost.rate.cents != 0 || deposit.is_some())
 }
 
-/// A resource's calendar, and the ways to have it.
+/// Shows a resource's calendar, and the ways to book it or propose an exchange.
 pub(super) fn book(
     desk: &mut Desk<'_>,
     one: &Aggregate,

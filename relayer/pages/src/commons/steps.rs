@@ -1,4 +1,5 @@
-//! What the visitor can do next. The rules are asked, so a page offers no step that they would refuse.
+//! The forms for an aggregate's next steps. Each step is tried against the rules first, so the page offers none that
+//! would be refused.
 
 use folkmoot_commons::wire::Request;
 use folkmoot_commons::{
@@ -21,7 +22,8 @@ const PLAIN: [fn(Nothing) -> Fact; 6] = [
 ];
 
 impl<'v> Desk<'v> {
-    /// Shows a form if a fact like this one would be taken; or if it was sent, so that the visitor hears why not.
+    /// Adds a form if the rules would accept a fact such as `like`. A submitted form is always added, so that the
+    /// visitor sees the error.
     fn step(
         &mut self,
         one: &Aggregate,
@@ -119,7 +121,7 @@ fn of_its_kind(desk: &mut Desk<'_>, one: &Aggregate) {
         ),
         Body::Exchange(exchange) => {
             let step = exchange.steps_done + 1;
-            // the step that the visitor saw, which by now may be done
+            // The form posts the step that the visitor saw, because it may have been completed since.
             desk.step(
                 one,
                 &Fact::ExchangeStepConfirmed(StepDone { step }),

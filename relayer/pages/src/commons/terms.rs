@@ -1,4 +1,4 @@
-//! What an aggregate of each kind says.
+//! Describes the terms of each kind of aggregate.
 
 use folkmoot_commons::{
     Aggregate, Body, Cooperative, CostModel, Dispute, Exchange, MutualAid, Resource, Share,

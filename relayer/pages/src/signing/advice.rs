@@ -13,11 +13,11 @@ pub(super) const UNSYNCED: &str = "unsynced";
 /// sign, or empty if any wallet will do.
 pub(super) fn wallet_apps(page: &mut Page<'_>, wallets: &[Wallet], path: &str) {
     let (origin, words) = (&page.visit.site.settings.origin, &page.visit.words);
-    // MetaMask's links always use HTTPS
+    // MetaMask's links always use HTTPS.
     let Some(host) = origin.strip_prefix("https://") else {
         return;
     };
-    // without the app, the link goes to its maker's server, which must not learn a setup link
+    // Without the app, the link opens its maker's server, which must not learn a setup link.
     if path.contains("%2Fsetup%2F") {
         return;
     }

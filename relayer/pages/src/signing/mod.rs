@@ -1,4 +1,4 @@
-//! From "I want to" to "counted in block …": a paper is drawn up, shown in words, signed, handed in.
+//! Signing with a wallet: a request is prepared, explained to the member, signed and submitted to the relayer.
 
 mod advice;
 mod paper;

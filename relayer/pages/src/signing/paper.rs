@@ -1,5 +1,5 @@
-//! Something that waits for its signatures. It has an address of its own, so that it outlives a reload, and another device or
-//! another signer of the seat can take it over.
+//! A message that is waiting for signatures. Each request has its own URL, so it survives a reload, and another device
+//! or another signer of the seat can complete it.
 
 use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
 use folkmoot_api::wallet::{Holder, Wallet};
@@ -13,23 +13,23 @@ use crate::respond::{Answer, Reply};
 use crate::ui::Filled;
 use crate::visit::Visit;
 
-/// How long a text for signing in may be signed.
+/// How long a sign-in message is valid.
 const SIGN_IN: Seconds = Seconds::minutes(10);
 
 #[derive(Clone)]
 pub(crate) struct Paper {
     pub(super) deed: Deed,
     pub(super) group: String,
-    /// What is signed, as the API's `ballot-form` and `order-form` give it.
+    /// The data to sign, as returned by the API's `ballot-form` or `order-form`.
     pub(super) form: Value,
-    /// Those who may still sign.
+    /// The wallets that may sign and haven't yet.
     pub(super) wallets: Vec<Wallet>,
     pub(super) signatures: Vec<WalletSignature>,
-    /// The form that it came from.
+    /// The form that led to this request.
     pub(super) filled: Filled,
-    /// The browser in which that was filled in. No other is signed in by it.
+    /// The CSRF token of the browser that created the request. A sign-in is valid only in that browser.
     pub(super) author: String,
-    /// Once it is handed in.
+    /// The ID of the receipt, once the message has been submitted.
     pub(super) receipt: Option<String>,
 }
 
@@ -38,9 +38,9 @@ pub(super) enum Deed {
     Ballot(ProposalId, Choice),
     Order {
         act: Box<ExecuteMsg>,
-        /// The key of what it is called.
+        /// The catalog key of the action's name.
         name: String,
-        /// What was filled in.
+        /// The fields that the member filled in.
         summary: Vec<(&'static str, String)>,
     },
     SignIn {
@@ -49,7 +49,7 @@ pub(super) enum Deed {
     },
 }
 
-/// Leads to the signing of a ballot.
+/// Prepares a ballot, and redirects to the page for signing it.
 pub(crate) async fn ballot(
     visit: &Visit,
     group: &Group,
@@ -82,7 +82,7 @@ pub(crate) async fn ballot(
     ))
 }
 
-/// Leads to the signing of an order.
+/// Prepares an order, and redirects to the page for signing it.
 pub(crate) async fn order(
     visit: &Visit,
     group: &Group,
@@ -91,7 +91,7 @@ pub(crate) async fn order(
     name: String,
     summary: Vec<(&'static str, String)>,
 ) -> Reply {
-    // a number of its own: to do the same twice is two orders
+    // A random number makes each order distinct, so a member can do the same thing twice.
     let wanted = json!({ "wallet": wallet.key(), "act": act, "number": rand::random::<u32>() });
     let mut form = visit
         .site
@@ -119,7 +119,8 @@ pub(crate) async fn order(
     ))
 }
 
-/// Leads to signing in: EIP-4361, whose form CAIP-122 takes over for other wallets.
+/// Prepares a sign-in message (EIP-4361, which CAIP-122 extends to other wallets), and redirects to the page for
+/// signing it.
 pub(super) fn sign_in(visit: &Visit, wallet: &Wallet) -> Answer {
     let (settings, now) = (&visit.site.settings, visit.clock());
     let (origin, expires) = (&settings.origin, SIGN_IN.after(now));
@@ -136,8 +137,8 @@ pub(super) fn sign_in(visit: &Visit, wallet: &Wallet) -> Answer {
         expires,
         back: visit.here().to_owned(),
     };
-    // There is no typed data. Its digest must be one that nobody knows: whoever knows a wallet's key can make up signatures of
-    // some digests, such as zero.
+    // There is no typed data, so its digest must be unpredictable. Anyone who knows a wallet's public key can forge
+    // signatures for some digests, such as zero.
     keep(
         visit,
         deed,
@@ -156,7 +157,7 @@ fn keep(visit: &Visit, deed: Deed, group: Option<&Group>, wallet: &Wallet, form:
         _ => vec![wallet.clone()],
     };
     let filled = Filled::of(visit);
-    // parsed, JSON takes several times its length
+    // Parsed JSON takes several times as much memory as its text.
     let bytes = 4 * form.to_string().len() + 3 * filled.bytes() + visit.csrf.len();
     let group = group.map(Group::address).unwrap_or_default().to_owned();
     let paper = Paper {
@@ -179,12 +180,12 @@ fn keep(visit: &Visit, deed: Deed, group: Option<&Group>, wallet: &Wallet, form:
 }
 
 impl Paper {
-    /// A text of its form.
+    /// Returns a string field of the data to sign.
     pub(super) fn said(&self, key: &str) -> &str {
         self.form[key].as_str().unwrap_or_default()
     }
 
-    /// Signatures that it still needs.
+    /// Returns the number of signatures that are still needed.
     pub(super) fn missing(&self) -> u64 {
         self.form["signatures"]
             .as_u64()
@@ -192,7 +193,7 @@ impl Paper {
             .saturating_sub(self.signatures.len() as u64)
     }
 
-    /// The signature in a wallet's answer, if it is of one who may sign.
+    /// Extracts the signature from a wallet's response, and checks that it is from a wallet that may sign.
     pub(super) fn read(&self, answer: &str) -> Result<WalletSignature, Refusal> {
         let answer = serde_json::from_str(answer)
             .ok()
@@ -218,7 +219,7 @@ impl Paper {
         }
     }
 
-    /// Gives its receipt.
+    /// Submits the signed message to the relayer, and returns the ID of its receipt.
     pub(super) async fn hand_in(&self, visit: &Visit) -> Result<String, Refusal> {
         let (path, mut body) = match &self.deed {
             Deed::Ballot(proposal, _) => {

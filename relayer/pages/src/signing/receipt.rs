@@ -1,4 +1,4 @@
-//! What became of something that was handed in.
+//! The receipt page, which shows the status of a submitted ballot or order.
 
 use folkmoot_journal::{Model, Step};
 use folkmoot_rules::ProposalId;
@@ -11,7 +11,7 @@ use crate::respond::Reply;
 use crate::ui::{Block, Page, Text};
 use crate::visit::Visit;
 
-/// Seconds from one look to the next while it waits.
+/// The polling interval while the message is pending.
 const EVERY: u32 = 2;
 
 pub(crate) async fn receipt(visit: &Visit) -> Reply {
@@ -81,7 +81,7 @@ pub(crate) async fn receipt(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// What was voted on; and how, while this ballot is the seat's last.
+/// Returns the proposal that was voted on, and the vote if this is still the seat's latest ballot.
 fn vote(visit: &Visit, model: &Model, receipt: &Value) -> Option<Vec<(&'static str, Text)>> {
     let group = model.group(receipt["group"].as_str()?)?;
     let id = ProposalId(receipt["proposal"].as_u64()?);
@@ -102,7 +102,7 @@ fn vote(visit: &Visit, model: &Model, receipt: &Value) -> Option<Vec<(&'static s
     )
 }
 
-/// The one that was voted on; or the one that an order's transaction opened, if it opened just one.
+/// Returns the path of the proposal that was voted on, or of the only proposal that an order's transaction affected.
 fn proposal(model: &Model, receipt: &Value) -> Option<String> {
     let group = model.group(receipt["group"].as_str()?)?;
     if let Some(id) = receipt["proposal"].as_u64() {

@@ -1,4 +1,4 @@
-//! The page on which a paper is read and signed.
+//! The page on which a member reviews and signs a request.
 
 use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
 use folkmoot_words::say;
@@ -79,7 +79,7 @@ pub(crate) async fn sign(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// A text for signing in counts once.
+/// Starts a session. The signing request is removed, so a sign-in message works only once.
 fn begin_session(visit: &Visit, signature: &WalletSignature) -> Reply {
     let Some(Paper {
         deed: Deed::SignIn { back, .. },
@@ -181,7 +181,7 @@ fn ways_to_sign<'v>(page: &mut Page<'v>, paper: &Paper, form: Form<'v>) {
         json!({ "wallets": paper.wallets, "text": text, "typed_data": paper.form["typed_data"], "challenge": challenge }),
     );
     let path = match &paper.deed {
-        // a sign-in counts only in the browser that began it
+        // A sign-in is valid only in the browser that began it, so the wallet app must start again.
         Deed::SignIn { back, .. } => paths::wallet(back),
         _ => page.visit.uri.path().to_owned(),
     };

@@ -1,4 +1,4 @@
-//! A Cosmos wallet's own transaction: for what takes coins, and for wallets that sign no message.
+//! Transactions that a Cosmos wallet sends itself: to pay in coins, or because the wallet can't sign plain messages.
 
 use cosmwasm_std::Coin;
 use folkmoot_api::msg::ExecuteMsg;
@@ -15,7 +15,7 @@ use crate::respond::Reply;
 use crate::ui::{Filled, Page, Text};
 use crate::visit::Visit;
 
-/// Shows it and its fee; sends it once the form comes back signed.
+/// Shows the transaction and its fee, and broadcasts it when the form comes back signed.
 pub(crate) async fn transaction(
     visit: &Visit,
     group: &Group,
@@ -38,7 +38,8 @@ pub(crate) async fn transaction(
         },
     );
     if let Ok(answer) = serde_json::from_str(visit.sent("signed")) {
-        // a refusal leads back to the form, not to signing again: it may be on its way, and coins would go twice
+        // An error returns to the form, not to signing. The transaction may still be pending, and the member could pay
+        // twice.
         let (height, tx) = intake.send(call, &answer).await?;
         visit.site.model_at(height).await;
         let (key, next) = match message {

@@ -1,4 +1,4 @@
-//! Who is looking: a wallet is named, and signs in only where something is not public.
+//! Choosing a wallet, and signing in. Naming a wallet is enough for public pages; only private pages need a session.
 
 use folkmoot_api::wallet::Wallet;
 use folkmoot_words::say;
@@ -16,7 +16,7 @@ use crate::visit::Visit;
 const TEST_TEXT: &str =
     "Folkmoot is checking that this wallet can sign. This casts no vote and moves no money.";
 
-/// What the scripts may have to say.
+/// The messages `wallet-{key}` that the scripts can show.
 const SENTENCES: [&str; 20] = [
     "connect",
     "sign",
@@ -40,7 +40,7 @@ const SENTENCES: [&str; 20] = [
     "failed",
 ];
 
-/// Buttons that fill in a form by asking a wallet.
+/// Adds buttons that fill in a form by calling a wallet.
 pub(crate) fn island(page: &mut Page<'_>, task: &str, form: &str, mut setup: Value) {
     let visit = page.visit;
     setup["say"] = SENTENCES
@@ -134,13 +134,14 @@ fn check_test_signature(visit: &Visit, wallet: &Wallet) -> Result<(), Refusal> {
     let Some(answer) = visit.posted.get("test-signature") else {
         return Ok(());
     };
-    // no typed data was signed, so its digest is one that nobody knows
+    // No typed data was signed, so pass an unpredictable digest for it.
     folkmoot_wallets::collect(wallet, &json!(answer), &rand::random(), TEST_TEXT)
         .map(drop)
         .map_err(|_| Refusal::forbidden("cannot-sign"))
 }
 
-/// Of the two keys that may have made a signature, the one that has or had a seat.
+/// Identifies a passkey from an assertion. A signature fits two public keys, so this picks the one that has or had a
+/// seat.
 fn passkey(visit: &Visit) -> Result<Wallet, Refusal> {
     let keys = folkmoot_wallets::passkeys_of(
         &serde_json::from_str(visit.sent("assertion")).unwrap_or_default(),
@@ -157,7 +158,7 @@ fn passkey(visit: &Visit) -> Result<Wallet, Refusal> {
         .ok_or_else(|| Refusal::missing("passkey-unknown"))
 }
 
-/// Says why a wallet, or another one, is needed, and leads to choosing it and back.
+/// Explains that a wallet, or a different one, is needed, and links to the page for choosing it.
 pub(crate) fn ask_for_wallet(page: &mut Page<'_>) {
     let visit = page.visit;
     page.say(if visit.wallet.is_some() {
@@ -168,7 +169,8 @@ pub(crate) fn ask_for_wallet(page: &mut Page<'_>) {
     page.buttons([visit.link("choose-wallet", paths::wallet(visit.here()))]);
 }
 
-/// The wallet that has signed in. If there is none, the page says how, and shows what was just typed, to be sent again.
+/// Returns the signed-in wallet. Without a session, it adds the sign-in form and echoes any posted text so that it
+/// isn't lost.
 pub(crate) fn require_sign_in<'v>(page: &mut Page<'v>) -> Option<&'v str> {
     let visit = page.visit;
     let signed_in = visit.signed_in();

@@ -1,4 +1,5 @@
-//! Files in a proposal's thread. Nothing in one is ever read or shown: it is kept, hashed, and given back as a download.
+//! Attachments in a proposal's discussion. A file is stored, hashed and offered for download, but never parsed or
+//! displayed.
 
 use axum::http::request::Parts;
 use axum::http::{Method, StatusCode};
@@ -17,23 +18,23 @@ use crate::ui::{Form, Page, Text};
 use crate::visit::Visit;
 
 const MEGABYTE: u64 = 1_000_000;
-/// Bytes of a file: a request is held in memory as a whole.
+/// The largest file in bytes. The whole request is held in memory.
 const MAX_FILE: u64 = 2 * MEGABYTE;
-/// Bytes of the form around it.
+/// An allowance for the rest of the multipart form, in bytes.
 const AROUND: u64 = 64_000;
-/// Files of one seat for one proposal.
+/// The most files that one seat can attach to one proposal.
 const MAX_IN_THREAD: u64 = 5;
-/// Bytes of a seat's files, so that no member takes the room of all.
+/// A seat's quota in bytes, so that one member can't use up the group's.
 const MAX_OF_SEAT: u64 = 20 * MEGABYTE;
-/// Bytes of a group's files, so that no group fills the disk.
+/// A group's quota in bytes, so that one group can't fill the disk.
 const MAX_OF_GROUP: u64 = 100 * MEGABYTE;
 
-/// As an extension of a request: a member who has signed in sends a file, so the body may have this many bytes.
+/// A request extension that raises the body limit to this many bytes, because a signed-in member is uploading a file.
 #[derive(Debug, Clone, Copy)]
 pub struct Upload(pub usize);
 
 impl Upload {
-    /// Said before the body is read: a stranger gets no more room than for any form.
+    /// Decides from the headers, before the body is read, so that non-members keep the ordinary limit.
     pub(crate) fn of(pages: &Pages, head: &Parts) -> Option<Self> {
         let path = head
             .uri
@@ -64,7 +65,7 @@ pub(super) fn path_of(file: &Post) -> String {
     format!("/files/{}", file.id)
 }
 
-/// The form that adds one to a thread.
+/// Adds and handles the upload form.
 pub(super) async fn attach(page: &mut Page<'_>, group: &Group, thread: &str) {
     let (visit, words) = (page.visit, &page.visit.words);
     page.heading("attach-a-file");
@@ -113,7 +114,7 @@ fn has_room(taken: Taken) -> Result<(), Refusal> {
     }
 }
 
-/// Its name as a link, its size and its hash.
+/// Shows a file's name as a link, with its size and hash.
 pub(super) fn show(page: &mut Page<'_>, file: &Post) {
     let words = &page.visit.words;
     if let Ok(Details { bytes, sha256 }) = serde_json::from_str(&file.details) {
@@ -125,7 +126,7 @@ pub(super) fn show(page: &mut Page<'_>, file: &Post) {
     }
 }
 
-/// For the members of its group, and for its author also after they have left.
+/// Serves a file to the members of its group, and to its author even after they have left.
 pub(crate) async fn download(visit: &Visit) -> Reply {
     let mut page = Page::named(visit, "file");
     let Some(wallet) = require_sign_in(&mut page) else {

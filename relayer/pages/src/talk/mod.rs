@@ -1,4 +1,5 @@
-//! Sharing rounds, threads, drafts, files and polls: for members who have signed in, and neither on a chain nor in a log.
+//! Discussion: comments, sharing rounds, drafts, meetings, files and polls. Only signed-in members can read them, and
+//! they are never written to the chain or to a log.
 
 mod anchors;
 pub(crate) mod files;
@@ -25,13 +26,13 @@ use crate::ui::{Control, Filled, Form, Page, Text};
 use crate::views::content;
 use crate::visit::Visit;
 
-/// The thread of a group's rounds and drafts.
+/// The thread that holds a group's sharing rounds and drafts.
 const TOPICS: &str = "topics";
 const MEETINGS: &str = "meetings";
-/// Bytes of a post.
+/// The longest comment, in bytes.
 const MAX_WORDS: usize = 4_000;
 
-/// The seat of whoever has signed in; none while the page asks them to.
+/// Returns the signed-in member's seat. Without a session, it adds the sign-in form and returns `None`.
 fn speaker(page: &mut Page<'_>, group: &Group) -> Result<Option<SeatId>, Refusal> {
     let seat = |wallet| {
         group
@@ -44,7 +45,7 @@ fn speaker(page: &mut Page<'_>, group: &Group) -> Result<Option<SeatId>, Refusal
     require_sign_in(page).map(seat).transpose()
 }
 
-/// A post of whoever has signed in.
+/// Builds a post by the signed-in member.
 fn post(
     visit: &Visit,
     group: &Group,
@@ -92,7 +93,7 @@ fn path_of(group: &Group, topic: i64) -> String {
     paths::below(group.address(), &format!("talk/{topic}"))
 }
 
-/// A group's rounds and drafts.
+/// Lists a group's sharing rounds, drafts and meetings.
 pub(crate) async fn index(visit: &Visit) -> Reply {
     let group = visit.group()?;
     let mut page = Page::named(visit, "talk");
@@ -139,7 +140,7 @@ pub(crate) struct Meeting {
     pub(crate) link: String,
 }
 
-/// In order of time.
+/// Returns a group's meetings in chronological order.
 pub(crate) async fn meetings(visit: &Visit, group: &Group) -> Result<Vec<Meeting>, Refusal> {
     let meeting = |post: Post| {
         serde_json::from_str(&post.details)
@@ -214,10 +215,10 @@ fn title(visit: &Visit, topic: &Post) -> String {
     }
 }
 
-/// Bytes of a draft with its form.
+/// The largest draft in bytes, including its saved form.
 const MAX_DRAFT: usize = 64_000;
 
-/// Shows the group what its author might propose.
+/// Shares a draft proposal with the group, and redirects to it.
 pub(crate) async fn share_draft(visit: &Visit, group: &Group, spec: ProposalSpec) -> Reply {
     let draft = serde_json::json!([spec, Filled::shared(visit)]).to_string();
     if draft.len() > MAX_DRAFT {
@@ -232,7 +233,7 @@ pub(crate) async fn share_draft(visit: &Visit, group: &Group, spec: ProposalSpec
     )))
 }
 
-/// A round or a draft.
+/// Shows a sharing round or a draft.
 pub(crate) async fn topic(visit: &Visit) -> Reply {
     let group = visit.group()?;
     let mut page = Page::named(visit, "talk");
@@ -265,7 +266,8 @@ pub(crate) async fn topic(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// The circle, from whoever opened the round. Nobody has to wait for somebody who is away.
+/// Shows the speaking order, starting with the member who opened the round. It isn't enforced, so absent members delay
+/// nobody.
 fn order(page: &mut Page<'_>, group: &Group, first: SeatId, posts: &[Post]) {
     let visit = page.visit;
     let people = group
@@ -287,7 +289,7 @@ fn order(page: &mut Page<'_>, group: &Group, first: SeatId, posts: &[Post]) {
     });
 }
 
-/// What is said of a proposal.
+/// Shows the discussion of a proposal.
 pub(crate) async fn thread(visit: &Visit) -> Reply {
     let (group, proposal) = visit.proposal()?;
     let mut page = Page::named(visit, "talk");
@@ -350,7 +352,8 @@ fn show(page: &mut Page<'_>, posts: &[Post], head: impl Fn(&Post) -> Text) {
     page.buttons(others);
 }
 
-/// By its wallet, or another that the same person holds the seat with. Whoever takes a seat over does not take its words.
+/// Whether the signed-in wallet wrote the post, or belongs to the same person as the wallet that did. A member who
+/// takes over a seat doesn't own its earlier posts.
 fn is_own(visit: &Visit, post: &Post) -> bool {
     let holder = visit
         .model
@@ -387,7 +390,7 @@ async fn erase(page: &mut Page<'_>) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// All that a wallet has said, to be taken along or deleted, also after its owner has left.
+/// Lists all of a wallet's posts for export or deletion, even after the member has left.
 pub(crate) async fn own(visit: &Visit) -> Reply {
     let mut page = Page::named(visit, "my-words");
     let Some(wallet) = require_sign_in(&mut page) else {

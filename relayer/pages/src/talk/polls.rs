@@ -1,5 +1,5 @@
-//! Polls with several choices, and elections with candidates. They bind nobody: a result leads to a proposal, which the
-//! group decides by its charter.
+//! Multiple-choice polls and elections. They aren't binding: the result can become a proposal, which the group then
+//! decides under its charter.
 
 use axum::http::StatusCode;
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
@@ -17,25 +17,24 @@ use crate::respond::{Answer, Reply};
 use crate::ui::{Form, Page, Text};
 use crate::visit::Visit;
 
-/// The thread of a group's polls.
+/// The thread that holds a group's polls.
 const POLLS: &str = "polls";
-/// Choices of one poll.
 const MAX_CHOICES: usize = 20;
 
-/// What is kept of a poll beside its question.
+/// A poll's settings, stored as JSON in its post. The post's text is the question.
 #[derive(Serialize, Deserialize)]
 struct Details {
     choices: Vec<Choice>,
-    /// The chain's time, unix seconds.
+    /// Block time, in Unix seconds.
     closes_at: u64,
-    /// Whether its question is the name of a role.
+    /// In an election, the question is the name of a role.
     is_election: bool,
 }
 
 #[derive(Serialize, Deserialize, PartialEq)]
 struct Choice {
     label: String,
-    /// Of a candidate.
+    /// The candidate's seat, in an election.
     seat: Option<SeatId>,
     /// When the candidate was admitted. See [`anchors::seat_since`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -46,12 +45,12 @@ struct Choice {
 struct Poll {
     post: Post,
     details: Details,
-    /// Seats, each with the place of its choice and the wallet that gave it.
+    /// The seat, the index of its choice, and the wallet that answered.
     answers: Vec<(u32, u32, String)>,
 }
 
 impl Details {
-    /// None once it is deleted.
+    /// Returns `None` if the poll was deleted.
     fn of(post: &Post) -> Option<Self> {
         serde_json::from_str(&post.details).ok()
     }
@@ -85,7 +84,7 @@ impl Poll {
         visit.now() < self.details.closes_at
     }
 
-    /// Each choice with its answers, most first.
+    /// Returns each choice with its count, highest first.
     fn result(&self) -> Vec<(&Choice, usize)> {
         let count = |place| {
             self.answers
@@ -101,7 +100,7 @@ impl Poll {
         all
     }
 
-    /// Those with the most answers; none if nobody answered.
+    /// Returns the choices with the highest count, or none if nobody answered.
     fn leaders(&self) -> Vec<&Choice> {
         let all = self.result();
         let most = all.first().map_or(0, |(_, count)| *count);
@@ -111,7 +110,7 @@ impl Poll {
         leaders.map(|(choice, _)| choice).collect()
     }
 
-    /// The candidate who has won alone, unless the chain has lost their seat.
+    /// Returns the sole winner of an election, unless their seat was lost in a rollback.
     fn winner(&self, group: &Group) -> Option<SeatId> {
         match self.leaders()[..] {
             [only] => only.seat.filter(|seat| {
@@ -136,7 +135,7 @@ fn path_of(group: &Group, poll: i64) -> String {
     paths::below(group.address(), &format!("polls/{poll}"))
 }
 
-/// A group's polls and elections, and the forms that open one.
+/// Lists a group's polls and elections, with the forms for opening them.
 pub(crate) async fn index(visit: &Visit) -> Reply {
     let (group, words) = (visit.group()?, &visit.words);
     let mut page = Page::named(visit, "polls");
@@ -179,7 +178,7 @@ pub(crate) async fn index(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// Ends a form that has read a question and its choices.
+/// Adds the period to a form that has read a question and its choices, and opens the poll if the form is valid.
 async fn open<'v>(
     page: &mut Page<'v>,
     group: &Group,
@@ -202,7 +201,7 @@ async fn open<'v>(
     page.form(form);
 }
 
-/// One on each line, and none twice.
+/// Reads one choice per line, and rejects duplicates.
 fn choices(
     form: &mut Form<'_>,
     name: &'static str,
@@ -229,7 +228,7 @@ fn written(words: &Words, line: &str) -> Result<Choice, String> {
     }
 }
 
-/// By the number of their seat, or by a name that only one has. A group can hold no office.
+/// Finds a candidate by seat number or by unique name. Member groups can't hold a role.
 fn candidate(words: &Words, group: &Group, line: &str) -> Result<Choice, String> {
     let (number, name) = (line.parse::<SeatId>().ok(), folded(line));
     let people = group
@@ -252,7 +251,7 @@ fn candidate(words: &Words, group: &Group, line: &str) -> Result<Choice, String>
     }
 }
 
-/// One poll: one's own answer, the result, and what is said of it.
+/// Shows a poll with the member's answer, the result and the comments.
 pub(crate) async fn show(visit: &Visit) -> Reply {
     let (group, words) = (visit.group()?, &visit.words);
     let mut page = Page::named(visit, "polls");
@@ -314,7 +313,7 @@ pub(crate) async fn show(visit: &Visit) -> Reply {
 async fn answer(page: &mut Page<'_>, group: &Group, poll: &Poll, seat: SeatId) {
     let (visit, words) = (page.visit, &page.visit.words);
     let mut form = Form::new(visit, "answer");
-    // not that of who had the seat before
+    // Don't show the answer of the seat's previous holder.
     let holds_it = |wallet: &str| {
         group
             .state
@@ -352,7 +351,7 @@ async fn answer(page: &mut Page<'_>, group: &Group, poll: &Poll, seat: SeatId) {
     page.form(form);
 }
 
-/// Who or what has won, and the way to a decision.
+/// Shows the winner, with a link for turning the result into a proposal.
 fn outcome(page: &mut Page<'_>, group: &Group, poll: &Poll) {
     let visit = page.visit;
     page.text(Text::from(poll.verdict(&visit.words)).styled("lead"));
@@ -368,13 +367,13 @@ fn outcome(page: &mut Page<'_>, group: &Group, poll: &Poll) {
     if is_full && poll.winner(group).is_some() {
         page.say("office-is-full");
     }
-    // by its number only: what members ask each other stands in no address
+    // Link by ID only, because the content of a private poll must not appear in a URL.
     let form = visit.proposing(group, kind, &[("poll", &poll.post.id.to_string())]);
     page.buttons([visit.link(key, form.href)]);
 }
 
-/// Fills in the form for a proposal with the result of the poll that its link names, if any. Says whether the form may be
-/// shown: only members read a poll.
+/// Prefills a proposal form with the result of the poll that the query names, if any. Returns false if the visitor must
+/// sign in first, because only members can read a poll.
 pub(crate) async fn fill_in(
     page: &mut Page<'_>,
     form: &mut Form<'_>,
@@ -391,7 +390,7 @@ pub(crate) async fn fill_in(
     if poll.is_open(visit) {
         return Err(Refusal::new(StatusCode::CONFLICT, "poll-open"));
     }
-    // a proposal takes no signs that can't be seen
+    // Proposals can't contain invisible characters, which include bidirectional isolates.
     let words = &Words {
         isolates: false,
         ..visit.words.clone()

@@ -1,4 +1,4 @@
-//! Where talk is kept: a file of its own, in which what is deleted is overwritten.
+//! The SQL for posts, files and poll answers.
 
 use std::path::{Path, PathBuf};
 
@@ -11,10 +11,10 @@ use sqlx::{FromRow, SqliteExecutor, SqlitePool};
 use super::anchors;
 use crate::intake::Refusal;
 
-/// Posts of one seat within a day.
+/// The most posts that one seat can make in 24 hours.
 const MAX_A_DAY: u32 = 100;
 
-/// The file of what members say off chain can't be opened.
+/// The web app's database can't be opened.
 #[derive(Debug, thiserror::Error)]
 #[error("{path} can't be opened: {source}")]
 pub struct TalkError {
@@ -32,17 +32,17 @@ impl TalkError {
 #[derive(Clone, Copy, PartialEq, Eq, sqlx::Type)]
 #[sqlx(rename_all = "lowercase")]
 pub(super) enum Kind {
-    /// The question of a sharing round.
+    /// The opening question of a sharing round.
     Round,
     Draft,
     Meeting,
-    /// What one says in a round, once.
+    /// A member's single contribution to a sharing round.
     Share,
-    /// What one says of a proposal or a draft.
+    /// A comment on a proposal, a draft or a poll.
     Remark,
-    /// One that is attached to a proposal's thread.
+    /// An attachment in a proposal's discussion.
     File,
-    /// The question of a poll, or the office of an election.
+    /// The question of a poll, or the role of an election.
     Poll,
 }
 
@@ -64,14 +64,14 @@ pub(super) struct Post {
     pub(super) opening: String,
 }
 
-/// What the files of a group take.
+/// The storage that a group's files use.
 #[derive(FromRow)]
 pub(super) struct Taken {
-    /// Files of one seat in one thread.
+    /// The number of files from this seat in this thread.
     pub(super) in_thread: u64,
-    /// Bytes of one seat.
+    /// The size of this seat's files, in bytes.
     pub(super) of_seat: u64,
-    /// Bytes of all.
+    /// The size of all the group's files, in bytes.
     pub(super) of_group: u64,
 }
 
@@ -79,7 +79,7 @@ pub(crate) struct Talk(pub(crate) SqlitePool);
 
 impl From<sqlx::Error> for Refusal {
     fn from(error: sqlx::Error) -> Self {
-        // SQLite's errors name no values
+        // This is safe to log, because SQLite's errors contain no values.
         tracing::warn!(%error, "the pages' database does not answer");
         Self::new(StatusCode::SERVICE_UNAVAILABLE, "try-later")
     }
@@ -87,7 +87,7 @@ impl From<sqlx::Error> for Refusal {
 
 impl Talk {
     pub(crate) async fn open(path: &Path) -> Result<Self, TalkError> {
-        // a write-ahead log would keep deleted words until it is written over
+        // A write-ahead log would retain deleted text until it was overwritten.
         let options = SqliteConnectOptions::new()
             .filename(path)
             .journal_mode(SqliteJournalMode::Delete)
@@ -107,7 +107,7 @@ impl Talk {
         opening.await.map_err(TalkError::at(path))
     }
 
-    /// Gives its number.
+    /// Stores a post, and returns its ID.
     pub(super) async fn add(&self, post: &Post) -> Result<i64, Refusal> {
         Self::insert(&self.0, post).await
     }
@@ -124,7 +124,7 @@ impl Talk {
             .bind(post.seat)
             .bind(&post.wallet)
             .bind(post.at.cast_signed());
-        // all rows, though it is one: only the statement's end says that it was written
+        // Fetch all rows although there is at most one: the write is confirmed only when the statement completes.
         match added
             .bind(&post.text)
             .bind(&post.details)
@@ -145,7 +145,7 @@ impl Talk {
         }
     }
 
-    /// Keeps a file, if `has_room` says so of what would be taken with it.
+    /// Stores a file if `has_room` accepts the usage that would result.
     pub(super) async fn attach(
         &self,
         post: &Post,
@@ -184,7 +184,7 @@ impl Talk {
         found.ok_or_else(|| Refusal::missing("no-such-path"))
     }
 
-    /// Takes the place of the seat's earlier one. A poll that was deleted meanwhile takes none.
+    /// Stores a seat's answer, replacing any earlier one. Does nothing if the poll has been deleted.
     pub(super) async fn answer(
         &self,
         group: &Group,
@@ -206,7 +206,7 @@ impl Talk {
         Ok(())
     }
 
-    /// Each seat that has answered, with the place of its choice and the wallet that gave it.
+    /// Returns each answer as the seat, the index of its choice, and the wallet that answered.
     pub(super) async fn answers(
         &self,
         group: &Group,
@@ -223,7 +223,7 @@ impl Talk {
             .collect())
     }
 
-    /// A wallet's answers as posts: each with its poll's question as text, and the choice as details.
+    /// Returns a wallet's answers as posts, with the question as their text and the choice as their details.
     pub(super) async fn answers_of(&self, wallet: &str) -> Result<Vec<Post>, Refusal> {
         let answers = sqlx::query_as(
             "SELECT id, grp, thread, a.seat, a.wallet, a.at, text, kind, a.seat_since, opening, \
@@ -241,7 +241,8 @@ impl Talk {
         found.ok_or_else(|| Refusal::missing("no-such-path"))
     }
 
-    /// Oldest first, and drafts without their details. Leaves out posts whose seat or proposal the chain has lost.
+    /// Returns a thread's posts, oldest first. Omits the details of drafts, and posts whose seat or proposal was lost
+    /// in a rollback.
     pub(super) async fn thread(&self, group: &Group, thread: &str) -> Result<Vec<Post>, Refusal> {
         let posts = "SELECT id, grp, thread, seat, wallet, at, text, iif(kind = 'draft', '', details) AS details, kind, seat_since, opening FROM posts WHERE grp = ? AND thread = ? ORDER BY id";
         let mut posts: Vec<Post> = sqlx::query_as(posts)
@@ -253,7 +254,7 @@ impl Talk {
         Ok(posts)
     }
 
-    /// Newest first.
+    /// Returns a wallet's posts, newest first.
     pub(super) async fn of_wallet(&self, wallet: &str) -> Result<Vec<Post>, Refusal> {
         Ok(
             sqlx::query_as("SELECT * FROM posts WHERE wallet = ? AND text != '' ORDER BY id DESC")
@@ -263,7 +264,8 @@ impl Talk {
         )
     }
 
-    /// The words go, and with them a file or a poll's answers; that somebody spoke stays, so that nobody speaks twice in a round.
+    /// Erases a post's text, and with it any file or poll answers. The row remains, so that nobody can speak twice in a
+    /// round.
     pub(super) async fn erase(&self, id: i64) -> Result<(), Refusal> {
         sqlx::query("UPDATE posts SET text = '', details = '' WHERE id = ?")
             .bind(id)

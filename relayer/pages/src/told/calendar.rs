@@ -1,5 +1,5 @@
-//! The dates in a calendar: deadlines, ends of cycles and terms; for a member, by a token that they can revoke, meetings
-//! and bookings too.
+//! Calendar feeds with deadlines and the ends of cycles and terms. A member's private feed, which has a revocable
+//! token, also includes meetings and bookings.
 
 use folkmoot_journal::Group;
 use folkmoot_words::say;
@@ -42,7 +42,7 @@ pub(crate) async fn of_member(visit: &Visit) -> Reply {
             });
         }
     }
-    // a booking may be between two of their cooperatives
+    // A booking appears twice if the member belongs to both of its cooperatives.
     all.sort_by(|one, other| (one.at, &one.key).cmp(&(other.at, &other.key)));
     all.dedup_by(|one, other| one.key == other.key);
     Ok(calendar(visit, "Folkmoot", &all))

@@ -1,4 +1,4 @@
-//! Atom (RFC 4287). A member's feed holds nothing that the chain does not show to all.
+//! Atom feeds (RFC 4287). A member's feed contains only data that is public on the chain.
 
 use askama::Template;
 use folkmoot_journal::News;
@@ -7,7 +7,7 @@ use crate::respond::{Answer, Reply};
 use crate::ui::rfc3339;
 use crate::visit::Visit;
 
-/// Entries of a feed.
+/// The most entries in a feed.
 const LATEST: usize = 50;
 
 #[derive(Template)]

@@ -4,7 +4,7 @@ use crate::respond::Answer;
 use crate::ui::rfc3339;
 use crate::visit::Visit;
 
-/// Bytes of a line, without the space that begins a folded one.
+/// The longest line in bytes, excluding the space that begins a continuation line.
 const MAX_LINE: usize = 74;
 
 /// A calendar must have at least one component, even if it has no events. A time zone is one that programs don't display.
@@ -25,7 +25,7 @@ pub(crate) struct Date {
     pub at: u64,
     pub summary: String,
     pub url: String,
-    /// When it ends, if it lasts.
+    /// The end time, if the event has a duration.
     pub until: Option<u64>,
     pub status: DateStatus,
     /// Must never decrease: a program that imports the file again keeps the highest revision.
@@ -45,7 +45,7 @@ pub(crate) fn calendar(visit: &Visit, name: &str, dates: &[Date]) -> Answer {
         "BEGIN:VCALENDAR".to_owned(),
         "VERSION:2.0".to_owned(),
         "PRODID:-//Folkmoot//Pages//EN".to_owned(),
-        // RFC 7986 defines the first, and most programs read only the second
+        // RFC 7986 defines `NAME`, but most programs read only `X-WR-CALNAME`.
         format!("NAME:{}", escaped(name)),
         format!("X-WR-CALNAME:{}", escaped(name)),
     ];

@@ -1,5 +1,4 @@
-//! Mail, to those who asked for it and confirmed. It is sent until a server is known to have taken it, each time under the
-//! same Message-ID, by which mail programs tell that it came twice.
+//! Mail subscriptions: subscribing with a confirmation link, unsubscribing, and composing a message to a subscriber.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -20,10 +19,10 @@ use crate::locker::token;
 use crate::site::{Pages, Site};
 use crate::views::home::subject;
 
-/// What is older is no news.
+/// Older news is not mailed.
 const FRESH: Seconds = Seconds::days(14);
 const DAY: u64 = Seconds::days(1).0;
-/// Requests for a confirmation that one wallet may have sent a day.
+/// The most confirmation mails that one wallet can request per day.
 const MAX_CONFIRMATIONS: u32 = 3;
 
 #[derive(FromRow)]
@@ -49,7 +48,8 @@ impl Subscription {
         }
     }
 
-    /// Whether its wallet is known to sit in none of its groups any more. A group that is not read just now says nothing.
+    /// Whether the wallet is known to have left all its subscribed groups. A group that isn't in the model doesn't
+    /// count as left.
     fn has_left(&self, model: &Model) -> bool {
         self.groups.split(' ').all(|address| {
             let group = model.group(address);
@@ -57,8 +57,8 @@ impl Subscription {
         })
     }
 
-    /// Of each thing that it may be told now: its key, a sentence and a path. `is_new` gets the key, and the time
-    /// since which there has been something to tell.
+    /// Returns the key, sentence and path of each notification that is due. `is_new` receives the key and the time of
+    /// the event.
     fn due(
         &self,
         words: &Words,
@@ -119,7 +119,7 @@ impl Pages {
     /// Sends all mail that is due. Mail that fails is tried again by a later call, after a wait that doubles each time.
     pub async fn send_mail(&self) {
         if self.0.settings.mail.is_some() {
-            // it is in the log
+            // Errors have already been logged.
             drop(self.0.send_all().await);
         }
     }
@@ -129,7 +129,7 @@ impl Site {
     async fn send_all(&self) -> Result<(), Refusal> {
         let retries = &mut *self.mail_retries.lock().await;
         let (db, model) = (&self.talk.0, Arc::clone(&self.model.borrow()));
-        // before the journal is read nothing is due, and a mail that is under way would pass for sent
+        // Until the journal is loaded nothing appears to be due, so a pending mail would be marked as sent.
         if model.now.at == 0 || model.groups.is_empty() {
             return Ok(());
         }
@@ -152,7 +152,8 @@ impl Site {
                 .into_iter()
                 .map(|(key, at, id)| (key, (at, id)))
                 .collect();
-            // news waits behind a mail that is under way, which must not say more under the same id
+            // Finish a pending mail before sending news, because a retry must not add content under the same
+            // Message-ID.
             if let Some(id) = noted.values().find_map(|(_, id)| id.as_ref()) {
                 let is_in_it = |key: &str, _| {
                     noted
@@ -164,7 +165,8 @@ impl Site {
                 }
                 self.settle(&to, id).await?;
             }
-            // A note that is older than its news was about a proposal that the chain has lost, with the same number.
+            // A record that is older than its news was about a proposal with the same number that was lost in a
+            // rollback.
             let is_new = |key: &str, since| noted.get(key).is_none_or(|(at, _)| *at < since);
             self.deliver(&to, &model, &token(), is_new, retries).await?;
         }
@@ -172,14 +174,14 @@ impl Site {
             .bind(model.now.at.saturating_sub(2 * FRESH.0).cast_signed())
             .execute(db)
             .await?;
-        // an address that was never confirmed goes with the note that it was asked to
+        // An unconfirmed address expires together with the record of its confirmation mail.
         sqlx::query("DELETE FROM subscriptions WHERE since IS NULL AND wallet NOT IN (SELECT wallet FROM mailed)")
             .execute(db)
             .await?;
         Ok(())
     }
 
-    /// Sends one mail of all that is due and `is_in_it`, if anything is. Says whether that is done with.
+    /// Sends one mail with the due notifications that `is_in_it` selects, if any. Returns false if it must be retried.
     async fn deliver(
         &self,
         to: &Subscription,
@@ -196,7 +198,8 @@ impl Site {
             [(only, _)] => only.clone(),
             several => say!(words, "mail-several", count = several.len()),
         };
-        // written before each try: a database that can't be written must not have the same mail sent every minute
+        // Record the mail before each attempt. Otherwise a database that can't be written would cause a duplicate every
+        // minute.
         let note = sqlx::query(
             "REPLACE INTO mailed (wallet, what, at, under_way) SELECT ?, value, ?, ? FROM json_each(?)",
         );
@@ -214,7 +217,7 @@ impl Site {
         self.settle(to, id).await.map(|()| true)
     }
 
-    /// A mail is under way no more.
+    /// Marks a mail as no longer pending.
     async fn settle(&self, to: &Subscription, id: &str) -> Result<(), Refusal> {
         let settle =
             sqlx::query("UPDATE mailed SET under_way = NULL WHERE wallet = ? AND under_way = ?");
@@ -226,7 +229,7 @@ impl Site {
         Ok(())
     }
 
-    /// Says how many were new.
+    /// Records keys as mailed to a wallet, and returns how many of them were new.
     async fn note(&self, wallet: &str, keys: &[String]) -> Result<u64, Refusal> {
         let now = self.model.borrow().now.at.cast_signed();
         let note = sqlx::query(
@@ -290,7 +293,7 @@ impl Site {
         Ok(())
     }
 
-    /// Forgets the address.
+    /// Deletes the subscription, including its address.
     pub(super) async fn unsubscribe(&self, token: &str) -> Result<(), Refusal> {
         sqlx::query("DELETE FROM subscriptions WHERE token = ?")
             .bind(token)

@@ -1,4 +1,4 @@
-//! Told in time: feeds, calendars, streams of events, and mail.
+//! Notifications: reminders by mail, Atom feeds, calendars and live updates.
 
 mod calendar;
 mod feed;
@@ -23,15 +23,15 @@ pub(crate) use subscriptions::{confirm, settings, stop, stop_at_one_click};
 
 use crate::paths;
 
-/// The seats that a wallet holds.
+/// Returns the seats that a wallet currently holds.
 fn seats<'a>(model: &'a Model, wallet: &str) -> impl Iterator<Item = (&'a Group, &'a SeatView)> {
     model
         .seats_of(wallet)
         .filter(|(_, seat)| seat.left_at.is_none())
 }
 
-/// The groups in which a wallet sits, as they are stored. Mail and calendars keep to those that their owner had when
-/// asking, since a founder can seat a stranger.
+/// Returns the addresses of a wallet's groups, separated by spaces for storage. Mail and calendars cover only the
+/// groups that the member had when subscribing, because a founder can add a stranger to a group.
 fn groups_of(model: &Model, wallet: &str) -> String {
     let all: Vec<&str> = seats(model, wallet)
         .map(|(group, _)| group.address())
@@ -49,7 +49,7 @@ fn news_for<'a>(model: &'a Model, wallet: &str) -> Vec<News<'a>> {
         .collect()
 }
 
-/// A sentence, and the path of its page.
+/// Returns a sentence about the news, and the path of its page.
 fn headline(words: &Words, news: &News<'_>) -> (String, String) {
     let (group, address) = (words.foreign(news.group.name()), news.group.address());
     let (key, proposal) = match news.what {

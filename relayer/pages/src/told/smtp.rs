@@ -10,9 +10,9 @@ use lettre::{Address, Message, SmtpTransport, Transport};
 use tracing::warn;
 use url::{Host, Url};
 
-/// How long a server may take for one step.
+/// The timeout for each SMTP command.
 const TIMEOUT: Duration = Duration::from_secs(15);
-/// Top-level names of private networks.
+/// Top-level domains of private networks.
 const PRIVATE: [&str; 10] = [
     "local",
     "localhost",
@@ -28,7 +28,7 @@ const PRIVATE: [&str; 10] = [
 /// Enhanced status codes (RFC 3463) for a bad sender or a policy, such as a refusal to relay. The operator can fix these.
 const OPERATOR_FAULTS: [&str; 3] = [" 5.1.7", " 5.1.8", " 5.7."];
 
-/// A server that sends mail, and in whose name.
+/// An SMTP server and the sender address to use with it.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Mail {
     url: String,
@@ -36,7 +36,7 @@ pub struct Mail {
 }
 
 impl fmt::Debug for Mail {
-    /// The address holds a password.
+    /// Omits the URL, which may contain a password.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Mail")
             .field("from", &self.from)
@@ -44,13 +44,13 @@ impl fmt::Debug for Mail {
     }
 }
 
-/// What a setting should have been.
+/// An invalid mail setting. The message describes the expected format.
 #[derive(Debug, thiserror::Error)]
 pub enum MailError {
-    /// The server.
+    /// The server's URL is invalid.
     #[error("an address such as smtps://USER:PASSWORD@mail.example.org")]
     Server,
-    /// The sender.
+    /// The sender's address is invalid.
     #[error("a sender such as Folkmoot <folkmoot@example.org>")]
     Sender,
 }
@@ -69,10 +69,11 @@ pub(super) enum Failure {
 }
 
 impl Mail {
-    /// By `smtps://…`, by `smtp://…?tls=required` for STARTTLS, or by `smtp://…` in the clear.
+    /// Parses the settings. `url` is `smtps://…` for TLS, `smtp://…?tls=required` for STARTTLS, or `smtp://…` for no
+    /// encryption.
     ///
     /// # Errors
-    /// One of them can't be read.
+    /// The URL or the sender is invalid.
     pub fn new(url: &str, from: &str) -> Result<Self, MailError> {
         SmtpTransport::from_url(url).map_err(|_| MailError::Server)?;
         let mut from: Mailbox = from.parse().map_err(|_| MailError::Sender)?;
@@ -88,7 +89,7 @@ impl Mail {
         let transport = transport.hello_name(greeting).timeout(Some(TIMEOUT));
         let transport = transport.build();
         transport.send(message).map(drop).map_err(|error| {
-            // a server's own words may name the member's address
+            // Prefer the status code, because the server's reply may contain the member's address.
             let code = error.status().map(|code| code.to_string());
             let reason = code.unwrap_or_else(|| error.to_string());
             // lettre has no error kind for this. If the sender is the cause, another recipient won't help.
@@ -116,12 +117,12 @@ impl Mail {
 }
 
 fn classify(error: &SmtpError, transport: &SmtpTransport) -> Failure {
-    // 421 closes the connection, and the others are about the login (RFC 4954)
+    // 421 closes the connection, and the others are about the login (RFC 4954).
     let code = error.status().map(u16::from);
     if matches!(code, Some(421 | 432 | 454 | 530..=538)) {
         return Failure::Server;
     }
-    // lettre doesn't say which command failed, and a rejected greeting has the same codes as a rejected recipient
+    // lettre doesn't say which command failed, and a rejected greeting has the same codes as a rejected recipient.
     if !transport.test_connection().unwrap_or(false) {
         return Failure::Server;
     }
@@ -146,7 +147,7 @@ pub(super) fn public_address(text: &str) -> Option<Address> {
     let address = with_ascii_domain(&text.parse().ok()?)?;
     let (_, top) = address.domain().rsplit_once('.')?;
     let is_a_name = top.starts_with(|first: char| first.is_ascii_alphabetic());
-    // these would have a server hand it on to another host
+    // These characters would make a server forward the mail to another host.
     let is_routed = address.user().contains(['%', '!', '@', '"']);
     (is_a_name && !is_routed && !PRIVATE.contains(&top)).then_some(address)
 }

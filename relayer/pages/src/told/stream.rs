@@ -1,4 +1,4 @@
-//! Server-sent events: a page hears that its group has changed, and asks for itself again.
+//! Server-sent events that tell a page to refresh when its group has changed.
 
 use std::convert::Infallible;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
@@ -12,10 +12,11 @@ use folkmoot_journal::Model;
 use crate::site::Pages;
 use crate::visit::Visitor;
 
-/// Streams of one address. A meeting behind one router may want more; its other pages look by the clock.
+/// The most streams per client address. A meeting behind one router may need more, and its other pages fall back to
+/// polling.
 const MAX_OF_ONE: usize = 16;
 
-/// Who has streams open.
+/// Tracks which clients have streams open.
 pub(crate) struct Streams {
     max: usize,
     open: Mutex<Vec<Weak<Visitor>>>,
@@ -29,7 +30,8 @@ impl Streams {
         }
     }
 
-    /// A place, which is free again once dropped. The machine itself may take them all.
+    /// Reserves a slot, which is released when dropped. Requests from the server's own machine have no per-client
+    /// limit.
     fn place(&self, from: Visitor) -> Option<Arc<Visitor>> {
         let mut open = self.open.lock().unwrap_or_else(PoisonError::into_inner);
         open.retain(|place| place.strong_count() > 0);
@@ -46,7 +48,7 @@ impl Streams {
     }
 }
 
-/// One event at once, since something may have been missed, and one for each change, with the height as its data.
+/// Sends an event immediately, in case a change was missed, and then one for each change. The data is the block height.
 pub(crate) async fn stream(
     State(Pages(site)): State<Pages>,
     Path(group): Path<String>,
@@ -55,7 +57,7 @@ pub(crate) async fn stream(
     if site.model.borrow().group(&group).is_none() {
         return StatusCode::NOT_FOUND.into_response();
     }
-    // without a place a browser does not try again, and its page goes on looking by the clock
+    // After a 204 the browser doesn't reconnect, and the page continues to poll.
     let Some(place) = site.streams.place(from.unwrap_or_default().0) else {
         return StatusCode::NO_CONTENT.into_response();
     };

@@ -1,4 +1,4 @@
-//! How a member wants to be told.
+//! The pages for notification settings, and for confirming or cancelling a mail subscription.
 
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
@@ -16,7 +16,8 @@ use crate::ui::{Control, Form, Page, Text};
 use crate::visit::Visit;
 
 impl Visit {
-    /// A path for a program that sends no cookie, in this visitor's language and time.
+    /// Returns an absolute URL with the visitor's language and time zone in its query, for programs that send no
+    /// cookies.
     pub(crate) fn for_programs(&self, path: &str) -> String {
         let own = [
             ("language", self.words.language.code()),
@@ -50,7 +51,7 @@ pub(crate) async fn settings(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// Groups that mail or calendar leave out, each with a button that takes it in.
+/// Lists the groups that the member's mail or calendar doesn't cover yet, each with a button to add it.
 async fn later_groups(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
     let (visit, db) = (page.visit, &page.visit.site.talk.0);
     let kept = sqlx::query_scalar(
@@ -127,7 +128,7 @@ async fn by_mail(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
             },
             address = kept.address
         ));
-        // never by its token, with which an address of somebody else's could be confirmed
+        // Never reveal the token here: the member could use it to confirm somebody else's address.
         let form = Form::new(visit, "stop-mail");
         if form.is_sent() {
             page.attempt(
@@ -170,7 +171,7 @@ async fn by_mail(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// By a button: programs that scan mail follow its links.
+/// Confirms a subscription. This takes a button press, because mail scanners follow links.
 pub(crate) async fn confirm(visit: &Visit) -> Reply {
     let (mut page, form) = (
         Page::named(visit, "notifications"),
@@ -213,7 +214,7 @@ pub(crate) async fn stop(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// RFC 8058: a mail program posts here, without cookies.
+/// Handles a one-click unsubscribe (RFC 8058), which a mail client posts without cookies.
 pub(crate) async fn stop_at_one_click(
     State(Pages(site)): State<Pages>,
     Path(token): Path<String>,

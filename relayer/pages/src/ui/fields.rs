@@ -1,4 +1,4 @@
-//! The kinds of field.
+//! Typed form fields. Each method adds a field to the form and returns its parsed value.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -15,13 +15,13 @@ use folkmoot_words::say;
 use super::{Control, Form};
 use crate::visit::{FILE, Visit};
 
-/// Addresses that are suggested.
+/// The most addresses that a field suggests.
 const MAX_SUGGESTED: usize = 200;
-/// No period of a charter is longer.
+/// The longest period that a charter can have.
 const MAX_DAYS: u64 = 366;
 
 impl Form<'_> {
-    /// One line of at most so many bytes.
+    /// A single line of at most `limit` bytes.
     pub(crate) fn line(&mut self, name: &'static str, limit: usize) -> Option<String> {
         self.written(name, Control::Line(Vec::new()), limit)
     }
@@ -45,17 +45,17 @@ impl Form<'_> {
         Some(name)
     }
 
-    /// Several lines.
+    /// A text area of at most `limit` bytes.
     pub(crate) fn lines(&mut self, name: &'static str, limit: usize) -> Option<String> {
         self.written(name, Control::Area, limit)
     }
 
-    /// The name of the file that was sent with the form; the visit has what is in it.
+    /// A file upload. Returns the file's name; the request context has its content.
     pub(crate) fn file(&mut self, limit: usize) -> Option<String> {
         self.written(FILE, Control::File, limit)
     }
 
-    /// A thing on each line, read in the light of those before it. What is wrong is said of each row.
+    /// A text area with one item per line. `read` also receives the earlier items. Errors are reported per line.
     pub(crate) fn rows<T>(
         &mut self,
         name: &'static str,
@@ -115,7 +115,7 @@ impl Form<'_> {
         })
     }
 
-    /// One of some things, each with its value and its label.
+    /// A choice among options, each given as its result, its form value and its label.
     pub(crate) fn choice<T>(
         &mut self,
         name: &'static str,
@@ -135,7 +135,7 @@ impl Form<'_> {
         })
     }
 
-    /// One of some words of the contract, which are the messages `{name}-{word}`.
+    /// A choice among enum values, labelled with the messages `{name}-{word}`.
     pub(crate) fn term<T: Copy>(
         &mut self,
         name: &'static str,
@@ -150,7 +150,7 @@ impl Form<'_> {
         )
     }
 
-    /// One of some names that members gave.
+    /// A choice among names that members wrote.
     pub(crate) fn name_among<'a>(
         &mut self,
         name: &'static str,
@@ -185,12 +185,12 @@ impl Form<'_> {
         ))
     }
 
-    /// The start of a day within the next year.
+    /// A date within the next year. Returns the start of that day in Unix seconds.
     pub(crate) fn date(&mut self, name: &'static str) -> Option<u64> {
         self.instant(name, Control::Date)
     }
 
-    /// An instant within the next year.
+    /// A time within the next year, in Unix seconds.
     pub(crate) fn instant(&mut self, name: &'static str, control: Control) -> Option<u64> {
         let (words, now) = (&self.visit.words, self.visit.now());
         let last = now + MAX_DAYS * Seconds::days(1).0;
@@ -208,7 +208,7 @@ impl Form<'_> {
         })
     }
 
-    /// A denomination that the group has to do with, or the chain's own.
+    /// A choice among the chain's native denomination and those that the group holds or has moved.
     pub(crate) fn denom(&mut self, group: &Group) -> Option<String> {
         let (words, own) = (&self.visit.words, &self.visit.site.settings.denom);
         let held = group
@@ -231,14 +231,14 @@ impl Form<'_> {
         self.coin_in("amount", group)
     }
 
-    /// The same with its amount in a field of another name.
+    /// Like [`Form::coin`], with another name for the amount field.
     pub(crate) fn coin_in(&mut self, name: &'static str, group: &Group) -> Option<Coin> {
         let (words, denom) = (&self.visit.words, self.raw("denom").to_owned());
         let coin = self.field(name, Control::Number, |text| words.parse_coin(text, &denom));
         self.denom(group).and(coin)
     }
 
-    /// An address of this chain; some are suggested by their names.
+    /// An address on this chain. `known` has addresses and names to suggest.
     pub(crate) fn address<'a>(
         &mut self,
         name: &'static str,
@@ -267,7 +267,7 @@ impl Form<'_> {
         )
     }
 
-    /// Any other group.
+    /// The address of a group. All groups except `own` are suggested.
     pub(crate) fn other_group(&mut self, own: &Group) -> Option<String> {
         let others = self
             .visit
@@ -278,7 +278,7 @@ impl Form<'_> {
         self.address("group", others.map(|group| (group.address(), group.name())))
     }
 
-    /// One of these groups.
+    /// A choice among the given groups.
     pub(crate) fn group_among<'a>(
         &mut self,
         addresses: impl Iterator<Item = &'a String>,

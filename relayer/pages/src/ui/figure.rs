@@ -1,15 +1,15 @@
-//! Pictures. None says anything that a table or a link beside it does not say.
+//! SVG charts, graphs and QR codes. Each only repeats information from a table or a link next to it.
 
 use askama::Template;
 use qrcodegen::{QrCode, QrCodeEcc};
 
 const WIDTH: u32 = 600;
 const CHART_HEIGHT: u32 = 160;
-/// From one row of a graph to the next.
+/// The height of a row in a graph.
 const ROW: u32 = 30;
-/// Characters of a name in a graph.
+/// Names in a graph are cut to this many characters.
 const NAME: usize = 22;
-/// Modules around a QR code, as its standard asks.
+/// The quiet zone that the QR standard requires, in modules.
 const QUIET: u32 = 4;
 
 #[derive(Template)]
@@ -31,11 +31,11 @@ struct Label {
 }
 
 impl Figure {
-    /// A level that changes at instants, up to now.
+    /// Draws a step chart of `(time, level)` pairs, up to `now`.
     pub(crate) fn steps(caption: String, levels: &[(u64, f64)], now: u64) -> Self {
         let start = levels.first().map_or(now, |(at, _)| *at);
         let highest = levels.iter().map(|(_, level)| *level).fold(1.0, f64::max);
-        // a tenth of the width is left to the last level, however new it is
+        // Reserve a tenth of the width for the last level, so that it is visible however recent it is.
         let x = |at: u64| {
             at.saturating_sub(start) * u64::from(WIDTH * 9 / 10) / now.saturating_sub(start).max(1)
         };
@@ -61,7 +61,7 @@ impl Figure {
         }
     }
 
-    /// Arrows from names on the left to names on the right; those to one name stand together.
+    /// Draws arrows from names on the left to names on the right. Arrows with the same target must be adjacent.
     pub(crate) fn arrows(caption: String, arrows: &[(String, String)]) -> Self {
         let label = |x, y: u32, anchor, name: &str| Label {
             at: (x, y + 5),
@@ -90,7 +90,7 @@ impl Figure {
         }
     }
 
-    /// None where the text is too long for one.
+    /// Returns `None` if the text is too long for a QR code.
     pub(crate) fn qr_code(caption: String, text: &str) -> Option<Self> {
         let code = QrCode::encode_text(text, QrCodeEcc::Medium).ok()?;
         let all = (0..code.size()).flat_map(|y| (0..code.size()).map(move |x| (x, y)));

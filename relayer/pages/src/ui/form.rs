@@ -1,4 +1,4 @@
-//! A form is written and read by the same code: asking for a field's value puts the field on the page.
+//! Forms. The same code renders and parses a form: reading a field's value also adds the field to the page.
 
 use askama::Template;
 use folkmoot_input::clean;
@@ -7,13 +7,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::visit::{Values, Visit, value};
 
-/// The field that says which of a page's forms was sent.
+/// The hidden field that identifies which of a page's forms was submitted.
 const WHICH: &str = "form";
 /// The field with a form's idempotency key.
 pub(crate) const KEY: &str = "key";
-/// The field of a form that is to be shown again as it was filled in, and not acted on.
+/// The hidden field that asks for a form to be shown again with its values, instead of being processed.
 const AGAIN: &str = "again";
-/// Options up to which all are shown at once.
+/// A choice with more options than this is a drop-down list.
 const MAX_RADIOS: usize = 5;
 
 #[derive(Template)]
@@ -22,17 +22,17 @@ pub(crate) struct Form<'v> {
     pub(crate) visit: &'v Visit,
     id: String,
     action: String,
-    /// Whether it only changes what is shown.
+    /// Whether this is a GET form that only filters the page.
     is_filter: bool,
-    /// Whether the page's live part follows what is typed.
+    /// Whether the page's live region is refreshed as the visitor types.
     pub(crate) is_checked_live: bool,
     fields: Vec<Field>,
     hidden: Values,
-    /// Value and label of each.
+    /// The value and label of each button.
     buttons: Vec<(&'static str, String)>,
-    /// Whether the fields that are being added may stay empty.
+    /// Whether fields that are added now are optional.
     is_optional: bool,
-    /// What fields hold before anything is typed.
+    /// The initial values of fields.
     presets: Values,
 }
 
@@ -48,20 +48,20 @@ struct Field {
     fault: String,
 }
 
-/// How a field is filled in.
+/// The HTML control of a field.
 pub(crate) enum Control {
-    /// With values and their labels to choose from, beside whatever is typed.
+    /// A text input, with suggested values and their labels.
     Line(Vec<(String, String)>),
     Number,
     Date,
     Minute,
     Area,
     File,
-    /// One of these values, each with its label.
+    /// Radio buttons or a drop-down list, with values and their labels.
     Choice(Vec<(String, String)>),
 }
 
-/// A form as it was sent.
+/// A submitted form, saved so that it can be edited or sent again.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Filled {
     action: String,
@@ -91,14 +91,14 @@ impl Filled {
         self.action.len() + self.values.iter().map(entry).sum::<usize>()
     }
 
-    /// A button that leads back to it.
+    /// Returns a button that reopens the form with these values.
     pub(crate) fn again<'v>(&self, visit: &'v Visit, button: &'static str) -> Form<'v> {
         let mut form = self.confirmed(visit, button);
         form.hidden.insert(AGAIN.to_owned(), "yes".to_owned());
         form
     }
 
-    /// A button that sends it once more.
+    /// Returns a button that submits these values again.
     pub(crate) fn confirmed<'v>(&self, visit: &'v Visit, button: &'static str) -> Form<'v> {
         let mut hidden = self.values.clone();
         hidden.remove("button");
@@ -109,7 +109,7 @@ impl Filled {
         }
     }
 
-    /// The same for a script to send.
+    /// Returns a form with these values and no button, for a script to submit.
     pub(crate) fn unseen<'v>(&self, visit: &'v Visit, id: &'static str) -> Form<'v> {
         Form {
             hidden: self.values.clone(),
@@ -120,12 +120,12 @@ impl Filled {
 }
 
 impl<'v> Form<'v> {
-    /// One that is sent to its own page by the button `submit-{id}`.
+    /// Creates a form that posts to the current page. Its button has the label `submit-{id}`.
     pub(crate) fn new(visit: &'v Visit, id: &'static str) -> Self {
         Self::about(visit, id, "")
     }
 
-    /// One of several of its kind on a page.
+    /// Creates one of several forms of the same kind on a page. `what` tells them apart.
     pub(crate) fn about(
         visit: &'v Visit,
         kind: &'static str,
@@ -148,7 +148,7 @@ impl<'v> Form<'v> {
         form
     }
 
-    /// One whose values stand in the page's address.
+    /// Creates a GET form, whose values are in the query string.
     pub(crate) fn filter(visit: &'v Visit) -> Self {
         Self {
             is_filter: true,
@@ -158,7 +158,7 @@ impl<'v> Form<'v> {
         }
     }
 
-    /// A link may fill it in.
+    /// Takes the initial values from the query string, so that a link can fill in the form.
     pub(crate) fn linked(self) -> Self {
         Self {
             presets: self.visit.query.clone(),
@@ -166,13 +166,13 @@ impl<'v> Form<'v> {
         }
     }
 
-    /// One more way to send it; the field `button` says which was taken.
+    /// Adds a submit button. The posted field `button` names the button that was pressed.
     pub(crate) fn button(&mut self, name: &'static str) {
         self.buttons
             .push((name, self.visit.words.term("submit", name)));
     }
 
-    /// What a field holds at first, unless the link says otherwise.
+    /// Sets a field's initial value, unless it already has one from the query string.
     pub(crate) fn preset(&mut self, name: &str, value: impl ToString) {
         self.presets
             .entry(name.to_owned())
@@ -187,12 +187,12 @@ impl<'v> Form<'v> {
         self.visit.sent(AGAIN).is_empty() && self.fields.iter().any(|field| !field.fault.is_empty())
     }
 
-    /// What was read from it, if it is to be acted on.
+    /// Returns `read` if this form was submitted without errors and should be processed.
     pub(crate) fn taken<T>(&self, read: Option<T>) -> Option<T> {
         read.filter(|_| self.is_sent() && !self.has_faults() && self.visit.sent(AGAIN).is_empty())
     }
 
-    /// Fields that may stay empty.
+    /// Makes the fields that `add` adds optional.
     pub(crate) fn optional<T>(&mut self, add: impl FnOnce(&mut Self) -> Option<T>) -> Option<T> {
         let before = std::mem::replace(&mut self.is_optional, true);
         let read = add(self);
@@ -200,7 +200,7 @@ impl<'v> Form<'v> {
         read
     }
 
-    /// What a field holds, before it is read.
+    /// Returns a field's trimmed text, before it is cleaned and parsed.
     pub(crate) fn raw(&self, name: &str) -> &str {
         self.untrimmed(name).trim()
     }
@@ -237,7 +237,7 @@ impl<'v> Form<'v> {
         self.is_filter || self.is_sent()
     }
 
-    /// Adds the field `field-{name}`, and reads it. None where it is empty or `read` says what is wrong.
+    /// Adds a field with the label `field-{name}`, and parses it. Returns `None` if it is empty or `read` fails.
     pub(crate) fn field<T>(
         &mut self,
         name: &'static str,
@@ -276,7 +276,7 @@ impl<'v> Form<'v> {
         read.ok()
     }
 
-    /// Something is wrong with a field in the light of the others.
+    /// Adds an error to a field that has none yet. Use this for checks that involve several fields.
     pub(crate) fn fault(&mut self, name: &str, fault: String) {
         let is_sent = self.is_filled_in();
         if let Some(field) = self
@@ -288,7 +288,7 @@ impl<'v> Form<'v> {
         }
     }
 
-    /// What was filled in, by the names of the fields.
+    /// Returns the name and display value of each field that was filled in.
     pub(crate) fn summary(&self) -> Vec<(&'static str, String)> {
         let shown = |field: &Field| match &field.control {
             Control::Choice(options) => options
@@ -305,13 +305,13 @@ impl<'v> Form<'v> {
 }
 
 impl Form<'_> {
-    /// With a key of its own, so that sending it twice does it once.
+    /// Adds an idempotency key, so that submitting the form twice has the effect of submitting it once.
     pub(crate) fn keyed(mut self) -> Self {
         self.carried(KEY, crate::locker::token());
         self
     }
 
-    /// Carries a value along unseen. Gives the one that was sent.
+    /// Adds a hidden field, and returns the value that was submitted for it.
     pub(crate) fn carried(&mut self, name: &str, value: impl ToString) -> &str {
         self.hidden.insert(name.to_owned(), value.to_string());
         self.raw(name)
@@ -323,7 +323,7 @@ impl Form<'_> {
             .any(|field| matches!(field.control, Control::File))
     }
 
-    /// Says in the last field's label what it is counted in.
+    /// Appends a unit to the label of the last field.
     pub(crate) fn in_unit(&mut self, unit: impl std::fmt::Display) {
         if let Some(field) = self.fields.last_mut() {
             field.label = format!("{}, {unit}", field.label);

@@ -1,4 +1,4 @@
-//! What stands around every page.
+//! Renders a page inside the site's layout: navigation, notices and footer.
 
 use askama::Template;
 use folkmoot_journal::Group;
@@ -15,7 +15,7 @@ pub(super) struct Frame<'a> {
     visit: &'a Visit,
     assets: &'a str,
     site: Vec<Text>,
-    /// Its name and its pages.
+    /// The name and navigation links of the current group or section.
     group: Option<(String, Vec<Text>)>,
     notices: Vec<String>,
     as_of: String,

@@ -1,4 +1,4 @@
-//! Members, pasted from a spreadsheet.
+//! The form field for a list of members that is pasted from a spreadsheet.
 
 use folkmoot_api::limits::{MAX_SEATS_A_MESSAGE, MAX_WALLETS};
 use folkmoot_api::msg::SeatSpec;
@@ -13,7 +13,7 @@ use crate::visit::Visit;
 pub(super) const FIELD: &str = "members";
 /// The hidden field with the hash of the notices that the visitor has seen.
 const NOTICES_SEEN: &str = "members-notices";
-/// Characters of a row that an error quotes.
+/// The most characters of a row that an error quotes.
 const MAX_QUOTED: usize = 200;
 
 impl Form<'_> {

@@ -1,4 +1,4 @@
-//! What pages are made of. `templates/` has the markup of each part.
+//! The building blocks of pages. Their markup is in `templates/`.
 
 mod fields;
 mod figure;

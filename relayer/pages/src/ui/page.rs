@@ -1,4 +1,4 @@
-//! A page as a row of blocks.
+//! Builds a page as a sequence of blocks.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -16,36 +16,36 @@ use crate::paths;
 use crate::respond::{Answer, Reply};
 use crate::visit::Visit;
 
-/// What a page can show.
+/// One piece of a page's content.
 pub(crate) enum Block<'v> {
     Heading(Text),
     Paragraph(Text),
     List(Vec<Text>),
-    /// Names with what there is to say of each.
+    /// A description list of labels and values.
     Facts(Vec<(String, Text)>),
-    /// Links that lead to doing something.
+    /// Links that are styled as buttons.
     Buttons(Vec<Text>),
-    /// A sentence, and details in English.
+    /// An error message, its details, and the language of the details.
     Alert(String, String, Language),
-    /// Days in a row, each with what it has.
+    /// A calendar: each day's label with its entries.
     Days(Vec<(String, Vec<Text>)>),
-    /// To be copied as it stands.
+    /// Preformatted text that must be copied exactly.
     Verbatim(String),
     Table(Table),
     Form(Form<'v>),
     Figure(Figure),
     Island(Island),
-    /// Blocks behind a summary.
+    /// A collapsed section with its summary.
     Fold(String, Blocks<'v>),
-    /// Blocks that belong together, one level further in.
+    /// A list of nested groups of blocks.
     Cards(Vec<Blocks<'v>>),
-    /// Blocks that the browser asks for again, at this address and every so many seconds.
+    /// A live region, with the URL to poll and the interval in seconds if it refreshes itself.
     Live(Option<(String, u32)>, Blocks<'v>),
 }
 
-/// A place for the buttons that talk to wallets: `assets/wallets.js`.
+/// The element in which `assets/wallets.js` renders the wallet buttons.
 pub(crate) struct Island {
-    /// What it is told, as JSON.
+    /// The script's configuration, as JSON.
     pub(crate) setup: String,
 }
 
@@ -68,20 +68,20 @@ impl Block<'_> {
 
 impl askama::filters::HtmlSafe for Blocks<'_> {}
 
-/// A page that is being written.
+/// A page under construction.
 pub(crate) struct Page<'v> {
     pub(crate) visit: &'v Visit,
     pub(super) title: String,
-    /// Whose navigation it has.
+    /// The group whose navigation is shown.
     pub(super) group: Option<&'v Group>,
-    /// Outside of a group: the name and the links of the part of the site that it is in.
+    /// The name and navigation links of a section of the site, for pages outside a group.
     pub(crate) sections: Option<(String, Vec<Text>)>,
     pub(super) blocks: Blocks<'v>,
     pub(super) is_live: bool,
-    /// Whether its tables have all their rows, however many.
+    /// Whether tables show all their rows instead of being paginated.
     pub(crate) is_whole: bool,
     status: StatusCode,
-    /// What was asked for instead of the whole page.
+    /// A response to send instead of the page, such as a redirect or an export.
     pub(super) instead: Option<Answer>,
 }
 
@@ -105,7 +105,7 @@ impl<'v> Page<'v> {
         page
     }
 
-    /// One whose title is the message `page-{name}`.
+    /// Creates a page whose title is the message `page-{name}`.
     pub(crate) fn named(visit: &'v Visit, name: &str) -> Self {
         Self::new(visit, visit.words.term("page", name))
     }
@@ -118,7 +118,7 @@ impl<'v> Page<'v> {
         self.add(Block::Heading(self.visit.say(key)));
     }
 
-    /// A message without arguments as a paragraph.
+    /// Adds a paragraph with a message that takes no arguments.
     pub(crate) fn say(&mut self, key: &str) {
         self.text(self.visit.say(key));
     }
@@ -142,13 +142,13 @@ impl<'v> Page<'v> {
         }
     }
 
-    /// Empty links are left out.
+    /// Adds a row of buttons, skipping links without text.
     pub(crate) fn buttons(&mut self, links: impl IntoIterator<Item = Text>) {
         let links = links.into_iter().filter(|link| !link.text.is_empty());
         self.several(links, Block::Buttons);
     }
 
-    /// Each under the message `col-{name}`; empty ones are left out.
+    /// Adds a description list with the labels `col-{name}`, skipping empty values.
     pub(crate) fn facts(&mut self, facts: impl IntoIterator<Item = (&'static str, Text)>) {
         let (words, facts) = (
             &self.visit.words,
@@ -183,7 +183,7 @@ impl<'v> Page<'v> {
         is_readable
     }
 
-    /// Says at the top why something was not done.
+    /// Shows an error at the top of the page, and sets the HTTP status.
     pub(crate) fn refusal(&mut self, refusal: &Refusal) {
         let words = &self.visit.words;
         self.status = refusal.status;
@@ -193,7 +193,7 @@ impl<'v> Page<'v> {
         );
     }
 
-    /// Answers with what an attempt led to; where it was refused, with this page, which says why.
+    /// Handles the result of an action. Success replaces this page, and an error is shown on it.
     pub(crate) fn attempt(&mut self, reply: Reply) {
         match reply {
             Ok(answer) => self.instead = Some(answer),
@@ -224,8 +224,8 @@ impl<'v> Page<'v> {
         self.several(cards, Block::Cards);
     }
 
-    /// A part that is asked for again every so many seconds, if at all, and replaced only when it has changed: a screen reader
-    /// reads it out each time.
+    /// Adds a live region that is polled `every` so many seconds, if given. The browser replaces it only when it has
+    /// changed, because a screen reader announces each replacement.
     pub(crate) fn live(&mut self, every: Option<u32>, write: impl FnOnce(&mut Self)) {
         let (inner, mut hasher) = (self.apart(write), DefaultHasher::new());
         inner.to_string().hash(&mut hasher);
@@ -240,7 +240,7 @@ impl<'v> Page<'v> {
         ));
     }
 
-    /// This page's address with more in its query.
+    /// Returns this page's URL with some query parameters added or replaced.
     pub(super) fn here_with(&self, more: &[(&str, &str)]) -> String {
         let query = self
             .visit
@@ -254,7 +254,7 @@ impl<'v> Page<'v> {
         )
     }
 
-    /// The page, or what was asked for instead.
+    /// Renders the page, unless another response has replaced it.
     pub(crate) fn done(mut self) -> Reply {
         self.instead.take().map_or_else(|| self.html(), Ok)
     }

@@ -1,4 +1,4 @@
-//! Tables: shown a part at a time, and whole as CSV and JSON.
+//! Tables, and their export as CSV or JSON.
 
 use askama::Template;
 use folkmoot_words::{csv_with_columns, say};
@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::{Block, Page, Text};
 use crate::respond::Answer;
 
-/// Rows that are shown at a time.
+/// The number of rows on one page.
 const ROWS: usize = 50;
 
 #[derive(Template)]
@@ -17,15 +17,15 @@ pub(crate) struct Table {
     title: String,
     columns: Vec<String>,
     rows: Vec<Vec<Text>>,
-    /// To its other parts, and to its files.
+    /// Links to the other pages and to the exports.
     links: Vec<Text>,
 }
 
 impl askama::filters::HtmlSafe for Table {}
 
 impl Page<'_> {
-    /// A table under the heading `table-{id}`, with the columns `col-{name}`. Without rows it says `none-{id}`, or is left
-    /// out. Only the rows that are shown are made.
+    /// Adds a table with the heading `table-{id}` and the columns `col-{name}`. An empty table shows the message
+    /// `none-{id}`, or nothing if there is no such message. `row` is called only for the rows that are shown.
     pub(crate) fn table<T, const N: usize>(
         &mut self,
         id: &'static str,
@@ -69,7 +69,7 @@ impl Page<'_> {
         }));
     }
 
-    /// The items that are shown now, and links to the others.
+    /// Returns the items on the requested page, and links to the neighbouring pages.
     pub(crate) fn part<T>(&self, id: &str, items: Vec<T>) -> (Vec<T>, Vec<Text>) {
         let (visit, all) = (self.visit, items.len());
         if self.is_whole || all <= ROWS {

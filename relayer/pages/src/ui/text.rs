@@ -1,4 +1,4 @@
-//! A piece of text: a paragraph, an item of a list, a cell of a table.
+//! Inline text for paragraphs, list items and table cells, and the standard ways to display groups, seats and amounts.
 
 use askama::Template;
 use cosmwasm_std::Coin;
@@ -9,18 +9,18 @@ use folkmoot_words::{Language, Words, say, spreadsheet_time};
 use crate::paths;
 use crate::visit::Visit;
 
-/// Always shown as text, whatever it holds.
+/// Text with an optional link and note. It is always escaped.
 #[derive(Debug, Clone, Default, Template)]
 #[template(path = "text.html")]
 pub(crate) struct Text {
     pub(crate) text: String,
-    /// Where it leads, if anywhere.
+    /// The link target, or empty for plain text.
     pub(crate) href: String,
-    /// A class of the style sheet.
+    /// A CSS class.
     pub(crate) class: &'static str,
-    /// Shown small below it.
+    /// A secondary line in small print.
     pub(crate) note: String,
-    /// What a program gets instead.
+    /// A machine-readable value that replaces the text in exports.
     pub(crate) value: Option<String>,
     /// Extra CSV cells that a spreadsheet can sum or sort, each with the suffix of its column's name.
     pub(crate) exports: Vec<(&'static str, String)>,
@@ -49,7 +49,7 @@ impl Text {
         }
     }
 
-    /// An address that a member gave: a link only where it leads to the web.
+    /// Shows a URI that a member supplied. Only HTTP and HTTPS URIs become links.
     pub(crate) fn uri(uri: &str) -> Self {
         let is_of_the_web = uri.starts_with("https://") || uri.starts_with("http://");
         Self::link(
@@ -62,12 +62,12 @@ impl Text {
         )
     }
 
-    /// An address or a hash.
+    /// Shows an address or a hash.
     pub(crate) fn code(code: impl ToString) -> Self {
         Self::from(visible(&code.to_string(), false)).styled("code")
     }
 
-    /// What a member wrote, set off from what the page says.
+    /// Shows a member's text, set apart from the site's own.
     pub(crate) fn quote(text: &str) -> Self {
         Self::from(visible(text, true)).styled("quote")
     }
@@ -93,7 +93,6 @@ impl Text {
     }
 }
 
-/// How the things of a group are shown wherever they are named.
 impl Visit {
     pub(crate) fn say(&self, key: &str) -> Text {
         say!(self.words, key).into()
@@ -103,7 +102,7 @@ impl Visit {
         Text::link(say!(self.words, key), href.into())
     }
 
-    /// An instant, and how far it is.
+    /// Shows a time, with its distance from now as a note.
     pub(crate) fn when(&self, at: u64) -> Text {
         self.instant(at).noted(self.words.distance(at, self.now()))
     }
@@ -114,7 +113,7 @@ impl Visit {
             .exported("utc", spreadsheet_time(at))
     }
 
-    /// The same within a sentence.
+    /// Formats a time and its distance from now for use in a sentence.
     pub(crate) fn until(&self, at: u64) -> String {
         format!(
             "{} ({})",
@@ -123,7 +122,7 @@ impl Visit {
         )
     }
 
-    /// An amount in a table that has a column for its denomination.
+    /// Shows an amount without its denomination, for tables that have a separate column for that.
     pub(crate) fn amount(&self, Coin { amount, denom }: &Coin) -> Text {
         let plain = Words {
             language: Language::English,
@@ -161,7 +160,7 @@ impl Visit {
         )
     }
 
-    /// Whoever has an address, by name if they have one here.
+    /// Shows an address, with the name of its owner if the group or the site knows it.
     pub(crate) fn somebody(&self, group: &Group, address: &str) -> Text {
         let named = match group.state.seats.last_of(address) {
             _ if self.model.group(address).is_some() => self.group_link(address),
@@ -204,7 +203,7 @@ impl Visit {
     }
 }
 
-/// A unix second as programs read it.
+/// Formats a Unix timestamp in seconds as RFC 3339.
 pub(crate) fn rfc3339(at: u64) -> String {
     jiff::Timestamp::from_second(at.cast_signed())
         .map(|at| at.to_string())

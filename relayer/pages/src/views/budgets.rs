@@ -1,4 +1,4 @@
-//! Budgets that run, and what is left of each: roles' allowances and cycles' pools.
+//! The table of current budgets and their remainders: the allowances of roles and the pools of cycles.
 
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;

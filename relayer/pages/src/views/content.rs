@@ -1,4 +1,4 @@
-//! What a proposal says, and what happens if it passes.
+//! Shows a proposal's text, and what will happen if it passes.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use folkmoot_words::{Change, Words, changes, say};
 use super::group::{explain, seated};
 use crate::ui::{Page, Text};
 
-/// Text and effects; of a mirror those of its original.
+/// Shows the text and the effects. For a mirror, they come from the original proposal.
 pub(super) fn whole(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     let (visit, words) = (page.visit, &page.visit.words);
     match visit
@@ -70,7 +70,8 @@ pub(crate) fn effects(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     }
 }
 
-/// A recovery proposal counts as carried out when the notice begins. Says so while its wallet still waits for the seat.
+/// A recovery proposal counts as executed when its notice period begins. Warns while the new wallet is still waiting
+/// for the seat.
 fn pending_recoveries(page: &mut Page<'_>, group: &Group, actions: &[Action]) {
     let visit = page.visit;
     for action in actions {
@@ -93,7 +94,7 @@ fn pending_recoveries(page: &mut Page<'_>, group: &Group, actions: &[Action]) {
     }
 }
 
-/// A proposal that is not open yet, and what it would need.
+/// Previews a proposal that hasn't been opened yet, with the procedure that would decide it.
 pub(crate) fn preview(page: &mut Page<'_>, group: &Group, spec: &ProposalSpec) {
     let words = &page.visit.words;
     page.facts([("title", words.foreign(&spec.title).into())]);
@@ -169,12 +170,12 @@ fn actions(page: &mut Page<'_>, group: &str, all: &[Action]) {
     });
 }
 
-/// What actions take out of the common fund or a cycle's pool, by denomination.
+/// Sums what the actions would spend, by denomination and cycle. `None` as the cycle means the common fund.
 pub(super) fn drawn<'a>(
     actions: impl IntoIterator<Item = &'a Action>,
 ) -> BTreeMap<(&'a str, Option<u32>), Uint256> {
     let mut sums = BTreeMap::<_, Uint256>::new();
-    // a pledge is made of what lies in another group
+    // A pledge uses coins that are already staked in another group.
     for action in actions
         .into_iter()
         .filter(|action| !matches!(action, Action::Pledge { .. }))
@@ -261,7 +262,7 @@ fn diff(page: &mut Page<'_>, changes: Vec<Change>) {
     }
 }
 
-/// What each version changed.
+/// Shows what each amendment of a proposal changed.
 pub(super) fn versions(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     let (words, view) = (&page.visit.words, &proposal.view);
     let seen = |hash: String| group.timeline(view.proposal)?.contents.get(&hash);
@@ -289,7 +290,7 @@ pub(super) fn versions(page: &mut Page<'_>, group: &Group, proposal: &Proposal) 
     });
 }
 
-/// A text of more lines is compared as one: the work grows with the square of their number.
+/// A longer text is compared as a single line, because the cost of a diff is quadratic in the number of lines.
 const MAX_COMPARED: usize = 300;
 
 fn lines(words: &Words, title: &str, content: Option<&ContentView>) -> Vec<String> {

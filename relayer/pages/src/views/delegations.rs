@@ -1,4 +1,4 @@
-//! Who lets whom vote for them.
+//! The page that shows who has delegated their vote to whom.
 
 use folkmoot_words::say;
 

@@ -1,4 +1,4 @@
-//! Who has paid the dues of a period, and who is short.
+//! The page that shows who has paid their dues for a period, and who is in arrears.
 
 use cosmwasm_std::Coin;
 use folkmoot_journal::{Dues, Group, dues};
@@ -14,7 +14,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     page.say("dues-how");
     let mut form = Form::filter(visit);
     let held = group.state.treasury.sums.first();
-    // a link may name an amount and no currency
+    // A link may give an amount without a denomination.
     form.preset(
         "denom",
         held.map_or(&visit.site.settings.denom, |sum| &sum.balance.denom),

@@ -1,4 +1,4 @@
-//! A group at a glance, and its charter.
+//! A group's overview page.
 
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::document::DocumentKind;
@@ -46,7 +46,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// A line for each of its other pages.
+/// Summarises each of the group's other pages in one line.
 fn in_short(page: &mut Page<'_>, group: &Group) {
     let (visit, words, about) = (page.visit, &page.visit.words, &group.state.about);
     let to = |page, text| Text::link(text, paths::below(group.address(), page));
@@ -115,7 +115,7 @@ fn in_short(page: &mut Page<'_>, group: &Group) {
     ]);
 }
 
-/// What it has adopted, and which agreement answers which requirement.
+/// Lists the adopted documents, and the agreement that meets each requirement.
 fn documents(page: &mut Page<'_>, group: &Group) {
     let (visit, words, about) = (page.visit, &page.visit.words, &group.state.about);
     page.table(

@@ -1,4 +1,4 @@
-//! Whether a group decides, and whether a few could decide for it.
+//! The health page: whether a group reaches decisions, and how concentrated its power is.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -83,7 +83,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// How long the group's votes took to be carried up.
+/// Shows how long each of the group's results took to reach the joint group.
 fn delays(page: &mut Page<'_>, group: &Group) {
     let (visit, words) = (page.visit, &page.visit.words);
     let carried = group
@@ -130,7 +130,7 @@ pub(super) fn in_short(visit: &Visit, group: &Group) -> String {
     )
 }
 
-/// Blocked; or tied or without a quorum in the last quarter of its time.
+/// Whether a proposal is blocked, or is tied or short of its quorum in the last quarter of its voting period.
 fn is_near_deadlock(Proposal { view, .. }: &Proposal, now: u64) -> bool {
     let is_late =
         view.deadline.saturating_sub(now) <= view.deadline.saturating_sub(view.opened_at) / 4;
@@ -169,7 +169,8 @@ fn weights(group: &Group, electorate: &ElectorateKind) -> Vec<u64> {
     }
 }
 
-/// How many of the heaviest seats reach the quorum, and how many pass something whatever the others say.
+/// Returns how many of the largest seats can reach the quorum, and how many can pass a proposal however the others
+/// vote.
 fn fewest(rule: &Rule, mut weights: Vec<u64>) -> [Option<u32>; 2] {
     weights.sort_unstable_by_key(|weight| Reverse(*weight));
     let electorate = Electorate {
@@ -201,7 +202,7 @@ fn fewest(rule: &Rule, mut weights: Vec<u64>) -> [Option<u32>; 2] {
     [quorum, passes.map(|(count, _)| count)]
 }
 
-/// Who has the most of each thing.
+/// Shows who has the largest share of the weight, roles, stakes and payments.
 fn concentration(page: &mut Page<'_>, group: &Group) {
     let (visit, words, state) = (page.visit, &page.visit.words, &group.state);
     let of_seats = |what: String, parts: Vec<(SeatId, u128)>| {
@@ -265,7 +266,7 @@ fn concentration(page: &mut Page<'_>, group: &Group) {
     );
 }
 
-/// Whose parts add up to the most, that sum, and the sum of all.
+/// Sums the parts by key. Returns the key with the largest sum, that sum, and the total.
 fn largest<K: Ord>(parts: impl IntoIterator<Item = (K, u128)>) -> Option<(K, u128, u128)> {
     let (mut sums, mut all) = (BTreeMap::<K, u128>::new(), 0_u128);
     for (whose, part) in parts {

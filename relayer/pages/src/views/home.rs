@@ -1,4 +1,4 @@
-//! What needs me, over all my groups.
+//! The home page: what needs the member's attention across all their groups.
 
 use cosmwasm_std::Coin;
 use folkmoot_api::msg::{Claimant, SeatView};
@@ -21,7 +21,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     let mine: Vec<_> = visit.model.seats_of(&key).collect();
     let needs = visit.model.inbox(&key);
     if mine.is_empty() {
-        // the new wallet of a recovery has no seat yet
+        // The new wallet of a recovery has no seat yet.
         if !needs.is_empty() {
             inbox(&mut page, needs);
         }
@@ -102,7 +102,7 @@ fn welcome(page: &mut Page<'_>) {
     );
 }
 
-/// What a need is about, and where it is met.
+/// Returns an inbox item's subject, linked to the page where the member can deal with it.
 pub(crate) fn subject(words: &Words, need: &InboxItem<'_>) -> Text {
     let group = need.group.address();
     let path = match (need.proposal(), need.topic) {
@@ -125,7 +125,8 @@ fn decided(page: &mut Page<'_>, mine: &[(&Group, &SeatView)]) {
     });
     let mut new: Vec<_> = all.filter(|(at, ..)| *at > seen).collect();
     new.sort_by_key(|(at, ..)| std::cmp::Reverse(*at));
-    // named for the newest, so that nothing is marked that was decided after the page was shown
+    // The form's ID includes the latest decision's time, so decisions made after the page was shown aren't marked as
+    // seen.
     let form = new
         .first()
         .map(|(at, ..)| (Form::about(visit, "seen", at), *at));
@@ -152,7 +153,7 @@ fn decided(page: &mut Page<'_>, mine: &[(&Group, &SeatView)]) {
     }
 }
 
-/// A seat with its roles, delegations, stakes and claims, each with its end.
+/// Lists a seat and its roles, delegations, stakes and claims, each with its end time.
 pub(super) fn holdings(visit: &Visit, group: &Group, seat: &SeatView) -> Vec<(Text, Option<u64>)> {
     let (words, id, about, treasury) = (
         visit.words.within(group.address()),

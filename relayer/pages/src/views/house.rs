@@ -1,4 +1,4 @@
-//! What a house looks at, from both sides.
+//! The oversight page, for both a house and the groups that it reviews.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::LaterStage;
@@ -68,7 +68,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// The group's decisions that a house is looking at.
+/// Lists the group's decisions that a house is reviewing.
 fn referred(page: &mut Page<'_>, group: &Group) {
     let visit = page.visit;
     let referred = group.proposals().filter_map(|one| {
@@ -100,7 +100,7 @@ fn referred(page: &mut Page<'_>, group: &Group) {
     );
 }
 
-/// A notice's window, concerns and vetoes, and what the visitor can do about it.
+/// Shows a notice's review period, concerns and vetoes, with the actions that the visitor can take.
 pub(super) fn notice(page: &mut Page<'_>, house: &Group, notice: &Notice) {
     let (visit, words, view) = (page.visit, &page.visit.words, &notice.view);
     let blocks = view.ends.height.0.saturating_sub(visit.model.now.height.0);
@@ -192,12 +192,12 @@ fn concern(page: &mut Page<'_>, house: &Group, notice: &Notice, concern: &Concer
     page.buttons(buttons.into_iter().flatten());
 }
 
-/// What a form knows a notice by.
+/// Returns the form value that identifies a notice.
 pub(crate) fn notice_key(Notice { view, .. }: &Notice) -> String {
     format!("{}-{}", view.group, view.proposal)
 }
 
-/// And a concern.
+/// Returns the form value that identifies a concern.
 pub(crate) fn concern_key(house: &Group, notice: &Notice, concern: &ConcernView) -> String {
     format!(
         "{}-{}-{}",

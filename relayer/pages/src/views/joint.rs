@@ -1,4 +1,4 @@
-//! A joint proposal with its mirrors, to any depth.
+//! Shows a joint proposal with its tree of mirrors.
 
 use folkmoot_api::msg::{AskState, AskView, Origin};
 use folkmoot_journal::{Group, Proposal};
@@ -8,10 +8,10 @@ use crate::paths;
 use crate::ui::{Page, Text};
 use crate::visit::Visit;
 
-/// Groups of a tree that are shown on one page; each has a page with its own branch.
+/// The most groups of a tree on one page. Each group's own page shows its branch.
 const MAX_SHOWN: usize = 200;
 
-/// What goes up from it, and what was asked below it.
+/// Shows the vote that a mirror sends up, and the member groups that the proposal has asked.
 pub(super) fn tree(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     if proposal.mirrors().is_some() {
         page.heading("vote-above");
@@ -102,7 +102,7 @@ fn mirror<'v>(
     ))
 }
 
-/// A mirror's signal, or the time that is left for it, and how it is translated.
+/// Shows a mirror's vote in the joint group, or the deadline for casting it, and how the result is translated.
 fn upwards(page: &mut Page<'_>, Proposal { view, .. }: &Proposal) {
     let (visit, words) = (page.visit, &page.visit.words);
     match (&view.roll_up, &view.origin) {
@@ -131,7 +131,7 @@ fn upwards(page: &mut Page<'_>, Proposal { view, .. }: &Proposal) {
     }
 }
 
-/// Where somebody votes on a joint proposal who sits in a group below.
+/// Links to the mirror in which the visitor can vote on a joint proposal, if they belong to a member group.
 pub(super) fn own_mirror(visit: &Visit, group: &Group, joint: &Proposal) -> Option<Text> {
     let is_it = |(home, original): (&Group, &Proposal)| {
         home.address() == group.address() && original.view.proposal == joint.view.proposal

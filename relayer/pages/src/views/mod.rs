@@ -1,4 +1,4 @@
-//! The pages that show something, a file each, and the parts that several of them have.
+//! The pages that display groups and proposals, one per file, and the sections that they share.
 
 mod budgets;
 pub(crate) mod content;

@@ -1,4 +1,4 @@
-//! Only in a demo: a seat for whoever asks, and time that passes at a click.
+//! The playground of a demo site, where anybody can get a seat and advance the chain's clock.
 
 use axum::http::StatusCode;
 use folkmoot_api::wallet::Wallet;
@@ -11,9 +11,9 @@ use crate::site::Wish;
 use crate::ui::{Form, Page};
 use crate::visit::Visit;
 
-/// Bytes of a name; a group is named after it.
+/// The longest member name, in bytes. A group's name is derived from it.
 const MAX_NAME: usize = 60;
-/// As many as a house's review waits for.
+/// The number of blocks that a house's review lasts.
 const MAX_BLOCKS: u64 = 1_000;
 
 pub(crate) async fn show(visit: &Visit) -> Reply {
@@ -55,7 +55,7 @@ pub(crate) async fn show(visit: &Visit) -> Reply {
     page.form(form);
     if let Some(wish) = wish {
         let (granting, granted) = oneshot::channel();
-        // where nobody takes it, the answer's way is dropped with it
+        // If the receiver is gone, the reply channel is dropped too, and the next line reports that.
         drop(asking.send((wish, granting)).await);
         let granted = granted.await.unwrap_or_else(|gone| Err(gone.to_string()));
         page.attempt(

@@ -1,4 +1,4 @@
-//! Language and time zone.
+//! The page for choosing a language and a time zone.
 
 use folkmoot_words::{Language, TimeZone, Words, say};
 

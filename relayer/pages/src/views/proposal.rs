@@ -1,4 +1,4 @@
-//! A proposal: what it means, how it stands, and one's own vote.
+//! The proposal page: its content, its tally, and the form for voting.
 
 use axum::http::StatusCode;
 use folkmoot_api::charter::LaterStage;
@@ -16,7 +16,7 @@ use crate::ui::{Form, Page, Text};
 use crate::visit::Visit;
 use crate::{paths, signing};
 
-/// Seconds from one look at the tally to the next.
+/// The polling interval for the tally.
 const EVERY: u32 = 60;
 
 pub(crate) async fn show(visit: &Visit) -> Reply {
@@ -51,7 +51,8 @@ pub(crate) async fn show(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// Tells somebody who voted on what has closed or changed since they read it, and gives their reason back.
+/// Explains that a posted vote came after the proposal closed or was amended, and echoes its reason so that it isn't
+/// lost.
 fn too_late(page: &mut Page<'_>, proposal: &Proposal) {
     let (visit, view) = (page.visit, &proposal.view);
     let why = match view.status {
@@ -64,7 +65,7 @@ fn too_late(page: &mut Page<'_>, proposal: &Proposal) {
     page.text(Text::quote(visit.sent("reason")));
 }
 
-/// Who opened it, when, and by which rule it is decided.
+/// Returns who opened the proposal, when, and the rule that decides it.
 pub(super) fn origin(
     visit: &Visit,
     group: &Group,
@@ -100,7 +101,7 @@ pub(super) fn origin(
     ]
 }
 
-/// All that has happened to it.
+/// Shows the proposal's history: mirrors, stages, objections, ballots, versions and timeline.
 pub(super) fn course(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     joint::tree(page, group, proposal);
     stages(page, group, proposal);
@@ -155,7 +156,7 @@ async fn vote(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
             return;
         }
     }
-    // named for the version that was read
+    // The form's ID includes the version, so that a vote on an outdated version is detected.
     let mut form = Form::about(visit, "vote", view.version);
     let choices = view.ballot_options.choices().iter();
     let choice = form.choice(
@@ -202,7 +203,7 @@ async fn vote(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     page.form(form);
 }
 
-/// What the proposer and those who object may do.
+/// Returns the buttons for the proposer and for members who have objected.
 fn own_acts(visit: &Visit, group: &Group, proposal: &Proposal) -> Vec<Text> {
     let (Some(seat), view) = (visit.seat_in(group).map(|seat| seat.seat), &proposal.view) else {
         return Vec::new();

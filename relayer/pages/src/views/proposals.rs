@@ -1,4 +1,4 @@
-//! A group's proposals.
+//! The list of a group's proposals, with its filter.
 
 use folkmoot_chain::folded;
 use folkmoot_journal::{Group, Proposal};
@@ -80,7 +80,7 @@ pub(super) fn table<'a>(
     );
 }
 
-/// Names those that no table can show.
+/// Warns about proposals that the journal can't decode, which are missing from every table.
 pub(super) fn unreadable(page: &mut Page<'_>, group: &Group) {
     let (words, all) = (&page.visit.words, &group.state.unreadable);
     if !all.is_empty() {

@@ -1,4 +1,4 @@
-//! The record of a decision: all of it on one page, to be printed.
+//! The printable record of a decision, and its download.
 
 use folkmoot_hub::Download;
 use folkmoot_journal::Record;
@@ -31,7 +31,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
             "outcome",
             Text::from(visit.words.term("status", receipt.outcome.as_str())).styled("lead"),
         ),
-        // a veto or a failed payment may have come after the count
+        // The status can differ from the outcome, after a veto or a failed payment.
         ("status", visit.status(decided.view.status)),
         ("decided", visit.instant(receipt.decided_at)),
         ("version", Text::of(receipt.version)),

@@ -1,4 +1,4 @@
-//! Roles with their terms and turns, and the offices that are open.
+//! The page with a group's roles, their holders and vacancies.
 
 use folkmoot_api::charter::Filling;
 use folkmoot_api::msg::{NominationView, RoleView};

@@ -1,4 +1,4 @@
-//! Who belongs.
+//! The list of members, and each member's page.
 
 use folkmoot_api::msg::{KeysView, PendingChange, Recovery, RecoveryState, SeatView};
 use folkmoot_api::wallet::Holder;

@@ -1,4 +1,4 @@
-//! How a proposal stands, and who said what.
+//! Shows a proposal's tally, ballots and objections.
 
 use folkmoot_api::msg::ObjectionState;
 use folkmoot_journal::{Group, Proposal};
@@ -8,7 +8,7 @@ use folkmoot_words::say;
 use crate::paths;
 use crate::ui::{Block, Page, Text};
 
-/// Status, countdown, count and tests.
+/// Shows the status, the time left, the counts, and which requirements are met.
 pub(super) fn standing(page: &mut Page<'_>, proposal: &Proposal) {
     let (visit, words, view) = (page.visit, &page.visit.words, &proposal.view);
     let until = proposal.until().map(|at| match at > visit.now() {
@@ -72,7 +72,7 @@ pub(super) fn standing(page: &mut Page<'_>, proposal: &Proposal) {
     outlook(page, proposal);
 }
 
-/// What it still needs, or that its outcome is certain.
+/// Says how many more votes the proposal needs, or that its outcome is already certain.
 fn outlook(page: &mut Page<'_>, proposal: &Proposal) {
     let (words, view) = (&page.visit.words, &proposal.view);
     let outlook = match (view.status, view.outcome) {

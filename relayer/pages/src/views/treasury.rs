@@ -1,4 +1,4 @@
-//! What there is, whose it is, where it went, and what is coming.
+//! The treasury page: balances, stakes, claims, past movements and upcoming payments.
 
 use std::collections::BTreeSet;
 
@@ -14,9 +14,9 @@ use crate::respond::Reply;
 use crate::ui::{Block, Figure, Page, Text};
 use crate::visit::Visit;
 
-/// Denominations that get a chart.
+/// The most denominations that get a chart.
 const MAX_CHARTS: usize = 3;
-/// Denominations that are listed although only plain transfers brought them. Anybody can send a new one.
+/// The most denominations to list that arrived only by plain transfers. Anybody can send a new one.
 const MAX_TRANSFERRED: usize = 20;
 
 pub(crate) fn show(visit: &Visit) -> Reply {
@@ -96,7 +96,7 @@ pub(super) fn sums(group: &Group) -> Vec<TreasurySum> {
     sums
 }
 
-/// What of the common fund is promised by decisions that are not carried out yet.
+/// Shows how much of the common fund is committed to proposals that have passed but haven't been executed.
 pub(super) fn liquidity(page: &mut Page<'_>, group: &Group) {
     let visit = page.visit;
     let pending = group
@@ -134,7 +134,7 @@ pub(super) fn liquidity(page: &mut Page<'_>, group: &Group) {
     );
 }
 
-/// What falls due, month by month.
+/// Lists upcoming payments by date.
 pub(super) fn calendar(page: &mut Page<'_>, group: &Group) {
     let (visit, words, treasury) = (page.visit, &page.visit.words, &group.state.treasury);
     let mut due: Vec<(u64, Text, Coin)> = Vec::new();
@@ -249,7 +249,7 @@ fn stakes(page: &mut Page<'_>, group: &Group) {
     claims(page, group);
 }
 
-/// What the group owes.
+/// Lists what the group owes.
 fn claims(page: &mut Page<'_>, group: &Group) {
     let (visit, words, treasury) = (page.visit, &page.visit.words, &group.state.treasury);
     page.table(
@@ -338,7 +338,7 @@ fn movements(page: &mut Page<'_>, group: &Group) {
     charts(page, group);
 }
 
-/// Balances over time, where all movements are known.
+/// Charts balances over time, if the history of movements is complete.
 fn charts(page: &mut Page<'_>, group: &Group) {
     let (visit, words, history) = (page.visit, &page.visit.words, &group.history);
     let charted = group

@@ -1,4 +1,4 @@
-//! A group of people.
+//! The wizard for a group of people.
 
 use folkmoot_api::charter::Covers;
 use folkmoot_api::limits::MAX_NAME;

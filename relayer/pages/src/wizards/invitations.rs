@@ -1,4 +1,4 @@
-//! Links to send, and who has accepted.
+//! The page with a group's invitation links, which also shows who has accepted.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::LinkState;
@@ -82,7 +82,7 @@ pub(crate) fn invitations(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// The proposal by which a group is deciding on something.
+/// Returns a link to the group's latest pending proposal with a matching action.
 pub(super) fn under_way(
     visit: &Visit,
     group: &Group,

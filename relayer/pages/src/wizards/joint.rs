@@ -1,4 +1,4 @@
-//! A joint venture: a group whose seats are groups.
+//! The wizard for a joint venture: a group whose members are groups.
 
 use std::collections::BTreeSet;
 
@@ -15,14 +15,14 @@ use crate::respond::Reply;
 use crate::ui::{Form, Page, Text};
 use crate::visit::Visit;
 
-/// The presets for groups of groups.
+/// The presets for groups whose members are groups.
 pub(crate) const PRESETS: [&str; 4] = [
     "equal-partnership",
     "proportional-joint-venture",
     "joint-venture-double-majority",
     "federation",
 ];
-/// The keys of the partners follow, with dots between.
+/// The partners' keys are appended, separated by dots.
 const PATH: &str = "/found/joint?with=";
 
 pub(crate) async fn joint(visit: &Visit) -> Reply {
@@ -39,7 +39,7 @@ pub(crate) async fn joint(visit: &Visit) -> Reply {
     if !is_whole {
         page.warning(say!(words, "partner-gone"));
     }
-    // tokens are random, and the order of seats goes into the venture's address
+    // Sort by address, because tokens are random and the order of seats affects the venture's address.
     partners.sort_by(|one, other| one.address.cmp(&other.address));
     partners.dedup_by(|one, other| one.address == other.address);
     let without = |other: &str| {
@@ -81,7 +81,7 @@ pub(crate) async fn joint(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// With whether its times fit.
+/// Reads the form. Also returns a message that says whether the voting period is long enough.
 fn read(form: &mut Form<'_>, partners: &[Partner<'_>]) -> (Option<InstantiateMsg>, Text) {
     let (words, usual) = (&form.visit.words, Setting::default().relay_buffer);
     let lead = partners

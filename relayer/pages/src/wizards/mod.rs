@@ -1,5 +1,5 @@
-//! Founding without a programmer: questions, the whole plan, a group. The relayer's account founds it and pays; a founder has
-//! no more say in a group than any member.
+//! Wizards for creating groups: a form, a review of the plan, and then the creation. The relayer's account creates the
+//! group and pays for it. A founder has no more power in the group than any other member.
 
 mod group;
 mod invitations;
@@ -26,10 +26,10 @@ use crate::ui::{Block, Filled, Form, Page};
 use crate::views::group::explain;
 use crate::visit::Visit;
 
-/// Among the founders, it lets everybody found.
+/// An entry in the list of founders that lets every wallet create groups.
 pub const ANYBODY: &str = "anybody";
 
-/// What can be founded.
+/// Lists the wizards.
 pub(crate) fn menu(visit: &Visit) -> Reply {
     let mut page = Page::named(visit, "found");
     page.cards(["group", "joint", "partnership"], |page, kind| {
@@ -40,7 +40,8 @@ pub(crate) fn menu(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// The wallet that founds; none while the page asks it to sign in.
+/// Returns the signed-in wallet if it may create groups. Without a session, it adds the sign-in form and returns
+/// `None`.
 fn founder<'v>(page: &mut Page<'v>) -> Result<Option<&'v str>, Refusal> {
     let (founders, wallet) = (page.visit.site.founders(), require_sign_in(page));
     match founders
@@ -52,7 +53,7 @@ fn founder<'v>(page: &mut Page<'v>) -> Result<Option<&'v str>, Refusal> {
     }
 }
 
-/// The same wish has the same address, so nothing is founded twice.
+/// Plans a group's creation. The same input gives the same address, so resubmitting never creates a duplicate.
 async fn founding(
     visit: &Visit,
     wallet: &str,
@@ -78,7 +79,7 @@ fn address(founding: &Founding) -> Result<String, Refusal> {
         .map_err(|error| Refusal::new(StatusCode::CONFLICT, "refused").because(error))
 }
 
-/// The plan of a group and its new partners.
+/// Shows the plan for a group and its new partners.
 async fn plan(visit: &Visit, wallet: &str, group: InstantiateMsg, partners: &[&Founding]) -> Reply {
     let last = founding(visit, wallet, group).await?;
     let next = paths::below(&address(&last)?, "invitations?founded=yes");
@@ -92,7 +93,8 @@ async fn plan(visit: &Visit, wallet: &str, group: InstantiateMsg, partners: &[&F
     .await
 }
 
-/// Shows all that would be done, with a way back if there is one; does it once that is confirmed, and goes on to `next`.
+/// Shows the plan for review, with an optional Back button. Once it is confirmed, creates the groups and redirects to
+/// `next`.
 async fn whole_plan<'v>(
     mut page: Page<'v>,
     all: &[&Founding],
@@ -100,7 +102,7 @@ async fn whole_plan<'v>(
     back: Option<Form<'v>>,
 ) -> Reply {
     let visit = page.visit;
-    // the contract's heir by default is the account that founds, so the founder must say that they want that
+    // The contract's default heir is the account that creates the group, so the founder must accept that explicitly.
     let button = match all.iter().all(|one| one.group.charter.heir.is_some()) {
         true => "found",
         false => "found-for-site",
@@ -130,7 +132,7 @@ async fn whole_plan<'v>(
     page.done()
 }
 
-/// In order, since a group must exist before it is seated.
+/// Creates the groups in order, because a group must exist before it can hold a seat.
 async fn found(visit: &Visit, all: &[&Founding]) -> Result<(), Refusal> {
     for one in all {
         visit.site.intake.found(one).await?;
@@ -139,7 +141,8 @@ async fn found(visit: &Visit, all: &[&Founding]) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// A group of this site, or a new one: either way the visitor comes back with its address, or the token of its plan, behind `back`.
+/// Lets the visitor choose an existing group or plan a new one. Both lead to `back`, with the address or the plan's
+/// token appended.
 fn choose_or_found(page: &mut Page<'_>, preset: &str, back: &str) {
     let visit = page.visit;
     let found = visit.link(

@@ -1,4 +1,4 @@
-//! The groups that a wizard brings together.
+//! The partner groups that a wizard combines.
 
 use std::sync::Arc;
 
@@ -13,13 +13,13 @@ use crate::visit::Visit;
 
 pub(super) const DAY: u64 = Seconds::days(1).0;
 
-/// A group that exists, or is founded together with others.
+/// An existing group, or one that will be created with the others.
 pub(super) struct Partner<'v> {
-    /// Its address, or the token of its plan.
+    /// The group's address, or the token of its plan.
     pub(super) key: &'v str,
     pub(super) address: String,
     pub(super) name: String,
-    /// In whole days, as people agree on it.
+    /// Rounded up to whole days.
     pub(super) lead_time: Seconds,
     pub(super) planned: Option<Arc<Founding>>,
 }
@@ -60,10 +60,10 @@ impl<'v> Partner<'v> {
     }
 }
 
-/// Keeps a new partner for the whole plan, and founds nothing.
+/// Saves a new partner for the final plan. Nothing is created yet.
 pub(super) async fn add(visit: &Visit, wallet: &str, group: InstantiateMsg) -> Reply {
     let new = super::founding(visit, wallet, group).await?;
-    // the salt spells out the whole group
+    // The salt contains the whole group as JSON, so it approximates the size.
     let bytes = 2 * new.salt.len();
     let key = visit
         .site

@@ -1,4 +1,5 @@
-//! A partnership of two houses, as a checklist. What is ticked is read from the groups: it keeps nothing of its own.
+//! The checklist for a partnership between a team and its stakeholders. It has no state: progress is read from the two
+//! groups.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::Procedure;
@@ -47,7 +48,7 @@ pub(crate) async fn partnership(visit: &Visit) -> Reply {
     page.done()
 }
 
-/// Asks for the side that is missing.
+/// Asks for whichever side hasn't been chosen yet.
 fn choose(page: &mut Page<'_>, house: Option<&Partner<'_>>) {
     let (key, preset, back) = match house {
         None => (
@@ -68,7 +69,7 @@ fn choose(page: &mut Page<'_>, house: Option<&Partner<'_>>) {
     }
 }
 
-/// One plan for both sides, of which one at least is new.
+/// Shows one plan for both sides, at least one of which is new.
 async fn plan(visit: &Visit, house: &Partner<'_>, cell: &Partner<'_>) -> Reply {
     let mut page = Page::named(visit, "plan");
     if super::founder(&mut page)?.is_none() {
@@ -91,7 +92,7 @@ async fn plan(visit: &Visit, house: &Partner<'_>, cell: &Partner<'_>) -> Reply {
     super::whole_plan(page, &new, next, None).await
 }
 
-/// The steps behind the first.
+/// Shows the remaining steps once both groups exist.
 fn checklist(page: &mut Page<'_>, house: &Group, cell: &Group) {
     let visit = page.visit;
     let is_guarded = link(page, house, cell);
@@ -110,7 +111,7 @@ fn checklist(page: &mut Page<'_>, house: &Group, cell: &Group) {
                 .any(|one| one.kind == kind),
         );
         step(page, &key, is_done);
-        // before the link nobody would ask the stakeholders
+        // Until the groups are linked, the stakeholders wouldn't be asked to review the team's document.
         if !is_done && (is_guarded || kind != DocumentKind::CellState) {
             let title = visit.words.term("title", &key);
             let adopts =
@@ -145,7 +146,8 @@ fn step(page: &mut Page<'_>, name: &str, is_done: bool) {
     page.say(&format!("about-partnership-{name}"));
 }
 
-/// Both decide on their link; then the team's charter names its house. Says whether it does.
+/// Shows the step in which both groups approve the link, and the team adds the house to its charter. Returns whether it
+/// is complete.
 fn link(page: &mut Page<'_>, house: &Group, cell: &Group) -> bool {
     let visit = page.visit;
     let is_guarded = cell
@@ -200,7 +202,7 @@ fn link(page: &mut Page<'_>, house: &Group, cell: &Group) -> bool {
     is_guarded
 }
 
-/// Enough for a veto and for a ratification, and a week at least.
+/// Returns a response time that is long enough for a veto and for a ratification, and at least a week.
 fn response_days(house: &Group) -> u64 {
     let charter = &house.state.about.charter.charter;
     let veto = charter.procedure_for(

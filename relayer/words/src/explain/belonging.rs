@@ -1,4 +1,4 @@
-//! Who belongs, what a seat weighs, and the roles.
+//! Explains membership, voting weights and roles.
 
 use folkmoot_api::charter::{Allowance, Basis, Filling, Role, Weighting};
 use folkmoot_rules::Seconds;
@@ -61,7 +61,7 @@ impl Words {
             .collect()
     }
 
-    /// What a role is for, how one comes to it, and what it may do.
+    /// Explains a role's duties, how it is filled, and its allowance.
     pub fn role(&self, role: &Role) -> Vec<String> {
         let Role {
             name,

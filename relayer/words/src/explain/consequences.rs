@@ -1,4 +1,4 @@
-//! What follows from a charter and doesn't stand in it in so many words.
+//! Explains the consequences that a charter implies but doesn't state.
 
 use folkmoot_api::action::ActionKind;
 use folkmoot_api::charter::{Basis, CharterSpec, Covers, Procedure};
@@ -55,7 +55,7 @@ impl Words {
         }
     }
 
-    /// What one seat, silence, abstaining and a tie do.
+    /// Explains the effects of a single objection, silence, abstentions and ties.
     fn ballots(&self, charter: &CharterSpec) -> Vec<String> {
         let rules = || {
             charter
@@ -93,7 +93,7 @@ impl Words {
         ])
     }
 
-    /// What a large seat can do alone.
+    /// Explains what a seat with a large weight can decide alone.
     fn large_seats(&self, charter: &CharterSpec) -> String {
         let by_weight = |procedure: &&Procedure| matches!(procedure.round().map(|round| round.rule), Some(Rule::Threshold(rule)) if rule.count == Count::Weight);
         let names = charter

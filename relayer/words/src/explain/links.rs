@@ -1,4 +1,4 @@
-//! Groups above, houses, whom the group trusts and admits, and how it ends.
+//! Explains joint decisions, houses, trusted accounts, admission and dissolution.
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::charter::{Admission, Procedure, Refer, RequiredDocument, UpstreamPolicy};
@@ -21,7 +21,7 @@ impl Words {
         lines
     }
 
-    /// How an outcome becomes the group's vote above.
+    /// Explains how the members' result becomes the group's vote in a joint group.
     pub fn translation(&self, rule: &Rule, translation: &Translation) -> [String; 3] {
         let keys = match translation {
             Translation::Split {} => ["split-as-voted", "split-too-few", "split-not-in-consent"],
@@ -46,7 +46,7 @@ impl Words {
         keys.map(|key| say!(self, key))
     }
 
-    /// A stage in which a house reviews a decision.
+    /// Explains a stage in which a house reviews a decision.
     pub fn refer(
         &self,
         Refer {

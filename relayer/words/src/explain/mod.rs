@@ -1,6 +1,7 @@
-//! A whole charter in words that a member can check without knowing anything about contracts.
+//! Explains a whole charter in plain language, for members who know nothing about contracts.
 //!
-//! Each type of the charter is taken apart field by field, so that nothing can be added to it without being explained.
+//! Each of the charter's types is destructured exhaustively, so adding a field without explaining it is a compile
+//! error.
 
 mod belonging;
 mod consequences;
@@ -15,26 +16,26 @@ use serde::Serialize;
 
 use crate::{Words, say};
 
-/// A part of an explanation.
+/// One section of a charter's explanation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Section {
-    /// What it is about.
+    /// The section's heading.
     pub title: String,
-    /// Sentences, each for itself.
+    /// The sentences, each of which can be read on its own.
     pub lines: Vec<String>,
 }
 
-/// Who sits in the group, where that is known: then rules are told in figures as well.
+/// A group's current electorate, which lets an explanation give concrete numbers of votes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Seated {
-    /// All seats that vote.
+    /// All voting seats.
     pub all: Electorate,
-    /// The group seats among them.
+    /// The voting seats that groups hold.
     pub groups: Electorate,
 }
 
 impl Words {
-    /// What the charter says and what follows from it.
+    /// Explains a charter and its consequences.
     pub fn explain(&self, charter: &CharterSpec, seated: Option<Seated>) -> Vec<Section> {
         let CharterSpec {
             weighting,
@@ -121,7 +122,7 @@ impl Words {
         lines
     }
 
-    /// Those of some messages that hold.
+    /// Returns the messages whose condition is true.
     fn where_so<const N: usize>(&self, keys: [(&str, bool); N]) -> Vec<String> {
         keys.into_iter()
             .filter(|(_, holds)| *holds)

@@ -1,4 +1,4 @@
-//! A procedure: what it decides, who, how, and how long it takes.
+//! Explains a procedure: what it decides, who votes, under which rule, and how long it takes.
 
 use folkmoot_api::action::ActionKind;
 use folkmoot_api::charter::{Covers, ElectorateKind, Procedure, Proposers, Round, Stage};
@@ -12,7 +12,7 @@ use super::{Seated, Section};
 use crate::{Words, say};
 
 impl Words {
-    /// One procedure of a charter, by its number from 1.
+    /// Explains one procedure of a charter. `number` is its position, starting at 1.
     pub fn procedure(
         &self,
         number: usize,
@@ -96,7 +96,7 @@ impl Words {
         }
     }
 
-    /// A deciding round: its rule, its time, and what follows if somebody is in the way.
+    /// Explains a voting round: its rule, its period, and what happens after an objection.
     pub(super) fn round(&self, round: &Round, seats: Option<Electorate>) -> Vec<String> {
         let Round {
             rule,
@@ -184,7 +184,7 @@ impl Words {
         lines
     }
 
-    /// How many seats have to say yes; nothing where seats weigh differently, or nobody sits in the group.
+    /// Says how many seats must vote yes. Returns `None` if the weights differ or the electorate is empty.
     pub(super) fn figures(&self, rule: &Rule, seats: &Electorate) -> Option<String> {
         if u64::from(seats.seats) != seats.weight || seats.seats == 0 {
             return None;
@@ -201,7 +201,7 @@ impl Words {
     }
 }
 
-/// Whether a procedure that covers this may decide an action of the kind.
+/// Whether a procedure with this scope may decide an action of this kind.
 pub(super) fn may_cover(covers: &Covers, kind: ActionKind) -> bool {
     match covers {
         Covers::Everything {} => true,
@@ -210,9 +210,9 @@ pub(super) fn may_cover(covers: &Covers, kind: ActionKind) -> bool {
     }
 }
 
-/// The fewest yes that pass, where all others say no or nobody else votes: found by counting with the rule itself.
+/// Finds the fewest yes votes that pass, by running the rule itself. The other seats either vote no or don't vote.
 fn fewest(rule: &Rule, seats: &Electorate, others_say_no: bool) -> Option<u32> {
-    // whoever proposed it says yes first
+    // The proposer votes yes first.
     let mut tally = Tally {
         proposer_yes: true,
         ..Tally::default()

@@ -1,4 +1,4 @@
-//! What a member reads: one file a preset, and charters in which everything is different.
+//! Snapshots of the explanation of each preset, and tests with unusual charters.
 
 use cosmwasm_std::{Coin, HexBinary, coins};
 use folkmoot_api::action::ActionKind;
@@ -12,7 +12,7 @@ use folkmoot_rules::{
 
 use super::*;
 
-/// In English; every other language has as many sentences, none of them the same.
+/// Returns the English explanation, after checking that the Spanish one translates every sentence.
 fn explain(charter: &CharterSpec, seated: Option<Seated>) -> Vec<Section> {
     let [english, spanish] = crate::Language::ALL.map(|language| {
         Words {
@@ -111,7 +111,7 @@ fn a_charter_in_which_everything_is_different() {
     insta::assert_snapshot!(text(&explain(&charter, Some(seated(54, 2)))));
 }
 
-/// Whom a group escalates to is no house that guards its charter.
+/// A group that only receives escalations isn't described as a house that guards the charter.
 #[test]
 fn what_stays_blocked_is_another_groups_to_decide() {
     let mut charter = CharterSpec::simple(Rule::consensus(), Seconds::days(7));
@@ -191,7 +191,7 @@ fn times_are_said_as_people_say_them() {
     }
 }
 
-/// Who chooses to weigh by contribution reads when a pledge counts.
+/// A charter that weighs by contribution explains when a pledge counts.
 #[test]
 fn when_a_pledge_counts_is_explained() {
     let mut charter = CharterSpec::simple(Rule::majority(), Seconds::days(7));
@@ -202,7 +202,7 @@ fn when_a_pledge_counts_is_explained() {
     assert!(text(&explain(&charter, None)).contains(said));
 }
 
-/// Said where it is allowed and nowhere else, and what consent has to do with it.
+/// Delegation is mentioned only if it is allowed, along with its effect on consent.
 #[test]
 fn delegates_are_explained_where_there_are_any() {
     let told = |delegation| {

@@ -7,7 +7,8 @@ use folkmoot_api::msg::{Cast, PendingChange, Recovery, RecoveryPlan, RecoverySta
 use folkmoot_api::wallet::Holder;
 use folkmoot_rules::{BallotOptions, Choice, SeatId, Shares, UpstreamBallot};
 
-use crate::{Words, say};
+use crate::say;
+use crate::words::Words;
 
 impl Words {
     /// Describes an action in one sentence. Nested content, such as a charter, a list of seats or a proposal, is left

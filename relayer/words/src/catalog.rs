@@ -2,11 +2,8 @@
 
 use std::sync::LazyLock;
 
+use fluent_bundle::FluentResource;
 use fluent_bundle::concurrent::FluentBundle;
-use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
-use folkmoot_rules::ProposalId;
-
-use crate::Words;
 
 macro_rules! catalog {
     ($code:literal) => {
@@ -63,7 +60,7 @@ impl Language {
         }
     }
 
-    fn bundle(self) -> &'static FluentBundle<FluentResource> {
+    pub(crate) fn bundle(self) -> &'static FluentBundle<FluentResource> {
         static ENGLISH: LazyLock<FluentBundle<FluentResource>> =
             LazyLock::new(|| Language::English.load());
         static SPANISH: LazyLock<FluentBundle<FluentResource>> =
@@ -83,87 +80,6 @@ impl Language {
         bundle.set_use_isolating(false);
         bundle.add_resource_overriding(resource);
         bundle
-    }
-}
-
-/// A value that can be interpolated into a message. Numbers also select the plural form.
-pub trait Argument: Sync {
-    /// Converts the value for Fluent.
-    fn value(&self) -> FluentValue<'_>;
-}
-
-impl<T: Argument + ?Sized> Argument for &T {
-    fn value(&self) -> FluentValue<'_> {
-        T::value(self)
-    }
-}
-
-impl Argument for str {
-    fn value(&self) -> FluentValue<'_> {
-        self.into()
-    }
-}
-
-impl Argument for String {
-    fn value(&self) -> FluentValue<'_> {
-        self.as_str().into()
-    }
-}
-
-impl Argument for ProposalId {
-    fn value(&self) -> FluentValue<'_> {
-        self.0.value()
-    }
-}
-
-macro_rules! numbers {
-    ($($number:ty),*) => {
-        $(impl Argument for $number {
-            fn value(&self) -> FluentValue<'_> {
-                // Fluent's numbers are floats, so a large one is passed as a string to avoid rounding.
-                i32::try_from(*self).map_or_else(|_| self.to_string().into(), Into::into)
-            }
-        })*
-    };
-}
-
-numbers!(u32, u64, u128, usize);
-
-impl Words {
-    /// Whether the catalog has a message with this key.
-    pub fn knows(&self, key: &str) -> bool {
-        self.language.bundle().has_message(key)
-    }
-
-    /// Formats a message. Prefer the [`say!`](crate::say) macro. An unknown key is returned unchanged, or panics in a
-    /// debug build.
-    pub fn message(
-        &self,
-        key: &impl AsRef<str>,
-        arguments: &[(&'static str, &dyn Argument)],
-    ) -> String {
-        let (key, bundle) = (key.as_ref(), self.language.bundle());
-        let arguments: FluentArgs<'_> = arguments
-            .iter()
-            .map(|(name, argument)| (*name, argument.value()))
-            .collect();
-        let mut faults = Vec::new();
-        let pattern = bundle.get_message(key).and_then(|message| message.value());
-        let said = pattern.map(|pattern| {
-            bundle
-                .format_pattern(pattern, Some(&arguments), &mut faults)
-                .into_owned()
-        });
-        debug_assert!(
-            said.is_some() && faults.is_empty(),
-            "message {key}: {faults:?}"
-        );
-        said.unwrap_or_else(|| key.to_owned())
-    }
-
-    /// Returns the message `{topic}-{word}` for one of the contract's terms, such as `status-no_quorum`.
-    pub fn term(&self, topic: &str, word: &str) -> String {
-        self.message(&format!("{topic}-{word}"), &[])
     }
 }
 

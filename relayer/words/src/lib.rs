@@ -3,30 +3,33 @@
 //! All sentences are in the [Fluent](https://projectfluent.org) catalogs under `locales/`.
 
 mod action;
+mod argument;
 mod catalog;
-mod change;
+mod denomination;
+mod diff;
+mod error_text;
 mod explain;
-mod figure;
 mod heir;
 mod member_list;
 mod money;
-mod needs;
-mod reason;
+mod number;
+mod requirements;
 mod rule;
-mod sheet;
+mod spreadsheet;
+mod time;
+mod words;
 
-use std::sync::Arc;
-
-use folkmoot_rules::{SeatId, visible};
 pub use jiff::tz::TimeZone;
 
-pub use catalog::{Argument, Language};
-pub use change::{Change, changes};
+pub use argument::Argument;
+pub use catalog::Language;
+pub use denomination::{Denomination, DenominationError};
+pub use diff::{Change, changes};
 pub use explain::{Seated, Section};
 pub use heir::{is_nobody, nobody};
-pub use money::{Denomination, DenominationError};
-pub use needs::Test;
-pub use sheet::{csv, csv_with_columns, read_csv, spreadsheet_time};
+pub use requirements::Test;
+pub use spreadsheet::{csv, csv_with_columns, read_csv, spreadsheet_time};
+pub use words::{Names, Words};
 
 /// Formats a message from the catalogs: `say!(words, "seat", seat = 3)`.
 #[macro_export]
@@ -34,122 +37,4 @@ macro_rules! say {
     ($words:expr, $key:expr $(, $name:ident = $value:expr)* $(,)?) => {
         $words.message(&$key, &[$((stringify!($name), &$value as &dyn $crate::Argument)),*])
     };
-}
-
-/// Looks up display names for seats and addresses.
-pub trait Names: Send + Sync {
-    /// Returns the name of a seat in a group.
-    fn of_seat(&self, group: &str, seat: SeatId) -> Option<&str>;
-
-    /// Returns the name of another group, or the name that `group` has for a wallet.
-    fn of_address(&self, group: &str, address: &str) -> Option<&str>;
-}
-
-/// Formats text for one reader. The default uses English and UTC, and shows seat numbers and addresses without names.
-#[derive(Clone)]
-pub struct Words {
-    /// The reader's language.
-    pub language: Language,
-    /// The reader's time zone.
-    pub zone: TimeZone,
-    /// Display names and decimals for denominations.
-    pub denominations: Arc<[Denomination]>,
-    /// The source of names for seats and addresses.
-    pub names: Option<Arc<dyn Names>>,
-    /// The address of the group that seat numbers refer to.
-    pub group: String,
-    /// Whether to wrap right-to-left text in Unicode isolates, so that a browser doesn't reorder the numbers next to
-    /// it.
-    pub isolates: bool,
-}
-
-impl Default for Words {
-    fn default() -> Self {
-        Self {
-            language: Language::English,
-            zone: TimeZone::UTC,
-            denominations: Arc::default(),
-            names: None,
-            group: String::new(),
-            isolates: false,
-        }
-    }
-}
-
-impl Words {
-    /// Returns a copy that refers to the seats of another group.
-    #[must_use]
-    pub fn within(&self, group: &str) -> Self {
-        Self {
-            group: group.to_owned(),
-            ..self.clone()
-        }
-    }
-
-    /// Makes untrusted text safe to show on one line, with a visible mark for each invisible character.
-    pub fn foreign(&self, text: &str) -> String {
-        self.isolated(visible(text, false))
-    }
-
-    /// Like [`Words::foreign`], but keeps line breaks. Each further line starts with `|` to mark it as quoted.
-    pub fn aside(&self, text: &str) -> String {
-        let lines: Vec<String> = visible(text, true)
-            .split('\n')
-            .map(|line| self.isolated(line.to_owned()))
-            .collect();
-        lines.join("\n| ")
-    }
-
-    fn isolated(&self, text: String) -> String {
-        let runs_left = |sign| matches!(sign, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{feff}' | '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}');
-        match self.isolates && text.chars().any(runs_left) {
-            true => format!("\u{2068}{text}\u{2069}"),
-            false => text,
-        }
-    }
-
-    /// Formats a seat's number and name. The number is always shown, because names can look alike.
-    pub fn seat(&self, seat: SeatId) -> String {
-        match self
-            .names
-            .as_ref()
-            .and_then(|names| names.of_seat(&self.group, seat))
-        {
-            Some(name) => format!("{seat} ({})", self.foreign(name)),
-            None => seat.to_string(),
-        }
-    }
-
-    /// Formats an address after its name. The address is always shown, because anybody can choose any name.
-    pub fn address(&self, address: &str) -> String {
-        match self
-            .names
-            .as_ref()
-            .and_then(|names| names.of_address(&self.group, address))
-        {
-            Some(name) => format!("{} ({})", self.quoted(name), self.foreign(address)),
-            None => self.foreign(address),
-        }
-    }
-
-    /// Puts untrusted text in quotation marks.
-    pub fn quoted(&self, text: &str) -> String {
-        say!(self, "quoted", text = self.foreign(text))
-    }
-
-    /// Joins items as `a, b and c`. An empty list gives `nothing`.
-    pub fn list(&self, all: impl IntoIterator<Item = String>) -> String {
-        match all.into_iter().collect::<Vec<_>>().as_slice() {
-            [] => say!(self, "nothing"),
-            [one] => one.clone(),
-            [first @ .., last] => say!(self, "and", first = first.join(", "), last = last),
-        }
-    }
-
-    /// Joins items as `a or b or c`.
-    pub fn either(&self, all: impl IntoIterator<Item = String>) -> String {
-        all.into_iter()
-            .reduce(|first, last| say!(self, "or", first = first, last = last))
-            .unwrap_or_default()
-    }
 }

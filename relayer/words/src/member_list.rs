@@ -3,7 +3,8 @@
 use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT};
 use folkmoot_input::members::{Column, Fault, Notice, Problem};
 
-use crate::{Words, say};
+use crate::say;
+use crate::words::Words;
 
 /// How many rows or columns one message names. A mistake in every row of a long list must not flood the screen.
 const MAX_NAMED: usize = 20;

@@ -1,51 +1,11 @@
 //! Formats and parses amounts of money.
 
-use std::str::FromStr;
-
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_input::{AmountError, AmountFormat};
 
-use crate::{Words, say};
-
-/// A 128-bit amount has no more full digits than this.
-const MAX_DECIMALS: usize = 38;
-
-/// A denomination's decimals and display name, parsed from text such as `uatom:6:ATOM`.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Denomination {
-    denom: String,
-    decimals: usize,
-    name: String,
-}
-
-/// The text isn't a valid [`Denomination`]. The message describes the expected format.
-#[derive(Debug, thiserror::Error)]
-#[error("a denomination, its decimals up to {MAX_DECIMALS} and its name, such as uatom:6:ATOM")]
-pub struct DenominationError;
-
-impl FromStr for Denomination {
-    type Err = DenominationError;
-
-    fn from_str(text: &str) -> Result<Self, DenominationError> {
-        let parts: Vec<&str> = text
-            .rsplitn(3, ':')
-            .filter(|part| !part.is_empty())
-            .collect();
-        let [name, decimals, denom] = parts[..] else {
-            return Err(DenominationError);
-        };
-        let decimals = decimals
-            .parse()
-            .ok()
-            .filter(|decimals| *decimals <= MAX_DECIMALS)
-            .ok_or(DenominationError)?;
-        Ok(Self {
-            denom: denom.to_owned(),
-            decimals,
-            name: name.to_owned(),
-        })
-    }
-}
+use crate::denomination::Denomination;
+use crate::say;
+use crate::words::Words;
 
 impl Words {
     fn known(&self, denom: &str) -> Option<&Denomination> {
@@ -111,7 +71,7 @@ impl Words {
         let decimals = self.decimals(denom);
         match AmountFormat::new(name, decimals, self.decimal_mark()).read(text) {
             Ok(units) => Ok(Coin::new(units, denom)),
-            Err(error) => Err(self.amount_fault(&error, decimals)),
+            Err(error) => Err(self.amount_error(&error, decimals)),
         }
     }
 
@@ -121,7 +81,7 @@ impl Words {
     /// A sentence that tells the reader how to write the amount.
     pub fn parse_money(&self, text: &str, currency: &str, decimals: usize) -> Result<i64, String> {
         let read = AmountFormat::new(currency, decimals, self.decimal_mark()).read_signed(text);
-        read.map_err(|error| self.amount_fault(&error, decimals))
+        read.map_err(|error| self.amount_error(&error, decimals))
     }
 
     /// Returns `.` in English and `,` in Spanish.
@@ -130,7 +90,7 @@ impl Words {
         mark.chars().next().unwrap_or('.')
     }
 
-    fn amount_fault(&self, error: &AmountError, decimals: usize) -> String {
+    fn amount_error(&self, error: &AmountError, decimals: usize) -> String {
         match error {
             AmountError::Ambiguous {
                 thousands,

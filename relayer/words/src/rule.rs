@@ -2,7 +2,8 @@
 
 use folkmoot_rules::{Base, Consent, Count, Ratio, Rule, Silence, Threshold};
 
-use crate::{Words, say};
+use crate::say;
+use crate::words::Words;
 
 impl Words {
     /// Describes what it takes to pass under a rule. The English text matches [`Rule::describe`].

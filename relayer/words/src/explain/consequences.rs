@@ -5,7 +5,8 @@ use folkmoot_api::charter::{Basis, CharterSpec, Covers, Procedure};
 use folkmoot_rules::{Base, Consent, Count, Ratio, Rule, Silence, Threshold};
 
 use super::procedure::may_cover;
-use crate::{Words, say};
+use crate::say;
+use crate::words::Words;
 
 impl Words {
     pub(super) fn consequences(&self, charter: &CharterSpec) -> Vec<String> {
@@ -76,7 +77,7 @@ impl Words {
             charter.weighting.basis == Basis::Equal || rule.count != Count::Weight
         };
         let needs_both = |rule| matches!(rule, Rule::Threshold(rule) if above_half(rule) && of_all(rule) && by_heads(rule));
-        self.where_so([
+        self.messages_if([
             ("follows-both", rules().all(needs_both)),
             (
                 "follows-one-stops",

@@ -6,7 +6,8 @@ use folkmoot_rules::{QuorumMissed, ReviewMode, Rule, ThresholdMissed, Translatio
 
 use super::Seated;
 use crate::heir::is_nobody;
-use crate::{Words, say};
+use crate::say;
+use crate::words::Words;
 
 impl Words {
     pub(super) fn upstream(
@@ -74,7 +75,7 @@ impl Words {
             .iter()
             .flat_map(Procedure::refers)
             .any(|refer| refer.mode != ReviewMode::Escalate);
-        let mut lines = self.where_so([
+        let mut lines = self.messages_if([
             ("houses-guard", is_reviewed),
             ("houses-only-stop", is_reviewed),
         ]);

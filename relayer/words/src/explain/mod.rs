@@ -3,9 +3,9 @@
 //! Each of the charter's types is destructured exhaustively, so adding a field without explaining it is a compile
 //! error.
 
-mod belonging;
 mod consequences;
 mod links;
+mod membership;
 mod procedure;
 #[cfg(test)]
 mod tests;
@@ -14,7 +14,8 @@ use folkmoot_api::charter::{CharterSpec, Delegating};
 use folkmoot_rules::Electorate;
 use serde::Serialize;
 
-use crate::{Words, say};
+use crate::say;
+use crate::words::Words;
 
 /// One section of a charter's explanation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -108,7 +109,7 @@ impl Words {
 
     fn deciding(&self, procedures: usize, delegation: Delegating) -> Vec<String> {
         let mut lines = vec![say!(self, "deciding-procedures", count = procedures)];
-        lines.extend(self.where_so([
+        lines.extend(self.messages_if([
             ("deciding-one-by-one", procedures > 1),
             ("deciding-keeps-rules", true),
             ("delegating", delegation != Delegating::Nowhere),
@@ -123,7 +124,7 @@ impl Words {
     }
 
     /// Returns the messages whose condition is true.
-    fn where_so<const N: usize>(&self, keys: [(&str, bool); N]) -> Vec<String> {
+    fn messages_if<const N: usize>(&self, keys: [(&str, bool); N]) -> Vec<String> {
         keys.into_iter()
             .filter(|(_, holds)| *holds)
             .map(|(key, _)| say!(self, key))

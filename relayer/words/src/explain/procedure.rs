@@ -9,7 +9,8 @@ use folkmoot_rules::{
 };
 
 use super::{Seated, Section};
-use crate::{Words, say};
+use crate::say;
+use crate::words::Words;
 
 impl Words {
     /// Explains one procedure of a charter. `number` is its position, starting at 1.
@@ -27,7 +28,7 @@ impl Words {
             proposers,
         } = procedure;
         let mut lines =
-            self.where_so([("covers-together", matches!(covers, Covers::SpendsAbove(_)))]);
+            self.messages_if([("covers-together", matches!(covers, Covers::SpendsAbove(_)))]);
         lines.push(self.proposers(proposers, covers));
         let (who, seats) = match electorate {
             ElectorateKind::CoreSeats => (
@@ -113,7 +114,7 @@ impl Words {
         };
         let options = rule.ballot_options();
         let mut lines = vec![self.rule(rule)];
-        lines.extend(self.where_so([
+        lines.extend(self.messages_if([
             ("round-consensus", options == BallotOptions::Consensus),
             ("round-circle", options == BallotOptions::Circle),
         ]));

@@ -5,7 +5,8 @@ use folkmoot_rules::{
     UNITS_PER_WEIGHT, early_outcome, outcome,
 };
 
-use crate::{Words, say};
+use crate::say;
+use crate::words::Words;
 
 /// One requirement of a voting rule. A proposal passes if and only if it meets all of them.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -6,10 +6,10 @@ use folkmoot_api::action::Action;
 use folkmoot_api::charter::CharterSpec;
 use similar::{Algorithm, ChangeTag, capture_diff_slices_deadline};
 
-use crate::Words;
+use crate::words::Words;
 
 /// After this time, the algorithm settles for a diff that may not be minimal.
-const PATIENCE: Duration = Duration::from_millis(200);
+const DIFF_TIMEOUT: Duration = Duration::from_millis(200);
 
 /// One line of a diff.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -24,8 +24,12 @@ pub enum Change {
 
 /// Returns the items that differ, each with `true` if it was added and `false` if it was removed.
 fn differing<T: Ord + std::hash::Hash + Clone>(old: &[T], new: &[T]) -> Vec<(bool, T)> {
-    let steps =
-        capture_diff_slices_deadline(Algorithm::Myers, old, new, Some(Instant::now() + PATIENCE));
+    let steps = capture_diff_slices_deadline(
+        Algorithm::Myers,
+        old,
+        new,
+        Some(Instant::now() + DIFF_TIMEOUT),
+    );
     let all = steps
         .iter()
         .flat_map(|step| step.iter_changes(old, new))

@@ -6,8 +6,9 @@
 use std::cmp::Reverse;
 use std::sync::LazyLock;
 
-use crate::catalog::Argument;
-use crate::{Language, Words};
+use crate::Language;
+use crate::argument::Argument;
+use crate::words::Words;
 
 /// How deeply errors may be nested within errors.
 const MAX_DEPTH: usize = 5;
@@ -61,9 +62,9 @@ impl Template {
         };
         let (mut values, mut rest) = (Vec::new(), text.strip_prefix(first)?.strip_suffix(last)?);
         for words in between {
-            let (value, behind) = rest.split_once(words)?;
+            let (value, after) = rest.split_once(words)?;
             values.push(value);
-            rest = behind;
+            rest = after;
         }
         values.push(rest);
         Some(values)
@@ -137,9 +138,9 @@ fn unwrapped(text: &str) -> String {
         text = text.replace(wrapping, "");
     }
     if let Some((before, index)) = text.split_once("message index: ")
-        && let Some((_, behind)) = index.split_once(": ")
+        && let Some((_, after)) = index.split_once(": ")
     {
-        text = [before, behind].concat();
+        text = [before, after].concat();
     }
     // Drop the gas figure of a simulation, and the uninformative error code after it.
     text.truncate(text.rfind(" with gas used: '").unwrap_or(text.len()));
@@ -160,20 +161,20 @@ fn dated(text: &str, date: impl Fn(u64) -> String) -> String {
     if !text.contains(MARK) {
         return text.to_owned();
     }
-    let (mut told, mut rest) = (String::new(), text);
+    let (mut result, mut rest) = (String::new(), text);
     while let Some(start) = rest.find(|c: char| c.is_ascii_digit()) {
         let (before, from) = rest.split_at(start);
         let end = from
             .find(|c: char| !c.is_ascii_digit())
             .unwrap_or(from.len());
-        let (digits, behind) = from.split_at(end);
-        let is_time = behind.starts_with(MARK) || LEADS.iter().any(|lead| before.ends_with(lead));
+        let (digits, after) = from.split_at(end);
+        let is_time = after.starts_with(MARK) || LEADS.iter().any(|lead| before.ends_with(lead));
         let time = digits.parse().ok().filter(|_| is_time);
-        told.push_str(before);
-        told.push_str(&time.map_or_else(|| digits.to_owned(), &date));
-        rest = behind.strip_prefix(MARK).unwrap_or(behind);
+        result.push_str(before);
+        result.push_str(&time.map_or_else(|| digits.to_owned(), &date));
+        rest = after.strip_prefix(MARK).unwrap_or(after);
     }
-    told + rest
+    result + rest
 }
 
 #[cfg(test)]
@@ -284,7 +285,7 @@ mod tests {
 
     #[test]
     fn times_become_dates_and_other_numbers_stay() {
-        for (reason, told) in [
+        for (reason, result) in [
             (
                 "proposal 3 rests until 9 (unix seconds), it is 7",
                 "proposal 3 rests until <9>, it is <7>",
@@ -299,7 +300,7 @@ mod tests {
             ),
             ("only blocks after 4", "only blocks after 4"),
         ] {
-            assert_eq!(dated(reason, |at| format!("<{at}>")), told);
+            assert_eq!(dated(reason, |at| format!("<{at}>")), result);
         }
     }
 }

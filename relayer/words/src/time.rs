@@ -1,10 +1,11 @@
 //! Formats and parses dates, times and durations in the reader's time zone.
 
-use folkmoot_rules::{Seconds, UNITS_PER_WEIGHT};
+use folkmoot_rules::Seconds;
 use jiff::Timestamp;
 use jiff::civil::{Date, DateTime};
 
-use crate::{Words, say};
+use crate::say;
+use crate::words::Words;
 
 const UNITS: [(&str, u64); 4] = [
     ("days", 86_400),
@@ -14,43 +15,6 @@ const UNITS: [(&str, u64); 4] = [
 ];
 
 impl Words {
-    /// Formats a share as a percentage. If it isn't exact, it is truncated to two decimals and followed by an ellipsis.
-    pub fn percent(&self, part: u128, whole: u128) -> String {
-        let Some(scaled) = part.checked_mul(10_000).filter(|_| whole > 0) else {
-            return "– %".to_owned();
-        };
-        let hundredths = (scaled / whole).to_string();
-        match scaled % whole {
-            0 => format!("{} %", self.decimal(&hundredths, 2, 0)),
-            _ => format!("{}… %", self.decimal(&hundredths, 2, 2)),
-        }
-    }
-
-    /// Formats tally units as a weight, with as many decimals as it needs.
-    pub fn weight(&self, units: u128) -> String {
-        self.decimal(&units.to_string(), UNITS_PER_WEIGHT.ilog10() as usize, 0)
-    }
-
-    /// Inserts a decimal mark before the last `decimals` digits. Trailing zeros are dropped, but `least` decimals are
-    /// kept.
-    pub(crate) fn decimal(&self, digits: &str, decimals: usize, least: usize) -> String {
-        let digits = format!("{digits:0>width$}", width = decimals + 1);
-        let (whole, fraction) = digits.split_at(digits.len() - decimals);
-        match fraction
-            .trim_end_matches('0')
-            .len()
-            .max(least.min(decimals))
-        {
-            0 => whole.to_owned(),
-            shown => say!(
-                self,
-                "decimal",
-                whole = whole,
-                fraction = &fraction[..shown]
-            ),
-        }
-    }
-
     /// Formats a duration, such as `7 days` or `1 day 12 hours`.
     pub fn time(&self, length: Seconds) -> String {
         self.units(length.0, UNITS.len())

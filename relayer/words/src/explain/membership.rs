@@ -3,7 +3,8 @@
 use folkmoot_api::charter::{Allowance, Basis, Filling, Role, Weighting};
 use folkmoot_rules::Seconds;
 
-use crate::{Words, say};
+use crate::say;
+use crate::words::Words;
 
 impl Words {
     pub(super) fn belonging(
@@ -53,7 +54,7 @@ impl Words {
 
     pub(super) fn roles(&self, roles: &[Role], core_limit: Option<u32>) -> Vec<String> {
         let limit = core_limit.map(|limit| say!(self, "core-limit", limit = limit));
-        let end = self.where_so([("role-ends", !roles.is_empty())]);
+        let end = self.messages_if([("role-ends", !roles.is_empty())]);
         limit
             .into_iter()
             .chain(roles.iter().flat_map(|role| self.role(role)))

@@ -1,0 +1,168 @@
+//! The formatter for one reader, with its basic operations: messages, names, quotations and lists.
+
+use std::sync::Arc;
+
+use fluent_bundle::FluentArgs;
+use folkmoot_rules::{SeatId, visible};
+use jiff::tz::TimeZone;
+
+use crate::argument::Argument;
+use crate::catalog::Language;
+use crate::denomination::Denomination;
+use crate::say;
+
+/// Looks up display names for seats and addresses.
+pub trait Names: Send + Sync {
+    /// Returns the name of a seat in a group.
+    fn of_seat(&self, group: &str, seat: SeatId) -> Option<&str>;
+
+    /// Returns the name of another group, or the name that `group` has for a wallet.
+    fn of_address(&self, group: &str, address: &str) -> Option<&str>;
+}
+
+/// Formats text for one reader. The default uses English and UTC, and shows seat numbers and addresses without names.
+#[derive(Clone)]
+pub struct Words {
+    /// The reader's language.
+    pub language: Language,
+    /// The reader's time zone.
+    pub zone: TimeZone,
+    /// Display names and decimals for denominations.
+    pub denominations: Arc<[Denomination]>,
+    /// The source of names for seats and addresses.
+    pub names: Option<Arc<dyn Names>>,
+    /// The address of the group that seat numbers refer to.
+    pub group: String,
+    /// Whether to wrap right-to-left text in Unicode isolates, so that a browser doesn't reorder the numbers next to
+    /// it.
+    pub isolates: bool,
+}
+
+impl Default for Words {
+    fn default() -> Self {
+        Self {
+            language: Language::English,
+            zone: TimeZone::UTC,
+            denominations: Arc::default(),
+            names: None,
+            group: String::new(),
+            isolates: false,
+        }
+    }
+}
+
+impl Words {
+    /// Returns a copy that refers to the seats of another group.
+    #[must_use]
+    pub fn within(&self, group: &str) -> Self {
+        Self {
+            group: group.to_owned(),
+            ..self.clone()
+        }
+    }
+
+    /// Makes untrusted text safe to show on one line, with a visible mark for each invisible character.
+    pub fn foreign(&self, text: &str) -> String {
+        self.isolated(visible(text, false))
+    }
+
+    /// Like [`Words::foreign`], but keeps line breaks. Each further line starts with `|` to mark it as quoted.
+    pub fn aside(&self, text: &str) -> String {
+        let lines: Vec<String> = visible(text, true)
+            .split('\n')
+            .map(|line| self.isolated(line.to_owned()))
+            .collect();
+        lines.join("\n| ")
+    }
+
+    fn isolated(&self, text: String) -> String {
+        let runs_left = |character| matches!(character, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{feff}' | '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}');
+        match self.isolates && text.chars().any(runs_left) {
+            true => format!("\u{2068}{text}\u{2069}"),
+            false => text,
+        }
+    }
+
+    /// Formats a seat's number and name. The number is always shown, because names can look alike.
+    pub fn seat(&self, seat: SeatId) -> String {
+        match self
+            .names
+            .as_ref()
+            .and_then(|names| names.of_seat(&self.group, seat))
+        {
+            Some(name) => format!("{seat} ({})", self.foreign(name)),
+            None => seat.to_string(),
+        }
+    }
+
+    /// Formats an address after its name. The address is always shown, because anybody can choose any name.
+    pub fn address(&self, address: &str) -> String {
+        match self
+            .names
+            .as_ref()
+            .and_then(|names| names.of_address(&self.group, address))
+        {
+            Some(name) => format!("{} ({})", self.quoted(name), self.foreign(address)),
+            None => self.foreign(address),
+        }
+    }
+
+    /// Puts untrusted text in quotation marks.
+    pub fn quoted(&self, text: &str) -> String {
+        say!(self, "quoted", text = self.foreign(text))
+    }
+
+    /// Joins items as `a, b and c`. An empty list gives `nothing`.
+    pub fn list(&self, all: impl IntoIterator<Item = String>) -> String {
+        match all.into_iter().collect::<Vec<_>>().as_slice() {
+            [] => say!(self, "nothing"),
+            [one] => one.clone(),
+            [first @ .., last] => say!(self, "and", first = first.join(", "), last = last),
+        }
+    }
+
+    /// Joins items as `a or b or c`.
+    pub fn either(&self, all: impl IntoIterator<Item = String>) -> String {
+        all.into_iter()
+            .reduce(|first, last| say!(self, "or", first = first, last = last))
+            .unwrap_or_default()
+    }
+}
+
+impl Words {
+    /// Whether the catalog has a message with this key.
+    pub fn knows(&self, key: &str) -> bool {
+        self.language.bundle().has_message(key)
+    }
+
+    /// Formats a message. Prefer the [`say!`](crate::say) macro. An unknown key is returned unchanged, or panics in a
+    /// debug build.
+    pub fn message(
+        &self,
+        key: &impl AsRef<str>,
+        arguments: &[(&'static str, &dyn Argument)],
+    ) -> String {
+        let (key, bundle) = (key.as_ref(), self.language.bundle());
+        let arguments: FluentArgs<'_> = arguments
+            .iter()
+            .map(|(name, argument)| (*name, argument.value()))
+            .collect();
+        let mut errors = Vec::new();
+        let pattern = bundle.get_message(key).and_then(|message| message.value());
+        let said = pattern.map(|pattern| {
+            bundle
+                .format_pattern(pattern, Some(&arguments), &mut errors)
+                .into_owned()
+        });
+        debug_assert!(
+            said.is_some() && errors.is_empty(),
+            "message {key}: {errors:?}"
+        );
+        said.unwrap_or_else(|| key.to_owned())
+    }
+
+    /// Returns the message `{topic}-{word}` for one of the contract's terms, such as `status-no_quorum`.
+    pub fn term(&self, topic: &str, word: &str) -> String {
+        self.message(&format!("{topic}-{word}"), &[])
+    }
+}

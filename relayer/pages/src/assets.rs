@@ -8,7 +8,7 @@ use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use sha2::{Digest, Sha256};
 
-use crate::respond::{gzip, takes_gzip};
+use crate::request::{accepts_gzip, gzip};
 
 const SCRIPT: &str = "text/javascript; charset=utf-8";
 
@@ -68,7 +68,7 @@ pub(crate) async fn serve(Path(name): Path<String>, headers: HeaderMap) -> Respo
         (header::VARY, "accept-encoding"),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
     ];
-    match takes_gzip(&headers) {
+    match accepts_gzip(&headers) {
         true => (
             head,
             [(header::CONTENT_ENCODING, "gzip")],

@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use axum::http::StatusCode;
 use cosmwasm_std::Coin;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::Signer;
 use folkmoot_founding::{CodeInfo, Founding};
 use folkmoot_rules::SeatId;
-use folkmoot_words::Words;
 use serde_json::Value;
+
+use crate::error::Refusal;
 
 /// A contract call that a member sends and pays for from their own account.
 #[derive(Debug, Clone, Copy)]
@@ -54,80 +54,5 @@ pub trait Intake: Send + Sync {
     /// The key of a group's account, for signing downloads. By default there is none, and downloads are unsigned.
     fn group_signer(&self, _group: &str) -> Option<Arc<dyn Signer>> {
         None
-    }
-}
-
-/// The reason why a request failed, with its HTTP status.
-#[derive(Debug, Clone)]
-pub struct Refusal {
-    pub(crate) status: StatusCode,
-    /// The problem type, as the REST API names it.
-    slug: String,
-    /// The specifics, such as amounts and limits, in English.
-    pub(crate) detail: String,
-}
-
-impl Refusal {
-    /// Converts a problem details object from the REST API.
-    pub fn of_problem(problem: &Value) -> Self {
-        let text = |key: &str| problem[key].as_str().unwrap_or_default();
-        let status = problem["status"]
-            .to_string()
-            .parse()
-            .unwrap_or(StatusCode::SERVICE_UNAVAILABLE);
-        Self::new(status, text("type").trim_start_matches("/problems/")).because(text("detail"))
-    }
-
-    pub(crate) fn new(status: StatusCode, slug: &str) -> Self {
-        Self {
-            status,
-            slug: slug.to_owned(),
-            detail: String::new(),
-        }
-    }
-
-    pub(crate) fn missing(slug: &str) -> Self {
-        Self::new(StatusCode::NOT_FOUND, slug)
-    }
-
-    pub(crate) fn forbidden(slug: &str) -> Self {
-        Self::new(StatusCode::FORBIDDEN, slug)
-    }
-
-    pub(crate) fn because(self, detail: impl ToString) -> Self {
-        Self {
-            detail: detail.to_string(),
-            ..self
-        }
-    }
-
-    /// Explains what happened and what to do about it, in the reader's language.
-    pub(crate) fn sentence(&self, words: &Words) -> String {
-        let slug = match self.slug.as_str() {
-            slug if words.knows(&format!("problem-{slug}")) => slug,
-            _ if self.status.is_server_error() => "try-later",
-            _ => "refused",
-        };
-        words.term("problem", slug)
-    }
-}
-
-impl From<folkmoot_commons::Refusal> for Refusal {
-    fn from(folkmoot_commons::Refusal { rule, detail }: folkmoot_commons::Refusal) -> Self {
-        let status = StatusCode::from_u16(rule.status()).unwrap_or(StatusCode::SERVICE_UNAVAILABLE);
-        Self::new(status, &format!("commons-{rule}")).because(detail)
-    }
-}
-
-impl From<Refusal> for folkmoot_commons::Refusal {
-    fn from(refusal: Refusal) -> Self {
-        let kind = refusal.slug.trim_start_matches("commons-").to_owned();
-        folkmoot_commons::wire::Problem {
-            kind,
-            title: String::new(),
-            status: refusal.status.as_u16(),
-            detail: refusal.detail,
-        }
-        .into()
     }
 }

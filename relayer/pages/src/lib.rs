@@ -4,35 +4,37 @@
 //! [`Intake`]. A page is a function from a request to blocks (`views/`). Blocks become HTML in one place (`ui/` and
 //! `templates/`), so text that members wrote is always escaped. Every page works without JavaScript.
 
-mod acts;
 mod assets;
+mod cache;
 mod commons;
+mod compat;
+mod database;
+mod discussion;
+mod error;
+mod forms;
 mod host;
 mod intake;
-mod locker;
+mod notifications;
 mod paths;
-mod queue;
-mod render;
-mod respond;
+mod request;
 mod restores;
-mod routes;
 mod setup;
 mod signing;
 mod site;
-mod talk;
-mod told;
+mod token;
 mod ui;
 mod views;
-mod visit;
 mod wizards;
 
+#[doc(hidden)]
+pub use compat::*;
+pub use database::DatabaseError;
+pub use discussion::files::Upload;
+pub use error::Refusal;
 pub use host::{Host, MailSettings};
-pub use intake::{Call, Intake, Refusal};
-pub use queue::{ClientQueues, ClientTurn, QueueFull};
+pub use intake::{Call, Intake};
+pub use notifications::{Mail, MailError};
+pub use request::{ClientAddr, ClientQueues, ClientTurn, QueueFull};
 pub use restores::record_restore;
-pub use site::{ChainEndpoints, Pages, Settings, Wish, Wishes};
-pub use talk::TalkError;
-pub use talk::files::Upload;
-pub use told::{Mail, MailError};
-pub use visit::Visitor;
+pub use site::{ChainEndpoints, Pages, PlaygroundCommand, PlaygroundCommands, Settings};
 pub use wizards::ANYBODY;

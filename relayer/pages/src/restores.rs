@@ -3,20 +3,13 @@
 use std::ops::Range;
 use std::path::Path;
 
-use folkmoot_rules::Seconds;
-use folkmoot_words::say;
-
-use crate::talk::{Talk, TalkError};
-use crate::visit::Visit;
-
-/// How long the notice appears after a restore.
-const SHOWN_FOR: Seconds = Seconds::days(28);
+use crate::database::{Database, DatabaseError};
 
 #[derive(sqlx::FromRow)]
 pub(crate) struct Restore {
-    backup_at: u64,
-    restored_at: u64,
-    has_chain: bool,
+    pub(crate) backup_at: u64,
+    pub(crate) restored_at: u64,
+    pub(crate) has_chain: bool,
 }
 
 /// Prepares a restored copy of the web app's database, before the web app opens it. `lost` runs from the backup to the
@@ -31,8 +24,8 @@ pub async fn record_restore(
     database: &Path,
     lost: Range<u64>,
     has_chain: bool,
-) -> Result<u64, TalkError> {
-    let Talk(db) = Talk::open(database).await?;
+) -> Result<u64, DatabaseError> {
+    let Database(db) = Database::open(database).await?;
     let recorded = async {
         sqlx::query("INSERT INTO restores (backup_at, restored_at, has_chain) VALUES (?, ?, ?)")
             .bind(lost.start.cast_signed())
@@ -44,32 +37,12 @@ pub async fn record_restore(
     }
     .await;
     db.close().await;
-    let revoked = recorded.map_err(TalkError::at(database))?;
+    let revoked = recorded.map_err(DatabaseError::at(database))?;
     Ok(revoked.rows_affected())
 }
 
 /// Returns all restores, newest first.
-pub(crate) async fn read(talk: &Talk) -> Result<Vec<Restore>, sqlx::Error> {
+pub(crate) async fn read(db: &Database) -> Result<Vec<Restore>, sqlx::Error> {
     let all = sqlx::query_as("SELECT * FROM restores ORDER BY restored_at DESC");
-    all.fetch_all(&talk.0).await
-}
-
-/// Returns a paragraph for each recent restore.
-pub(crate) fn notices(visit: &Visit) -> Vec<String> {
-    let (words, restores) = (&visit.words, visit.site.restores.iter());
-    let recent = restores.filter(|one| visit.clock().saturating_sub(one.restored_at) < SHOWN_FOR.0);
-    recent
-        .map(|one| {
-            say!(
-                words,
-                if one.has_chain {
-                    "restored-site"
-                } else {
-                    "restored-relayer"
-                },
-                backup = words.instant(one.backup_at),
-                restore = words.instant(one.restored_at)
-            )
-        })
-        .collect()
+    all.fetch_all(&db.0).await
 }

@@ -11,21 +11,22 @@ use folkmoot_rules::Seconds;
 use folkmoot_words::Denomination;
 use tokio::sync::{Mutex, mpsc, oneshot, watch};
 
+use crate::cache::ExpiringCache;
+use crate::database::{Database, DatabaseError};
+use crate::discussion::anchor_older_posts;
 use crate::host::Host;
 use crate::intake::Intake;
-use crate::locker::Locker;
-use crate::render::Renderer;
+use crate::notifications::{Mail, Retries, StreamLimits};
+use crate::request::Renderer;
 use crate::restores::{self, Restore};
-use crate::signing::Paper;
-use crate::talk::{Talk, TalkError, anchor_older_posts};
-use crate::told::{Mail, Retries, Streams};
+use crate::signing::SigningRequest;
 
 /// How long a session lasts.
-pub(crate) const SESSION: Seconds = Seconds::hours(1);
+pub(crate) const SESSION_LIFETIME: Seconds = Seconds::hours(1);
 /// How long a signing request or a planned group is kept.
-const PAPER: Seconds = Seconds::days(1);
+const PENDING_LIFETIME: Seconds = Seconds::days(1);
 /// How long a page waits for the journal to catch up with a change.
-const PATIENCE: Duration = Duration::from_secs(3);
+const JOURNAL_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The configuration of the web app.
 #[derive(Debug, Clone)]
@@ -69,7 +70,7 @@ impl ChainEndpoints {
 
 /// A command that a visitor can give to a demo site.
 #[derive(Debug, Clone)]
-pub enum Wish {
+pub enum PlaygroundCommand {
     /// Give this name and wallet a seat in a group that has an open proposal.
     Seat(String, Wallet),
     /// Advance the chain's clock.
@@ -80,10 +81,10 @@ pub enum Wish {
     Coins(String),
 }
 
-type Asked = (Wish, oneshot::Sender<Result<(), String>>);
+type PlaygroundRequest = (PlaygroundCommand, oneshot::Sender<Result<(), String>>);
 
 /// Receives playground commands, each with a channel for reporting success or an error.
-pub type Wishes = mpsc::Receiver<Asked>;
+pub type PlaygroundCommands = mpsc::Receiver<PlaygroundRequest>;
 
 /// The web app. Clones share the same state.
 #[derive(Clone)]
@@ -95,21 +96,21 @@ pub(crate) struct Site {
     /// The commons, if this relayer serves them.
     pub(crate) hub: Option<Arc<folkmoot_hub::Hub>>,
     pub(crate) intake: Box<dyn Intake>,
-    pub(crate) papers: Locker<Paper>,
+    pub(crate) signing_requests: ExpiringCache<SigningRequest>,
     /// The wallet of each session.
-    pub(crate) sessions: Locker<String>,
+    pub(crate) sessions: ExpiringCache<String>,
     /// The sessions of members who signed in through the identity provider.
-    pub(crate) accounts: Locker<folkmoot_hub::Claims>,
+    pub(crate) accounts: ExpiringCache<folkmoot_hub::Claims>,
     /// Groups that will be created together with a joint venture or a partnership.
-    pub(crate) planned: Locker<Arc<Founding>>,
-    pub(crate) talk: Talk,
+    pub(crate) planned: ExpiringCache<Arc<Founding>>,
+    pub(crate) db: Database,
     /// Read once: a restore needs the site to be stopped.
     pub(crate) restores: Vec<Restore>,
-    pub(crate) streams: Streams,
+    pub(crate) streams: StreamLimits,
     pub(crate) renderer: Renderer,
     /// Locked for a whole round of mail, so that rounds never overlap.
     pub(crate) mail_retries: Mutex<Retries>,
-    pub(crate) playground: OnceLock<mpsc::Sender<Asked>>,
+    pub(crate) playground: OnceLock<mpsc::Sender<PlaygroundRequest>>,
     /// Set if wallets are asked to add the chain.
     pub(crate) endpoints: watch::Sender<Option<ChainEndpoints>>,
     pub(crate) host: OnceLock<Arc<dyn Host>>,
@@ -125,24 +126,24 @@ impl Pages {
         model: watch::Receiver<Arc<Model>>,
         hub: Option<Arc<folkmoot_hub::Hub>>,
         intake: impl Intake + 'static,
-    ) -> Result<Self, TalkError> {
-        let talk = Talk::open(&settings.talk).await?;
-        let restores = restores::read(&talk).await;
-        tokio::spawn(anchor_older_posts(talk.0.clone(), model.clone()));
+    ) -> Result<Self, DatabaseError> {
+        let db = Database::open(&settings.talk).await?;
+        let restores = restores::read(&db).await;
+        tokio::spawn(anchor_older_posts(db.0.clone(), model.clone()));
         Ok(Self(Arc::new(Site {
-            restores: restores.map_err(TalkError::at(&settings.talk))?,
-            talk,
-            streams: Streams::new(settings.max_streams),
+            restores: restores.map_err(DatabaseError::at(&settings.talk))?,
+            db,
+            streams: StreamLimits::new(settings.max_streams),
             renderer: Renderer::new(),
             mail_retries: Mutex::default(),
             settings,
             model,
             hub,
             intake: Box::new(intake),
-            papers: Locker::new(PAPER),
-            sessions: Locker::new(SESSION),
-            accounts: Locker::new(SESSION),
-            planned: Locker::new(PAPER),
+            signing_requests: ExpiringCache::new(PENDING_LIFETIME),
+            sessions: ExpiringCache::new(SESSION_LIFETIME),
+            accounts: ExpiringCache::new(SESSION_LIFETIME),
+            planned: ExpiringCache::new(PENDING_LIFETIME),
             host: OnceLock::new(),
             playground: OnceLock::new(),
             endpoints: watch::Sender::new(None),
@@ -161,12 +162,12 @@ impl Pages {
 
     /// Enables the playground, where anybody can ask for a seat and advance time on this node's chain. Only the first
     /// caller receives commands.
-    pub fn open_playground(&self, node: &str) -> Wishes {
-        let (asking, wishes) = mpsc::channel(1);
-        if self.0.playground.set(asking).is_ok() {
+    pub fn open_playground(&self, node: &str) -> PlaygroundCommands {
+        let (sender, commands) = mpsc::channel(1);
+        if self.0.playground.set(sender).is_ok() {
             self.suggest_chain(ChainEndpoints::new(node, node));
         }
-        wishes
+        commands
     }
 
     /// Makes the pages ask Keplr to add the chain, which Keplr needs before it signs for a chain that it doesn't know.
@@ -185,23 +186,23 @@ impl Site {
 
     /// Waits for the model to reach a block. Returns the current model on timeout.
     pub(crate) async fn model_at(&self, height: u64) -> Arc<Model> {
-        self.model_once(PATIENCE, |model| model.now.height.0 >= height)
+        self.model_once(JOURNAL_TIMEOUT, |model| model.now.height.0 >= height)
             .await
     }
 
     /// Waits for the model to include a group. The timeout is longer, because the journal must read the whole group.
     pub(crate) async fn model_with(&self, group: &str) -> Arc<Model> {
-        self.model_once(4 * PATIENCE, |model| model.group(group).is_some())
+        self.model_once(4 * JOURNAL_TIMEOUT, |model| model.group(group).is_some())
             .await
     }
 
     async fn model_once(
         &self,
-        patience: Duration,
-        is_so: impl FnMut(&Arc<Model>) -> bool,
+        timeout: Duration,
+        is_ready: impl FnMut(&Arc<Model>) -> bool,
     ) -> Arc<Model> {
         let mut model = self.model.clone();
-        drop(tokio::time::timeout(patience, model.wait_for(is_so)).await);
+        drop(tokio::time::timeout(timeout, model.wait_for(is_ready)).await);
         Arc::clone(&model.borrow())
     }
 }

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="utf-8"?>
-<feed xmlns="http://www.w3.org/2005/Atom" xml:lang="{{ visit.words.language.code() }}">
-  <id>{{ origin }}{{ visit.uri.path() }}</id>
-  <link rel="self" href="{{ origin }}{{ visit.here() }}"/>
+<feed xmlns="http://www.w3.org/2005/Atom" xml:lang="{{ req.words.language.code() }}">
+  <id>{{ origin }}{{ req.uri.path() }}</id>
+  <link rel="self" href="{{ origin }}{{ req.local_url() }}"/>
   <title>{{ title }}</title>
   <author><name>{{ title }}</name></author>
   <updated>{{ updated }}</updated>

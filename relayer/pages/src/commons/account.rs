@@ -7,27 +7,23 @@ use folkmoot_hub::Hub;
 use folkmoot_words::say;
 use sha2::{Digest, Sha256};
 
-use super::desk::path;
-use crate::locker::token;
-use crate::respond::{Answer, Reply};
+use super::context::{path, require_hub};
+use crate::error::Refusal;
+use crate::paths;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::token::random_token;
 use crate::ui::{Page, Text};
-use crate::visit::Visit;
-use crate::{Refusal, paths};
 
 /// The path that the provider redirects back to.
 pub(crate) const CALLBACK: &str = "/callback";
 
 /// Returns the caller who has signed in, with either a wallet or an account.
-pub(super) async fn caller(visit: &Visit, hub: &Hub) -> Result<Option<Caller>, Refusal> {
-    if let Some(wallet) = visit.signed_in() {
-        let chosen = hub.caller(wallet, visit.cookie("cooperative").parse().ok());
+pub(super) async fn caller(req: &RequestContext, hub: &Hub) -> Result<Option<Caller>, Refusal> {
+    if let Some(wallet) = req.signed_in() {
+        let chosen = hub.caller(wallet, req.cookie("cooperative").parse().ok());
         return Ok(Some(chosen.or_else(|_| hub.caller(wallet, None))?));
     }
-    let Some(claims) = visit
-        .site
-        .accounts
-        .get(visit.cookie("session"), visit.clock())
-    else {
+    let Some(claims) = req.site.accounts.get(req.cookie("session"), req.clock()) else {
         return Ok(None);
     };
     match hub.federated(&claims).await {
@@ -39,25 +35,25 @@ pub(super) async fn caller(visit: &Visit, hub: &Hub) -> Result<Option<Caller>, R
 
 /// Adds sign-in links if there is a provider: for the cooperative `only`, or else for each that this server hosts.
 pub(super) async fn offer(page: &mut Page<'_>, hub: &Hub, lead: &str, only: Option<Uuid>) {
-    let (visit, Some(endpoint)) = (page.visit, hub.authorization_endpoint().await) else {
+    let (req, Some(endpoint)) = (page.req, hub.authorization_endpoint().await) else {
         return;
     };
     let link = |Registration {
                     domain, legal_name, ..
                 }: &Registration| {
-        let attempt = format!("{}~{domain}", token());
+        let attempt = format!("{}~{domain}", random_token());
         let query = [
             ("response_type", "code"),
             ("scope", "openid"),
             ("client_id", &hub.client_id(domain)),
-            ("redirect_uri", &redirect_uri(visit)),
+            ("redirect_uri", &redirect_uri(req)),
             (
                 "state",
-                &format!("{attempt}~{}", secret(visit, "state", &attempt)),
+                &format!("{attempt}~{}", secret(req, "state", &attempt)),
             ),
             (
                 "code_challenge",
-                &hashed(&secret(visit, "verifier", &attempt)),
+                &hashed(&secret(req, "verifier", &attempt)),
             ),
             ("code_challenge_method", "S256"),
             // On a shared computer, the previous user may still be signed in at the provider.
@@ -65,9 +61,9 @@ pub(super) async fn offer(page: &mut Page<'_>, hub: &Hub, lead: &str, only: Opti
         ];
         Text::link(
             say!(
-                visit.words,
+                req.words,
                 "commons-account",
-                name = visit.words.foreign(legal_name)
+                name = req.words.foreign(legal_name)
             ),
             paths::with(&endpoint, &query),
         )
@@ -82,29 +78,32 @@ pub(super) async fn offer(page: &mut Page<'_>, hub: &Hub, lead: &str, only: Opti
 }
 
 /// Handles the provider's redirect. Links the account if the visitor has a wallet session, and otherwise signs them in.
-pub(crate) async fn callback(visit: &Visit) -> Reply {
-    let hub = super::hub(visit)?;
-    let (attempt, mark) = visit.asked("state").rsplit_once('~').unwrap_or_default();
+pub(crate) async fn callback(req: &RequestContext) -> Reply {
+    let hub = require_hub(req)?;
+    let (attempt, mark) = req
+        .query_param("state")
+        .rsplit_once('~')
+        .unwrap_or_default();
     let (_, domain) = attempt
         .split_once('~')
-        .filter(|_| mark == secret(visit, "state", attempt))
+        .filter(|_| mark == secret(req, "state", attempt))
         .ok_or_else(|| Refusal::forbidden("forged"))?;
-    if visit.asked("code").is_empty() {
-        return Ok(Answer::at("/commons"));
+    if req.query_param("code").is_empty() {
+        return Ok(Answer::redirect("/commons"));
     }
     let claims = hub
         .redeem(
             &hub.client_id(domain),
-            &redirect_uri(visit),
-            visit.asked("code"),
-            &secret(visit, "verifier", attempt),
+            &redirect_uri(req),
+            req.query_param("code"),
+            &secret(req, "verifier", attempt),
         )
         .await?;
-    if visit.signed_in().is_some()
-        && let Some(caller) = caller(visit, hub).await?
+    if req.signed_in().is_some()
+        && let Some(caller) = caller(req, hub).await?
     {
         hub.bind(&caller, &claims).await?;
-        return Ok(Answer::at(path("profile?recorded=yes")));
+        return Ok(Answer::redirect(path("profile?recorded=yes")));
     }
     let wallet = match hub.federated(&claims).await {
         Err(refusal) if refusal.rule == Rule::Forbidden => {
@@ -113,24 +112,21 @@ pub(crate) async fn callback(visit: &Visit) -> Reply {
         }
         caller => caller?.wallet,
     };
-    let session = visit
-        .site
-        .accounts
-        .put(claims, 0, visit.from, visit.clock());
-    Ok(Answer::Elsewhere(
+    let session = req.site.accounts.put(claims, 0, req.from, req.clock());
+    Ok(Answer::Redirect(
         "/commons".to_owned(),
         vec![("session", session), ("wallet", wallet)],
     ))
 }
 
-fn redirect_uri(visit: &Visit) -> String {
-    format!("{}{CALLBACK}", visit.site.settings.origin)
+fn redirect_uri(req: &RequestContext) -> String {
+    format!("{}{CALLBACK}", req.site.settings.origin)
 }
 
 /// Derives a secret from the browser's CSRF token and session, so the server needs no state between the redirect and
 /// the callback.
-fn secret(visit: &Visit, purpose: &str, attempt: &str) -> String {
-    hashed(&serde_json::json!([purpose, attempt, visit.csrf, visit.cookie("session")]).to_string())
+fn secret(req: &RequestContext, purpose: &str, attempt: &str) -> String {
+    hashed(&serde_json::json!([purpose, attempt, req.csrf, req.cookie("session")]).to_string())
 }
 
 fn hashed(text: &str) -> String {

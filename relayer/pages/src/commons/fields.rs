@@ -20,8 +20,8 @@ impl Form<'_> {
         control: Control,
         read: impl FnOnce(&str) -> Option<T>,
     ) -> Option<T> {
-        let fault = say!(self.visit.words, "fault-unreadable");
-        self.field(name, control, |text| read(text).ok_or(fault))
+        let error = say!(self.req.words, "fault-unreadable");
+        self.field(name, control, |text| read(text).ok_or(error))
     }
 
     pub(super) fn money(
@@ -29,7 +29,7 @@ impl Form<'_> {
         name: &'static str,
         currency: Option<Currency>,
     ) -> Option<Money> {
-        let words = &self.visit.words;
+        let words = &self.req.words;
         let read = self.field(name, Control::Number, |text| amount(words, text, currency));
         if let Some(currency) = currency {
             self.in_unit(currency);
@@ -39,13 +39,13 @@ impl Form<'_> {
 
     /// Fills in an amount with the visitor's decimal mark, so that `1.500` in dinars isn't ambiguous when it comes back.
     pub(super) fn preset_money(&mut self, name: &str, amount: Option<Money>) {
-        let mark = self.visit.words.decimal_mark().to_string();
-        self.preset(name, figure(amount).replace('.', &mark));
+        let mark = self.req.words.decimal_mark().to_string();
+        self.preset(name, plain_amount(amount).replace('.', &mark));
     }
 
     /// A date and time in the visitor's time zone.
     pub(super) fn minute(&mut self, name: &'static str) -> Option<DateTime<Utc>> {
-        let words = &self.visit.words;
+        let words = &self.req.words;
         self.field(name, Control::Minute, |text| {
             if words.is_skipped_time(text) {
                 return Err(say!(
@@ -62,7 +62,7 @@ impl Form<'_> {
 
     /// Reads a latitude and a longitude, separated by a comma.
     pub(super) fn coordinates(&mut self, name: &'static str) -> Option<(f64, f64)> {
-        let words = &self.visit.words;
+        let words = &self.req.words;
         let degrees = |text: &str, most: f64| {
             let read = text.trim().parse::<f64>().ok();
             read.filter(|degrees| degrees.abs() <= most)
@@ -75,14 +75,14 @@ impl Form<'_> {
     }
 
     /// An optional text area.
-    pub(super) fn remark(&mut self, name: &'static str) -> String {
+    pub(super) fn optional_text(&mut self, name: &'static str) -> String {
         self.optional(|form| form.lines(name, MAX_TEXT))
             .unwrap_or_default()
     }
 
     /// An optional list with one entry per line.
     pub(super) fn entries(&mut self, name: &'static str) -> Vec<String> {
-        self.remark(name)
+        self.optional_text(name)
             .lines()
             .map(str::trim)
             .filter(|line| !line.is_empty())
@@ -90,9 +90,9 @@ impl Form<'_> {
             .collect()
     }
 
-    pub(super) fn whether(&mut self, name: &'static str) -> bool {
+    pub(super) fn yes_no(&mut self, name: &'static str) -> bool {
         self.preset(name, "no");
-        let words = &self.visit.words;
+        let words = &self.req.words;
         self.choice(
             name,
             [(false, "no"), (true, "yes")]
@@ -105,14 +105,14 @@ impl Form<'_> {
         name: &'static str,
         may_be: impl Fn(Uuid) -> bool,
     ) -> Option<Uuid> {
-        let visit = self.visit;
+        let req = self.req;
         let all: Vec<Uuid> =
-            visit.in_commons(|state| Some(state.cooperatives().map(|(id, _)| id).collect()))?;
+            req.read_commons(|state| Some(state.cooperatives().map(|(id, _)| id).collect()))?;
         self.choice(
             name,
             all.into_iter()
                 .filter(|id| may_be(*id))
-                .map(|id| (id, id.to_string(), visit.aggregate_link(id).text)),
+                .map(|id| (id, id.to_string(), req.aggregate_link(id).text)),
         )
     }
 }
@@ -129,7 +129,7 @@ pub(super) fn amount(
 }
 
 /// Formats an amount without its currency, with a decimal point.
-pub(super) fn figure(amount: Option<Money>) -> String {
+pub(super) fn plain_amount(amount: Option<Money>) -> String {
     let text = amount.map(|amount| amount.to_string()).unwrap_or_default();
     text.split(' ').next().unwrap_or_default().to_owned()
 }

@@ -3,8 +3,8 @@
 use folkmoot_commons::{Access, Currency, MAX_NAME, Refusal, Search, Uuid, ensure};
 use folkmoot_words::say;
 
+use crate::request::RequestContext;
 use crate::ui::Form;
-use crate::visit::Visit;
 
 /// About half of the Earth's circumference.
 const MAX_KM: u64 = 20_000;
@@ -42,7 +42,7 @@ pub(super) fn read(form: &mut Form<'_>, currency: Option<Currency>) -> Search {
         free_until: form.minute("ends"),
         max_cost: (form.money("max-cost", currency)).map(|most| most.to_string()),
         access: form.term("access", Access::ALL, Access::as_str),
-        after: form.visit.asked("after").parse().ok(),
+        after: form.req.query_param("after").parse().ok(),
         ..Search::default()
     };
     (search.latitude, search.longitude) = form.coordinates("near").unzip();
@@ -55,21 +55,21 @@ pub(super) fn read(form: &mut Form<'_>, currency: Option<Currency>) -> Search {
         ("km", "near"),
     ] {
         if !form.text(given).is_empty() && form.text(needed).is_empty() {
-            let words = &form.visit.words;
-            let fault = say!(
+            let words = &form.req.words;
+            let error = say!(
                 words,
                 "fault-needed-with",
                 other = words.quoted(&words.term("field", given))
             );
-            form.fault(needed, fault);
+            form.add_error(needed, error);
         }
     }
     search
 }
 
 /// Refuses a parameter that would otherwise be ignored, such as a misspelt filter.
-pub(super) fn check_parameters(visit: &Visit) -> Result<(), Refusal> {
-    for (name, value) in &visit.query {
+pub(super) fn check_parameters(req: &RequestContext) -> Result<(), Refusal> {
+    for (name, value) in &req.query {
         let name = name.as_str();
         let is_tracking =
             name.ends_with("clid") || TRACKING.iter().any(|prefix| name.starts_with(*prefix));

@@ -4,24 +4,24 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 
 use super::account;
-use super::desk::{Desk, path};
-use super::one::facts;
+use super::context::{PageContext, path};
+use super::detail::facts;
 use crate::ui::Page;
 
 /// Shows the terms to visitors who may read them, and warns if the proposal isn't the one that the agreement is waiting
 /// for.
 pub(crate) async fn show(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
-    let visit = page.visit;
-    let content = visit.model.content(group, proposal);
+    let req = page.req;
+    let content = req.model.content(group, proposal);
     let cited = content.and_then(|(_, content)| Some((content, folkmoot_hub::cited(content)?)));
-    let Some((hub, (content, (id, hash)))) = visit.site.hub.as_deref().zip(cited) else {
+    let Some((hub, (content, (id, hash)))) = req.site.hub.as_deref().zip(cited) else {
         return;
     };
     page.heading("commons-what-it-is-about");
-    let caller = account::caller(visit, hub).await.ok().flatten();
+    let caller = account::caller(req, hub).await.ok().flatten();
     let found = caller.and_then(|caller| Some((hub.aggregate(&caller, id).ok()?, caller)));
     let Some((one, caller)) = found else {
-        return page.text(visit.link("commons-read-first", path(id)));
+        return page.text(req.link("commons-read-first", path(id)));
     };
     let head = &one.head;
     // Anybody can copy the hash into a proposal that pays somebody else, so check the payments too. The network's own
@@ -37,17 +37,17 @@ pub(crate) async fn show(page: &mut Page<'_>, group: &Group, proposal: &Proposal
     let was_decided =
         proposal.view.status != Status::Open && head.proofs.iter().any(|one| one.sha256 == hash);
     if is_awaited || was_decided {
-        let desk = Desk {
-            visit,
+        let ctx = PageContext {
+            req,
             hub,
             caller,
-            page: Page::new(visit, String::new()),
-            wish: None,
+            page: Page::new(req, String::new()),
+            command: None,
         };
-        page.facts(facts(&desk, &one));
+        page.facts(facts(&ctx, &one));
     }
     if !is_awaited && proposal.view.status == Status::Open {
-        page.warning(visit.say("commons-not-awaited").text);
+        page.warning(req.say("commons-not-awaited").text);
     }
-    page.text(visit.aggregate_link(id));
+    page.text(req.aggregate_link(id));
 }

@@ -7,38 +7,33 @@ use folkmoot_commons::{
     Tender,
 };
 
-use super::desk::{Desk, Wish};
+use super::context::{FormCommand, PageContext};
 use super::fields::line;
-use crate::intake::Refusal;
-use crate::respond::Answer;
+use crate::error::Refusal;
+use crate::request::{Answer, RequestContext};
 use crate::ui::{Control, Form, Text};
-use crate::visit::Visit;
 
-pub(super) async fn show(desk: &mut Desk<'_>) -> Result<(), Refusal> {
-    desk.section("network");
-    let (visit, cooperatives, members) = (
-        desk.visit,
-        desk.all(Kind::Cooperative),
-        desk.all(Kind::Member),
-    );
+pub(super) async fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
+    ctx.section("network");
+    let (req, cooperatives, members) = (ctx.req, ctx.all(Kind::Cooperative), ctx.all(Kind::Member));
     let registered = cooperatives
         .iter()
         .rev()
         .filter_map(|one| Some((&one.head, &one.cooperative()?.registration)));
-    desk.page.table(
+    ctx.page.table(
         "cooperatives",
         ["cooperative", "rule", "mandate", "status"],
         registered,
         |(head, one)| {
             [
-                visit.aggregate_link(head.id).noted(one.domain.clone()),
-                ordinary_rule(visit, one).into(),
-                visit.money(one.arrangements.mandate),
-                visit.stage(head),
+                req.aggregate_link(head.id).noted(one.domain.clone()),
+                ordinary_rule(req, one).into(),
+                req.money(one.arrangements.mandate),
+                req.aggregate_status(head),
             ]
         },
     );
-    desk.page.table(
+    ctx.page.table(
         "enrolled",
         ["member", "cooperative", "role"],
         members
@@ -47,25 +42,25 @@ pub(super) async fn show(desk: &mut Desk<'_>) -> Result<(), Refusal> {
             .filter_map(|one| Some((&one.head, one.member()?))),
         |(head, one)| {
             [
-                visit.aggregate_link(head.id),
-                visit.aggregate_link(head.home),
-                roles(visit, &one.roles),
+                req.aggregate_link(head.id),
+                req.aggregate_link(head.home),
+                roles(req, &one.roles),
             ]
         },
     );
-    if desk.caller.may(Permission::Audit) {
-        let refusals = desk.hub.refusals(&desk.caller).await?;
-        desk.page
+    if ctx.caller.may(Permission::Audit) {
+        let refusals = ctx.hub.refusals(&ctx.caller).await?;
+        ctx.page
             .table("refusals", ["when", "wallet", "why"], refusals, |one| {
                 [
-                    visit.time(one.at),
+                    req.time(one.at),
                     Text::code(one.wallet),
-                    visit.say(&format!("problem-commons-{}", one.rule)),
+                    req.say(&format!("problem-commons-{}", one.rule)),
                 ]
             });
     }
-    let mut groups = desk.hub.groups_of(&desk.caller.wallet);
-    desk.hub.read(|state| {
+    let mut groups = ctx.hub.groups_of(&ctx.caller.wallet);
+    ctx.hub.read(|state| {
         groups.retain(|group| {
             state
                 .cooperatives()
@@ -73,23 +68,23 @@ pub(super) async fn show(desk: &mut Desk<'_>) -> Result<(), Refusal> {
         })
     });
     if !groups.is_empty() {
-        desk.page.heading("submit-cooperative_proposed");
-        desk.ask("cooperative_proposed", |form| registration(form, &groups));
+        ctx.page.heading("submit-cooperative_proposed");
+        ctx.add_form("cooperative_proposed", |form| registration(form, &groups));
     }
     Ok(())
 }
 
-pub(super) fn roles<'r>(visit: &Visit, roles: impl IntoIterator<Item = &'r Role>) -> Text {
+pub(super) fn roles<'r>(req: &RequestContext, roles: impl IntoIterator<Item = &'r Role>) -> Text {
     roles
         .into_iter()
-        .map(|role| visit.words.term("given", role.as_str()))
+        .map(|role| req.words.term("given", role.as_str()))
         .collect::<Vec<_>>()
         .join(", ")
         .into()
 }
 
-fn registration(form: &mut Form<'_>, groups: &[String]) -> Option<Wish> {
-    form.preset("coin", &form.visit.site.settings.denom);
+fn registration(form: &mut Form<'_>, groups: &[String]) -> Option<FormCommand> {
+    form.preset("coin", &form.req.site.settings.denom);
     let (group, legal_name, domain) = (
         form.group_among(groups.iter()),
         form.line("legal-name", MAX_NAME),
@@ -107,14 +102,16 @@ fn registration(form: &mut Form<'_>, groups: &[String]) -> Option<Wish> {
         denom: denom?,
         units_per_cent: units?,
     };
-    Some(Wish::record(Fact::CooperativeProposed(Registration {
-        legal_name: legal_name?,
-        domain: domain?,
-        governance_model: model?,
-        group: group?,
-        tender,
-        arrangements,
-    })))
+    Some(FormCommand::record(Fact::CooperativeProposed(
+        Registration {
+            legal_name: legal_name?,
+            domain: domain?,
+            governance_model: model?,
+            group: group?,
+            tender,
+            arrangements,
+        },
+    )))
 }
 
 pub(super) fn arrangements(
@@ -128,75 +125,74 @@ pub(super) fn arrangements(
     });
     let mandate = form.optional(|form| form.money("mandate", currency));
     Some(Arrangements {
-        server: form.visit.site.settings.origin.clone(),
+        server: form.req.site.settings.origin.clone(),
         stewards: stewards?,
         mandate,
     })
 }
 
-pub(super) async fn profile(desk: &mut Desk<'_>) -> Result<(), Refusal> {
-    desk.section("profile");
-    let (visit, hub, actor) = (desk.visit, desk.hub, desk.caller.acting()?);
+pub(super) async fn profile(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
+    ctx.section("profile");
+    let (req, hub, actor) = (ctx.req, ctx.hub, ctx.caller.acting()?);
     let member = actor
         .member
-        .filter(|id| hub.aggregate(&desk.caller, *id).is_ok());
+        .filter(|id| hub.aggregate(&ctx.caller, *id).is_ok());
     let personal = match member {
-        Some(id) => hub.personal(&desk.caller, id).await?,
+        Some(id) => hub.personal(&ctx.caller, id).await?,
         None => Personal::default(),
     };
-    desk.page.facts([
-        ("cooperative", visit.aggregate_link(actor.cooperative)),
-        ("role", roles(visit, &desk.caller.roles)),
+    ctx.page.facts([
+        ("cooperative", req.aggregate_link(actor.cooperative)),
+        ("role", roles(req, &ctx.caller.roles)),
     ]);
-    desk.page.say("commons-profile");
-    desk.ask(member.map_or("enrol", |_| "save-profile"), |form| {
+    ctx.page.say("commons-profile");
+    ctx.add_form(member.map_or("enrol", |_| "save-profile"), |form| {
         form.preset("email", personal.email.unwrap_or_default());
         form.preset("skills", personal.skills.join("\n"));
-        Some(Wish::Enrol(Personal {
+        Some(FormCommand::Enrol(Personal {
             email: form.optional(|form| form.line("email", MAX_NAME)),
             skills: form.entries("skills"),
         }))
     });
     if let Some(member) = member {
-        desk.ask_aside("erase", |_| Some(Wish::Erase(member)));
+        ctx.add_folded_form("erase", |_| Some(FormCommand::Erase(member)));
     }
-    if visit.signed_in().is_none() {
+    if req.signed_in().is_none() {
         return Ok(());
     }
     super::account::offer(
-        &mut desk.page,
+        &mut ctx.page,
         hub,
         "commons-link-account",
         Some(actor.cooperative),
     )
     .await;
-    if hub.groups_of(&desk.caller.wallet).len() > 1 {
-        let mut form = Form::new(visit, "act-for");
+    if hub.groups_of(&ctx.caller.wallet).len() > 1 {
+        let mut form = Form::new(req, "act-for");
         let chosen = form.cooperative("act-for", |id| {
-            hub.caller(&desk.caller.wallet, Some(id)).is_ok()
+            hub.caller(&ctx.caller.wallet, Some(id)).is_ok()
         });
-        if let Some(id) = form.taken(chosen) {
-            desk.page.attempt(Ok(Answer::Elsewhere(
+        if let Some(id) = form.submitted(chosen) {
+            ctx.page.attempt(Ok(Answer::Redirect(
                 "/commons".to_owned(),
                 vec![("cooperative", id.to_string())],
             )));
         }
-        desk.page.form(form);
+        ctx.page.form(form);
     }
     Ok(())
 }
 
 /// Describes the rule in the group's charter. The registration's model is only the applicant's claim, and the charter
 /// may have changed.
-fn ordinary_rule(visit: &Visit, registration: &Registration) -> String {
-    let rule = visit.model.group(&registration.group).and_then(|group| {
+fn ordinary_rule(req: &RequestContext, registration: &Registration) -> String {
+    let rule = req.model.group(&registration.group).and_then(|group| {
         let mut procedures = group.state.about.charter.charter.procedures.iter();
         let ordinary = procedures.find(|one| matches!(one.covers, Covers::Everything {}))?;
-        Some(visit.words.rule(&ordinary.round()?.rule))
+        Some(req.words.rule(&ordinary.round()?.rule))
     });
     rule.unwrap_or_else(|| {
-        visit
-            .words
+        req.words
             .term("model", registration.governance_model.as_str())
     })
 }

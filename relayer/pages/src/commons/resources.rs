@@ -9,13 +9,13 @@ use folkmoot_commons::{
 };
 use folkmoot_words::say;
 
-use super::desk::{Desk, Wish, path};
+use super::context::{FormCommand, PageContext, path};
 use super::fields::line;
 use super::filter;
-use crate::intake::Refusal;
+use crate::error::Refusal;
 use crate::paths;
+use crate::request::RequestContext;
 use crate::ui::{Control, Form, Text};
-use crate::visit::Visit;
 
 /// The schedules that the form offers, with their recurrence rules. Others can be set with the command line or the API.
 const OPEN_ON: [(&str, &str); 3] = [
@@ -25,33 +25,33 @@ const OPEN_ON: [(&str, &str); 3] = [
 ];
 
 /// Returns the resource's time zone, or the visitor's if it has none.
-fn zone_of(visit: &Visit, resource: Option<&Resource>) -> String {
+fn zone_of(req: &RequestContext, resource: Option<&Resource>) -> String {
     let zone = resource.and_then(Resource::time_zone);
-    (zone.or(visit.words.zone.iana_name()).unwrap_or("UTC")).to_owned()
+    (zone.or(req.words.zone.iana_name()).unwrap_or("UTC")).to_owned()
 }
 
 /// A resource without opening hours still needs a time zone, in which its days are counted.
-fn always_open(visit: &Visit) -> Vec<Recurrence> {
-    let zone = visit.words.zone.iana_name().filter(|zone| *zone != "UTC");
+fn always_open(req: &RequestContext) -> Vec<Recurrence> {
+    let zone = req.words.zone.iana_name().filter(|zone| *zone != "UTC");
     zone.map(Recurrence::always).into_iter().collect()
 }
 
-fn today(desk: &Desk<'_>) -> Result<NaiveDate, Refusal> {
-    let now = desk.hub.now()?;
-    let local = super::calendar::local(desk.visit, now).date().to_string();
+fn today(ctx: &PageContext<'_>) -> Result<NaiveDate, Refusal> {
+    let now = ctx.hub.now()?;
+    let local = super::calendar::local(ctx.req, now).date().to_string();
     Ok(local.parse().unwrap_or(now.date_naive()))
 }
 
-pub(super) fn price(visit: &Visit, resource: &Resource) -> Text {
+pub(super) fn price(req: &RequestContext, resource: &Resource) -> Text {
     resource.cost_model.map_or_else(
-        || visit.say("commons-free"),
+        || req.say("commons-free"),
         |cost| {
             let per = match (cost.per, resource.time_zone()) {
                 (Unit::Day, None) => "24-hours",
                 (per, _) => per.as_str(),
             };
-            let mut price = visit.money(cost.rate).exported("per", cost.per.as_str());
-            price.text = format!("{} {}", price.text, visit.words.term("per", per));
+            let mut price = req.money(cost.rate).exported("per", cost.per.as_str());
+            price.text = format!("{} {}", price.text, req.words.term("per", per));
             Text {
                 value: None,
                 class: "",
@@ -61,22 +61,22 @@ pub(super) fn price(visit: &Visit, resource: &Resource) -> Text {
     )
 }
 
-pub(super) fn find(desk: &mut Desk<'_>) -> Result<(), Refusal> {
-    desk.section("find");
-    let (visit, mut form) = (desk.visit, Form::filter(desk.visit));
-    let currency = (desk.caller.cooperative()).and_then(|own| visit.currency_of(own));
+pub(super) fn find(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
+    ctx.section("find");
+    let (req, mut form) = (ctx.req, Form::filter(ctx.req));
+    let currency = (ctx.caller.cooperative()).and_then(|own| req.currency_of(own));
     let search = filter::read(&mut form, currency);
-    let is_readable = desk.page.filter(form);
-    filter::check_parameters(visit)?;
+    let is_readable = ctx.page.filter(form);
+    filter::check_parameters(req)?;
     if !is_readable {
         return Ok(());
     }
-    if desk.caller.may(Permission::Offer) {
-        desk.page.buttons([visit.link("page-offer", path("offer"))]);
+    if ctx.caller.may(Permission::Offer) {
+        ctx.page.buttons([req.link("page-offer", path("offer"))]);
     }
-    let found = found(desk, search)?;
+    let found = found(ctx, search)?;
     let with = |name: &str, value: &str| {
-        let kept = visit
+        let kept = req
             .query
             .iter()
             .map(|(name, value)| (name.as_str(), value.as_str()))
@@ -86,7 +86,7 @@ pub(super) fn find(desk: &mut Desk<'_>) -> Result<(), Refusal> {
             &kept.chain([(name, value)]).collect::<Vec<_>>(),
         )
     };
-    desk.page.table(
+    ctx.page.table(
         "resources",
         ["what", "cooperative", "price", "access"],
         found
@@ -95,24 +95,23 @@ pub(super) fn find(desk: &mut Desk<'_>) -> Result<(), Refusal> {
             .filter_map(|one| Some((&one.head, one.resource()?))),
         |(head, one)| {
             [
-                visit
-                    .aggregate_link(head.id)
-                    .noted(visit.words.foreign(&one.resource_type)),
-                visit.aggregate_link(head.home),
-                price(visit, one),
-                visit.words.term("access", one.access_model.as_str()).into(),
+                req.aggregate_link(head.id)
+                    .noted(req.words.foreign(&one.resource_type)),
+                req.aggregate_link(head.home),
+                price(req, one),
+                req.words.term("access", one.access_model.as_str()).into(),
             ]
         },
     );
-    desk.page.buttons(
+    ctx.page.buttons(
         found
             .next
-            .map(|next| visit.link("rows-next", with("after", &next.to_string()))),
+            .map(|next| req.link("rows-next", with("after", &next.to_string()))),
     );
-    desk.page
+    ctx.page
         .buttons(found.types.iter().take(MAX_LIST).map(|(name, count)| {
             Text::link(
-                format!("{} ({count})", visit.words.foreign(name)),
+                format!("{} ({count})", req.words.foreign(name)),
                 with("resource-type", name),
             )
         }));
@@ -123,16 +122,16 @@ pub(super) fn find(desk: &mut Desk<'_>) -> Result<(), Refusal> {
 const MAX_EXPORT: u64 = 5_000;
 
 /// Returns one page of results, or all of them for an export.
-fn found(desk: &Desk<'_>, search: Search) -> Result<Found, Refusal> {
-    if desk.visit.asked("table").is_empty() {
-        return Ok(desk.hub.search(&desk.caller, &search)?);
+fn found(ctx: &PageContext<'_>, search: Search) -> Result<Found, Refusal> {
+    if ctx.req.query_param("table").is_empty() {
+        return Ok(ctx.hub.search(&ctx.caller, &search)?);
     }
     let mut search = Search {
         after: None,
         limit: Some(u32::MAX),
         ..search
     };
-    let mut found = desk.hub.search(&desk.caller, &search)?;
+    let mut found = ctx.hub.search(&ctx.caller, &search)?;
     ensure!(
         found.total <= MAX_EXPORT,
         Invalid,
@@ -141,27 +140,27 @@ fn found(desk: &Desk<'_>, search: Search) -> Result<Found, Refusal> {
     );
     while let Some(next) = found.next.take() {
         search.after = Some(next);
-        let page = desk.hub.search(&desk.caller, &search)?;
+        let page = ctx.hub.search(&ctx.caller, &search)?;
         found.items.extend(page.items);
         found.next = page.next;
     }
     Ok(found)
 }
 
-pub(super) fn offer(desk: &mut Desk<'_>, revised: Option<&Aggregate>) -> Result<(), Refusal> {
-    desk.section(revised.map_or("offer", |_| "revise"));
-    desk.caller.needs(Permission::Offer)?;
+pub(super) fn offer(ctx: &mut PageContext<'_>, revised: Option<&Aggregate>) -> Result<(), Refusal> {
+    ctx.section(revised.map_or("offer", |_| "revise"));
+    ctx.caller.needs(Permission::Offer)?;
     let (currency, today, old) = (
-        desk.visit.currency_of(desk.caller.acting()?.cooperative),
-        today(desk)?,
+        ctx.req.currency_of(ctx.caller.acting()?.cooperative),
+        today(ctx)?,
         revised.and_then(Aggregate::resource),
     );
-    desk.ask("resource_registered", |form| {
+    ctx.add_form("resource_registered", |form| {
         old.into_iter().for_each(|old| fill(form, old));
         let (name, resource_type, description) = (
             form.line("name", MAX_NAME),
             form.line("resource-type", MAX_NAME),
-            form.remark("description"),
+            form.optional_text("description"),
         );
         let (access_model, cost_model, requirements) = (
             form.term("access", Access::ALL, Access::as_str),
@@ -187,7 +186,7 @@ pub(super) fn offer(desk: &mut Desk<'_>, revised: Option<&Aggregate>) -> Result<
             vec![Recurrence {
                 start,
                 end,
-                time_zone: zone_of(form.visit, old),
+                time_zone: zone_of(form.req, old),
                 rrule: rule.to_owned(),
             }]
         });
@@ -202,15 +201,17 @@ pub(super) fn offer(desk: &mut Desk<'_>, revised: Option<&Aggregate>) -> Result<
             }),
             availability_schedule: schedule
                 .or_else(|| old.map(|old| old.availability_schedule.clone()))
-                .unwrap_or_else(|| always_open(form.visit)),
+                .unwrap_or_else(|| always_open(form.req)),
             access_model: access_model?,
             cost_model,
             requirements,
             photos: old.map(|old| old.photos.clone()).unwrap_or_default(),
         };
         Some(match revised {
-            Some(old) => Wish::record(Request::about(old.head.id, Fact::ResourceRevised(resource))),
-            None => Wish::record(Fact::ResourceRegistered(resource)),
+            Some(old) => {
+                FormCommand::record(Request::about(old.head.id, Fact::ResourceRevised(resource)))
+            }
+            None => FormCommand::record(Fact::ResourceRegistered(resource)),
         })
     });
     Ok(())
@@ -282,19 +283,19 @@ fn cost(form: &mut Form<'_>, currency: Option<Currency>) -> Option<CostModel> {
 
 /// Shows a resource's calendar, and the ways to book it or propose an exchange.
 pub(super) fn book(
-    desk: &mut Desk<'_>,
+    ctx: &mut PageContext<'_>,
     one: &Aggregate,
     resource: &Resource,
 ) -> Result<(), Refusal> {
-    let (visit, id) = (desk.visit, one.head.id);
-    super::calendar::show(desk, id)?;
-    let Some(own) = desk
+    let (req, id) = (ctx.req, one.head.id);
+    super::calendar::show(ctx, id)?;
+    let Some(own) = ctx
         .caller
         .cooperative()
-        .filter(|_| desk.caller.may(Permission::TakePart))
+        .filter(|_| ctx.caller.may(Permission::TakePart))
     else {
-        desk.page
-            .buttons([visit.link("commons-enrol", path("profile"))]);
+        ctx.page
+            .buttons([req.link("commons-enrol", path("profile"))]);
         return Ok(());
     };
     let allows = |exchange: &Aggregate| {
@@ -303,28 +304,24 @@ pub(super) fn book(
                 (it.proposal.resource_id, it.proposal.requesting_cooperative) == (id, own)
             })
     };
-    let exchanges: Vec<_> = desk
-        .all(Kind::Exchange)
-        .into_iter()
-        .filter(allows)
-        .collect();
+    let exchanges: Vec<_> = ctx.all(Kind::Exchange).into_iter().filter(allows).collect();
     if resource.access_model != Access::ByExchange || own == one.head.home || !exchanges.is_empty()
     {
-        desk.page.heading("submit-booking_requested");
-        desk.ask("booking_requested", |form| {
-            Some(Wish::Reserve(
+        ctx.page.heading("submit-booking_requested");
+        ctx.add_form("booking_requested", |form| {
+            Some(FormCommand::Reserve(
                 id,
                 reservation(form, resource, own, &exchanges)?,
             ))
         });
     }
     match own == one.head.home {
-        true => desk.page.buttons(
-            desk.caller
+        true => ctx.page.buttons(
+            ctx.caller
                 .may(Permission::Offer)
-                .then(|| visit.link("page-revise", path(format!("{id}/revise")))),
+                .then(|| req.link("page-revise", path(format!("{id}/revise")))),
         ),
-        false => desk.page.buttons([visit.link(
+        false => ctx.page.buttons([req.link(
             "submit-resource_exchange_proposed",
             path(format!("{id}/exchange")),
         )]),
@@ -339,20 +336,20 @@ fn reservation(
     exchanges: &[Aggregate],
 ) -> Option<Reservation> {
     for name in ["begins", "ends"] {
-        form.preset(name, form.visit.asked(name));
+        form.preset(name, form.req.query_param(name));
     }
-    let (visit, start, end, purpose) = (
-        form.visit,
+    let (req, start, end, purpose) = (
+        form.req,
         form.minute("begins"),
         form.minute("ends"),
-        form.remark("what-for"),
+        form.optional_text("what-for"),
     );
     let weeks = form.optional(|form| form.number("weeks", 1..=MAX_LIST as u64));
     let sharer = form.optional(|form| form.cooperative("sharer", |id| id != own));
     let exchanges = exchanges.iter().map(|one| {
         let label = match one.exchange() {
-            Some(it) if it.proposal.requested_period.is_some() => visit.exchange_days(&it.proposal),
-            _ => visit.time(one.head.created_at),
+            Some(it) if it.proposal.requested_period.is_some() => req.exchange_days(&it.proposal),
+            _ => req.time(one.head.created_at),
         };
         (one.head.id, one.head.id.to_string(), label.text)
     });
@@ -361,7 +358,7 @@ fn reservation(
     } else {
         None
     };
-    let meets_requirements = !resource.requirements.is_empty() && form.whether("meets");
+    let meets_requirements = !resource.requirements.is_empty() && form.yes_no("meets");
     form.preset("firmly", "book");
     let firmly = form.term("firmly", &["book", "hold", "wait"], |word| word)?;
     Some(Reservation {
@@ -371,7 +368,7 @@ fn reservation(
         },
         series: weeks.map(|weeks| Series {
             rrule: format!("FREQ=WEEKLY;COUNT={weeks}"),
-            time_zone: zone_of(visit, Some(resource)),
+            time_zone: zone_of(req, Some(resource)),
         }),
         purpose,
         shares: [own]
@@ -389,42 +386,44 @@ fn reservation(
     })
 }
 
-pub(super) fn exchange(desk: &mut Desk<'_>, Aggregate { head, .. }: &Aggregate) {
-    let (visit, own) = (desk.visit, desk.caller.cooperative());
-    desk.begin(say!(visit.words, "submit-resource_exchange_proposed"));
-    desk.page.facts([
-        ("what", visit.aggregate_link(head.id)),
-        ("cooperative", visit.aggregate_link(head.home)),
+pub(super) fn exchange(ctx: &mut PageContext<'_>, Aggregate { head, .. }: &Aggregate) {
+    let (req, own) = (ctx.req, ctx.caller.cooperative());
+    ctx.begin(say!(req.words, "submit-resource_exchange_proposed"));
+    ctx.page.facts([
+        ("what", req.aggregate_link(head.id)),
+        ("cooperative", req.aggregate_link(head.home)),
     ]);
-    desk.ask("resource_exchange_proposed", |form| {
+    ctx.add_form("resource_exchange_proposed", |form| {
         let (purpose, first, last) = (
-            form.remark("what-for"),
+            form.optional_text("what-for"),
             form.parsed("first-day", Control::Date),
             form.parsed("last-day", Control::Date),
         );
         let exchange_terms = ExchangeTerms {
             cost_sharing_amount: form
-                .optional(|form| form.money("money", visit.currency_of(head.home)))
+                .optional(|form| form.money("money", req.currency_of(head.home)))
                 .map_or(0, |money| money.cents),
-            barter_offered: form.remark("barter"),
+            barter_offered: form.optional_text("barter"),
             labor_exchange_hours: form
                 .optional(|form| form.parsed("hours", Control::Number))
                 .unwrap_or(0),
         };
-        let (steps, insurance_arranged) = (form.entries("steps"), form.whether("insured"));
+        let (steps, insurance_arranged) = (form.entries("steps"), form.yes_no("insured"));
         let requested_period = Some(Days {
             start_date: first?,
             end_date: last?,
         });
-        Some(Wish::record(Fact::ExchangeProposed(ExchangeProposal {
-            resource_id: head.id,
-            requesting_cooperative: own?,
-            offering_cooperative: head.home,
-            requested_period,
-            exchange_terms,
-            purpose,
-            insurance_arranged,
-            steps,
-        })))
+        Some(FormCommand::record(Fact::ExchangeProposed(
+            ExchangeProposal {
+                resource_id: head.id,
+                requesting_cooperative: own?,
+                offering_cooperative: head.home,
+                requested_period,
+                exchange_terms,
+                purpose,
+                insurance_arranged,
+                steps,
+            },
+        )))
     });
 }

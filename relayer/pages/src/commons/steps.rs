@@ -8,7 +8,7 @@ use folkmoot_commons::{
     Status, StepDone, authorize, decide,
 };
 
-use super::desk::{Desk, Wish};
+use super::context::{FormCommand, PageContext};
 use super::network::arrangements;
 use crate::ui::{Control, Form};
 
@@ -21,7 +21,7 @@ const PLAIN: [fn(Nothing) -> Fact; 6] = [
     Fact::TrancheCalled,
 ];
 
-impl<'v> Desk<'v> {
+impl<'v> PageContext<'v> {
     /// Adds a form if the rules would accept a fact such as `like`. A submitted form is always added, so that the
     /// visitor sees the error.
     fn step(
@@ -43,28 +43,29 @@ impl<'v> Desk<'v> {
                         .is_ok()
                 })
             });
-        let wish = |form: &mut Form<'v>| Some(Wish::record(Request::about(id, fields(form)?)));
+        let command =
+            |form: &mut Form<'v>| Some(FormCommand::record(Request::about(id, fields(form)?)));
         match like {
-            _ if !is_open && !Form::new(self.visit, name).is_sent() => {}
+            _ if !is_open && !Form::new(self.req, name).is_sent() => {}
             Fact::Withdrawn(_)
             | Fact::BookingCancelled(_)
             | Fact::Corrected(_)
-            | Fact::ArrangementsProposed(_) => self.ask_aside(name, wish),
-            _ => self.ask(name, wish),
+            | Fact::ArrangementsProposed(_) => self.add_folded_form(name, command),
+            _ => self.add_form(name, command),
         }
     }
 }
 
-pub(super) fn offer(desk: &mut Desk<'_>, one: &Aggregate) {
+pub(super) fn offer(ctx: &mut PageContext<'_>, one: &Aggregate) {
     for fact in PLAIN.map(|fact| fact(Nothing {})) {
-        desk.step(one, &fact.clone(), |_| Some(fact));
+        ctx.step(one, &fact.clone(), |_| Some(fact));
     }
-    of_its_kind(desk, one);
+    of_its_kind(ctx, one);
     for fact in [
         Fact::BookingCancelled(Nothing {}),
         Fact::Withdrawn(Nothing {}),
     ] {
-        desk.step(one, &fact.clone(), |_| Some(fact));
+        ctx.step(one, &fact.clone(), |_| Some(fact));
     }
     if !one.kind().is_dealing() {
         return;
@@ -75,7 +76,7 @@ pub(super) fn offer(desk: &mut Desk<'_>, one: &Aggregate) {
         amount: None,
         minutes: None,
     };
-    desk.step(one, &Fact::Corrected(like), |form| {
+    ctx.step(one, &Fact::Corrected(like), |form| {
         let (version, reason) = (
             form.parsed("entry", Control::Number),
             form.line("right", MAX_NAME),
@@ -90,10 +91,9 @@ pub(super) fn offer(desk: &mut Desk<'_>, one: &Aggregate) {
             minutes,
         }))
     });
-    if desk.caller.may(Permission::TakePart) && desk.caller.is_among(false, &one.head.participants)
-    {
-        desk.ask_aside("dispute_raised", |form| {
-            Some(Wish::record(Fact::DisputeRaised(Complaint {
+    if ctx.caller.may(Permission::TakePart) && ctx.caller.is_among(false, &one.head.participants) {
+        ctx.add_folded_form("dispute_raised", |form| {
+            Some(FormCommand::record(Fact::DisputeRaised(Complaint {
                 about: one.head.id,
                 reason: form.line("wrong", MAX_NAME)?,
                 ..Complaint::default()
@@ -102,10 +102,10 @@ pub(super) fn offer(desk: &mut Desk<'_>, one: &Aggregate) {
     }
 }
 
-fn of_its_kind(desk: &mut Desk<'_>, one: &Aggregate) {
-    let currency = desk.visit.currency_of(one.head.home);
+fn of_its_kind(ctx: &mut PageContext<'_>, one: &Aggregate) {
+    let currency = ctx.req.currency_of(one.head.home);
     match &one.body {
-        Body::Booking(booking) => desk.step(
+        Body::Booking(booking) => ctx.step(
             one,
             &Fact::BookingReturned(Return {
                 damage: booking.damage,
@@ -122,25 +122,25 @@ fn of_its_kind(desk: &mut Desk<'_>, one: &Aggregate) {
         Body::Exchange(exchange) => {
             let step = exchange.steps_done + 1;
             // The form posts the step that the visitor saw, because it may have been completed since.
-            desk.step(
+            ctx.step(
                 one,
                 &Fact::ExchangeStepConfirmed(StepDone { step }),
                 |form| {
                     Some(Fact::ExchangeStepConfirmed(StepDone {
-                        step: form.carried("step", step).parse().ok()?,
+                        step: form.hidden_field("step", step).parse().ok()?,
                     }))
                 },
             );
         }
-        Body::MutualAid(aid) => of_aid(desk, one, aid, currency),
-        Body::Dispute(_) => desk.step(
+        Body::MutualAid(aid) => of_aid(ctx, one, aid, currency),
+        Body::Dispute(_) => ctx.step(
             one,
             &Fact::ResolutionProposed(Resolution {
                 agreement: "any".to_owned(),
                 annul: false,
             }),
             |form| {
-                let (agreement, annul) = (form.lines("way-out", MAX_TEXT), form.whether("annul"));
+                let (agreement, annul) = (form.lines("way-out", MAX_TEXT), form.yes_no("annul"));
                 Some(Fact::ResolutionProposed(Resolution {
                     agreement: agreement?,
                     annul,
@@ -149,7 +149,7 @@ fn of_its_kind(desk: &mut Desk<'_>, one: &Aggregate) {
         ),
         Body::Cooperative(cooperative) if one.head.status == Status::Active => {
             let now = &cooperative.registration.arrangements;
-            desk.step(one, &Fact::ArrangementsProposed(now.clone()), |form| {
+            ctx.step(one, &Fact::ArrangementsProposed(now.clone()), |form| {
                 form.preset(
                     "stewards",
                     now.stewards
@@ -162,15 +162,15 @@ fn of_its_kind(desk: &mut Desk<'_>, one: &Aggregate) {
                 arrangements(form, currency).map(Fact::ArrangementsProposed)
             });
         }
-        Body::Member(member) if desk.caller.may(Permission::AssignRoles) => {
-            of_member(desk, one, member)
+        Body::Member(member) if ctx.caller.may(Permission::AssignRoles) => {
+            of_member(ctx, one, member)
         }
         _ => {}
     }
 }
 
-fn of_aid(desk: &mut Desk<'_>, one: &Aggregate, aid: &MutualAid, currency: Option<Currency>) {
-    desk.step(
+fn of_aid(ctx: &mut PageContext<'_>, one: &Aggregate, aid: &MutualAid, currency: Option<Currency>) {
+    ctx.step(
         one,
         &Fact::AidOffered(AidOffer {
             help: "any".to_owned(),
@@ -188,7 +188,7 @@ fn of_aid(desk: &mut Desk<'_>, one: &Aggregate, aid: &MutualAid, currency: Optio
         },
     );
     if let Some(&cooperative) = aid.offers.keys().next() {
-        desk.step(
+        ctx.step(
             one,
             &Fact::AidAccepted(AidAcceptance { cooperative }),
             |form| {
@@ -201,8 +201,8 @@ fn of_aid(desk: &mut Desk<'_>, one: &Aggregate, aid: &MutualAid, currency: Optio
     }
 }
 
-fn of_member(desk: &mut Desk<'_>, one: &Aggregate, member: &Member) {
-    desk.ask("member_roles_assigned", |form| {
+fn of_member(ctx: &mut PageContext<'_>, one: &Aggregate, member: &Member) {
+    ctx.add_form("member_roles_assigned", |form| {
         form.preset("given", member.roles.last().unwrap_or(&Role::Guest));
         let highest = form.term(
             "given",
@@ -213,10 +213,10 @@ fn of_member(desk: &mut Desk<'_>, one: &Aggregate, member: &Member) {
             .into_iter()
             .filter(|role| *role <= highest)
             .collect();
-        Some(Wish::record(Request::about(
+        Some(FormCommand::record(Request::about(
             one.head.id,
             Fact::RolesAssigned(Roles { roles }),
         )))
     });
-    desk.ask_aside("erase", |_| Some(Wish::Erase(one.head.id)));
+    ctx.add_folded_form("erase", |_| Some(FormCommand::Erase(one.head.id)));
 }

@@ -5,10 +5,10 @@ use folkmoot_commons::{
 };
 use folkmoot_words::say;
 
-use super::desk::Desk;
+use super::context::PageContext;
 use super::{network, resources};
+use crate::request::RequestContext;
 use crate::ui::Text;
-use crate::visit::Visit;
 
 type Facts = Vec<(&'static str, Text)>;
 
@@ -21,12 +21,12 @@ fn lines(all: impl IntoIterator<Item = String>) -> Text {
     )
 }
 
-fn whether(visit: &Visit, is_so: bool) -> Text {
-    visit.say(if is_so { "whether-yes" } else { "whether-no" })
+fn whether(req: &RequestContext, is_so: bool) -> Text {
+    req.say(if is_so { "whether-yes" } else { "whether-no" })
 }
 
-pub(super) fn terms(desk: &Desk<'_>, one: &Aggregate) -> Facts {
-    let visit = desk.visit;
+pub(super) fn terms(ctx: &PageContext<'_>, one: &Aggregate) -> Facts {
+    let req = ctx.req;
     let shares = |shares: &[Share]| {
         lines(
             one.head
@@ -34,51 +34,47 @@ pub(super) fn terms(desk: &Desk<'_>, one: &Aggregate) -> Facts {
                 .iter()
                 .flat_map(|whole| Share::of(*whole, shares))
                 .map(|(id, share)| {
-                    format!(
-                        "{}: {}",
-                        visit.aggregate_link(id).text,
-                        visit.money(share).text
-                    )
+                    format!("{}: {}", req.aggregate_link(id).text, req.money(share).text)
                 }),
         )
     };
     match &one.body {
-        Body::Cooperative(cooperative) => of_cooperative(visit, cooperative),
-        Body::Member(member) => vec![("role", network::roles(visit, &member.roles))],
-        Body::Resource(it) => of_resource(visit, it),
+        Body::Cooperative(cooperative) => of_cooperative(req, cooperative),
+        Body::Member(member) => vec![("role", network::roles(req, &member.roles))],
+        Body::Resource(it) => of_resource(req, it),
         Body::Booking(it) => [
             vec![
-                ("what", visit.aggregate_link(it.request.resource_id)),
-                ("when", visit.period(it.request.period)),
+                ("what", req.aggregate_link(it.request.resource_id)),
+                ("when", req.period(it.request.period)),
                 ("purpose", Text::quote(&it.request.purpose)),
                 ("cost-shares", shares(&it.request.shares)),
-                ("damage", visit.money(it.damage)),
+                ("damage", req.money(it.damage)),
             ],
-            conditions(visit, it.cost_model),
+            conditions(req, it.cost_model),
         ]
         .concat(),
-        Body::Exchange(exchange) => of_exchange(visit, exchange),
-        Body::MutualAid(aid) => of_aid(visit, one, aid),
+        Body::Exchange(exchange) => of_exchange(req, exchange),
+        Body::MutualAid(aid) => of_aid(req, one, aid),
         Body::Labour(it) => vec![(
             "when",
-            Text::of(it.date).noted(say!(visit.words, "commons-minutes", minutes = it.minutes)),
+            Text::of(it.date).noted(say!(req.words, "commons-minutes", minutes = it.minutes)),
         )],
         Body::Investment(it) => {
             let tranches = ticked(
                 it.proposal
                     .tranches
                     .iter()
-                    .map(|tranche| visit.money(*tranche).text),
+                    .map(|tranche| req.money(*tranche).text),
                 it.tranches_paid,
             );
             vec![
                 ("about", Text::quote(&it.proposal.description)),
-                ("payee", visit.aggregate_link(it.proposal.recipient)),
+                ("payee", req.aggregate_link(it.proposal.recipient)),
                 ("cost-shares", shares(&it.proposal.shares)),
                 ("tranches", tranches),
             ]
         }
-        Body::Dispute(it) => of_dispute(desk, it),
+        Body::Dispute(it) => of_dispute(ctx, it),
     }
 }
 
@@ -90,23 +86,23 @@ fn ticked(all: impl IntoIterator<Item = String>, done: usize) -> Text {
     )
 }
 
-fn conditions(visit: &Visit, cost: Option<CostModel>) -> Facts {
+fn conditions(req: &RequestContext, cost: Option<CostModel>) -> Facts {
     let late = cost.and_then(|cost| cost.cancellation).map(|rule| {
         say!(
-            visit.words,
+            req.words,
             "commons-late",
             hours = u32::from(rule.notice_hours),
             percent = u32::from(rule.fee_percent)
         )
     });
     vec![
-        ("pledge", visit.money(cost.and_then(|cost| cost.deposit))),
+        ("pledge", req.money(cost.and_then(|cost| cost.deposit))),
         ("cancelling", late.unwrap_or_default().into()),
     ]
 }
 
 fn of_cooperative(
-    visit: &Visit,
+    req: &RequestContext,
     Cooperative {
         registration,
         proposed,
@@ -115,16 +111,16 @@ fn of_cooperative(
 ) -> Facts {
     let said = |it: &folkmoot_commons::Arrangements| {
         let seat = |seat: &u32| {
-            visit.model.group(&registration.group).map_or_else(
+            req.model.group(&registration.group).map_or_else(
                 || seat.to_string(),
-                |group| visit.seat_link(group, folkmoot_rules::SeatId(*seat)).text,
+                |group| req.seat_link(group, folkmoot_rules::SeatId(*seat)).text,
             )
         };
         let mandate = it
             .mandate
-            .map_or_else(|| visit.say("commons-no-mandate"), |most| visit.money(most));
+            .map_or_else(|| req.say("commons-no-mandate"), |most| req.money(most));
         Text::from(say!(
-            visit.words,
+            req.words,
             "commons-arrangements",
             stewards = it.stewards.iter().map(seat).collect::<Vec<_>>().join(", "),
             mandate = mandate.text
@@ -135,8 +131,7 @@ fn of_cooperative(
     vec![
         (
             "group",
-            visit
-                .group_link(&registration.group)
+            req.group_link(&registration.group)
                 .noted(registration.domain.clone()),
         ),
         (
@@ -154,7 +149,7 @@ fn of_cooperative(
 }
 
 fn of_exchange(
-    visit: &Visit,
+    req: &RequestContext,
     Exchange {
         proposal,
         deposit,
@@ -163,22 +158,22 @@ fn of_exchange(
 ) -> Facts {
     let terms = &proposal.exchange_terms;
     vec![
-        ("what", visit.aggregate_link(proposal.resource_id)),
+        ("what", req.aggregate_link(proposal.resource_id)),
         (
             "asked-by",
-            visit.aggregate_link(proposal.requesting_cooperative),
+            req.aggregate_link(proposal.requesting_cooperative),
         ),
-        ("when", visit.exchange_days(proposal)),
+        ("when", req.exchange_days(proposal)),
         ("purpose", Text::quote(&proposal.purpose)),
         ("barter", Text::quote(&terms.barter_offered)),
         ("hours", Text::of(terms.labor_exchange_hours)),
-        ("pledge", visit.money(*deposit)),
-        ("insured", whether(visit, proposal.insurance_arranged)),
+        ("pledge", req.money(*deposit)),
+        ("insured", whether(req, proposal.insurance_arranged)),
         ("steps", ticked(proposal.steps.clone(), *steps_done)),
     ]
 }
 
-fn of_resource(visit: &Visit, it: &Resource) -> Facts {
+fn of_resource(req: &RequestContext, it: &Resource) -> Facts {
     [
         vec![
             ("about", Text::quote(&it.description)),
@@ -190,11 +185,11 @@ fn of_resource(visit: &Visit, it: &Resource) -> Facts {
         vec![
             (
                 "access",
-                visit.words.term("access", it.access_model.as_str()).into(),
+                req.words.term("access", it.access_model.as_str()).into(),
             ),
-            ("price", resources::price(visit, it)),
+            ("price", resources::price(req, it)),
         ],
-        conditions(visit, it.cost_model),
+        conditions(req, it.cost_model),
         vec![
             ("requirement", lines(it.requirements.clone())),
             ("photos", Text::code(it.photos.join(" "))),
@@ -203,7 +198,7 @@ fn of_resource(visit: &Visit, it: &Resource) -> Facts {
     .concat()
 }
 
-fn of_aid(visit: &Visit, one: &Aggregate, aid: &MutualAid) -> Facts {
+fn of_aid(req: &RequestContext, one: &Aggregate, aid: &MutualAid) -> Facts {
     let offers = aid
         .offers
         .iter()
@@ -211,27 +206,27 @@ fn of_aid(visit: &Visit, one: &Aggregate, aid: &MutualAid) -> Facts {
     let offers = offers.map(|(id, offer)| {
         format!(
             "{}: {} {}",
-            visit.aggregate_link(*id).text,
+            req.aggregate_link(*id).text,
             offer.help,
-            visit.money(offer.amount).text
+            req.money(offer.amount).text
         )
     });
     vec![
-        ("asked-by", visit.aggregate_link(one.head.home)),
+        ("asked-by", req.aggregate_link(one.head.home)),
         ("about", Text::quote(&aid.request.description)),
         ("offers", lines(offers)),
     ]
 }
 
-fn of_dispute(desk @ Desk { visit, .. }: &Desk<'_>, it: &Dispute) -> Facts {
-    let about = desk
+fn of_dispute(ctx @ PageContext { req, .. }: &PageContext<'_>, it: &Dispute) -> Facts {
+    let about = ctx
         .hub
-        .aggregate(&desk.caller, it.complaint.about)
-        .map(|about| visit.aggregate_link(about.head.id));
+        .aggregate(&ctx.caller, it.complaint.about)
+        .map(|about| req.aggregate_link(about.head.id));
     let way_out = it.resolution.iter().flat_map(|way| {
         [
             ("agreement", Text::quote(&way.agreement)),
-            ("annuls", whether(visit, way.annul)),
+            ("annuls", whether(req, way.annul)),
         ]
     });
     [("about", about.unwrap_or_default())]

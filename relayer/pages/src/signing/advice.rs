@@ -12,7 +12,7 @@ pub(super) const UNSYNCED: &str = "unsynced";
 /// Links that open `path` in a wallet app, because a phone's own browser has no wallets. `wallets` are those that may
 /// sign, or empty if any wallet will do.
 pub(super) fn wallet_apps(page: &mut Page<'_>, wallets: &[Wallet], path: &str) {
-    let (origin, words) = (&page.visit.site.settings.origin, &page.visit.words);
+    let (origin, words) = (&page.req.site.settings.origin, &page.req.words);
     // MetaMask's links always use HTTPS.
     let Some(host) = origin.strip_prefix("https://") else {
         return;
@@ -43,15 +43,15 @@ pub(super) fn wallet_apps(page: &mut Page<'_>, wallets: &[Wallet], path: &str) {
 
 /// Warns of a passkey without a backup, until each of its seats has a spare wallet.
 pub(crate) fn warn_if_unsynced(page: &mut Page<'_>) {
-    let visit = page.visit;
-    let is_unsynced = !visit.cookie(UNSYNCED).is_empty();
-    let Some(wallet) = visit.wallet.as_ref().filter(|_| is_unsynced) else {
+    let req = page.req;
+    let is_unsynced = !req.cookie(UNSYNCED).is_empty();
+    let Some(wallet) = req.wallet.as_ref().filter(|_| is_unsynced) else {
         return;
     };
-    let seats = visit.model.seats_of(wallet.key());
+    let seats = req.model.seats_of(wallet.key());
     let seats: Vec<_> = seats.filter(|(_, seat)| seat.left_at.is_none()).collect();
     if seats.is_empty() {
-        return page.warning(say!(visit.words, "unsynced-before-joining"));
+        return page.warning(say!(req.words, "unsynced-before-joining"));
     }
     let links: Vec<Text> = seats
         .iter()
@@ -59,13 +59,13 @@ pub(crate) fn warn_if_unsynced(page: &mut Page<'_>) {
             |(_, seat)| matches!(&seat.holder, Holder::Keys { wallets, .. } if wallets.len() == 1),
         )
         .map(|(group, _)| {
-            let name = visit.words.quoted(group.name());
-            let label = say!(visit.words, "unsynced-add", group = name);
+            let name = req.words.quoted(group.name());
+            let label = say!(req.words, "unsynced-add", group = name);
             Text::link(label, paths::below(group.address(), "do/add-wallet"))
         })
         .collect();
     if !links.is_empty() {
-        page.warning(say!(visit.words, "unsynced"));
+        page.warning(say!(req.words, "unsynced"));
         page.buttons(links);
     }
 }

@@ -7,123 +7,132 @@ use sha2::{Digest, Sha256};
 
 use super::advice::wallet_apps;
 use super::island;
-use super::paper::{Deed, Paper};
-use crate::intake::Refusal;
+use super::request::{SigningKind, SigningRequest};
+use crate::error::Refusal;
 use crate::paths;
-use crate::respond::{Answer, Reply};
-use crate::site::SESSION;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::site::SESSION_LIFETIME;
 use crate::ui::{Block, Control, Figure, Form, Page, Text};
 use crate::views::content;
-use crate::visit::Visit;
 
-fn gone() -> Refusal {
+fn expired() -> Refusal {
     Refusal::missing("paper-gone")
 }
 
-pub(crate) async fn sign(visit: &Visit) -> Reply {
-    let (papers, token, now) = (&visit.site.papers, visit.segment("token"), visit.clock());
-    let mut paper = papers.get(token, now).ok_or_else(gone)?;
-    let is_sign_in = match &paper.deed {
-        Deed::SignIn { expires, .. } if paper.author != visit.csrf || *expires <= now => {
-            return Err(gone());
+pub(crate) async fn sign(req: &RequestContext) -> Reply {
+    let (signing_requests, token, now) = (
+        &req.site.signing_requests,
+        req.segment("token"),
+        req.clock(),
+    );
+    let mut request = signing_requests.get(token, now).ok_or_else(expired)?;
+    let is_sign_in = match &request.kind {
+        SigningKind::SignIn { expires, .. } if request.author != req.csrf || *expires <= now => {
+            return Err(expired());
         }
-        deed => matches!(deed, Deed::SignIn { .. }),
+        kind => matches!(kind, SigningKind::SignIn { .. }),
     };
-    let mut page = Page::named(visit, if is_sign_in { "sign-in" } else { "sign" });
-    let mut form = Form::new(visit, "sign");
+    let mut page = Page::named(req, if is_sign_in { "sign-in" } else { "sign" });
+    let mut form = Form::new(req, "sign");
     let answer = form.field("signature", Control::Area, |answer| Ok(answer.to_owned()));
     match form
-        .taken(answer)
-        .filter(|_| paper.missing() > 0)
-        .map(|answer| paper.read(&answer))
+        .submitted(answer)
+        .filter(|_| request.missing() > 0)
+        .map(|answer| request.read(&answer))
     {
-        Some(Ok(signature)) if is_sign_in => return begin_session(visit, &signature),
+        Some(Ok(signature)) if is_sign_in => return begin_session(req, &signature),
         Some(Ok(signature)) => {
-            paper = papers
-                .change(token, now, |paper| paper.add(signature))
-                .ok_or_else(gone)?;
-            if paper.missing() > 0 {
-                return Ok(Answer::at(visit.here()));
+            request = signing_requests
+                .update(token, now, |request| request.add(signature))
+                .ok_or_else(expired)?;
+            if request.missing() > 0 {
+                return Ok(Answer::redirect(req.local_url()));
             }
         }
         Some(Err(refusal)) => page.refusal(&refusal),
         None => {}
     }
-    if paper.missing() == 0 && paper.receipt.is_none() && !visit.posted.is_empty() {
-        match paper.hand_in(visit).await {
+    if request.missing() == 0 && request.receipt.is_none() && !req.posted.is_empty() {
+        match request.submit(req).await {
             Ok(receipt) => {
-                papers.change(token, now, |kept| kept.receipt = Some(receipt.clone()));
-                paper.receipt = Some(receipt);
+                signing_requests.update(token, now, |kept| kept.receipt = Some(receipt.clone()));
+                request.receipt = Some(receipt);
             }
             Err(refusal) => page.refusal(&refusal),
         }
     }
-    if let Some(receipt) = &paper.receipt {
-        return Ok(Answer::at(format!("/receipts/{receipt}?paper={token}")));
+    if let Some(receipt) = &request.receipt {
+        return Ok(Answer::redirect(format!(
+            "/receipts/{receipt}?paper={token}"
+        )));
     }
-    if paper.author != visit.csrf {
-        page.warning(say!(visit.words, "prepared-elsewhere"));
+    if request.author != req.csrf {
+        page.warning(say!(req.words, "prepared-elsewhere"));
     }
-    in_words(&mut page, &paper)?;
-    match paper.missing() {
+    describe(&mut page, &request)?;
+    match request.missing() {
         0 => {
             page.say("signature-kept");
-            page.form(Form::new(visit, "retry"));
+            page.form(Form::new(req, "retry"));
         }
-        _ => ways_to_sign(&mut page, &paper, form),
+        _ => ways_to_sign(&mut page, &request, form),
     }
     if !is_sign_in {
-        elsewhere(&mut page);
-        page.form(paper.filled.again(visit, "change"));
+        other_device(&mut page);
+        page.form(request.submission.edit_button(req, "change"));
     }
-    page.done()
+    page.finish()
 }
 
 /// Starts a session. The signing request is removed, so a sign-in message works only once.
-fn begin_session(visit: &Visit, signature: &WalletSignature) -> Reply {
-    let Some(Paper {
-        deed: Deed::SignIn { back, .. },
+fn begin_session(req: &RequestContext, signature: &WalletSignature) -> Reply {
+    let Some(SigningRequest {
+        kind: SigningKind::SignIn { back, .. },
         ..
-    }) = visit
+    }) = req
         .site
-        .papers
-        .take(visit.segment("token"), visit.clock())
+        .signing_requests
+        .take(req.segment("token"), req.clock())
     else {
-        return Err(gone());
+        return Err(expired());
     };
     let wallet = signature.wallet.to_string();
-    let session = visit
+    let session = req
         .site
         .sessions
-        .put(wallet.clone(), 0, visit.from, visit.clock());
-    Ok(Answer::Elsewhere(
+        .put(wallet.clone(), 0, req.from, req.clock());
+    Ok(Answer::Redirect(
         back,
         vec![("session", session), ("wallet", wallet)],
     ))
 }
 
-fn in_words(page: &mut Page<'_>, paper: &Paper) -> Result<(), Refusal> {
-    let (visit, words) = (page.visit, &page.visit.words);
+fn describe(page: &mut Page<'_>, request: &SigningRequest) -> Result<(), Refusal> {
+    let (req, words) = (page.req, &page.req.words);
     let named = (
         "group",
-        visit.group_link(&paper.group).noted(paper.group.clone()),
+        req.group_link(&request.group).noted(request.group.clone()),
     );
-    match &paper.deed {
-        Deed::SignIn { .. } => page.text(say!(words, "sign-in-means", time = words.time(SESSION))),
-        Deed::Ballot(id, choice) => {
-            let group = visit.group_at(&paper.group)?;
+    match &request.kind {
+        SigningKind::SignIn { .. } => page.text(say!(
+            words,
+            "sign-in-means",
+            time = words.time(SESSION_LIFETIME)
+        )),
+        SigningKind::Ballot(id, choice) => {
+            let group = req.group_at(&request.group)?;
             let proposal = group
                 .proposal(*id)
-                .filter(|one| one.view.content_hash.to_hex() == paper.said("content_hash"));
+                .filter(|one| one.view.content_hash.to_hex() == request.field("content_hash"));
             let proposal = proposal.ok_or_else(|| Refusal::missing("other-version"))?;
             page.facts([
                 named,
-                ("proposal", visit.proposal_link(group, proposal)),
+                ("proposal", req.proposal_link(group, proposal)),
                 (
                     "your-vote",
                     Text::from(words.choice(*choice, proposal.view.ballot_options)).styled("lead"),
                 ),
-                ("reason", Text::quote(paper.said("reason"))),
+                ("reason", Text::quote(request.field("reason"))),
             ]);
             content::effects(page, group, proposal);
             page.say(if proposal.view.revoting {
@@ -132,12 +141,12 @@ fn in_words(page: &mut Page<'_>, paper: &Paper) -> Result<(), Refusal> {
                 "vote-is-final"
             });
         }
-        Deed::Order { act, name, summary } => {
-            page.facts([named, ("what", visit.say(name).styled("lead"))]);
-            crate::acts::about(page, name.trim_start_matches("act-"));
+        SigningKind::Order { act, name, summary } => {
+            page.facts([named, ("what", req.say(name).styled("lead"))]);
+            crate::forms::about(page, name.trim_start_matches("act-"));
             match act.as_ref() {
                 ExecuteMsg::Propose { proposal: spec } | ExecuteMsg::Amend { spec, .. } => {
-                    content::preview(page, visit.group_at(&paper.group)?, spec)
+                    content::preview(page, req.group_at(&request.group)?, spec)
                 }
                 ExecuteMsg::ProposeUpstream { group, proposal }
                 | ExecuteMsg::AmendUpstream {
@@ -145,8 +154,8 @@ fn in_words(page: &mut Page<'_>, paper: &Paper) -> Result<(), Refusal> {
                     spec: proposal,
                     ..
                 } => {
-                    page.facts([("proposed-in", visit.group_link(group))]);
-                    content::preview(page, visit.group_at(group)?, proposal);
+                    page.facts([("proposed-in", req.group_link(group))]);
+                    content::preview(page, req.group_at(group)?, proposal);
                 }
                 _ if summary.is_empty() => {}
                 _ => page.add(Block::Facts(
@@ -161,15 +170,15 @@ fn in_words(page: &mut Page<'_>, paper: &Paper) -> Result<(), Refusal> {
     Ok(())
 }
 
-fn ways_to_sign<'v>(page: &mut Page<'v>, paper: &Paper, form: Form<'v>) {
-    let (words, text) = (&page.visit.words, paper.said("text"));
+fn ways_to_sign<'v>(page: &mut Page<'v>, request: &SigningRequest, form: Form<'v>) {
+    let (words, text) = (&page.req.words, request.field("text"));
     page.heading("your-signature");
-    if paper.form["signatures"] != 1 {
+    if request.form["signatures"] != 1 {
         page.warning(say!(
             words,
             "signatures-missing",
-            has = paper.signatures.len(),
-            missing = paper.missing()
+            has = request.signatures.len(),
+            missing = request.missing()
         ));
     }
     page.say("signing-is-free");
@@ -178,32 +187,56 @@ fn ways_to_sign<'v>(page: &mut Page<'v>, paper: &Paper, form: Form<'v>) {
         page,
         "sign",
         "sign",
-        json!({ "wallets": paper.wallets, "text": text, "typed_data": paper.form["typed_data"], "challenge": challenge }),
+        json!({ "wallets": request.wallets, "text": text, "typed_data": request.form["typed_data"], "challenge": challenge }),
     );
-    let path = match &paper.deed {
+    let path = match &request.kind {
         // A sign-in is valid only in the browser that began it, so the wallet app must start again.
-        Deed::SignIn { back, .. } => paths::wallet(back),
-        _ => page.visit.uri.path().to_owned(),
+        SigningKind::SignIn { back, .. } => paths::wallet(back),
+        _ => page.req.uri.path().to_owned(),
     };
-    wallet_apps(page, &paper.wallets, &path);
+    wallet_apps(page, &request.wallets, &path);
     page.fold("sign-by-hand", |page| {
         page.text(say!(
             words,
             "sign-by-hand-how",
-            wallets = words.either(paper.wallets.iter().map(ToString::to_string))
+            wallets = words.either(request.wallets.iter().map(ToString::to_string))
         ));
         page.add(Block::Verbatim(text.to_owned()));
         page.form(form);
     });
 }
 
-fn elsewhere(page: &mut Page<'_>) {
-    let visit = page.visit;
-    let address = format!("{}{}", visit.site.settings.origin, visit.uri.path());
+fn other_device(page: &mut Page<'_>) {
+    let req = page.req;
+    let address = format!("{}{}", req.site.settings.origin, req.uri.path());
     page.fold("sign-elsewhere", |page| {
-        if let Some(code) = Figure::qr_code(say!(visit.words, "sign-elsewhere-how"), &address) {
+        if let Some(code) = Figure::qr_code(say!(req.words, "sign-elsewhere-how"), &address) {
             page.add(Block::Figure(code));
         }
         page.text(Text::uri(&address));
     });
+}
+
+impl SigningRequest {
+    /// Submits the signed message to the relayer, and returns the ID of its receipt.
+    async fn submit(&self, req: &RequestContext) -> Result<String, Refusal> {
+        let (path, mut body) = match &self.kind {
+            SigningKind::Ballot(proposal, _) => {
+                let fields = ["choice", "reason", "revision", "expires"]
+                    .map(|key| (key, self.form[key].clone()));
+                (
+                    format!("proposals/{proposal}/ballots"),
+                    fields.into_iter().collect(),
+                )
+            }
+            _ => ("orders".to_owned(), self.form["order"].clone()),
+        };
+        body["signatures"] = json!(self.signatures);
+        let taken = req
+            .site
+            .intake
+            .ask(&format!("groups/{}/{path}", self.group), Some(body))
+            .await?;
+        Ok(taken["receipt"].as_str().unwrap_or_default().to_owned())
+    }
 }

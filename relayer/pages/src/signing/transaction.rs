@@ -9,62 +9,62 @@ use serde_json::json;
 
 use super::advice::wallet_apps;
 use super::island;
-use crate::intake::{Call, Refusal};
+use crate::error::Refusal;
+use crate::intake::Call;
 use crate::paths;
-use crate::respond::Reply;
-use crate::ui::{Filled, Page, Text};
-use crate::visit::Visit;
+use crate::request::{Reply, RequestContext, Submission};
+use crate::ui::{Page, Text};
 
 /// Shows the transaction and its fee, and broadcasts it when the form comes back signed.
 pub(crate) async fn transaction(
-    visit: &Visit,
+    req: &RequestContext,
     group: &Group,
     message: &ExecuteMsg,
     funds: &[Coin],
     facts: Vec<(&'static str, Text)>,
 ) -> Reply {
-    let Some(wallet @ Wallet::Cosmos(sender)) = &visit.wallet else {
+    let Some(wallet @ Wallet::Cosmos(sender)) = &req.wallet else {
         return Err(Refusal::forbidden("needs-cosmos"));
     };
     let (words, intake, call) = (
-        &visit.words,
-        &visit.site.intake,
+        &req.words,
+        &req.site.intake,
         Call {
-            from: visit.from.0,
+            from: req.from.0,
             sender,
             group: group.address(),
             message,
             funds,
         },
     );
-    if let Ok(answer) = serde_json::from_str(visit.sent("signed")) {
+    if let Ok(answer) = serde_json::from_str(req.form_value("signed")) {
         // An error returns to the form, not to signing. The transaction may still be pending, and the member could pay
         // twice.
         let (height, tx) = intake.send(call, &answer).await?;
-        visit.site.model_at(height).await;
+        req.site.model_at(height).await;
         let (key, next) = match message {
             ExecuteMsg::Vote { proposal, .. } => (
                 "receipt-counted-in",
-                visit.link(
+                req.link(
                     "to-the-proposal",
                     paths::proposal(group.address(), *proposal),
                 ),
             ),
             _ => (
                 "receipt-done-in",
-                visit.link("page-treasury", paths::below(group.address(), "treasury")),
+                req.link("page-treasury", paths::below(group.address(), "treasury")),
             ),
         };
-        let mut page = Page::named(visit, "receipt");
+        let mut page = Page::named(req, "receipt");
         page.text(Text::from(say!(words, key, height = height)).styled("success"));
         page.facts([("transaction", Text::code(tx))]);
         page.buttons([next]);
-        return page.done();
+        return page.finish();
     }
     let document = intake.draft(call).await?;
     let fee: Vec<Coin> =
         serde_json::from_value(document["fee"]["amount"].clone()).unwrap_or_default();
-    let mut page = Page::named(visit, "sign");
+    let mut page = Page::named(req, "sign");
     page.facts(
         facts
             .into_iter()
@@ -76,9 +76,9 @@ pub(crate) async fn transaction(
         "transact",
         json!({ "wallets": [wallet], "transaction": document }),
     );
-    let path = paths::wallet(visit.here());
+    let path = paths::wallet(req.local_url());
     wallet_apps(&mut page, std::slice::from_ref(wallet), &path);
-    page.form(Filled::of(visit).unseen(visit, "transact"));
-    page.form(Filled::of(visit).again(visit, "change"));
-    page.done()
+    page.form(Submission::of(req).hidden_form(req, "transact"));
+    page.form(Submission::of(req).edit_button(req, "change"));
+    page.finish()
 }

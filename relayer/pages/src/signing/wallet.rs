@@ -5,12 +5,11 @@ use folkmoot_words::say;
 use serde_json::{Value, json};
 
 use super::advice::{UNSYNCED, wallet_apps, warn_if_unsynced};
-use super::paper::sign_in;
-use crate::intake::Refusal;
+use super::prepare::sign_in;
+use crate::error::Refusal;
 use crate::paths;
-use crate::respond::{Answer, Reply};
+use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Block, Form, Island, Page, Text};
-use crate::visit::Visit;
 
 /// Signed when an Ethereum account is connected, to detect smart accounts. The signature grants nothing.
 const TEST_TEXT: &str =
@@ -42,22 +41,22 @@ const SENTENCES: [&str; 20] = [
 
 /// Adds buttons that fill in a form by calling a wallet.
 pub(crate) fn island(page: &mut Page<'_>, task: &str, form: &str, mut setup: Value) {
-    let visit = page.visit;
+    let req = page.req;
     setup["say"] = SENTENCES
         .into_iter()
-        .map(|key| (key, say!(visit.words, format!("wallet-{key}"), name = "%")))
+        .map(|key| (key, say!(req.words, format!("wallet-{key}"), name = "%")))
         .collect();
     for (key, value) in [
         ("task", task),
         ("form", form),
-        ("chain", &visit.site.settings.chain_id),
+        ("chain", &req.site.settings.chain_id),
     ] {
         setup[key] = value.into();
     }
-    if let Some(endpoints) = &*visit.site.endpoints.borrow() {
-        setup["suggest"] = json!({ "rpc": endpoints.rpc, "rest": endpoints.rest, "prefix": visit.site.settings.prefix, "denom": visit.site.settings.denom });
+    if let Some(endpoints) = &*req.site.endpoints.borrow() {
+        setup["suggest"] = json!({ "rpc": endpoints.rpc, "rest": endpoints.rest, "prefix": req.site.settings.prefix, "denom": req.site.settings.denom });
     }
-    if (visit.site.host.get()).is_some_and(|host| host.public_url().is_none()) {
+    if (req.site.host.get()).is_some_and(|host| host.public_url().is_none()) {
         setup["noPasskeys"] = true.into();
         page.say("no-passkeys-yet");
     }
@@ -66,31 +65,31 @@ pub(crate) fn island(page: &mut Page<'_>, task: &str, form: &str, mut setup: Val
     }));
 }
 
-pub(crate) fn choose_wallet(visit: &Visit) -> Reply {
-    let mut page = Page::named(visit, "wallet");
-    let invited = visit
+pub(crate) fn choose_wallet(req: &RequestContext) -> Reply {
+    let mut page = Page::named(req, "wallet");
+    let invited = req
         .model
         .groups
         .values()
-        .find(|group| visit.asked("back") == paths::below(group.address(), "invitations"));
+        .find(|group| req.query_param("back") == paths::below(group.address(), "invitations"));
     if let Some(group) = invited {
         page.text(say!(
-            visit.words,
+            req.words,
             "invited-to",
-            group = visit.words.quoted(group.name())
+            group = req.words.quoted(group.name())
         ));
     }
     let switch = |wallet: String| {
-        let (session, now) = (visit.cookie("session"), visit.clock());
-        visit.site.sessions.take(session, now);
-        visit.site.accounts.take(session, now);
-        let unsynced = if visit.sent(UNSYNCED).is_empty() {
+        let (session, now) = (req.cookie("session"), req.clock());
+        req.site.sessions.take(session, now);
+        req.site.accounts.take(session, now);
+        let unsynced = if req.form_value(UNSYNCED).is_empty() {
             ""
         } else {
             "yes"
         };
-        Answer::Elsewhere(
-            visit.asked("back").to_owned(),
+        Answer::Redirect(
+            req.query_param("back").to_owned(),
             vec![
                 ("wallet", wallet),
                 ("session", String::new()),
@@ -99,39 +98,39 @@ pub(crate) fn choose_wallet(visit: &Visit) -> Reply {
             ],
         )
     };
-    if !visit.sent("assertion").is_empty() {
-        return Ok(switch(passkey(visit)?.to_string()));
+    if !req.form_value("assertion").is_empty() {
+        return Ok(switch(passkey(req)?.to_string()));
     }
-    if let Some(wallet) = &visit.wallet {
-        let forget = Form::new(visit, "forget");
+    if let Some(wallet) = &req.wallet {
+        let forget = Form::new(req, "forget");
         if forget.is_sent() {
             return Ok(switch(String::new()));
         }
         page.facts([("wallet", Text::code(wallet))]);
         warn_if_unsynced(&mut page);
-        page.buttons(invited.map(|_| visit.link("keep-wallet", visit.asked("back"))));
+        page.buttons(invited.map(|_| req.link("keep-wallet", req.query_param("back"))));
         page.form(forget);
-        page.text(visit.link("page-my-words", "/my-words"));
+        page.text(req.link("page-my-words", "/my-words"));
         page.heading("another-wallet");
     }
     page.say("wallet-why");
     let setup = json!({ "wallets": [], "testText": TEST_TEXT });
     island(&mut page, "connect", "wallet", setup);
-    wallet_apps(&mut page, &[], &paths::wallet(visit.asked("back")));
-    let mut form = Form::new(visit, "wallet");
+    wallet_apps(&mut page, &[], &paths::wallet(req.query_param("back")));
+    let mut form = Form::new(req, "wallet");
     let wallet = form.wallet();
-    if let Some(wallet) = form.taken(wallet) {
-        check_test_signature(visit, &wallet)?;
+    if let Some(wallet) = form.submitted(wallet) {
+        check_test_signature(req, &wallet)?;
         return Ok(switch(wallet.to_string()));
     }
     page.form(form);
     page.say("passkey-trust");
-    page.done()
+    page.finish()
 }
 
 /// An address that was typed comes without a signature, and is not checked.
-fn check_test_signature(visit: &Visit, wallet: &Wallet) -> Result<(), Refusal> {
-    let Some(answer) = visit.posted.get("test-signature") else {
+fn check_test_signature(req: &RequestContext, wallet: &Wallet) -> Result<(), Refusal> {
+    let Some(answer) = req.posted.get("test-signature") else {
         return Ok(());
     };
     // No typed data was signed, so pass an unpredictable digest for it.
@@ -142,13 +141,12 @@ fn check_test_signature(visit: &Visit, wallet: &Wallet) -> Result<(), Refusal> {
 
 /// Identifies a passkey from an assertion. A signature fits two public keys, so this picks the one that has or had a
 /// seat.
-fn passkey(visit: &Visit) -> Result<Wallet, Refusal> {
+fn passkey(req: &RequestContext) -> Result<Wallet, Refusal> {
     let keys = folkmoot_wallets::passkeys_of(
-        &serde_json::from_str(visit.sent("assertion")).unwrap_or_default(),
+        &serde_json::from_str(req.form_value("assertion")).unwrap_or_default(),
     );
     let has_seat = |wallet: &Wallet| {
-        visit
-            .model
+        req.model
             .groups
             .values()
             .any(|group| group.state.seats.last_of(wallet.key()).is_some())
@@ -160,33 +158,33 @@ fn passkey(visit: &Visit) -> Result<Wallet, Refusal> {
 
 /// Explains that a wallet, or a different one, is needed, and links to the page for choosing it.
 pub(crate) fn ask_for_wallet(page: &mut Page<'_>) {
-    let visit = page.visit;
-    page.say(if visit.wallet.is_some() {
+    let req = page.req;
+    page.say(if req.wallet.is_some() {
         "problem-not-a-member"
     } else {
         "wallet-needed"
     });
-    page.buttons([visit.link("choose-wallet", paths::wallet(visit.here()))]);
+    page.buttons([req.link("choose-wallet", paths::wallet(req.local_url()))]);
 }
 
 /// Returns the signed-in wallet. Without a session, it adds the sign-in form and echoes any posted text so that it
 /// isn't lost.
 pub(crate) fn require_sign_in<'v>(page: &mut Page<'v>) -> Option<&'v str> {
-    let visit = page.visit;
-    let signed_in = visit.signed_in();
-    match &visit.wallet {
+    let req = page.req;
+    let signed_in = req.signed_in();
+    match &req.wallet {
         _ if signed_in.is_some() => {}
         None => ask_for_wallet(page),
         Some(wallet) => {
-            let form = Form::new(visit, "sign-in");
+            let form = Form::new(req, "sign-in");
             if form.is_sent() {
-                page.attempt(Ok(sign_in(visit, wallet)));
-            } else if !visit.posted.is_empty() {
+                page.attempt(Ok(sign_in(req, wallet)));
+            } else if !req.posted.is_empty() {
                 page.refusal(&Refusal::forbidden("signed-out"));
-                for (_, typed) in visit
+                for (_, typed) in req
                     .posted
                     .iter()
-                    .filter(|(name, _)| visit.words.knows(&format!("field-{name}")))
+                    .filter(|(name, _)| req.words.knows(&format!("field-{name}")))
                 {
                     page.text(Text::quote(typed));
                 }

@@ -13,7 +13,7 @@ use folkmoot_rules::{SeatId, Seconds, visible};
 use folkmoot_words::say;
 
 use super::{Control, Form};
-use crate::visit::{FILE, Visit};
+use crate::request::{FILE, RequestContext};
 
 /// The most addresses that a field suggests.
 const MAX_SUGGESTED: usize = 200;
@@ -39,7 +39,7 @@ impl Form<'_> {
     fn public_name(&mut self, has_address: fn(&str) -> bool) -> Option<String> {
         let name = self.line("name", MAX_NAME)?;
         if has_address(&name) {
-            self.fault("name", say!(self.visit.words, "fault-email-in-name"));
+            self.add_error("name", say!(self.req.words, "fault-email-in-name"));
             return None;
         }
         Some(name)
@@ -62,7 +62,7 @@ impl Form<'_> {
         count: RangeInclusive<usize>,
         read: impl Fn(&str, &[T]) -> Result<T, String>,
     ) -> Option<Vec<T>> {
-        let words = &self.visit.words;
+        let words = &self.req.words;
         self.field(name, Control::Area, |text| {
             let rows = (1_usize..).zip(text.lines().map(str::trim));
             let rows: Vec<_> = rows.filter(|(_, line)| !line.is_empty()).collect();
@@ -75,31 +75,31 @@ impl Form<'_> {
                     count = rows.len()
                 ));
             }
-            let (mut all, mut faults) = (Vec::new(), Vec::new());
+            let (mut all, mut errors) = (Vec::new(), Vec::new());
             for (row, line) in rows {
                 match read(line, &all) {
                     Ok(one) => all.push(one),
-                    Err(fault) => {
+                    Err(error) => {
                         let line = words.quoted(&line.replace('\t', " "));
-                        faults.push(say!(
+                        errors.push(say!(
                             words,
                             "fault-in-row",
                             row = row,
                             line = line,
-                            fault = fault
+                            fault = error
                         ));
                     }
                 }
             }
-            match faults.is_empty() {
+            match errors.is_empty() {
                 true => Ok(all),
-                false => Err(faults.join("\n")),
+                false => Err(errors.join("\n")),
             }
         })
     }
 
     fn written(&mut self, name: &'static str, control: Control, limit: usize) -> Option<String> {
-        let (words, has_lines) = (&self.visit.words, matches!(control, Control::Area));
+        let (words, has_lines) = (&self.req.words, matches!(control, Control::Area));
         self.field(name, control, |text| {
             if text.len() > limit {
                 return Err(say!(words, "fault-long", limit = limit, bytes = text.len()));
@@ -128,7 +128,7 @@ impl Form<'_> {
         let place = options
             .iter()
             .position(|(value, _)| value == self.raw(name));
-        let words = &self.visit.words;
+        let words = &self.req.words;
         let chosen = place.and_then(|place| things.into_iter().nth(place));
         self.field(name, Control::Choice(options), |_| {
             chosen.ok_or_else(|| say!(words, "fault-choice"))
@@ -142,7 +142,7 @@ impl Form<'_> {
         all: &[T],
         word: fn(T) -> &'static str,
     ) -> Option<T> {
-        let words = &self.visit.words;
+        let words = &self.req.words;
         self.choice(
             name,
             all.iter()
@@ -156,7 +156,7 @@ impl Form<'_> {
         name: &'static str,
         all: impl IntoIterator<Item = &'a str>,
     ) -> Option<String> {
-        let words = &self.visit.words;
+        let words = &self.req.words;
         self.choice(
             name,
             all.into_iter()
@@ -165,8 +165,8 @@ impl Form<'_> {
     }
 
     pub(crate) fn number(&mut self, name: &'static str, range: RangeInclusive<u64>) -> Option<u64> {
-        let fault = say!(
-            self.visit.words,
+        let error = say!(
+            self.req.words,
             "fault-number",
             least = range.start(),
             most = range.end()
@@ -175,7 +175,7 @@ impl Form<'_> {
             text.parse()
                 .ok()
                 .filter(|number| range.contains(number))
-                .ok_or(fault)
+                .ok_or(error)
         })
     }
 
@@ -192,9 +192,9 @@ impl Form<'_> {
 
     /// A time within the next year, in Unix seconds.
     pub(crate) fn instant(&mut self, name: &'static str, control: Control) -> Option<u64> {
-        let (words, now) = (&self.visit.words, self.visit.now());
+        let (words, now) = (&self.req.words, self.req.now());
         let last = now + MAX_DAYS * Seconds::days(1).0;
-        let fault = say!(
+        let error = say!(
             words,
             "fault-date",
             first = words.instant(now),
@@ -204,13 +204,13 @@ impl Form<'_> {
             words
                 .read_date(text)
                 .filter(|at| (now + 1..=last).contains(at))
-                .ok_or(fault)
+                .ok_or(error)
         })
     }
 
     /// A choice among the chain's native denomination and those that the group holds or has moved.
     pub(crate) fn denom(&mut self, group: &Group) -> Option<String> {
-        let (words, own) = (&self.visit.words, &self.visit.site.settings.denom);
+        let (words, own) = (&self.req.words, &self.req.site.settings.denom);
         let held = group
             .state
             .treasury
@@ -233,7 +233,7 @@ impl Form<'_> {
 
     /// Like [`Form::coin`], with another name for the amount field.
     pub(crate) fn coin_in(&mut self, name: &'static str, group: &Group) -> Option<Coin> {
-        let (words, denom) = (&self.visit.words, self.raw("denom").to_owned());
+        let (words, denom) = (&self.req.words, self.raw("denom").to_owned());
         let coin = self.field(name, Control::Number, |text| words.parse_coin(text, &denom));
         self.denom(group).and(coin)
     }
@@ -244,14 +244,14 @@ impl Form<'_> {
         name: &'static str,
         known: impl Iterator<Item = (&'a str, &'a str)>,
     ) -> Option<String> {
-        let visit = self.visit;
+        let req = self.req;
         let known = known
-            .filter(|(address, _)| address.starts_with(&visit.site.settings.prefix))
+            .filter(|(address, _)| address.starts_with(&req.site.settings.prefix))
             .take(MAX_SUGGESTED);
         let known = known
-            .map(|(address, name)| (address.to_owned(), visit.words.foreign(name)))
+            .map(|(address, name)| (address.to_owned(), req.words.foreign(name)))
             .collect();
-        self.field(name, Control::Line(known), |text| visit.read_address(text))
+        self.field(name, Control::Line(known), |text| req.read_address(text))
     }
 
     pub(crate) fn payee(&mut self, name: &'static str, group: &Group) -> Option<String> {
@@ -270,7 +270,7 @@ impl Form<'_> {
     /// The address of a group. All groups except `own` are suggested.
     pub(crate) fn other_group(&mut self, own: &Group) -> Option<String> {
         let others = self
-            .visit
+            .req
             .model
             .groups
             .values()
@@ -283,14 +283,14 @@ impl Form<'_> {
         &mut self,
         addresses: impl Iterator<Item = &'a String>,
     ) -> Option<String> {
-        let visit = self.visit;
+        let req = self.req;
         self.choice(
             "group",
             addresses.map(|address| {
                 (
                     address.clone(),
                     address.clone(),
-                    visit.group_link(address).text,
+                    req.group_link(address).text,
                 )
             }),
         )
@@ -301,8 +301,8 @@ impl Form<'_> {
         group: &Group,
         may_be: impl Fn(&SeatView) -> bool,
     ) -> Option<SeatId> {
-        let (visit, seats) = (
-            self.visit,
+        let (req, seats) = (
+            self.req,
             group.state.seats.held().filter(|seat| may_be(seat)),
         );
         self.choice(
@@ -311,7 +311,7 @@ impl Form<'_> {
                 (
                     one.seat,
                     one.seat.to_string(),
-                    visit.seat_link(group, one.seat).text,
+                    req.seat_link(group, one.seat).text,
                 )
             }),
         )
@@ -330,24 +330,24 @@ impl Form<'_> {
     }
 
     pub(crate) fn wallet(&mut self) -> Option<Wallet> {
-        let visit = self.visit;
+        let req = self.req;
         self.field("wallet", Control::Line(Vec::new()), |text| {
-            visit.read_wallet(text)
+            req.read_wallet(text)
         })
     }
 
     pub(crate) fn hash(&mut self) -> Option<HexBinary> {
-        let fault = say!(self.visit.words, "fault-hash");
+        let error = say!(self.req.words, "fault-hash");
         self.field("hash", Control::Line(Vec::new()), |text| {
             HexBinary::from_hex(text)
                 .ok()
                 .filter(|hash| hash.len() == 32)
-                .ok_or(fault)
+                .ok_or(error)
         })
     }
 }
 
-impl Visit {
+impl RequestContext {
     pub(crate) fn read_address(&self, text: &str) -> Result<String, String> {
         let prefix = &self.site.settings.prefix;
         match bech32::decode(text) {

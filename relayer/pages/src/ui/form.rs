@@ -3,14 +3,14 @@
 use askama::Template;
 use folkmoot_input::clean;
 use folkmoot_words::say;
-use serde::{Deserialize, Serialize};
 
-use crate::visit::{Values, Visit, value};
+use crate::request::{RequestContext, Submission, Values, value};
+use crate::token::random_token;
 
 /// The hidden field that identifies which of a page's forms was submitted.
-const WHICH: &str = "form";
+const FORM_ID: &str = "form";
 /// The field with a form's idempotency key.
-pub(crate) const KEY: &str = "key";
+pub(crate) const IDEMPOTENCY_KEY: &str = "key";
 /// The hidden field that asks for a form to be shown again with its values, instead of being processed.
 const AGAIN: &str = "again";
 /// A choice with more options than this is a drop-down list.
@@ -19,7 +19,7 @@ const MAX_RADIOS: usize = 5;
 #[derive(Template)]
 #[template(path = "form.html")]
 pub(crate) struct Form<'v> {
-    pub(crate) visit: &'v Visit,
+    pub(crate) req: &'v RequestContext,
     id: String,
     action: String,
     /// Whether this is a GET form that only filters the page.
@@ -45,7 +45,7 @@ struct Field {
     control: Control,
     value: String,
     is_required: bool,
-    fault: String,
+    error: String,
 }
 
 /// The HTML control of a field.
@@ -61,82 +61,68 @@ pub(crate) enum Control {
     Choice(Vec<(String, String)>),
 }
 
-/// A submitted form, saved so that it can be edited or sent again.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Filled {
-    action: String,
-    values: Values,
-}
-
-impl Filled {
-    pub(crate) fn of(visit: &Visit) -> Self {
+impl Submission {
+    pub(crate) fn of(req: &RequestContext) -> Self {
         Self {
-            action: visit.here().to_owned(),
-            values: visit.posted.clone(),
+            action: req.local_url().to_owned(),
+            values: req.posted.clone(),
         }
-    }
-
-    /// Like [`Filled::of`], for a form that is stored where others can read it. A list of members loses its private columns.
-    pub(crate) fn shared(visit: &Visit) -> Self {
-        let mut filled = Self::of(visit);
-        if let Some(list) = filled.values.get_mut(super::members::FIELD) {
-            *list = super::members::public_columns(list);
-        }
-        filled
-    }
-
-    pub(crate) fn bytes(&self) -> usize {
-        let entry =
-            |(name, value): (&String, &String)| name.len() + value.len() + 4 * size_of::<String>();
-        self.action.len() + self.values.iter().map(entry).sum::<usize>()
     }
 
     /// Returns a button that reopens the form with these values.
-    pub(crate) fn again<'v>(&self, visit: &'v Visit, button: &'static str) -> Form<'v> {
-        let mut form = self.confirmed(visit, button);
+    pub(crate) fn edit_button<'v>(
+        &self,
+        req: &'v RequestContext,
+        button: &'static str,
+    ) -> Form<'v> {
+        let mut form = self.confirm_button(req, button);
         form.hidden.insert(AGAIN.to_owned(), "yes".to_owned());
         form
     }
 
     /// Returns a button that submits these values again.
-    pub(crate) fn confirmed<'v>(&self, visit: &'v Visit, button: &'static str) -> Form<'v> {
+    pub(crate) fn confirm_button<'v>(
+        &self,
+        req: &'v RequestContext,
+        button: &'static str,
+    ) -> Form<'v> {
         let mut hidden = self.values.clone();
         hidden.remove("button");
         Form {
             action: self.action.clone(),
             hidden,
-            ..Form::new(visit, button)
+            ..Form::new(req, button)
         }
     }
 
     /// Returns a form with these values and no button, for a script to submit.
-    pub(crate) fn unseen<'v>(&self, visit: &'v Visit, id: &'static str) -> Form<'v> {
+    pub(crate) fn hidden_form<'v>(&self, req: &'v RequestContext, id: &'static str) -> Form<'v> {
         Form {
             hidden: self.values.clone(),
             buttons: Vec::new(),
-            ..self.confirmed(visit, id)
+            ..self.confirm_button(req, id)
         }
     }
 }
 
 impl<'v> Form<'v> {
     /// Creates a form that posts to the current page. Its button has the label `submit-{id}`.
-    pub(crate) fn new(visit: &'v Visit, id: &'static str) -> Self {
-        Self::about(visit, id, "")
+    pub(crate) fn new(req: &'v RequestContext, id: &'static str) -> Self {
+        Self::about(req, id, "")
     }
 
     /// Creates one of several forms of the same kind on a page. `what` tells them apart.
     pub(crate) fn about(
-        visit: &'v Visit,
+        req: &'v RequestContext,
         kind: &'static str,
         what: impl std::fmt::Display,
     ) -> Self {
         let id = format!("{kind}{what}");
         let mut form = Self {
-            visit,
-            hidden: Values::from([(WHICH.to_owned(), id.clone())]),
+            req,
+            hidden: Values::from([(FORM_ID.to_owned(), id.clone())]),
             id,
-            action: visit.here().to_owned(),
+            action: req.local_url().to_owned(),
             is_filter: false,
             is_checked_live: false,
             fields: Vec::new(),
@@ -149,19 +135,19 @@ impl<'v> Form<'v> {
     }
 
     /// Creates a GET form, whose values are in the query string.
-    pub(crate) fn filter(visit: &'v Visit) -> Self {
+    pub(crate) fn filter(req: &'v RequestContext) -> Self {
         Self {
             is_filter: true,
             is_optional: true,
             hidden: Values::new(),
-            ..Self::new(visit, "filter").linked()
+            ..Self::new(req, "filter").prefilled()
         }
     }
 
     /// Takes the initial values from the query string, so that a link can fill in the form.
-    pub(crate) fn linked(self) -> Self {
+    pub(crate) fn prefilled(self) -> Self {
         Self {
-            presets: self.visit.query.clone(),
+            presets: self.req.query.clone(),
             ..self
         }
     }
@@ -169,7 +155,7 @@ impl<'v> Form<'v> {
     /// Adds a submit button. The posted field `button` names the button that was pressed.
     pub(crate) fn button(&mut self, name: &'static str) {
         self.buttons
-            .push((name, self.visit.words.term("submit", name)));
+            .push((name, self.req.words.term("submit", name)));
     }
 
     /// Sets a field's initial value, unless it already has one from the query string.
@@ -180,16 +166,19 @@ impl<'v> Form<'v> {
     }
 
     pub(crate) fn is_sent(&self) -> bool {
-        self.visit.sent(WHICH) == self.id
+        self.req.form_value(FORM_ID) == self.id
     }
 
-    pub(crate) fn has_faults(&self) -> bool {
-        self.visit.sent(AGAIN).is_empty() && self.fields.iter().any(|field| !field.fault.is_empty())
+    pub(crate) fn has_errors(&self) -> bool {
+        self.req.form_value(AGAIN).is_empty()
+            && self.fields.iter().any(|field| !field.error.is_empty())
     }
 
     /// Returns `read` if this form was submitted without errors and should be processed.
-    pub(crate) fn taken<T>(&self, read: Option<T>) -> Option<T> {
-        read.filter(|_| self.is_sent() && !self.has_faults() && self.visit.sent(AGAIN).is_empty())
+    pub(crate) fn submitted<T>(&self, read: Option<T>) -> Option<T> {
+        read.filter(|_| {
+            self.is_sent() && !self.has_errors() && self.req.form_value(AGAIN).is_empty()
+        })
     }
 
     /// Makes the fields that `add` adds optional.
@@ -212,7 +201,7 @@ impl<'v> Form<'v> {
 
     fn untrimmed(&self, name: &str) -> &str {
         match self.is_sent() {
-            true => value(&self.visit.posted, name),
+            true => value(&self.req.posted, name),
             false => value(&self.presets, name),
         }
     }
@@ -244,7 +233,7 @@ impl<'v> Form<'v> {
         control: Control,
         read: impl FnOnce(&str) -> Result<T, String>,
     ) -> Option<T> {
-        let (words, value) = (&self.visit.words, self.text(name));
+        let (words, value) = (&self.req.words, self.text(name));
         let read = match value.as_str() {
             "" if self.is_optional => Err(String::new()),
             "" => Err(say!(words, "fault-empty")),
@@ -266,7 +255,7 @@ impl<'v> Form<'v> {
             control,
             value,
             is_required: !self.is_optional,
-            fault: read
+            error: read
                 .as_ref()
                 .err()
                 .filter(|_| self.is_filled_in())
@@ -277,14 +266,14 @@ impl<'v> Form<'v> {
     }
 
     /// Adds an error to a field that has none yet. Use this for checks that involve several fields.
-    pub(crate) fn fault(&mut self, name: &str, fault: String) {
+    pub(crate) fn add_error(&mut self, name: &str, error: String) {
         let is_sent = self.is_filled_in();
         if let Some(field) = self
             .fields
             .iter_mut()
-            .find(|field| is_sent && field.name == name && field.fault.is_empty())
+            .find(|field| is_sent && field.name == name && field.error.is_empty())
         {
-            field.fault = fault;
+            field.error = error;
         }
     }
 
@@ -295,7 +284,7 @@ impl<'v> Form<'v> {
                 .iter()
                 .find(|(value, _)| *value == field.value)
                 .map(|(_, label)| label.clone()),
-            _ => Some(self.visit.words.aside(&field.value)).filter(|value| !value.is_empty()),
+            _ => Some(self.req.words.aside(&field.value)).filter(|value| !value.is_empty()),
         };
         self.fields
             .iter()
@@ -306,13 +295,13 @@ impl<'v> Form<'v> {
 
 impl Form<'_> {
     /// Adds an idempotency key, so that submitting the form twice has the effect of submitting it once.
-    pub(crate) fn keyed(mut self) -> Self {
-        self.carried(KEY, crate::locker::token());
+    pub(crate) fn with_idempotency_key(mut self) -> Self {
+        self.hidden_field(IDEMPOTENCY_KEY, random_token());
         self
     }
 
     /// Adds a hidden field, and returns the value that was submitted for it.
-    pub(crate) fn carried(&mut self, name: &str, value: impl ToString) -> &str {
+    pub(crate) fn hidden_field(&mut self, name: &str, value: impl ToString) -> &str {
         self.hidden.insert(name.to_owned(), value.to_string());
         self.raw(name)
     }

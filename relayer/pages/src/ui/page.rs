@@ -8,13 +8,11 @@ use folkmoot_journal::Group;
 use folkmoot_words::{Language, Words, say};
 
 use super::form::Form;
-use super::frame::Frame;
 use super::table::Table;
 use super::{Figure, Text};
-use crate::intake::Refusal;
+use crate::error::Refusal;
 use crate::paths;
-use crate::respond::{Answer, Reply};
-use crate::visit::Visit;
+use crate::request::{Answer, Reply, RequestContext};
 
 /// One piece of a page's content.
 pub(crate) enum Block<'v> {
@@ -70,7 +68,7 @@ impl askama::filters::HtmlSafe for Blocks<'_> {}
 
 /// A page under construction.
 pub(crate) struct Page<'v> {
-    pub(crate) visit: &'v Visit,
+    pub(crate) req: &'v RequestContext,
     pub(super) title: String,
     /// The group whose navigation is shown.
     pub(super) group: Option<&'v Group>,
@@ -79,35 +77,35 @@ pub(crate) struct Page<'v> {
     pub(super) blocks: Blocks<'v>,
     pub(super) is_live: bool,
     /// Whether tables show all their rows instead of being paginated.
-    pub(crate) is_whole: bool,
-    status: StatusCode,
+    pub(crate) shows_all_rows: bool,
+    pub(super) status: StatusCode,
     /// A response to send instead of the page, such as a redirect or an export.
-    pub(super) instead: Option<Answer>,
+    pub(super) replacement: Option<Answer>,
 }
 
 impl<'v> Page<'v> {
-    pub(crate) fn new(visit: &'v Visit, title: String) -> Self {
-        let group = visit.group().ok();
+    pub(crate) fn new(req: &'v RequestContext, title: String) -> Self {
+        let group = req.group().ok();
         let mut page = Self {
-            visit,
+            req,
             title,
             group,
             sections: None,
             blocks: Blocks::default(),
             is_live: false,
-            is_whole: false,
+            shows_all_rows: false,
             status: StatusCode::OK,
-            instead: None,
+            replacement: None,
         };
-        if group.is_some_and(|group| visit.model.unread.contains_key(group.address())) {
-            page.warning(say!(visit.words, "may-be-old"));
+        if group.is_some_and(|group| req.model.unread.contains_key(group.address())) {
+            page.warning(say!(req.words, "may-be-old"));
         }
         page
     }
 
     /// Creates a page whose title is the message `page-{name}`.
-    pub(crate) fn named(visit: &'v Visit, name: &str) -> Self {
-        Self::new(visit, visit.words.term("page", name))
+    pub(crate) fn named(req: &'v RequestContext, name: &str) -> Self {
+        Self::new(req, req.words.term("page", name))
     }
 
     pub(crate) fn add(&mut self, block: Block<'v>) {
@@ -115,12 +113,12 @@ impl<'v> Page<'v> {
     }
 
     pub(crate) fn heading(&mut self, key: &str) {
-        self.add(Block::Heading(self.visit.say(key)));
+        self.add(Block::Heading(self.req.say(key)));
     }
 
     /// Adds a paragraph with a message that takes no arguments.
     pub(crate) fn say(&mut self, key: &str) {
-        self.text(self.visit.say(key));
+        self.text(self.req.say(key));
     }
 
     pub(crate) fn text(&mut self, text: impl Into<Text>) {
@@ -132,35 +130,39 @@ impl<'v> Page<'v> {
     }
 
     pub(crate) fn list(&mut self, items: impl IntoIterator<Item = impl Into<Text>>) {
-        self.several(items.into_iter().map(Into::into), Block::List);
+        self.add_non_empty(items.into_iter().map(Into::into), Block::List);
     }
 
     /// Tells a member whose seat is frozen why some buttons are missing.
     pub(crate) fn warn_if_frozen(&mut self, group: &Group) {
-        if self.visit.is_frozen_in(group) {
-            self.warning(say!(self.visit.words, "own-seat-frozen"));
+        if self.req.is_frozen_in(group) {
+            self.warning(say!(self.req.words, "own-seat-frozen"));
         }
     }
 
     /// Adds a row of buttons, skipping links without text.
     pub(crate) fn buttons(&mut self, links: impl IntoIterator<Item = Text>) {
         let links = links.into_iter().filter(|link| !link.text.is_empty());
-        self.several(links, Block::Buttons);
+        self.add_non_empty(links, Block::Buttons);
     }
 
     /// Adds a description list with the labels `col-{name}`, skipping empty values.
     pub(crate) fn facts(&mut self, facts: impl IntoIterator<Item = (&'static str, Text)>) {
         let (words, facts) = (
-            &self.visit.words,
+            &self.req.words,
             facts.into_iter().filter(|(_, fact)| !fact.text.is_empty()),
         );
-        self.several(
+        self.add_non_empty(
             facts.map(|(name, fact)| (words.term("col", name), fact)),
             Block::Facts,
         );
     }
 
-    fn several<T>(&mut self, all: impl IntoIterator<Item = T>, block: fn(Vec<T>) -> Block<'v>) {
+    fn add_non_empty<T>(
+        &mut self,
+        all: impl IntoIterator<Item = T>,
+        block: fn(Vec<T>) -> Block<'v>,
+    ) {
         let all: Vec<T> = all.into_iter().collect();
         if !all.is_empty() {
             self.add(block(all));
@@ -168,7 +170,7 @@ impl<'v> Page<'v> {
     }
 
     pub(crate) fn form(&mut self, form: Form<'v>) {
-        if form.has_faults() {
+        if form.has_errors() {
             self.refusal(&Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "form"));
         }
         self.is_live |= form.is_checked_live;
@@ -178,14 +180,14 @@ impl<'v> Page<'v> {
     /// Adds a filter. Returns false if the filter can't be read, in which case the page must show no results.
     #[must_use]
     pub(crate) fn filter(&mut self, form: Form<'v>) -> bool {
-        let is_readable = !form.has_faults();
+        let is_readable = !form.has_errors();
         self.form(form);
         is_readable
     }
 
     /// Shows an error at the top of the page, and sets the HTTP status.
     pub(crate) fn refusal(&mut self, refusal: &Refusal) {
-        let words = &self.visit.words;
+        let words = &self.req.words;
         self.status = refusal.status;
         self.blocks.0.insert(
             0,
@@ -196,20 +198,20 @@ impl<'v> Page<'v> {
     /// Handles the result of an action. Success replaces this page, and an error is shown on it.
     pub(crate) fn attempt(&mut self, reply: Reply) {
         match reply {
-            Ok(answer) => self.instead = Some(answer),
+            Ok(answer) => self.replacement = Some(answer),
             Err(refusal) => self.refusal(&refusal),
         }
     }
 
-    fn apart(&mut self, write: impl FnOnce(&mut Self)) -> Blocks<'v> {
+    fn capture(&mut self, write: impl FnOnce(&mut Self)) -> Blocks<'v> {
         let outer = std::mem::take(&mut self.blocks);
         write(self);
         std::mem::replace(&mut self.blocks, outer)
     }
 
     pub(crate) fn fold(&mut self, key: &str, write: impl FnOnce(&mut Self)) {
-        let inner = self.apart(write);
-        self.add(Block::Fold(say!(self.visit.words, key), inner));
+        let inner = self.capture(write);
+        self.add(Block::Fold(say!(self.req.words, key), inner));
     }
 
     pub(crate) fn cards<T>(
@@ -219,51 +221,38 @@ impl<'v> Page<'v> {
     ) {
         let cards: Vec<_> = items
             .into_iter()
-            .map(|item| self.apart(|page| write(page, item)))
+            .map(|item| self.capture(|page| write(page, item)))
             .collect();
-        self.several(cards, Block::Cards);
+        self.add_non_empty(cards, Block::Cards);
     }
 
     /// Adds a live region that is polled `every` so many seconds, if given. The browser replaces it only when it has
     /// changed, because a screen reader announces each replacement.
     pub(crate) fn live(&mut self, every: Option<u32>, write: impl FnOnce(&mut Self)) {
-        let (inner, mut hasher) = (self.apart(write), DefaultHasher::new());
+        let (inner, mut hasher) = (self.capture(write), DefaultHasher::new());
         inner.to_string().hash(&mut hasher);
         let shown = format!("{:x}", hasher.finish());
-        if self.visit.asked("shown") == shown {
-            self.instead = Some(Answer::Unchanged);
+        if self.req.query_param("shown") == shown {
+            self.replacement = Some(Answer::Unchanged);
         }
         self.is_live |= every.is_some();
         self.add(Block::Live(
-            every.map(|every| (self.here_with(&[("shown", &shown)]), every)),
+            every.map(|every| (self.url_with(&[("shown", &shown)]), every)),
             inner,
         ));
     }
 
     /// Returns this page's URL with some query parameters added or replaced.
-    pub(super) fn here_with(&self, more: &[(&str, &str)]) -> String {
+    pub(super) fn url_with(&self, more: &[(&str, &str)]) -> String {
         let query = self
-            .visit
+            .req
             .query
             .iter()
             .map(|(name, value)| (name.as_str(), value.as_str()));
         let kept = query.filter(|(name, _)| more.iter().all(|(other, _)| other != name));
         paths::with(
-            self.visit.uri.path(),
+            self.req.uri.path(),
             &kept.chain(more.iter().copied()).collect::<Vec<_>>(),
         )
-    }
-
-    /// Renders the page, unless another response has replaced it.
-    pub(crate) fn done(mut self) -> Reply {
-        self.instead.take().map_or_else(|| self.html(), Ok)
-    }
-
-    pub(crate) fn html(&self) -> Reply {
-        let html = Frame::around(self).render();
-        let html = html.map_err(|error| {
-            Refusal::new(StatusCode::INTERNAL_SERVER_ERROR, "try-later").because(error)
-        })?;
-        Ok(Answer::Html(self.status, html))
     }
 }

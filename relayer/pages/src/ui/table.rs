@@ -1,101 +1,25 @@
 //! Tables, and their export as CSV or JSON.
 
 use askama::Template;
-use folkmoot_words::{csv_with_columns, say};
+use folkmoot_words::csv_with_columns;
 use serde_json::Value;
 
-use super::{Block, Page, Text};
-use crate::respond::Answer;
-
-/// The number of rows on one page.
-const ROWS: usize = 50;
+use super::Text;
 
 #[derive(Template)]
 #[template(path = "table.html")]
 pub(crate) struct Table {
-    id: &'static str,
-    title: String,
-    columns: Vec<String>,
-    rows: Vec<Vec<Text>>,
+    pub(super) id: &'static str,
+    pub(super) title: String,
+    pub(super) columns: Vec<String>,
+    pub(super) rows: Vec<Vec<Text>>,
     /// Links to the other pages and to the exports.
-    links: Vec<Text>,
+    pub(super) links: Vec<Text>,
 }
 
 impl askama::filters::HtmlSafe for Table {}
 
-impl Page<'_> {
-    /// Adds a table with the heading `table-{id}` and the columns `col-{name}`. An empty table shows the message
-    /// `none-{id}`, or nothing if there is no such message. `row` is called only for the rows that are shown.
-    pub(crate) fn table<T, const N: usize>(
-        &mut self,
-        id: &'static str,
-        columns: [&str; N],
-        items: impl IntoIterator<Item = T>,
-        row: impl Fn(T) -> [Text; N],
-    ) {
-        let (visit, words) = (self.visit, &self.visit.words);
-        if visit.asked("table") == id {
-            let rows = items.into_iter().map(row);
-            self.instead = Some(match visit.asked("format") {
-                "csv" => Answer::File(format!("{id}.csv"), csv(columns, rows.collect()).into()),
-                _ => Answer::File(
-                    format!("{id}.json"),
-                    json(columns, rows.map(|row| row.map(exported))),
-                ),
-            });
-            return;
-        }
-        let items: Vec<T> = items.into_iter().collect();
-        if items.is_empty() {
-            if words.knows(&format!("none-{id}")) {
-                self.heading(&format!("table-{id}"));
-                self.say(&format!("none-{id}"));
-            }
-            return;
-        }
-        let (shown, mut links) = self.part(id, items);
-        for format in ["csv", "json"] {
-            links.push(Text::link(
-                format.to_uppercase(),
-                self.here_with(&[("table", id), ("format", format)]),
-            ));
-        }
-        self.add(Block::Table(Table {
-            id,
-            title: words.term("table", id),
-            columns: columns.map(|name| words.term("col", name)).into(),
-            rows: shown.into_iter().map(|item| row(item).into()).collect(),
-            links,
-        }));
-    }
-
-    /// Returns the items on the requested page, and links to the neighbouring pages.
-    pub(crate) fn part<T>(&self, id: &str, items: Vec<T>) -> (Vec<T>, Vec<Text>) {
-        let (visit, all) = (self.visit, items.len());
-        if self.is_whole || all <= ROWS {
-            return (items, Vec::new());
-        }
-        let from = visit.asked(id).parse().unwrap_or(0).min(all - 1);
-        let to = all.min(from + ROWS);
-        let link = |key, from: usize| {
-            visit.link(
-                key,
-                format!("{}#{id}", self.here_with(&[(id, &from.to_string())])),
-            )
-        };
-        let links = [
-            Some(say!(visit.words, "rows", first = from + 1, last = to, all = all).into()),
-            (from > 0).then(|| link("rows-before", from.saturating_sub(ROWS))),
-            (to < all).then(|| link("rows-next", to)),
-        ];
-        (
-            items.into_iter().take(to).skip(from).collect(),
-            links.into_iter().flatten().collect(),
-        )
-    }
-}
-
-fn exported(
+pub(super) fn exported(
     Text {
         text, note, value, ..
     }: Text,
@@ -113,7 +37,7 @@ fn exported(
 }
 
 /// Writes the table's own columns, and after them a column for each kind of [`Text::exports`] in any row.
-fn csv<const N: usize>(columns: [&str; N], rows: Vec<[Text; N]>) -> String {
+pub(super) fn csv<const N: usize>(columns: [&str; N], rows: Vec<[Text; N]>) -> String {
     let mut extra: Vec<(usize, &str)> = Vec::new();
     for (column, cell) in rows.iter().flat_map(|row| row.iter().enumerate()) {
         for (suffix, _) in &cell.exports {
@@ -145,7 +69,10 @@ fn csv<const N: usize>(columns: [&str; N], rows: Vec<[Text; N]>) -> String {
     csv_with_columns(names, rows)
 }
 
-fn json<const N: usize>(columns: [&str; N], rows: impl Iterator<Item = [String; N]>) -> Vec<u8> {
+pub(super) fn json<const N: usize>(
+    columns: [&str; N],
+    rows: impl Iterator<Item = [String; N]>,
+) -> Vec<u8> {
     let rows: Value = rows
         .map(|row| columns.into_iter().zip(row).collect::<Value>())
         .collect();

@@ -7,7 +7,7 @@ use folkmoot_rules::{SeatId, Status, visible};
 use folkmoot_words::{Language, Words, say, spreadsheet_time};
 
 use crate::paths;
-use crate::visit::Visit;
+use crate::request::RequestContext;
 
 /// Text with an optional link and note. It is always escaped.
 #[derive(Debug, Clone, Default, Template)]
@@ -93,7 +93,7 @@ impl Text {
     }
 }
 
-impl Visit {
+impl RequestContext {
     pub(crate) fn say(&self, key: &str) -> Text {
         say!(self.words, key).into()
     }
@@ -161,7 +161,7 @@ impl Visit {
     }
 
     /// Shows an address, with the name of its owner if the group or the site knows it.
-    pub(crate) fn somebody(&self, group: &Group, address: &str) -> Text {
+    pub(crate) fn address_link(&self, group: &Group, address: &str) -> Text {
         let named = match group.state.seats.last_of(address) {
             _ if self.model.group(address).is_some() => self.group_link(address),
             Some(seat) => self.seat_link(group, seat.seat),

@@ -8,7 +8,7 @@ use crate::paths;
 use crate::ui::{Page, Text};
 
 pub(super) fn table(page: &mut Page<'_>, group: &Group) {
-    let (visit, words) = (page.visit, &page.visit.words);
+    let (req, words) = (page.req, &page.req.words);
     let allowances = group.state.about.roles.iter().filter_map(|one| {
         let (whole, left) = one.role.allowance.as_ref().zip(one.allowance.as_ref())?;
         let name = say!(
@@ -41,11 +41,11 @@ pub(super) fn table(page: &mut Page<'_>, group: &Group) {
             let spent = Coin::new(whole.amount.saturating_sub(left.amount), &whole.denom);
             [
                 name,
-                visit.amount(whole),
-                visit.amount(&spent),
-                visit.amount(left),
+                req.amount(whole),
+                req.amount(&spent),
+                req.amount(left),
                 words.denomination(&whole.denom).into(),
-                until.map(|at| visit.when(at)).unwrap_or_default(),
+                until.map(|at| req.when(at)).unwrap_or_default(),
             ]
         },
     );

@@ -4,19 +4,18 @@ use std::collections::BTreeMap;
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::action::{Action, Bill};
-use folkmoot_api::charter::CharterSpec;
-use folkmoot_api::msg::{ContentView, ProposalSpec, Text as Written, TextView};
+use folkmoot_api::msg::{ProposalSpec, Text as Written, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Outcome, Status};
-use folkmoot_words::{Change, Words, changes, say};
+use folkmoot_words::say;
 
-use super::group::{explain, seated};
+use super::charter::{charter_diff, explain, seated};
 use crate::ui::{Page, Text};
 
 /// Shows the text and the effects. For a mirror, they come from the original proposal.
 pub(super) fn whole(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
-    let (visit, words) = (page.visit, &page.visit.words);
-    match visit
+    let (req, words) = (page.req, &page.req.words);
+    match req
         .model
         .content(group, proposal)
         .map(|(_, content)| &content.text)
@@ -34,7 +33,7 @@ pub(super) fn whole(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
 }
 
 pub(crate) fn effects(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
-    let (model, words) = (&page.visit.model, &page.visit.words);
+    let (model, words) = (&page.req.model, &page.req.words);
     let Some(((home, original), (_, content))) = model
         .original(group, proposal)
         .zip(model.content(group, proposal))
@@ -73,7 +72,7 @@ pub(crate) fn effects(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
 /// A recovery proposal counts as executed when its notice period begins. Warns while the new wallet is still waiting
 /// for the seat.
 fn pending_recoveries(page: &mut Page<'_>, group: &Group, actions: &[Action]) {
-    let visit = page.visit;
+    let req = page.req;
     for action in actions {
         let (Action::RecoverSeat { seat, wallet }
         | Action::SettleRecovery {
@@ -87,16 +86,16 @@ fn pending_recoveries(page: &mut Page<'_>, group: &Group, actions: &[Action]) {
         if let Some(recovery) = keys.and_then(|keys| keys.recovery.as_ref())
             && recovery.wallet.key().eq_ignore_ascii_case(wallet.key())
         {
-            page.warning(say!(visit.words, "recovery-not-in-effect"));
-            page.text(visit.words.recovery(recovery));
-            page.text(visit.seat_link(group, *seat));
+            page.warning(say!(req.words, "recovery-not-in-effect"));
+            page.text(req.words.recovery(recovery));
+            page.text(req.seat_link(group, *seat));
         }
     }
 }
 
 /// Previews a proposal that hasn't been opened yet, with the procedure that would decide it.
 pub(crate) fn preview(page: &mut Page<'_>, group: &Group, spec: &ProposalSpec) {
-    let words = &page.visit.words;
+    let words = &page.req.words;
     page.facts([("title", words.foreign(&spec.title).into())]);
     written(page, &spec.text);
     page.heading("if-it-passes");
@@ -129,7 +128,7 @@ fn written(page: &mut Page<'_>, text: &Written) {
 }
 
 fn actions(page: &mut Page<'_>, group: &str, all: &[Action]) {
-    let (model, words) = (&page.visit.model, page.visit.words.within(group));
+    let (model, words) = (&page.req.model, page.req.words.within(group));
     if all.is_empty() {
         page.say("is-a-statement");
     }
@@ -162,7 +161,7 @@ fn actions(page: &mut Page<'_>, group: &str, all: &[Action]) {
                 group, proposal, ..
             } => {
                 page.list(model.group(group).and_then(|group| {
-                    Some(page.visit.proposal_link(group, group.proposal(*proposal)?))
+                    Some(page.req.proposal_link(group, group.proposal(*proposal)?))
                 }));
             }
             _ => {}
@@ -171,7 +170,7 @@ fn actions(page: &mut Page<'_>, group: &str, all: &[Action]) {
 }
 
 /// Sums what the actions would spend, by denomination and cycle. `None` as the cycle means the common fund.
-pub(super) fn drawn<'a>(
+pub(super) fn spending<'a>(
     actions: impl IntoIterator<Item = &'a Action>,
 ) -> BTreeMap<(&'a str, Option<u32>), Uint256> {
     let mut sums = BTreeMap::<_, Uint256>::new();
@@ -191,13 +190,13 @@ pub(super) fn drawn<'a>(
 }
 
 fn what_is_left(page: &mut Page<'_>, group: &Group, actions: &[Action]) {
-    let (words, treasury) = (&page.visit.words, &group.state.treasury);
+    let (words, treasury) = (&page.req.words, &group.state.treasury);
     let others = group.proposals().filter(|one| {
         let is_pending = one.view.outcome == Outcome::Passed && !one.view.status.is_final();
         is_pending && !std::ptr::eq(one.content.actions.as_slice(), actions)
     });
-    let promised = drawn(others.flat_map(|one| &one.content.actions));
-    for ((denom, cycle), amount) in drawn(actions) {
+    let promised = spending(others.flat_map(|one| &one.content.actions));
+    for ((denom, cycle), amount) in spending(actions) {
         let (source, has) = match cycle {
             None => (say!(words, "the-common-fund"), group.common_fund(denom)),
             Some(cycle) => {
@@ -238,79 +237,4 @@ fn what_is_left(page: &mut Page<'_>, group: &Group, actions: &[Action]) {
             )),
         }
     }
-}
-
-pub(super) fn charter_diff(page: &mut Page<'_>, before: &CharterSpec, after: &CharterSpec) {
-    diff(page, page.visit.words.charter_changes(before, after));
-}
-
-fn diff(page: &mut Page<'_>, changes: Vec<Change>) {
-    let words = &page.visit.words;
-    if changes.is_empty() {
-        page.say("no-change");
-    }
-    for change in changes {
-        page.text(match change {
-            Change::Within(title) => Text::from(title).styled("lead"),
-            Change::Removed(line) => {
-                Text::from(say!(words, "line-removed", line = line)).styled("removed")
-            }
-            Change::Added(line) => {
-                Text::from(say!(words, "line-added", line = line)).styled("added")
-            }
-        });
-    }
-}
-
-/// Shows what each amendment of a proposal changed.
-pub(super) fn versions(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
-    let (words, view) = (&page.visit.words, &proposal.view);
-    let seen = |hash: String| group.timeline(view.proposal)?.contents.get(&hash);
-    let earlier = proposal
-        .versions
-        .iter()
-        .map(|one| (one.version, &one.title, seen(one.content_hash.to_hex())));
-    let all: Vec<_> = earlier
-        .chain([(view.version, &view.title, Some(&proposal.content))])
-        .collect();
-    if all.len() > 1 {
-        page.heading("versions");
-    }
-    page.cards(all.windows(2).rev(), |page, pair| {
-        let ((_, old_title, old), (version, new_title, new)) = (pair[0], pair[1]);
-        page.text(Text::from(say!(words, "version-changed", version = version)).styled("lead"));
-        let (old, new) = old.zip(new).unzip();
-        if old.is_none() {
-            page.say("version-unknown");
-        }
-        diff(
-            page,
-            changes(&lines(words, old_title, old), &lines(words, new_title, new)),
-        );
-    });
-}
-
-/// A longer text is compared as a single line, because the cost of a diff is quadratic in the number of lines.
-const MAX_COMPARED: usize = 300;
-
-fn lines(words: &Words, title: &str, content: Option<&ContentView>) -> Vec<String> {
-    let mut lines = vec![words.quoted(title)];
-    let Some(ContentView { text, actions }) = content else {
-        return lines;
-    };
-    match text {
-        TextView::None {} => {}
-        TextView::Stored { text } if text.lines().count() > MAX_COMPARED => {
-            lines.push(words.quoted(text))
-        }
-        TextView::Stored { text } => lines.extend(text.lines().map(|line| words.quoted(line))),
-        TextView::Carried { sha256 } => lines.push(sha256.to_hex()),
-        TextView::Linked { uri, sha256 } => lines.extend([words.foreign(uri), sha256.to_hex()]),
-    }
-    lines.extend(
-        actions
-            .iter()
-            .flat_map(|action| words.action_in_full(action)),
-    );
-    lines
 }

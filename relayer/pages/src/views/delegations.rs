@@ -2,13 +2,12 @@
 
 use folkmoot_words::say;
 
-use crate::respond::Reply;
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Block, Figure, Page};
-use crate::visit::Visit;
 
-pub(crate) fn show(visit: &Visit) -> Reply {
-    let (group, words) = (visit.group()?, &visit.words);
-    let mut page = Page::named(visit, "delegations");
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let (group, words) = (req.group()?, &req.words);
+    let mut page = Page::named(req, "delegations");
     page.warn_if_frozen(group);
     page.say("delegating");
     let mut given: Vec<_> = group
@@ -16,19 +15,19 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         .about
         .delegations
         .iter()
-        .filter(|one| one.until > visit.now())
+        .filter(|one| one.until > req.now())
         .collect();
     given.sort_by_key(|one| one.to);
-    let own = visit
+    let own = req
         .seat_in(group)
         .filter(|own| given.iter().any(|one| one.seat == own.seat));
     page.buttons(
-        [visit.doing(group, "delegate", &[])]
+        [req.action_link(group, "delegate", &[])]
             .into_iter()
-            .chain(own.map(|_| visit.doing(group, "undelegate", &[]))),
+            .chain(own.map(|_| req.action_link(group, "undelegate", &[]))),
     );
-    let name = |seat| visit.seat_link(group, seat);
-    let (shown, _) = page.part("delegations", given.clone());
+    let name = |seat| req.seat_link(group, seat);
+    let (shown, _) = page.paginate("delegations", given.clone());
     let arrows: Vec<_> = shown
         .iter()
         .map(|one| (name(one.seat).text, name(one.to).text))
@@ -52,9 +51,9 @@ pub(crate) fn show(visit: &Visit) -> Reply {
                 name(one.seat),
                 name(one.to),
                 procedures.into(),
-                visit.when(one.until),
+                req.when(one.until),
             ]
         },
     );
-    page.done()
+    page.finish()
 }

@@ -4,20 +4,19 @@ use cosmwasm_std::Coin;
 use folkmoot_journal::{Dues, Group, dues};
 use folkmoot_words::say;
 
-use crate::respond::Reply;
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Control, Form, Page};
-use crate::visit::Visit;
 
-pub(crate) fn show(visit: &Visit) -> Reply {
-    let (group, words) = (visit.group()?, &visit.words);
-    let mut page = Page::named(visit, "dues");
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let (group, words) = (req.group()?, &req.words);
+    let mut page = Page::named(req, "dues");
     page.say("dues-how");
-    let mut form = Form::filter(visit);
+    let mut form = Form::filter(req);
     let held = group.state.treasury.sums.first();
     // A link may give an amount without a denomination.
     form.preset(
         "denom",
-        held.map_or(&visit.site.settings.denom, |sum| &sum.balance.denom),
+        held.map_or(&req.site.settings.denom, |sum| &sum.balance.denom),
     );
     let amount = form.coin(group).filter(|coin| !coin.amount.is_zero());
     let from = form.field("first-day", Control::Date, |day| {
@@ -30,7 +29,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     });
     let until = until.or(form.raw("last-day").is_empty().then_some(u64::MAX));
     if !page.filter(form) {
-        return page.done();
+        return page.finish();
     }
     let period = from.zip(until).map(|(from, until)| from..until);
     match amount.zip(period.filter(|period| !period.is_empty())) {
@@ -39,14 +38,14 @@ pub(crate) fn show(visit: &Visit) -> Reply {
             let found = dues(seats, movements, &amount, &period);
             tables(&mut page, group, &amount, &found);
         }
-        None if visit.query.contains_key("amount") => page.warning(say!(words, "dues-ask")),
+        None if req.query.contains_key("amount") => page.warning(say!(words, "dues-ask")),
         None => {}
     }
-    page.done()
+    page.finish()
 }
 
 fn tables(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &Dues<'_>) {
-    let (visit, words) = (page.visit, &page.visit.words);
+    let (req, words) = (page.req, &page.req.words);
     let coin = |units| Coin::new(units, &amount.denom);
     if let Some(height) = group.history.missing_to {
         page.warning(say!(words, "history-missing", height = height));
@@ -62,20 +61,20 @@ fn tables(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &Dues<'_>) {
     let columns = ["member", "dues-paid", "dues-short", "dues-last"];
     page.table("dues", columns, &found.seats, |due| {
         [
-            visit.seat_link(group, due.seat),
-            visit.amount(&coin(due.paid)),
-            visit.amount(&coin(due.short)),
+            req.seat_link(group, due.seat),
+            req.amount(&coin(due.paid)),
+            req.amount(&coin(due.short)),
             due.last_paid_at
-                .map(|at| visit.instant(at))
+                .map(|at| req.instant(at))
                 .unwrap_or_default(),
         ]
     });
     let columns = ["when", "who", "amount"];
     page.table("dues-others", columns, &found.from_others, |one| {
         [
-            visit.instant(one.at),
-            visit.somebody(group, &one.other),
-            visit.amount(&one.coin),
+            req.instant(one.at),
+            req.address_link(group, &one.other),
+            req.amount(&one.coin),
         ]
     });
 }

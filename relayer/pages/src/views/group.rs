@@ -1,25 +1,23 @@
 //! A group's overview page.
 
-use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::document::DocumentKind;
 use folkmoot_api::msg::LinkState;
 use folkmoot_journal::Group;
-use folkmoot_words::{Seated, say};
+use folkmoot_words::say;
 
-use super::{content, health, proposals};
+use super::{health, proposals};
 use crate::paths;
-use crate::respond::Reply;
-use crate::ui::{Block, Page, Text};
-use crate::visit::Visit;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Page, Text};
 
-pub(crate) fn show(visit: &Visit) -> Reply {
-    let group = visit.group()?;
-    let mut page = Page::named(visit, "overview");
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let mut page = Page::named(req, "overview");
     proposals::unreadable(&mut page, group);
-    in_short(&mut page, group);
+    summary(&mut page, group);
     page.buttons([
-        visit.link("page-propose", paths::below(group.address(), "propose")),
-        visit.link(
+        req.link("page-propose", paths::below(group.address(), "propose")),
+        req.link(
             "page-invitations",
             paths::below(group.address(), "invitations"),
         ),
@@ -32,23 +30,19 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     );
     links(&mut page, group);
     documents(&mut page, group);
-    let for_programs = |key, file| {
-        visit.link(
-            key,
-            visit.for_programs(&paths::below(group.address(), file)),
-        )
-    };
+    let for_programs =
+        |key, file| req.link(key, req.feed_url(&paths::below(group.address(), file)));
     page.heading("page-notifications");
     page.buttons([
         for_programs("col-feed", "feed.atom"),
         for_programs("col-calendar", "calendar.ics"),
     ]);
-    page.done()
+    page.finish()
 }
 
 /// Summarises each of the group's other pages in one line.
-fn in_short(page: &mut Page<'_>, group: &Group) {
-    let (visit, words, about) = (page.visit, &page.visit.words, &group.state.about);
+fn summary(page: &mut Page<'_>, group: &Group) {
+    let (req, words, about) = (page.req, &page.req.words, &group.state.about);
     let to = |page, text| Text::link(text, paths::below(group.address(), page));
     let purpose = about
         .documents
@@ -101,14 +95,14 @@ fn in_short(page: &mut Page<'_>, group: &Group) {
                 Text::default()
             },
         ),
-        ("health", to("health", health::in_short(visit, group))),
+        ("health", to("health", health::summary(req, group))),
         (
             "ends",
             about
                 .charter
                 .charter
                 .sunset
-                .map(|at| visit.when(at))
+                .map(|at| req.when(at))
                 .unwrap_or_default(),
         ),
         ("address", Text::code(group.address())),
@@ -117,7 +111,7 @@ fn in_short(page: &mut Page<'_>, group: &Group) {
 
 /// Lists the adopted documents, and the agreement that meets each requirement.
 fn documents(page: &mut Page<'_>, group: &Group) {
-    let (visit, words, about) = (page.visit, &page.visit.words, &group.state.about);
+    let (req, words, about) = (page.req, &page.req.words, &group.state.about);
     page.table(
         "documents",
         ["document", "version", "proposal", "hash"],
@@ -129,7 +123,7 @@ fn documents(page: &mut Page<'_>, group: &Group) {
             };
             let adopted = group
                 .proposal(one.proposal)
-                .map(|proposal| visit.proposal_link(group, proposal));
+                .map(|proposal| req.proposal_link(group, proposal));
             [
                 title.noted(format!(
                     "{}: {}",
@@ -155,7 +149,7 @@ fn documents(page: &mut Page<'_>, group: &Group) {
 }
 
 fn links(page: &mut Page<'_>, group: &Group) {
-    let (visit, about) = (page.visit, &group.state.about);
+    let (req, about) = (page.req, &group.state.about);
     let below = group
         .state
         .seats
@@ -185,8 +179,7 @@ fn links(page: &mut Page<'_>, group: &Group) {
             .map(|one| ("founded", one.group.as_str(), LinkState::Linked)),
     )
     .chain(
-        visit
-            .model
+        req.model
             .group(&about.group.founder)
             .map(|parent| ("founder", parent.address(), LinkState::Linked)),
     );
@@ -201,42 +194,10 @@ fn links(page: &mut Page<'_>, group: &Group) {
                 "link-offered"
             };
             [
-                visit.group_link(other),
-                visit.words.term("relation", relation).into(),
-                visit.say(state),
+                req.group_link(other),
+                req.words.term("relation", relation).into(),
+                req.say(state),
             ]
         },
     );
-}
-
-pub(crate) fn charter(visit: &Visit) -> Reply {
-    let group = visit.group()?;
-    let about = &group.state.about;
-    let mut page = Page::named(visit, "charter");
-    page.facts([("version", Text::of(about.charter.version))]);
-    page.buttons([visit.link(
-        "propose-rule",
-        paths::below(group.address(), "propose/rule"),
-    )]);
-    explain(&mut page, &about.charter.charter, Some(seated(group)));
-    if let Some(before) = about.earlier_charters.last() {
-        page.heading("last-change");
-        content::charter_diff(&mut page, &before.charter, &about.charter.charter);
-    }
-    page.done()
-}
-
-pub(crate) fn explain(page: &mut Page<'_>, charter: &CharterSpec, seated: Option<Seated>) {
-    for section in page.visit.words.explain(charter, seated) {
-        page.add(Block::Heading(section.title.into()));
-        page.list(section.lines);
-    }
-}
-
-pub(super) fn seated(group: &Group) -> Seated {
-    let view = &group.state.about.group;
-    Seated {
-        all: view.electorate,
-        groups: view.group_electorate,
-    }
 }

@@ -12,13 +12,12 @@ use folkmoot_rules::{
 use folkmoot_words::say;
 
 use super::{proposals, treasury};
-use crate::respond::Reply;
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Page, Text};
-use crate::visit::Visit;
 
-pub(crate) fn show(visit: &Visit) -> Reply {
-    let (group, words) = (visit.group()?, &visit.words);
-    let mut page = Page::named(visit, "health");
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let (group, words) = (req.group()?, &req.words);
+    let mut page = Page::named(req, "health");
     let mut months = BTreeMap::<_, Vec<_>>::new();
     for receipt in group.proposals().filter_map(|one| one.receipt.as_ref()) {
         months
@@ -50,7 +49,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         group,
         group
             .proposals()
-            .filter(|one| is_near_deadlock(one, visit.now())),
+            .filter(|one| is_near_deadlock(one, req.now())),
     );
     let rounds = group
         .state
@@ -80,12 +79,12 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     delays(&mut page, group);
     treasury::liquidity(&mut page, group);
     treasury::calendar(&mut page, group);
-    page.done()
+    page.finish()
 }
 
 /// Shows how long each of the group's results took to reach the joint group.
 fn delays(page: &mut Page<'_>, group: &Group) {
-    let (visit, words) = (page.visit, &page.visit.words);
+    let (req, words) = (page.req, &page.req.words);
     let carried = group
         .proposals()
         .rev()
@@ -103,15 +102,15 @@ fn delays(page: &mut Page<'_>, group: &Group) {
                 .filter(|_| at < mirror.view.deadline);
             let delay = at.saturating_sub(last.unwrap_or(mirror.view.deadline));
             [
-                visit.proposal_link(group, mirror),
-                visit.instant(at),
+                req.proposal_link(group, mirror),
+                req.instant(at),
                 Text::from(words.time(Seconds(delay))).valued(delay.to_string()),
             ]
         },
     );
 }
 
-pub(super) fn in_short(visit: &Visit, group: &Group) -> String {
+pub(super) fn summary(req: &RequestContext, group: &Group) -> String {
     let receipts = group.proposals().filter_map(|one| one.receipt.as_ref());
     let quorate = receipts
         .clone()
@@ -119,10 +118,10 @@ pub(super) fn in_short(visit: &Visit, group: &Group) -> String {
         .count();
     let stuck = group
         .proposals()
-        .filter(|one| is_near_deadlock(one, visit.now()))
+        .filter(|one| is_near_deadlock(one, req.now()))
         .count();
     say!(
-        visit.words,
+        req.words,
         "health-in-short",
         quorate = quorate,
         all = receipts.count(),
@@ -204,9 +203,9 @@ fn fewest(rule: &Rule, mut weights: Vec<u64>) -> [Option<u32>; 2] {
 
 /// Shows who has the largest share of the weight, roles, stakes and payments.
 fn concentration(page: &mut Page<'_>, group: &Group) {
-    let (visit, words, state) = (page.visit, &page.visit.words, &group.state);
+    let (req, words, state) = (page.req, &page.req.words, &group.state);
     let of_seats = |what: String, parts: Vec<(SeatId, u128)>| {
-        largest(parts).map(|(seat, part, all)| (what, visit.seat_link(group, seat), part, all))
+        largest(parts).map(|(seat, part, all)| (what, req.seat_link(group, seat), part, all))
     };
     let holders = state
         .about
@@ -252,7 +251,7 @@ fn concentration(page: &mut Page<'_>, group: &Group) {
         rows.push(paid.map(|(to, part, all)| {
             (
                 say!(words, "payments-in", denom = words.denomination(denom)),
-                visit.somebody(group, to),
+                req.address_link(group, to),
                 part,
                 all,
             )

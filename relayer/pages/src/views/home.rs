@@ -6,20 +6,19 @@ use folkmoot_journal::{Group, InboxItem, Matter, Topic};
 use folkmoot_words::{Words, say};
 
 use crate::paths;
-use crate::respond::{Answer, Reply};
+use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, Page, Text};
-use crate::visit::Visit;
 
-pub(crate) fn show(visit: &Visit) -> Reply {
-    let mut page = Page::named(visit, "home");
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let mut page = Page::named(req, "home");
     crate::signing::warn_if_unsynced(&mut page);
-    let key = visit
+    let key = req
         .wallet
         .as_ref()
         .map(ToString::to_string)
         .unwrap_or_default();
-    let mine: Vec<_> = visit.model.seats_of(&key).collect();
-    let needs = visit.model.inbox(&key);
+    let mine: Vec<_> = req.model.seats_of(&key).collect();
+    let needs = req.model.inbox(&key);
     if mine.is_empty() {
         // The new wallet of a recovery has no seat yet.
         if !needs.is_empty() {
@@ -33,7 +32,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         inbox(&mut page, needs);
         decided(&mut page, &mine);
         let held = mine.iter().flat_map(|(group, seat)| {
-            holdings(visit, group, seat)
+            holdings(req, group, seat)
                 .into_iter()
                 .map(move |one| (group, one))
         });
@@ -43,14 +42,14 @@ pub(crate) fn show(visit: &Visit) -> Reply {
             held,
             |(group, (what, until))| {
                 [
-                    visit.group_link(group.address()),
+                    req.group_link(group.address()),
                     what,
-                    until.map(|at| visit.when(at)).unwrap_or_default(),
+                    until.map(|at| req.when(at)).unwrap_or_default(),
                 ]
             },
         );
     }
-    let mut groups: Vec<_> = visit.model.groups.values().collect();
+    let mut groups: Vec<_> = req.model.groups.values().collect();
     groups.sort_by_key(|group| group.name());
     page.table("groups", ["group", "members", "open"], groups, |group| {
         let open = group
@@ -58,47 +57,47 @@ pub(crate) fn show(visit: &Visit) -> Reply {
             .filter(|one| one.until().is_some())
             .count();
         [
-            visit.group_link(group.address()),
+            req.group_link(group.address()),
             Text::of(group.state.about.group.core_seats),
             Text::of(open),
         ]
     });
-    page.done()
+    page.finish()
 }
 
 fn inbox(page: &mut Page<'_>, needs: Vec<InboxItem<'_>>) {
-    let visit = page.visit;
+    let req = page.req;
     page.table(
         "needs",
         ["what", "about", "group", "until"],
         needs,
         |need| {
             [
-                visit.words.term("need", need.topic.as_str()).into(),
-                subject(&visit.words, &need),
-                visit.group_link(need.group.address()),
-                (need.deadline(visit.model.now.at).map(|at| visit.when(at))).unwrap_or_default(),
+                req.words.term("need", need.topic.as_str()).into(),
+                subject(&req.words, &need),
+                req.group_link(need.group.address()),
+                (need.deadline(req.model.now.at).map(|at| req.when(at))).unwrap_or_default(),
             ]
         },
     );
 }
 
 fn welcome(page: &mut Page<'_>) {
-    let visit = page.visit;
+    let req = page.req;
     page.say("welcome");
-    if let Some(wallet) = &visit.wallet {
+    if let Some(wallet) = &req.wallet {
         page.say("no-seat-anywhere");
         page.text(Text::code(wallet));
     }
-    let playground = visit
+    let playground = req
         .site
         .playground
         .get()
-        .map(|_| visit.link("try-a-vote", "/playground"));
+        .map(|_| req.link("try-a-vote", "/playground"));
     page.buttons(
         playground
             .into_iter()
-            .chain([visit.link("choose-wallet", "/wallet")]),
+            .chain([req.link("choose-wallet", "/wallet")]),
     );
 }
 
@@ -115,8 +114,8 @@ pub(crate) fn subject(words: &Words, need: &InboxItem<'_>) -> Text {
 }
 
 fn decided(page: &mut Page<'_>, mine: &[(&Group, &SeatView)]) {
-    let visit = page.visit;
-    let seen: u64 = visit.cookie("seen").parse().unwrap_or_default();
+    let req = page.req;
+    let seen: u64 = req.cookie("seen").parse().unwrap_or_default();
     let groups = mine.iter().filter(|(_, seat)| seat.left_at.is_none());
     let all = groups.flat_map(|(group, _)| {
         group
@@ -129,22 +128,22 @@ fn decided(page: &mut Page<'_>, mine: &[(&Group, &SeatView)]) {
     // seen.
     let form = new
         .first()
-        .map(|(at, ..)| (Form::about(visit, "seen", at), *at));
+        .map(|(at, ..)| (Form::about(req, "seen", at), *at));
     page.table(
         "decided",
         ["proposal", "group", "status", "when"],
         new,
         |(at, group, proposal)| {
             [
-                visit.proposal_link(group, proposal),
-                visit.group_link(group.address()),
-                visit.status(proposal.view.status),
-                visit.when(at),
+                req.proposal_link(group, proposal),
+                req.group_link(group.address()),
+                req.status(proposal.view.status),
+                req.when(at),
             ]
         },
     );
     match form {
-        Some((form, at)) if form.is_sent() => page.attempt(Ok(Answer::Elsewhere(
+        Some((form, at)) if form.is_sent() => page.attempt(Ok(Answer::Redirect(
             "/".to_owned(),
             vec![("seen", at.to_string())],
         ))),
@@ -154,13 +153,13 @@ fn decided(page: &mut Page<'_>, mine: &[(&Group, &SeatView)]) {
 }
 
 /// Lists a seat and its roles, delegations, stakes and claims, each with its end time.
-pub(super) fn holdings(visit: &Visit, group: &Group, seat: &SeatView) -> Vec<(Text, Option<u64>)> {
-    let (words, id, about, treasury) = (
-        visit.words.within(group.address()),
-        seat.seat,
-        &group.state.about,
-        &group.state.treasury,
-    );
+pub(super) fn holdings(
+    req: &RequestContext,
+    group: &Group,
+    seat: &SeatView,
+) -> Vec<(Text, Option<u64>)> {
+    let (words, id) = (req.words.within(group.address()), seat.seat);
+    let (about, treasury) = (&group.state.about, &group.state.treasury);
     let mut all = Vec::new();
     let mut add = |text, page: &str, until| {
         all.push((Text::link(text, paths::below(group.address(), page)), until))
@@ -185,7 +184,7 @@ pub(super) fn holdings(visit: &Visit, group: &Group, seat: &SeatView) -> Vec<(Te
     for given in about
         .delegations
         .iter()
-        .filter(|given| given.until > visit.now() && [given.seat, given.to].contains(&id))
+        .filter(|given| given.until > req.now() && [given.seat, given.to].contains(&id))
     {
         let (key, other) = if given.seat == id {
             ("has-delegated", given.to)

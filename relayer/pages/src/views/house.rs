@@ -8,13 +8,12 @@ use folkmoot_rules::{ReviewMode, Status};
 use folkmoot_words::say;
 
 use super::content;
-use crate::respond::Reply;
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Block, Page, Text};
-use crate::visit::Visit;
 
-pub(crate) fn show(visit: &Visit) -> Reply {
-    let group = visit.group()?;
-    let mut page = Page::named(visit, "house");
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let mut page = Page::named(req, "house");
     page.say("what-a-house-is");
     let mut notices: Vec<&Notice> = group.state.notices.iter().collect();
     notices.sort_by_key(|one| {
@@ -25,20 +24,19 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         }
     });
     let reviewed = |Notice { view, .. }: &Notice| {
-        visit
-            .model
+        req.model
             .group(&view.group)
             .and_then(|group| Some((group, group.proposal(view.proposal)?)))
     };
     let title = |one: &Notice| {
         reviewed(one).map_or_else(
-            || visit.words.foreign(&one.view.title).into(),
-            |(group, it)| visit.proposal_link(group, it),
+            || req.words.foreign(&one.view.title).into(),
+            |(group, it)| req.proposal_link(group, it),
         )
     };
     page.cards(notices.iter().filter(|one| one.is_open()), |page, one| {
         page.add(Block::Heading(
-            title(one).noted(visit.group_link(&one.view.group).text),
+            title(one).noted(req.group_link(&one.view.group).text),
         ));
         notice(page, group, one);
         if let Some((group, proposal)) = reviewed(one) {
@@ -51,13 +49,13 @@ pub(crate) fn show(visit: &Visit) -> Reply {
             ["proposal", "group", "status", "concerns", "until"],
             notices,
             |one| {
-                let status = reviewed(one).map(|(_, proposal)| visit.status(proposal.view.status));
+                let status = reviewed(one).map(|(_, proposal)| req.status(proposal.view.status));
                 [
                     title(one),
-                    visit.group_link(&one.view.group),
+                    req.group_link(&one.view.group),
                     status.unwrap_or_default(),
                     Text::of(one.view.concerns),
-                    visit.when(one.view.ends.at),
+                    req.when(one.view.ends.at),
                 ]
             },
         );
@@ -65,12 +63,12 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     if !group.state.about.houses.is_empty() {
         referred(&mut page, group);
     }
-    page.done()
+    page.finish()
 }
 
 /// Lists the group's decisions that a house is reviewing.
 fn referred(page: &mut Page<'_>, group: &Group) {
-    let visit = page.visit;
+    let req = page.req;
     let referred = group.proposals().filter_map(|one| {
         match (
             one.view.status,
@@ -92,9 +90,9 @@ fn referred(page: &mut Page<'_>, group: &Group) {
         referred,
         |(one, house, until)| {
             [
-                visit.proposal_link(group, one),
-                visit.group_link(house),
-                visit.when(until),
+                req.proposal_link(group, one),
+                req.group_link(house),
+                req.when(until),
             ]
         },
     );
@@ -102,25 +100,25 @@ fn referred(page: &mut Page<'_>, group: &Group) {
 
 /// Shows a notice's review period, concerns and vetoes, with the actions that the visitor can take.
 pub(super) fn notice(page: &mut Page<'_>, house: &Group, notice: &Notice) {
-    let (visit, words, view) = (page.visit, &page.visit.words, &notice.view);
-    let blocks = view.ends.height.0.saturating_sub(visit.model.now.height.0);
+    let (req, words, view) = (page.req, &page.req.words, &notice.view);
+    let blocks = view.ends.height.0.saturating_sub(req.model.now.height.0);
     let mirror = view
         .mirror
         .and_then(|id| house.proposal(id))
-        .map(|mirror| ("ratification", visit.proposal_link(house, mirror)));
+        .map(|mirror| ("ratification", req.proposal_link(house, mirror)));
     let vetoes = house.vetoes(&view.group, view.proposal).filter_map(|veto| {
         let [Action::Veto { ground, .. }] = veto.content.actions[..] else {
             return None;
         };
         let note = format!(
             "{}: {}",
-            visit.status(veto.view.status).text,
+            req.status(veto.view.status).text,
             words.term("ground", ground.as_str())
         );
-        Some(("veto", visit.proposal_link(house, veto).noted(note)))
+        Some(("veto", req.proposal_link(house, veto).noted(note)))
     });
     page.facts(
-        [("until", visit.when(view.ends.at))]
+        [("until", req.when(view.ends.at))]
             .into_iter()
             .chain(mirror)
             .chain(vetoes),
@@ -135,26 +133,25 @@ pub(super) fn notice(page: &mut Page<'_>, house: &Group, notice: &Notice) {
     page.cards(&notice.concerns, |page, one| {
         concern(page, house, notice, one)
     });
-    if notice.is_open() && view.mode == ReviewMode::Optimistic && visit.seat_in(house).is_some() {
+    if notice.is_open() && view.mode == ReviewMode::Optimistic && req.seat_in(house).is_some() {
         let title = say!(words, "veto-title", proposal = view.proposal);
         page.buttons([
-            visit.doing(house, "concern", &[("notice", &named)]),
-            visit.proposing(house, "veto", &[("notice", &named), ("title", &title)]),
+            req.action_link(house, "concern", &[("notice", &named)]),
+            req.propose_link(house, "veto", &[("notice", &named), ("title", &title)]),
         ]);
     }
 }
 
 fn concern(page: &mut Page<'_>, house: &Group, notice: &Notice, concern: &ConcernView) {
-    let visit = page.visit;
+    let req = page.req;
     let state = concern
         .withdrawn
-        .then(|| say!(visit.words, "objection-withdrawn"));
+        .then(|| say!(req.words, "objection-withdrawn"));
     page.facts([
         (
             "concern-of",
-            visit
-                .seat_link(house, concern.seat)
-                .noted(state.unwrap_or_else(|| visit.words.instant(concern.at))),
+            req.seat_link(house, concern.seat)
+                .noted(state.unwrap_or_else(|| req.words.instant(concern.at))),
         ),
         ("text", Text::quote(&concern.text)),
         (
@@ -162,27 +159,27 @@ fn concern(page: &mut Page<'_>, house: &Group, notice: &Notice, concern: &Concer
             concern
                 .answer
                 .as_deref()
-                .map_or_else(|| visit.say("unanswered"), Text::quote),
+                .map_or_else(|| req.say("unanswered"), Text::quote),
         ),
     ]);
     if concern.withdrawn || !notice.is_open() {
         return;
     }
-    let own = visit.seat_in(house).filter(|own| own.seat == concern.seat);
-    let reviewed = visit
+    let own = req.seat_in(house).filter(|own| own.seat == concern.seat);
+    let reviewed = req
         .model
         .group(&notice.view.group)
-        .filter(|group| concern.answer.is_none() && visit.seat_in(group).is_some());
+        .filter(|group| concern.answer.is_none() && req.seat_in(group).is_some());
     let buttons = [
         own.map(|_| {
-            visit.doing(
+            req.action_link(
                 house,
                 "withdraw-concern",
                 &[("notice", &notice_key(notice))],
             )
         }),
         reviewed.map(|group| {
-            visit.proposing(
+            req.propose_link(
                 group,
                 "answer",
                 &[("concern", &concern_key(house, notice, concern))],

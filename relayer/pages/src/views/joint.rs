@@ -5,8 +5,8 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::say;
 
 use crate::paths;
+use crate::request::RequestContext;
 use crate::ui::{Page, Text};
-use crate::visit::Visit;
 
 /// The most groups of a tree on one page. Each group's own page shows its branch.
 const MAX_SHOWN: usize = 200;
@@ -24,13 +24,13 @@ pub(super) fn tree(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
 }
 
 fn branches(page: &mut Page<'_>, group: &Group, joint: &Proposal, room: &mut usize) {
-    let (visit, words) = (page.visit, &page.visit.words);
+    let (req, words) = (page.req, &page.req.words);
     let Some(left) = room.checked_sub(joint.asks.len()) else {
         return;
     };
     *room = left;
     page.cards(&joint.asks, |page, ask| {
-        match mirror(visit, group, joint, ask) {
+        match mirror(req, group, joint, ask) {
             Some((below, mirror)) => {
                 let view = &mirror.view;
                 page.text(
@@ -54,13 +54,12 @@ fn branches(page: &mut Page<'_>, group: &Group, joint: &Proposal, room: &mut usi
                 page.facts([
                     (
                         "status",
-                        visit
-                            .status(view.status)
+                        req.status(view.status)
                             .noted(tests.collect::<Vec<_>>().join(" · ")),
                     ),
                     (
                         "until",
-                        mirror.until().map(|at| visit.when(at)).unwrap_or_default(),
+                        mirror.until().map(|at| req.when(at)).unwrap_or_default(),
                     ),
                 ]);
                 upwards(page, mirror);
@@ -73,9 +72,9 @@ fn branches(page: &mut Page<'_>, group: &Group, joint: &Proposal, room: &mut usi
                     AskState::Failed { reason } => ("ask-failed", Some(reason)),
                     AskState::NotAsked { reason } => ("ask-never", reason.as_ref()),
                 };
-                page.text(visit.seat_link(group, ask.seat).styled("lead"));
+                page.text(req.seat_link(group, ask.seat).styled("lead"));
                 page.text(
-                    visit.say(key).noted(
+                    req.say(key).noted(
                         reason
                             .map(|reason| words.foreign(reason))
                             .unwrap_or_default(),
@@ -87,12 +86,12 @@ fn branches(page: &mut Page<'_>, group: &Group, joint: &Proposal, room: &mut usi
 }
 
 fn mirror<'v>(
-    visit: &'v Visit,
+    req: &'v RequestContext,
     group: &Group,
     joint: &Proposal,
     ask: &AskView,
 ) -> Option<(&'v Group, &'v Proposal)> {
-    let below = visit
+    let below = req
         .model
         .group(&ask.group)
         .filter(|_| matches!(ask.state, AskState::Asked { .. }))?;
@@ -104,7 +103,7 @@ fn mirror<'v>(
 
 /// Shows a mirror's vote in the joint group, or the deadline for casting it, and how the result is translated.
 fn upwards(page: &mut Page<'_>, Proposal { view, .. }: &Proposal) {
-    let (visit, words) = (page.visit, &page.visit.words);
+    let (req, words) = (page.req, &page.req.words);
     match (&view.roll_up, &view.origin) {
         (Some(up), _) => {
             let fate = say!(
@@ -120,7 +119,7 @@ fn upwards(page: &mut Page<'_>, Proposal { view, .. }: &Proposal) {
             )]);
         }
         (None, Origin::Mirror { deadline, .. } | Origin::Review { deadline, .. }) => {
-            page.facts([("buffer", visit.when(*deadline))])
+            page.facts([("buffer", req.when(*deadline))])
         }
         (None, _) => {}
     }
@@ -132,22 +131,21 @@ fn upwards(page: &mut Page<'_>, Proposal { view, .. }: &Proposal) {
 }
 
 /// Links to the mirror in which the visitor can vote on a joint proposal, if they belong to a member group.
-pub(super) fn own_mirror(visit: &Visit, group: &Group, joint: &Proposal) -> Option<Text> {
+pub(super) fn own_mirror(req: &RequestContext, group: &Group, joint: &Proposal) -> Option<Text> {
     let is_it = |(home, original): (&Group, &Proposal)| {
         home.address() == group.address() && original.view.proposal == joint.view.proposal
     };
-    visit
-        .model
-        .seats_of(visit.wallet.as_ref()?.key())
+    req.model
+        .seats_of(req.wallet.as_ref()?.key())
         .find_map(|(own, _)| {
             let mirror = own.proposals().rfind(|one| {
-                one.mirrors().is_some() && visit.model.original(own, one).is_some_and(is_it)
+                one.mirrors().is_some() && req.model.original(own, one).is_some_and(is_it)
             })?;
             Some(Text::link(
                 say!(
-                    visit.words,
+                    req.words,
                     "vote-below",
-                    group = visit.words.foreign(own.name())
+                    group = req.words.foreign(own.name())
                 ),
                 paths::proposal(own.address(), mirror.view.proposal),
             ))

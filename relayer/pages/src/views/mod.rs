@@ -1,8 +1,10 @@
 //! The pages that display groups and proposals, one per file, and the sections that they share.
 
 mod budgets;
+pub(crate) mod charter;
 pub(crate) mod content;
 pub(crate) mod delegations;
+mod diff;
 pub(crate) mod dues;
 pub(crate) mod group;
 pub(crate) mod health;

@@ -4,65 +4,64 @@ use axum::http::StatusCode;
 use folkmoot_api::wallet::Wallet;
 use tokio::sync::oneshot;
 
-use crate::intake::Refusal;
-use crate::respond::{Answer, Reply};
+use crate::error::Refusal;
+use crate::request::{Answer, Reply, RequestContext};
 use crate::signing;
-use crate::site::Wish;
+use crate::site::PlaygroundCommand;
 use crate::ui::{Form, Page};
-use crate::visit::Visit;
 
 /// The longest member name, in bytes. A group's name is derived from it.
 const MAX_NAME: usize = 60;
 /// The number of blocks that a house's review lasts.
 const MAX_BLOCKS: u64 = 1_000;
 
-pub(crate) async fn show(visit: &Visit) -> Reply {
-    let asking = visit
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let sender = req
         .site
         .playground
         .get()
         .ok_or_else(|| Refusal::missing("no-such-path"))?;
-    let mut page = Page::named(visit, "playground");
-    let mut wish = None;
+    let mut page = Page::named(req, "playground");
+    let mut command = None;
     page.say("playground");
     page.heading("try-a-vote");
-    match &visit.wallet {
+    match &req.wallet {
         None => signing::ask_for_wallet(&mut page),
         Some(wallet) => {
-            let mut form = Form::new(visit, "seat");
+            let mut form = Form::new(req, "seat");
             let name = form.line("name", MAX_NAME);
-            wish = form
-                .taken(name)
-                .map(|name| Wish::Seat(name, wallet.clone()));
+            command = form
+                .submitted(name)
+                .map(|name| PlaygroundCommand::Seat(name, wallet.clone()));
             page.form(form);
         }
     }
-    if let Some(Wallet::Cosmos(address)) = &visit.wallet {
-        let form = Form::new(visit, "faucet");
-        wish = wish.or(form.taken(Some(Wish::Coins(address.clone()))));
+    if let Some(Wallet::Cosmos(address)) = &req.wallet {
+        let form = Form::new(req, "faucet");
+        command = command.or(form.submitted(Some(PlaygroundCommand::Coins(address.clone()))));
         page.form(form);
     }
     page.heading("let-time-pass");
-    let mut form = Form::new(visit, "forward");
+    let mut form = Form::new(req, "forward");
     form.preset("days", 7);
     let days = form.days("days");
-    wish = wish.or(form.taken(days).map(Wish::Forward));
+    command = command.or(form.submitted(days).map(PlaygroundCommand::Forward));
     page.form(form);
-    let mut form = Form::new(visit, "mine");
+    let mut form = Form::new(req, "mine");
     form.preset("blocks", MAX_BLOCKS);
     let blocks = form.number("blocks", 1..=MAX_BLOCKS);
-    wish = wish.or(form.taken(blocks).map(Wish::Mine));
+    command = command.or(form.submitted(blocks).map(PlaygroundCommand::Mine));
     page.form(form);
-    if let Some(wish) = wish {
-        let (granting, granted) = oneshot::channel();
+    if let Some(command) = command {
+        let (reply_to, outcome) = oneshot::channel();
         // If the receiver is gone, the reply channel is dropped too, and the next line reports that.
-        drop(asking.send((wish, granting)).await);
-        let granted = granted.await.unwrap_or_else(|gone| Err(gone.to_string()));
+        drop(sender.send((command, reply_to)).await);
+        let outcome = outcome.await.unwrap_or_else(|gone| Err(gone.to_string()));
         page.attempt(
-            granted
-                .map(|()| Answer::at("/"))
+            outcome
+                .map(|()| Answer::redirect("/"))
                 .map_err(|reason| Refusal::new(StatusCode::CONFLICT, "refused").because(reason)),
         );
     }
-    page.done()
+    page.finish()
 }

@@ -2,13 +2,12 @@
 
 use folkmoot_words::{Language, TimeZone, Words, say};
 
-use crate::respond::{Answer, Reply};
+use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Control, Form, Page};
-use crate::visit::Visit;
 
-pub(crate) fn show(visit: &Visit) -> Reply {
-    let words = &visit.words;
-    let mut form = Form::new(visit, "preferences");
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let words = &req.words;
+    let mut form = Form::new(req, "preferences");
     form.preset("language", words.language.code());
     form.preset("zone", words.zone.iana_name().unwrap_or("UTC"));
     let named = |language: Language| {
@@ -31,13 +30,13 @@ pub(crate) fn show(visit: &Visit) -> Reply {
             .and_then(|zone| zone.iana_name().map(str::to_owned))
             .ok_or_else(|| say!(words, "fault-zone"))
     });
-    if let Some((language, zone)) = form.taken(language.zip(zone)) {
-        return Ok(Answer::Elsewhere(
-            visit.asked("back").to_owned(),
+    if let Some((language, zone)) = form.submitted(language.zip(zone)) {
+        return Ok(Answer::Redirect(
+            req.query_param("back").to_owned(),
             vec![("language", language.code().to_owned()), ("zone", zone)],
         ));
     }
-    let mut page = Page::named(visit, "preferences");
+    let mut page = Page::named(req, "preferences");
     page.form(form);
-    page.done()
+    page.finish()
 }

@@ -9,28 +9,27 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Choice, Status};
 use folkmoot_words::say;
 
-use super::{content, house, joint, tally};
-use crate::intake::Refusal;
-use crate::respond::Reply;
+use super::{content, diff, house, joint, tally};
+use crate::error::Refusal;
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, Page, Text};
-use crate::visit::Visit;
 use crate::{paths, signing};
 
 /// The polling interval for the tally.
-const EVERY: u32 = 60;
+const POLL_SECONDS: u32 = 60;
 
-pub(crate) async fn show(visit: &Visit) -> Reply {
-    let (group, proposal) = visit.proposal()?;
-    let (view, here) = (&proposal.view, visit.uri.path());
-    let mut page = Page::new(visit, visit.proposal_link(group, proposal).text);
-    page.live(proposal.until().map(|_| EVERY), |page| {
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let (group, proposal) = req.proposal()?;
+    let (view, here) = (&proposal.view, req.uri.path());
+    let mut page = Page::new(req, req.proposal_link(group, proposal).text);
+    page.live(proposal.until().map(|_| POLL_SECONDS), |page| {
         tally::standing(page, proposal)
     });
-    if !visit.asked("shown").is_empty() {
-        return page.done();
+    if !req.query_param("shown").is_empty() {
+        return page.finish();
     }
     too_late(&mut page, proposal);
-    page.facts(origin(visit, group, proposal));
+    page.facts(origin(req, group, proposal));
     content::whole(&mut page, group, proposal);
     crate::commons::motion::show(&mut page, group, proposal).await;
     if view.status == Status::Open {
@@ -39,41 +38,41 @@ pub(crate) async fn show(visit: &Visit) -> Reply {
     let record = proposal
         .receipt
         .as_ref()
-        .map(|_| visit.link("page-record", format!("{here}/record")));
-    let talk = visit.link("discuss", format!("{here}/talk"));
+        .map(|_| req.link("page-record", format!("{here}/record")));
+    let talk = req.link("discuss", format!("{here}/talk"));
     page.buttons(
         record
             .into_iter()
             .chain([talk])
-            .chain(own_acts(visit, group, proposal)),
+            .chain(action_buttons(req, group, proposal)),
     );
-    course(&mut page, group, proposal);
-    page.done()
+    history(&mut page, group, proposal);
+    page.finish()
 }
 
 /// Explains that a posted vote came after the proposal closed or was amended, and echoes its reason so that it isn't
 /// lost.
 fn too_late(page: &mut Page<'_>, proposal: &Proposal) {
-    let (visit, view) = (page.visit, &proposal.view);
+    let (req, view) = (page.req, &proposal.view);
     let why = match view.status {
-        _ if visit.sent("choice").is_empty() => return,
-        Status::Open if Form::about(visit, "vote", view.version).is_sent() => return,
+        _ if req.form_value("choice").is_empty() => return,
+        Status::Open if Form::about(req, "vote", view.version).is_sent() => return,
         Status::Open => "other-version",
         _ => "proposal-not-open",
     };
     page.refusal(&Refusal::new(StatusCode::CONFLICT, why));
-    page.text(Text::quote(visit.sent("reason")));
+    page.text(Text::quote(req.form_value("reason")));
 }
 
 /// Returns who opened the proposal, when, and the rule that decides it.
 pub(super) fn origin(
-    visit: &Visit,
+    req: &RequestContext,
     group: &Group,
     proposal: &Proposal,
 ) -> [(&'static str, Text); 3] {
     let view = &proposal.view;
     let by = match &view.origin {
-        Origin::Own { seat } => ("proposer", visit.seat_link(group, *seat)),
+        Origin::Own { seat } => ("proposer", req.seat_link(group, *seat)),
         Origin::Outside { proposer } => ("proposer", Text::code(proposer)),
         Origin::Mirror {
             group, proposal, ..
@@ -81,7 +80,7 @@ pub(super) fn origin(
         | Origin::Review {
             group, proposal, ..
         } => {
-            let href = visit
+            let href = req
                 .model
                 .group(group)
                 .map(|_| paths::proposal(group, *proposal));
@@ -89,27 +88,27 @@ pub(super) fn origin(
                 "asked-by",
                 Text {
                     href: href.unwrap_or_default(),
-                    ..visit.group_link(group)
+                    ..req.group_link(group)
                 },
             )
         }
     };
     [
         by,
-        ("opened", visit.instant(view.opened_at)),
-        ("rule", visit.words.rule(&view.rule).into()),
+        ("opened", req.instant(view.opened_at)),
+        ("rule", req.words.rule(&view.rule).into()),
     ]
 }
 
 /// Shows the proposal's history: mirrors, stages, objections, ballots, versions and timeline.
-pub(super) fn course(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+pub(super) fn history(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     joint::tree(page, group, proposal);
     stages(page, group, proposal);
     tally::objections(page, group, proposal);
     tally::ballots(page, group, proposal);
-    content::versions(page, group, proposal);
-    let (visit, steps) = (
-        page.visit,
+    diff::versions(page, group, proposal);
+    let (req, steps) = (
+        page.req,
         group
             .timeline(proposal.view.proposal)
             .into_iter()
@@ -122,14 +121,14 @@ pub(super) fn course(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
         |step| {
             let place = step.place.as_ref().map(|place| {
                 (
-                    visit.somebody(group, &place.sender),
-                    visit.transaction(step.height, place.tx),
+                    req.address_link(group, &place.sender),
+                    req.transaction(step.height, place.tx),
                 )
             });
             let (sender, tx) = place.unwrap_or_default();
             [
-                visit.instant(step.at),
-                visit.words.term("step", step.kind).into(),
+                req.instant(step.at),
+                req.words.term("step", step.kind).into(),
                 sender,
                 tx,
             ]
@@ -138,10 +137,10 @@ pub(super) fn course(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
 }
 
 async fn vote(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
-    let (visit, words, view) = (page.visit, &page.visit.words, &proposal.view);
+    let (req, words, view) = (page.req, &page.req.words, &proposal.view);
     page.heading("col-your-vote");
-    let Some(seat) = visit.seat_in(group).map(|seat| seat.seat) else {
-        return match joint::own_mirror(visit, group, proposal) {
+    let Some(seat) = req.seat_in(group).map(|seat| seat.seat) else {
+        return match joint::own_mirror(req, group, proposal) {
             Some(link) => page.buttons([link]),
             None => signing::ask_for_wallet(page),
         };
@@ -157,7 +156,7 @@ async fn vote(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
         }
     }
     // The form's ID includes the version, so that a vote on an outdated version is detected.
-    let mut form = Form::about(visit, "vote", view.version);
+    let mut form = Form::about(req, "vote", view.version);
     let choices = view.ballot_options.choices().iter();
     let choice = form.choice(
         "choice",
@@ -173,15 +172,15 @@ async fn vote(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
         .optional(|form| form.lines("reason", MAX_REASON))
         .unwrap_or_default();
     if choice == Some(Choice::Block) && reason.is_empty() {
-        form.fault("reason", say!(words, "fault-block"));
+        form.add_error("reason", say!(words, "fault-block"));
     }
-    if let Some(Wallet::Cosmos(_)) = visit.wallet {
+    if let Some(Wallet::Cosmos(_)) = req.wallet {
         form.button("transact");
     }
-    match form.taken(choice) {
-        Some(choice) if visit.sent("button") == "transact" => {
+    match form.submitted(choice) {
+        Some(choice) if req.form_value("button") == "transact" => {
             let facts = vec![
-                ("proposal", visit.proposal_link(group, proposal)),
+                ("proposal", req.proposal_link(group, proposal)),
                 (
                     "your-vote",
                     words.choice(choice, view.ballot_options).into(),
@@ -193,10 +192,10 @@ async fn vote(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
                 choice,
                 reason: Some(reason),
             };
-            page.attempt(signing::transaction(visit, group, &vote, &[], facts).await);
+            page.attempt(signing::transaction(req, group, &vote, &[], facts).await);
         }
         Some(choice) => {
-            page.attempt(signing::ballot(visit, group, view.proposal, choice, &reason).await)
+            page.attempt(signing::ballot(req, group, view.proposal, choice, &reason).await)
         }
         None => {}
     }
@@ -204,8 +203,8 @@ async fn vote(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
 }
 
 /// Returns the buttons for the proposer and for members who have objected.
-fn own_acts(visit: &Visit, group: &Group, proposal: &Proposal) -> Vec<Text> {
-    let (Some(seat), view) = (visit.seat_in(group).map(|seat| seat.seat), &proposal.view) else {
+fn action_buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Text> {
+    let (Some(seat), view) = (req.seat_in(group).map(|seat| seat.seat), &proposal.view) else {
         return Vec::new();
     };
     let (id, is_resolving) = (
@@ -218,20 +217,20 @@ fn own_acts(visit: &Visit, group: &Group, proposal: &Proposal) -> Vec<Text> {
     );
     let acts = [
         (is_own && is_resolving && view.version < MAX_VERSIONS).then(|| {
-            visit.link(
+            req.link(
                 "propose-amend",
                 paths::below(group.address(), &format!("propose?amends={id}")),
             )
         }),
-        (is_own && is_undecided).then(|| visit.doing(group, "withdraw", &[("proposal", &id)])),
+        (is_own && is_undecided).then(|| req.action_link(group, "withdraw", &[("proposal", &id)])),
         (is_undecided && proposal.has_objection_of(seat))
-            .then(|| visit.doing(group, "resolve", &[("proposal", &id)])),
+            .then(|| req.action_link(group, "resolve", &[("proposal", &id)])),
     ];
     acts.into_iter().flatten().collect()
 }
 
 fn stages(page: &mut Page<'_>, group: &Group, Proposal { view, .. }: &Proposal) {
-    let (visit, words) = (page.visit, &page.visit.words);
+    let (req, words) = (page.req, &page.req.words);
     if !view.stages.is_empty() {
         page.heading("after-the-vote");
     }
@@ -241,7 +240,7 @@ fn stages(page: &mut Page<'_>, group: &Group, Proposal { view, .. }: &Proposal) 
         }
         LaterStage::Refer(refer) => {
             page.text(words.refer(refer).join(" "));
-            if let Some(house) = visit.model.group(&refer.house)
+            if let Some(house) = req.model.group(&refer.house)
                 && let Some(notice) = house.notice(group.address(), view.proposal)
             {
                 house::notice(page, house, notice);

@@ -5,16 +5,15 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 
 use crate::paths;
-use crate::respond::Reply;
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, Page};
-use crate::visit::Visit;
 
-pub(crate) fn show(visit: &Visit) -> Reply {
-    let group = visit.group()?;
-    let mut page = Page::named(visit, "proposals");
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let mut page = Page::named(req, "proposals");
     unreadable(&mut page, group);
-    page.buttons([visit.link("page-propose", paths::below(group.address(), "propose"))]);
-    let mut form = Form::filter(visit);
+    page.buttons([req.link("page-propose", paths::below(group.address(), "propose"))]);
+    let mut form = Form::filter(req);
     let wanted = form.term(
         "show",
         &["open", "unvoted", "passed", "failed", "joint"],
@@ -22,9 +21,9 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     );
     let sought = folded(&form.line("search", usize::MAX).unwrap_or_default());
     if !page.filter(form) {
-        return page.done();
+        return page.finish();
     }
-    let own = visit.seat_in(group).map(|seat| seat.seat);
+    let own = req.seat_in(group).map(|seat| seat.seat);
     let is_wanted = |one: &&Proposal| match wanted {
         Some("open") => one.until().is_some(),
         Some("unvoted") => own.is_some_and(|own| one.waits_for(own)),
@@ -42,7 +41,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         .filter(is_wanted)
         .filter(|one| folded(&one.view.title).contains(&sought));
     table(&mut page, "proposals", group, found);
-    page.done()
+    page.finish()
 }
 
 pub(super) fn table<'a>(
@@ -51,7 +50,7 @@ pub(super) fn table<'a>(
     group: &Group,
     proposals: impl Iterator<Item = &'a Proposal>,
 ) {
-    let visit = page.visit;
+    let req = page.req;
     page.table(
         id,
         ["proposal", "status", "turnout", "until"],
@@ -62,18 +61,18 @@ pub(super) fn table<'a>(
                 one.receipt.as_ref().map(|receipt| receipt.decided_at),
             );
             let turnout = folkmoot_words::say!(
-                visit.words,
+                req.words,
                 "of",
                 part = view.tally.seats.present(),
                 all = view.electorate.seats
             );
             [
-                visit.proposal_link(group, one),
-                visit.status(view.status),
+                req.proposal_link(group, one),
+                req.status(view.status),
                 turnout.into(),
                 one.until()
                     .or(decided)
-                    .map(|at| visit.when(at))
+                    .map(|at| req.when(at))
                     .unwrap_or_default(),
             ]
         },
@@ -82,7 +81,7 @@ pub(super) fn table<'a>(
 
 /// Warns about proposals that the journal can't decode, which are missing from every table.
 pub(super) fn unreadable(page: &mut Page<'_>, group: &Group) {
-    let (words, all) = (&page.visit.words, &group.state.unreadable);
+    let (words, all) = (&page.req.words, &group.state.unreadable);
     if !all.is_empty() {
         let proposals = words.list(all.iter().map(|id| format!("#{id}")));
         page.warning(folkmoot_words::say!(

@@ -6,14 +6,13 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use crate::paths;
-use crate::respond::Reply;
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Block, Page, Text};
-use crate::visit::Visit;
 
-pub(crate) fn show(visit: &Visit) -> Reply {
-    let (group, words) = (visit.group()?, &visit.words);
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let (group, words) = (req.group()?, &req.words);
     let roles = &group.state.about.roles;
-    let mut page = Page::named(visit, "roles");
+    let mut page = Page::named(req, "roles");
     page.warn_if_frozen(group);
     let mut open: Vec<_> = roles.iter().filter(|role| role.vacancies > 0).collect();
     open.sort_by_key(|one| &one.role.commitment);
@@ -24,7 +23,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         |one| {
             let next = one
                 .next
-                .map(|seat| visit.seat_link(group, seat))
+                .map(|seat| req.seat_link(group, seat))
                 .unwrap_or_default();
             [
                 words.foreign(&one.role.commitment).into(),
@@ -44,24 +43,24 @@ pub(crate) fn show(visit: &Visit) -> Reply {
         ["role", "member", "since", "until"],
         holders,
         |(role, holder)| {
-            let until = holder.until.map(|at| visit.when(at)).unwrap_or_default();
+            let until = holder.until.map(|at| req.when(at)).unwrap_or_default();
             [
                 words.foreign(role).into(),
-                visit.seat_link(group, holder.seat),
-                visit.instant(holder.since),
+                req.seat_link(group, holder.seat),
+                req.instant(holder.since),
                 until,
             ]
         },
     );
     page.cards(roles, |page, view| role(page, group, view));
-    page.done()
+    page.finish()
 }
 
 fn role(page: &mut Page<'_>, group: &Group, view: &RoleView) {
-    let (visit, words) = (page.visit, &page.visit.words);
+    let (req, words) = (page.req, &page.req.words);
     page.add(Block::Heading(words.foreign(&view.role.name).into()));
     page.list(words.role(&view.role));
-    let next = view.next.map(|seat| ("next", visit.seat_link(group, seat)));
+    let next = view.next.map(|seat| ("next", req.seat_link(group, seat)));
     let left = view
         .allowance
         .as_ref()
@@ -69,7 +68,7 @@ fn role(page: &mut Page<'_>, group: &Group, view: &RoleView) {
     page.facts(
         view.apprentices
             .iter()
-            .map(|seat| ("apprentice", visit.seat_link(group, *seat)))
+            .map(|seat| ("apprentice", req.seat_link(group, *seat)))
             .chain(next)
             .chain(left),
     );
@@ -77,50 +76,50 @@ fn role(page: &mut Page<'_>, group: &Group, view: &RoleView) {
         nomination(page, group, &view.role.name, one);
     }
     let named = [("role", view.role.name.as_str())];
-    let holds_it = visit
+    let holds_it = req
         .seat_in(group)
         .is_some_and(|own| view.holders.iter().any(|holder| holder.seat == own.seat));
     let buttons = [
         (view.vacancies > 0).then(|| match view.role.filling {
-            Filling::Decision => visit.proposing(group, "appoint", &named),
-            Filling::Acclamation { .. } => visit.doing(group, "nominate", &named),
-            Filling::Rotation => visit.doing(group, "rotate", &named),
+            Filling::Decision => req.propose_link(group, "appoint", &named),
+            Filling::Acclamation { .. } => req.action_link(group, "nominate", &named),
+            Filling::Rotation => req.action_link(group, "rotate", &named),
         }),
         (view.role.filling == Filling::Decision).then(|| {
             let polls = paths::below(group.address(), "polls");
-            visit.link(
+            req.link(
                 "new-election",
                 format!("{}#form-election", paths::with(&polls, &named)),
             )
         }),
         (holds_it && view.allowance.is_some())
-            .then(|| visit.doing(group, "spend-allowance", &named)),
-        holds_it.then(|| visit.doing(group, "resign", &named)),
+            .then(|| req.action_link(group, "spend-allowance", &named)),
+        holds_it.then(|| req.action_link(group, "resign", &named)),
     ];
     page.buttons(buttons.into_iter().flatten());
 }
 
 fn nomination(page: &mut Page<'_>, group: &Group, role: &str, one: &NominationView) {
-    let (visit, words) = (page.visit, &page.visit.words);
+    let (req, words) = (page.req, &page.req.words);
     page.text(say!(
         words,
         "nominated",
         seat = words.seat(one.seat),
         by = words.seat(one.by),
-        until = visit.until(one.until)
+        until = req.until(one.until)
     ));
     match &one.objection {
         Some(objection) => page.facts([(
             "objection",
-            Text::quote(&objection.reason).noted(visit.seat_link(group, objection.seat).text),
+            Text::quote(&objection.reason).noted(req.seat_link(group, objection.seat).text),
         )]),
         None => {
-            let kind = if visit.now() < one.until {
+            let kind = if req.now() < one.until {
                 "object-nomination"
             } else {
                 "acclaim"
             };
-            page.buttons([visit.doing(
+            page.buttons([req.action_link(
                 group,
                 kind,
                 &[("role", role), ("seat", &one.seat.to_string())],

@@ -7,15 +7,14 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::home::holdings;
-use crate::intake::Refusal;
-use crate::respond::Reply;
+use crate::error::Refusal;
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Page, Text};
-use crate::visit::Visit;
 
-pub(crate) fn list(visit: &Visit) -> Reply {
-    let group = visit.group()?;
-    let mut page = Page::named(visit, "seats");
-    page.buttons(["admit", "admit-group"].map(|kind| visit.proposing(group, kind, &[])));
+pub(crate) fn list(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let mut page = Page::named(req, "seats");
+    page.buttons(["admit", "admit-group"].map(|kind| req.propose_link(group, kind, &[])));
     page.table(
         "seats",
         ["member", "standing", "weight", "since", "wallet"],
@@ -23,10 +22,10 @@ pub(crate) fn list(visit: &Visit) -> Reply {
         |seat| {
             let keys = Text::code(seat.holder.keys().join(" "));
             [
-                visit.seat_link(group, seat.seat),
-                standing(visit, group, seat),
+                req.seat_link(group, seat.seat),
+                standing(req, group, seat),
                 Text::of(seat.weight),
-                visit.instant(seat.since),
+                req.instant(seat.since),
                 keys,
             ]
         },
@@ -38,43 +37,43 @@ pub(crate) fn list(visit: &Visit) -> Reply {
         .iter()
         .filter_map(|seat| Some((seat.seat, seat.left_at?)));
     page.table("former", ["member", "until"], former, |(seat, at)| {
-        [visit.seat_link(group, seat), visit.instant(at)]
+        [req.seat_link(group, seat), req.instant(at)]
     });
-    page.done()
+    page.finish()
 }
 
-fn standing(visit: &Visit, group: &Group, seat: &SeatView) -> Text {
+fn standing(req: &RequestContext, group: &Group, seat: &SeatView) -> Text {
     let represents = group
         .state
         .about
         .representatives
         .contains(&seat.seat)
-        .then(|| say!(visit.words, "has-representation"));
-    Text::from(visit.words.term("standing", seat.standing.as_str()))
+        .then(|| say!(req.words, "has-representation"));
+    Text::from(req.words.term("standing", seat.standing.as_str()))
         .noted(represents.unwrap_or_default())
 }
 
-pub(crate) fn show(visit: &Visit) -> Reply {
-    let (group, words) = (visit.group()?, &visit.words);
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let (group, words) = (req.group()?, &req.words);
     let seat = group
         .state
         .seats
-        .get(visit.id()?)
+        .get(req.id()?)
         .ok_or_else(|| Refusal::missing("no-such-path"))?;
-    let mut page = Page::new(visit, visit.seat_link(group, seat.seat).text);
+    let mut page = Page::new(req, req.seat_link(group, seat.seat).text);
     let holder = match &seat.holder {
-        Holder::Group { address, .. } => ("group", visit.group_link(address)),
+        Holder::Group { address, .. } => ("group", req.group_link(address)),
         holder => ("wallet", words.holder(holder).into()),
     };
     page.facts([
         holder,
-        ("standing", standing(visit, group, seat)),
+        ("standing", standing(req, group, seat)),
         ("weight", Text::of(seat.weight)),
-        ("since", visit.instant(seat.since)),
+        ("since", req.instant(seat.since)),
     ]);
     for wallet in &seat.offered {
         page.warning(say!(words, "wallet-is-offered", wallet = wallet.key()));
-        page.buttons([visit.doing(
+        page.buttons([req.action_link(
             group,
             "confirm-wallet",
             &[("seat", &seat.seat.to_string()), ("wallet", wallet.key())],
@@ -88,14 +87,12 @@ pub(crate) fn show(visit: &Visit) -> Reply {
             words,
             "wallet-is-dropped",
             wallet = dropping.wallet.key(),
-            at = visit.until(dropping.from)
+            at = req.until(dropping.from)
         ));
-        page.buttons([visit.doing(group, "keep-wallet", &[("wallet", dropping.wallet.key())])]);
+        page.buttons([req.action_link(group, "keep-wallet", &[("wallet", dropping.wallet.key())])]);
     }
-    let is_own = visit
-        .seat_in(group)
-        .is_some_and(|own| own.seat == seat.seat);
-    if is_own && !group.is_frozen(seat.seat, visit.now()) {
+    let is_own = req.seat_in(group).is_some_and(|own| own.seat == seat.seat);
+    if is_own && !group.is_frozen(seat.seat, req.now()) {
         page.buttons(
             [
                 "add-wallet",
@@ -104,25 +101,25 @@ pub(crate) fn show(visit: &Visit) -> Reply {
                 "keep-pay-out",
                 "leave",
             ]
-            .map(|kind| visit.doing(group, kind, &[])),
+            .map(|kind| req.action_link(group, kind, &[])),
         );
     }
     page.table(
         "holds",
         ["what", "until"],
-        holdings(visit, group, seat),
-        |(what, until)| [what, until.map(|at| visit.when(at)).unwrap_or_default()],
+        holdings(req, group, seat),
+        |(what, until)| [what, until.map(|at| req.when(at)).unwrap_or_default()],
     );
     ballots(&mut page, group, seat);
-    page.done()
+    page.finish()
 }
 
 /// Says whether a recovery freezes the seat, and how it is settled or completed.
 fn next_step(page: &mut Page<'_>, group: &Group, seat: SeatId, recovery: &Recovery) {
-    let (visit, address) = (page.visit, group.address());
-    let is_seat_frozen = group.is_frozen(seat, visit.now());
+    let (req, address) = (page.req, group.address());
+    let is_seat_frozen = group.is_frozen(seat, req.now());
     if is_seat_frozen {
-        page.warning(say!(visit.words, "seat-frozen"));
+        page.warning(say!(req.words, "seat-frozen"));
     }
     if !recovery.is_contested() {
         page.say("recovery-how-to-complete");
@@ -141,13 +138,13 @@ fn next_step(page: &mut Page<'_>, group: &Group, seat: SeatId, recovery: &Recove
 
 /// Shows the recovery plan and the pending changes. The member gets a button to stop each change.
 fn pending(page: &mut Page<'_>, group: &Group, keys: &KeysView) {
-    let visit = page.visit;
-    let words = visit.words.within(group.address());
-    let own = visit.seat_in(group).filter(|own| own.seat == keys.seat);
+    let req = page.req;
+    let words = req.words.within(group.address());
+    let own = req.seat_in(group).filter(|own| own.seat == keys.seat);
     if let Some(recovery) = &keys.recovery {
         page.warning(words.recovery(recovery));
         if !recovery.contested_by_seat && recovery.state != RecoveryState::Upheld {
-            page.buttons(own.map(|_| visit.doing(group, "contest-recovery", &[])));
+            page.buttons(own.map(|_| req.action_link(group, "contest-recovery", &[])));
         }
         next_step(page, group, keys.seat, recovery);
     }
@@ -174,10 +171,10 @@ fn pending(page: &mut Page<'_>, group: &Group, keys: &KeysView) {
         page.warning(words.pending_change(change));
         page.buttons(own.map(|_| match change {
             PendingChange::Offer { wallet, .. } => {
-                visit.doing(group, "drop-wallet", &[("wallet", wallet.key())])
+                req.action_link(group, "drop-wallet", &[("wallet", wallet.key())])
             }
-            PendingChange::PayOut { .. } => visit.doing(group, "keep-pay-out", &[]),
-            PendingChange::Plan { .. } => visit.doing(group, "keep-recovery-plan", &[]),
+            PendingChange::PayOut { .. } => req.action_link(group, "keep-pay-out", &[]),
+            PendingChange::Plan { .. } => req.action_link(group, "keep-recovery-plan", &[]),
         }));
     }
     if !keys.plan.is_empty() {
@@ -186,7 +183,7 @@ fn pending(page: &mut Page<'_>, group: &Group, keys: &KeysView) {
 }
 
 fn ballots(page: &mut Page<'_>, group: &Group, seat: &SeatView) {
-    let (visit, words) = (page.visit, &page.visit.words);
+    let (req, words) = (page.req, &page.req.words);
     let ballots = group
         .proposals()
         .rev()
@@ -197,7 +194,7 @@ fn ballots(page: &mut Page<'_>, group: &Group, seat: &SeatView) {
         ballots,
         |(proposal, ballot)| {
             [
-                visit.proposal_link(group, proposal),
+                req.proposal_link(group, proposal),
                 words
                     .cast(&ballot.cast, proposal.view.ballot_options)
                     .into(),

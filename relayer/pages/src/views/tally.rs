@@ -10,15 +10,15 @@ use crate::ui::{Block, Page, Text};
 
 /// Shows the status, the time left, the counts, and which requirements are met.
 pub(super) fn standing(page: &mut Page<'_>, proposal: &Proposal) {
-    let (visit, words, view) = (page.visit, &page.visit.words, &proposal.view);
-    let until = proposal.until().map(|at| match at > visit.now() {
-        true => say!(words, "until", at = visit.until(at)),
+    let (req, words, view) = (page.req, &page.req.words, &proposal.view);
+    let until = proposal.until().map(|at| match at > req.now() {
+        true => say!(words, "until", at = req.until(at)),
         false => say!(words, "waits-for-blocks"),
     });
-    page.text(visit.status(view.status).noted(until.unwrap_or_default()));
+    page.text(req.status(view.status).noted(until.unwrap_or_default()));
     if view
         .consent
-        .is_some_and(|course| course.phase == Phase::Fallback)
+        .is_some_and(|consent| consent.phase == Phase::Fallback)
     {
         page.say("is-in-fallback");
     }
@@ -74,7 +74,7 @@ pub(super) fn standing(page: &mut Page<'_>, proposal: &Proposal) {
 
 /// Says how many more votes the proposal needs, or that its outcome is already certain.
 fn outlook(page: &mut Page<'_>, proposal: &Proposal) {
-    let (words, view) = (&page.visit.words, &proposal.view);
+    let (words, view) = (&page.req.words, &proposal.view);
     let outlook = match (view.status, view.outcome) {
         (Status::Open, Outcome::Undecided) => {
             words.missing_yes(&view.rule, &view.electorate, &view.tally)
@@ -92,19 +92,19 @@ fn outlook(page: &mut Page<'_>, proposal: &Proposal) {
 }
 
 pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
-    let (visit, view) = (page.visit, &proposal.view);
+    let (req, view) = (page.req, &proposal.view);
     let former = group.former_voters(proposal);
     let voter = |seat: SeatId| match former.get(&seat) {
         Some(since) => Text::link(
             say!(
-                visit.words,
+                req.words,
                 "former-holder",
                 seat = seat.0,
-                date = visit.words.instant(since.at)
+                date = req.words.instant(since.at)
             ),
             paths::proposal(group.address(), since.proposal),
         ),
-        None => visit.seat_link(group, seat),
+        None => req.seat_link(group, seat),
     };
     let ballots = group.ballots(proposal);
     let counting = ballots.iter().filter(|ballot| !ballot.lapsed);
@@ -116,12 +116,12 @@ pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
             let place = group.ballot_transaction(view.proposal, ballot.seat);
             [
                 voter(ballot.seat),
-                visit.words.cast(&ballot.cast, view.ballot_options).into(),
+                req.words.cast(&ballot.cast, view.ballot_options).into(),
                 Text::of(ballot.weight),
                 Text::quote(&ballot.reason),
-                visit.instant(ballot.at),
+                req.instant(ballot.at),
                 place
-                    .map(|(height, tx)| visit.transaction(height, tx))
+                    .map(|(height, tx)| req.transaction(height, tx))
                     .unwrap_or_default(),
             ]
         },
@@ -129,12 +129,12 @@ pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     let silent = proposal.electorate.iter();
     let silent = silent.filter(|seat| group.ballot(proposal, *seat).is_none());
     page.table("silent", ["member"], silent, |seat| {
-        [visit.seat_link(group, seat)]
+        [req.seat_link(group, seat)]
     });
 }
 
 pub(super) fn objections(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
-    let visit = page.visit;
+    let req = page.req;
     page.table(
         "objections",
         ["member", "version", "reason", "status"],
@@ -148,10 +148,10 @@ pub(super) fn objections(page: &mut Page<'_>, group: &Group, proposal: &Proposal
                 ObjectionState::Lapsed => "objection-lapsed",
             };
             [
-                visit.seat_link(group, one.seat),
+                req.seat_link(group, one.seat),
                 Text::of(one.version),
                 Text::quote(&one.reason),
-                visit.say(state),
+                req.say(state),
             ]
         },
     );

@@ -8,37 +8,36 @@ use folkmoot_journal::{Group, Movement, Treasury};
 use folkmoot_rules::Outcome;
 use folkmoot_words::say;
 
-use super::content::drawn;
+use super::content::spending;
 use crate::paths;
-use crate::respond::Reply;
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Block, Figure, Page, Text};
-use crate::visit::Visit;
 
 /// The most denominations that get a chart.
 const MAX_CHARTS: usize = 3;
 /// The most denominations to list that arrived only by plain transfers. Anybody can send a new one.
 const MAX_TRANSFERRED: usize = 20;
 
-pub(crate) fn show(visit: &Visit) -> Reply {
-    let (group, words) = (visit.group()?, &visit.words);
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let (group, words) = (req.group()?, &req.words);
     let treasury = &group.state.treasury;
-    let mut page = Page::named(visit, "treasury");
+    let mut page = Page::named(req, "treasury");
     page.warn_if_frozen(group);
     page.text(say!(words, "how-to-give", address = group.address()));
-    let has_stake = visit
+    let has_stake = req
         .seat_in(group)
         .is_some_and(|own| treasury.stakes.contains_key(&own.seat));
     let own = ["pledge", "take-stake"]
         .into_iter()
         .filter(|_| has_stake)
-        .map(|kind| visit.doing(group, kind, &[]));
+        .map(|kind| req.action_link(group, kind, &[]));
     page.buttons(
         ["spend", "spend-several"]
-            .map(|kind| visit.proposing(group, kind, &[]))
+            .map(|kind| req.propose_link(group, kind, &[]))
             .into_iter()
-            .chain(["contribute", "stake"].map(|kind| visit.doing(group, kind, &[])))
+            .chain(["contribute", "stake"].map(|kind| req.action_link(group, kind, &[])))
             .chain(own)
-            .chain([visit.link("page-dues", paths::below(group.address(), "dues"))]),
+            .chain([req.link("page-dues", paths::below(group.address(), "dues"))]),
     );
     let columns = [
         "denomination",
@@ -58,8 +57,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
             &sum.claims,
             &sum.deposits,
         ];
-        let [balance, common, pools, stakes, claims, deposits] =
-            parts.map(|part| visit.amount(part));
+        let [balance, common, pools, stakes, claims, deposits] = parts.map(|part| req.amount(part));
         [
             words.denomination(&sum.balance.denom).into(),
             balance,
@@ -75,7 +73,7 @@ pub(crate) fn show(visit: &Visit) -> Reply {
     calendar(&mut page, group);
     stakes(&mut page, group);
     movements(&mut page, group);
-    page.done()
+    page.finish()
 }
 
 /// Returns the contract's sums, and the denominations that arrived only by plain transfers.
@@ -98,11 +96,11 @@ pub(super) fn sums(group: &Group) -> Vec<TreasurySum> {
 
 /// Shows how much of the common fund is committed to proposals that have passed but haven't been executed.
 pub(super) fn liquidity(page: &mut Page<'_>, group: &Group) {
-    let visit = page.visit;
+    let req = page.req;
     let pending = group
         .proposals()
         .filter(|one| one.view.outcome == Outcome::Passed && !one.view.status.is_final());
-    let promised = drawn(pending.flat_map(|one| &one.content.actions));
+    let promised = spending(pending.flat_map(|one| &one.content.actions));
     page.table(
         "liquidity",
         ["denomination", "free", "promised", "pools", "on-demand"],
@@ -122,9 +120,9 @@ pub(super) fn liquidity(page: &mut Page<'_>, group: &Group) {
                 owed,
             ];
             let [free, promised, pools, owed] =
-                amounts.map(|amount| visit.amount(&Coin::new(amount, denom)));
+                amounts.map(|amount| req.amount(&Coin::new(amount, denom)));
             [
-                visit.words.denomination(denom).into(),
+                req.words.denomination(denom).into(),
                 free,
                 promised,
                 pools,
@@ -136,7 +134,7 @@ pub(super) fn liquidity(page: &mut Page<'_>, group: &Group) {
 
 /// Lists upcoming payments by date.
 pub(super) fn calendar(page: &mut Page<'_>, group: &Group) {
-    let (visit, words, treasury) = (page.visit, &page.visit.words, &group.state.treasury);
+    let (req, words, treasury) = (page.req, &page.req.words, &group.state.treasury);
     let mut due: Vec<(u64, Text, Coin)> = Vec::new();
     for cycle in treasury.cycles.iter().filter(|cycle| !cycle.ended) {
         due.push((
@@ -167,10 +165,10 @@ pub(super) fn calendar(page: &mut Page<'_>, group: &Group) {
         .proposals()
         .filter(|one| one.view.outcome == Outcome::Passed && !one.view.status.is_final())
     {
-        for ((denom, _), amount) in drawn(&one.content.actions) {
+        for ((denom, _), amount) in spending(&one.content.actions) {
             due.push((
-                one.until().unwrap_or(visit.now()),
-                visit.proposal_link(group, one),
+                one.until().unwrap_or(req.now()),
+                req.proposal_link(group, one),
                 Coin::new(amount, denom),
             ));
         }
@@ -183,9 +181,9 @@ pub(super) fn calendar(page: &mut Page<'_>, group: &Group) {
         |(at, what, coin)| {
             [
                 words.month(at).into(),
-                visit.when(at),
+                req.when(at),
                 what,
-                visit.amount(&coin),
+                req.amount(&coin),
                 words.denomination(&coin.denom).into(),
             ]
         },
@@ -193,7 +191,7 @@ pub(super) fn calendar(page: &mut Page<'_>, group: &Group) {
 }
 
 fn stakes(page: &mut Page<'_>, group: &Group) {
-    let (visit, words, treasury) = (page.visit, &page.visit.words, &group.state.treasury);
+    let (req, words, treasury) = (page.req, &page.req.words, &group.state.treasury);
     page.table(
         "cycles",
         [
@@ -210,10 +208,10 @@ fn stakes(page: &mut Page<'_>, group: &Group) {
             [
                 Text::of(one.cycle),
                 denom,
-                visit.instant(one.opened_at),
-                visit.when(one.ends_at),
-                visit.amount(&one.pledges),
-                visit.amount(&one.pool),
+                req.instant(one.opened_at),
+                req.when(one.ends_at),
+                req.amount(&one.pledges),
+                req.amount(&one.pool),
             ]
         },
     );
@@ -232,9 +230,9 @@ fn stakes(page: &mut Page<'_>, group: &Group) {
                 .map(|part| part.share)
                 .unwrap_or_default();
             let [free, pledged, share] = [stake.free, stake.pledged, share]
-                .map(|amount| visit.amount(&Coin::new(amount, &stake.denom)));
+                .map(|amount| req.amount(&Coin::new(amount, &stake.denom)));
             [
-                visit.seat_link(group, seat),
+                req.seat_link(group, seat),
                 words.denomination(&stake.denom).into(),
                 free,
                 pledged,
@@ -244,14 +242,14 @@ fn stakes(page: &mut Page<'_>, group: &Group) {
     );
     let has_ended = stakes
         .filter_map(|(_, stake)| stake.committed.as_ref())
-        .any(|part| part.ends_at <= visit.now());
-    page.buttons(has_ended.then(|| visit.doing(group, "settle", &[])));
+        .any(|part| part.ends_at <= req.now());
+    page.buttons(has_ended.then(|| req.action_link(group, "settle", &[])));
     claims(page, group);
 }
 
 /// Lists what the group owes.
 fn claims(page: &mut Page<'_>, group: &Group) {
-    let (visit, words, treasury) = (page.visit, &page.visit.words, &group.state.treasury);
+    let (req, words, treasury) = (page.req, &page.req.words, &group.state.treasury);
     page.table(
         "claims",
         ["member", "amount", "denomination", "address"],
@@ -260,10 +258,10 @@ fn claims(page: &mut Page<'_>, group: &Group) {
             let to = claim
                 .pay_to
                 .as_ref()
-                .map_or_else(|| visit.doing(group, "pay-out", &[]), Text::code);
+                .map_or_else(|| req.action_link(group, "pay-out", &[]), Text::code);
             [
-                claimant(visit, group, &claim.claimant),
-                visit.amount(&claim.amount),
+                claimant(req, group, &claim.claimant),
+                req.amount(&claim.amount),
                 words.denomination(&claim.amount.denom).into(),
                 to,
             ]
@@ -272,24 +270,24 @@ fn claims(page: &mut Page<'_>, group: &Group) {
     let can_pay = treasury
         .claims
         .iter()
-        .any(|claim| is_payable(visit, group, claim));
-    page.buttons(can_pay.then(|| visit.doing(group, "pay-claim", &[])));
+        .any(|claim| is_payable(req, group, claim));
+    page.buttons(can_pay.then(|| req.action_link(group, "pay-claim", &[])));
 }
 
 /// The contract refuses to pay a frozen seat, whoever asks.
-pub(crate) fn is_payable(visit: &Visit, group: &Group, claim: &ClaimView) -> bool {
-    !matches!(claim.claimant, Claimant::Seat(seat) if group.is_frozen(seat, visit.now()))
+pub(crate) fn is_payable(req: &RequestContext, group: &Group, claim: &ClaimView) -> bool {
+    !matches!(claim.claimant, Claimant::Seat(seat) if group.is_frozen(seat, req.now()))
 }
 
-pub(crate) fn claimant(visit: &Visit, group: &Group, claimant: &Claimant) -> Text {
+pub(crate) fn claimant(req: &RequestContext, group: &Group, claimant: &Claimant) -> Text {
     match claimant {
-        Claimant::Seat(seat) => visit.seat_link(group, *seat),
-        Claimant::Address(address) => visit.somebody(group, address),
+        Claimant::Seat(seat) => req.seat_link(group, *seat),
+        Claimant::Address(address) => req.address_link(group, address),
     }
 }
 
 fn movements(page: &mut Page<'_>, group: &Group) {
-    let (visit, words, history) = (page.visit, &page.visit.words, &group.history);
+    let (req, words, history) = (page.req, &page.req.words, &group.history);
     if let Some(height) = history.missing_to {
         page.warning(say!(words, "history-missing", height = height));
     }
@@ -314,22 +312,22 @@ fn movements(page: &mut Page<'_>, group: &Group) {
             let proposal = one.proposal.and_then(|id| group.proposal(id));
             let amount = |is_it: bool| {
                 if is_it {
-                    visit.amount(&one.coin)
+                    req.amount(&one.coin)
                 } else {
                     Text::default()
                 }
             };
             [
-                visit.instant(one.at),
-                visit.somebody(group, &one.other),
+                req.instant(one.at),
+                req.address_link(group, &one.other),
                 proposal.map_or_else(
                     || words.term("cause", cause).into(),
-                    |proposal| visit.proposal_link(group, proposal),
+                    |proposal| req.proposal_link(group, proposal),
                 ),
                 amount(one.is_incoming),
                 amount(!one.is_incoming),
                 one.balance
-                    .map(|amount| visit.amount(&Coin::new(amount, &one.coin.denom)))
+                    .map(|amount| req.amount(&Coin::new(amount, &one.coin.denom)))
                     .unwrap_or_default(),
                 words.denomination(&one.coin.denom).into(),
             ]
@@ -340,7 +338,7 @@ fn movements(page: &mut Page<'_>, group: &Group) {
 
 /// Charts balances over time, if the history of movements is complete.
 fn charts(page: &mut Page<'_>, group: &Group) {
-    let (visit, words, history) = (page.visit, &page.visit.words, &group.history);
+    let (req, words, history) = (page.req, &page.req.words, &group.history);
     let charted = group
         .state
         .treasury
@@ -372,7 +370,7 @@ fn charts(page: &mut Page<'_>, group: &Group) {
                 .iter()
                 .map(|(at, level)| (*at, level.to_string().parse().unwrap_or_default()))
                 .collect();
-            page.add(Block::Figure(Figure::steps(caption, &levels, visit.now())));
+            page.add(Block::Figure(Figure::steps(caption, &levels, req.now())));
         }
     }
 }

@@ -7,37 +7,35 @@ use folkmoot_presets::{Adjustment, Setting, deciding};
 use folkmoot_rules::{Preset, Ratio};
 use folkmoot_words::say;
 
-use super::joint::PRESETS;
 use super::partner;
-use crate::acts::preset;
-use crate::respond::Reply;
+use crate::forms::{JOINT_PRESETS, preset};
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Control, Form, Page};
-use crate::visit::Visit;
 
-pub(crate) async fn group(visit: &Visit) -> Reply {
-    let mut page = Page::named(visit, "found-group");
+pub(crate) async fn group(req: &RequestContext) -> Reply {
+    let mut page = Page::named(req, "found-group");
     let Some(wallet) = super::founder(&mut page)? else {
-        return page.done();
+        return page.finish();
     };
-    let is_partner = visit.asked("back").starts_with("/found/");
-    let mut form = Form::new(visit, if is_partner { "add-partner" } else { "plan" }).linked();
+    let is_partner = req.query_param("back").starts_with("/found/");
+    let mut form = Form::new(req, if is_partner { "add-partner" } else { "plan" }).prefilled();
     let group = read(&mut form, wallet, is_partner);
-    if let Some(group) = form.taken(group) {
+    if let Some(group) = form.submitted(group) {
         page.attempt(match is_partner {
-            true => partner::add(visit, wallet, group).await,
-            false => super::plan(visit, wallet, group, &[]).await,
+            true => partner::add(req, wallet, group).await,
+            false => super::plan(req, wallet, group, &[]).await,
         });
     }
     page.form(form);
-    page.done()
+    page.finish()
 }
 
 fn read(form: &mut Form<'_>, wallet: &str, is_partner: bool) -> Option<InstantiateMsg> {
-    let (words, denom) = (&form.visit.words, &form.visit.site.settings.denom);
+    let (words, denom) = (&form.req.words, &form.req.site.settings.denom);
     form.preset("members", say!(words, "own-row", wallet = wallet));
     let (name, preset, seats) = (
         form.line("name", MAX_NAME),
-        preset(form, |name| !PRESETS.contains(&name)),
+        preset(form, |name| !JOINT_PRESETS.contains(&name)),
         if is_partner {
             form.confirmed_members()
         } else {
@@ -67,7 +65,7 @@ fn read(form: &mut Form<'_>, wallet: &str, is_partner: bool) -> Option<Instantia
                 .iter()
                 .any(|one| matches!(one.covers, Covers::SpendsAbove(_)))
         {
-            form.fault("budget", say!(words, "fault-no-budget"));
+            form.add_error("budget", say!(words, "fault-no-budget"));
         }
         for procedure in &mut charter.procedures {
             let is_everyday = matches!(procedure.covers, Covers::Everything {});

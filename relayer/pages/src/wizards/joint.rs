@@ -10,30 +10,22 @@ use folkmoot_rules::{Seconds, check_period};
 use folkmoot_words::say;
 
 use super::partner::{DAY, Partner};
-use crate::acts::preset;
-use crate::respond::Reply;
+use crate::forms::{JOINT_PRESETS, preset};
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, Page, Text};
-use crate::visit::Visit;
 
-/// The presets for groups whose members are groups.
-pub(crate) const PRESETS: [&str; 4] = [
-    "equal-partnership",
-    "proportional-joint-venture",
-    "joint-venture-double-majority",
-    "federation",
-];
 /// The partners' keys are appended, separated by dots.
 const PATH: &str = "/found/joint?with=";
 
-pub(crate) async fn joint(visit: &Visit) -> Reply {
-    let (words, mut page) = (&visit.words, Page::named(visit, "found-joint"));
+pub(crate) async fn joint(req: &RequestContext) -> Reply {
+    let (words, mut page) = (&req.words, Page::named(req, "found-joint"));
     let Some(wallet) = super::founder(&mut page)? else {
-        return page.done();
+        return page.finish();
     };
-    let chosen: BTreeSet<&str> = visit.asked("with").split_terminator('.').collect();
+    let chosen: BTreeSet<&str> = req.query_param("with").split_terminator('.').collect();
     let mut partners: Vec<_> = chosen
         .iter()
-        .filter_map(|key| Partner::of(visit, key))
+        .filter_map(|key| Partner::of(req, key))
         .collect();
     let is_whole = partners.len() == chosen.len();
     if !is_whole {
@@ -55,46 +47,46 @@ pub(crate) async fn joint(visit: &Visit) -> Reply {
         &partners,
         |group| {
             [
-                group.shown(visit),
+                group.shown(req),
                 words.time(group.lead_time).into(),
-                visit.link("take-out", without(group.key)),
+                req.link("take-out", without(group.key)),
             ]
         },
     );
     super::choose_or_found(&mut page, "", &without(""));
     if !is_whole || partners.len() < 2 {
-        return page.done();
+        return page.finish();
     }
     page.heading("the-joint-venture");
-    let mut form = Form::new(visit, "plan");
+    let mut form = Form::new(req, "plan");
     form.is_checked_live = true;
     let (group, verdict) = read(&mut form, &partners);
-    if let Some(group) = form.taken(group) {
+    if let Some(group) = form.submitted(group) {
         let new: Vec<_> = partners
             .iter()
             .filter_map(|one| one.planned.as_deref())
             .collect();
-        page.attempt(super::plan(visit, wallet, group, &new).await);
+        page.attempt(super::plan(req, wallet, group, &new).await);
     }
     page.form(form);
     page.live(None, |page| page.text(verdict));
-    page.done()
+    page.finish()
 }
 
 /// Reads the form. Also returns a message that says whether the voting period is long enough.
 fn read(form: &mut Form<'_>, partners: &[Partner<'_>]) -> (Option<InstantiateMsg>, Text) {
-    let (words, usual) = (&form.visit.words, Setting::default().relay_buffer);
+    let (words, usual) = (&form.req.words, Setting::default().relay_buffer);
     let lead = partners
         .iter()
         .map(|group| group.lead_time)
         .max()
         .unwrap_or(Seconds::ZERO);
-    form.preset("preset", PRESETS[0]);
+    form.preset("preset", JOINT_PRESETS[0]);
     form.preset("buffer", usual.0 / DAY);
     form.preset("period", lead.saturating_add(usual).0 / DAY);
     let (name, preset) = (
         form.line("name", MAX_NAME),
-        preset(form, |name| PRESETS.contains(&name)),
+        preset(form, |name| JOINT_PRESETS.contains(&name)),
     );
     let heir = form.optional(|form| {
         form.address(
@@ -105,7 +97,7 @@ fn read(form: &mut Form<'_>, partners: &[Partner<'_>]) -> (Option<InstantiateMsg
         )
     });
     let Some((period, buffer)) = form.days("period").zip(form.days("buffer")) else {
-        return (None, form.visit.say("hint-buffer"));
+        return (None, form.req.say("hint-buffer"));
     };
     let fits = check_period(period, lead, buffer).is_ok();
     let [needed, lead_said, buffer_said] =
@@ -118,7 +110,7 @@ fn read(form: &mut Form<'_>, partners: &[Partner<'_>]) -> (Option<InstantiateMsg
         buffer = buffer_said
     );
     if !fits {
-        form.fault("period", verdict.clone());
+        form.add_error("period", verdict.clone());
     }
     let seats = partners.iter().map(|group| SeatSpec {
         name: group.name.clone(),

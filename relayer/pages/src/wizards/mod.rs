@@ -12,38 +12,36 @@ use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_founding::Founding;
 use folkmoot_words::say;
 
+use crate::error::Refusal;
+use crate::paths;
+use crate::request::{Answer, Reply, RequestContext, Submission};
+use crate::signing::require_sign_in;
+use crate::ui::{Block, Form, Page};
+use crate::views::charter::explain;
+
 pub(crate) use group::group;
 pub(crate) use invitations::invitations;
-pub(crate) use joint::PRESETS;
 pub(crate) use joint::joint;
 pub(crate) use partnership::partnership;
-
-use crate::intake::Refusal;
-use crate::paths;
-use crate::respond::{Answer, Reply};
-use crate::signing::require_sign_in;
-use crate::ui::{Block, Filled, Form, Page};
-use crate::views::group::explain;
-use crate::visit::Visit;
 
 /// An entry in the list of founders that lets every wallet create groups.
 pub const ANYBODY: &str = "anybody";
 
 /// Lists the wizards.
-pub(crate) fn menu(visit: &Visit) -> Reply {
-    let mut page = Page::named(visit, "found");
+pub(crate) fn menu(req: &RequestContext) -> Reply {
+    let mut page = Page::named(req, "found");
     page.cards(["group", "joint", "partnership"], |page, kind| {
-        page.buttons([visit.link(&format!("page-found-{kind}"), format!("/found/{kind}"))]);
+        page.buttons([req.link(&format!("page-found-{kind}"), format!("/found/{kind}"))]);
         page.say(&format!("about-found-{kind}"));
     });
     page.say("who-pays");
-    page.done()
+    page.finish()
 }
 
 /// Returns the signed-in wallet if it may create groups. Without a session, it adds the sign-in form and returns
 /// `None`.
 fn founder<'v>(page: &mut Page<'v>) -> Result<Option<&'v str>, Refusal> {
-    let (founders, wallet) = (page.visit.site.founders(), require_sign_in(page));
+    let (founders, wallet) = (page.req.site.founders(), require_sign_in(page));
     match founders
         .iter()
         .any(|one| one == ANYBODY || wallet.is_none_or(|wallet| one == wallet))
@@ -55,14 +53,14 @@ fn founder<'v>(page: &mut Page<'v>) -> Result<Option<&'v str>, Refusal> {
 
 /// Plans a group's creation. The same input gives the same address, so resubmitting never creates a duplicate.
 async fn founding(
-    visit: &Visit,
+    req: &RequestContext,
     wallet: &str,
     mut group: InstantiateMsg,
 ) -> Result<Founding, Refusal> {
-    let (founder, code) = visit.site.intake.founder().await?;
+    let (founder, code) = req.site.intake.founder().await?;
     group.charter.group_accounts = vec![founder.clone()];
-    if visit.site.host.get().is_some() && group.charter.heir.is_none() {
-        group.charter.heir = folkmoot_words::nobody(&visit.site.settings.prefix);
+    if req.site.host.get().is_some() && group.charter.heir.is_none() {
+        group.charter.heir = folkmoot_words::nobody(&req.site.settings.prefix);
     }
     Ok(Founding {
         salt: serde_json::json!([wallet, group]).to_string(),
@@ -80,63 +78,68 @@ fn address(founding: &Founding) -> Result<String, Refusal> {
 }
 
 /// Shows the plan for a group and its new partners.
-async fn plan(visit: &Visit, wallet: &str, group: InstantiateMsg, partners: &[&Founding]) -> Reply {
-    let last = founding(visit, wallet, group).await?;
+async fn plan(
+    req: &RequestContext,
+    wallet: &str,
+    group: InstantiateMsg,
+    partners: &[&Founding],
+) -> Reply {
+    let last = founding(req, wallet, group).await?;
     let next = paths::below(&address(&last)?, "invitations?founded=yes");
-    let (page, all) = (Page::named(visit, "plan"), [partners, &[&last]].concat());
-    whole_plan(
+    let (page, all) = (Page::named(req, "plan"), [partners, &[&last]].concat());
+    review_plan(
         page,
         &all,
         next,
-        Some(Filled::of(visit).again(visit, "change")),
+        Some(Submission::of(req).edit_button(req, "change")),
     )
     .await
 }
 
 /// Shows the plan for review, with an optional Back button. Once it is confirmed, creates the groups and redirects to
 /// `next`.
-async fn whole_plan<'v>(
+async fn review_plan<'v>(
     mut page: Page<'v>,
     all: &[&Founding],
     next: String,
     back: Option<Form<'v>>,
 ) -> Reply {
-    let visit = page.visit;
+    let req = page.req;
     // The contract's default heir is the account that creates the group, so the founder must accept that explicitly.
     let button = match all.iter().all(|one| one.group.charter.heir.is_some()) {
         true => "found",
         false => "found-for-site",
     };
-    if visit.sent("button") == button {
-        match found(visit, all).await {
-            Ok(()) => return Ok(Answer::at(next)),
+    if req.form_value("button") == button {
+        match found(req, all).await {
+            Ok(()) => return Ok(Answer::redirect(next)),
             Err(refusal) => page.refusal(&refusal),
         }
     }
     page.member_notices();
     for one in all {
-        page.list(one.in_words(&visit.words));
+        page.list(one.in_words(&req.words));
         if one.group.charter.heir.is_none() {
-            page.warning(say!(visit.words, "no-heir"));
+            page.warning(say!(req.words, "no-heir"));
         }
     }
     page.say("who-pays");
-    page.form(Filled::of(visit).confirmed(visit, button));
+    page.form(Submission::of(req).confirm_button(req, button));
     if let Some(back) = back {
         page.form(back);
     }
     for one in all {
-        page.add(Block::Heading(visit.words.quoted(&one.group.name).into()));
+        page.add(Block::Heading(req.words.quoted(&one.group.name).into()));
         page.cards([one], |page, one| explain(page, &one.group.charter, None));
     }
-    page.done()
+    page.finish()
 }
 
 /// Creates the groups in order, because a group must exist before it can hold a seat.
-async fn found(visit: &Visit, all: &[&Founding]) -> Result<(), Refusal> {
+async fn found(req: &RequestContext, all: &[&Founding]) -> Result<(), Refusal> {
     for one in all {
-        visit.site.intake.found(one).await?;
-        visit.site.model_with(&address(one)?).await;
+        req.site.intake.found(one).await?;
+        req.site.model_with(&address(one)?).await;
     }
     Ok(())
 }
@@ -144,22 +147,21 @@ async fn found(visit: &Visit, all: &[&Founding]) -> Result<(), Refusal> {
 /// Lets the visitor choose an existing group or plan a new one. Both lead to `back`, with the address or the plan's
 /// token appended.
 fn choose_or_found(page: &mut Page<'_>, preset: &str, back: &str) {
-    let visit = page.visit;
-    let found = visit.link(
+    let req = page.req;
+    let found = req.link(
         "found-one-for-it",
         paths::with("/found/group", &[("preset", preset), ("back", back)]),
     );
     page.buttons([found]);
-    let mut form = Form::new(visit, "choose-group");
+    let mut form = Form::new(req, "choose-group");
     let chosen = form.group_among(
-        visit
-            .model
+        req.model
             .groups
             .keys()
             .filter(|address| !back.contains(*address)),
     );
-    if let Some(address) = form.taken(chosen) {
-        page.attempt(Ok(Answer::at(format!("{back}{address}"))));
+    if let Some(address) = form.submitted(chosen) {
+        page.attempt(Ok(Answer::redirect(format!("{back}{address}"))));
     }
     page.form(form);
 }

@@ -7,9 +7,8 @@ use folkmoot_founding::Founding;
 use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
-use crate::respond::{Answer, Reply};
+use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::Text;
-use crate::visit::Visit;
 
 pub(super) const DAY: u64 = Seconds::days(1).0;
 
@@ -25,8 +24,8 @@ pub(super) struct Partner<'v> {
 }
 
 impl<'v> Partner<'v> {
-    pub(super) fn of(visit: &Visit, key: &'v str) -> Option<Self> {
-        let planned = visit.site.planned.get(key, visit.clock());
+    pub(super) fn of(req: &RequestContext, key: &'v str) -> Option<Self> {
+        let planned = req.site.planned.get(key, req.clock());
         let (address, name, lead) = match &planned {
             Some(new) => (
                 new.address().ok()?,
@@ -34,7 +33,7 @@ impl<'v> Partner<'v> {
                 new.group.charter.lead_time(),
             ),
             None => {
-                let group = visit.model.group(key)?;
+                let group = req.model.group(key)?;
                 (
                     key.to_owned(),
                     group.name().to_owned(),
@@ -51,23 +50,27 @@ impl<'v> Partner<'v> {
         })
     }
 
-    pub(super) fn shown(&self, visit: &Visit) -> Text {
+    pub(super) fn shown(&self, req: &RequestContext) -> Text {
         match self.planned {
-            Some(_) => Text::from(visit.words.foreign(&self.name))
-                .noted(say!(visit.words, "founded-with-it")),
-            None => visit.group_link(&self.address),
+            Some(_) => {
+                Text::from(req.words.foreign(&self.name)).noted(say!(req.words, "founded-with-it"))
+            }
+            None => req.group_link(&self.address),
         }
     }
 }
 
 /// Saves a new partner for the final plan. Nothing is created yet.
-pub(super) async fn add(visit: &Visit, wallet: &str, group: InstantiateMsg) -> Reply {
-    let new = super::founding(visit, wallet, group).await?;
+pub(super) async fn add(req: &RequestContext, wallet: &str, group: InstantiateMsg) -> Reply {
+    let new = super::founding(req, wallet, group).await?;
     // The salt contains the whole group as JSON, so it approximates the size.
     let bytes = 2 * new.salt.len();
-    let key = visit
+    let key = req
         .site
         .planned
-        .put(Arc::new(new), bytes, visit.from, visit.clock());
-    Ok(Answer::at(format!("{}{key}", visit.asked("back"))))
+        .put(Arc::new(new), bytes, req.from, req.clock());
+    Ok(Answer::redirect(format!(
+        "{}{key}",
+        req.query_param("back")
+    )))
 }

@@ -9,43 +9,40 @@ use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
-use super::invitations::under_way;
+use super::invitations::pending_proposal;
 use super::partner::Partner;
 use crate::paths;
-use crate::respond::Reply;
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Block, Page, Text};
-use crate::visit::Visit;
 
 const PATH: &str = "/found/partnership";
 const SIDES: [&str; 2] = ["house", "cell"];
 
-pub(crate) async fn partnership(visit: &Visit) -> Reply {
-    let mut page = Page::named(visit, "found-partnership");
+pub(crate) async fn partnership(req: &RequestContext) -> Reply {
+    let mut page = Page::named(req, "found-partnership");
     page.say("about-found-partnership");
-    let sides = SIDES.map(|side| Partner::of(visit, visit.asked(side)));
+    let sides = SIDES.map(|side| Partner::of(req, req.query_param(side)));
     let is_gone =
-        |(side, found): (&&str, &Option<_>)| found.is_none() && !visit.asked(side).is_empty();
+        |(side, found): (&&str, &Option<_>)| found.is_none() && !req.query_param(side).is_empty();
     if SIDES.iter().zip(&sides).any(is_gone) {
-        page.warning(say!(visit.words, "partner-gone"));
+        page.warning(say!(req.words, "partner-gone"));
     }
     if let [Some(house), Some(cell)] = &sides
         && (house.planned.is_some() || cell.planned.is_some())
     {
-        return plan(visit, house, cell).await;
+        return plan(req, house, cell).await;
     }
-    let groups = SIDES.map(|side| visit.model.group(visit.asked(side)));
+    let groups = SIDES.map(|side| req.model.group(req.query_param(side)));
     step(&mut page, "meet", groups.iter().all(Option::is_some));
-    let [house, cell] = sides.each_ref().map(|side| {
-        side.as_ref()
-            .map(|one| one.shown(visit))
-            .unwrap_or_default()
-    });
+    let [house, cell] = sides
+        .each_ref()
+        .map(|side| side.as_ref().map(|one| one.shown(req)).unwrap_or_default());
     page.facts([("stakeholders", house), ("team", cell)]);
     match groups {
         [Some(house), Some(cell)] => checklist(&mut page, house, cell),
         _ => choose(&mut page, sides[0].as_ref()),
     }
-    page.done()
+    page.finish()
 }
 
 /// Asks for whichever side hasn't been chosen yet.
@@ -70,31 +67,31 @@ fn choose(page: &mut Page<'_>, house: Option<&Partner<'_>>) {
 }
 
 /// Shows one plan for both sides, at least one of which is new.
-async fn plan(visit: &Visit, house: &Partner<'_>, cell: &Partner<'_>) -> Reply {
-    let mut page = Page::named(visit, "plan");
+async fn plan(req: &RequestContext, house: &Partner<'_>, cell: &Partner<'_>) -> Reply {
+    let mut page = Page::named(req, "plan");
     if super::founder(&mut page)?.is_none() {
-        return page.done();
+        return page.finish();
     }
     page.facts([
-        ("stakeholders", house.shown(visit)),
-        ("team", cell.shown(visit)),
+        ("stakeholders", house.shown(req)),
+        ("team", cell.shown(req)),
     ]);
     page.say("after-the-plan");
     page.buttons([
-        visit.link("another-team", paths::with(PATH, &[("house", house.key)])),
-        visit.link("begin-anew", PATH),
+        req.link("another-team", paths::with(PATH, &[("house", house.key)])),
+        req.link("begin-anew", PATH),
     ]);
     let new: Vec<_> = [house, cell]
         .iter()
         .filter_map(|one| one.planned.as_deref())
         .collect();
     let next = paths::with(PATH, &[("house", &house.address), ("cell", &cell.address)]);
-    super::whole_plan(page, &new, next, None).await
+    super::review_plan(page, &new, next, None).await
 }
 
 /// Shows the remaining steps once both groups exist.
 fn checklist(page: &mut Page<'_>, house: &Group, cell: &Group) {
-    let visit = page.visit;
+    let req = page.req;
     let is_guarded = link(page, house, cell);
     for (group, kind) in [
         (house, DocumentKind::Purpose),
@@ -113,10 +110,10 @@ fn checklist(page: &mut Page<'_>, house: &Group, cell: &Group) {
         step(page, &key, is_done);
         // Until the groups are linked, the stakeholders wouldn't be asked to review the team's document.
         if !is_done && (is_guarded || kind != DocumentKind::CellState) {
-            let title = visit.words.term("title", &key);
+            let title = req.words.term("title", &key);
             let adopts =
                 |action: &Action| matches!(action, Action::AdoptDocument(one) if one.kind == kind);
-            let form = visit.proposing(
+            let form = req.propose_link(
                 group,
                 "document",
                 &[
@@ -125,7 +122,7 @@ fn checklist(page: &mut Page<'_>, house: &Group, cell: &Group) {
                     ("document-kind", &key),
                 ],
             );
-            page.list([under_way(visit, group, adopts).unwrap_or(Text {
+            page.list([pending_proposal(req, group, adopts).unwrap_or(Text {
                 text: title,
                 ..form
             })]);
@@ -134,7 +131,7 @@ fn checklist(page: &mut Page<'_>, house: &Group, cell: &Group) {
 }
 
 fn step(page: &mut Page<'_>, name: &str, is_done: bool) {
-    let words = &page.visit.words;
+    let words = &page.req.words;
     page.add(Block::Heading(
         say!(
             words,
@@ -149,7 +146,7 @@ fn step(page: &mut Page<'_>, name: &str, is_done: bool) {
 /// Shows the step in which both groups approve the link, and the team adds the house to its charter. Returns whether it
 /// is complete.
 fn link(page: &mut Page<'_>, house: &Group, cell: &Group) -> bool {
-    let visit = page.visit;
+    let req = page.req;
     let is_guarded = cell
         .state
         .about
@@ -168,8 +165,8 @@ fn link(page: &mut Page<'_>, house: &Group, cell: &Group) -> bool {
     );
     let days = response_days(house).to_string();
     let task = |group, other: &Group, kind, is_it: fn(&Action) -> bool| {
-        let title = visit.words.term("propose", kind);
-        let form = visit.proposing(
+        let title = req.words.term("propose", kind);
+        let form = req.propose_link(
             group,
             kind,
             &[
@@ -178,8 +175,8 @@ fn link(page: &mut Page<'_>, house: &Group, cell: &Group) -> bool {
                 ("response-time", &days),
             ],
         );
-        under_way(visit, group, is_it)
-            .unwrap_or_else(|| form.noted(visit.group_link(group.address()).text))
+        pending_proposal(req, group, is_it)
+            .unwrap_or_else(|| form.noted(req.group_link(group.address()).text))
     };
     let tasks = [
         (!asked).then(|| {

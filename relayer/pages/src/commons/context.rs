@@ -1,0 +1,133 @@
+//! The context of a commons page, which collects its blocks and the command of its submitted form.
+
+use folkmoot_api::msg::ProposalSpec;
+use folkmoot_commons::wire::{Personal, Request, Reservation};
+use folkmoot_commons::{Aggregate, Caller, Kind, Uuid};
+use folkmoot_hub::Hub;
+
+use crate::error::Refusal;
+use crate::request::RequestContext;
+use crate::ui::{Form, Page};
+
+const SECTIONS: [&str; 10] = [
+    "find",
+    "bookings",
+    "exchanges",
+    "aid",
+    "labour",
+    "investments",
+    "costs",
+    "disputes",
+    "network",
+    "profile",
+];
+
+pub(super) struct PageContext<'v> {
+    pub req: &'v RequestContext,
+    pub hub: &'v Hub,
+    pub caller: Caller,
+    pub page: Page<'v>,
+    pub command: Option<FormCommand>,
+}
+
+/// The command that a submitted form asks for.
+pub(super) enum FormCommand {
+    Record(Box<Request>),
+    Reserve(Uuid, Reservation),
+    Enrol(Personal),
+    Erase(Uuid),
+    /// Open a proposal in the group with this address.
+    Propose(String, ProposalSpec),
+}
+
+impl FormCommand {
+    pub fn record(request: impl Into<Request>) -> Self {
+        Self::Record(Box::new(request.into()))
+    }
+}
+
+pub(super) fn path(below: impl std::fmt::Display) -> String {
+    format!("/commons/{below}")
+}
+
+impl<'v> PageContext<'v> {
+    /// Starts a page whose title is the message `page-{name}`.
+    pub fn section(&mut self, name: &str) {
+        self.begin(self.req.words.term("page", name));
+    }
+
+    pub fn begin(&mut self, title: String) {
+        let req = self.req;
+        self.page = Page::new(req, title);
+        if self.caller.is_among(true, &[]) {
+            let own = self
+                .caller
+                .cooperative()
+                .map_or_else(|| req.say("page-commons"), |id| req.aggregate_link(id));
+            self.page.sections = Some((
+                own.text,
+                SECTIONS
+                    .map(|name| req.link(&format!("page-{name}"), path(name)))
+                    .into(),
+            ));
+        }
+        if !req.query_param("recorded").is_empty() && req.posted.is_empty() {
+            self.page
+                .text(req.say("commons-recorded").styled("badge good"));
+        }
+    }
+
+    /// Adds a form, and saves its command if it was submitted without errors.
+    pub fn add_form(
+        &mut self,
+        name: &'static str,
+        fields: impl FnOnce(&mut Form<'v>) -> Option<FormCommand>,
+    ) {
+        let form = self.form(name, fields);
+        self.page.form(form);
+    }
+
+    /// Like [`Self::add_form`], for a rarely used form. It stays collapsed until it is submitted.
+    pub fn add_folded_form(
+        &mut self,
+        name: &'static str,
+        fields: impl FnOnce(&mut Form<'v>) -> Option<FormCommand>,
+    ) {
+        match self.form(name, fields) {
+            form if form.is_sent() => self.page.form(form),
+            form => self
+                .page
+                .fold(&format!("aside-{name}"), |page| page.form(form)),
+        }
+    }
+
+    fn form(
+        &mut self,
+        name: &'static str,
+        fields: impl FnOnce(&mut Form<'v>) -> Option<FormCommand>,
+    ) -> Form<'v> {
+        let mut form = Form::new(self.req, name).with_idempotency_key();
+        let command = fields(&mut form);
+        self.command = form.submitted(command).or(self.command.take());
+        form
+    }
+
+    /// Returns the aggregates of a kind that the caller may read, newest first.
+    pub fn all(&self, kind: Kind) -> Vec<Aggregate> {
+        self.hub.read(|state| {
+            state
+                .of(kind)
+                .rev()
+                .filter(|one| self.caller.sees(one))
+                .cloned()
+                .collect()
+        })
+    }
+}
+
+pub(super) fn require_hub(req: &RequestContext) -> Result<&Hub, Refusal> {
+    req.site
+        .hub
+        .as_deref()
+        .ok_or_else(|| Refusal::missing("no-such-path"))
+}

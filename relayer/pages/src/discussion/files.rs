@@ -1,0 +1,159 @@
+//! Attachments in a proposal's discussion. A file is stored, hashed and offered for download, but never parsed or
+//! displayed.
+
+use axum::http::request::Parts;
+use axum::http::{Method, StatusCode};
+use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
+
+use super::posts::{is_own, new_post};
+use super::store::{FileUsage, Kind, Post};
+use crate::error::Refusal;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::require_sign_in;
+use crate::site::Pages;
+use crate::ui::{Form, Page, Text};
+
+const MEGABYTE: u64 = 1_000_000;
+/// The largest file in bytes. The whole request is held in memory.
+const MAX_FILE: u64 = 2 * MEGABYTE;
+/// An allowance for the rest of the multipart form, in bytes.
+const FORM_OVERHEAD: u64 = 64_000;
+/// The most files that one seat can attach to one proposal.
+const MAX_IN_THREAD: u64 = 5;
+/// A seat's quota in bytes, so that one member can't use up the group's.
+const MAX_OF_SEAT: u64 = 20 * MEGABYTE;
+/// A group's quota in bytes, so that one group can't fill the disk.
+const MAX_OF_GROUP: u64 = 100 * MEGABYTE;
+
+/// A request extension that raises the body limit to this many bytes, because a signed-in member is uploading a file.
+#[derive(Debug, Clone, Copy)]
+pub struct Upload(pub usize);
+
+impl Upload {
+    /// Decides from the headers, before the body is read, so that non-members keep the ordinary limit.
+    pub(crate) fn of(pages: &Pages, head: &Parts) -> Option<Self> {
+        let path = head
+            .uri
+            .path()
+            .strip_prefix("/groups/")?
+            .strip_suffix("/talk");
+        let (group, _) = path
+            .filter(|_| head.method == Method::POST)?
+            .split_once("/proposals/")?;
+        let req = RequestContext::new(pages, head);
+        req.model.group(group)?.state.seats.of(req.signed_in()?)?;
+        usize::try_from(MAX_FILE + FORM_OVERHEAD).ok().map(Self)
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+struct Details {
+    bytes: u64,
+    sha256: String,
+}
+
+pub(super) fn path_of(file: &Post) -> String {
+    format!("/files/{}", file.id)
+}
+
+/// Adds and handles the upload form.
+pub(super) async fn attach(page: &mut Page<'_>, group: &Group, thread: &str) {
+    let (req, words) = (page.req, &page.req.words);
+    page.heading("attach-a-file");
+    page.text(say!(
+        words,
+        "about-files",
+        megabytes = MAX_FILE / MEGABYTE,
+        count = MAX_IN_THREAD
+    ));
+    let mut form = Form::new(req, "attach");
+    let (name, bytes) = (form.file(MAX_TITLE), req.file.len() as u64);
+    if !(1..=MAX_FILE).contains(&bytes) {
+        form.add_error(
+            "file",
+            say!(words, "fault-file-size", bytes = bytes, limit = MAX_FILE),
+        );
+    }
+    if let Some(name) = form.submitted(name) {
+        page.attempt(keep(req, group, thread, name).await);
+    }
+    page.form(form);
+}
+
+async fn keep(req: &RequestContext, group: &Group, thread: &str, name: String) -> Reply {
+    let details = Details {
+        bytes: req.file.len() as u64,
+        sha256: hex::encode(Sha256::digest(&req.file)),
+    };
+    let details = serde_json::json!(details).to_string();
+    let post = new_post(req, group, thread, Kind::File, name, details)?;
+    req.site.db.attach(&post, &req.file, check_quota).await?;
+    Ok(Answer::redirect(req.local_url()))
+}
+
+fn check_quota(usage: FileUsage) -> Result<(), Refusal> {
+    let limits = [
+        ("files-of-thread", usage.in_thread, MAX_IN_THREAD),
+        ("files-of-seat", usage.of_seat, MAX_OF_SEAT),
+        ("files-of-group", usage.of_group, MAX_OF_GROUP),
+    ];
+    match limits.into_iter().find(|(_, found, limit)| found > limit) {
+        Some((slug, found, limit)) => {
+            Err(Refusal::new(StatusCode::CONFLICT, slug).because(format!("{found} > {limit}")))
+        }
+        None => Ok(()),
+    }
+}
+
+/// Shows a file's name as a link, with its size and hash.
+pub(super) fn show(page: &mut Page<'_>, file: &Post) {
+    let words = &page.req.words;
+    if let Ok(Details { bytes, sha256 }) = serde_json::from_str(&file.details) {
+        let link = Text::link(words.foreign(&file.text), path_of(file));
+        page.facts([
+            ("file", link.noted(say!(words, "bytes", count = bytes))),
+            ("hash", Text::code(sha256)),
+        ]);
+    }
+}
+
+/// Serves a file to the members of its group, and to its author even after they have left.
+pub(crate) async fn download(req: &RequestContext) -> Reply {
+    let mut page = Page::named(req, "file");
+    let Some(wallet) = require_sign_in(&mut page) else {
+        return page.finish();
+    };
+    let file = req.site.db.get(req.id()?).await?;
+    if !is_own(req, &file) {
+        let group = req.model.group(&file.group);
+        let group = group.filter(|group| group.state.seats.of(wallet).is_some());
+        if !file.belongs_to(group.ok_or_else(|| Refusal::forbidden("not-a-member"))?) {
+            return Err(Refusal::missing("no-such-path"));
+        }
+    }
+    let content = req.site.db.content(file.id).await?;
+    Ok(Answer::Download(file.text, content))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_seat_and_a_group_have_room_up_to_their_limits() {
+        let with = |of_seat, of_group| {
+            check_quota(FileUsage {
+                in_thread: 1,
+                of_seat,
+                of_group,
+            })
+            .is_ok()
+        };
+        assert!(with(MAX_OF_SEAT, MAX_OF_GROUP));
+        assert!(!with(MAX_OF_SEAT + 1, MAX_OF_GROUP) && !with(1, MAX_OF_GROUP + 1));
+    }
+}

@@ -1,0 +1,89 @@
+//! Announcements of meetings.
+
+use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use super::posts::add_post;
+use super::store::{Kind, Post};
+use crate::error::Refusal;
+use crate::request::{Answer, RequestContext};
+use crate::ui::{Control, Form, Page, Text};
+
+const MEETINGS: &str = "meetings";
+
+/// A meeting that a member has announced.
+pub(crate) struct Meeting {
+    pub(crate) id: i64,
+    pub(crate) title: String,
+    /// Unix seconds.
+    pub(crate) at: u64,
+    pub(crate) link: String,
+}
+
+/// Returns a group's meetings in chronological order.
+pub(crate) async fn meetings(req: &RequestContext, group: &Group) -> Result<Vec<Meeting>, Refusal> {
+    let meeting = |post: Post| {
+        serde_json::from_str(&post.details)
+            .ok()
+            .map(|(at, link)| Meeting {
+                id: post.id,
+                title: post.text,
+                at,
+                link,
+            })
+    };
+    let mut all: Vec<_> = req
+        .site
+        .db
+        .thread(group, MEETINGS)
+        .await?
+        .into_iter()
+        .filter_map(meeting)
+        .collect();
+    all.sort_by_key(|one| one.at);
+    Ok(all)
+}
+
+pub(super) async fn announcements(page: &mut Page<'_>, group: &Group) -> Result<(), Refusal> {
+    let (req, words) = (page.req, &page.req.words);
+    let all = meetings(req, group).await?;
+    page.table(
+        "meetings",
+        ["title", "when", "link"],
+        all.iter().rev(),
+        |one| {
+            [
+                words.foreign(&one.title).into(),
+                req.when(one.at),
+                Text::uri(&one.link),
+            ]
+        },
+    );
+    page.heading("announce-meeting");
+    let mut form = Form::new(req, "meeting");
+    let (title, details) = (
+        form.line("title", MAX_TITLE),
+        form.instant("when", Control::Minute)
+            .zip(form.line("link", MAX_URI)),
+    );
+    if !form.raw("link").starts_with("https://") {
+        form.add_error("link", say!(words, "fault-link"));
+    }
+    if let Some((title, details)) = form.submitted(title.zip(details)) {
+        page.attempt(
+            add_post(
+                req,
+                group,
+                MEETINGS,
+                Kind::Meeting,
+                title,
+                serde_json::json!(details).to_string(),
+            )
+            .await
+            .map(|_| Answer::redirect(req.local_url())),
+        );
+    }
+    page.form(form);
+    Ok(())
+}

@@ -1,0 +1,18 @@
+//! Discussion: comments, sharing rounds, drafts, meetings, files and polls. Only signed-in members can read them, and
+//! they are never written to the chain or to a log.
+
+mod anchors;
+mod comments;
+pub(crate) mod files;
+mod meetings;
+mod my_posts;
+pub(crate) mod polls;
+mod posts;
+mod store;
+mod topics;
+
+pub(crate) use anchors::anchor_older_posts;
+pub(crate) use comments::thread;
+pub(crate) use meetings::meetings;
+pub(crate) use my_posts::own;
+pub(crate) use topics::{index, share_draft, topic};

@@ -1,0 +1,44 @@
+//! The page on which a member exports or deletes their own posts.
+
+use super::comments::{handle_delete, show_posts};
+use super::files;
+use super::store::{Kind, Post};
+use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::require_sign_in;
+use crate::ui::Page;
+
+/// Lists all of a wallet's posts for export or deletion, even after the member has left.
+pub(crate) async fn own(req: &RequestContext) -> Reply {
+    let mut page = Page::named(req, "my-words");
+    let Some(wallet) = require_sign_in(&mut page) else {
+        return page.finish();
+    };
+    handle_delete(&mut page).await?;
+    let posts = req.site.db.of_wallet(wallet).await?;
+    if req.query_param("format") == "json" {
+        let answers = req.site.db.answers_of(wallet).await?;
+        let exported = posts.iter().chain(&answers).map(|post| exported(req, post));
+        return Ok(Answer::File(
+            "my-words.json".to_owned(),
+            format!("{:#}", exported.collect::<serde_json::Value>()).into(),
+        ));
+    }
+    page.buttons([req.link("download-words", "/my-words?format=json")]);
+    show_posts(&mut page, &posts, |post| req.group_link(&post.group));
+    page.finish()
+}
+
+fn exported(req: &RequestContext, post: &Post) -> serde_json::Value {
+    let mut exported = serde_json::json!({
+        "group": post.group,
+        "thread": post.thread,
+        "at": crate::ui::rfc3339(post.at),
+        "text": post.text,
+        "details": serde_json::from_str::<serde_json::Value>(&post.details).ok(),
+    });
+    if post.kind == Kind::File {
+        exported["download"] =
+            format!("{}{}", req.site.settings.origin, files::path_of(post)).into();
+    }
+    exported
+}

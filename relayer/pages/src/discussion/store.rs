@@ -1,0 +1,241 @@
+//! The SQL for posts, files and poll answers.
+
+use axum::http::StatusCode;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use sqlx::{FromRow, SqliteExecutor};
+
+use super::anchors;
+use crate::database::Database;
+use crate::error::Refusal;
+
+/// The most posts that one seat can make in 24 hours.
+const MAX_POSTS_PER_DAY: u32 = 100;
+
+#[derive(Clone, Copy, PartialEq, Eq, sqlx::Type)]
+#[sqlx(rename_all = "lowercase")]
+pub(super) enum Kind {
+    /// The opening question of a sharing round.
+    Round,
+    Draft,
+    Meeting,
+    /// A member's single contribution to a sharing round.
+    Share,
+    /// A comment on a proposal, a draft or a poll.
+    Remark,
+    /// An attachment in a proposal's discussion.
+    File,
+    /// The question of a poll, or the role of an election.
+    Poll,
+}
+
+#[derive(FromRow)]
+pub(super) struct Post {
+    pub(super) id: i64,
+    #[sqlx(rename = "grp")]
+    pub(super) group: String,
+    pub(super) thread: String,
+    pub(super) seat: u32,
+    pub(super) wallet: String,
+    pub(super) at: u64,
+    pub(super) text: String,
+    pub(super) details: String,
+    pub(super) kind: Kind,
+    /// See [`anchors::seat_since`].
+    pub(super) seat_since: i64,
+    /// See [`anchors::opening`].
+    pub(super) opening: String,
+}
+
+impl Post {
+    /// Whether the chain still has the group, seat and proposal that this post was written for.
+    pub(super) fn belongs_to(&self, group: &Group) -> bool {
+        let is_same_proposal = || {
+            self.opening != anchors::NO_PROPOSAL
+                && self.opening == anchors::opening(group, &self.thread)
+        };
+        self.group == group.address()
+            && anchors::is_same_seat(group, SeatId(self.seat), self.seat_since)
+            && (self.opening.is_empty() || is_same_proposal())
+    }
+}
+
+/// The storage that a group's files use.
+#[derive(FromRow)]
+pub(super) struct FileUsage {
+    /// The number of files from this seat in this thread.
+    pub(super) in_thread: u64,
+    /// The size of this seat's files, in bytes.
+    pub(super) of_seat: u64,
+    /// The size of all the group's files, in bytes.
+    pub(super) of_group: u64,
+}
+
+impl Database {
+    /// Stores a post, and returns its ID.
+    pub(super) async fn add(&self, post: &Post) -> Result<i64, Refusal> {
+        Self::insert(&self.0, post).await
+    }
+
+    async fn insert(db: impl SqliteExecutor<'_>, post: &Post) -> Result<i64, Refusal> {
+        let added = sqlx::query_scalar(
+            "INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind, seat_since, opening) \
+             SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?10, ?11 \
+             WHERE (SELECT count(*) FROM posts WHERE grp = ?1 AND seat = ?3 AND at > ?5 - 86400) < ?9 RETURNING id",
+        );
+        let added = added
+            .bind(&post.group)
+            .bind(&post.thread)
+            .bind(post.seat)
+            .bind(&post.wallet)
+            .bind(post.at.cast_signed());
+        // Fetch all rows although there is at most one: the write is confirmed only when the statement completes.
+        match added
+            .bind(&post.text)
+            .bind(&post.details)
+            .bind(post.kind)
+            .bind(MAX_POSTS_PER_DAY)
+            .bind(post.seat_since)
+            .bind(&post.opening)
+            .fetch_all(db)
+            .await
+        {
+            Err(sqlx::Error::Database(error)) if error.is_unique_violation() => {
+                Err(Refusal::new(StatusCode::CONFLICT, "has-spoken"))
+            }
+            added => added?.pop().ok_or_else(|| {
+                Refusal::new(StatusCode::TOO_MANY_REQUESTS, "too-many-acts")
+                    .because(format!("a seat may post {MAX_POSTS_PER_DAY} times a day"))
+            }),
+        }
+    }
+
+    /// Stores a file if `check_quota` accepts the usage that would result.
+    pub(super) async fn attach(
+        &self,
+        post: &Post,
+        content: &[u8],
+        check_quota: impl FnOnce(FileUsage) -> Result<(), Refusal>,
+    ) -> Result<(), Refusal> {
+        let mut db = self.0.begin().await?;
+        let id = Self::insert(&mut *db, post).await?;
+        let usage = sqlx::query_as(
+            "SELECT 1 + count(*) FILTER (WHERE seat = ?2 AND seat_since IN (0, ?5) AND thread = ?3 AND opening IN ('', ?6)) AS in_thread, \
+             ?4 + coalesce(sum(length(content)) FILTER (WHERE seat = ?2 AND seat_since IN (0, ?5)), 0) AS of_seat, \
+             ?4 + coalesce(sum(length(content)), 0) AS of_group FROM posts JOIN files ON post = id WHERE grp = ?1",
+        );
+        let usage = usage.bind(&post.group).bind(post.seat).bind(&post.thread);
+        check_quota(
+            usage
+                .bind((content.len() as u64).cast_signed())
+                .bind(post.seat_since)
+                .bind(&post.opening)
+                .fetch_one(&mut *db)
+                .await?,
+        )?;
+        sqlx::query("INSERT INTO files (post, content) VALUES (?, ?)")
+            .bind(id)
+            .bind(content)
+            .execute(&mut *db)
+            .await?;
+        Ok(db.commit().await?)
+    }
+
+    pub(super) async fn content(&self, file: i64) -> Result<Vec<u8>, Refusal> {
+        let found = sqlx::query_scalar("SELECT content FROM files WHERE post = ?")
+            .bind(file)
+            .fetch_optional(&self.0)
+            .await?;
+        found.ok_or_else(|| Refusal::missing("no-such-path"))
+    }
+
+    /// Stores a seat's answer, replacing any earlier one. Does nothing if the poll has been deleted.
+    pub(super) async fn answer(
+        &self,
+        group: &Group,
+        poll: i64,
+        (seat, wallet): (SeatId, &str),
+        choice: usize,
+        at: u64,
+    ) -> Result<(), Refusal> {
+        let answer = sqlx::query(
+            "REPLACE INTO answers (poll, seat, wallet, at, choice, seat_since) SELECT id, ?, ?, ?, ?, ? FROM posts WHERE id = ? AND text != ''",
+        );
+        let answer = answer.bind(seat.0).bind(wallet).bind(at.cast_signed());
+        answer
+            .bind((choice as u64).cast_signed())
+            .bind(anchors::seat_since(group, seat))
+            .bind(poll)
+            .execute(&self.0)
+            .await?;
+        Ok(())
+    }
+
+    /// Returns each answer as the seat, the index of its choice, and the wallet that answered.
+    pub(super) async fn answers(
+        &self,
+        group: &Group,
+        poll: i64,
+    ) -> Result<Vec<(u32, u32, String)>, Refusal> {
+        let answers =
+            sqlx::query_as("SELECT seat, choice, wallet, seat_since FROM answers WHERE poll = ?");
+        let answers: Vec<(u32, u32, String, i64)> = answers.bind(poll).fetch_all(&self.0).await?;
+        let current = answers
+            .into_iter()
+            .filter(|(seat, .., since)| anchors::is_same_seat(group, SeatId(*seat), *since));
+        Ok(current
+            .map(|(seat, choice, wallet, _)| (seat, choice, wallet))
+            .collect())
+    }
+
+    /// Returns a wallet's answers as posts, with the question as their text and the choice as their details.
+    pub(super) async fn answers_of(&self, wallet: &str) -> Result<Vec<Post>, Refusal> {
+        let answers = sqlx::query_as(
+            "SELECT id, grp, thread, a.seat, a.wallet, a.at, text, kind, a.seat_since, opening, \
+             json_object('answer', json_extract(details, '$.choices[' || choice || '].label')) AS details \
+             FROM answers a JOIN posts ON id = poll WHERE a.wallet = ? ORDER BY id DESC",
+        );
+        Ok(answers.bind(wallet).fetch_all(&self.0).await?)
+    }
+
+    pub(super) async fn get(&self, id: i64) -> Result<Post, Refusal> {
+        let found = sqlx::query_as("SELECT * FROM posts WHERE id = ?")
+            .bind(id)
+            .fetch_optional(&self.0)
+            .await?;
+        found.ok_or_else(|| Refusal::missing("no-such-path"))
+    }
+
+    /// Returns a thread's posts, oldest first. Omits the details of drafts, and posts whose seat or proposal was lost
+    /// in a rollback.
+    pub(super) async fn thread(&self, group: &Group, thread: &str) -> Result<Vec<Post>, Refusal> {
+        let posts = "SELECT id, grp, thread, seat, wallet, at, text, iif(kind = 'draft', '', details) AS details, kind, seat_since, opening FROM posts WHERE grp = ? AND thread = ? ORDER BY id";
+        let mut posts: Vec<Post> = sqlx::query_as(posts)
+            .bind(group.address())
+            .bind(thread)
+            .fetch_all(&self.0)
+            .await?;
+        posts.retain(|post| post.belongs_to(group));
+        Ok(posts)
+    }
+
+    /// Returns a wallet's posts, newest first.
+    pub(super) async fn of_wallet(&self, wallet: &str) -> Result<Vec<Post>, Refusal> {
+        Ok(
+            sqlx::query_as("SELECT * FROM posts WHERE wallet = ? AND text != '' ORDER BY id DESC")
+                .bind(wallet)
+                .fetch_all(&self.0)
+                .await?,
+        )
+    }
+
+    /// Erases a post's text, and with it any file or poll answers. The row remains, so that nobody can speak twice in a
+    /// round.
+    pub(super) async fn erase(&self, id: i64) -> Result<(), Refusal> {
+        sqlx::query("UPDATE posts SET text = '', details = '' WHERE id = ?")
+            .bind(id)
+            .execute(&self.0)
+            .await?;
+        Ok(())
+    }
+}

@@ -1,0 +1,357 @@
+//! Forms that amend a charter or create a subgroup.
+
+use folkmoot_api::action::{Action, ActionKind};
+use folkmoot_api::charter::{
+    Allowance, CharterSpec, Covers, Filling, Procedure, Role, Round, Stage, UPSTREAM,
+};
+use folkmoot_api::limits::{MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES};
+use folkmoot_api::msg::{LinkState, SubgroupSpec};
+use folkmoot_journal::Group;
+use folkmoot_presets::{Adjustment, House, Preset, Setting, deciding};
+use folkmoot_rules::{Fallback, Ratio, ReviewMode, Seconds};
+use folkmoot_words::say;
+
+use crate::ui::Form;
+
+/// The presets for groups whose members are groups.
+pub(crate) const JOINT_PRESETS: [&str; 4] = [
+    "equal-partnership",
+    "proportional-joint-venture",
+    "joint-venture-double-majority",
+    "federation",
+];
+
+/// How long a nomination waits for objections.
+const ACCLAMATION: Seconds = Seconds::days(7);
+
+/// Builds an action that applies `change` to the current charter.
+fn amended(group: &Group, change: impl FnOnce(&mut CharterSpec) -> Option<()>) -> Option<Action> {
+    let mut view = group.state.about.charter.clone();
+    change(&mut view.charter)?;
+    Some(Action::AmendCharter {
+        version: view.version,
+        charter: Box::new(view.charter),
+    })
+}
+
+pub(super) fn change_rule(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let (words, procedures) = (
+        &form.req.words,
+        &group.state.about.charter.charter.procedures,
+    );
+    let own = procedures.iter().enumerate().map(|(place, one)| {
+        (
+            Some(place),
+            one.name.clone(),
+            words.procedure(place + 1, one, None).title,
+        )
+    });
+    let place = form.choice(
+        "procedure",
+        own.chain([(None, UPSTREAM.to_owned(), say!(words, "upstream"))]),
+    );
+    let rule = form.optional(|form| {
+        form.term(
+            "rule",
+            &folkmoot_rules::Preset::ALL,
+            folkmoot_rules::Preset::as_str,
+        )
+    });
+    let quorum = form.optional(|form| Ratio::new(form.number("quorum", 1..=100)?, 100).ok());
+    let period = form.optional(|form| form.days("period"));
+    amended(group, |charter| {
+        let round: &mut Round = match place? {
+            None => &mut charter.upstream.round,
+            Some(place) => deciding(charter.procedures.get_mut(place)?)?,
+        };
+        Adjustment {
+            rule: rule.map(folkmoot_rules::Preset::rule),
+            quorum,
+            period,
+        }
+        .apply(round);
+        Some(())
+    })
+}
+
+pub(super) fn add_role(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let words = &form.req.words;
+    form.preset("places", 1);
+    let (name, places) = (
+        form.line("name", MAX_NAME),
+        form.number("places", 1..=MAX_PLACES.into()),
+    );
+    let ways = [
+        (Filling::Decision, "decision"),
+        (
+            Filling::Acclamation {
+                window: ACCLAMATION,
+            },
+            "acclamation",
+        ),
+        (Filling::Rotation, "rotation"),
+    ];
+    let filling = form.choice(
+        "filling",
+        ways.map(|(way, word)| {
+            (
+                way,
+                word.to_owned(),
+                say!(
+                    words,
+                    format!("filling-{word}"),
+                    time = words.time(ACCLAMATION)
+                ),
+            )
+        }),
+    );
+    let term = form.days("term");
+    let duties = form
+        .optional(|form| form.lines("duties", MAX_DUTIES))
+        .unwrap_or_default();
+    let commitment = form
+        .optional(|form| form.line("commitment", MAX_COMMITMENT))
+        .unwrap_or_default();
+    let allowance = allowance(form, group);
+    let role = Role {
+        name: name?,
+        duties,
+        commitment,
+        term,
+        places: places?.try_into().ok()?,
+        filling: filling?,
+        apprentice: true,
+        allowance,
+    };
+    amended(group, |charter| {
+        charter.roles.retain(|other| other.name != role.name);
+        charter.roles.push(role);
+        Some(())
+    })
+}
+
+/// Reads a role's budget, which is renewed each period.
+fn allowance(form: &mut Form<'_>, group: &Group) -> Option<Allowance> {
+    form.preset("allowance-days", 30);
+    let (amount, period) = form.optional(|form| {
+        Some((
+            form.coin_in("allowance", group),
+            form.days("allowance-days"),
+        ))
+    })?;
+    let words = &form.req.words;
+    if amount.as_ref().is_some_and(|coin| coin.amount.is_zero()) {
+        form.add_error("allowance", say!(words, "fault-zero"));
+    }
+    for needed in ["denom", "allowance-days"] {
+        if !form.raw("allowance").is_empty() && form.raw(needed).is_empty() {
+            form.add_error(needed, say!(words, "fault-empty"));
+        }
+    }
+    Some(Allowance {
+        amount: amount?,
+        period: period?,
+    })
+}
+
+/// A choice among the ready-made charters whose names match `may_be`.
+pub(crate) fn preset(form: &mut Form<'_>, may_be: impl Fn(&str) -> bool) -> Option<Preset> {
+    let (words, made) = (
+        &form.req.words,
+        Preset::all().filter(|one| matches!(one, Preset::Made(made) if may_be(made.name))),
+    );
+    form.choice(
+        "preset",
+        made.map(|one| (one, one.name(), words.term("preset", &one.name()))),
+    )
+}
+
+/// Takes the decision rules from a preset. The group keeps its trusted accounts and code, houses, roles and sunset.
+pub(super) fn replace_charter(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let has_groups = group.state.seats.held().any(|seat| seat.link.is_some());
+    let (about, preset) = (
+        &group.state.about,
+        preset(form, |name| has_groups || !JOINT_PRESETS.contains(&name))?,
+    );
+    let house = about
+        .houses
+        .iter()
+        .find(|link| link.state == LinkState::Linked);
+    let house = house.map(|link| House {
+        address: link.group.clone(),
+        response_time: link.response_time,
+    });
+    amended(group, |charter| {
+        let mut new = preset.charter(&Setting {
+            max_lead_time: about.group.max_lead_time,
+            relay_buffer: charter.relay_buffer,
+            house,
+            ..Setting::default()
+        });
+        keep_houses(&charter.procedures, &mut new.procedures)?;
+        let roles: Vec<Role> = new
+            .roles
+            .into_iter()
+            .filter(|role| charter.roles.iter().all(|old| old.name != role.name))
+            .collect();
+        charter.roles.extend(roles);
+        (
+            charter.weighting,
+            charter.procedures,
+            charter.upstream,
+            charter.delegation,
+        ) = (new.weighting, new.procedures, new.upstream, new.delegation);
+        charter.contribution_denom = new.contribution_denom;
+        Some(())
+    })
+}
+
+/// Copies review stages, so that a house still reviews everything that it did under the old procedures. Escalation
+/// isn't copied, because it belongs to its round.
+fn keep_houses(old: &[Procedure], new: &mut Vec<Procedure>) -> Option<()> {
+    let is_named = |all: &[Procedure], kind: &ActionKind| {
+        all.iter()
+            .any(|one| matches!(&one.covers, Covers::Kinds(kinds) if kinds.contains(kind)))
+    };
+    for before in old {
+        for review in before
+            .refers()
+            .filter(|one| one.mode != ReviewMode::Escalate)
+        {
+            let mut missing = kinds(before).to_vec();
+            missing.retain(|kind| !is_named(new, kind));
+            if !missing.is_empty() && new.iter().all(|one| one.covers != before.covers) {
+                let mut names = [before.name.clone()]
+                    .into_iter()
+                    .chain((1..=new.len()).map(|nth| format!("reviewed-{nth}")));
+                let own = Procedure {
+                    name: names.find(|name| new.iter().all(|one| one.name != *name))?,
+                    covers: match &before.covers {
+                        Covers::Kinds(_) => Covers::Kinds(missing),
+                        other => other.clone(),
+                    },
+                    ..new.last()?.clone()
+                };
+                new.insert(new.len() - 1, own);
+            }
+            let takes_over = |after: &Procedure| match (kinds(before), kinds(after)) {
+                ([], []) => true,
+                ([], now) => now.iter().any(|kind| !is_named(old, kind)),
+                (then, now) => now.iter().any(|kind| then.contains(kind)),
+            };
+            for after in new.iter_mut().filter(|one| takes_over(one)) {
+                refer(after, &Stage::Refer(review.clone()));
+            }
+        }
+    }
+    Some(())
+}
+
+/// Returns the kinds of action that a procedure names. The catch-all procedure names none.
+fn kinds(procedure: &Procedure) -> &[ActionKind] {
+    match &procedure.covers {
+        Covers::Kinds(kinds) => kinds,
+        Covers::SpendsAbove(_) => &[ActionKind::Spend],
+        Covers::Everything {} => &[],
+    }
+}
+
+/// Lets a house veto payments, and requires its approval for documents, charters and upgrades. The voting rules don't
+/// change.
+pub(super) fn guard(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let houses = &group.state.about.houses;
+    let address = form.group_among(
+        houses
+            .iter()
+            .filter(|link| link.state == LinkState::Linked)
+            .map(|link| &link.group),
+    )?;
+    let house = House {
+        response_time: houses
+            .iter()
+            .find(|link| link.group == address)?
+            .response_time,
+        address,
+    };
+    amended(group, |charter| {
+        let setting = Setting {
+            relay_buffer: charter.relay_buffer,
+            house: Some(house),
+            ..Setting::default()
+        };
+        let guarded = [
+            (ActionKind::Spend, "payments", setting.house_may_stop()?),
+            (
+                ActionKind::Documents,
+                "documents",
+                setting.house_must_agree()?,
+            ),
+            (
+                ActionKind::AmendCharter,
+                "charter",
+                setting.house_must_agree()?,
+            ),
+            (ActionKind::Upgrade, "code", setting.house_must_agree()?),
+        ];
+        for (kind, name, stage) in guarded {
+            let names_it = |one: &Procedure| kinds(one).contains(&kind);
+            if !charter.procedures.iter().any(names_it) {
+                let own = Procedure {
+                    name: name.to_owned(),
+                    covers: Covers::Kinds(vec![kind]),
+                    ..charter.procedures.last()?.clone()
+                };
+                charter.procedures.insert(charter.procedures.len() - 1, own);
+            }
+            for procedure in charter.procedures.iter_mut().filter(|one| names_it(one)) {
+                refer(procedure, &stage);
+            }
+        }
+        Some(())
+    })
+}
+
+/// Adds a review stage. A house has only one stage per procedure, so an existing stage is strengthened instead.
+fn refer(procedure: &mut Procedure, stage: &Stage) {
+    for old in &mut procedure.stages {
+        if let (Stage::Refer(old), Stage::Refer(new)) = (old, stage)
+            && old.house == new.house
+        {
+            let escalated = old.mode == ReviewMode::Escalate;
+            old.strengthen(new);
+            // The contract rejects a charter that escalates but has no escalation stage.
+            if escalated
+                && let Some(resolving) =
+                    deciding(procedure).and_then(|round| round.resolving.as_mut())
+            {
+                resolving.fallback = Fallback::Drop;
+            }
+            return;
+        }
+    }
+    procedure.stages.push(stage.clone());
+}
+
+pub(super) fn found_subgroup(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let (name, preset, seats) = (
+        form.line("name", MAX_NAME),
+        preset(form, |name| !JOINT_PRESETS.contains(&name)),
+        form.confirmed_members(),
+    );
+    let (sunset, funds) = (
+        form.optional(|form| form.date("until")),
+        form.optional(|form| form.coin(group)),
+    );
+    let group_accounts = group.state.about.charter.charter.group_accounts.clone();
+    let charter = CharterSpec {
+        sunset,
+        group_accounts,
+        ..preset?.charter(&Setting::default())
+    };
+    Some(Action::FoundSubgroup(Box::new(SubgroupSpec {
+        name: name?,
+        charter,
+        seats: seats?,
+        funds: funds.into_iter().collect(),
+    })))
+}

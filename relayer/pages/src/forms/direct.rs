@@ -1,0 +1,195 @@
+//! Forms for the actions that a member can take directly, without a vote.
+
+use folkmoot_api::charter::UPSTREAM;
+use folkmoot_api::limits::{MAX_CONCERN, MAX_REASON};
+use folkmoot_api::msg::{ExecuteMsg as Act, Resolution};
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_words::say;
+
+use super::actions::{notice, proposal};
+use crate::ui::Form;
+use crate::views::treasury::{claimant, is_payable};
+
+/// A form's name in the URL, and the function that builds and parses it.
+pub(super) type Kind = (&'static str, fn(&mut Form<'_>, &Group) -> Option<Act>);
+
+/// Actions that the member signs as an order.
+#[rustfmt::skip]
+pub(super) const ORDERS: &[Kind] = &[
+    ("withdraw", |form, group| Some(Act::Withdraw { proposal: proposal(form, group, Proposal::is_undecided)? })),
+    ("resolve", resolve),
+    ("concern", concern),
+    ("withdraw-concern", |form, house| notice(form, house).map(|(group, proposal)| Act::WithdrawConcern { group, proposal })),
+    ("delegate", delegate),
+    ("undelegate", |_, _| Some(Act::Delegate { to: None, procedures: Vec::new(), until: 0 })),
+    ("nominate", |form, group| form.role(group).zip(form.seat(group, |_| true)).map(|(role, seat)| Act::Nominate { role, seat })),
+    ("object-nomination", object_nomination),
+    ("resign", |form, group| Some(Act::Resign { role: Some(form.role(group)?) })),
+    ("spend-allowance", spend_allowance),
+    ("pledge", |form, group| Some(Act::Pledge { amount: form.coin(group)? })),
+    ("take-stake", |form, group| Some(Act::TakeStake { amount: form.coin(group)? })),
+    ("pay-out", |form, group| Some(Act::NamePayOut { address: form.payee("to", group)? })),
+    ("keep-pay-out", |_, _| Some(Act::KeepPayOut {})),
+    ("add-wallet", |form, _| Some(Act::AddWallet { wallet: form.wallet()? })),
+    ("confirm-wallet", |form, group| Some(Act::ConfirmWallet { seat: form.seat(group, |seat| !seat.offered.is_empty())? })),
+    ("drop-wallet", |form, _| Some(Act::DropWallet { wallet: form.wallet()? })),
+    ("keep-wallet", |form, _| Some(Act::KeepWallet { wallet: form.wallet()? })),
+    ("keep-recovery-plan", |_, _| Some(Act::KeepRecoveryPlan {})),
+    ("contest-recovery", |_, _| Some(Act::ContestRecovery {})),
+    ("leave", |_, _| Some(Act::Leave {})),
+];
+
+/// Permissionless messages, which an order can't contain. The relayer sends them on request.
+#[rustfmt::skip]
+pub(super) const CALLS: &[Kind] = &[
+    ("rotate", |form, group| Some(Act::Rotate { role: form.role(group)? })),
+    ("acclaim", |form, group| form.role(group).zip(form.seat(group, |_| true)).map(|(role, seat)| Act::Acclaim { role, seat })),
+    ("settle", settle),
+    ("pay-claim", pay_claim),
+];
+
+fn resolve(form: &mut Form<'_>, group: &Group) -> Option<Act> {
+    let proposal = proposal(form, group, Proposal::is_undecided);
+    let resolution = form.term(
+        "resolution",
+        &[Resolution::Integrated, Resolution::Withdrawn],
+        Resolution::as_str,
+    );
+    Some(Act::ResolveObjection {
+        proposal: proposal?,
+        resolution: resolution?,
+    })
+}
+
+fn concern(form: &mut Form<'_>, house: &Group) -> Option<Act> {
+    let ((group, proposal), text) = notice(form, house).zip(form.lines("concern", MAX_CONCERN))?;
+    Some(Act::RaiseConcern {
+        group,
+        proposal,
+        text,
+    })
+}
+
+fn delegate(form: &mut Form<'_>, group: &Group) -> Option<Act> {
+    let own = form.req.seat_in(group).map(|own| own.seat);
+    let to = form.seat(group, |seat| {
+        seat.standing.is_core() && !seat.holder.is_group() && Some(seat.seat) != own
+    });
+    let until = form.date("until");
+    let names = group
+        .state
+        .about
+        .charter
+        .charter
+        .procedures
+        .iter()
+        .map(|one| one.name.as_str());
+    let procedure = form.optional(|form| form.name_among("procedure", names.chain([UPSTREAM])));
+    Some(Act::Delegate {
+        to: Some(to?),
+        procedures: procedure.into_iter().collect(),
+        until: until?,
+    })
+}
+
+fn object_nomination(form: &mut Form<'_>, group: &Group) -> Option<Act> {
+    let (role, seat, reason) = (
+        form.role(group),
+        form.seat(group, |_| true),
+        form.lines("reason", MAX_REASON),
+    );
+    Some(Act::ObjectNomination {
+        role: role?,
+        seat: seat?,
+        reason: reason?,
+    })
+}
+
+fn spend_allowance(form: &mut Form<'_>, group: &Group) -> Option<Act> {
+    let (role, to, amount, reason) = (
+        form.role(group),
+        form.payee("to", group),
+        form.coin(group),
+        form.lines("reason", MAX_REASON),
+    );
+    let mut roles = group.state.about.roles.iter();
+    let chosen = roles.find(|one| Some(&one.role.name) == role.as_ref());
+    if let Some((left, amount)) = chosen
+        .and_then(|one| one.allowance.as_ref())
+        .zip(amount.as_ref())
+        && (amount.denom != left.left.denom || amount.amount > left.left.amount)
+    {
+        let words = &form.req.words;
+        let error = say!(
+            words,
+            "fault-overspent",
+            left = words.coin(&left.left),
+            needed = words.coin(amount)
+        );
+        form.add_error("amount", error);
+    }
+    Some(Act::SpendAllowance {
+        role: role?,
+        to: to?,
+        amount: amount?,
+        reason: reason?,
+    })
+}
+
+fn settle(form: &mut Form<'_>, group: &Group) -> Option<Act> {
+    let req = form.req;
+    let all = group
+        .state
+        .treasury
+        .stakes
+        .iter()
+        .flat_map(|(seat, stakes)| stakes.iter().map(|stake| (*seat, stake)));
+    let ended = all.filter(|(_, stake)| {
+        stake
+            .committed
+            .as_ref()
+            .is_some_and(|part| part.ends_at <= req.now())
+    });
+    let options = ended.map(|(seat, stake)| {
+        let label = format!(
+            "{} · {}",
+            req.seat_link(group, seat).text,
+            req.words.denomination(&stake.denom)
+        );
+        (
+            Act::Settle {
+                seat,
+                denom: stake.denom.clone(),
+            },
+            format!("{seat} {}", stake.denom),
+            label,
+        )
+    });
+    form.choice("seat", options)
+}
+
+fn pay_claim(form: &mut Form<'_>, group: &Group) -> Option<Act> {
+    let req = form.req;
+    let claims = group.state.treasury.claims.iter();
+    let payable = claims.filter(|claim| is_payable(req, group, claim));
+    let options = payable.map(|claim| {
+        let (whose, denom) = (claim.claimant.clone(), claim.amount.denom.clone());
+        let (value, label) = (
+            format!("{whose} {denom}"),
+            format!(
+                "{} · {}",
+                claimant(req, group, &whose).text,
+                req.words.coin(&claim.amount)
+            ),
+        );
+        (
+            Act::PayClaim {
+                claimant: whose,
+                denom,
+            },
+            value,
+            label,
+        )
+    });
+    form.choice("seat", options)
+}

@@ -1,0 +1,395 @@
+//! The forms with which members make proposals, or act without a vote.
+
+mod actions;
+mod charter;
+mod direct;
+mod payments;
+
+use folkmoot_api::action::{Action, Bill};
+use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_api::msg::{ExecuteMsg, LinkState, ProposalSpec, Text as Written, TextView};
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{ProposalId, SeatId};
+use folkmoot_words::say;
+use serde_json::json;
+
+use crate::error::Refusal;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::ui::{Form, Page, Text};
+use crate::{discussion, paths, signing};
+
+pub(crate) use charter::{JOINT_PRESETS, preset};
+
+/// The longest proposal text, in bytes. It must still fit in a request after URL encoding.
+const MAX_TEXT: usize = 16_000;
+/// Templates for common proposals, each with the form that it uses.
+const TEMPLATES: [(&str, &str); 4] = [
+    ("invoice", "spend"),
+    ("expenses", "spend"),
+    ("newcomer", "admit"),
+    ("minutes", "document"),
+];
+/// The forms whose messages the contract refuses from a frozen seat.
+const REFUSED_WHEN_FROZEN: [&str; 9] = [
+    "add-wallet",
+    "delegate",
+    "drop-wallet",
+    "leave",
+    "pay-out",
+    "pledge",
+    "resign",
+    "spend-allowance",
+    "take-stake",
+];
+
+impl RequestContext {
+    /// Whether a recovery freezes the visitor's seat.
+    pub(crate) fn is_frozen_in(&self, group: &Group) -> bool {
+        self.seat_in(group)
+            .is_some_and(|own| group.is_frozen(own.seat, self.now()))
+    }
+
+    /// Returns a link to a proposal form, with some fields prefilled.
+    pub(crate) fn propose_link(&self, group: &Group, kind: &str, fields: &[(&str, &str)]) -> Text {
+        Text::link(
+            self.words.term("propose", kind),
+            paths::with(
+                &paths::below(group.address(), &format!("propose/{kind}")),
+                fields,
+            ),
+        )
+    }
+
+    /// Returns a link to the form for a direct action. Its text is empty if the visitor's seat is frozen and can't take
+    /// the action.
+    pub(crate) fn action_link(&self, group: &Group, kind: &str, fields: &[(&str, &str)]) -> Text {
+        if REFUSED_WHEN_FROZEN.contains(&kind) && self.is_frozen_in(group) {
+            return Text::default();
+        }
+        Text::link(
+            self.words.term("act", kind),
+            paths::with(
+                &paths::below(group.address(), &format!("do/{kind}")),
+                fields,
+            ),
+        )
+    }
+
+    /// Returns the proposal that is being amended, if the query names one.
+    fn amended<'g>(&self, group: &'g Group) -> Option<&'g Proposal> {
+        group.proposal(self.query_param("amends").parse().ok()?)
+    }
+}
+
+/// Lists the kinds of proposal.
+pub(crate) fn menu(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let amends = req
+        .amended(group)
+        .map(|_| ("amends", req.query_param("amends")));
+    let mut page = Page::new(
+        req,
+        say!(
+            req.words,
+            if amends.is_some() {
+                "propose-amend"
+            } else {
+                "page-propose"
+            }
+        ),
+    );
+    page.buttons(amends.map(|amends| req.propose_link(group, "reword", &[amends])));
+    if amends.is_none() {
+        page.heading("topic-templates");
+        page.buttons(TEMPLATES.map(|(name, kind)| {
+            let [title, text] = ["template", "outline"].map(|part| req.words.term(part, name));
+            let form = req.propose_link(group, kind, &[("title", &title), ("text", &text)]);
+            Text {
+                text: title,
+                ..form
+            }
+        }));
+    }
+    for (topic, kinds) in actions::KINDS {
+        page.heading(topic);
+        page.buttons(
+            kinds
+                .iter()
+                .map(|(kind, _)| req.propose_link(group, kind, amends.as_slice())),
+        );
+    }
+    page.finish()
+}
+
+/// Shows and handles the form for one kind of proposal.
+pub(crate) async fn propose(req: &RequestContext) -> Reply {
+    let (group, kind, words) = (req.group()?, req.segment("kind"), &req.words);
+    if !words.knows(&format!("propose-{kind}")) {
+        return Err(Refusal::missing("no-such-path"));
+    }
+    let mut page = Page::new(req, words.term("propose", kind));
+    let mut form = Form::new(req, "review").prefilled();
+    if !discussion::polls::fill_in(&mut page, &mut form, group).await? {
+        return page.finish();
+    }
+    let spec = spec(&mut form, group, kind)?;
+    about(&mut page, kind);
+    let Some(((own, seat), wallet)) = own_seat(req, group).zip(req.wallet.as_ref()) else {
+        signing::ask_for_wallet(&mut page);
+        return page.finish();
+    };
+    let (is_own, represents) = (
+        own.address() == group.address(),
+        own.state.about.representatives.contains(&seat),
+    );
+    if !is_own {
+        page.text(say!(
+            words,
+            if represents {
+                "as-representative"
+            } else {
+                "through-own-group"
+            },
+            group = words.quoted(own.name())
+        ));
+    } else if req.signed_in().is_some() {
+        form.button("draft");
+    }
+    match form.submitted(spec) {
+        Some(spec) if req.form_value("button") == "draft" => {
+            page.attempt(discussion::share_draft(req, group, spec).await)
+        }
+        Some(proposal) => {
+            let old = req.amended(group).map(|old| old.view.proposal);
+            let act = proposal_message(
+                proposal,
+                old,
+                (!is_own).then(|| group.address().to_owned()),
+                represents,
+            );
+            let name = old.map_or("page-propose", |_| "propose-amend");
+            page.attempt(signing::order(req, own, wallet, act, name.to_owned(), Vec::new()).await);
+        }
+        None => {}
+    }
+    page.form(form);
+    page.finish()
+}
+
+/// Returns the visitor's seat in the group, or else their seat in one of its member groups.
+fn own_seat<'v>(req: &'v RequestContext, group: &'v Group) -> Option<(&'v Group, SeatId)> {
+    let linked = group
+        .state
+        .seats
+        .held()
+        .filter(|seat| seat.link == Some(LinkState::Linked));
+    let below = linked.filter_map(|seat| req.model.group(seat.holder.keys().first()?));
+    [group]
+        .into_iter()
+        .chain(below)
+        .find_map(|own| Some((own, req.seat_in(own)?.seat)))
+}
+
+/// Builds the message that a seat sends to its own group, to open or amend a proposal there or in the joint group
+/// `above`.
+fn proposal_message(
+    spec: ProposalSpec,
+    old: Option<ProposalId>,
+    above: Option<String>,
+    represents: bool,
+) -> ExecuteMsg {
+    match (old, above) {
+        (Some(proposal), None) => ExecuteMsg::Amend { proposal, spec },
+        (Some(proposal), Some(group)) => ExecuteMsg::AmendUpstream {
+            group,
+            proposal,
+            spec,
+        },
+        (None, None) => ExecuteMsg::Propose { proposal: spec },
+        (None, Some(group)) if represents => ExecuteMsg::ProposeUpstream {
+            group,
+            proposal: spec,
+        },
+        (None, Some(group)) => ExecuteMsg::Propose {
+            proposal: ProposalSpec {
+                title: spec.title.clone(),
+                text: Written::None,
+                actions: vec![Action::ProposeUpstream {
+                    group,
+                    proposal: Box::new(spec),
+                }],
+                parties: Vec::new(),
+            },
+        },
+    }
+}
+
+fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<ProposalSpec>, Refusal> {
+    let old = form.req.amended(group);
+    if let Some(old) = old {
+        form.preset("title", &old.view.title);
+        if let TextView::Stored { text } = &old.content.text {
+            form.preset("text", text);
+        }
+    }
+    let title = form.line("title", MAX_TITLE);
+    let actions = match (
+        actions::KINDS
+            .iter()
+            .flat_map(|(_, kinds)| *kinds)
+            .find(|(name, _)| *name == kind),
+        old,
+    ) {
+        (Some(("statement", _)), _) => Some(Vec::new()),
+        (Some(("spend-several", _)), _) => payments::several(form, group),
+        (Some((_, read)), _) => read(form, group).map(|action| vec![action]),
+        (None, Some(old)) if kind == "reword" => Some(old.content.actions.clone()),
+        (None, _) => return Err(Refusal::missing("no-such-path")),
+    };
+    if actions
+        .as_ref()
+        .is_some_and(|actions| Bill::of(actions).is_err())
+    {
+        form.add_error("amount", say!(form.req.words, "fault-zero"));
+    }
+    // The chain has no names for non-members. Putting the name in the text makes it part of what is voted on.
+    let payee = (kind == "spend")
+        .then(|| form.optional(|form| form.line("payee-name", MAX_TITLE)))
+        .flatten()
+        .map(|name| say!(form.req.words, "payee-is", name = name));
+    let text = payee
+        .into_iter()
+        .chain(form.optional(|form| form.lines("text", MAX_TEXT)))
+        .reduce(|payee, text| format!("{payee}\n\n{text}"))
+        .map_or(Written::None, Written::Stored);
+    Ok(title.zip(actions).map(|(title, actions)| ProposalSpec {
+        title,
+        text,
+        actions,
+        parties: old.map(|old| old.view.parties.clone()).unwrap_or_default(),
+    }))
+}
+
+/// Shows and handles the form for a direct action. The member signs an order, or the relayer sends a permissionless
+/// message.
+pub(crate) async fn act(req: &RequestContext) -> Reply {
+    let (group, kind) = (req.group()?, req.segment("kind"));
+    match kind {
+        "contribute" => return pay_in(req, group, kind, &ExecuteMsg::Contribute {}).await,
+        "stake" => return pay_in(req, group, kind, &ExecuteMsg::Stake {}).await,
+        _ => {}
+    }
+    let find = |all: &'static [direct::Kind]| all.iter().find(|(name, _)| *name == kind);
+    let (_, read) = find(direct::ORDERS)
+        .or(find(direct::CALLS))
+        .ok_or_else(|| Refusal::missing("no-such-path"))?;
+    let is_call = find(direct::CALLS).is_some();
+    let mut page = Page::new(req, req.words.term("act", kind));
+    about(&mut page, kind);
+    let mut form = Form::new(req, if is_call { "call" } else { "review" }).prefilled();
+    let message = read(&mut form, group);
+    // A former member still has claims, and a wallet that is being added has no seat yet.
+    let seat = req
+        .wallet
+        .as_ref()
+        .and_then(|wallet| group.state.seats.last_of(wallet.key()));
+    let wallet = if kind == "confirm-wallet" {
+        form.wallet()
+    } else {
+        req.wallet.clone()
+    };
+    if seat.is_none() && kind != "confirm-wallet" {
+        signing::ask_for_wallet(&mut page);
+        return page.finish();
+    }
+    if is_call && signing::require_sign_in(&mut page).is_none() {
+        return page.finish();
+    }
+    match (form.submitted(message.zip(wallet)), seat) {
+        (Some((message, _)), Some(seat)) if is_call => {
+            let height = req
+                .site
+                .intake
+                .call(group.address(), seat.seat, &message)
+                .await;
+            req.site.model_at(*height.as_ref().unwrap_or(&0)).await;
+            let next = paths::below(group.address(), page_after(&message));
+            page.attempt(height.map(|_| Answer::redirect(next)));
+        }
+        (Some((message, wallet)), _) => page.attempt(
+            signing::order(
+                req,
+                group,
+                &wallet,
+                message,
+                format!("act-{kind}"),
+                form.summary(),
+            )
+            .await,
+        ),
+        (None, _) => {}
+    }
+    if kind == "add-wallet" {
+        signing::island(&mut page, "create", "review", json!({ "wallets": [] }));
+    }
+    page.form(form);
+    page.finish()
+}
+
+/// Returns the group's page that shows the effect of a permissionless message.
+fn page_after(message: &ExecuteMsg) -> &'static str {
+    match message {
+        ExecuteMsg::Rotate { .. } | ExecuteMsg::Acclaim { .. } => "roles",
+        _ => "treasury",
+    }
+}
+
+/// Handles a contribution or a stake. Coins can only be sent in their owner's own transaction.
+async fn pay_in(req: &RequestContext, group: &Group, kind: &str, message: &ExecuteMsg) -> Reply {
+    let name = req.words.term("act", kind);
+    let (mut page, mut form) = (Page::new(req, name.clone()), Form::new(req, "review"));
+    about(&mut page, kind);
+    page.say("problem-needs-cosmos");
+    let coin = form.coin(group);
+    if let Some(coin) = form.submitted(coin) {
+        let facts = vec![
+            ("what", name.into()),
+            ("amount", req.words.coin(&coin).into()),
+        ];
+        page.attempt(signing::transaction(req, group, message, &[coin], facts).await);
+    }
+    page.form(form);
+    page.finish()
+}
+
+/// Adds the form's help text `about-{kind}`, if there is one.
+pub(crate) fn about(page: &mut Page<'_>, kind: &str) {
+    let key = format!("about-{kind}");
+    if page.req.words.knows(&key) {
+        page.say(&key);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_amendment_from_below_opens_no_second_proposal() {
+        let spec = ProposalSpec {
+            title: "Grill".into(),
+            text: Written::None,
+            actions: Vec::new(),
+            parties: Vec::new(),
+        };
+        for represents in [false, true] {
+            let act = proposal_message(
+                spec.clone(),
+                Some(ProposalId(1)),
+                Some("above".into()),
+                represents,
+            );
+            assert!(matches!(act, ExecuteMsg::AmendUpstream { .. }), "{act:?}");
+        }
+    }
+}

@@ -1,0 +1,118 @@
+//! Calendar feeds with deadlines and the ends of cycles and terms. A member's private feed, which has a revocable
+//! token, also includes meetings and bookings.
+
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use super::icalendar::{CalendarEvent, calendar};
+use crate::error::Refusal;
+use crate::request::{Reply, RequestContext};
+use crate::{commons, discussion, paths};
+
+pub(crate) fn of_group(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    Ok(calendar(req, group.name(), &dates(req, group)))
+}
+
+pub(crate) async fn of_member(req: &RequestContext) -> Reply {
+    let kept = sqlx::query_as("SELECT wallet, groups FROM calendars WHERE token = ?")
+        .bind(req.segment("member"));
+    let (wallet, groups): (String, String) = kept
+        .fetch_optional(&req.site.db.0)
+        .await?
+        .ok_or_else(|| Refusal::missing("no-such-path"))?;
+    let mut all = Vec::new();
+    for (group, _) in super::seats(&req.model, &wallet).collect::<Vec<_>>() {
+        if !super::is_among(&groups, group) {
+            continue;
+        }
+        all.extend(dates(req, group));
+        all.extend(commons::bookings_of(req, group.address(), &wallet));
+        for one in discussion::meetings(req, group).await? {
+            let summary = req
+                .words
+                .foreign(&format!("{}: {}", group.name(), one.title));
+            all.push(CalendarEvent {
+                key: format!("{}/meeting/{}", group.address(), one.id),
+                at: one.at,
+                summary,
+                url: one.link,
+                ..CalendarEvent::default()
+            });
+        }
+    }
+    // A booking appears twice if the member belongs to both of its cooperatives.
+    all.sort_by(|one, other| (one.at, &one.key).cmp(&(other.at, &other.key)));
+    all.dedup_by(|one, other| one.key == other.key);
+    Ok(calendar(req, "Folkmoot", &all))
+}
+
+fn dates(req: &RequestContext, group: &Group) -> Vec<CalendarEvent> {
+    let (address, mut all) = (group.address(), Vec::new());
+    let words = req.words.within(address);
+    let mut add = |key: String, at, what: String, page: &str, revision| {
+        let url = req.site.settings.origin.clone() + &paths::below(address, page);
+        all.push(CalendarEvent {
+            key: format!("{address}/{key}"),
+            at,
+            summary: format!("{}: {what}", words.foreign(group.name())),
+            url,
+            revision,
+            ..CalendarEvent::default()
+        });
+    };
+    for (view, at) in group
+        .proposals()
+        .filter_map(|one| Some((&one.view, one.until()?)))
+    {
+        let page = format!("proposals/{}", view.proposal);
+        add(
+            page.clone(),
+            at,
+            say!(words, "date-deadline", title = words.quoted(&view.title)),
+            &page,
+            view.version.saturating_sub(1),
+        );
+    }
+    let open_notices = group.state.notices.iter().filter(|one| one.is_open());
+    for view in open_notices.map(|one| &one.view) {
+        add(
+            format!("notice/{}/{}", view.group, view.proposal),
+            view.ends.at,
+            say!(words, "date-deadline", title = words.quoted(&view.title)),
+            "house",
+            0,
+        );
+    }
+    for cycle in &group.state.treasury.cycles {
+        add(
+            format!("cycle/{}/{}", cycle.pool.denom, cycle.cycle),
+            cycle.ends_at,
+            say!(words, "cycle-ends", cycle = cycle.cycle),
+            "treasury",
+            0,
+        );
+    }
+    for role in &group.state.about.roles {
+        for (seat, at) in role
+            .holders
+            .iter()
+            .filter_map(|holder| Some((holder.seat, holder.until?)))
+        {
+            let what = say!(
+                words,
+                "date-term",
+                role = words.quoted(&role.role.name),
+                seat = words.seat(seat)
+            );
+            add(
+                format!("term/{}/{seat}", role.role.name),
+                at,
+                what,
+                "roles",
+                0,
+            );
+        }
+    }
+    all
+}

@@ -1,0 +1,154 @@
+//! Mail subscriptions: subscribing with a confirmation link, unsubscribing, and composing a message to a subscriber.
+
+use axum::http::StatusCode;
+use folkmoot_rules::Seconds;
+use folkmoot_words::{Language, TimeZone, Words, say};
+use lettre::Message;
+use lettre::message::SinglePart;
+use lettre::message::header::{HeaderName, HeaderValue};
+use sqlx::FromRow;
+
+use super::smtp::{Failure, public_address};
+use crate::error::Refusal;
+use crate::site::Site;
+use crate::token::random_token;
+
+pub(super) const DAY: u64 = Seconds::days(1).0;
+/// The most confirmation mails that one wallet can request per day.
+const MAX_CONFIRMATIONS: u32 = 3;
+
+#[derive(FromRow)]
+pub(super) struct Subscription {
+    pub(super) token: String,
+    pub(super) wallet: String,
+    pub(super) address: String,
+    pub(super) language: String,
+    pub(super) zone: String,
+    pub(super) is_digest: bool,
+    pub(super) since: Option<u64>,
+    /// See [`groups_of`](super::groups_of).
+    pub(super) groups: String,
+}
+
+impl Subscription {
+    pub(super) fn words(&self) -> Words {
+        let language = Language::among(&self.language).unwrap_or(Language::English);
+        Words {
+            language,
+            zone: TimeZone::get(&self.zone).unwrap_or(TimeZone::UTC),
+            ..Words::default()
+        }
+    }
+}
+
+impl Site {
+    /// Records keys as mailed to a wallet, and returns how many of them were new.
+    async fn record_mailed(&self, wallet: &str, keys: &[String]) -> Result<u64, Refusal> {
+        let now = self.model.borrow().now.at.cast_signed();
+        let note = sqlx::query(
+            "INSERT OR IGNORE INTO mailed (wallet, what, at) SELECT ?, value, ? FROM json_each(?)",
+        );
+        Ok(note
+            .bind(wallet)
+            .bind(now)
+            .bind(serde_json::json!(keys).to_string())
+            .execute(&self.db.0)
+            .await?
+            .rows_affected())
+    }
+
+    /// Sends the confirmation link, and then replaces the wallet's earlier subscription. If sending fails, that one stays.
+    pub(super) async fn subscribe(&self, new: &Subscription) -> Result<(), Refusal> {
+        let (day, mut nth) = (self.intake.now() / DAY, 1);
+        while self
+            .record_mailed(&new.wallet, &[format!("confirm/{day}/{nth}")])
+            .await?
+            == 0
+        {
+            if nth == MAX_CONFIRMATIONS {
+                return Err(Refusal::new(StatusCode::TOO_MANY_REQUESTS, "too-many-acts")
+                    .because(format!("{nth} confirmations a day")));
+            }
+            nth += 1;
+        }
+        let words = new.words();
+        let line = (
+            say!(words, "mail-please-confirm"),
+            format!("/mail/{}/confirm", new.token),
+        );
+        self.send(
+            new,
+            &words,
+            &random_token(),
+            say!(words, "submit-confirm-mail"),
+            &[line],
+        )
+        .await
+        .map_err(|failure| match failure {
+            Failure::Rejected => Refusal::new(StatusCode::CONFLICT, "mail-rejected"),
+            Failure::NeedsUtf8 => Refusal::new(StatusCode::CONFLICT, "mail-needs-utf8"),
+            Failure::Server | Failure::Deferred => {
+                Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "mail-not-sent")
+            }
+        })?;
+        let keep = sqlx::query(
+            "REPLACE INTO subscriptions (token, wallet, address, language, zone, is_digest, groups) VALUES (?, ?, ?, ?, ?, ?, ?)",
+        );
+        keep.bind(&new.token)
+            .bind(&new.wallet)
+            .bind(&new.address)
+            .bind(&new.language)
+            .bind(&new.zone)
+            .bind(new.is_digest)
+            .bind(&new.groups)
+            .execute(&self.db.0)
+            .await?;
+        Ok(())
+    }
+
+    /// Deletes the subscription, including its address.
+    pub(super) async fn unsubscribe(&self, token: &str) -> Result<(), Refusal> {
+        sqlx::query("DELETE FROM subscriptions WHERE token = ?")
+            .bind(token)
+            .execute(&self.db.0)
+            .await?;
+        Ok(())
+    }
+
+    pub(super) async fn send(
+        &self,
+        to: &Subscription,
+        words: &Words,
+        id: &str,
+        subject: String,
+        lines: &[(String, String)],
+    ) -> Result<(), Failure> {
+        let (origin, mail) = (self.settings.origin.clone(), self.settings.mail.clone());
+        let mail = mail.ok_or(Failure::Rejected)?;
+        let recipient = public_address(&to.address).ok_or(Failure::Rejected)?;
+        let stop = (
+            say!(words, "submit-stop-mail"),
+            format!("/mail/{}/stop", to.token),
+        );
+        let paragraphs = lines.iter().chain([&stop]);
+        let paragraphs = paragraphs.map(|(said, path)| format!("{said}\n{origin}{path}\n\n"));
+        let header = |name, value| HeaderValue::new(HeaderName::new_from_ascii_str(name), value);
+        let message = Message::builder()
+            .message_id(Some(format!("<{id}@{}>", mail.from.email.domain())))
+            .from(mail.from.clone())
+            .to(recipient.into())
+            .subject(subject)
+            .raw_header(header(
+                "List-Unsubscribe",
+                format!("<{origin}/mail/{}>", to.token),
+            ))
+            .raw_header(header(
+                "List-Unsubscribe-Post",
+                "List-Unsubscribe=One-Click".to_owned(),
+            ))
+            .singlepart(SinglePart::plain(paragraphs.collect::<String>()))
+            .map_err(|_| Failure::Rejected)?;
+        let sending = tokio::task::spawn_blocking(move || mail.send(&origin, &message));
+        sending.await.unwrap_or(Err(Failure::Deferred))
+    }
+}

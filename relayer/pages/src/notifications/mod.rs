@@ -1,0 +1,89 @@
+//! Notifications: reminders by mail, Atom feeds, calendars and live updates.
+
+mod calendar;
+mod feed;
+mod icalendar;
+mod mail;
+mod reminders;
+mod retries;
+mod smtp;
+mod stream;
+mod stream_limits;
+mod subscriptions;
+
+use folkmoot_api::msg::SeatView;
+use folkmoot_journal::{Group, Happening, Model, News};
+use folkmoot_words::{Words, say};
+
+use crate::paths;
+
+pub(crate) use calendar::{of_group as group_calendar, of_member as member_calendar};
+pub(crate) use feed::{of_group as group_feed, of_member as member_feed};
+pub(crate) use icalendar::{CalendarEvent, EventStatus, calendar as calendar_of};
+pub(crate) use retries::Retries;
+pub use smtp::{Mail, MailError};
+pub(crate) use stream::stream;
+pub(crate) use stream_limits::StreamLimits;
+pub(crate) use subscriptions::{confirm, settings, stop, stop_at_one_click};
+
+/// Returns the seats that a wallet currently holds.
+fn seats<'a>(model: &'a Model, wallet: &str) -> impl Iterator<Item = (&'a Group, &'a SeatView)> {
+    model
+        .seats_of(wallet)
+        .filter(|(_, seat)| seat.left_at.is_none())
+}
+
+/// Returns the addresses of a wallet's groups, separated by spaces for storage. Mail and calendars cover only the
+/// groups that the member had when subscribing, because a founder can add a stranger to a group.
+fn groups_of(model: &Model, wallet: &str) -> String {
+    let all: Vec<&str> = seats(model, wallet)
+        .map(|(group, _)| group.address())
+        .collect();
+    all.join(" ")
+}
+
+fn is_among(groups: &str, group: &Group) -> bool {
+    groups.split(' ').any(|one| one == group.address())
+}
+
+fn news_for<'a>(model: &'a Model, wallet: &str) -> Vec<News<'a>> {
+    seats(model, wallet)
+        .flat_map(|(group, seat)| group.news(Some(seat.seat), model.now.at))
+        .collect()
+}
+
+/// Returns a sentence about the news, and the path of its page.
+fn headline(words: &Words, news: &News<'_>) -> (String, String) {
+    let (group, address) = (words.foreign(news.group.name()), news.group.address());
+    let (key, proposal) = match news.what {
+        Happening::Opened(one) => ("news-opened", one),
+        Happening::Closing(one) => ("news-closing", one),
+        Happening::Decided(one) => ("news-decided", one),
+        Happening::Vetoed(one) => ("news-vetoed", one),
+        Happening::OfficeEnding(role, until) => {
+            return (
+                say!(
+                    words,
+                    "news-office",
+                    group = group,
+                    role = words.quoted(role),
+                    at = words.instant(until)
+                ),
+                paths::below(address, "roles"),
+            );
+        }
+    };
+    let (view, outcome) = (
+        &proposal.view,
+        words.term("status", proposal.view.outcome.as_str()),
+    );
+    let said = say!(
+        words,
+        key,
+        group = group,
+        title = words.quoted(&view.title),
+        at = words.instant(view.deadline),
+        outcome = outcome
+    );
+    (said, paths::proposal(address, view.proposal))
+}

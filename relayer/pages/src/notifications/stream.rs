@@ -1,0 +1,54 @@
+//! Server-sent events that tell a page to refresh when its group has changed.
+
+use std::convert::Infallible;
+use std::sync::{Arc, Weak};
+
+use axum::extract::{Extension, Path, State};
+use axum::http::StatusCode;
+use axum::response::sse::{Event, KeepAlive, Sse};
+use axum::response::{IntoResponse, Response};
+use folkmoot_journal::Model;
+
+use crate::request::ClientAddr;
+use crate::site::Pages;
+
+/// Sends an event immediately, in case a change was missed, and then one for each change. The data is the block height.
+pub(crate) async fn stream(
+    State(Pages(site)): State<Pages>,
+    Path(group): Path<String>,
+    from: Option<Extension<ClientAddr>>,
+) -> Response {
+    if site.model.borrow().group(&group).is_none() {
+        return StatusCode::NOT_FOUND.into_response();
+    }
+    // After a 204 the browser doesn't reconnect, and the page continues to poll.
+    let Some(slot) = site.streams.reserve(from.unwrap_or_default().0) else {
+        return StatusCode::NO_CONTENT.into_response();
+    };
+    let start = (site.model.clone(), group, Weak::new(), slot);
+    let events = futures::stream::unfold(start, |(mut model, group, last_sent, slot)| async move {
+        let current = |model: &Model| {
+            model
+                .groups
+                .get(&group)
+                .map(Arc::downgrade)
+                .unwrap_or_default()
+        };
+        let (last_sent, height) = {
+            let changed = model
+                .wait_for(|model| !current(model).ptr_eq(&last_sent))
+                .await
+                .ok()?;
+            (current(&changed), changed.now.height)
+        };
+        Some((
+            Ok::<_, Infallible>(Event::default().data(height.to_string())),
+            (model, group, last_sent, slot),
+        ))
+    });
+    (
+        [("x-accel-buffering", "no")],
+        Sse::new(events).keep_alive(KeepAlive::default()),
+    )
+        .into_response()
+}

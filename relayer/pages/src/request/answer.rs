@@ -1,0 +1,28 @@
+//! The responses that a page handler can return.
+
+use axum::http::StatusCode;
+
+use crate::error::Refusal;
+
+/// The result of a page handler.
+pub(crate) type Reply = Result<Answer, Refusal>;
+
+pub(crate) enum Answer {
+    Html(StatusCode, String),
+    /// An export to save under this name, which ends in `.csv` or `.json`.
+    File(String, Vec<u8>),
+    /// A file that a member uploaded, with the name that they gave it.
+    Download(String, Vec<u8>),
+    /// A media type and a body.
+    Document(&'static str, String),
+    /// A path, and cookies to set. A cookie with an empty value is deleted.
+    Redirect(String, Vec<(&'static str, String)>),
+    /// The content that the browser shows is still current.
+    Unchanged,
+}
+
+impl Answer {
+    pub(crate) fn redirect(path: impl Into<String>) -> Self {
+        Self::Redirect(path.into(), Vec::new())
+    }
+}

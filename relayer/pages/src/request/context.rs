@@ -1,0 +1,191 @@
+//! The context of one request: its parameters, the visitor's wallet and language, and a snapshot of the model.
+
+use std::str::FromStr;
+use std::sync::Arc;
+
+use axum::body::Bytes;
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, StatusCode, Uri, header};
+use folkmoot_api::msg::SeatView;
+use folkmoot_api::wallet::Wallet;
+use folkmoot_journal::{Group, Model, Proposal};
+use folkmoot_words::{Language, TimeZone, Words};
+
+use super::client_addr::ClientAddr;
+use super::values::{Values, value};
+use crate::error::Refusal;
+use crate::site::{Pages, Site};
+use crate::token::random_token;
+
+/// The name of the cookie and of the form field that must match in every POST.
+pub(crate) const CSRF: &str = "csrf";
+
+/// The only form field that may contain a file.
+pub(crate) const FILE: &str = "file";
+
+pub(crate) struct RequestContext {
+    pub(crate) site: Arc<Site>,
+    pub(crate) model: Arc<Model>,
+    pub(crate) words: Words,
+    pub(crate) uri: Uri,
+    pub(crate) headers: HeaderMap,
+    pub(crate) from: ClientAddr,
+    /// The wallet named in a cookie. It is unauthenticated, so it may only be used to select public data.
+    pub(crate) wallet: Option<Wallet>,
+    /// This browser's CSRF token.
+    pub(crate) csrf: String,
+    pub(crate) query: Values,
+    pub(crate) posted: Values,
+    /// The content of the uploaded file. Its name is in `posted`.
+    pub(crate) file: Bytes,
+    pub(super) segments: Values,
+    cookies: Values,
+}
+
+impl RequestContext {
+    pub(crate) fn new(Pages(site): &Pages, head: &Parts) -> Self {
+        let lines = head
+            .headers
+            .get_all(header::COOKIE)
+            .iter()
+            .map(|line| String::from_utf8_lossy(line.as_bytes()));
+        let lines = lines.collect::<Vec<_>>().join(";");
+        let cookies = lines.split(';').filter_map(|pair| {
+            pair.trim()
+                .strip_prefix(site.cookie_prefix())?
+                .split_once('=')
+        });
+        let cookies: Values = cookies
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .collect();
+        let accepted = head
+            .headers
+            .get(header::ACCEPT_LANGUAGE)
+            .and_then(|tags| tags.to_str().ok());
+        let model = Arc::clone(&site.model.borrow());
+        let query: Values =
+            serde_urlencoded::from_str(head.uri.query().unwrap_or_default()).unwrap_or_default();
+        // Feed readers send no cookies, so preferences may also be in the query.
+        let chosen = |name| cookies.get(name).or_else(|| query.get(name));
+        let words = Words {
+            language: chosen("language")
+                .and_then(|code| Language::among(code))
+                .or_else(|| Language::among(accepted?))
+                .unwrap_or(Language::English),
+            zone: chosen("zone")
+                .and_then(|zone| TimeZone::get(zone).ok())
+                .unwrap_or(TimeZone::UTC),
+            denominations: Arc::clone(&site.settings.denominations),
+            names: Some(model.clone()),
+            group: String::new(),
+            isolates: true,
+        };
+        // A nested router sees only the end of the path.
+        let uri = head
+            .extensions
+            .get::<axum::extract::OriginalUri>()
+            .map_or(&head.uri, |whole| &whole.0)
+            .clone();
+        Self {
+            wallet: folkmoot_wallets::wallet_of(value(&cookies, "wallet")).ok(),
+            csrf: cookies
+                .get(CSRF)
+                .filter(|token| !token.is_empty())
+                .cloned()
+                .unwrap_or_else(random_token),
+            query,
+            from: head.extensions.get().copied().unwrap_or_default(),
+            headers: head.headers.clone(),
+            posted: Values::new(),
+            file: Bytes::new(),
+            segments: Values::new(),
+            site: Arc::clone(site),
+            model,
+            words,
+            uri,
+            cookies,
+        }
+    }
+
+    /// Returns the path and query of this request.
+    pub(crate) fn local_url(&self) -> &str {
+        crate::paths::local(self.uri.path_and_query().map_or("/", |here| here.as_str()))
+    }
+
+    /// Returns the time of the latest block, in Unix seconds.
+    pub(crate) fn now(&self) -> u64 {
+        self.model.now.at
+    }
+
+    /// Returns the relayer's wall clock, in Unix seconds.
+    pub(crate) fn clock(&self) -> u64 {
+        self.site.intake.now()
+    }
+
+    pub(crate) fn cookie(&self, name: &str) -> &str {
+        value(&self.cookies, name)
+    }
+
+    pub(crate) fn query_param(&self, name: &str) -> &str {
+        value(&self.query, name)
+    }
+
+    pub(crate) fn form_value(&self, name: &str) -> &str {
+        value(&self.posted, name)
+    }
+
+    pub(crate) fn segment(&self, name: &str) -> &str {
+        value(&self.segments, name)
+    }
+
+    /// Parses the `{id}` segment of the path.
+    pub(crate) fn id<T: FromStr>(&self) -> Result<T, Refusal> {
+        self.segment("id")
+            .parse()
+            .map_err(|_| Refusal::missing("no-such-path"))
+    }
+
+    /// Returns the group that the path names.
+    pub(crate) fn group(&self) -> Result<&Group, Refusal> {
+        self.group_at(self.segment("group"))
+    }
+
+    pub(crate) fn group_at(&self, address: &str) -> Result<&Group, Refusal> {
+        self.model.group(address).ok_or_else(|| {
+            match self.model.position == 0 || self.model.unread.contains_key(address) {
+                true => Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "try-later"),
+                false => Refusal::missing("group-not-followed"),
+            }
+        })
+    }
+
+    /// Returns the proposal that the path names, with its group.
+    pub(crate) fn proposal(&self) -> Result<(&Group, &Proposal), Refusal> {
+        let (group, id) = (self.group()?, self.id()?);
+        match group.proposal(id) {
+            Some(proposal) => Ok((group, proposal)),
+            None if group.state.unreadable.contains(&id) => Err(Refusal::new(
+                StatusCode::NOT_IMPLEMENTED,
+                "proposal-unreadable",
+            )),
+            None => Err(Refusal::missing("proposal-unknown")),
+        }
+    }
+
+    /// Returns the seat that the visitor's wallet holds in a group.
+    pub(crate) fn seat_in<'g>(&self, group: &'g Group) -> Option<&'g SeatView> {
+        group.state.seats.of(self.wallet.as_ref()?.key())
+    }
+
+    /// Returns the visitor's wallet if it has a valid session.
+    pub(crate) fn signed_in(&self) -> Option<&str> {
+        let proven = self
+            .site
+            .sessions
+            .get(self.cookie("session"), self.clock())?;
+        self.wallet
+            .as_ref()
+            .map(Wallet::key)
+            .filter(|key| *key == proven)
+    }
+}

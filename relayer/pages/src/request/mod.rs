@@ -1,0 +1,21 @@
+//! The HTTP layer: routes a request, builds its context, runs its handler and writes the response.
+
+mod answer;
+mod client_addr;
+mod client_queue;
+mod compression;
+mod context;
+mod cookies;
+mod extract;
+mod renderer;
+mod respond;
+mod routes;
+mod values;
+
+pub(crate) use answer::{Answer, Reply};
+pub use client_addr::ClientAddr;
+pub use client_queue::{ClientQueues, ClientTurn, QueueFull};
+pub(crate) use compression::{accepts_gzip, gzip};
+pub(crate) use context::{FILE, RequestContext};
+pub(crate) use renderer::Renderer;
+pub(crate) use values::{Submission, Values, value};

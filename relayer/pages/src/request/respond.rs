@@ -1,0 +1,113 @@
+//! Turns a handler's result into an HTTP response, with its cookies and security headers.
+
+use axum::http::{StatusCode, header};
+use axum::response::{AppendHeaders, IntoResponse, Redirect, Response};
+use folkmoot_words::say;
+
+use super::answer::{Answer, Reply};
+use super::compression::{accepts_gzip, gzip};
+use super::context::{CSRF, RequestContext};
+use crate::paths;
+use crate::ui::Page;
+
+const HEADERS: [(&str, &str); 5] = [
+    (
+        "content-security-policy",
+        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; form-action 'self'; \
+         base-uri 'none'; frame-ancestors 'none'",
+    ),
+    (
+        "permissions-policy",
+        "publickey-credentials-get=(self), publickey-credentials-create=(self)",
+    ),
+    ("referrer-policy", "same-origin"),
+    ("x-content-type-options", "nosniff"),
+    ("vary", "accept-encoding, accept-language, cookie"),
+];
+
+impl RequestContext {
+    pub(crate) fn respond(&self, reply: Reply) -> Response {
+        let answer = reply.or_else(|refusal| {
+            let mut page = Page::new(self, say!(self.words, "page-problem"));
+            page.refusal(&refusal);
+            page.html()
+        });
+        let mut cookies =
+            Vec::from_iter((self.cookie(CSRF) != self.csrf).then(|| (CSRF, self.csrf.clone())));
+        let response = match answer {
+            Ok(Answer::Html(status, html)) => {
+                (status, self.body("text/html; charset=utf-8", html.into())).into_response()
+            }
+            Ok(Answer::File(name, bytes)) => {
+                let kind = if name.ends_with(".csv") {
+                    "text/csv; charset=utf-8"
+                } else {
+                    "application/json"
+                };
+                (
+                    [(
+                        header::CONTENT_DISPOSITION,
+                        format!("attachment; filename=\"{name}\""),
+                    )],
+                    self.body(kind, bytes),
+                )
+                    .into_response()
+            }
+            Ok(Answer::Download(name, bytes)) => download(&name, bytes),
+            Ok(Answer::Redirect(path, more)) => {
+                cookies.extend(more);
+                Redirect::to(paths::local(&path)).into_response()
+            }
+            Ok(Answer::Document(kind, text)) => self.body(kind, text.into()).into_response(),
+            Ok(Answer::Unchanged) => StatusCode::NO_CONTENT.into_response(),
+            Err(refusal) => refusal.status.into_response(),
+        };
+        // Private discussions must not reach a disk cache. Other pages may, so that Back restores a half-filled form.
+        let kept = if self.cookie("session").is_empty() {
+            "private, no-cache"
+        } else {
+            "no-store"
+        };
+        let cookies = cookies
+            .iter()
+            .map(|(name, value)| (header::SET_COOKIE, self.site.cookie(name, value)));
+        (
+            HEADERS,
+            [(header::CACHE_CONTROL, kept)],
+            AppendHeaders(cookies),
+            response,
+        )
+            .into_response()
+    }
+
+    fn body(&self, kind: &'static str, bytes: Vec<u8>) -> Response {
+        let kind = [(header::CONTENT_TYPE, kind)];
+        // A site that controls part of a page must not learn the rest from its compressed length (the BREACH attack).
+        let is_steered = self.uri.query().is_some()
+            && self
+                .headers
+                .get("sec-fetch-site")
+                .is_some_and(|site| site == "cross-site");
+        match accepts_gzip(&self.headers) && !is_steered {
+            true => (kind, [(header::CONTENT_ENCODING, "gzip")], gzip(&bytes)).into_response(),
+            false => (kind, bytes).into_response(),
+        }
+    }
+}
+
+/// Forces a download. No browser displays this media type, and with `nosniff` none runs it as a script or a style
+/// sheet.
+fn download(name: &str, bytes: Vec<u8>) -> Response {
+    let escaped = |byte: u8| match byte.is_ascii_alphanumeric() || b".-_".contains(&byte) {
+        true => char::from(byte).to_string(),
+        false => format!("%{byte:02X}"),
+    };
+    let name: String = name.bytes().map(escaped).collect();
+    let disposition = format!("attachment; filename*=UTF-8''{name}");
+    let headers = [
+        ("content-type", "application/octet-stream"),
+        ("content-disposition", &disposition),
+        ("cross-origin-resource-policy", "same-origin"),
+    ];
+    (headers, bytes).into_response()
+}

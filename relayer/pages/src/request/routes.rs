@@ -1,0 +1,163 @@
+//! Maps URLs to page handlers.
+
+use std::sync::Arc;
+
+use axum::Router;
+use axum::extract::{Request, State};
+use axum::http::{StatusCode, header};
+use axum::middleware::{Next, from_fn_with_state};
+use axum::response::{IntoResponse, Response};
+use axum::routing::{MethodFilter, get, on};
+
+use super::answer::Answer;
+use super::context::RequestContext;
+use super::renderer::poll_on_blocking_threads;
+use crate::commons::account;
+use crate::discussion::files::Upload;
+use crate::error::Refusal;
+use crate::site::Pages;
+use crate::views::{
+    charter, delegations, dues, group, health, home, house, playground, preferences, proposal,
+    proposals, record, roles, seats, treasury,
+};
+use crate::{assets, discussion, forms, notifications, setup, signing, wizards};
+
+/// The largest problem details body that is read, in bytes.
+const MAX_PROBLEM: usize = 4_096;
+
+/// Routes both GET and POST to a handler. A page handles its own forms, so errors appear next to the input.
+macro_rules! page {
+    ($show:path $(, $wait:tt)?) => {
+        on(MethodFilter::GET.or(MethodFilter::POST), |req: RequestContext| {
+            render(req, |req| async move { req.respond($show(&req)$(.$wait)?) })
+        })
+    };
+}
+
+impl Pages {
+    /// Returns the router for all pages. `guarded` wraps it in the caller's limits, whose rejections are shown as pages
+    /// too.
+    pub fn routes(&self, guarded: impl FnOnce(Router) -> Router) -> Router {
+        let pages = Router::new()
+            .route("/", page!(home::show))
+            .route("/wallet", page!(signing::choose_wallet))
+            .route("/preferences", page!(preferences::show))
+            .route("/playground", page!(playground::show, await))
+            .route("/setup/{token}", page!(setup::address))
+            .route("/setup/{token}/founder", page!(setup::founder))
+            .route("/found", page!(wizards::menu))
+            .route("/found/group", page!(wizards::group, await))
+            .route("/found/joint", page!(wizards::joint, await))
+            .route("/found/partnership", page!(wizards::partnership, await))
+            .route("/notifications", page!(notifications::settings, await))
+            .route(
+                "/members/{member}/feed.atom",
+                page!(notifications::member_feed),
+            )
+            .route(
+                "/members/{member}/calendar.ics",
+                page!(notifications::member_calendar, await),
+            )
+            .route(
+                "/mail/{token}",
+                get(redirect_to_stop).post(notifications::stop_at_one_click),
+            )
+            .route(
+                "/mail/{token}/confirm",
+                page!(notifications::confirm, await),
+            )
+            .route("/mail/{token}/stop", page!(notifications::stop, await))
+            .route(account::CALLBACK, page!(account::callback, await))
+            .route("/commons", page!(crate::commons::show, await))
+            .route("/commons/{id}", page!(crate::commons::show, await))
+            .route("/commons/{id}/{part}", page!(crate::commons::show, await))
+            .route("/my-words", page!(discussion::own, await))
+            .route("/files/{id}", page!(discussion::files::download, await))
+            .route("/sign/{token}", page!(signing::sign, await))
+            .route("/receipts/{id}", page!(signing::receipt, await))
+            .route(&format!("{}/{{name}}", *assets::FOLDER), get(assets::serve))
+            .nest("/groups/{group}", group_routes())
+            .fallback(|req: RequestContext| async move {
+                req.respond(Err(Refusal::missing("no-such-path")))
+            });
+        guarded(pages.with_state(self.clone()))
+            .layer(from_fn_with_state(self.clone(), around_limits))
+    }
+}
+
+/// The pages under `/groups/{group}`.
+fn group_routes() -> Router<Pages> {
+    Router::new()
+        .route("/", page!(group::show))
+        .route("/charter", page!(charter::show))
+        .route("/seats", page!(seats::list))
+        .route("/seats/{id}", page!(seats::show))
+        .route("/roles", page!(roles::show))
+        .route("/proposals", page!(proposals::show))
+        .route("/proposals/{id}", page!(proposal::show, await))
+        .route("/proposals/{id}/record", page!(record::show))
+        .route(
+            "/proposals/{id}/record.json",
+            page!(record::download, await),
+        )
+        .route("/proposals/{id}/talk", page!(discussion::thread, await))
+        .route("/house", page!(house::show))
+        .route("/treasury", page!(treasury::show))
+        .route("/dues", page!(dues::show))
+        .route("/delegations", page!(delegations::show))
+        .route("/health", page!(health::show))
+        .route("/invitations", page!(wizards::invitations))
+        .route("/feed.atom", page!(notifications::group_feed))
+        .route("/calendar.ics", page!(notifications::group_calendar))
+        .route("/events", get(notifications::stream))
+        .route("/talk", page!(discussion::index, await))
+        .route("/talk/{id}", page!(discussion::topic, await))
+        .route("/polls", page!(discussion::polls::index, await))
+        .route("/polls/{id}", page!(discussion::polls::show, await))
+        .route("/propose", page!(forms::menu))
+        .route("/propose/{kind}", page!(forms::propose, await))
+        .route("/do/{kind}", page!(forms::act, await))
+}
+
+/// Redirects to the unsubscribe page, for mail clients that open the one-click link in a browser.
+async fn redirect_to_stop(req: RequestContext) -> Response {
+    req.respond(Ok(Answer::redirect(format!("{}/stop", req.uri.path()))))
+}
+
+/// Middleware outside the limits. It raises the body limit for a member's upload, and renders JSON errors as pages.
+async fn around_limits(State(pages): State<Pages>, request: Request, next: Next) -> Response {
+    let (mut head, body) = request.into_parts();
+    if let Some(upload) = Upload::of(&pages, &head) {
+        head.extensions.insert(upload);
+    }
+    let response = next.run(Request::from_parts(head.clone(), body)).await;
+    if response
+        .headers()
+        .get(header::CONTENT_TYPE)
+        .is_none_or(|kind| kind != "application/problem+json")
+    {
+        return response;
+    }
+    let problem = axum::body::to_bytes(response.into_body(), MAX_PROBLEM)
+        .await
+        .unwrap_or_default();
+    let problem = serde_json::from_slice(&problem).unwrap_or_default();
+    RequestContext::new(&pages, &head).respond(Err(Refusal::of_problem(&problem)))
+}
+
+/// Queues a request behind earlier ones from its address, and then runs its handler.
+async fn render<F>(req: RequestContext, page: impl FnOnce(RequestContext) -> F) -> Response
+where
+    F: Future<Output = Response> + Send + 'static,
+{
+    let site = Arc::clone(&req.site);
+    let permits = match site.renderer.admit(req.from).await {
+        Ok(permits) => permits,
+        Err(full) => {
+            let refusal = Refusal::new(StatusCode::TOO_MANY_REQUESTS, "too-many-requests");
+            return req.respond(Err(refusal.because(full)));
+        }
+    };
+    let response = poll_on_blocking_threads(page(req), permits).await;
+    response.unwrap_or_else(|| StatusCode::INTERNAL_SERVER_ERROR.into_response())
+}

@@ -1,0 +1,28 @@
+//! The values of queries and submitted forms.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+/// The name-value pairs of a query string, a form or a cookie header.
+pub(crate) type Values = BTreeMap<String, String>;
+
+pub(crate) fn value<'a>(values: &'a Values, name: &str) -> &'a str {
+    values.get(name).map_or("", String::as_str)
+}
+
+/// A submitted form, saved so that it can be edited or sent again.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Submission {
+    pub(crate) action: String,
+    pub(crate) values: Values,
+}
+
+impl Submission {
+    /// Estimates the memory that the submission uses.
+    pub(crate) fn bytes(&self) -> usize {
+        let entry =
+            |(name, value): (&String, &String)| name.len() + value.len() + 4 * size_of::<String>();
+        self.action.len() + self.values.iter().map(entry).sum::<usize>()
+    }
+}

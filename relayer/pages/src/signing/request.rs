@@ -1,0 +1,84 @@
+//! A message that is waiting for signatures. Each request has its own URL, so it survives a reload, and another device
+//! or another signer of the seat can complete it.
+
+use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
+use folkmoot_api::wallet::Wallet;
+use folkmoot_rules::{Choice, ProposalId};
+use serde_json::Value;
+
+use crate::error::Refusal;
+use crate::request::Submission;
+
+#[derive(Clone)]
+pub(crate) struct SigningRequest {
+    pub(super) kind: SigningKind,
+    pub(super) group: String,
+    /// The data to sign, as returned by the API's `ballot-form` or `order-form`.
+    pub(super) form: Value,
+    /// The wallets that may sign and haven't yet.
+    pub(super) wallets: Vec<Wallet>,
+    pub(super) signatures: Vec<WalletSignature>,
+    /// The form that led to this request.
+    pub(super) submission: Submission,
+    /// The CSRF token of the browser that created the request. A sign-in is valid only in that browser.
+    pub(super) author: String,
+    /// The ID of the receipt, once the message has been submitted.
+    pub(super) receipt: Option<String>,
+}
+
+#[derive(Clone)]
+pub(super) enum SigningKind {
+    Ballot(ProposalId, Choice),
+    Order {
+        act: Box<ExecuteMsg>,
+        /// The catalog key of the action's name.
+        name: String,
+        /// The fields that the member filled in.
+        summary: Vec<(&'static str, String)>,
+    },
+    SignIn {
+        expires: u64,
+        back: String,
+    },
+}
+
+impl SigningRequest {
+    /// Returns a string field of the data to sign.
+    pub(super) fn field(&self, key: &str) -> &str {
+        self.form[key].as_str().unwrap_or_default()
+    }
+
+    /// Returns the number of signatures that are still needed.
+    pub(super) fn missing(&self) -> u64 {
+        self.form["signatures"]
+            .as_u64()
+            .unwrap_or(1)
+            .saturating_sub(self.signatures.len() as u64)
+    }
+
+    /// Extracts the signature from a wallet's response, and checks that it is from a wallet that may sign.
+    pub(super) fn read(&self, answer: &str) -> Result<WalletSignature, Refusal> {
+        let answer = serde_json::from_str(answer)
+            .ok()
+            .filter(Value::is_object)
+            .unwrap_or_else(|| answer.into());
+        let mut refusal = Refusal::forbidden("signature-foreign");
+        let mut digest = [0; 32];
+        hex::decode_to_slice(self.field("digest"), &mut digest)
+            .map_err(|error| refusal.clone().because(error))?;
+        for wallet in &self.wallets {
+            match folkmoot_wallets::collect(wallet, &answer, &digest, self.field("text")) {
+                Ok(signature) => return Ok(signature),
+                Err(error) => refusal = refusal.because(format!("wallet {wallet}: {error}")),
+            }
+        }
+        Err(refusal)
+    }
+
+    pub(super) fn add(&mut self, signature: WalletSignature) {
+        if self.missing() > 0 && self.wallets.contains(&signature.wallet) {
+            self.wallets.retain(|wallet| *wallet != signature.wallet);
+            self.signatures.push(signature);
+        }
+    }
+}

@@ -64,10 +64,10 @@ fn the_demo_tells_people_in_plain_lines_where_there_is_no_terminal() {
     let words = words.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(!words.contains('\u{1b}'), "colours are for terminals");
     for part in [
-        "75 % for it",
-        "60 % for it",
+        "75% in favour",
+        "60% in favour",
         "Day 3, ",
-        "pays 500 to the caterer",
+        "pays $500 to the caterer",
         "2,600",
     ] {
         assert!(words.contains(part), "{part} is missing in\n{words}");
@@ -85,15 +85,15 @@ fn another_story_is_told_by_its_name() {
     let words = String::from_utf8(told.stdout).unwrap();
     let words = words.split_whitespace().collect::<Vec<_>>().join(" ");
     for part in [
-        "What is refused",
+        "What Folkmoot refuses to do",
         "21 days instead of 14",
-        "The pool is 10,000.",
-        "passes over one block, never over two",
-        "Four of five say yes, Lea blocks again",
-        "two of five never stop anything",
-        "breach_of_agreement",
-        "The 4,000 that were free are hers",
-        "2,000, paid to her",
+        "The pool has 10,000 EUR left.",
+        "can override one objection but not two",
+        "Four of the five vote yes, and Lea objects again",
+        "the veto fails, because two of the five are not enough",
+        "vetoed for breaking an agreement",
+        "She gets back the 4,000 EUR that she didn't pledge",
+        "she gets back 2,000 EUR",
     ] {
         assert!(words.contains(part), "{part} is missing in\n{words}");
     }

@@ -1,4 +1,4 @@
-//! The charters of the stories.
+//! Builders for the charters that the stories use.
 
 use cosmwasm_std::coins;
 use folkmoot_group::action::ActionKind;
@@ -6,32 +6,32 @@ use folkmoot_group::charter::{Basis, CharterSpec, Covers, Procedure, Round, Stag
 use folkmoot_presets::{Preset, Setting, UnknownPreset};
 use folkmoot_rules::{Rule, Seconds, Translation};
 
-use super::error::{StoryError, StoryResult};
+use crate::error::{StoryError, StoryResult};
 
-/// How long each group of the joint venture has for a mirror.
+/// How long each club has to vote on a mirror.
 pub const INTERNAL: Seconds = Seconds::days(3);
-/// The time kept free for carrying votes up.
+/// The time reserved for rolling up the clubs' votes.
 pub const BUFFER: Seconds = Seconds::days(4);
 /// How long a joint proposal of the committee is open.
 pub const JOINT: Seconds = Seconds::days(7);
 
-/// Above this sum OEM decides by its procedure for budgets.
-const BUDGET_BAR: u128 = 300;
+/// OEM uses its budget procedure for payments above this amount.
+const BUDGET_THRESHOLD: u128 = 300;
 
-/// The charters of the joint venture; a variation changes one of them.
+/// The charters of the joint venture. Variations modify them.
 #[derive(Debug, Clone)]
 pub struct Terms {
-    /// Of Outdoor Enthusiasts of Maine.
+    /// The charter of Outdoor Enthusiasts of Maine.
     pub oem: CharterSpec,
-    /// Of Swim Buddies.
+    /// The charter of Swim Buddies.
     pub buddies: CharterSpec,
-    /// Of the Summer Event Committee.
+    /// The charter of the Summer Event Committee.
     pub committee: CharterSpec,
 }
 
 impl Terms {
-    /// As the story has them.
-    pub fn of_the_story(denom: &str) -> Self {
+    /// Returns the charters of the main story.
+    pub fn standard(denom: &str) -> Self {
         Self {
             oem: with_procedures(
                 upstream(simple(Rule::majority(), INTERNAL), Rule::majority()),
@@ -43,8 +43,7 @@ impl Terms {
     }
 }
 
-/// A preset, as `folkmoot group create --preset` has it, with windows that end by time alone: a story has too few
-/// transactions to fill the blocks.
+/// Returns a preset of `folkmoot group create --preset`, adjusted by [`by_time_alone`].
 pub fn preset(name: &str, setting: &Setting) -> StoryResult<CharterSpec> {
     let preset: Preset = name
         .parse()
@@ -54,7 +53,7 @@ pub fn preset(name: &str, setting: &Setting) -> StoryResult<CharterSpec> {
     Ok(by_time_alone(preset.charter(setting)))
 }
 
-/// The same with windows that end by time alone.
+/// Removes the minimum block count from review windows. A story has too few transactions to produce that many blocks.
 pub fn by_time_alone(mut charter: CharterSpec) -> CharterSpec {
     let stages = charter.procedures.iter_mut().flat_map(|it| &mut it.stages);
     for stage in stages {
@@ -65,7 +64,7 @@ pub fn by_time_alone(mut charter: CharterSpec) -> CharterSpec {
     charter
 }
 
-/// One procedure that covers everything, and mirrors decided by the same rule within the same period.
+/// Returns a charter with one procedure for everything. Mirrors use the same rule and period.
 pub fn simple(rule: Rule, period: Seconds) -> CharterSpec {
     CharterSpec {
         relay_buffer: BUFFER,
@@ -73,12 +72,12 @@ pub fn simple(rule: Rule, period: Seconds) -> CharterSpec {
     }
 }
 
-/// The charter of a joint group: what it decides and what is asked of it alike, within this period.
+/// Returns a joint group's charter, with one rule and period for its own proposals and for mirrors.
 pub fn joint(rule: Rule, period: Seconds) -> CharterSpec {
     simple(rule, period)
 }
 
-/// The same with everything that it decides itself decided by this rule.
+/// Sets the rule for all of the group's own proposals.
 pub fn deciding_by(mut charter: CharterSpec, rule: Rule) -> CharterSpec {
     for procedure in &mut charter.procedures {
         for stage in &mut procedure.stages {
@@ -90,28 +89,31 @@ pub fn deciding_by(mut charter: CharterSpec, rule: Rule) -> CharterSpec {
     charter
 }
 
-/// The same with mirrors decided by this rule.
+/// Sets the rule for mirrors.
 pub fn upstream(mut charter: CharterSpec, rule: Rule) -> CharterSpec {
     charter.upstream.round.rule = rule;
     charter
 }
 
-/// The same with its outcomes translated so.
+/// Sets how the outcome of a mirror becomes the group's vote.
 pub fn translated(mut charter: CharterSpec, translation: Translation) -> CharterSpec {
     charter.upstream.translation = translation;
     charter
 }
 
-/// The same with seats weighing so.
+/// Sets how seats are weighted.
 pub fn weighing(mut charter: CharterSpec, basis: Basis) -> CharterSpec {
     charter.weighting.basis = basis;
     charter
 }
 
-/// The same with budgets, membership and the charter itself decided by procedures of their own.
+/// Adds separate procedures for budgets, membership and charter changes.
 fn with_procedures(mut charter: CharterSpec, denom: &str) -> CharterSpec {
     let own = [
-        ("budget", Covers::SpendsAbove(coins(BUDGET_BAR, denom))),
+        (
+            "budget",
+            Covers::SpendsAbove(coins(BUDGET_THRESHOLD, denom)),
+        ),
         (
             "membership",
             Covers::Kinds(vec![ActionKind::Seats, ActionKind::Links]),

@@ -1,76 +1,90 @@
-//! What can keep a story from being told.
+//! Errors, and the assertions with which a story checks itself.
 
-use std::fmt::Debug;
+use std::fmt::{Debug, Display};
 
 use thiserror::Error;
 
-use super::host::HostError;
+/// A host refused a request, or failed.
+#[derive(Debug, Clone, PartialEq, Eq, Error)]
+pub enum HostError {
+    /// The chain or a contract rejected the request, and nothing changed.
+    #[error("refused: {0}")]
+    Refused(String),
+    /// The host itself failed.
+    #[error("the demo's chain or server failed: {0}")]
+    Broken(String),
+}
 
-/// A story came out otherwise than it is written, or could not be played at all.
+/// Wraps any error as a failure of the host.
+pub fn broken(error: impl Display) -> HostError {
+    HostError::Broken(error.to_string())
+}
+
+/// A story had an unexpected result, or could not be played.
 #[derive(Debug, Error)]
 pub enum StoryError {
-    /// The commons refuse something.
-    #[error("the commons refuse: {0}")]
+    /// The commons server rejected a request.
+    #[error("the shared resources service refused a request: {0}")]
     Commons(#[from] folkmoot_commons::Refusal),
-    /// Something is not as the story has it.
-    #[error("{what}: the story says {expected}, it is {found}")]
+    /// A value differs from the expected one.
+    #[error("{what}: expected {expected}, but found {found}")]
     Differs {
-        /// What was looked at.
+        /// The value that was checked.
         what: String,
-        /// As the story is written.
+        /// The value that the story expects.
         expected: String,
-        /// As it came out.
+        /// The actual value.
         found: String,
     },
-    /// Something was done that the story says is refused.
-    #[error("{what} was done, though it had to be refused with \"{reason}\"")]
+    /// An action succeeded that should have been refused.
+    #[error("{what} succeeded, but should have been refused with \"{reason}\"")]
     NotRefused {
-        /// What was tried.
+        /// The attempted action.
         what: String,
-        /// The words of the refusal.
+        /// Text that the refusal should have contained.
         reason: String,
     },
-    /// The host did not do what the story asks for.
+    /// The host failed, or refused an action that should have succeeded.
     #[error("{what}: {source}")]
     Host {
-        /// What was tried.
+        /// The attempted action.
         what: String,
-        /// Why it did not happen.
+        /// The host's error.
         source: HostError,
     },
-    /// An answer that is not what was asked for.
-    #[error("the answer to {what} can't be read: {reason}")]
+    /// A response could not be parsed.
+    #[error("could not read the response for {what}: {reason}")]
     Answer {
-        /// What was asked.
+        /// The query.
         what: String,
-        /// What is wrong with the answer.
+        /// The parser's error.
         reason: String,
     },
-    /// Nobody listens.
-    #[error("a step can't be told: {reason}")]
+    /// A step could not be reported, for example because standard output is closed.
+    #[error("could not print the next step: {reason}")]
     Untold {
-        /// Why.
+        /// The reporter's error.
         reason: String,
     },
-    /// There is nothing of that name.
+    /// Something that the story needs does not exist.
     #[error("there is no {what}")]
     Missing {
-        /// What was looked for.
+        /// The missing item.
         what: String,
     },
 }
 
-/// What a part of a story comes to.
+/// The result of a story or a part of one.
 pub type StoryResult<T> = Result<T, StoryError>;
 
-/// Names what was being done when a host failed.
-pub trait Doing<T> {
-    /// Names it.
-    fn doing(self, what: impl Into<String>) -> StoryResult<T>;
+/// Converts a [`HostError`] into a [`StoryError`].
+pub trait Context<T> {
+    /// Adds a description of the action that failed.
+    fn context(self, what: impl Into<String>) -> StoryResult<T>;
 }
 
-impl<T> Doing<T> for Result<T, HostError> {
-    fn doing(self, what: impl Into<String>) -> StoryResult<T> {
+impl<T> Context<T> for Result<T, HostError> {
+    fn context(self, what: impl Into<String>) -> StoryResult<T> {
         self.map_err(|source| StoryError::Host {
             what: what.into(),
             source,
@@ -78,7 +92,7 @@ impl<T> Doing<T> for Result<T, HostError> {
     }
 }
 
-/// Holds the story to what is written.
+/// Fails unless `found` equals `expected`.
 pub fn expect<T: PartialEq + Debug>(
     what: impl Into<String>,
     found: &T,
@@ -94,7 +108,7 @@ pub fn expect<T: PartialEq + Debug>(
     })
 }
 
-/// Holds that something is refused, and with these words.
+/// Fails unless `result` is a refusal whose message contains `reason`.
 pub fn expect_refused<T>(
     what: impl Into<String>,
     result: Result<T, HostError>,
@@ -106,11 +120,11 @@ pub fn expect_refused<T>(
             what,
             reason: reason.to_owned(),
         }),
-        Err(HostError::Refused(told)) if told.contains(reason) => Ok(()),
-        Err(HostError::Refused(told)) => Err(StoryError::Differs {
+        Err(HostError::Refused(message)) if message.contains(reason) => Ok(()),
+        Err(HostError::Refused(message)) => Err(StoryError::Differs {
             what,
             expected: format!("a refusal with {reason:?}"),
-            found: format!("the refusal {told:?}"),
+            found: format!("the refusal {message:?}"),
         }),
         Err(source) => Err(StoryError::Host { what, source }),
     }
@@ -121,14 +135,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_story_that_comes_out_otherwise_is_told_so() {
+    fn a_mismatch_names_both_values() {
         expect("the sum", &2, &2).unwrap();
         let error = expect("the sum", &3, &2).unwrap_err();
-        assert_eq!(error.to_string(), "the sum: the story says 2, it is 3");
+        assert_eq!(error.to_string(), "the sum: expected 2, but found 3");
     }
 
     #[test]
-    fn only_the_right_refusal_is_one() {
+    fn only_a_refusal_with_the_expected_reason_passes() {
         let refused = || Err::<(), _>(HostError::Refused("the house is closed".to_owned()));
         expect_refused("entering", refused(), "closed").unwrap();
         assert!(matches!(

@@ -1,48 +1,41 @@
-//! The stories: data and verbs over a [`Host`], each written once. `folkmoot demo` tells them, the tests hold them to
-//! what is written, on every host.
+//! The example stories that `folkmoot demo` narrates and the tests run on every [`Host`].
 //!
-//! A story checks itself: it ends at the first figure that is not as it is written, with a [`StoryError`].
+//! A story checks itself: it stops with a [`StoryError`] at the first unexpected value.
 //!
-//! Amounts are whole coins of the host's denomination: the 500 for the barbecue are 500 of its smallest unit, so that the
-//! figures on the chain are those of the story.
+//! Amounts are in the smallest unit of the host's denomination, so that the chain shows the same numbers as the
+//! narration. The barbecue that costs 500 costs `500ustake`.
 //!
-//! The doors: a [`Tale`] finds a story by its name, a [`Teller`] hears its [`Step`]s, and the hosts are [`InProcess`], a
-//! chain in memory, and [`Rpc`], the embedded chain or any [`Place`] behind nodes.
+//! To play a story, parse a [`Story`] from its name, and give it a host and a [`Reporter`] to receive its [`Step`]s.
+//! The hosts are [`InProcess`], an in-memory chain, and [`Rpc`], which uses the embedded chain or any chain described
+//! by a [`ChainConfig`].
 
-mod cast;
+mod catalog;
 mod charters;
+mod client;
 pub mod commons;
-mod deeds;
+mod compat;
 mod error;
 pub mod fellowship;
-mod group;
 mod host;
-mod houses;
-mod in_process;
 pub mod joint_venture;
-mod narrator;
+mod narration;
 mod people;
-mod place;
 pub mod playground;
-mod proposal;
-mod relayer;
-mod rpc;
-mod settling;
-mod step;
-mod subgroups;
-mod tale;
-mod time;
-mod treasury;
+mod story;
+mod time_scale;
 pub mod two_houses;
 pub mod variations;
 
-pub use error::{StoryError, StoryResult};
-pub use host::{Carried, Host, HostError, Message, Outcome, Setting};
-pub use in_process::InProcess;
-pub use people::{Account, Person};
-pub use place::Place;
-pub use relayer::Services;
-pub use rpc::Rpc;
-pub use step::{Percent, Recorder, Signed, Step, Teller, Treasuries};
-pub use tale::{Tale, UnknownTale};
-pub use time::{TimeScale, TimeScaleError};
+pub use catalog::UnknownStory;
+#[doc(hidden)]
+pub use compat::*;
+pub use error::{HostError, StoryError, StoryResult};
+pub use host::chain_config::ChainConfig;
+pub use host::in_process::InProcess;
+pub use host::relayer::Services;
+pub use host::rpc::Rpc;
+pub use host::{Account, BallotOutcome, Host, Message, Outcome, Setting};
+pub use narration::step::{Percent, Recorder, Reporter, Signed, Step, Treasuries};
+pub use people::Person;
+pub use story::Story;
+pub use time_scale::{TimeScale, TimeScaleError};

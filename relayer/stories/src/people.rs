@@ -1,61 +1,18 @@
-//! People with names and keys. A key is made of its owner's name, so that a story is the same each time it is told;
-//! the signatures are real.
+//! The people in the stories. Their keys are derived from their names, and their signatures are real.
 
 use folkmoot_chain::keystore::EthereumSigner;
-use folkmoot_chain::{LocalSigner, Signer, SignerError};
 use folkmoot_group::msg::{SeatSpec, SignedBallot, Standing, WalletSignature};
 use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_rules::{BallotFields, Choice, ProposalId};
-use k256::ecdsa::SigningKey;
-use secrecy::SecretString;
-use sha2::{Digest, Sha256};
 
-use super::error::{Doing, StoryError, StoryResult};
-use super::host::{Host, HostError, Message, Setting};
+use crate::error::{Context, HostError, StoryError, StoryResult, broken};
+use crate::host::account::{Account, derive_key};
+use crate::host::{Host, Message, Setting};
 
-/// An account of the chain, and its key.
-#[derive(Debug, Clone)]
-pub struct Account {
-    /// Whose it is.
-    pub name: String,
-    /// Its address.
-    pub address: String,
-    signer: LocalSigner,
-}
-
-impl Account {
-    /// The account of a name.
-    pub fn named(name: &str, setting: &Setting) -> Result<Self, HostError> {
-        let key = key_of(name, &setting.edition)?;
-        Self::of(name, LocalSigner::from_key(key), &setting.prefix)
-    }
-
-    /// An account with a key of its own.
-    pub fn of(name: &str, signer: LocalSigner, prefix: &str) -> Result<Self, HostError> {
-        let address = signer.address(prefix).map_err(broken)?;
-        Ok(Self {
-            name: name.to_owned(),
-            address,
-            signer,
-        })
-    }
-
-    /// Signs its transactions.
-    pub fn signer(&self) -> &LocalSigner {
-        &self.signer
-    }
-
-    /// The key of a name, as a keystore takes it in.
-    pub fn secret(name: &str, edition: &str) -> Result<SecretString, HostError> {
-        let key = key_of(name, edition)?;
-        Ok(SecretString::from(hex::encode(key.to_bytes())))
-    }
-}
-
-/// Somebody with a wallet.
+/// A person with a wallet.
 #[derive(Debug, Clone)]
 pub struct Person {
-    /// The name.
+    /// The name from which the person's key is derived.
     pub name: String,
     keys: Keys,
 }
@@ -64,29 +21,29 @@ pub struct Person {
 enum Keys {
     /// Sends transactions.
     Cosmos(Account),
-    /// Signs ballots that others carry, and has no account at all.
+    /// Has no chain account, and signs ballots for others to submit.
     Ethereum(EthereumSigner),
 }
 
-/// What is voted on, as far as a ballot names it.
+/// The details of a proposal that a ballot's signature covers.
 #[derive(Debug, Clone)]
-pub struct Question {
-    /// The chain's id.
+pub struct BallotSubject {
+    /// The ID of the chain that the group is on.
     pub chain_id: String,
-    /// The group.
+    /// The group's address.
     pub group: String,
-    /// The proposal.
+    /// The proposal's number in that group.
     pub proposal: ProposalId,
-    /// Its title.
+    /// The title shown to the signer.
     pub title: String,
-    /// Its content hash.
+    /// The hash of the proposal's content.
     pub content_hash: [u8; 32],
-    /// When its ballots end: until then a signed one may be carried.
+    /// The end of voting in Unix seconds, which is also when a signed ballot expires.
     pub deadline: u64,
 }
 
 impl Person {
-    /// Somebody with an account of the chain.
+    /// Creates a person with a chain account.
     pub fn cosmos(name: &str, setting: &Setting) -> Result<Self, HostError> {
         Ok(Self {
             name: name.to_owned(),
@@ -94,16 +51,16 @@ impl Person {
         })
     }
 
-    /// Somebody with an Ethereum wallet, without an account or coins of the chain.
+    /// Creates a person with an Ethereum wallet, and no chain account or coins.
     pub fn ethereum(name: &str, setting: &Setting) -> Result<Self, HostError> {
-        let key = key_of(name, &setting.edition)?;
+        let key = derive_key(name, &setting.edition)?;
         Ok(Self {
             name: name.to_owned(),
             keys: Keys::Ethereum(EthereumSigner::from_key(key)),
         })
     }
 
-    /// The person's account, if they have one.
+    /// Returns the person's chain account, if they have one.
     pub fn account(&self) -> Option<&Account> {
         match &self.keys {
             Keys::Cosmos(account) => Some(account),
@@ -111,7 +68,7 @@ impl Person {
         }
     }
 
-    /// The person's wallet.
+    /// Returns the wallet that identifies the person in a group.
     pub fn wallet(&self) -> Wallet {
         match &self.keys {
             Keys::Cosmos(account) => Wallet::Cosmos(account.address.clone()),
@@ -119,19 +76,19 @@ impl Person {
         }
     }
 
-    /// The account of somebody who has to have one.
+    /// Returns the person's chain account, or fails if they have none.
     pub fn own_account(&self) -> StoryResult<&Account> {
         self.account().ok_or_else(|| StoryError::Missing {
             what: format!("account of {}", self.name),
         })
     }
 
-    /// A core seat for the person.
+    /// Returns a core seat for the person.
     pub fn seat(&self) -> SeatSpec {
         self.seat_as(Standing::Core)
     }
 
-    /// A seat for the person.
+    /// Returns a seat for the person with this standing.
     pub fn seat_as(&self, standing: Standing) -> SeatSpec {
         SeatSpec {
             name: self.name.clone(),
@@ -141,22 +98,23 @@ impl Person {
         }
     }
 
-    /// Signs a ballot for others to carry; who has an account votes by transaction and signs none.
+    /// Signs a ballot for someone else to submit. Returns `None` for a person with an account, who votes by
+    /// transaction.
     pub fn sign(
         &self,
-        question: &Question,
+        subject: &BallotSubject,
         choice: Choice,
     ) -> Result<Option<SignedBallot>, HostError> {
         let Keys::Ethereum(signer) = &self.keys else {
             return Ok(None);
         };
-        let (revision, expires) = (1, question.deadline);
+        let (revision, expires) = (1, subject.deadline);
         let fields = BallotFields {
-            chain: &question.chain_id,
-            group: &question.group,
-            proposal: question.proposal,
-            title: &question.title,
-            content_hash: question.content_hash,
+            chain: &subject.chain_id,
+            group: &subject.group,
+            proposal: subject.proposal,
+            title: &subject.title,
+            content_hash: subject.content_hash,
             choice: choice.as_str(),
             reason: "",
             revision,
@@ -178,16 +136,16 @@ impl Person {
     }
 }
 
-/// Gives everybody who has an account some coins, in one transaction.
-pub async fn endow<'p>(
+/// Sends coins for fees to everyone who has an account, in one transaction.
+pub async fn fund_accounts<'p>(
     host: &dyn Host,
     people: impl IntoIterator<Item = &'p Person>,
 ) -> StoryResult<()> {
-    endow_with(host, people, 0).await
+    fund_accounts_with(host, people, 0).await
 }
 
-/// The same, and so much more for each.
-pub async fn endow_with<'p>(
+/// Like [`fund_accounts`], with `more` extra coins for each person.
+pub async fn fund_accounts_with<'p>(
     host: &dyn Host,
     people: impl IntoIterator<Item = &'p Person>,
     more: u128,
@@ -199,28 +157,17 @@ pub async fn endow_with<'p>(
     };
     let gifts = accounts.map(gift).collect();
     let result = host.submit(host.purse(), gifts).await;
-    result.doing("endowing accounts").map(|_| ())
-}
-
-/// A key made of a name. Good for stories only: whoever knows the name and the edition has the key.
-fn key_of(name: &str, edition: &str) -> Result<SigningKey, HostError> {
-    let seed = Sha256::digest(format!("folkmoot story {edition}, key of {name}"));
-    SigningKey::from_slice(&seed)
-        .map_err(|error| HostError::Broken(format!("no key for {name}: {error}")))
-}
-
-fn broken(error: SignerError) -> HostError {
-    HostError::Broken(error.to_string())
+    result.context("funding the members' accounts").map(|_| ())
 }
 
 #[cfg(test)]
 mod tests {
-    use folkmoot_chain::Checksum;
+    use folkmoot_chain::{Checksum, LocalSigner, Signer};
     use folkmoot_rules::ethereum_address;
     use k256::ecdsa::{RecoveryId, Signature, VerifyingKey};
 
-    use super::super::time::TimeScale;
     use super::*;
+    use crate::time_scale::TimeScale;
 
     fn setting(edition: &str) -> Setting {
         Setting {
@@ -255,7 +202,7 @@ mod tests {
     #[test]
     fn a_signed_ballot_recovers_its_signer() {
         let bob = Person::ethereum("Bob", &setting("")).unwrap();
-        let question = Question {
+        let subject = BallotSubject {
             chain_id: "folkmoot-local-1".to_owned(),
             group: "wasm1group".to_owned(),
             proposal: ProposalId(7),
@@ -263,7 +210,7 @@ mod tests {
             content_hash: [3; 32],
             deadline: 1_900_000_000,
         };
-        let ballot = bob.sign(&question, Choice::No).unwrap().unwrap();
+        let ballot = bob.sign(&subject, Choice::No).unwrap().unwrap();
         let bytes = ballot.signatures[0].signature.as_slice();
         let digest = BallotFields {
             chain: "folkmoot-local-1",
@@ -286,6 +233,6 @@ mod tests {
             Wallet::Ethereum(format!("0x{}", hex::encode(address)))
         );
         let joe = Person::cosmos("Joe", &setting("")).unwrap();
-        assert_eq!(joe.sign(&question, Choice::Yes).unwrap(), None);
+        assert_eq!(joe.sign(&subject, Choice::Yes).unwrap(), None);
     }
 }

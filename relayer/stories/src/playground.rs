@@ -1,4 +1,4 @@
-//! What a visitor of the demo's pages may ask for once the story is told.
+//! Handles requests from the demo's web app after the story ends: a seat, coins, more blocks or a later time.
 
 use folkmoot_group::charter::Delegating;
 use folkmoot_group::msg::{ProposalSpec, SeatSpec, Standing, Text};
@@ -7,15 +7,15 @@ use folkmoot_pages::{Wish, Wishes};
 use folkmoot_rules::{Choice, Ratio, Rule};
 
 use crate::charters::{INTERNAL, simple};
-use crate::error::{Doing, StoryResult};
-use crate::group::{Group, spec};
+use crate::client::group::{Group, spec};
+use crate::error::{Context, StoryResult};
+use crate::host::rpc::Rpc;
 use crate::host::{Host, Message};
-use crate::people::{Person, endow};
-use crate::rpc::Rpc;
+use crate::people::{Person, fund_accounts};
 
 const PLAY_MONEY: u128 = 1_000_000;
 
-/// Grants wishes, one after the other, for as long as there are pages.
+/// Handles requests one at a time until the web app shuts down.
 pub async fn serve(host: &Rpc, mut wishes: Wishes) {
     let mut gardens = 0;
     while let Some((wish, granted)) = wishes.recv().await {
@@ -34,7 +34,7 @@ pub async fn serve(host: &Rpc, mut wishes: Wishes) {
                     gardens += 1;
                     garden(host, &format!("Garden {gardens}"), visitor).await?;
                 }
-                Wish::Mine(blocks) => host.mine(blocks).await.doing("making blocks")?,
+                Wish::Mine(blocks) => host.mine(blocks).await.context("adding blocks")?,
                 Wish::Coins(to) => drop(
                     host.submit(
                         host.purse(),
@@ -44,40 +44,43 @@ pub async fn serve(host: &Rpc, mut wishes: Wishes) {
                         }],
                     )
                     .await
-                    .doing("giving coins")?,
+                    .context("sending play money")?,
                 ),
-                Wish::Forward(time) => host.advance(time).await.doing("letting time pass")?,
+                Wish::Forward(time) => host
+                    .advance(time)
+                    .await
+                    .context("moving the clock forward")?,
             }
-            host.settle().await.doing("waiting for the relayer")
+            host.settle().await.context("waiting for the server")
         };
-        // who has gone need not be told
+        // The visitor may have stopped waiting for the response.
         drop(granted.send(granting.await.map_err(|error| error.to_string())));
     }
 }
 
-/// A group of three in which the visitor's vote decides.
+/// Creates a group of three in which the visitor has the deciding vote.
 async fn garden(host: &dyn Host, garden: &str, visitor: SeatSpec) -> StoryResult<()> {
     let [ana, ben] =
-        ["Ana", "Ben"].map(|name| Person::cosmos(name, host.setting()).doing("making keys"));
+        ["Ana", "Ben"].map(|name| Person::cosmos(name, host.setting()).context("creating keys"));
     let (ana, ben) = (ana?, ben?);
-    endow(host, [&ana, &ben]).await?;
+    fund_accounts(host, [&ana, &ben]).await?;
     let mut rule = Rule::majority();
-    // the other two vote only once: from then on the visitor is a quorum
+    // The other two members vote only once, so the visitor alone must make a quorum after that.
     if let (Rule::Threshold(rule), Ok(a_third)) = (&mut rule, Ratio::new(1, 3)) {
         rule.quorum = a_third;
     }
     let mut charter = simple(rule, INTERNAL);
     charter.delegation = Delegating::InVotes;
-    let group = Group::found(host, garden, charter, vec![ana.seat(), ben.seat(), visitor]).await?;
-    group.receives(host.purse(), 500).await?;
+    let group = Group::create(host, garden, charter, vec![ana.seat(), ben.seat(), visitor]).await?;
+    group.fund(host.purse(), 500).await?;
     let proposal = ProposalSpec {
         text: Text::Stored("We carry water from the tap at the gate all summer. I would buy a rain barrel and put it up.".to_owned()),
-        ..spec("A rain barrel", vec![group.paying(&ana.own_account()?.address, 120, None)])
+        ..spec("A rain barrel", vec![group.spend_action(&ana.own_account()?.address, 120, None)])
     };
     group
-        .proposed(ana.own_account()?, proposal)
+        .propose(ana.own_account()?, proposal)
         .await?
-        .voted(&[(&ana, Choice::Yes), (&ben, Choice::No)])
+        .vote(&[(&ana, Choice::Yes), (&ben, Choice::No)])
         .await?;
     Ok(())
 }

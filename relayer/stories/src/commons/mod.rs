@@ -1,26 +1,27 @@
-//! Five cooperatives, each deciding in its own way, share, exchange and help. It needs a host with a relayer.
+//! The `commons` story: five cooperatives with different voting rules share resources and help each other. It needs a
+//! host with a real relayer.
 
-mod cast;
-mod dealing;
-mod sharing;
+mod agreements;
+mod bookings;
+mod participants;
 
 use folkmoot_commons::{Caller, Role};
 
-use self::cast::Network;
-pub(crate) use self::cast::welcome;
+use self::participants::Network;
+pub(crate) use self::participants::welcome;
 use crate::error::{StoryResult, expect};
 use crate::host::Host;
-use crate::step::{Step, Teller};
-use crate::tale::Tale;
+use crate::narration::step::{Reporter, Step};
+use crate::story::Story;
 
-/// The story as the demo tells it.
-pub static TALE: Tale = Tale {
+/// The `commons` story.
+pub static STORY: Story = Story {
     name: "commons",
     accounts: 21,
-    coins: 5 * cast::TREASURY,
-    play: |host, teller| Box::pin(play(host, teller)),
+    coins: 5 * participants::TREASURY,
+    play: |host, reporter| Box::pin(play(host, reporter)),
     chapter,
-    lasting: &[
+    highlights: &[
         "registered",
         "exchange_settled",
         "aid_fulfilled",
@@ -28,33 +29,36 @@ pub static TALE: Tale = Tale {
     ],
 };
 
+#[doc(hidden)]
+pub use self::STORY as TALE;
+
 fn chapter(step: &str) -> &'static str {
     match step {
-        "founded" | "registered" | "delegated" => "Five cooperatives and their network",
-        "offered" | "booked" | "cost_shared" => "Finding and booking",
+        "founded" | "registered" | "delegated" => "Five cooperatives form a network",
+        "offered" | "booked" | "cost_shared" => "Finding and booking shared resources",
         "exchange_waits" | "exchange_approved" | "exchange_settled" => {
-            "An exchange, approved by both"
+            "An exchange that both sides must approve"
         }
-        "aid_fulfilled" | "invested" => "Help, and something for all",
-        _ => "What the log says",
+        "aid_fulfilled" | "invested" => "Helping out and investing together",
+        _ => "The network's totals",
     }
 }
 
-/// Plays it, and checks each figure.
+/// Plays the story, and reports each step.
 ///
 /// # Errors
-/// Something does not come out as it is written.
-pub async fn play(host: &dyn Host, teller: &dyn Teller) -> StoryResult<()> {
-    let told = Network::founded(host, teller).await?;
-    told.delegating().await?;
-    let [van, press] = sharing::offering(&told).await?;
-    sharing::booking(&told, van).await?;
-    dealing::exchanging(&told, press).await?;
-    dealing::helping(&told).await?;
-    dealing::investing(&told).await?;
-    // a server signs its log each minute, and the story is told sooner
-    told.hub.settle().await?;
-    let report = told
+/// Fails at the first unexpected value.
+pub async fn play(host: &dyn Host, reporter: &dyn Reporter) -> StoryResult<()> {
+    let world = Network::create(host, reporter).await?;
+    world.delegate().await?;
+    let [van, press] = bookings::offer_resources(&world).await?;
+    bookings::book_van(&world, van).await?;
+    agreements::exchange(&world, press).await?;
+    agreements::give_aid(&world).await?;
+    agreements::invest(&world).await?;
+    // The server signs its log once a minute, and the story finishes sooner than that.
+    world.hub.settle().await?;
+    let report = world
         .hub
         .report(&Caller {
             wallet: "the story".to_owned(),
@@ -75,8 +79,9 @@ pub async fn play(host: &dyn Host, teller: &dyn Teller) -> StoryResult<()> {
     let step = Step {
         step: "done",
         told: format!(
-            "From the log alone: {cooperatives} cooperatives with {models} ways to decide and {members} members; {events} events between \
-             them, resting on {decisions} decisions; {bookings} bookings."
+            "The network's records show {cooperatives} cooperatives with {models} ways of deciding and {members} \
+             members. They logged {events} events between cooperatives, backed by {decisions} decisions, and made \
+             {bookings} bookings."
         ),
         sums: [
             "cooperatives",
@@ -91,5 +96,5 @@ pub async fn play(host: &dyn Host, teller: &dyn Teller) -> StoryResult<()> {
         .collect(),
         ..Step::default()
     };
-    told.narrator.tell_in(&told.group, step).await
+    world.narrator.tell_in(&world.group, step).await
 }

@@ -1,99 +1,112 @@
-//! Too many for one table: a collective of collectives.
+//! The circle is full, so it creates a parent group: a collective of collectives.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::LinkState;
 
-use super::super::error::{Doing, StoryResult, expect};
-use super::super::group::spec;
-use super::super::narrator::Narrator;
-use super::super::step::Step;
-use super::super::subgroups::Planned;
-use super::by;
-use super::cast::{CIRCLE_LEAD, Fellowship, LEAD, TABLE, of_collectives};
+use super::participants::{CIRCLE_LEAD, Fellowship, LEAD, MAX_GROUPS, parent_charter};
+use crate::client::group::spec;
+use crate::client::subgroups::PlannedSubgroup;
+use crate::error::{Context, StoryResult, expect};
+use crate::narration::narrator::Narrator;
+use crate::narration::step::{Step, signed_by_member};
 
 const NAME: &str = "Collective of Collectives";
 
-/// A thirteenth does not fit, whatever all decide.
-pub(super) async fn full(narrator: &Narrator<'_>, told: &Fellowship<'_>) -> StoryResult<()> {
+/// A thirteenth group can't join, even though everyone agrees.
+pub(super) async fn refuse_thirteenth_group(
+    narrator: &Narrator<'_>,
+    world: &Fellowship<'_>,
+) -> StoryResult<()> {
     let Fellowship {
         circle, lakeland, ..
-    } = told;
+    } = world;
     let admit = vec![Action::AdmitSeat {
         seat: lakeland.seat(LEAD),
     }];
-    let offer = told.groups_decide("A seat for Lakeland", admit).await?;
-    let join = vec![lakeland.joining(circle, LEAD)];
+    let offer = world.groups_decide("A seat for Lakeland", admit).await?;
+    let join = vec![lakeland.join_action(circle, LEAD)];
     lakeland
-        .decides_in_vain(&told.neighbours(), "Join the circle", join)
+        .pass_and_expect_failure(&world.neighbours(), "Join the circle", join)
         .await?;
     let link = circle.seat_of(&lakeland.address).await?;
     let link = link.and_then(|seat| seat.link);
-    expect("Lakeland's seat", &link, &Some(LinkState::Offered))?;
+    expect("Lakeland's membership", &link, &Some(LinkState::Offered))?;
     let seats = circle.view().await?.electorate.seats;
-    expect("the circle's voting seats", &seats, &TABLE)?;
+    expect("the circle's voting members", &seats, &MAX_GROUPS)?;
     let step = Step {
         step: "table_full",
-        told: "The twelve groups offer the Lakeland Collective a seat, and Lakeland decides to take it. It can't be done: \
-               the circle's charter limits its table to twelve, for more representatives would no longer talk with each \
-               other."
+        told: "The groups invite a thirteenth, the Lakeland Collective, and Lakeland votes to accept. But it can't \
+               join: the circle's rules limit it to twelve groups, so that the representatives can still talk to \
+               each other."
             .to_owned(),
         outcome: Some("execution_failed".to_owned()),
-        ..told.figures(narrator, &offer).await?
+        ..world.tally_step(narrator, &offer).await?
     };
     narrator.tell(step)
 }
 
-/// So the circle founds a group in which each collective has one seat.
-pub(super) async fn founding(narrator: &Narrator<'_>, told: &Fellowship<'_>) -> StoryResult<()> {
+/// The circle creates a parent group in which each collective has one seat.
+pub(super) async fn create_parent(
+    narrator: &Narrator<'_>,
+    world: &Fellowship<'_>,
+) -> StoryResult<()> {
     let Fellowship {
         circle, lakeland, ..
-    } = told;
-    let planned = Planned::new(told.host, NAME).await?;
+    } = world;
+    let planned = PlannedSubgroup::new(world.host, NAME).await?;
     let seats = vec![circle.seat(CIRCLE_LEAD), lakeland.seat(LEAD)];
-    let found = planned.spec(told.host, of_collectives()?, seats, vec![]);
+    let found = planned.spec(world.host, parent_charter()?, seats, vec![]);
     let found = vec![Action::FoundSubgroup(Box::new(found))];
-    let joint = told
+    let joint = world
         .groups_decide("A collective of collectives", found)
         .await?;
-    let above = planned.founded(circle).await?;
+    let above = planned.attach(circle).await?;
     let view = above.view().await?;
-    expect("whether it is its own", &view.sealed, &true)?;
+    expect(
+        "whether the new collective controls itself",
+        &view.sealed,
+        &true,
+    )?;
     let step = Step {
         step: "collective_founded",
         told: format!(
-            "The twelve groups found a {NAME}: a group of its own, with a seat on offer for each collective. Where twelve \
-             and more would have sat, each sends one."
+            "Instead, the twelve groups create a {NAME}, and invite both their circle and Lakeland to join it. The \
+             whole circle will count as one member there."
         ),
-        ..told.figures(narrator, &joint).await?
+        ..world.tally_step(narrator, &joint).await?
     };
     narrator.tell(step)?;
 
-    let join = vec![circle.joining(&above, CIRCLE_LEAD)];
-    told.groups_decide("Join it", join).await?;
-    let join = vec![lakeland.joining(&above, LEAD)];
+    let join = vec![circle.join_action(&above, CIRCLE_LEAD)];
+    world.groups_decide("Join it", join).await?;
+    let join = vec![lakeland.join_action(&above, LEAD)];
     lakeland
-        .decides(&told.neighbours(), "Join it", join)
+        .pass_and_execute(&world.neighbours(), "Join it", join)
         .await?;
     for group in [circle, lakeland] {
         let link = above.seat_of(&group.address).await?.and_then(|it| it.link);
-        let what = format!("the seat of {} in {NAME}", group.name);
+        let what = format!("the membership of {} in {NAME}", group.name);
         expect(what, &link, &Some(LinkState::Linked))?;
     }
     let view = above.view().await?;
-    expect("its voting seats", &view.electorate.seats, &2)?;
-    let speaker = &told.bridge()?.first;
+    expect(
+        "the new collective's voting members",
+        &view.electorate.seats,
+        &2,
+    )?;
+    let speaker = &world.bridge()?.first;
     let word = spec("How shall we meet?", vec![]);
     let opened = circle
         .propose_upstream(speaker.own_account()?, &above, word)
         .await;
-    opened.doing("speaking in the collective of collectives")?;
+    opened.context("making a proposal in the collective of collectives")?;
     let step = Step {
         step: "collective_joined",
-        told: "The circle and Lakeland decide to join, each in its own way. Ann, who represents in the circle, opens the \
-               first proposal there for all twelve groups; she votes for none."
+        told: "The circle and Lakeland each vote to join. Ann makes the first proposal there on behalf of all twelve \
+               groups, but she can't vote for them."
             .to_owned(),
         electorate: Some(view.electorate.seats.into()),
-        signed_by: by(&speaker.name),
+        signed_by: signed_by_member(&speaker.name),
         ..Step::default()
     };
     narrator.tell_in(&above, step).await

@@ -1,68 +1,67 @@
-//! S4, fellowship: groups without leaders. Whoever serves does so for a time, and twelve groups have a circle of their own
-//! that rules none of them.
+//! The `fellowship` story: twelve groups without leaders. Every role has a term, and the groups share a circle that has
+//! no power over them.
 
-mod cast;
+mod all_groups;
 mod circle;
 mod collective;
 mod committee;
 mod founding;
-mod joint;
+mod participants;
 mod roles;
-mod sharing;
+mod sharing_round;
 
-use super::error::StoryResult;
-use super::host::Host;
-use super::narrator::Narrator;
-use super::step::{Signed, Teller};
-use super::tale::Tale;
-use cast::Fellowship;
+use crate::error::StoryResult;
+use crate::host::Host;
+use crate::narration::narrator::Narrator;
+use crate::narration::step::Reporter;
+use crate::story::Story;
+use participants::Fellowship;
 
-/// The story.
-pub static TALE: Tale = Tale {
+/// The `fellowship` story.
+pub static STORY: Story = Story {
     name: "fellowship",
-    // two of each group and of a neighbour, and the accounts of sixteen groups
+    // Two people in each of 13 groups, plus the accounts of 16 groups.
     accounts: 42,
-    coins: cast::GIFT,
-    play: |host, teller| Box::pin(play(host, teller)),
+    coins: participants::CIRCLE_TREASURY,
+    play: |host, reporter| Box::pin(play(host, reporter)),
     chapter,
-    lasting: &["acclaimed", "shared", "collective_founded", "dissolved"],
+    highlights: &["acclaimed", "shared", "collective_founded", "dissolved"],
 };
+
+#[doc(hidden)]
+pub use self::STORY as TALE;
 
 fn chapter(step: &str) -> &'static str {
     match step {
-        "groups_founded" | "circle_founded" | "joined" => "Twelve groups and their circle",
-        "nominated" | "took_a_turn" | "acclaimed" | "next_turn" => "Roles that nobody keeps",
+        "groups_founded" | "circle_founded" | "joined" => "Twelve groups form a regional circle",
+        "nominated" | "took_a_turn" | "acclaimed" | "next_turn" => "Members take turns in roles",
         "representatives_appointed" | "own_matter" | "not_theirs" => {
-            "What representatives decide, and what they don't"
+            "What representatives can and can't decide"
         }
-        "committee_founded" | "committee_paid" => "A committee for a time",
-        "shared" | "spoke_once" | "read" => "A round in which each speaks once",
-        "table_full" | "collective_founded" | "collective_joined" => "Too many for one table",
-        _ => "What is left",
+        "committee_founded" | "committee_paid" => "A temporary committee",
+        "shared" | "spoke_once" | "read" => "Everyone speaks once",
+        "table_full" | "collective_founded" | "collective_joined" => "The circle is full",
+        _ => "The committee closes",
     }
 }
 
-/// Plays the story and tells it. Every figure of it is held to; the first that differs ends it.
-pub async fn play(host: &dyn Host, teller: &dyn Teller) -> StoryResult<()> {
-    let narrator = Narrator::begin(host, teller).await?;
-    let told = Fellowship::founded(host).await?;
-    founding::founding(&narrator, &told).await?;
-    founding::joining(&narrator, &told).await?;
-    let turns_end = roles::serving(&narrator, &told).await?;
-    roles::acclaiming(&narrator, &told).await?;
-    circle::appointing(&narrator, &told).await?;
-    circle::own_matter(&narrator, &told).await?;
-    circle::not_theirs(&narrator, &told).await?;
-    let (committee, sunset) = committee::founding(&narrator, &told).await?;
-    committee::paying(&narrator, &told, &committee).await?;
-    sharing::sharing(&narrator, &told).await?;
-    collective::full(&narrator, &told).await?;
-    collective::founding(&narrator, &told).await?;
-    roles::next_turn(&narrator, &told, turns_end).await?;
-    committee::dissolving(&narrator, &told, &committee, sunset).await?;
-    founding::ending(&narrator, &told).await
-}
-
-fn by(name: &str) -> Option<Signed> {
-    Some(Signed::Member(name.to_owned()))
+/// Plays the story, and reports each step. Fails at the first unexpected value.
+pub async fn play(host: &dyn Host, reporter: &dyn Reporter) -> StoryResult<()> {
+    let narrator = Narrator::begin(host, reporter).await?;
+    let world = Fellowship::create(host).await?;
+    founding::report_groups(&narrator, &world).await?;
+    founding::join_circle(&narrator, &world).await?;
+    let turns_end = roles::nominate_and_rotate(&narrator, &world).await?;
+    roles::acclaim_facilitators(&narrator, &world).await?;
+    circle::appoint_representatives(&narrator, &world).await?;
+    circle::pay_for_flyers(&narrator, &world).await?;
+    circle::exceed_spending_limit(&narrator, &world).await?;
+    let (committee, sunset) = committee::create(&narrator, &world).await?;
+    committee::pay_band(&narrator, &world, &committee).await?;
+    sharing_round::hold_round(&narrator, &world).await?;
+    collective::refuse_thirteenth_group(&narrator, &world).await?;
+    collective::create_parent(&narrator, &world).await?;
+    roles::next_turn(&narrator, &world, turns_end).await?;
+    committee::dissolve(&narrator, &world, &committee, sunset).await?;
+    founding::report_balances(&narrator, &world).await
 }

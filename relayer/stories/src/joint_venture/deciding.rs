@@ -1,42 +1,50 @@
-//! The joint proposal: both groups are asked, decide, and have their votes carried up.
+//! The joint proposal: it fans out to both clubs, their members vote, and the results roll up.
 
 use folkmoot_group::msg::{AskState, ProposalView, Verdict};
 use folkmoot_rules::{Choice, Outcome as Decided, ProposalId, Seconds, Signal, UpstreamBallot};
 
-use super::super::cast::{BBQ, PRICE, Venture};
-use super::super::charters::{INTERNAL, JOINT};
-use super::super::error::{Doing, StoryResult, expect};
-use super::super::narrator::Narrator;
-use super::super::proposal::{Proposal, Turnout};
-use super::super::step::{Percent, Signed, Step};
-use super::{counted, days, members};
+use super::participants::{BBQ, PRICE, Venture};
+use super::summary::{days, describe_tally, signed_by_members};
+use crate::charters::{INTERNAL, JOINT};
+use crate::client::proposal::{Proposal, Turnout};
+use crate::error::{Context, StoryResult, expect};
+use crate::narration::narrator::Narrator;
+use crate::narration::step::{Percent, Signed, Step};
 
-/// How long a proposal's ballots are taken, in the story's time.
+/// Returns a proposal's voting period in story time.
 fn period(proposal: &Proposal<'_>, view: &ProposalView) -> Seconds {
     let time = proposal.group.host.setting().time;
     time.in_story(Seconds(view.deadline.saturating_sub(view.opened_at)))
 }
 
-pub(super) async fn opening<'h>(
+pub(super) async fn open_proposal<'h>(
     narrator: &Narrator<'_>,
     venture: &Venture<'h>,
 ) -> StoryResult<Proposal<'h>> {
-    let joint = venture.proposed_bbq().await?;
+    let joint = venture.propose_bbq().await?;
     let view = joint.view().await?;
     expect(
         "the number of the joint proposal",
         &joint.id,
         &ProposalId(1),
     )?;
-    expect("its title", &view.title.as_str(), &BBQ)?;
-    expect("its period", &period(&joint, &view), &JOINT)?;
+    expect("the joint proposal's title", &view.title.as_str(), &BBQ)?;
+    expect(
+        "the joint proposal's voting period",
+        &period(&joint, &view),
+        &JOINT,
+    )?;
     narrator.count_from(view.opened_at);
-    expect("its electorate", &view.electorate.seats, &2)?;
+    expect(
+        "the joint proposal's number of voters",
+        &view.electorate.seats,
+        &2,
+    )?;
     let step = Step {
         step: "proposed",
         told: format!(
-            "Joe, for Swim Buddies, opens Prop #1 in the committee: \"{BBQ}\", to the caterer. It is open \
-             for {}: {} for the groups to decide, the rest for carrying their votes.",
+            "Joe asks the committee to pay a caterer. His proposal, \"{BBQ}\", is open for {}. The clubs have {} to \
+             vote, which leaves time for their results to reach the committee.",
             days(JOINT),
             days(INTERNAL)
         ),
@@ -48,12 +56,12 @@ pub(super) async fn opening<'h>(
     Ok(joint)
 }
 
-pub(super) async fn asking<'h>(
+pub(super) async fn fan_out<'h>(
     narrator: &Narrator<'_>,
     venture: &Venture<'h>,
     joint: &Proposal<'h>,
 ) -> StoryResult<[Proposal<'h>; 2]> {
-    let mirrors = venture.fanned_out(joint).await?;
+    let mirrors = venture.await_fan_out(joint).await?;
     let content_hash = joint.view().await?.content_hash;
     let asked = joint
         .asks()
@@ -65,25 +73,25 @@ pub(super) async fn asking<'h>(
         let view = mirror.view().await?;
         let group = &mirror.group.name;
         expect(
-            format!("the period of the mirror in {group}"),
+            format!("the voting period in {group}"),
             &period(mirror, &view),
             &INTERNAL,
         )?;
         expect(
-            format!("the electorate of the mirror in {group}"),
+            format!("the number of voters in {group}"),
             &view.electorate.seats,
             &seats,
         )?;
         expect(
-            format!("the content that the mirror in {group} is of"),
+            format!("the proposal that {group} votes on"),
             &view.content_hash,
             &content_hash,
         )?;
         let step = Step {
             step: "fanned_out",
             told: format!(
-                "The relayer asks {group}: Prop #1 has a mirror there, open for {}, on which its {seats} \
-                 members decide by their own rules.",
+                "Folkmoot sends the proposal to {group}. Its {seats} members have {} to decide how their club will \
+                 vote.",
                 days(INTERNAL)
             ),
             signed_by: Some(Signed::GroupAccount(venture.committee.name.clone())),
@@ -102,7 +110,11 @@ pub(super) async fn buddies_decide(
     let turnout = venture
         .buddies_vote(mirror, &[Choice::Yes, Choice::No, Choice::Yes, Choice::Yes])
         .await?;
-    expect("who voted in Swim Buddies", &turnout, &told_turnout(1, 3))?;
+    expect(
+        "who voted in Swim Buddies",
+        &turnout,
+        &expected_turnout(1, 3),
+    )?;
     let view = mirror.view().await?;
     expect(
         "Swim Buddies' share of yes",
@@ -119,15 +131,15 @@ pub(super) async fn buddies_decide(
     let step = Step {
         step: "decided",
         told: format!(
-            "Swim Buddies votes. Joe says yes by transaction; Bob no, Sam yes and Tony yes by ballots signed \
-             with Ethereum wallets, which the relayer carries. {}; three quarters of the votes are needed, and half of the members. All have \
-             voted: decided before the deadline.",
-            counted(&view)
+            "In Swim Buddies, at least half of the members must vote, and at least 75% of the votes must be yes. \
+             Joe, Sam and Tony vote yes, and Bob votes no. {}. Everyone has voted, so the club approves the proposal \
+             early.",
+            describe_tally(&view)
         ),
         outcome: Some(view.outcome.as_str().to_owned()),
-        signed_by: Some(members(turnout)),
+        signed_by: Some(signed_by_members(turnout)),
         before_deadline: Some(true),
-        ..narrator.figures_at(mirror, &view, mirror.last_ballot_at().await?)?
+        ..narrator.tally_step_at(mirror, &view, mirror.last_ballot_at().await?)?
     };
     narrator.tell(step)
 }
@@ -138,12 +150,12 @@ pub(super) async fn oem_votes(
     mirror: &Proposal<'_>,
 ) -> StoryResult<()> {
     let turnout = venture.oem_votes(mirror, 24, 16).await?;
-    expect("who voted in OEM", &turnout, &told_turnout(10, 30))?;
+    expect("who voted in OEM", &turnout, &expected_turnout(10, 30))?;
     venture
         .host
         .settle()
         .await
-        .doing("settling while OEM is undecided")?;
+        .context("processing the votes while OEM is undecided")?;
     let view = mirror.view().await?;
     expect(
         "OEM's outcome before its deadline",
@@ -151,24 +163,24 @@ pub(super) async fn oem_votes(
         &Decided::Undecided,
     )?;
     expect(
-        "whether OEM's vote was carried up too early",
+        "whether OEM's vote was passed on too early",
         &view.roll_up.is_some(),
         &false,
     )?;
     let step = Step {
         step: "voted",
         told: format!(
-            "Outdoor Enthusiasts of Maine votes, 40 of 50: 10 by transaction, 30 by signed ballots that the \
-             relayer carries. {}. The ten who are silent could still change it, so it stays open.",
-            counted(&view)
+            "In Outdoor Enthusiasts of Maine, 40 of the 50 members vote. {}. The other 10 could still change the \
+             result, so voting stays open.",
+            describe_tally(&view)
         ),
-        signed_by: Some(members(turnout)),
-        ..narrator.figures_at(mirror, &view, mirror.last_ballot_at().await?)?
+        signed_by: Some(signed_by_members(turnout)),
+        ..narrator.tally_step_at(mirror, &view, mirror.last_ballot_at().await?)?
     };
     narrator.tell(step)
 }
 
-/// At its deadline what OEM's members have said stands.
+/// OEM's vote becomes final at its deadline.
 pub(super) async fn oem_decides(
     narrator: &Narrator<'_>,
     venture: &Venture<'_>,
@@ -189,19 +201,20 @@ pub(super) async fn oem_decides(
     let step = Step {
         step: "decided",
         told: format!(
-            "The {} are over, and Outdoor Enthusiasts of Maine has decided. {}; more than half of the votes are needed, and half of the members.",
+            "After {}, voting closes in Outdoor Enthusiasts of Maine. {}. This club needs half of its members to \
+             vote and a simple majority, so it approves the proposal.",
             days(INTERNAL),
-            counted(&view)
+            describe_tally(&view)
         ),
         outcome: Some(view.outcome.as_str().to_owned()),
         before_deadline: Some(false),
-        ..narrator.figures_at(mirror, &view, view.deadline)?
+        ..narrator.tally_step_at(mirror, &view, view.deadline)?
     };
     narrator.tell(step)
 }
 
-/// A group's vote arrives in the committee, signed with the group's own account.
-pub(super) async fn rolled_up(
+/// The relayer casts a club's vote in the committee, from the club's own account.
+pub(super) async fn roll_up(
     narrator: &Narrator<'_>,
     joint: &Proposal<'_>,
     mirror: &Proposal<'_>,
@@ -211,13 +224,13 @@ pub(super) async fn rolled_up(
         .host()
         .settle()
         .await
-        .doing(format!("carrying up the vote of {}", group.name))?;
-    let roll_up = mirror.rolled_up().await?;
+        .context(format!("passing on the vote of {}", group.name))?;
+    let roll_up = mirror.roll_up_result().await?;
     let yes = UpstreamBallot::Signal(Signal::Yes);
-    let told = (roll_up.ballot, roll_up.verdict, roll_up.by_group_account);
+    let found = (roll_up.ballot, roll_up.verdict, roll_up.by_group_account);
     expect(
-        format!("the roll-up of {}", group.name),
-        &told,
+        format!("the vote passed on by {}", group.name),
+        &found,
         &(yes, Verdict::Counted, true),
     )?;
     let counted = joint.vote_of(group).await?;
@@ -236,7 +249,7 @@ pub(super) async fn rolled_up(
     let step = Step {
         step: "rolled_up",
         told: format!(
-            "{0} says yes to Prop #1. The relayer carries the vote up, signed with the account of {0}.",
+            "Folkmoot passes the result to the committee: {} votes yes.",
             group.name
         ),
         signal: Some(Signal::Yes.as_str().to_owned()),
@@ -247,7 +260,7 @@ pub(super) async fn rolled_up(
     narrator.tell(step)
 }
 
-fn told_turnout(by_transaction: usize, by_signature: usize) -> Turnout {
+fn expected_turnout(by_transaction: usize, by_signature: usize) -> Turnout {
     Turnout {
         by_transaction,
         by_signature,

@@ -1,18 +1,21 @@
-//! Two groups and their committee come to be.
+//! The two clubs and their committee are created, and the clubs join the committee.
 
 use folkmoot_group::msg::{LinkState, QueryMsg, SeatView};
 use folkmoot_rules::Electorate;
 
-use super::super::cast::{BUDDIES_GIFT, OEM_GIFT, Venture};
-use super::super::error::{StoryResult, expect};
-use super::super::group::Group;
-use super::super::narrator::Narrator;
-use super::super::people::Person;
-use super::super::proposal::{Proposal, Turnout};
-use super::super::step::{Signed, Step, plain};
-use super::{counted, members, treasuries};
+use super::participants::{BUDDIES_CONTRIBUTION, OEM_CONTRIBUTION, Venture};
+use super::summary::{describe_tally, signed_by_members, treasuries};
+use crate::client::group::Group;
+use crate::client::proposal::{Proposal, Turnout};
+use crate::error::{StoryResult, expect};
+use crate::narration::narrator::Narrator;
+use crate::narration::step::{Signed, Step, format_amount};
+use crate::people::Person;
 
-pub(super) async fn founding(narrator: &Narrator<'_>, venture: &Venture<'_>) -> StoryResult<()> {
+pub(super) async fn report_clubs(
+    narrator: &Narrator<'_>,
+    venture: &Venture<'_>,
+) -> StoryResult<()> {
     for (group, seats) in [(&venture.oem, 50), (&venture.buddies, 4)] {
         let view = group.view().await?;
         let equal = Electorate {
@@ -25,7 +28,7 @@ pub(super) async fn founding(narrator: &Narrator<'_>, venture: &Venture<'_>) -> 
             &equal,
         )?;
         expect(
-            format!("whether {} is sealed", group.name),
+            format!("whether {} controls itself", group.name),
             &view.sealed,
             &true,
         )?;
@@ -33,9 +36,9 @@ pub(super) async fn founding(narrator: &Narrator<'_>, venture: &Venture<'_>) -> 
         let step = Step {
             step: "group_founded",
             told: format!(
-                "{} is founded: {seats} members with one vote each, and {} in its treasury.",
+                "{} is a club of {seats} members, who have one vote each. It has ${} in its treasury.",
                 group.name,
-                plain(treasury)
+                format_amount(treasury)
             ),
             electorate: Some(seats.into()),
             amount: u64::try_from(treasury).ok(),
@@ -49,8 +52,8 @@ pub(super) async fn founding(narrator: &Narrator<'_>, venture: &Venture<'_>) -> 
         .await
 }
 
-/// The joint group, with an offer to each of the two.
-pub(super) async fn founding_jointly(
+/// Reports the new committee, which offers a seat to each club.
+pub(super) async fn report_committee(
     narrator: &Narrator<'_>,
     venture: &Venture<'_>,
 ) -> StoryResult<()> {
@@ -61,8 +64,8 @@ pub(super) async fn founding_jointly(
     let step = Step {
         step: "joint_group_founded",
         told: format!(
-            "The {} is founded, with a seat for each of the two groups. A seat is only an offer until its \
-             group has decided to take it.",
+            "The clubs want to hold a barbecue together, so they set up the {}. Both clubs are invited to join, and \
+             each must decide for itself.",
             committee.name
         ),
         electorate: Some(committee.view().await?.electorate.seats.into()),
@@ -72,27 +75,30 @@ pub(super) async fn founding_jointly(
     narrator.tell(step)
 }
 
-pub(super) async fn joining(narrator: &Narrator<'_>, venture: &Venture<'_>) -> StoryResult<()> {
+pub(super) async fn join_committee(
+    narrator: &Narrator<'_>,
+    venture: &Venture<'_>,
+) -> StoryResult<()> {
     let (proposal, turnout) = venture.oem_joins().await?;
     expect_link(&venture.committee, &venture.oem, LinkState::Linked).await?;
     expect_representative(&venture.oem, venture.members.first()).await?;
-    let told = "It takes its seat in the committee, and one of its members speaks for it there.";
+    let told = "The club joins the committee, and chooses a member to represent it.";
     narrator.tell(own_decision(narrator, &proposal, turnout, told).await?)?;
 
-    let (proposal, turnout) = venture.oem_gives().await?;
-    let told = format!("{OEM_GIFT} go from its treasury to the committee's.");
+    let (proposal, turnout) = venture.oem_contributes().await?;
+    let told = format!("The club pays ${OEM_CONTRIBUTION} to the committee.");
     let step = own_decision(narrator, &proposal, turnout, &told).await?;
-    narrator.tell(with_amount(step, OEM_GIFT))?;
+    narrator.tell(with_amount(step, OEM_CONTRIBUTION))?;
 
     let (proposal, turnout) = venture.buddies_join().await?;
     expect_link(&venture.committee, &venture.buddies, LinkState::Linked).await?;
     expect_representative(&venture.buddies, Some(venture.joe())).await?;
     let told = format!(
-        "It takes its seat, {BUDDIES_GIFT} go to the committee, and Joe speaks for the group there; he \
-         does not vote for it."
+        "The club joins and pays ${BUDDIES_CONTRIBUTION}. As its representative, Joe can make proposals in the \
+         committee, but he can't cast the club's vote."
     );
     let step = own_decision(narrator, &proposal, turnout, &told).await?;
-    narrator.tell(with_amount(step, BUDDIES_GIFT))?;
+    narrator.tell(with_amount(step, BUDDIES_CONTRIBUTION))?;
 
     venture
         .expect_treasuries(treasuries(500, 2_600, 300, 0))
@@ -108,7 +114,7 @@ pub(super) async fn joining(narrator: &Narrator<'_>, venture: &Venture<'_>) -> S
     )
 }
 
-/// A group decided something of its own, and it was done.
+/// Returns a step for a club's own proposal, after checking that the club's account executed it.
 async fn own_decision(
     narrator: &Narrator<'_>,
     proposal: &Proposal<'_>,
@@ -122,24 +128,24 @@ async fn own_decision(
         &true,
     )?;
     let told = format!(
-        "{} decides: \"{}\". {}; the others could not change that. {consequence}",
+        "{} votes on \"{}\". {}. That is enough to pass it without waiting for the rest. {consequence}",
         proposal.group.name,
         view.title,
-        counted(&view),
+        describe_tally(&view),
     );
     Ok(Step {
         step: "decided_to_join",
         told,
         outcome: Some(view.outcome.as_str().to_owned()),
-        signed_by: Some(members(turnout)),
+        signed_by: Some(signed_by_members(turnout)),
         before_deadline: Some(true),
-        ..narrator.figures(proposal, &view).await?
+        ..narrator.tally_step(proposal, &view).await?
     })
 }
 
-/// Holds that this person, and nobody else, speaks for the group above.
+/// Checks that this person is the group's only representative.
 async fn expect_representative(group: &Group<'_>, person: Option<&Person>) -> StoryResult<()> {
-    let found: Vec<SeatView> = group.ask(&QueryMsg::Representatives {}).await?;
+    let found: Vec<SeatView> = group.query(&QueryMsg::Representatives {}).await?;
     let found: Vec<_> = found.into_iter().map(|seat| seat.name).collect();
     let expected: Vec<_> = person.iter().map(|person| person.name.clone()).collect();
     let what = format!("the representatives of {}", group.name);
@@ -152,7 +158,7 @@ async fn expect_link(above: &Group<'_>, below: &Group<'_>, state: LinkState) -> 
         .await?
         .and_then(|seat| seat.link);
     expect(
-        format!("the seat of {} in {}", below.name, above.name),
+        format!("the membership of {} in {}", below.name, above.name),
         &link,
         &Some(state),
     )

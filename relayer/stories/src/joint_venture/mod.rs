@@ -1,98 +1,63 @@
-//! S1, the joint venture: two groups form a committee, decide together, and pay for their barbecue. Once.
+//! The `joint-venture` story: two clubs form a committee, decide together, and pay for a barbecue exactly once.
 
+mod actions;
 mod deciding;
 mod founding;
+pub(crate) mod participants;
 mod paying;
+mod summary;
 
-use folkmoot_group::msg::ProposalView;
-use folkmoot_rules::Seconds;
+use self::participants::{BUDDIES_TREASURY, OEM_TREASURY, Venture};
+use crate::charters::Terms;
+use crate::error::StoryResult;
+use crate::host::Host;
+use crate::narration::narrator::Narrator;
+use crate::narration::step::Reporter;
+use crate::story::Story;
+use deciding::{buddies_decide, fan_out, oem_decides, oem_votes, open_proposal, roll_up};
+use founding::{join_committee, report_clubs, report_committee};
+use paying::{pay_caterer, report_balances, try_paying_twice};
 
-use super::cast::{BUDDIES_TREASURY, OEM_TREASURY, Venture};
-use super::charters::Terms;
-use super::error::StoryResult;
-use super::host::Host;
-use super::narrator::Narrator;
-use super::proposal::Turnout;
-use super::step::{Percent, Signed, Teller, Treasuries};
-use super::tale::Tale;
-use deciding::{asking, buddies_decide, oem_decides, oem_votes, opening, rolled_up};
-use founding::{founding, founding_jointly, joining};
-use paying::{ending, paying, paying_twice};
-
-/// The joint venture.
-pub static TALE: Tale = Tale {
+/// The `joint-venture` story.
+pub static STORY: Story = Story {
     name: "joint-venture",
-    // members with one, Joe, and those of the three groups
+    // Twenty OEM members, Joe, and the accounts of three groups.
     accounts: 24,
     coins: OEM_TREASURY + BUDDIES_TREASURY,
-    play: |host, teller| Box::pin(play(host, teller)),
+    play: |host, reporter| Box::pin(play(host, reporter)),
     chapter,
-    lasting: &["rolled_up", "paid"],
+    highlights: &["rolled_up", "paid"],
 };
+
+#[doc(hidden)]
+pub use self::STORY as TALE;
 
 fn chapter(step: &str) -> &'static str {
     match step {
-        "group_founded" | "joint_group_founded" => "Two groups and a committee",
-        "decided_to_join" => "Each group decides to join and to give",
-        "proposed" | "fanned_out" => "A joint proposal",
-        "voted" | "decided" | "rolled_up" => "Each group decides by its own rules",
-        "paid" | "paid_once" => "The joint treasury pays",
-        _ => "What is left",
+        "group_founded" | "joint_group_founded" => "Two clubs plan a barbecue",
+        "decided_to_join" => "Each club votes to join and contribute",
+        "proposed" | "fanned_out" => "A proposal for both clubs",
+        "voted" | "decided" | "rolled_up" => "Each club votes under its own rules",
+        "paid" | "paid_once" => "The committee pays the caterer",
+        _ => "Final balances",
     }
 }
 
-/// Plays the story and tells it. Every figure of it is held to; the first that differs ends it.
-pub async fn play(host: &dyn Host, teller: &dyn Teller) -> StoryResult<()> {
-    let narrator = Narrator::begin(host, teller).await?;
-    let venture = Venture::founded(host, Terms::of_the_story(&host.setting().denom)).await?;
-    founding(&narrator, &venture).await?;
-    founding_jointly(&narrator, &venture).await?;
-    joining(&narrator, &venture).await?;
-    let joint = opening(&narrator, &venture).await?;
-    let [in_oem, in_buddies] = asking(&narrator, &venture, &joint).await?;
+/// Plays the story, and reports each step. Fails at the first unexpected value.
+pub async fn play(host: &dyn Host, reporter: &dyn Reporter) -> StoryResult<()> {
+    let narrator = Narrator::begin(host, reporter).await?;
+    let venture = Venture::create(host, Terms::standard(&host.setting().denom)).await?;
+    report_clubs(&narrator, &venture).await?;
+    report_committee(&narrator, &venture).await?;
+    join_committee(&narrator, &venture).await?;
+    let joint = open_proposal(&narrator, &venture).await?;
+    let [in_oem, in_buddies] = fan_out(&narrator, &venture, &joint).await?;
     buddies_decide(&narrator, &venture, &in_buddies).await?;
-    rolled_up(&narrator, &joint, &in_buddies).await?;
+    roll_up(&narrator, &joint, &in_buddies).await?;
     oem_votes(&narrator, &venture, &in_oem).await?;
     oem_decides(&narrator, &venture, &in_oem).await?;
-    rolled_up(&narrator, &joint, &in_oem).await?;
-    paying(&narrator, &venture, &joint).await?;
-    paying_twice(&narrator, &venture, &joint).await?;
-    ending(&narrator, &venture).await
-}
-
-fn members(turnout: Turnout) -> Signed {
-    Signed::Members {
-        by_transaction: turnout.by_transaction,
-        by_signed_ballot: turnout.by_signature,
-    }
-}
-
-fn treasuries(committee: u64, oem: u64, swim_buddies: u64, caterer: u64) -> Treasuries {
-    Treasuries {
-        committee,
-        oem,
-        swim_buddies,
-        caterer,
-    }
-}
-
-/// A tally in words.
-fn counted(view: &ProposalView) -> String {
-    let (weight, seats) = (&view.tally.weight, &view.tally.seats);
-    let all = view.electorate.seats;
-    if seats.no == 0 {
-        return format!("{} of {all} vote yes, nobody no", seats.yes);
-    }
-    let taking_part = Percent::of(weight.present(), view.electorate.units());
-    format!(
-        "{} yes, {} no: {} for it, {taking_part} taking part",
-        seats.yes,
-        seats.no,
-        Percent::share(weight)
-    )
-}
-
-/// A period as people say it.
-fn days(period: Seconds) -> String {
-    format!("{} days", period.0 / Seconds::days(1).0)
+    roll_up(&narrator, &joint, &in_oem).await?;
+    pay_caterer(&narrator, &venture, &joint).await?;
+    try_paying_twice(&narrator, &venture, &joint).await?;
+    report_balances(&narrator, &venture).await
 }

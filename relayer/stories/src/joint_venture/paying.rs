@@ -1,24 +1,32 @@
-//! The caterer is paid, once, and what is left.
+//! The caterer is paid exactly once, and the final balances are checked.
 
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::Status;
 
-use super::super::cast::{PRICE, Venture};
-use super::super::error::{Doing, StoryResult, expect, expect_refused};
-use super::super::narrator::Narrator;
-use super::super::proposal::Proposal;
-use super::super::step::{Signed, Step, plain};
-use super::treasuries;
+use super::participants::{PRICE, Venture};
+use super::summary::treasuries;
+use crate::client::proposal::Proposal;
+use crate::error::{Context, StoryResult, expect, expect_refused};
+use crate::narration::narrator::Narrator;
+use crate::narration::step::{Signed, Step, format_amount};
 
-pub(super) async fn paying(
+pub(super) async fn pay_caterer(
     narrator: &Narrator<'_>,
     venture: &Venture<'_>,
     joint: &Proposal<'_>,
 ) -> StoryResult<()> {
-    narrator.host().settle().await.doing("executing Prop #1")?;
+    narrator
+        .host()
+        .settle()
+        .await
+        .context("paying the caterer")?;
     let view = joint.view().await?;
     joint.expect_weights([2, 0, 0, 0]).await?;
-    expect("the status of Prop #1", &view.status, &Status::Executed)?;
+    expect(
+        "the status of the barbecue proposal",
+        &view.status,
+        &Status::Executed,
+    )?;
     expect(
         "whether the committee's account signed",
         &view.by_group_account,
@@ -30,19 +38,19 @@ pub(super) async fn paying(
     let step = Step {
         step: "paid",
         told: format!(
-            "Both groups say yes, 2 of 2. The {} pays {PRICE} to the caterer.",
+            "Both clubs have voted yes, so the {} automatically pays ${PRICE} to the caterer.",
             venture.committee.name
         ),
         amount: u64::try_from(PRICE).ok(),
         outcome: Some(view.outcome.as_str().to_owned()),
         signed_by: Some(Signed::GroupAccount(venture.committee.name.clone())),
-        ..narrator.figures(joint, &view).await?
+        ..narrator.tally_step(joint, &view).await?
     };
     narrator.tell(step)
 }
 
-/// Joe asks for the payment once more.
-pub(super) async fn paying_twice(
+/// Joe tries to trigger the payment again.
+pub(super) async fn try_paying_twice(
     narrator: &Narrator<'_>,
     venture: &Venture<'_>,
     joint: &Proposal<'_>,
@@ -58,7 +66,8 @@ pub(super) async fn paying_twice(
         .await?;
     let step = Step {
         step: "paid_once",
-        told: "Joe asks for it a second time and is refused: the caterer is paid once.".to_owned(),
+        told: "Joe tries to make the same payment again. Folkmoot refuses, because a proposal can only be paid once."
+            .to_owned(),
         proposal: Some(joint.id),
         outcome: Some("refused".to_owned()),
         signed_by: Some(Signed::Member("Joe".to_owned())),
@@ -67,7 +76,10 @@ pub(super) async fn paying_twice(
     narrator.tell(step)
 }
 
-pub(super) async fn ending(narrator: &Narrator<'_>, venture: &Venture<'_>) -> StoryResult<()> {
+pub(super) async fn report_balances(
+    narrator: &Narrator<'_>,
+    venture: &Venture<'_>,
+) -> StoryResult<()> {
     let held = venture.treasuries().await?;
     expect(
         "the treasuries in the end",
@@ -77,9 +89,9 @@ pub(super) async fn ending(narrator: &Narrator<'_>, venture: &Venture<'_>) -> St
     let step = Step {
         step: "done",
         told: format!(
-            "In the treasuries: the committee {}, Outdoor Enthusiasts of Maine {}, Swim Buddies {}.",
+            "The committee has ${} left, Outdoor Enthusiasts of Maine has ${}, and Swim Buddies has ${}.",
             held.committee,
-            plain(held.oem.into()),
+            format_amount(held.oem.into()),
             held.swim_buddies
         ),
         treasuries: Some(held),

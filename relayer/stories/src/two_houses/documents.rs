@@ -1,5 +1,5 @@
-//! What it is for, and what the cell says of itself: that is in force only once the stakeholders have ratified it, by
-//! consensus minus one.
+//! The stakeholders adopt a purpose and requirements. The cell's answer to them, its Cell State, takes effect only when
+//! the stakeholders ratify it by consensus minus one.
 
 use cosmwasm_std::HexBinary;
 use folkmoot_group::action::Action;
@@ -8,22 +8,22 @@ use folkmoot_group::msg::{DocumentView, ObjectionState, QueryMsg};
 use folkmoot_rules::{Choice, HouseWord, Status};
 use sha2::{Digest, Sha256};
 
-use super::super::deeds::advance_to;
-use super::super::error::{Doing, StoryResult, expect};
-use super::super::group::Group;
-use super::super::narrator::Narrator;
-use super::super::people::Person;
-use super::super::proposal::Proposal;
-use super::super::step::{Percent, Step};
-use super::cast::Partnership;
+use super::participants::Partnership;
+use crate::client::group::Group;
+use crate::client::proposal::Proposal;
+use crate::error::{Context, StoryResult, expect};
+use crate::host::advance_to;
+use crate::narration::narrator::Narrator;
+use crate::narration::step::{Percent, Step};
+use crate::people::Person;
 
-/// The first Cell State's title.
+/// The title of the first Cell State.
 const FIRST: &str = "Cell State of 2026";
-/// The second one's.
+/// The title of the revised Cell State.
 const SECOND: &str = "Cell State of 2026, with open accounts";
-/// Why Karl blocks the first Cell State; the second one answers him.
+/// Karl's reason for blocking the first Cell State. The revision addresses it.
 const KARL: &str = "It does not say who keeps the accounts.";
-/// Why Lea blocks both.
+/// Lea's reason for blocking both.
 const LEA: &str = "It does not say what becomes of a stake.";
 
 fn document(kind: DocumentKind, title: &str, answers: Vec<Answer>) -> Action {
@@ -36,12 +36,12 @@ fn document(kind: DocumentKind, title: &str, answers: Vec<Answer>) -> Action {
     }))
 }
 
-async fn adopted(group: &Group<'_>, kind: DocumentKind, title: &str) -> StoryResult<()> {
+async fn expect_adopted(group: &Group<'_>, kind: DocumentKind, title: &str) -> StoryResult<()> {
     let query = QueryMsg::Document {
         kind,
         version: None,
     };
-    let found: DocumentView = group.ask(&query).await?;
+    let found: DocumentView = group.query(&query).await?;
     let what = format!("the document of {}", group.name);
     expect(
         what,
@@ -50,66 +50,75 @@ async fn adopted(group: &Group<'_>, kind: DocumentKind, title: &str) -> StoryRes
     )
 }
 
-/// The stakeholders adopt what it is for and what they require.
-pub(super) async fn agreeing(narrator: &Narrator<'_>, told: &Partnership<'_>) -> StoryResult<()> {
+/// The stakeholders adopt their purpose and requirements.
+pub(super) async fn adopt_purpose(
+    narrator: &Narrator<'_>,
+    world: &Partnership<'_>,
+) -> StoryResult<()> {
     let (purpose, requirements) = ("A neighbourhood that feeds itself", "Requirements of 2026");
     let adopt = vec![
         document(DocumentKind::Purpose, purpose, vec![]),
         document(DocumentKind::Requirements, requirements, vec![]),
     ];
     let title = "What it is for, and what we require";
-    told.shg.decides(&told.stakeholders(), title, adopt).await?;
-    adopted(&told.shg, DocumentKind::Purpose, purpose).await?;
-    adopted(&told.shg, DocumentKind::Requirements, requirements).await?;
+    world
+        .shg
+        .pass_and_execute(&world.stakeholders(), title, adopt)
+        .await?;
+    expect_adopted(&world.shg, DocumentKind::Purpose, purpose).await?;
+    expect_adopted(&world.shg, DocumentKind::Requirements, requirements).await?;
     let step = Step {
         step: "documents_adopted",
         told: format!(
-            "The stakeholders adopt the purpose, \"{purpose}\", and their requirements; the contract keeps the hash of \
-             each."
+            "The stakeholders adopt the project's purpose, \"{purpose}\", and a list of requirements. Folkmoot keeps \
+             a fingerprint of each document, so that any later edit can be detected."
         ),
         ..Step::default()
     };
-    narrator.tell_in(&told.shg, step).await
+    narrator.tell_in(&world.shg, step).await
 }
 
-/// What the cell says of itself is ratified over one block, never over two.
-pub(super) async fn ratifying(narrator: &Narrator<'_>, told: &Partnership<'_>) -> StoryResult<()> {
-    let state = proposed(told, FIRST, vec![answer("1", "working hours")]).await?;
+/// A Cell State fails with two blocks, and its revision passes with one.
+pub(super) async fn ratify_cell_state(
+    narrator: &Narrator<'_>,
+    world: &Partnership<'_>,
+) -> StoryResult<()> {
+    let state = approve_cell_state(world, FIRST, vec![answer("1", "working hours")]).await?;
     narrator.count_from(state.view().await?.opened_at);
     let step = Step {
         step: "cell_state_proposed",
-        told: "The Top Level Cell agrees on its Cell State, and which agreement answers which requirement. The relayer \
-               asks the stakeholders: it is in force only with their yes."
+        told: "The Top Level Cell agrees on a plan, called its Cell State, which says how it will meet the \
+               requirements. Folkmoot sends the plan to the stakeholders, because it needs their approval."
             .to_owned(),
         proposal: Some(state.id),
         outcome: Some(state.view().await?.status.as_str().to_owned()),
         ..Step::default()
     };
-    narrator.tell_in(&told.tlc, step).await?;
-    two_block(narrator, told, &state).await?;
-    one_blocks(narrator, told).await
+    narrator.tell_in(&world.tlc, step).await?;
+    two_block(narrator, world, &state).await?;
+    one_blocks(narrator, world).await
 }
 
 async fn two_block(
     narrator: &Narrator<'_>,
-    told: &Partnership<'_>,
+    world: &Partnership<'_>,
     state: &Proposal<'_>,
 ) -> StoryResult<()> {
-    let (yes, against) = told.holders.split_at(3);
+    let (yes, against) = world.stakeholders.split_at(3);
     let blocks: Vec<_> = against.iter().zip([KARL, LEA]).collect();
-    let mirror = resolved(told, state, yes, &blocks).await?;
+    let mirror = vote_and_resolve(world, state, yes, &blocks).await?;
     state.expect_status(Status::Lapsed).await?;
     expect(
-        "the stakeholders' word",
-        &state.word().await?,
+        "the stakeholders' decision",
+        &state.house_verdict().await?,
         &Some(HouseWord::No),
     )?;
     let step = Step {
         step: "not_ratified",
         told: format!(
-            "Three of five stakeholders say yes, and two block. Karl: \"{KARL}\" Lea: \"{LEA}\" After 4 days of resolving \
-             both blocks are still there. Consensus minus one passes over one block, never over two: the Cell State \
-             lapses."
+            "Three of the five stakeholders vote yes, and two object. Karl says: \"{KARL}\" Lea says: \"{LEA}\" \
+             After 4 days of discussion, both still object. Their rules can override one objection but not two, so \
+             the plan fails."
         ),
         outcome: Some("lapsed".to_owned()),
         ..ratification(narrator, &mirror).await?
@@ -117,25 +126,25 @@ async fn two_block(
     narrator.tell(step)
 }
 
-async fn one_blocks(narrator: &Narrator<'_>, told: &Partnership<'_>) -> StoryResult<()> {
+async fn one_blocks(narrator: &Narrator<'_>, world: &Partnership<'_>) -> StoryResult<()> {
     let answers = vec![
         answer("1", "working hours"),
         answer("2", "accounts open to all"),
     ];
-    let state = proposed(told, SECOND, answers).await?;
-    let (yes, against) = told.holders.split_at(4);
+    let state = approve_cell_state(world, SECOND, answers).await?;
+    let (yes, against) = world.stakeholders.split_at(4);
     let blocks: Vec<_> = against.iter().zip([LEA]).collect();
-    let mirror = resolved(told, &state, yes, &blocks).await?;
+    let mirror = vote_and_resolve(world, &state, yes, &blocks).await?;
     state.expect_status(Status::Executed).await?;
-    let said_yes = matches!(state.word().await?, Some(HouseWord::Yes { .. }));
+    let said_yes = matches!(state.house_verdict().await?, Some(HouseWord::Yes { .. }));
     expect("whether the stakeholders ratified it", &said_yes, &true)?;
-    adopted(&told.tlc, DocumentKind::CellState, SECOND).await?;
+    expect_adopted(&world.tlc, DocumentKind::CellState, SECOND).await?;
     let step = Step {
         step: "ratified",
         told: format!(
-            "The cell answers Karl: its next Cell State says that the accounts are open to all. Four of five say yes, Lea \
-             blocks again: \"{LEA}\" Her block goes through 4 days of resolving and stands, and one is not enough: the \
-             Cell State is ratified and in force."
+            "The cell revises its plan to answer Karl: the accounts will be open to everyone. Four of the five \
+             vote yes, and Lea objects again: \"{LEA}\" She still objects after 4 days of discussion, but one \
+             objection is not enough. The plan is approved and takes effect."
         ),
         ..ratification(narrator, &mirror).await?
     };
@@ -149,42 +158,50 @@ fn answer(requirement: &str, agreement: &str) -> Answer {
     }
 }
 
-/// The cell agrees on a Cell State, which then waits for the stakeholders.
-async fn proposed<'h>(
-    told: &Partnership<'h>,
+/// The cell approves a Cell State, which then waits for the stakeholders.
+async fn approve_cell_state<'h>(
+    world: &Partnership<'h>,
     title: &str,
     answers: Vec<Answer>,
 ) -> StoryResult<Proposal<'h>> {
     let adopt = vec![document(DocumentKind::CellState, title, answers)];
-    let (state, _) = told.tlc.agrees(&told.cell(), title, adopt).await?;
+    let (state, _) = world.tlc.approve(&world.cell(), title, adopt).await?;
     let status = state.view().await?.status;
     expect("the Cell State", &status.as_str(), &"referred")?;
     Ok(state)
 }
 
-/// All stakeholders answer, some of them with a block: resolving begins at once, and ends with all these blocks.
-async fn resolved<'h>(
-    told: &Partnership<'h>,
+/// Every stakeholder votes yes or blocks. The resolving period starts at once, and ends with no block withdrawn.
+async fn vote_and_resolve<'h>(
+    world: &Partnership<'h>,
     state: &Proposal<'_>,
     yes: &[Person],
     blocks: &[(&Person, &str)],
 ) -> StoryResult<Proposal<'h>> {
-    let mirror = told.shg.ratification_of(state).await?;
+    let mirror = world.shg.ratification_of(state).await?;
     let yes: Vec<_> = yes.iter().map(|holder| (holder, Choice::Yes)).collect();
-    mirror.voted(&yes).await?;
-    mirror.blocked(blocks).await?;
-    told.host.settle().await.doing("looking into the blocks")?;
+    mirror.vote(&yes).await?;
+    mirror.block(blocks).await?;
+    world
+        .host
+        .settle()
+        .await
+        .context("starting the discussion of objections")?;
     let status = mirror.view().await?.status;
     expect("the ratification", &status.as_str(), &"resolving")?;
-    advance_to(told.host, mirror.deadline().await?).await?;
-    told.host.settle().await.doing("hearing the stakeholders")?;
+    advance_to(world.host, mirror.deadline().await?).await?;
+    world
+        .host
+        .settle()
+        .await
+        .context("passing on the stakeholders' decision")?;
     let raised = |(_, reason): &(&Person, &str)| ((*reason).to_owned(), ObjectionState::Raised);
     let raised: Vec<_> = blocks.iter().map(raised).collect();
     expect("the objections", &mirror.objections().await?, &raised)?;
     Ok(mirror)
 }
 
-/// How the stakeholders voted, as it is told.
+/// Returns a step with the stakeholders' tally.
 async fn ratification(narrator: &Narrator<'_>, mirror: &Proposal<'_>) -> StoryResult<Step> {
     let view = mirror.view().await?;
     let seats = view.tally.seats;
@@ -193,6 +210,6 @@ async fn ratification(narrator: &Narrator<'_>, mirror: &Proposal<'_>) -> StoryRe
         no: None,
         blocks: u64::try_from(seats.block).ok(),
         outcome: Some(view.outcome.as_str().to_owned()),
-        ..narrator.figures(mirror, &view).await?
+        ..narrator.tally_step(mirror, &view).await?
     })
 }

@@ -1,51 +1,50 @@
-//! A stakeholder leaves: what is free at once, the share of the pool when the cycle ends.
+//! A stakeholder leaves. She gets her unpledged stake at once, and her share of the pool when the cycle ends.
 
 use std::collections::BTreeMap;
 
 use folkmoot_group::msg::{Claimant, ExecuteMsg, SeatId};
 
-use super::super::deeds::advance_to;
-use super::super::error::{Doing, StoryError, StoryResult, expect, expect_refused};
-use super::super::narrator::Narrator;
-use super::super::step::Step;
-use super::cast::Partnership;
-use super::{by, funds};
+use super::participants::{Partnership, funds};
+use crate::error::{Context, StoryError, StoryResult, expect, expect_refused};
+use crate::host::advance_to;
+use crate::narration::narrator::Narrator;
+use crate::narration::step::{Step, signed_by_member};
 
-/// What Lea has free.
+/// The unpledged part of Lea's stake.
 const FREE: u128 = 4_000;
-/// Her share of what is left in the pool: 6,000 of 30,000 of 10,000.
+/// Lea's share of the remaining pool: she pledged a fifth of it, and 10,000 is left.
 const SHARE: u128 = 2_000;
 
-pub(super) async fn leaving(
-    narrator: &Narrator<'_>,
-    told: &Partnership<'_>,
-) -> StoryResult<SeatId> {
-    let tlc = &told.tlc;
-    let lea = told.holders.last().ok_or_else(|| StoryError::Missing {
-        what: "Lea".to_owned(),
-    })?;
+pub(super) async fn leave(narrator: &Narrator<'_>, world: &Partnership<'_>) -> StoryResult<SeatId> {
+    let tlc = &world.tlc;
+    let lea = world
+        .stakeholders
+        .last()
+        .ok_or_else(|| StoryError::Missing {
+            what: "Lea".to_owned(),
+        })?;
     let seat = tlc.seat_id_of(lea.wallet().key()).await?;
     let left = tlc.call(lea.own_account()?, ExecuteMsg::Leave {}).await;
-    left.doing("Lea leaves")?;
+    left.context("Lea leaves")?;
     let gone = tlc.seat_of(lea.wallet().key()).await?.is_none();
-    expect("whether Lea's seat is given up", &gone, &true)?;
+    expect("whether Lea has left", &gone, &true)?;
     tlc.expect_funds(funds(10_000, 16_000, 4_000)).await?;
-    tlc.pays_claim(told.host.purse(), Claimant::Seat(seat), FREE)
+    tlc.pay_claim(world.host.purse(), Claimant::Seat(seat), FREE)
         .await?;
     tlc.expect_funds(funds(10_000, 16_000, 0)).await?;
-    let denom = told.host.setting().denom.clone();
+    let denom = world.host.setting().denom.clone();
     let early = tlc
-        .call(told.host.purse(), ExecuteMsg::Settle { seat, denom })
+        .call(world.host.purse(), ExecuteMsg::Settle { seat, denom })
         .await;
     let reason = "has no share of an ended cycle";
     expect_refused("taking the share before the cycle ends", early, reason)?;
     let step = Step {
         step: "left",
-        told: "Lea leaves, at once and without anybody's leave. The 4,000 that were free are hers, and paid by anybody's \
-               call; her pledge of 6,000 stays in the pool until the cycle ends."
+        told: "Lea leaves the project, which needs nobody's permission. She gets back the 4,000 EUR that she didn't \
+               pledge. Her pledge of 6,000 EUR stays committed until the budget period ends."
             .to_owned(),
         amount: Some(4_000),
-        signed_by: by(&lea.name),
+        signed_by: signed_by_member(&lea.name),
         sums: BTreeMap::from([("free_stakes", 16_000), ("pool", 10_000)]),
         ..Step::default()
     };
@@ -53,22 +52,23 @@ pub(super) async fn leaving(
     Ok(seat)
 }
 
-pub(super) async fn ending(
+pub(super) async fn pay_share(
     narrator: &Narrator<'_>,
-    told: &Partnership<'_>,
+    world: &Partnership<'_>,
     seat: SeatId,
     cycle_ends: u64,
 ) -> StoryResult<()> {
-    let tlc = &told.tlc;
-    advance_to(told.host, cycle_ends).await?;
-    tlc.settles(told.host.purse(), seat).await?;
+    let tlc = &world.tlc;
+    advance_to(world.host, cycle_ends).await?;
+    tlc.settle_seat(world.host.purse(), seat).await?;
     tlc.expect_funds(funds(8_000, 16_000, 2_000)).await?;
-    tlc.pays_claim(told.host.purse(), Claimant::Seat(seat), SHARE)
+    tlc.pay_claim(world.host.purse(), Claimant::Seat(seat), SHARE)
         .await?;
     tlc.expect_funds(funds(8_000, 16_000, 0)).await?;
     let step = Step {
         step: "exit_completed",
-        told: "The cycle ends. Lea's share is 6,000 of 30,000 of the 10,000 that are left: 2,000, paid to her."
+        told: "The budget period ends with 10,000 EUR unspent. Lea provided a fifth of the pool, so she gets back \
+               2,000 EUR."
             .to_owned(),
         amount: Some(2_000),
         sums: BTreeMap::from([("free_stakes", 16_000), ("pool", 8_000)]),

@@ -1,96 +1,87 @@
-//! S2, two houses: stakeholders hold the purpose and can stop what goes against it; those who work for it decide what is
-//! done, and nobody can force them.
+//! The `two-houses` story: stakeholders set the purpose and can veto decisions that go against it. The workers decide
+//! what to do, and the stakeholders can't make them do anything.
 
 mod budget;
-mod cast;
 mod cells;
 mod documents;
 mod founding;
-mod guard;
 mod leaving;
-mod refused;
-mod stopping;
+mod participants;
+mod refusals;
+mod removing_oversight;
+mod veto;
 
-use super::error::StoryResult;
-use super::host::Host;
-use super::narrator::Narrator;
-use super::step::{Signed, Teller};
-use super::tale::Tale;
-use super::treasury::Funds;
-use cast::{Partnership, STAKE};
+use crate::error::StoryResult;
+use crate::host::Host;
+use crate::narration::narrator::Narrator;
+use crate::narration::step::Reporter;
+use crate::story::Story;
+use participants::{Partnership, STAKE};
 
-/// The story.
-pub static TALE: Tale = Tale {
+/// The `two-houses` story.
+pub static STORY: Story = Story {
     name: "two-houses",
-    // five stakeholders, five who work, Mia, and the accounts of six groups
+    // Five stakeholders, five workers, Mia, and the accounts of six groups.
     accounts: 17,
     coins: 5 * STAKE,
-    play: |host, teller| Box::pin(play(host, teller)),
+    play: |host, reporter| Box::pin(play(host, reporter)),
     chapter,
-    lasting: &["ratified", "paid", "vetoed", "exit_completed"],
+    highlights: &["ratified", "paid", "vetoed", "exit_completed"],
 };
+
+#[doc(hidden)]
+pub use self::STORY as TALE;
 
 fn chapter(step: &str) -> &'static str {
     match step {
-        "group_founded" | "linked" | "charter_amended" => "Two houses and their cells",
-        "documents_adopted" | "cell_state_proposed" | "not_ratified" | "ratified" => {
-            "What it is for, and what has to be agreed to"
+        "group_founded" | "linked" | "charter_amended" => {
+            "A community project and the people who fund it"
         }
-        "staked" | "cycle_opened" => "Stakes and a cycle",
-        "never_forced" | "silence_pays_nothing" => "What is refused",
+        "documents_adopted" | "cell_state_proposed" | "not_ratified" | "ratified" => {
+            "Agreeing on a purpose and a plan"
+        }
+        "staked" | "cycle_opened" => "The stakeholders put in money",
+        "never_forced" | "silence_pays_nothing" => "What Folkmoot refuses to do",
         "budget_noticed" | "concern_raised" | "concern_answered" | "nobody_spoke"
-        | "not_stopped" | "held_back" | "paid" => "A budget that is not stopped",
-        "guard_attacked" | "guard_kept" => "The guarded can't drop the guard",
-        "veto_opened" | "vetoed" => "A budget that is stopped",
+        | "not_stopped" | "held_back" | "paid" => "The stakeholders review a budget",
+        "guard_attacked" | "guard_kept" => "The workers can't remove their own oversight",
+        "veto_opened" | "vetoed" => "The stakeholders veto a budget",
         "left" | "exit_completed" => "A stakeholder leaves",
-        "cell_proposed" | "cell_founded" | "moved" => "A new cell, and a new seat",
-        _ => "What is left",
+        "cell_proposed" | "cell_founded" | "moved" => "A new team, and a change of team",
+        _ => "Final balances",
     }
 }
 
-/// Plays the story and tells it. Every figure of it is held to; the first that differs ends it.
-pub async fn play(host: &dyn Host, teller: &dyn Teller) -> StoryResult<()> {
-    let narrator = Narrator::begin(host, teller).await?;
-    let told = Partnership::founded(host).await?;
-    founding::founding(&narrator, &told).await?;
-    founding::linking(&narrator, &told).await?;
-    documents::agreeing(&narrator, &told).await?;
-    documents::ratifying(&narrator, &told).await?;
-    let cycle_ends = founding::staking(&narrator, &told).await?;
-    refused::forcing(&narrator, &told).await?;
-    refused::silence(&narrator, &told).await?;
+/// Plays the story, and reports each step. Fails at the first unexpected value.
+pub async fn play(host: &dyn Host, reporter: &dyn Reporter) -> StoryResult<()> {
+    let narrator = Narrator::begin(host, reporter).await?;
+    let world = Partnership::create(host).await?;
+    founding::report_groups(&narrator, &world).await?;
+    founding::link_groups(&narrator, &world).await?;
+    founding::establish_oversight(&narrator, &world).await?;
+    documents::adopt_purpose(&narrator, &world).await?;
+    documents::ratify_cell_state(&narrator, &world).await?;
+    let cycle_ends = founding::stake_and_open_cycle(&narrator, &world).await?;
+    refusals::try_forcing(&narrator, &world).await?;
+    refusals::try_paying_by_silence(&narrator, &world).await?;
 
-    let budget = budget::opening(&narrator, &told).await?;
-    let silent = budget::nobody_speaks(&told).await?;
-    let attacks = guard::attacking(&narrator, &told).await?;
-    budget::concern(&narrator, &told, &budget).await?;
-    let veto = stopping::by_two(&told, &budget).await?;
-    budget::silence_is_no_consent(&narrator, &told, &silent).await?;
-    stopping::too_few(&narrator, &told, &budget, &veto).await?;
-    guard::asking(&told, &attacks).await?;
-    budget::still_waits(&narrator, &told, &budget).await?;
-    guard::answering(&told, &attacks).await?;
-    budget::paying(&narrator, &told, &budget).await?;
-    guard::kept(&narrator, &told, &attacks).await?;
+    let budget = budget::approve(&narrator, &world).await?;
+    let silent = budget::open_ignored_budget(&world).await?;
+    let attempts = removing_oversight::propose(&narrator, &world).await?;
+    budget::raise_concern(&narrator, &world, &budget).await?;
+    let veto = veto::propose_by_two(&world, &budget).await?;
+    budget::silence_is_no_consent(&narrator, &world, &silent).await?;
+    veto::expect_failure(&narrator, &world, &budget, &veto).await?;
+    removing_oversight::refer(&world, &attempts).await?;
+    budget::still_waits(&narrator, &world, &budget).await?;
+    removing_oversight::vote(&world, &attempts).await?;
+    budget::pay(&narrator, &world, &budget).await?;
+    removing_oversight::expect_lapsed(&narrator, &world, &attempts).await?;
 
-    stopping::stopping(&narrator, &told).await?;
-    let leaver = leaving::leaving(&narrator, &told).await?;
-    cells::founding(&narrator, &told).await?;
-    cells::moving(&narrator, &told).await?;
-    leaving::ending(&narrator, &told, leaver, cycle_ends).await?;
-    founding::ending(&narrator, &told).await
-}
-
-/// What the treasury has after its stakes, in a pool and beside it.
-const fn funds(pool: u64, free_stakes: u64, claims: u64) -> Funds {
-    Funds {
-        common_fund: 0,
-        free_stakes,
-        pool,
-        claims,
-    }
-}
-
-fn by(name: &str) -> Option<Signed> {
-    Some(Signed::Member(name.to_owned()))
+    veto::veto_budget(&narrator, &world).await?;
+    let leaver = leaving::leave(&narrator, &world).await?;
+    cells::create_cell(&narrator, &world).await?;
+    cells::move_contributor(&narrator, &world).await?;
+    leaving::pay_share(&narrator, &world, leaver, cycle_ends).await?;
+    founding::report_balances(&narrator, &world).await
 }

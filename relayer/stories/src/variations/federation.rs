@@ -1,21 +1,21 @@
-//! g) The committee sits in a National Park Federation: three levels.
+//! Variation g: the committee joins a National Park Federation, which makes three levels.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::Verdict;
 use folkmoot_rules::{Choice, Rule, Seconds, Signal, Status, UpstreamBallot};
 
-use crate::cast::Venture;
 use crate::charters::{INTERNAL, JOINT, Terms, joint, simple};
-use crate::error::{Doing, StoryError, StoryResult, expect, expect_refused};
-use crate::group::{Group, spec};
-use crate::host::Host;
-use crate::people::{Account, Person, endow};
-use crate::proposal::Proposal;
+use crate::client::group::{Group, spec};
+use crate::client::proposal::Proposal;
+use crate::error::{Context, StoryError, StoryResult, expect, expect_refused};
+use crate::host::{Account, Host};
+use crate::joint_venture::participants::Venture;
+use crate::people::{Person, fund_accounts};
 
-/// The committee's upstream period and the federation's buffer.
+/// The federation's voting period: the committee's seven days plus the relay buffer.
 const FEDERAL: Seconds = Seconds::days(11);
 
-/// The joint venture in its federation, beside another group.
+/// A federation of the committee and the Park Rangers.
 struct Federation<'h> {
     venture: Venture<'h>,
     federation: Group<'h>,
@@ -24,31 +24,31 @@ struct Federation<'h> {
 }
 
 impl<'h> Federation<'h> {
-    /// Founds the federation; the rangers and the committee decide to join it.
+    /// Creates the federation, and has the rangers and the committee vote to join it.
     async fn joined(host: &'h dyn Host) -> StoryResult<Self> {
-        let venture = Venture::joined(host, Terms::of_the_story(&host.setting().denom)).await?;
-        let ranger = Person::cosmos("the ranger", host.setting()).doing("the ranger")?;
-        endow(host, [&ranger]).await?;
+        let venture = Venture::joined(host, Terms::standard(&host.setting().denom)).await?;
+        let ranger = Person::cosmos("the ranger", host.setting()).context("the ranger")?;
+        fund_accounts(host, [&ranger]).await?;
         let charter = simple(Rule::majority(), INTERNAL);
-        let rangers = Group::found(host, "Park Rangers", charter, vec![ranger.seat()]).await?;
+        let rangers = Group::create(host, "Park Rangers", charter, vec![ranger.seat()]).await?;
         let offers = vec![venture.committee.seat(JOINT), rangers.seat(INTERNAL)];
         let charter = joint(Rule::majority_of_all(), FEDERAL);
-        let federation = Group::found(host, "National Park Federation", charter, offers).await?;
+        let federation = Group::create(host, "National Park Federation", charter, offers).await?;
 
         let seat = rangers.seat_id_of(ranger.wallet().key()).await?;
         let join = vec![
-            rangers.joining(&federation, INTERNAL),
+            rangers.join_action(&federation, INTERNAL),
             Action::appoint(seat),
         ];
         rangers
-            .decides(&[&ranger], "Join the federation", join)
+            .pass_and_execute(&[&ranger], "Join the federation", join)
             .await?;
-        let join = vec![venture.committee.joining(&federation, JOINT)];
-        let joint = venture.proposed("Join the federation", join).await?;
-        let [in_oem, in_buddies] = venture.fanned_out(&joint).await?;
+        let join = vec![venture.committee.join_action(&federation, JOINT)];
+        let joint = venture.propose("Join the federation", join).await?;
+        let [in_oem, in_buddies] = venture.await_fan_out(&joint).await?;
         venture.buddies_vote(&in_buddies, &[Choice::Yes; 4]).await?;
         venture.oem_votes(&in_oem, 26, 0).await?;
-        host.settle().await.doing("joining the federation")?;
+        host.settle().await.context("joining the federation")?;
         joint.expect_status(Status::Executed).await?;
         expect(
             "g) the federation's seats",
@@ -70,31 +70,30 @@ impl<'h> Federation<'h> {
     }
 
     /// The ranger opens a proposal in the federation.
-    async fn proposed(&self, title: &str) -> StoryResult<Proposal<'h>> {
+    async fn propose(&self, title: &str) -> StoryResult<Proposal<'h>> {
         let account = self.rangers_account()?;
         let spec = spec(title, vec![]);
         let opened = self
             .rangers
             .propose_upstream(account, &self.federation, spec)
             .await;
-        opened.doing(format!("the ranger proposes \"{title}\""))?;
-        self.federation.newest().await
+        opened.context(format!("the ranger proposes \"{title}\""))?;
+        self.federation.latest_proposal().await
     }
 }
 
-/// g) The federation asks the committee, the committee its groups; the members decide, and their signals are carried up
-/// level by level.
+/// Variation g: the federation asks the committee, which asks its clubs. The results roll up one level at a time.
 pub async fn signals_are_carried_through_three_levels(host: &dyn Host) -> StoryResult<()> {
-    let told = Federation::joined(host).await?;
-    let (venture, rangers) = (&told.venture, &told.rangers);
+    let world = Federation::joined(host).await?;
+    let (venture, rangers) = (&world.venture, &world.rangers);
     ten_days_are_too_short(venture).await?;
-    let trail = told.proposed("Close the north trail").await?;
+    let trail = world.propose("Close the north trail").await?;
     host.settle()
         .await
-        .doing("fanning out through the levels")?;
+        .context("sending the proposal to every level")?;
     let in_committee = venture.committee.mirror_of(&trail).await?;
     let [in_oem, in_buddies] = venture.mirrors(&in_committee).await?;
-    asked_on_every_level(&[
+    expect_asked_on_every_level(&[
         (&trail, FEDERAL),
         (&in_committee, JOINT),
         (&in_oem, INTERNAL),
@@ -103,23 +102,23 @@ pub async fn signals_are_carried_through_three_levels(host: &dyn Host) -> StoryR
     .await?;
 
     let in_rangers = rangers.mirror_of(&trail).await?;
-    in_rangers.voted(&[(&told.ranger, Choice::Yes)]).await?;
-    let as_told = [Choice::Yes, Choice::No, Choice::Yes, Choice::Yes];
-    venture.buddies_vote(&in_buddies, &as_told).await?;
+    in_rangers.vote(&[(&world.ranger, Choice::Yes)]).await?;
+    let as_in_story = [Choice::Yes, Choice::No, Choice::Yes, Choice::Yes];
+    venture.buddies_vote(&in_buddies, &as_in_story).await?;
     venture.oem_votes(&in_oem, 24, 16).await?;
     host.settle()
         .await
-        .doing("settling before OEM's deadline")?;
+        .context("processing the votes before OEM's deadline")?;
     let undecided = in_committee.view().await?.roll_up.is_none();
     expect("g) whether the committee waits for OEM", &undecided, &true)?;
     venture.advance_to(in_oem.deadline().await?).await?;
     host.settle()
         .await
-        .doing("carrying votes up through the levels")?;
+        .context("passing votes up through the levels")?;
 
     let yes = UpstreamBallot::Signal(Signal::Yes);
     in_committee.expect_weights([2, 0, 0, 0]).await?;
-    let roll_up = in_committee.rolled_up().await?;
+    let roll_up = in_committee.roll_up_result().await?;
     expect(
         "g) the committee's vote",
         &(roll_up.ballot, roll_up.verdict),
@@ -132,20 +131,20 @@ pub async fn signals_are_carried_through_three_levels(host: &dyn Host) -> StoryR
     trail.expect_status(Status::Executed).await
 }
 
-/// Seven days for what the committee is asked and four for carrying votes: a federation has eleven, not ten.
+/// The committee needs seven days and the relay buffer is four, so the federation needs eleven.
 async fn ten_days_are_too_short(venture: &Venture<'_>) -> StoryResult<()> {
     let (host, committee) = (venture.host, &venture.committee);
     let ten = joint(Rule::majority_of_all(), Seconds::days(10));
     let name = "National Park Federation, in a hurry";
-    let (_, founding) = Group::try_found(host, name, ten, vec![committee.seat(JOINT)]).await?;
+    let (_, founding) = Group::try_create(host, name, ten, vec![committee.seat(JOINT)]).await?;
     let [ten, seven, four] =
         [10, 7, 4].map(|days| host.setting().time.on_chain(Seconds::days(days)));
     let reason = format!("{ten} < internal {seven} + relay buffer {four}");
     expect_refused("g) founding with 10 days", founding, &reason)
 }
 
-/// The same content is asked for on each level, in the period that this level has.
-async fn asked_on_every_level(levels: &[(&Proposal<'_>, Seconds)]) -> StoryResult<()> {
+/// Checks that every level votes on the same content, each with its own period.
+async fn expect_asked_on_every_level(levels: &[(&Proposal<'_>, Seconds)]) -> StoryResult<()> {
     let mut content = None;
     for (proposal, period) in levels {
         let view = proposal.view().await?;
@@ -163,17 +162,21 @@ async fn asked_on_every_level(levels: &[(&Proposal<'_>, Seconds)]) -> StoryResul
     Ok(())
 }
 
-/// g) Swim Buddies can't take the federation in which they sit, two levels up, for a member of theirs: periods grow
-/// going up, so there is no circle.
+/// Variation g: Swim Buddies can't admit the federation that is two levels above it. Voting periods must grow with each
+/// level, which rules out cycles.
 pub async fn a_circle_of_groups_is_refused(host: &dyn Host) -> StoryResult<()> {
-    let told = Federation::joined(host).await?;
-    let buddies = &told.venture.buddies;
-    let seat = told.federation.seat(FEDERAL);
-    let [joe, _, sam, tony] = &told.venture.buddies_people;
+    let world = Federation::joined(host).await?;
+    let buddies = &world.venture.buddies;
+    let seat = world.federation.seat(FEDERAL);
+    let [joe, _, sam, tony] = &world.venture.buddies_people;
     let circle = vec![Action::AdmitSeat { seat }];
     buddies
-        .decides_in_vain(&[joe, sam, tony], "Take the federation in", circle)
+        .pass_and_expect_failure(&[joe, sam, tony], "Take the federation in", circle)
         .await?;
-    let seated = buddies.seat_of(&told.federation.address).await?.is_some();
-    expect("g) whether the circle is closed", &seated, &false)
+    let seated = buddies.seat_of(&world.federation.address).await?.is_some();
+    expect(
+        "g) whether the federation became a member of Swim Buddies",
+        &seated,
+        &false,
+    )
 }

@@ -1,4 +1,4 @@
-//! m) Strangers.
+//! Variation m: outsiders try to involve a group without its consent.
 
 use cosmwasm_std::to_json_binary;
 use folkmoot_group::action::Action;
@@ -7,15 +7,15 @@ use folkmoot_group::msg::{
 };
 use folkmoot_rules::{Choice, Height, ProposalId, Rule, Seconds};
 
-use crate::cast::Venture;
 use crate::charters::{INTERNAL, JOINT, Terms, joint};
-use crate::error::{Doing, StoryError, StoryResult, expect, expect_refused};
-use crate::group::{Group, spec};
-use crate::host::Host;
-use crate::people::{Account, Person, endow};
-use crate::proposal::Proposal;
+use crate::client::group::{Group, spec};
+use crate::client::proposal::Proposal;
+use crate::error::{Context, StoryError, StoryResult, expect, expect_refused};
+use crate::host::{Account, Host};
+use crate::joint_venture::participants::Venture;
+use crate::people::{Person, fund_accounts};
 
-/// A group of one that nobody asked: it seats OEM without OEM's word.
+/// A group with one member, which offers OEM a seat that OEM never asked for.
 struct Stranger<'h> {
     person: Person,
     group: Group<'h>,
@@ -24,11 +24,11 @@ struct Stranger<'h> {
 impl<'h> Stranger<'h> {
     async fn beside(venture: &Venture<'h>) -> StoryResult<Self> {
         let host = venture.host;
-        let person = Person::cosmos("a stranger", host.setting()).doing("a stranger")?;
-        endow(host, [&person]).await?;
+        let person = Person::cosmos("a stranger", host.setting()).context("a stranger")?;
+        fund_accounts(host, [&person]).await?;
         let seats = vec![person.seat(), venture.oem.seat(INTERNAL)];
         let charter = joint(Rule::majority(), JOINT);
-        let group = Group::found(host, "Strangers", charter, seats).await?;
+        let group = Group::create(host, "Strangers", charter, seats).await?;
         Ok(Self { person, group })
     }
 
@@ -38,7 +38,7 @@ impl<'h> Stranger<'h> {
         })
     }
 
-    /// The strangers decide to call another contract, and try.
+    /// The strangers pass a proposal to call another contract, and try to execute it.
     async fn calls(&self, contract: &str, msg: &ExecuteMsg) -> StoryResult<Proposal<'h>> {
         let unread = |error: cosmwasm_std::StdError| StoryError::Answer {
             what: "a stranger's call".to_owned(),
@@ -52,30 +52,30 @@ impl<'h> Stranger<'h> {
         let account = self.account()?;
         let proposal = self
             .group
-            .proposed(account, spec("Call OEM", vec![call]))
+            .propose(account, spec("Call OEM", vec![call]))
             .await?;
-        proposal.voted(&[(&self.person, Choice::Yes)]).await?;
+        proposal.vote(&[(&self.person, Choice::Yes)]).await?;
         let execute = ExecuteMsg::Execute {
             proposal: proposal.id,
         };
         self.group
             .call(account, execute)
             .await
-            .doing("m) a stranger's call")?;
+            .context("m) a stranger's call")?;
         Ok(proposal)
     }
 }
 
-/// m) A stranger's contract asks OEM to open a mirror, or claims a seat for it.
+/// Variation m: a stranger's contract asks OEM to open a mirror, and claims to be linked to it.
 pub async fn strangers_can_neither_ask_a_group_nor_seat_it(host: &dyn Host) -> StoryResult<()> {
-    let venture = Venture::joined(host, Terms::of_the_story(&host.setting().denom)).await?;
+    let venture = Venture::joined(host, Terms::standard(&host.setting().denom)).await?;
     host.set_relaying(false)
         .await
-        .doing("stopping the relayer")?;
+        .context("stopping the server")?;
     let stranger = Stranger::beside(&venture).await?;
     let before = venture.oem.view().await?;
 
-    let now = host.now().await.doing("reading the time")?;
+    let now = host.now().await.context("reading the time")?;
     let mirror = ExecuteMsg::OpenMirror(MirrorSpec {
         proposal: ProposalId(1),
         version: 1,
@@ -93,9 +93,9 @@ pub async fn strangers_can_neither_ask_a_group_nor_seat_it(host: &dyn Host) -> S
         "there is no link with",
     )?;
     let asked = stranger.calls(&venture.oem.address, &mirror).await?;
-    asked.expect_in_vain("Call OEM").await?;
+    asked.expect_execution_failed("Call OEM").await?;
 
-    // one side's word for a link is stored nowhere
+    // A link that only one side claims is not stored.
     for sender in [LinkSide::Above, LinkSide::Below] {
         let members = 9;
         let lead_time = host.setting().time.on_chain(INTERNAL);
@@ -112,17 +112,21 @@ pub async fn strangers_can_neither_ask_a_group_nor_seat_it(host: &dyn Host) -> S
         .seat_of(&stranger.group.address)
         .await?
         .is_some();
-    expect("m) whether the strangers sit in OEM", &seat, &false)?;
+    expect(
+        "m) whether the strangers are a member of OEM",
+        &seat,
+        &false,
+    )?;
     let uplinks = QueryMsg::Uplinks {
         start_after: None,
         limit: None,
     };
-    let uplinks: Vec<UplinkView> = venture.oem.ask(&uplinks).await?;
+    let uplinks: Vec<UplinkView> = venture.oem.query(&uplinks).await?;
     expect("m) the groups above OEM", &uplinks.len(), &1)?;
     only_an_offer(&venture, &stranger).await
 }
 
-/// The seat that the strangers claim for OEM is an offer: it has no vote, and nobody is asked through it.
+/// OEM's seat among the strangers is only an offer: it has no vote, and nothing fans out to it.
 async fn only_an_offer(venture: &Venture<'_>, stranger: &Stranger<'_>) -> StoryResult<()> {
     let (group, oem) = (&stranger.group, &venture.oem.address);
     let link = group.seat_of(oem).await?.and_then(|seat| seat.link);
@@ -137,7 +141,7 @@ async fn only_an_offer(venture: &Venture<'_>, stranger: &Stranger<'_>) -> StoryR
         &1,
     )?;
     let account = stranger.account()?;
-    let joint = group.proposed(account, spec("Vote for us", vec![])).await?;
+    let joint = group.propose(account, spec("Vote for us", vec![])).await?;
     let seats = Some(vec![group.seat_id_of(oem).await?]);
     let fan_out = ExecuteMsg::FanOut {
         proposal: joint.id,
@@ -151,7 +155,7 @@ async fn only_an_offer(venture: &Venture<'_>, stranger: &Stranger<'_>) -> StoryR
     )?;
     let mirror = venture.oem.mirror(&joint).await?.is_some();
     expect(
-        "m) whether OEM has a mirror of the strangers'",
+        "m) whether OEM received the strangers' proposal",
         &mirror,
         &false,
     )?;

@@ -1,21 +1,21 @@
-//! Variations in the terms of a joint venture, and its worst case.
+//! Variations on the joint venture's limits: its minimum voting period, and its liability.
 
 use folkmoot_group::action::Action;
 use folkmoot_rules::{Choice, Rule, Seconds, Status};
 
-use super::PAID;
-use crate::cast::{COMMITTEE, Venture};
+use super::common::PAID;
 use crate::charters::{Terms, joint, simple};
-use crate::error::{Doing, StoryResult, expect_refused};
-use crate::group::{Group, spec};
+use crate::client::group::{Group, spec};
+use crate::client::proposal::Proposal;
+use crate::error::{Context, StoryResult, expect_refused};
 use crate::host::{Host, Setting};
-use crate::proposal::Proposal;
+use crate::joint_venture::participants::{COMMITTEE, Venture};
 
-/// e) A joint period of 6 days leaves the groups no 3 days beside the 4 for carrying votes: neither can a committee be
-/// founded with it, nor can one at work change to it; nor may a group take longer than it promised.
+/// Variation e: a joint period of 6 days can't hold 3 days of voting and a 4-day relay buffer. A committee can neither
+/// start with that period nor change to it, and a club can't take longer than it promised.
 pub async fn a_period_too_short_is_refused(host: &dyn Host) -> StoryResult<()> {
     let Setting { denom, time, .. } = host.setting();
-    let venture = Venture::joined(host, Terms::of_the_story(denom)).await?;
+    let venture = Venture::joined(host, Terms::standard(denom)).await?;
     let days = |count| time.on_chain(Seconds::days(count));
     let too_short = format!(
         "{} < internal {} + relay buffer {}",
@@ -27,7 +27,7 @@ pub async fn a_period_too_short_is_refused(host: &dyn Host) -> StoryResult<()> {
     let lead = Seconds::days(3);
     let offers = vec![venture.oem.seat(lead), venture.buddies.seat(lead)];
     let name = format!("{COMMITTEE}, in a hurry");
-    let (_, founding) = Group::try_found(host, &name, six_days(), offers).await?;
+    let (_, founding) = Group::try_create(host, &name, six_days(), offers).await?;
     expect_refused("e) founding with 6 days", founding, &too_short)?;
 
     let amend = |charter| Action::AmendCharter {
@@ -51,18 +51,18 @@ pub async fn a_period_too_short_is_refused(host: &dyn Host) -> StoryResult<()> {
     expect_refused("e) taking longer than promised", longer, &reason)
 }
 
-/// j) The event is a disaster: all of the joint treasury is gone, and the damages can't be paid. The groups' own
-/// treasuries are untouched, and the committee has no way to reach them.
+/// Variation j: the event is a disaster, and the empty joint treasury can't pay the damages. The committee has no way
+/// to reach the clubs' own treasuries.
 pub async fn a_disaster_leaves_the_groups_own_treasuries_alone(host: &dyn Host) -> StoryResult<()> {
-    let venture = Venture::joined(host, Terms::of_the_story(&host.setting().denom)).await?;
+    let venture = Venture::joined(host, Terms::standard(&host.setting().denom)).await?;
     let all = vec![venture.spend(&venture.caterer, 500)];
-    let bbq = agreed(&venture, "All we have", all).await?;
+    let bbq = approve_jointly(&venture, "All we have", all).await?;
     bbq.expect_status(Status::Executed).await?;
     venture.expect_treasuries(PAID).await?;
 
     let damages = vec![venture.spend(&venture.caterer, 100)];
-    let damages = agreed(&venture, "Damages", damages).await?;
-    damages.expect_in_vain("Damages").await?;
+    let damages = approve_jointly(&venture, "Damages", damages).await?;
+    damages.expect_execution_failed("Damages").await?;
     venture.expect_treasuries(PAID).await?;
 
     let reach = Action::Call {
@@ -70,25 +70,25 @@ pub async fn a_disaster_leaves_the_groups_own_treasuries_alone(host: &dyn Host) 
         msg: br#"{"execute":{"proposal":1}}"#.into(),
         funds: vec![],
     };
-    let reach = agreed(&venture, "Reach for OEM", vec![reach]).await?;
-    reach.expect_in_vain("Reach for OEM").await?;
+    let reach = approve_jointly(&venture, "Reach for OEM", vec![reach]).await?;
+    reach.expect_execution_failed("Reach for OEM").await?;
     venture.expect_treasuries(PAID).await
 }
 
-/// Everybody agrees, and the relayer does the rest.
-async fn agreed<'h>(
+/// Both clubs approve a joint proposal, and the relayer tries to execute it.
+async fn approve_jointly<'h>(
     venture: &Venture<'h>,
     title: &str,
     actions: Vec<Action>,
 ) -> StoryResult<Proposal<'h>> {
-    let joint = venture.proposed(title, actions).await?;
-    let [in_oem, in_buddies] = venture.fanned_out(&joint).await?;
+    let joint = venture.propose(title, actions).await?;
+    let [in_oem, in_buddies] = venture.await_fan_out(&joint).await?;
     venture.buddies_vote(&in_buddies, &[Choice::Yes; 4]).await?;
     venture.oem_votes(&in_oem, 26, 0).await?;
     venture
         .host
         .settle()
         .await
-        .doing(format!("settling \"{title}\""))?;
+        .context(format!("processing the votes on \"{title}\""))?;
     Ok(joint)
 }

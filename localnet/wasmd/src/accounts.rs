@@ -7,22 +7,22 @@ use serde::{Deserialize, Serialize};
 
 use crate::error::Error;
 
-/// The mnemonic of every key of every network: the well-known test mnemonic, public knowledge.
+/// The well-known test mnemonic, from which every account on every network is derived.
 pub const MNEMONIC: &str = "abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon \
     abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon art";
 
-/// How many accounts are funded beside the validators' own.
+/// The number of funded accounts, not counting the validators'.
 pub(crate) const COUNT: usize = 150;
 
-/// The HD account of the first validator: apart from the funded ones, so that their number may change.
+/// The HD account index of the first validator. The gap lets the number of funded accounts change.
 pub(crate) const FIRST_VALIDATOR: usize = 1000;
 
-/// An account of the test mnemonic. Its key is public knowledge.
+/// An account derived from the test mnemonic. Its key is public.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Account {
-    /// The address.
+    /// The Bech32 address.
     pub address: String,
-    /// The derivation path.
+    /// The derivation path, such as `m/44'/118'/0'/0/0`.
     pub path: String,
 }
 
@@ -63,7 +63,7 @@ mod tests {
 
     #[test]
     fn accounts_are_those_of_the_test_mnemonic() {
-        // made with CosmJS: DirectSecp256k1HdWallet.fromMnemonic
+        // The expected address comes from CosmJS's `DirectSecp256k1HdWallet.fromMnemonic`.
         let found = derive([0, 1], "cosmos").unwrap();
         assert_eq!(
             found[0].address,

@@ -1,4 +1,4 @@
-//! The wasmd binary: built once from a pinned module, found again after that.
+//! Builds wasmd from a pinned Go module, and caches the binary.
 
 use std::env;
 use std::ffi::OsStr;
@@ -12,8 +12,8 @@ use sha2::{Digest, Sha256};
 use crate::error::Error;
 
 const PACKAGE: &str = "github.com/CosmWasm/wasmd/cmd/wasmd";
-/// What chooses the nodes' program.
-const CHOICE: &str = "FOLKMOOT_WASMD";
+/// The environment variable that selects a release or a binary.
+const WASMD_VARIABLE: &str = "FOLKMOOT_WASMD";
 
 const FLAGS: [&str; 4] = [
     "-mod=readonly",
@@ -21,27 +21,27 @@ const FLAGS: [&str; 4] = [
     "-buildvcs=false",
     "-tags=netgo ledger",
 ];
-/// libwasmvm is looked for beside the binary, so that a cached one outlives Go's module cache. The version goes at the end.
+/// Makes the binary load libwasmvm from its own folder, so that it outlives Go's module cache. The version is appended.
 const LINKING: &str = "-ldflags=-s -w -linkmode=external -extldflags=-Wl,-rpath,$ORIGIN \
     -X github.com/cosmos/cosmos-sdk/version.Name=wasm \
     -X github.com/cosmos/cosmos-sdk/version.AppName=wasmd \
     -X github.com/cosmos/cosmos-sdk/version.Version=";
 
-/// A release of wasmd that can be built, by the module beside this crate that pins it.
+/// A wasmd release, pinned by a Go module in `releases/`.
 #[derive(Debug)]
 struct Release {
-    /// What it is chosen by.
+    /// The value of `FOLKMOOT_WASMD` that selects this release.
     name: &'static str,
     version: &'static str,
-    /// As in its go.mod.
+    /// The Go version that its `go.mod` requires.
     go_version: &'static str,
-    /// The Go module that holds the virtual machine's library.
+    /// The Go module that contains libwasmvm.
     wasmvm: &'static str,
     go_mod: &'static str,
     go_sum: &'static str,
 }
 
-/// The first is taken unless another one is chosen.
+/// The first release is the default.
 static RELEASES: [Release; 3] = [
     Release {
         name: "0.61",
@@ -70,21 +70,23 @@ static RELEASES: [Release; 3] = [
     },
 ];
 
-/// The path of wasmd. `FOLKMOOT_WASMD` chooses it: a release, `0.53`, `0.61` or `0.70`, which is built unless it is cached, or the
-/// path of a program. Unless it is set, it is 0.61.
+/// Returns the path of the wasmd binary, building it if it is not cached.
+///
+/// Set `FOLKMOOT_WASMD` to `0.53`, `0.61` (the default), `0.70` or the path of a binary.
 ///
 /// # Errors
-/// When nothing is as `FOLKMOOT_WASMD` names it, or it has to be built and Go, a C compiler or the module proxy are missing.
+/// `FOLKMOOT_WASMD` is neither a release nor a file, or the build fails. It needs Go, a C compiler and the module
+/// proxy.
 pub fn wasmd() -> Result<PathBuf, Error> {
-    match env::var_os(CHOICE) {
-        Some(choice) => chosen(&choice),
-        None => built(&RELEASES[0]),
+    match env::var_os(WASMD_VARIABLE) {
+        Some(choice) => select(&choice),
+        None => cached_or_built(&RELEASES[0]),
     }
 }
 
-fn chosen(choice: &OsStr) -> Result<PathBuf, Error> {
+fn select(choice: &OsStr) -> Result<PathBuf, Error> {
     if let Some(release) = RELEASES.iter().find(|release| choice == release.name) {
-        return built(release);
+        return cached_or_built(release);
     }
     let program = PathBuf::from(choice);
     if program.is_file() {
@@ -97,8 +99,8 @@ fn chosen(choice: &OsStr) -> Result<PathBuf, Error> {
     })
 }
 
-/// The cached binary of a release, or one that is built now.
-fn built(release: &Release) -> Result<PathBuf, Error> {
+/// Returns the cached binary of a release, building it first if needed.
+fn cached_or_built(release: &Release) -> Result<PathBuf, Error> {
     let cache = cache();
     let folder = cache.join(format!("wasmd-{}", release.fingerprint()));
     let program = folder.join("wasmd");
@@ -108,7 +110,7 @@ fn built(release: &Release) -> Result<PathBuf, Error> {
     fs::create_dir_all(&cache).map_err(Error::file(&cache))?;
     let lock = cache.join("wasmd.lock");
     let lock = File::create(&lock).map_err(Error::file(lock))?;
-    // whoever waited here finds the other's binary
+    // A process that waited for the lock finds the binary already built.
     lock.lock().map_err(Error::file(&cache))?;
     if !program.exists() {
         let _ = writeln!(
@@ -161,7 +163,7 @@ impl Release {
         copy_library(Path::new(wasmvm.trim()), &partial)?;
         fs::rename(&partial, folder).map_err(Error::file(folder))?;
         if given.is_none() {
-            // a gigabyte that only another build of the same release could use
+            // The build cache takes a gigabyte, and only another build of the same release could use it.
             fs::remove_dir_all(&objects).map_err(Error::file(objects))?;
         }
         Ok(())
@@ -180,18 +182,18 @@ impl Release {
             needed: self.go_version,
             reason: error.to_string(),
         })?;
-        said(&format!("go {}", arguments.join(" ")), output)
+        stdout_or_error(&format!("go {}", arguments.join(" ")), output)
     }
 }
 
-/// What a wasmd says its version is, such as `0.61.14`.
+/// Returns the output of `wasmd version`, such as `0.61.14`.
 pub(crate) fn version(wasmd: &Path) -> Result<String, Error> {
     let run = Command::new(wasmd).arg("version").output();
     let output = run.map_err(|source| Error::Run {
         program: wasmd.display().to_string(),
         source,
     })?;
-    let version = said("wasmd version", output)?;
+    let version = stdout_or_error("wasmd version", output)?;
     Ok(version.trim().to_owned())
 }
 
@@ -199,18 +201,18 @@ fn copy_library(wasmvm: &Path, to: &Path) -> Result<(), Error> {
     let name = format!("libwasmvm.{}.so", env::consts::ARCH);
     let from = wasmvm.join("internal/api").join(&name);
     let content = fs::read(&from).map_err(Error::file(from))?;
-    // written, not copied: the module cache's files can't be removed as they are read-only
+    // `fs::copy` would keep the module cache's read-only permissions, which prevent removal.
     let to = to.join(name);
     fs::write(&to, content).map_err(Error::file(to))
 }
 
-/// What a program wrote on stdout, or an error with what it complained of.
-pub(crate) fn said(command: &str, output: Output) -> Result<String, Error> {
+/// Returns a program's stdout, or an error with the end of its stderr if it failed.
+pub(crate) fn stdout_or_error(command: &str, output: Output) -> Result<String, Error> {
     if output.status.success() {
         return Ok(String::from_utf8_lossy(&output.stdout).into_owned());
     }
-    let said = String::from_utf8_lossy(&output.stderr).into_owned();
-    let lines: Vec<&str> = said.lines().collect();
+    let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+    let lines: Vec<&str> = stderr.lines().collect();
     let from = lines.len().saturating_sub(20);
     Err(Error::Failed {
         command: command.to_owned(),
@@ -225,13 +227,13 @@ mod tests {
 
     #[test]
     fn a_release_or_a_program_is_chosen() {
-        let refused = chosen(OsStr::new("0.62")).unwrap_err().to_string();
+        let refused = select(OsStr::new("0.62")).unwrap_err().to_string();
         assert_eq!(
             refused,
             "FOLKMOOT_WASMD is 0.62, which is no file and none of the releases 0.61, 0.70, 0.53"
         );
         let program = env::current_exe().unwrap();
-        assert_eq!(chosen(program.as_os_str()).unwrap(), program);
+        assert_eq!(select(program.as_os_str()).unwrap(), program);
     }
 
     #[test]

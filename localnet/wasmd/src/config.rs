@@ -1,4 +1,4 @@
-//! The nodes' settings: what wasmd writes by itself, with a local network's changes.
+//! Adapts wasmd's default configuration files for a local network.
 
 use std::fs;
 use std::path::Path;
@@ -10,7 +10,7 @@ use crate::ports::Ports;
 
 type Setting = (&'static str, &'static str, Value);
 
-/// Settings of CometBFT that are the same on all nodes. The empty section is the top of the file.
+/// The CometBFT settings that all nodes share. An empty section name means the top level.
 fn comet() -> Vec<Setting> {
     vec![
         ("rpc", "pprof_laddr", "".into()),
@@ -19,7 +19,7 @@ fn comet() -> Vec<Setting> {
             "cors_allowed_origins",
             Array::from_iter(["*"]).into(),
         ),
-        // all nodes are at one address, and it is a private one
+        // All nodes share one private IP address.
         ("p2p", "addr_book_strict", false.into()),
         ("p2p", "allow_duplicate_ip", true.into()),
         ("p2p", "pex", false.into()),
@@ -31,7 +31,7 @@ fn comet() -> Vec<Setting> {
     ]
 }
 
-/// Writes node's settings for its ports, with everybody else as its peers.
+/// Writes a node's ports, peers and gas price to its configuration files.
 pub(crate) fn write(home: &Path, ports: Ports, peers: &str, gas_price: &str) -> Result<(), Error> {
     let local = |port: u16| format!("tcp://127.0.0.1:{port}");
     let mut settings = comet();
@@ -66,7 +66,7 @@ fn change(path: &Path, settings: Vec<Setting>) -> Result<(), Error> {
                 .get_mut(section)
                 .and_then(|item| item.as_table_mut())
         };
-        // a setting that wasmd does not know would be ignored in silence
+        // wasmd would silently ignore an unknown setting.
         let known = table
             .and_then(|table| table.get_mut(key))
             .ok_or_else(|| Error::content(path, format!("no setting {section}.{key}")))?;

@@ -1,4 +1,4 @@
-//! What can go wrong.
+//! The crate's error type.
 
 use std::io;
 use std::path::PathBuf;
@@ -6,157 +6,156 @@ use std::path::PathBuf;
 /// A network cannot be built, started or stopped.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    /// A file or folder.
+    /// A file or folder can't be accessed.
     #[error("{path}: {source}", path = path.display())]
     File {
-        /// Which.
+        /// The file or folder.
         path: PathBuf,
-        /// Why.
+        /// The error from the operating system.
         source: io::Error,
     },
-    /// A file's content.
+    /// A file has invalid content.
     #[error("{path}: {reason}", path = path.display())]
     Content {
-        /// Which file.
+        /// The invalid file.
         path: PathBuf,
         /// What is wrong with it.
         reason: String,
     },
-    /// A program that cannot be started.
+    /// A program can't be started.
     #[error("{program} can't be run: {source}")]
     Run {
-        /// Which.
+        /// The program's path.
         program: String,
-        /// Why.
+        /// The error from the operating system.
         source: io::Error,
     },
-    /// A program that failed.
+    /// A program exited with an error.
     #[error("{command} failed with {status}:\n{said}")]
     Failed {
-        /// What was run.
+        /// The command that was run.
         command: String,
-        /// How it ended.
+        /// The exit status.
         status: String,
-        /// The end of what it said.
+        /// The last lines of stderr.
         said: String,
     },
-    /// No such wasmd.
+    /// `FOLKMOOT_WASMD` is neither a release nor a file.
     #[error("FOLKMOOT_WASMD is {choice}, which is no file and none of the releases {releases}", choice = choice.display())]
     Choice {
-        /// What was chosen.
+        /// The variable's value.
         choice: PathBuf,
-        /// What can be built.
+        /// The supported releases, separated by commas.
         releases: String,
     },
-    /// No Go.
+    /// Go can't be run.
     #[error("building wasmd needs Go {needed} or newer and a C compiler: {reason}")]
     NoGo {
-        /// The version that go.mod asks for.
+        /// The version that `go.mod` requires.
         needed: &'static str,
-        /// Why it cannot be had.
+        /// The error from the operating system.
         reason: String,
     },
-    /// A key of the test mnemonic.
+    /// A test account can't be derived.
     #[error("test account {path}: {reason}")]
     Account {
         /// The derivation path.
         path: String,
-        /// Why.
+        /// The underlying error.
         reason: String,
     },
-    /// Ports.
+    /// No loopback port is free.
     #[error("no free port on loopback: {0}")]
     Port(io::Error),
-    /// The number of validators.
+    /// The number of validators is out of range.
     #[error("{0} validators asked for, 1 to 7 are possible")]
     Validators(usize),
-    /// The folder is somebody else's.
+    /// The folder contains other files.
     #[error("{path} is not empty and holds no network of ours: choose another folder", path = .0.display())]
     Foreign(PathBuf),
-    /// The folder has another network.
+    /// The folder has a network of a different size.
     #[error("{home} has a network of {there} validators, {asked} are asked for: reset it first", home = home.display())]
     OtherSize {
-        /// The folder.
+        /// The network's folder.
         home: PathBuf,
-        /// How many validators it has.
+        /// The existing number of validators.
         there: usize,
-        /// How many were asked for.
+        /// The requested number of validators.
         asked: usize,
     },
-    /// The folder has a chain of another wasmd.
+    /// The folder has a chain from a different version of wasmd.
     #[error("{home} has a chain of wasmd {there}, {asked} is asked for: reset it first", home = home.display())]
     OtherVersion {
-        /// The folder.
+        /// The network's folder.
         home: PathBuf,
-        /// Which wasmd made it.
+        /// The version that created the chain.
         there: String,
-        /// Which was asked for.
+        /// The requested version.
         asked: String,
     },
-    /// Somebody else is at work there.
+    /// Another process has locked the folder.
     #[error("{path} is being started, stopped or reset by another process", path = .0.display())]
     Busy(PathBuf),
-    /// No network there.
+    /// The folder has no network.
     #[error("{path} has no network", path = .0.display())]
     Nothing(PathBuf),
-    /// No such node.
+    /// A node index is out of range.
     #[error("there is no node {index}, the network has {count}")]
     NoNode {
-        /// Which was asked for.
+        /// The requested index.
         index: usize,
-        /// How many there are.
+        /// The number of nodes.
         count: usize,
     },
-    /// A node that ended by itself.
+    /// A node exited unexpectedly.
     #[error("node {index} ended by itself, the end of {log}:\n{tail}", log = log.display())]
     Ended {
-        /// Which.
+        /// The node's index.
         index: usize,
-        /// Its log.
+        /// The path of its log file.
         log: PathBuf,
-        /// The end of it.
+        /// The last lines of the log.
         tail: String,
     },
-    /// A node that took too long.
+    /// Waiting for a node timed out.
     #[error("node {index} was not {state} after {seconds} s, the end of {log}:\n{tail}", log = log.display())]
     Late {
-        /// Which.
+        /// The node's index.
         index: usize,
-        /// What was waited for.
+        /// The state that the node did not reach.
         state: &'static str,
-        /// The limit.
+        /// The timeout.
         seconds: u64,
-        /// Its log.
+        /// The path of its log file.
         log: PathBuf,
-        /// The end of it.
+        /// The last lines of the log.
         tail: String,
     },
-    /// A node that does not answer.
+    /// A node gave no valid response.
     #[error("{url}: {reason}")]
     Answer {
-        /// Its RPC.
+        /// The URL that was requested.
         url: String,
-        /// What happened.
+        /// The underlying error.
         reason: String,
     },
-    /// A process that cannot be signalled.
+    /// A process can't be signalled.
     #[error("process {pid} can't be ended: {source}")]
     Signal {
-        /// Which.
+        /// The process id.
         pid: u32,
-        /// Why.
+        /// The error from the operating system.
         source: io::Error,
     },
 }
 
 impl Error {
-    /// Names the file that an error is about.
+    /// Returns a function that attaches `path` to an I/O error.
     pub(crate) fn file(path: impl Into<PathBuf>) -> impl FnOnce(io::Error) -> Self {
         let path = path.into();
         move |source| Self::File { path, source }
     }
 
-    /// Names the file whose content is wrong.
     pub(crate) fn content(path: impl Into<PathBuf>, reason: impl ToString) -> Self {
         Self::Content {
             path: path.into(),

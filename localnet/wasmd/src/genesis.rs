@@ -1,4 +1,4 @@
-//! A new network's files: keys, genesis and settings of each node.
+//! Creates a new network's keys and genesis file.
 
 use std::fs;
 use std::io::Write;
@@ -12,29 +12,29 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use crate::accounts::{self, Account, MNEMONIC};
-use crate::binary::{self, said};
+use crate::binary::{self, stdout_or_error};
 use crate::error::Error;
-use crate::files::{Description, Folder, NodeDescription};
+use crate::folder::{Description, Folder, NodeDescription};
 use crate::ports;
 
 const CHAIN_ID: &str = "folkmoot-local-1";
 const PREFIX: &str = "wasm";
 const DENOM: &str = "ustake";
-/// A fee is needed, as on a public chain.
+/// Transactions need a fee, as on a public chain.
 const GAS_PRICE: &str = "0.0005";
 const BALANCE: &str = "1000000000000";
-/// What a block may use: bounded as on a public chain, and as on the embedded one.
+/// The block gas limit, which is the same as the embedded chain's.
 const MAX_GAS: &str = "1000000000";
 const STAKE: &str = "100000000000";
-/// Name of a validator's key in its node's keyring, which is kept in the open.
+/// The name of the validator's key in its node's unencrypted keyring.
 const KEY: &str = "operator";
 
-/// Makes a network of `count` validators in the folder, which must be empty.
+/// Creates a network of `count` validators. The folder must be empty.
 pub(crate) fn create(folder: &Folder, wasmd: &Path, count: usize) -> Result<Description, Error> {
     let description = init_nodes(folder, wasmd, count)?;
     let accounts = accounts::derive(0..accounts::COUNT, PREFIX)?;
     let homes: Vec<PathBuf> = (0..count).map(|index| folder.node(index)).collect();
-    let node = |index: usize| Maker {
+    let node = |index: usize| NodeSetup {
         wasmd,
         home: &homes[index],
         index,
@@ -42,8 +42,8 @@ pub(crate) fn create(folder: &Folder, wasmd: &Path, count: usize) -> Result<Desc
     let mut genesis = read(&genesis_file(&homes[0]))?;
     let funded: Vec<&Account> = accounts.iter().chain(&description.validators).collect();
     fund(&mut genesis, &funded);
-    govern(&mut genesis);
-    at_once(count, |index| {
+    configure_governance(&mut genesis);
+    in_parallel(count, |index| {
         fs::write(genesis_file(&homes[index]), genesis.to_string())
             .map_err(Error::file(genesis_file(&homes[index])))?;
         node(index).stake()
@@ -62,7 +62,7 @@ pub(crate) fn create(folder: &Folder, wasmd: &Path, count: usize) -> Result<Desc
     })
 }
 
-/// Makes the keys and settings of `count` validators, whose genesis file comes from elsewhere.
+/// Creates the keys and settings of `count` validators, without building a genesis file.
 pub(crate) fn init_nodes(
     folder: &Folder,
     wasmd: &Path,
@@ -70,9 +70,9 @@ pub(crate) fn init_nodes(
 ) -> Result<Description, Error> {
     let first = accounts::FIRST_VALIDATOR;
     let homes: Vec<PathBuf> = (0..count).map(|index| folder.node(index)).collect();
-    at_once(count, |index| {
+    in_parallel(count, |index| {
         let home = &homes[index];
-        Maker { wasmd, home, index }.init()
+        NodeSetup { wasmd, home, index }.init()
     })?;
     Ok(Description {
         version: binary::version(wasmd)?,
@@ -87,7 +87,7 @@ pub(crate) fn init_nodes(
     })
 }
 
-/// Copies a genesis file to every node, and takes over its chain id.
+/// Copies a genesis file to every node, and adopts its chain id.
 pub(crate) fn install(description: &mut Description, file: &Path) -> Result<(), Error> {
     let genesis = read(file)?;
     let chain_id = genesis["chain_id"].as_str();
@@ -125,7 +125,7 @@ fn nodes(folder: &Folder, homes: &[PathBuf]) -> Result<Vec<NodeDescription>, Err
     nodes.collect()
 }
 
-/// A node's name among its peers is a hash of its public key.
+/// A node's peer id, which is a hash of its public key.
 fn peer(home: &Path) -> Result<String, Error> {
     let path = home.join("config/node_key.json");
     let key = read(&path)?;
@@ -137,7 +137,7 @@ fn peer(home: &Path) -> Result<String, Error> {
     Ok(hex::encode(&Sha256::digest(public)[..20]))
 }
 
-/// Accounts are written straight into the genesis: as many runs of `add-genesis-account` would take most of a minute.
+/// Writes accounts directly into the genesis file. Running `add-genesis-account` for each would take most of a minute.
 fn fund(genesis: &mut Value, accounts: &[&Account]) {
     let records = accounts.iter().enumerate().map(|(number, account)| {
         json!({
@@ -169,8 +169,8 @@ fn fund(genesis: &mut Value, accounts: &[&Account]) {
     }]);
 }
 
-/// Governance within seconds and for nearly nothing: codes are pinned by a vote. Blocks are bounded.
-fn govern(genesis: &mut Value) {
+/// Makes governance fast and cheap, because pinning a code needs a vote. Also sets the block gas limit.
+fn configure_governance(genesis: &mut Value) {
     let params = &mut genesis["app_state"]["gov"]["params"];
     params["voting_period"] = "6s".into();
     params["expedited_voting_period"] = "3s".into();
@@ -179,14 +179,14 @@ fn govern(genesis: &mut Value) {
     genesis["consensus"]["params"]["block"]["max_gas"] = MAX_GAS.into();
 }
 
-/// Makes the files of one node.
-struct Maker<'a> {
+/// Runs wasmd to create one node's files.
+struct NodeSetup<'a> {
     wasmd: &'a Path,
     home: &'a Path,
     index: usize,
 }
 
-impl Maker<'_> {
+impl NodeSetup<'_> {
     fn init(&self) -> Result<(), Error> {
         let name = format!("node{}", self.index);
         let arguments = ["init", &name, "--chain-id", CHAIN_ID];
@@ -220,15 +220,18 @@ impl Maker<'_> {
             .spawn()
             .map_err(failed)?;
         if let Some(mut stdin) = child.stdin.take() {
-            // one that does not read has ended, and then its complaint is worth more than a broken pipe
+            // If the write fails the program has exited, and its stderr is more useful than a broken pipe.
             let _ = writeln!(stdin, "{input}");
         }
         let output = child.wait_with_output().map_err(failed)?;
-        said(&format!("wasmd {}", arguments[0]), output).map(|_| ())
+        stdout_or_error(&format!("wasmd {}", arguments[0]), output).map(|_| ())
     }
 }
 
-fn at_once(count: usize, work: impl Fn(usize) -> Result<(), Error> + Sync) -> Result<(), Error> {
+fn in_parallel(
+    count: usize,
+    work: impl Fn(usize) -> Result<(), Error> + Sync,
+) -> Result<(), Error> {
     let work = &work;
     thread::scope(|scope| {
         let running: Vec<_> = (0..count)

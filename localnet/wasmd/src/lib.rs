@@ -1,4 +1,4 @@
-//! The real chain: builds wasmd from the pinned Go module beside this crate, once, and runs networks of it.
+//! Builds wasmd from a pinned Go module, caches the binary, and runs local networks of it.
 //!
 //! ```no_run
 //! # fn example() -> Result<(), folkmoot_wasmd::Error> {
@@ -11,8 +11,8 @@
 //! # Ok(()) } // and here all four end; `detach` would leave them running
 //! ```
 //!
-//! Real nodes with real consensus, on loopback only, on ports that the system chooses. The accounts are public
-//! knowledge and the governance is seconds long: for tests and for trying things out, never for coins of value.
+//! The nodes run real consensus, on loopback ports that the system chooses. The accounts' keys are public and governance
+//! votes last seconds, so use these networks only for tests and experiments.
 
 #[cfg(not(target_os = "linux"))]
 compile_error!("nodes are known by what /proc says of them: Linux only");
@@ -20,9 +20,9 @@ compile_error!("nodes are known by what /proc says of them: Linux only");
 mod accounts;
 mod binary;
 mod config;
-mod ending;
+mod control;
 mod error;
-mod files;
+mod folder;
 mod genesis;
 mod network;
 mod ports;
@@ -31,8 +31,8 @@ mod rpc;
 
 pub use accounts::{Account, MNEMONIC};
 pub use binary::wasmd;
-pub use ending::NodeStatus;
+pub use control::NodeStatus;
 pub use error::Error;
-pub use files::{Description, NodeDescription};
+pub use folder::{Description, NodeDescription};
 pub use network::{Network, Options};
 pub use rpc::Progress;

@@ -1,4 +1,4 @@
-//! `scripts/wasmd`: networks of real nodes on this machine.
+//! `scripts/wasmd`: runs networks of wasmd nodes on this machine.
 
 use std::fmt::Write as _;
 use std::io::{self, Write as _};
@@ -8,7 +8,7 @@ use std::process::ExitCode;
 use clap::{Args, Parser, Subcommand};
 use folkmoot_wasmd::{Description, Error, Network, NodeStatus, Options};
 
-/// The project's own folder for a network; git ignores it.
+/// The default folder for a network. Git ignores it.
 const HOME: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/home");
 
 /// Run networks of real wasmd nodes on this machine
@@ -18,26 +18,26 @@ const HOME: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/home");
 #[command(name = "scripts/wasmd")]
 struct Cli {
     #[command(subcommand)]
-    command: Verb,
+    command: Action,
 }
 
 #[derive(Subcommand)]
-enum Verb {
-    /// Start the network, or make one and start it; the nodes go on when this command ends
+enum Action {
+    /// Start the network, creating it if needed, and leave it running
     Up {
-        /// How many nodes, each a validator
+        /// Number of validator nodes
         #[arg(long, default_value_t = 1)]
         validators: usize,
         #[command(flatten)]
         common: Common,
     },
-    /// Stop the network; its chain is kept
+    /// Stop the network and keep its chain
     Down(Common),
-    /// How the nodes are
+    /// Show the status of each node
     Status(Common),
-    /// Stop the network and forget its chain
+    /// Stop the network and delete its chain
     Reset(Common),
-    /// Print the path of the wasmd binary, after it is built if need be
+    /// Print the path of the wasmd binary, building it if needed
     Binary,
 }
 
@@ -46,26 +46,26 @@ struct Common {
     /// The network's folder
     #[arg(long, default_value = HOME)]
     home: PathBuf,
-    /// Tell it in JSON, on one line
+    /// Print one line of JSON
     #[arg(long)]
     json: bool,
 }
 
 fn main() -> ExitCode {
-    let told = run(Cli::parse().command);
-    let written = match &told {
+    let output = run(Cli::parse().command);
+    let written = match &output {
         Ok(words) => writeln!(io::stdout(), "{}", words.trim_end()),
         Err(error) => writeln!(io::stderr(), "error: {error}"),
     };
-    match (told, written) {
+    match (output, written) {
         (Ok(_), Ok(())) => ExitCode::SUCCESS,
         _ => ExitCode::FAILURE,
     }
 }
 
-fn run(verb: Verb) -> Result<String, Error> {
-    match verb {
-        Verb::Up { validators, common } => {
+fn run(action: Action) -> Result<String, Error> {
+    match action {
+        Action::Up { validators, common } => {
             let options = Options::new(&common.home).validators(validators);
             let network = Network::start(&options)?;
             let description = network.description().clone();
@@ -73,14 +73,14 @@ fn run(verb: Verb) -> Result<String, Error> {
             Ok(if common.json {
                 json(&description)
             } else {
-                introduce(&description)
+                summary(&description)
             })
         }
-        Verb::Down(common) => {
+        Action::Down(common) => {
             Network::stop_at(&common.home)?;
             Ok(done(&common, "stopped"))
         }
-        Verb::Status(common) => {
+        Action::Status(common) => {
             let nodes = Network::status(&common.home)?;
             Ok(if common.json {
                 json(&nodes)
@@ -88,11 +88,11 @@ fn run(verb: Verb) -> Result<String, Error> {
                 nodes.iter().map(line).collect()
             })
         }
-        Verb::Reset(common) => {
+        Action::Reset(common) => {
             Network::reset(&common.home)?;
             Ok(done(&common, "reset"))
         }
-        Verb::Binary => Ok(folkmoot_wasmd::wasmd()?.display().to_string()),
+        Action::Binary => Ok(folkmoot_wasmd::wasmd()?.display().to_string()),
     }
 }
 
@@ -106,7 +106,7 @@ fn done(common: &Common, what: &str) -> String {
 }
 
 fn json(value: &impl serde::Serialize) -> String {
-    // plain data of strings and numbers: nothing in it can fail
+    // Serializing plain strings and numbers can't fail.
     serde_json::to_string(value).unwrap_or_default()
 }
 
@@ -126,7 +126,7 @@ fn line(node: &NodeStatus) -> String {
     format!("{}  {state}  {}\n", node.rpc, node.log.display())
 }
 
-fn introduce(network: &Description) -> String {
+fn summary(network: &Description) -> String {
     let mut text = format!("{} runs on wasmd {}.\n", network.chain_id, network.version);
     let _ = writeln!(
         text,

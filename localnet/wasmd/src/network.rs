@@ -1,4 +1,4 @@
-//! Networks: started, stopped, and node by node ended and started again.
+//! Starts and stops a network and its individual nodes.
 
 use std::path::{Path, PathBuf};
 use std::process::Child;
@@ -9,32 +9,31 @@ use rustix::process::Signal;
 
 use crate::binary;
 use crate::config;
-use crate::ending::end_all;
 use crate::error::Error;
-use crate::files::{self, Description, Folder, NodeDescription};
+use crate::folder::{self, Description, Folder, NodeDescription};
 use crate::genesis;
 use crate::ports::{self, Ports};
 use crate::process;
 use crate::rpc::{self, Progress};
 
-/// How long a node may take to answer or to get a block: four of them share two busy cores with a compiler.
-const PATIENCE: Duration = Duration::from_secs(120);
-const LOOK_AGAIN: Duration = Duration::from_millis(50);
+/// How long a node may take to respond or reach a block. Four nodes may share two cores with a compiler.
+const STARTUP_TIMEOUT: Duration = Duration::from_secs(120);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const MAX_VALIDATORS: usize = 7;
-/// Between choosing a port and listening on it somebody else may have taken it.
+/// Another process may take a port between our choosing it and the node listening on it.
 const ATTEMPTS: usize = 3;
 
-/// What network to start.
+/// The settings for [`Network::start`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Options {
-    /// How many nodes, each a validator.
+    /// The number of nodes, from 1 to 7. Every node is a validator.
     pub validators: usize,
-    /// Its folder.
+    /// The folder for the network's files.
     pub home: PathBuf,
 }
 
 impl Options {
-    /// One validator, in a folder.
+    /// A network of one validator in `home`.
     pub fn new(home: impl Into<PathBuf>) -> Self {
         Self {
             validators: 1,
@@ -42,14 +41,14 @@ impl Options {
         }
     }
 
-    /// That many validators.
+    /// Sets the number of validators.
     #[must_use]
     pub fn validators(self, validators: usize) -> Self {
         Self { validators, ..self }
     }
 }
 
-/// What is waited for.
+/// A condition to wait for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Until {
     Answer,
@@ -57,7 +56,7 @@ enum Until {
 }
 
 impl Until {
-    fn words(self) -> &'static str {
+    fn description(self) -> &'static str {
         match self {
             Self::Answer => "answering",
             Self::NextBlock => "at its next block",
@@ -71,26 +70,27 @@ pub struct Network {
     folder: Folder,
     wasmd: PathBuf,
     description: Description,
-    /// The nodes that this process started, to be asked for when they end.
+    /// The nodes that this process started, which it must reap.
     children: Vec<Option<Child>>,
     detached: bool,
 }
 
 impl Network {
-    /// Starts the network of a folder and returns when every node has a block. A new one is made where none is; one
-    /// that was stopped goes on, at its old ports if they are free; one that runs is taken over.
+    /// Starts the network in a folder, and returns once every node has a new block.
+    ///
+    /// An empty folder gets a new network. A stopped network resumes, on its old ports if they are free. A running
+    /// network is adopted.
     ///
     /// # Errors
-    /// When the folder has another number of validators, a chain of another wasmd or other people's files, or a node does
-    /// not start.
+    /// The folder has unrelated files, or a network of another size or wasmd version, or a node fails to start.
     pub fn start(options: &Options) -> Result<Self, Error> {
         let count = options.validators;
         if !(1..=MAX_VALIDATORS).contains(&count) {
             return Err(Error::Validators(count));
         }
         let wasmd = binary::wasmd()?;
-        let folder = Folder::take(&options.home)?;
-        let description = match files::description(&folder.path)? {
+        let folder = Folder::lock(&options.home)?;
+        let description = match folder::description(&folder.path)? {
             Some(there) if there.nodes.len() != count => {
                 return Err(Error::OtherSize {
                     home: folder.path.clone(),
@@ -118,20 +118,20 @@ impl Network {
         Ok(network)
     }
 
-    /// Makes the nodes of a network whose genesis file comes from elsewhere, and starts none of them. Gas is free.
+    /// Creates the nodes of a network whose genesis file comes from elsewhere, without starting them. Gas is free.
     ///
     /// Pass the file to [`Network::install_genesis`], then start each node with [`Network::restart`].
     ///
     /// # Errors
-    /// When the folder is not empty, or wasmd fails.
+    /// The folder is not empty, or wasmd fails.
     pub fn without_genesis(options: &Options) -> Result<Self, Error> {
         let count = options.validators;
         if !(1..=MAX_VALIDATORS).contains(&count) {
             return Err(Error::Validators(count));
         }
         let wasmd = binary::wasmd()?;
-        let folder = Folder::take(&options.home)?;
-        if files::description(&folder.path)?.is_some() {
+        let folder = Folder::lock(&options.home)?;
+        if folder::description(&folder.path)?.is_some() {
             return Err(Error::Foreign(folder.path));
         }
         let mut network = Self {
@@ -148,7 +148,7 @@ impl Network {
     /// Gives every node this genesis file. Call it before the first node starts.
     ///
     /// # Errors
-    /// When the file is not a genesis file, or can't be copied.
+    /// The file is not a genesis file, or can't be copied.
     pub fn install_genesis(&mut self, file: &Path) -> Result<(), Error> {
         genesis::install(&mut self.description, file)
     }
@@ -156,51 +156,51 @@ impl Network {
     /// A node's public consensus key in Base64, as `wasmd comet show-validator` prints it.
     ///
     /// # Errors
-    /// When there is no such node, or its key file can't be read.
+    /// There is no such node, or its key file can't be read.
     pub fn consensus_key(&self, index: usize) -> Result<String, Error> {
         genesis::consensus_key(&self.node(index)?.home)
     }
 
-    /// What the network is.
+    /// The chain's settings, nodes and accounts.
     pub fn description(&self) -> &Description {
         &self.description
     }
 
-    /// Its nodes.
+    /// The nodes, in index order.
     pub fn nodes(&self) -> &[NodeDescription] {
         &self.description.nodes
     }
 
-    /// How far a node is.
+    /// Queries a node's sync status.
     ///
     /// # Errors
-    /// When it does not answer.
+    /// The node does not respond.
     pub fn progress(&self, index: usize) -> Result<Progress, Error> {
         rpc::progress(self.node(index)?.ports.rpc)
     }
 
-    /// Ends a node without a warning, as a power cut would.
+    /// Kills a node with SIGKILL, to simulate a crash.
     ///
     /// # Errors
-    /// When there is no such node, or the system refuses.
+    /// There is no such node, or it can't be signalled.
     pub fn kill(&mut self, index: usize) -> Result<(), Error> {
-        self.end(index, Signal::KILL)
+        self.terminate(index, Signal::KILL)
     }
 
-    /// Starts a node again, at the same ports, and returns when it answers. It may still have to catch up.
+    /// Restarts a node on the same ports, and returns once it responds. It may still have to catch up.
     ///
     /// # Errors
-    /// When there is no such node, or it does not start.
+    /// There is no such node, or it fails to start.
     pub fn restart(&mut self, index: usize) -> Result<(), Error> {
-        self.end(index, Signal::TERM)?;
+        self.terminate(index, Signal::TERM)?;
         self.launch(index)?;
         self.wait(index, Until::Answer)
     }
 
-    /// Ends all nodes, after they wrote down what they have.
+    /// Shuts all nodes down gracefully.
     ///
     /// # Errors
-    /// When the system refuses to end one.
+    /// A node can't be signalled.
     pub fn stop(mut self) -> Result<(), Error> {
         self.detached = true;
         self.stop_all()
@@ -240,7 +240,7 @@ impl Network {
         (0..self.nodes().len()).try_for_each(|index| self.wait(index, Until::NextBlock))
     }
 
-    /// Chooses ports and writes them into the settings of all nodes. With one of them running, all ports stay.
+    /// Chooses ports and writes every node's configuration. If any node is running, no port changes.
     fn configure(&mut self) -> Result<(), Error> {
         let before: Vec<Ports> = self.nodes().iter().map(|node| node.ports).collect();
         let some_run = self
@@ -275,14 +275,14 @@ impl Network {
         node.pid = Some(child.id());
         node.started = process::started(child.id());
         self.children[index] = Some(child);
-        self.folder.describe(&self.description)
+        self.folder.save_description(&self.description)
     }
 
     fn wait(&self, index: usize, until: Until) -> Result<(), Error> {
         let node = self.node(index)?;
         let (log, tail) = (node.log.clone(), || process::tail(&node.log));
         let from = Instant::now();
-        // a network that was stopped has blocks before it makes one
+        // A resumed network already has blocks, so wait for the height to increase.
         let mut first = None;
         loop {
             if let Ok(progress) = rpc::progress(node.ports.rpc) {
@@ -298,32 +298,31 @@ impl Network {
                     log,
                 });
             }
-            if from.elapsed() > PATIENCE {
+            if from.elapsed() > STARTUP_TIMEOUT {
                 return Err(Error::Late {
                     index,
-                    state: until.words(),
-                    seconds: PATIENCE.as_secs(),
+                    state: until.description(),
+                    seconds: STARTUP_TIMEOUT.as_secs(),
                     tail: tail(),
                     log,
                 });
             }
-            thread::sleep(LOOK_AGAIN);
+            thread::sleep(POLL_INTERVAL);
         }
     }
 
-    fn end(&mut self, index: usize, signal: Signal) -> Result<(), Error> {
+    fn terminate(&mut self, index: usize, signal: Signal) -> Result<(), Error> {
         let node = self.node(index)?.clone();
-        process::end(&node, self.children[index].take(), signal)?;
+        process::terminate(&node, self.children[index].take(), signal)?;
         let node = &mut self.description.nodes[index];
         node.pid = None;
         node.started = None;
-        self.folder.describe(&self.description)
+        self.folder.save_description(&self.description)
     }
 
-    /// Ends all at once: one after the other, each of those that stay would miss the ones before.
     fn stop_all(&mut self) -> Result<(), Error> {
-        end_all(&mut self.description, &mut self.children)?;
-        self.folder.describe(&self.description)
+        process::stop_all(&mut self.description, &mut self.children)?;
+        self.folder.save_description(&self.description)
     }
 
     fn node(&self, index: usize) -> Result<&NodeDescription, Error> {
@@ -333,7 +332,7 @@ impl Network {
     }
 }
 
-/// A chain can't go on with another wasmd: its state is another one.
+/// A chain can't resume on another version of wasmd, whose state would differ.
 fn same_version(folder: &Folder, there: &Description, wasmd: &Path) -> Result<(), Error> {
     let asked = binary::version(wasmd)?;
     if there.version == asked {
@@ -349,7 +348,7 @@ fn same_version(folder: &Folder, there: &Description, wasmd: &Path) -> Result<()
 impl Drop for Network {
     fn drop(&mut self) {
         if !self.detached {
-            // nobody is left to hear of a failure
+            // `drop` has no way to report a failure.
             let _ = self.stop_all();
         }
     }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::error::Error;
 
-/// Where a node listens on loopback.
+/// A node's loopback ports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Ports {
     pub(crate) rpc: u16,
@@ -14,9 +14,9 @@ pub(crate) struct Ports {
     pub(crate) grpc: u16,
 }
 
-/// As many sets of ports as asked for: the ones that were had before where they are still free.
+/// Chooses ports for `count` nodes, reusing those in `before` that are still free.
 pub(crate) fn choose(count: usize, before: &[Ports]) -> Result<Vec<Ports>, Error> {
-    // all are held until all are chosen, so that none is chosen twice
+    // Keep each listener open until the end, so that no port is chosen twice.
     let mut held = Vec::new();
     (0..count)
         .map(|index| {

@@ -1,4 +1,4 @@
-//! A node's process, and that nobody else's is ever ended.
+//! Starts and stops node processes, taking care never to signal an unrelated process.
 
 use std::fs::{self, File};
 use std::os::unix::process::CommandExt;
@@ -10,13 +10,13 @@ use std::time::{Duration, Instant};
 use rustix::process::{Pid, PidfdFlags, Signal, pidfd_open, pidfd_send_signal};
 
 use crate::error::Error;
-use crate::files::NodeDescription;
+use crate::folder::{Description, NodeDescription};
 
-/// How long a node may take to write down what it has before it is ended the hard way.
-const PATIENCE: Duration = Duration::from_secs(15);
-const LOOK_AGAIN: Duration = Duration::from_millis(20);
+/// How long a node may take to shut down before it is killed.
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(15);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// Starts a node in a process group of its own, so that Ctrl-C at the terminal that started it does not reach it.
+/// Starts a node in its own process group, so that Ctrl-C in the terminal does not reach it.
 pub(crate) fn start(wasmd: &Path, home: &Path, log: &Path) -> Result<Child, Error> {
     let open = || File::options().create(true).append(true).open(log);
     let out = open().map_err(Error::file(log))?;
@@ -34,17 +34,17 @@ pub(crate) fn start(wasmd: &Path, home: &Path, log: &Path) -> Result<Child, Erro
             program: wasmd.display().to_string(),
             source,
         })?;
-    // the program's arguments can be seen a moment later than its process
+    // The arguments appear in `/proc` shortly after the process does.
     while !has_argument(child.id(), home) && matches!(child.try_wait(), Ok(None)) {
-        thread::sleep(LOOK_AGAIN);
+        thread::sleep(POLL_INTERVAL);
     }
     Ok(child)
 }
 
-/// When a running process started, in clock ticks since the system did. Nothing for one that ended.
+/// A process's start time, in clock ticks since boot. `None` if it has exited.
 pub(crate) fn started(pid: u32) -> Option<u64> {
     let stat = fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
-    // the name is in brackets and may hold anything, so what follows the last bracket is read
+    // The name is in parentheses and may contain anything, so parse from the last parenthesis.
     let (_, fields) = stat.rsplit_once(')')?;
     let mut fields = fields.split_whitespace();
     let ended = matches!(fields.next()?, "Z" | "X" | "x");
@@ -52,7 +52,7 @@ pub(crate) fn started(pid: u32) -> Option<u64> {
     (!ended).then_some(started)
 }
 
-/// The node's process, if it still is the one that was started for it.
+/// Returns the node's process id, if it still belongs to the process that we started.
 pub(crate) fn running(node: &NodeDescription) -> Option<u32> {
     let pid = node.pid?;
     let same = started(pid)? == node.started? && has_argument(pid, &node.home);
@@ -65,24 +65,50 @@ fn has_argument(pid: u32, wanted: &Path) -> bool {
         .any(|argument| argument == wanted.as_os_str().as_encoded_bytes())
 }
 
-/// Ends the node's process and waits until it is gone. Does nothing if the process is not ours any more.
-pub(crate) fn end(
+/// Signals the node's process and waits for it to exit. Does nothing if the process id has been reused.
+pub(crate) fn terminate(
     node: &NodeDescription,
     child: Option<Child>,
     signal: Signal,
 ) -> Result<(), Error> {
     let ended = match node.pid {
-        Some(pid) => end_process(node, pid, signal),
+        Some(pid) => signal_and_wait(node, pid, signal),
         None => Ok(()),
     };
     if let Some(mut child) = child {
-        // a child that ended stays a zombie until somebody asks for it
+        // Reap the child, or it stays a zombie.
         let _ = child.wait();
     }
     ended
 }
 
-fn end_process(node: &NodeDescription, pid: u32, signal: Signal) -> Result<(), Error> {
+/// Stops all nodes in parallel. If they stopped in turn, the remaining nodes would wait for their missing peers.
+pub(crate) fn stop_all(
+    description: &mut Description,
+    children: &mut [Option<Child>],
+) -> Result<(), Error> {
+    let nodes = description.nodes.iter_mut().zip(children);
+    thread::scope(|scope| {
+        let ending: Vec<_> = nodes
+            .map(|(node, child)| {
+                scope.spawn(move || {
+                    terminate(node, child.take(), Signal::TERM)?;
+                    node.pid = None;
+                    node.started = None;
+                    Ok(())
+                })
+            })
+            .collect();
+        ending
+            .into_iter()
+            .try_for_each(|thread| match thread.join() {
+                Ok(ended) => ended,
+                Err(panic) => std::panic::resume_unwind(panic),
+            })
+    })
+}
+
+fn signal_and_wait(node: &NodeDescription, pid: u32, signal: Signal) -> Result<(), Error> {
     let failed = |error: rustix::io::Errno| Error::Signal {
         pid,
         source: error.into(),
@@ -95,7 +121,7 @@ fn end_process(node: &NodeDescription, pid: u32, signal: Signal) -> Result<(), E
         Err(rustix::io::Errno::SRCH) => return Ok(()),
         Err(error) => return Err(failed(error)),
     };
-    // The handle is of one process, whatever becomes of its number. Only now is looked whose it is.
+    // A pidfd keeps referring to one process even if its id is reused, so check the owner after opening it.
     if running(node).is_none() {
         return Ok(());
     }
@@ -104,26 +130,27 @@ fn end_process(node: &NodeDescription, pid: u32, signal: Signal) -> Result<(), E
         Err(error) => Err(failed(error)),
     };
     send(signal)?;
-    if !gone(node, pid) {
+    if !wait_for_exit(node, pid) {
         send(Signal::KILL)?;
-        gone(node, pid);
+        wait_for_exit(node, pid);
     }
     Ok(())
 }
 
-/// Not by [`running`]: a process that ends loses its arguments before it lets go of its ports and files.
-fn gone(node: &NodeDescription, pid: u32) -> bool {
+/// Waits for the process to exit, and returns false on timeout. [`running`] would answer too early: an exiting process
+/// loses its arguments before it releases its ports and files.
+fn wait_for_exit(node: &NodeDescription, pid: u32) -> bool {
     let from = Instant::now();
     while started(pid) == node.started {
-        if from.elapsed() > PATIENCE {
+        if from.elapsed() > SHUTDOWN_TIMEOUT {
             return false;
         }
-        thread::sleep(LOOK_AGAIN);
+        thread::sleep(POLL_INTERVAL);
     }
     true
 }
 
-/// The last lines of a log, for an error.
+/// The last lines of a log, for error messages.
 pub(crate) fn tail(log: &Path) -> String {
     let text = fs::read(log).unwrap_or_default();
     let text = String::from_utf8_lossy(&text);

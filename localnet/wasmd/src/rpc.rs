@@ -1,4 +1,4 @@
-//! The one question that starting and stopping needs: how far a node is.
+//! A minimal RPC client that queries a node's sync status.
 
 use std::io::{Read, Write};
 use std::net::{Ipv4Addr, TcpStream};
@@ -9,19 +9,18 @@ use serde_json::Value;
 
 use crate::error::Error;
 
-/// How long a node on this machine may take to answer.
-const PATIENCE: Duration = Duration::from_secs(5);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// How far a node is.
+/// A node's sync status.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Progress {
-    /// Height of its last block.
+    /// The height of the node's latest block.
     pub height: u64,
-    /// Whether it still catches up with the others.
+    /// Whether the node is still catching up with its peers.
     pub catching_up: bool,
 }
 
-/// Asks the node at `port` of loopback for its status.
+/// Queries the status of the node on this loopback port.
 pub(crate) fn progress(port: u16) -> Result<Progress, Error> {
     let failed = |reason: String| Error::Answer {
         url: format!("http://127.0.0.1:{port}/status"),
@@ -40,11 +39,11 @@ pub(crate) fn progress(port: u16) -> Result<Progress, Error> {
     }
 }
 
-/// HTTP 1.0, so that the answer ends with the connection and nothing needs to be put together.
+/// Uses HTTP/1.0, so that the response is not chunked and ends when the connection closes.
 fn get(port: u16) -> std::io::Result<String> {
     let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port))?;
-    stream.set_read_timeout(Some(PATIENCE))?;
-    stream.set_write_timeout(Some(PATIENCE))?;
+    stream.set_read_timeout(Some(REQUEST_TIMEOUT))?;
+    stream.set_write_timeout(Some(REQUEST_TIMEOUT))?;
     stream.write_all(b"GET /status HTTP/1.0\r\nHost: localhost\r\n\r\n")?;
     let mut answer = String::new();
     stream.read_to_string(&mut answer)?;

@@ -1,4 +1,4 @@
-//! What a network's folder holds.
+//! A network's folder: its lock, its layout and `network.json`.
 
 use std::fs::{self, File, TryLockError};
 use std::path::{Path, PathBuf};
@@ -9,54 +9,54 @@ use crate::accounts::Account;
 use crate::error::Error;
 use crate::ports::Ports;
 
-/// A network, as it stands in `network.json` in its folder.
+/// The content of a network's `network.json`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Description {
-    /// The nodes' wasmd, such as `0.61.14`.
+    /// The wasmd version, such as `0.61.14`.
     #[serde(default)]
     pub version: String,
-    /// The chain's id.
+    /// The id that signatures on this chain are bound to.
     pub chain_id: String,
-    /// Prefix of its addresses.
+    /// The Bech32 prefix of addresses.
     pub prefix: String,
-    /// Denomination of its coin.
+    /// The denomination for fees and staking.
     pub denom: String,
-    /// The lowest fee per unit of gas, in `denom`.
+    /// The minimum fee per unit of gas, in `denom`.
     pub gas_price: String,
-    /// The nodes, each a validator.
+    /// Every node is a validator.
     pub nodes: Vec<NodeDescription>,
     /// The funded accounts.
     pub accounts: Vec<Account>,
-    /// The validators' accounts, which hold the stake and so decide in governance.
+    /// The validators' accounts, which hold the stake and so control governance.
     pub validators: Vec<Account>,
     /// The mnemonic of all accounts.
     pub mnemonic: String,
 }
 
-/// A node, as it stands in `network.json`.
+/// A node's entry in `network.json`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NodeDescription {
-    /// Where its JSON-RPC is, such as `http://127.0.0.1:26657`.
+    /// The JSON-RPC URL, such as `http://127.0.0.1:26657`.
     pub rpc: String,
-    /// Where its gRPC is, such as `127.0.0.1:9090`.
+    /// The gRPC address, such as `127.0.0.1:9090`.
     pub grpc: String,
-    /// Its process, if it was started and not stopped since.
+    /// The process id, if the node was started and has not been stopped.
     pub pid: Option<u32>,
-    /// When that process started, in the system's clock ticks since it booted: tells it from a later one with its number.
+    /// The process's start time, in clock ticks since boot. It detects a reused process id.
     pub started: Option<u64>,
-    /// Its folder.
+    /// The node's home folder.
     pub home: PathBuf,
-    /// Its log.
+    /// The path of the log file.
     pub log: PathBuf,
     pub(crate) ports: Ports,
     pub(crate) peer: String,
 }
 
 const DESCRIPTION: &str = "network.json";
-/// Marks a folder as ours, and is locked while somebody starts or stops the network.
+/// Marks a folder as ours, and is locked while a process starts or stops the network.
 const LOCK: &str = "lock";
 
-/// A network's folder, locked against other processes for as long as this lives.
+/// A network's folder, locked against other processes until this value is dropped.
 #[derive(Debug)]
 pub(crate) struct Folder {
     pub(crate) path: PathBuf,
@@ -64,8 +64,8 @@ pub(crate) struct Folder {
 }
 
 impl Folder {
-    /// Takes the folder, and makes it if nothing is there. One with other people's files is refused.
-    pub(crate) fn take(path: &Path) -> Result<Self, Error> {
+    /// Locks the folder, creating it if needed. Fails if it contains unrelated files.
+    pub(crate) fn lock(path: &Path) -> Result<Self, Error> {
         let ours = path.join(LOCK);
         if !ours.exists() {
             fs::create_dir_all(path).map_err(Error::file(path))?;
@@ -83,16 +83,16 @@ impl Folder {
         }
     }
 
-    /// Takes the folder if it is one of ours.
-    pub(crate) fn take_ours(path: &Path) -> Result<Self, Error> {
+    /// Locks the folder, but only if it is already a network's folder.
+    pub(crate) fn lock_existing(path: &Path) -> Result<Self, Error> {
         if path.join(LOCK).exists() {
-            Self::take(path)
+            Self::lock(path)
         } else {
             Err(Error::Nothing(path.to_owned()))
         }
     }
 
-    /// Removes what is in it. What an interrupted start left goes the same way.
+    /// Deletes everything but the lock, including the remains of an interrupted start.
     pub(crate) fn empty(&self) -> Result<(), Error> {
         let entries = fs::read_dir(&self.path).map_err(Error::file(&self.path))?;
         for entry in entries {
@@ -110,18 +110,18 @@ impl Folder {
         Ok(())
     }
 
-    /// Where node `index` lives.
+    /// The home folder of node `index`.
     pub(crate) fn node(&self, index: usize) -> PathBuf {
         self.path.join(format!("node{index}"))
     }
 
-    /// Where node `index` logs.
+    /// The log file of node `index`.
     pub(crate) fn log(&self, index: usize) -> PathBuf {
         self.path.join(format!("node{index}.log"))
     }
 
-    /// Writes the description, whole or not at all.
-    pub(crate) fn describe(&self, description: &Description) -> Result<(), Error> {
+    /// Writes `network.json` atomically.
+    pub(crate) fn save_description(&self, description: &Description) -> Result<(), Error> {
         let path = self.path.join(DESCRIPTION);
         let text = serde_json::to_string_pretty(description)
             .map_err(|error| Error::content(&path, error))?;
@@ -131,7 +131,7 @@ impl Folder {
     }
 }
 
-/// The description of the network in a folder, if there is one.
+/// Reads `network.json`, if it exists.
 pub(crate) fn description(home: &Path) -> Result<Option<Description>, Error> {
     let path = home.join(DESCRIPTION);
     if !path.exists() {

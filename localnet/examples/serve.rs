@@ -1,7 +1,5 @@
-//! Runs a chain with the tests' contract, for clients in other languages:
-//! `cargo run -p folkmoot-localnet --example serve`. It prints one line of JSON, as
-//! `folkmoot localnet --json` does, and runs until it is
-//! killed.
+//! Runs a chain with the test contract, for clients in other languages: `cargo run -p folkmoot-localnet --example
+//! serve`. Prints one line of JSON, like `folkmoot localnet --json`, and runs until killed.
 #![allow(
     clippy::unwrap_used,
     clippy::print_stdout,

@@ -1,9 +1,8 @@
-//! Measures signed contract transactions per second over RPC, and the time to start:
-//! `cargo run --release -p folkmoot-localnet --example throughput [seconds]`.
+//! Measures start-up time, and signed contract transactions per second over RPC: `cargo run --release -p
+//! folkmoot-localnet --example throughput [seconds]`.
 //!
-//! Every transaction is signed by its own account's client, sent by HTTP with tendermint-rpc and
-//! awaited before the next of that account; accounts work side by side. Client and chain share the
-//! machine, so the figure includes the clients' work.
+//! Each account has its own client, which signs a transaction, sends it over HTTP and waits for the response before
+//! sending the next. The clients run concurrently on the same machine as the chain, so the result includes their work.
 #![allow(
     clippy::unwrap_used,
     clippy::print_stdout,

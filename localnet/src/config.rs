@@ -1,4 +1,4 @@
-//! What a chain is started with.
+//! Chain configuration.
 
 use std::fmt;
 use std::path::PathBuf;
@@ -7,34 +7,34 @@ use std::time::Duration;
 use cosmwasm_std::{Decimal256, Empty, Storage};
 use cw_multi_test::Contract;
 
-/// What a chain is started with.
+/// The settings for [`spawn`](crate::spawn).
 #[derive(Debug, Clone)]
 pub struct Config {
-    /// Port on 127.0.0.1; 0 takes any free one.
+    /// The port on 127.0.0.1. With 0, the system picks a free one.
     pub port: u16,
-    /// Chain id.
+    /// The id that signatures on this chain are bound to.
     pub chain_id: String,
-    /// Prefix of addresses.
+    /// The Bech32 prefix of addresses.
     pub prefix: String,
     /// The denomination that accounts hold and fees are paid in.
     pub denom: String,
-    /// How many funded test accounts there are.
+    /// The number of funded test accounts.
     pub accounts: usize,
-    /// What each of them holds.
+    /// The initial balance of each test account.
     pub balance: u128,
-    /// When blocks are made.
+    /// When blocks are produced.
     pub block: BlockMode,
-    /// What time they have.
+    /// The source of block times.
     pub clock: Clock,
     /// Native contracts, stored at genesis as codes 1, 2, …
     pub codes: Vec<NativeCode>,
-    /// A file that holds the chain. Each block is durable in it before any client hears of the block.
+    /// The file that stores the chain. Each block is durable in it before any client sees the block.
     pub state: Option<PathBuf>,
-    /// Derives the test accounts' mnemonic, always the same one.
+    /// Determines the mnemonic of the test accounts.
     pub seed: u64,
-    /// More accounts that hold coins of `denom` from the start.
+    /// Further addresses to fund with `denom` at genesis.
     pub extra_balances: Vec<(String, u128)>,
-    /// The lowest fee per unit of gas; 0 takes transactions without a fee.
+    /// The minimum fee per unit of gas. With 0, transactions need no fee.
     pub min_gas_price: Decimal256,
     /// The most gas that a query may use. wasmd's default is 3,000,000, to protect public nodes.
     pub query_gas: u64,
@@ -65,8 +65,8 @@ impl Default for Config {
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct Options {
-    /// With [`BlockMode::PerTransaction`], makes an empty block after this long without a block, so
-    /// that deadlines pass on a quiet chain.
+    /// With [`BlockMode::PerTransaction`], produces an empty block after this long without a block, so that deadlines
+    /// pass on a quiet chain.
     pub idle_blocks: Option<Duration>,
     /// Runs on each contract's own storage whenever a chain is opened or loaded from a file.
     pub upgrade: Option<Upgrade>,
@@ -75,58 +75,57 @@ pub struct Options {
 }
 
 impl Options {
-    /// A pace for [`Options::idle_blocks`] like that of public chains, which windows that are
-    /// counted in heights assume.
+    /// A value for [`Options::idle_blocks`] that matches public chains. Windows that are measured in blocks assume this
+    /// pace.
     pub const USUAL_BLOCK_TIME: Duration = Duration::from_secs(5);
 }
 
 /// Converts a contract's storage from the layout of an earlier release. Returns whether it did.
 pub type Upgrade = fn(&mut dyn Storage) -> Result<bool, String>;
 
-/// The rules of a chain that one host runs for others.
+/// The settings of a chain that one host runs for others.
 ///
-/// Such a chain has no methods that move time, roll back or touch files. Only its operators can
-/// store code and create contracts. Other accounts can send coins and call contracts within a daily
-/// quota.
+/// A hosted chain has no methods that change time, revert state or access files. Only its operators can store code and
+/// create contracts. Other accounts can send coins and call contracts within a daily quota.
 #[derive(Debug, Clone, Default)]
 pub struct Hosted {
-    /// Addresses, each with the coins that it receives when the chain first runs with it.
+    /// Each operator's address, and the coins that it receives when it is first listed.
     pub operators: Vec<(String, u128)>,
 }
 
-/// When blocks are made.
+/// When blocks are produced.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum BlockMode {
-    /// Each accepted transaction gets a block at once.
+    /// Each accepted transaction immediately gets its own block.
     PerTransaction,
-    /// One block after each such time, with whatever waits by then.
+    /// A block is produced at this interval, with all pending transactions.
     Interval(Duration),
 }
 
-/// What time blocks have.
+/// The source of block times.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Clock {
-    /// The wall clock's, plus what was travelled.
+    /// The wall clock, plus any time that was skipped.
     Wall,
-    /// A time that only blocks move.
+    /// Time advances only with blocks.
     Manual {
-        /// Time of the first block, in seconds since 1970.
+        /// The time of the first block, in Unix seconds.
         start: u64,
-        /// How much later each following block is.
+        /// The time between blocks, in milliseconds.
         step_millis: u64,
     },
 }
 
-/// A native contract that stands for wasm code.
+/// A native contract that runs in place of wasm code.
 #[derive(Clone)]
 pub struct NativeCode {
-    /// Name of the contract, as in the section `folkmoot.contract` of its wasm file.
+    /// The contract's name, as in the `folkmoot.contract` section of its wasm file.
     pub name: String,
-    /// Its version, as there.
+    /// The contract's version, as in the same section.
     pub version: String,
-    /// The checksum that the code of genesis has.
+    /// The checksum to report for the code that is stored at genesis.
     pub checksum: [u8; 32],
-    /// Makes the contract.
+    /// Constructs the contract.
     pub contract: fn() -> Box<dyn Contract<Empty>>,
 }
 

@@ -1,4 +1,4 @@
-//! An embedded chain that unmodified CosmWasm clients take for a CometBFT 0.38 node with wasmd.
+//! An embedded chain that unmodified CosmWasm clients can use as if it were a CometBFT 0.38 node with wasmd.
 //!
 //! ```no_run
 //! # async fn example() -> Result<(), folkmoot_localnet::Error> {
@@ -10,23 +10,22 @@
 //! # Ok(()) }
 //! ```
 //!
-//! It runs in this process, starts in milliseconds, makes a block for each transaction or at an
-//! interval, checks signed transactions as the SDK does, travels in time, and goes back to
-//! snapshots. It runs no wasm: contracts are native, handed to it in [`Config::codes`] and known by
-//! the checksum of the wasm file that they stand for. Gas is a deterministic estimate.
+//! The chain runs in this process and starts in milliseconds. It checks signed transactions as the SDK does, produces a
+//! block per transaction or at an interval, and can skip time and revert to snapshots. It runs no wasm: the native
+//! contracts in [`Config::codes`] run in place of their wasm files. Gas is a deterministic estimate.
 //!
 //! With [`Config::state`] it keeps every block in a SQLite file, and with [`Options::hosted`] it is
 //! safe to expose to the internet.
 //!
-//! `rpc` is the transport and knows no chain; `chain` is the chain and knows no group.
+//! The `rpc` module is the transport, and does not depend on `chain`. Neither module knows about groups.
 
+mod accounts;
 mod chain;
 mod config;
 mod node;
 mod rpc;
-mod wallet;
 
+pub use accounts::{DevAccount, WalletError, dev_accounts};
 pub use chain::{ChainFile, FileError, Replay, ReplayError, ReplayedBlock, replay};
 pub use config::{BlockMode, Clock, Config, Hosted, NativeCode, Options, Upgrade};
 pub use node::{Caller, Code, Error, Handle, spawn, spawn_with};
-pub use wallet::{DevAccount, WalletError, dev_accounts};

@@ -1,4 +1,4 @@
-//! A running chain with its server.
+//! Starts and stops a chain together with its RPC server.
 
 use std::net::{Ipv4Addr, SocketAddr};
 
@@ -9,37 +9,37 @@ use tokio::sync::broadcast::error::RecvError;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
+use crate::accounts::{DevAccount, WalletError, dev_accounts};
 use crate::chain::{self, ChainClient, StartError};
 use crate::config::{Config, Options};
 use crate::rpc::{self, Backend, RpcError, Source};
-use crate::wallet::{DevAccount, WalletError, dev_accounts};
 
 /// The chain cannot be started or stopped.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    /// The port.
+    /// The port can't be bound.
     #[error("listen on 127.0.0.1:{port}: {source}")]
     Listen {
-        /// The port that was asked for.
+        /// The requested port.
         port: u16,
-        /// Why it cannot be had.
+        /// The error from the operating system.
         source: std::io::Error,
     },
-    /// The test accounts.
+    /// The test accounts can't be derived.
     #[error("test accounts: {0}")]
     Accounts(#[from] WalletError),
-    /// The chain.
+    /// The chain failed to start.
     #[error(transparent)]
     Start(#[from] StartError),
-    /// The end.
+    /// The chain failed to stop cleanly.
     #[error("shutdown: {0}")]
     Shutdown(#[from] RpcError),
 }
 
-/// A code that is stored from the start: its id, the contract's name, and its checksum.
+/// A code stored at genesis: its id, contract name and checksum.
 pub type Code = (u64, String, [u8; 32]);
 
-/// A running chain. Dropping it ends the chain and frees the port.
+/// A running chain. Dropping the handle stops the chain and frees the port.
 pub struct Handle {
     address: SocketAddr,
     chain_id: String,
@@ -53,24 +53,24 @@ pub struct Handle {
     server: Option<JoinHandle<std::io::Result<()>>>,
 }
 
-/// Asks a chain from within its process, without a connection.
+/// Calls a chain from the same process, without a connection.
 #[derive(Clone)]
 pub struct Caller(ChainClient);
 
 impl Caller {
-    /// Answers a JSON-RPC request as the server would; nothing if it is none, or wants no answer.
+    /// Handles a JSON-RPC request as the server would. Returns `None` if the request is malformed or has no id.
     pub async fn answer(&self, request: Value) -> Option<Value> {
         rpc::answer(&self.0, rpc::Request::parse(request).ok()?, Source::Program).await
     }
 
     /// Yields after each transaction that created a contract, and whenever one may have been missed.
     pub fn new_contracts(&self) -> impl Stream<Item = ()> + use<> {
-        futures::stream::unfold(self.0.notices(), async |mut notices| {
+        futures::stream::unfold(self.0.notifications(), async |mut notifications| {
             let is_creation = |(key, _): &(String, String)| key == "instantiate._contract_address";
             loop {
-                match notices.recv().await {
-                    Ok(notice) if !notice.attributes.iter().any(is_creation) => {}
-                    Ok(_) | Err(RecvError::Lagged(_)) => return Some(((), notices)),
+                match notifications.recv().await {
+                    Ok(notification) if !notification.attributes.iter().any(is_creation) => {}
+                    Ok(_) | Err(RecvError::Lagged(_)) => return Some(((), notifications)),
                     Err(RecvError::Closed) => return None,
                 }
             }
@@ -122,32 +122,32 @@ pub async fn spawn_with(config: Config, options: Options) -> Result<Handle, Erro
 }
 
 impl Handle {
-    /// Where requests go, such as `http://127.0.0.1:26657`.
+    /// The JSON-RPC URL, such as `http://127.0.0.1:26657`.
     pub fn rpc_url(&self) -> String {
         format!("http://{}", self.address)
     }
 
-    /// Where the websocket is, such as `ws://127.0.0.1:26657/websocket`.
+    /// The WebSocket URL, such as `ws://127.0.0.1:26657/websocket`.
     pub fn ws_url(&self) -> String {
         format!("ws://{}/websocket", self.address)
     }
 
-    /// The way to it from within this process.
+    /// Returns an in-process client for the chain.
     pub fn caller(&self) -> Option<Caller> {
         self.client.clone().map(Caller)
     }
 
-    /// The chain's id.
+    /// The id that signatures on this chain are bound to.
     pub fn chain_id(&self) -> &str {
         &self.chain_id
     }
 
-    /// Prefix of its addresses.
+    /// The Bech32 prefix of addresses.
     pub fn prefix(&self) -> &str {
         &self.prefix
     }
 
-    /// Denomination of its coin.
+    /// The denomination that fees are paid in.
     pub fn denom(&self) -> &str {
         &self.denom
     }
@@ -157,17 +157,17 @@ impl Handle {
         &self.accounts
     }
 
-    /// The codes that were stored from the start.
+    /// The codes stored at genesis.
     pub fn codes(&self) -> &[Code] {
         &self.codes
     }
 
-    /// The height at which the chain was found in its file; `None` for a new chain.
+    /// The height at which the chain resumed from its file, or `None` for a new chain.
     pub fn resumed_at(&self) -> Option<u64> {
         self.resumed_at
     }
 
-    /// Ends the chain, closes its file, and frees the port before it returns.
+    /// Stops the chain, and returns once its file is closed and its port is free.
     pub async fn shutdown(mut self) -> Result<(), Error> {
         let written = match self.client.take() {
             Some(client) => client.stop().await,
@@ -175,10 +175,10 @@ impl Handle {
         };
         self.shutdown.cancel();
         if let Some(server) = self.server.take() {
-            // connections that clients keep open are not waited for longer than this
-            let patience = std::time::Duration::from_secs(1);
+            // Don't wait long for clients that keep their connections open.
+            let grace_period = std::time::Duration::from_secs(1);
             let abort = server.abort_handle();
-            if tokio::time::timeout(patience, server).await.is_err() {
+            if tokio::time::timeout(grace_period, server).await.is_err() {
                 abort.abort();
             }
         }

@@ -1,4 +1,4 @@
-//! Addresses: bech32 text, accounts of modules, contracts.
+//! Encodes Bech32 addresses, and derives the addresses of modules and contracts.
 
 use bech32::primitives::decode::CheckedHrpstring;
 use bech32::{Bech32, Hrp};
@@ -6,7 +6,7 @@ use sha2::{Digest, Sha256};
 
 use super::error::{AbciError, Kind};
 
-/// Writes `bytes` as an address with `prefix`.
+/// Encodes `bytes` as an address with `prefix`.
 pub fn encode(prefix: &str, bytes: &[u8]) -> Result<String, AbciError> {
     let hrp = Hrp::parse(prefix).map_err(|error| {
         AbciError::new(Kind::InvalidAddress, format!("prefix {prefix}: {error}"))
@@ -15,7 +15,7 @@ pub fn encode(prefix: &str, bytes: &[u8]) -> Result<String, AbciError> {
         .map_err(|error| AbciError::new(Kind::InvalidAddress, error))
 }
 
-/// Reads an address of this chain: the right prefix, and 20 bytes (keys) or 32 (contracts).
+/// Decodes an address. It must have `prefix`, and be 20 bytes (an account) or 32 bytes (a contract) long.
 pub fn decode(prefix: &str, text: &str) -> Result<Vec<u8>, AbciError> {
     if text.trim().is_empty() {
         return Err(invalid("empty address string is not allowed"));
@@ -37,8 +37,8 @@ pub fn decode(prefix: &str, text: &str) -> Result<Vec<u8>, AbciError> {
     }
 }
 
-/// Checks an address as the modules of accounts and coins do, which have other words for one of another chain. The
-/// error's text is whole: it has a registered one only where Go's has.
+/// Validates an address like the SDK's auth and bank modules, which word a wrong prefix differently from [`decode`].
+/// The error ends with a registered description only where the SDK's does.
 pub fn check(prefix: &str, text: &str) -> Result<(), AbciError> {
     decode(prefix, text).map(drop).map_err(|error| {
         let other = text.rsplit_once('1').map(|(other, _)| other);
@@ -52,7 +52,7 @@ pub fn check(prefix: &str, text: &str) -> Result<(), AbciError> {
     })
 }
 
-/// What is wrong with a text, in the words that Go's library has for the usual mistakes.
+/// Describes a decoding error, using the Go library's wording for the common mistakes.
 fn reason(text: &str, error: &dyn std::fmt::Display) -> String {
     let length = text.len();
     let separator = text.rfind('1');
@@ -68,7 +68,7 @@ fn invalid(detail: &str) -> AbciError {
     AbciError::new(Kind::InvalidAddress, detail)
 }
 
-/// The account of a module, such as the one that collects fees.
+/// The address of a module account, such as the fee collector.
 pub fn module(name: &str) -> Vec<u8> {
     let mut hash = Sha256::digest(name.as_bytes()).to_vec();
     hash.truncate(20);
@@ -86,7 +86,7 @@ pub fn classic_contract(code_id: u64, instance: u64) -> Vec<u8> {
     hash.finalize().to_vec()
 }
 
-/// The address of a contract chosen by its creator's salt, and by its message if `message` is given.
+/// The `Instantiate2` address of a contract. `message` is empty unless the creator set `fix_msg`.
 pub fn salted_contract(checksum: &[u8], creator: &[u8], salt: &[u8], message: &[u8]) -> Vec<u8> {
     let mut key = b"wasm\0".to_vec();
     for part in [checksum, creator, salt, message] {
@@ -106,7 +106,7 @@ mod tests {
 
     #[test]
     fn contract_addresses_are_those_of_wasmd() {
-        // from wasmd's own tests of BuildContractAddressClassic
+        // From wasmd's tests of `BuildContractAddressClassic`.
         let first = encode("cosmos", &classic_contract(1, 1)).unwrap();
         assert_eq!(
             first,

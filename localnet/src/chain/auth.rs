@@ -7,7 +7,7 @@ use prost::Message;
 
 use super::store::next_prefix;
 
-/// The type of every account on this chain.
+/// The type URL of every account on this chain.
 pub const ACCOUNT_TYPE: &str = "/cosmos.auth.v1beta1.BaseAccount";
 
 const ACCOUNTS: &[u8] = b"auth/account/";
@@ -17,18 +17,16 @@ fn key(address: &str) -> Vec<u8> {
     [ACCOUNTS, address.as_bytes()].concat()
 }
 
-/// The account of `address`, if it has one.
 pub fn load(storage: &dyn Storage, address: &str) -> Option<BaseAccount> {
     let bytes = storage.get(&key(address))?;
     BaseAccount::decode(bytes.as_slice()).ok()
 }
 
-/// Writes `account`.
 pub fn save(storage: &mut dyn Storage, account: &BaseAccount) {
     storage.set(&key(&account.address), &account.encode_to_vec());
 }
 
-/// Gives `address` an account with the next number unless it has one.
+/// Creates an account for `address` with the next account number, unless it has one.
 pub fn ensure(storage: &mut dyn Storage, address: &str) {
     if storage.get(&key(address)).is_some() {
         return;
@@ -44,7 +42,7 @@ pub fn ensure(storage: &mut dyn Storage, address: &str) {
     save(storage, &account);
 }
 
-/// All accounts, by address.
+/// All accounts, ordered by address.
 pub fn all(storage: &dyn Storage) -> Vec<BaseAccount> {
     storage
         .range(
@@ -56,7 +54,7 @@ pub fn all(storage: &dyn Storage) -> Vec<BaseAccount> {
         .collect()
 }
 
-/// The account as clients expect it.
+/// Wraps the account in a protobuf `Any`, as clients expect.
 pub fn to_any(account: &BaseAccount) -> Any {
     Any {
         type_url: ACCOUNT_TYPE.to_owned(),
@@ -64,7 +62,7 @@ pub fn to_any(account: &BaseAccount) -> Any {
     }
 }
 
-/// Reads a counter; an absent one is 0.
+/// Reads a counter. A missing counter is 0.
 pub fn read_number(storage: &dyn Storage, key: &[u8]) -> u64 {
     storage
         .get(key)
@@ -72,7 +70,6 @@ pub fn read_number(storage: &dyn Storage, key: &[u8]) -> u64 {
         .map_or(0, u64::from_be_bytes)
 }
 
-/// Writes a counter.
 pub fn write_number(storage: &mut dyn Storage, key: &[u8], number: u64) {
     storage.set(key, &number.to_be_bytes());
 }

@@ -1,4 +1,4 @@
-//! The bank: balances, supply, transfers, with the events of the SDK's bank module.
+//! The bank module: balances, supply and transfers. It emits the same events as the SDK's.
 
 use cosmwasm_std::{
     Addr, Api, BalanceResponse, BankMsg, BankQuery, Binary, BlockInfo, Coin, CustomMsg,
@@ -44,7 +44,6 @@ fn write(storage: &mut dyn Storage, key: &[u8], amount: Uint256) {
     }
 }
 
-/// What `address` holds of `denom`.
 pub fn balance(storage: &dyn Storage, address: &str, denom: &str) -> Coin {
     Coin {
         denom: denom.to_owned(),
@@ -52,12 +51,11 @@ pub fn balance(storage: &dyn Storage, address: &str, denom: &str) -> Coin {
     }
 }
 
-/// All that `address` holds, by denomination.
+/// All balances of `address`, ordered by denomination.
 pub fn balances(storage: &dyn Storage, address: &str) -> Vec<Coin> {
     list(storage, &account_prefix(address))
 }
 
-/// How much of `denom` exists.
 pub fn supply(storage: &dyn Storage, denom: &str) -> Coin {
     Coin {
         denom: denom.to_owned(),
@@ -65,7 +63,7 @@ pub fn supply(storage: &dyn Storage, denom: &str) -> Coin {
     }
 }
 
-/// How much exists of every denomination.
+/// The total supply of each denomination.
 pub fn supplies(storage: &dyn Storage) -> Vec<Coin> {
     list(storage, SUPPLY)
 }
@@ -82,7 +80,7 @@ fn list(storage: &dyn Storage, prefix: &[u8]) -> Vec<Coin> {
         .collect()
 }
 
-/// Makes coins out of nothing, for genesis.
+/// Creates coins for `address`, and its account if it has none.
 pub fn mint(storage: &mut dyn Storage, address: &str, minted: &Coin) -> Result<(), AbciError> {
     auth::ensure(storage, address);
     for key in [
@@ -96,7 +94,7 @@ pub fn mint(storage: &mut dyn Storage, address: &str, minted: &Coin) -> Result<(
     Ok(())
 }
 
-fn take(storage: &mut dyn Storage, address: &str, coin: &Coin) -> Result<(), AbciError> {
+fn debit(storage: &mut dyn Storage, address: &str, coin: &Coin) -> Result<(), AbciError> {
     let key = balance_key(address, &coin.denom);
     let held = read(storage, &key);
     let left = held.checked_sub(coin.amount).map_err(|_| {
@@ -111,7 +109,7 @@ fn take(storage: &mut dyn Storage, address: &str, coin: &Coin) -> Result<(), Abc
     Ok(())
 }
 
-fn give(storage: &mut dyn Storage, address: &str, coin: &Coin) -> Result<(), AbciError> {
+fn credit(storage: &mut dyn Storage, address: &str, coin: &Coin) -> Result<(), AbciError> {
     let key = balance_key(address, &coin.denom);
     let held = read(storage, &key).checked_add(coin.amount);
     let held = held.map_err(|_| AbciError::new(Kind::InvalidCoins, coin))?;
@@ -119,7 +117,7 @@ fn give(storage: &mut dyn Storage, address: &str, coin: &Coin) -> Result<(), Abc
     Ok(())
 }
 
-/// Moves coins and tells it with the SDK's events.
+/// Moves coins, and returns the events that the SDK emits for a transfer.
 pub fn transfer(
     storage: &mut dyn Storage,
     from: &str,
@@ -127,8 +125,8 @@ pub fn transfer(
     amount: &[Coin],
 ) -> Result<Vec<Event>, AbciError> {
     for coin in amount {
-        take(storage, from, coin)?;
-        give(storage, to, coin)?;
+        debit(storage, from, coin)?;
+        credit(storage, to, coin)?;
     }
     auth::ensure(storage, to);
     let text = coins::text(amount);
@@ -149,7 +147,7 @@ pub fn transfer(
 
 fn burn(storage: &mut dyn Storage, from: &str, amount: &[Coin]) -> Result<Vec<Event>, AbciError> {
     for coin in amount {
-        take(storage, from, coin)?;
+        debit(storage, from, coin)?;
         let key = supply_key(&coin.denom);
         let left = read(storage, &key).saturating_sub(coin.amount);
         write(storage, &key, left);
@@ -165,15 +163,15 @@ fn burn(storage: &mut dyn Storage, from: &str, amount: &[Coin]) -> Result<Vec<Ev
     ])
 }
 
-/// The bank as a module of the application.
+/// The bank as a cw-multi-test module.
 pub struct BankModule {
     meter: Rc<Meter>,
     prefix: String,
-    /// Accounts that can't be sent coins: those of modules.
+    /// Module accounts, which can't receive coins.
     blocked: Vec<String>,
 }
 
-/// The modules of wasmd's application that have an account; governance may receive coins.
+/// The wasmd modules whose accounts can't receive coins. Governance can, so it is not listed.
 const MODULES: [&str; 8] = [
     "fee_collector",
     "distribution",
@@ -186,7 +184,7 @@ const MODULES: [&str; 8] = [
 ];
 
 impl BankModule {
-    /// A bank of accounts with `prefix`, whose transfers are paid for on `meter`.
+    /// Creates a bank for addresses with `prefix`, which charges gas to `meter`.
     pub fn new(meter: Rc<Meter>, prefix: String) -> Self {
         let accounts = MODULES.iter();
         let accounts = accounts.map(|name| address::encode(&prefix, &address::module(name)));

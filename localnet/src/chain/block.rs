@@ -1,4 +1,4 @@
-//! Blocks: their contents and their hashes, which are those that CometBFT computes.
+//! Blocks, and their hashes as CometBFT computes them.
 
 use std::sync::Arc;
 
@@ -10,51 +10,44 @@ use sha2::{Digest, Sha256};
 
 use super::machine::TxResult;
 
-/// A hash.
+/// A SHA-256 hash.
 pub type Hash = [u8; 32];
 
 /// A transaction in a block.
 #[derive(Debug, Clone)]
 pub struct TxRecord {
-    /// sha256 of its bytes.
+    /// The SHA-256 of `bytes`.
     pub hash: Hash,
-    /// Its bytes.
     pub bytes: Vec<u8>,
-    /// The block.
     pub height: u64,
-    /// Its place in the block.
+    /// The transaction's index within the block.
     pub index: u32,
-    /// What became of it.
     pub result: TxResult,
 }
 
-/// A block.
 #[derive(Debug, Clone)]
 pub struct Block {
-    /// Chain id.
     pub chain_id: String,
-    /// Height.
     pub height: u64,
-    /// Time in nanoseconds since 1970.
+    /// Unix time in nanoseconds.
     pub nanos: u64,
-    /// Its transactions.
     pub txs: Vec<Arc<TxRecord>>,
-    /// Hash of the block before; none for the first.
+    /// The previous block's hash. `None` for the first block.
     pub last_hash: Option<Hash>,
-    /// The application's hash after the block before, which is what a header holds.
+    /// The app hash after the previous block. This is the one in the header.
     pub last_app_hash: Hash,
-    /// Hash of the results of the block before.
+    /// The hash of the previous block's results.
     pub last_results_hash: Hash,
-    /// The application's hash after this block.
+    /// The app hash after this block.
     pub app_hash: Hash,
-    /// Hash of the header.
+    /// The hash of the header.
     pub hash: Hash,
 }
 
-/// CometBFT's block protocol.
+/// CometBFT's block protocol version.
 pub const BLOCK_PROTOCOL: u64 = 11;
 
-/// The key of the one validator. It signs nothing: the chain has no consensus.
+/// The public key of the only validator. It signs nothing, because the chain has no consensus.
 pub fn validator_key() -> Hash {
     Sha256::digest(b"folkmoot-localnet validator").into()
 }
@@ -66,17 +59,17 @@ pub fn validator_address() -> Vec<u8> {
     hash
 }
 
-/// Hash of the set of validators, of the parameters, and of whatever else never changes here.
+/// A placeholder hash for header fields that never change here, such as the validator set.
 pub fn constant_hash(what: &str) -> Hash {
     Sha256::digest(what.as_bytes()).into()
 }
 
-/// The parts that a block's id names besides its hash.
+/// The part set hash, which a block id contains along with the block's hash.
 pub fn part_set_hash(hash: &Hash) -> Hash {
     Sha256::digest(hash).into()
 }
 
-/// The id of the block with this hash.
+/// The id of the block with this hash, or the empty id.
 fn block_id(hash: Option<&Hash>) -> BlockId {
     BlockId {
         hash: hash.map(|hash| hash.to_vec()).unwrap_or_default(),
@@ -89,10 +82,10 @@ fn block_id(hash: Option<&Hash>) -> BlockId {
     }
 }
 
-/// A transaction that was executed, to be put into a block.
+/// An executed transaction that is not yet in a block.
 #[derive(Debug, Clone)]
 pub struct Executed {
-    /// sha256 of the bytes.
+    /// The SHA-256 of `bytes`.
     pub hash: Hash,
     pub bytes: Vec<u8>,
     pub result: TxResult,
@@ -138,9 +131,8 @@ impl Block {
         block
     }
 
-    /// A fingerprint of the history and its results, which determine the state. A real application's
-    /// hash is the root of a Merkle tree over the state, against which light clients check proofs;
-    /// this chain gives no proofs.
+    /// A hash of the history and its results, which determine the state. A real app hash is the root of a Merkle tree
+    /// over the state, which light clients check proofs against. This chain provides no proofs.
     fn history_hash(&self) -> Hash {
         Sha256::new()
             .chain_update(self.last_app_hash)
@@ -151,12 +143,12 @@ impl Block {
             .into()
     }
 
-    /// Hash over the transactions.
+    /// The Merkle root of the transaction hashes.
     pub fn data_hash(&self) -> Hash {
         merkle(self.txs.iter().map(|tx| tx.hash.to_vec()).collect())
     }
 
-    /// Hash over what became of the transactions; stands in the next header.
+    /// The Merkle root of the transaction results, which goes into the next header.
     pub fn results_hash(&self) -> Hash {
         let leaf = |tx: &Arc<TxRecord>| {
             let result = &tx.result;
@@ -172,7 +164,7 @@ impl Block {
         merkle(self.txs.iter().map(leaf).collect())
     }
 
-    /// Hash over the signatures for the block before.
+    /// Stands in for the hash of the previous block's commit signatures.
     pub fn last_commit_hash(&self) -> Hash {
         match &self.last_hash {
             Some(hash) => Sha256::digest(part_set_hash(hash)).into(),
@@ -210,7 +202,7 @@ impl Block {
     }
 }
 
-/// The Merkle tree of RFC 6962, as CometBFT uses it.
+/// The root of an RFC 6962 Merkle tree, as used by CometBFT.
 pub fn merkle(leaves: Vec<Vec<u8>>) -> Hash {
     let hashes: Vec<Hash> = leaves
         .into_iter()
@@ -248,7 +240,7 @@ mod tests {
 
     #[test]
     fn trees_are_those_of_rfc_6962() {
-        // vectors of CometBFT's crypto/merkle
+        // Test vectors from CometBFT's `crypto/merkle`.
         assert_eq!(
             hex::encode(merkle(vec![])),
             "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"

@@ -1,4 +1,4 @@
-//! The time that blocks carry.
+//! Block time.
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -6,18 +6,17 @@ use crate::config::Clock;
 
 const NANOS: u64 = 1_000_000_000;
 
-/// Says what time the next block has.
+/// Chooses the time of the next block. Times are Unix nanoseconds.
 #[derive(Debug, Clone)]
 pub struct ChainClock {
     kind: Clock,
-    /// How far the chain is ahead of the wall clock.
-    travelled: u64,
+    /// How far the chain is ahead of the wall clock, in nanoseconds.
+    offset: u64,
 }
 
 impl ChainClock {
-    /// A clock that has not travelled.
     pub fn new(kind: Clock) -> Self {
-        Self { kind, travelled: 0 }
+        Self { kind, offset: 0 }
     }
 
     /// The time of the first block.
@@ -28,11 +27,11 @@ impl ChainClock {
         }
     }
 
-    /// The time of the block after one at `last`: never before it.
+    /// The time of the block that follows one at `last`. It is never earlier than `last`.
     pub fn next(&self, last: u64) -> u64 {
         match self.kind {
             Clock::Wall => wall()
-                .saturating_add(self.travelled)
+                .saturating_add(self.offset)
                 .max(last.saturating_add(1)),
             Clock::Manual { step_millis, .. } => {
                 last.saturating_add(step_millis.saturating_mul(1_000_000))
@@ -40,26 +39,26 @@ impl ChainClock {
         }
     }
 
-    /// The time of a block that comes exactly `seconds` after `last`, or a little later on a wall
-    /// clock; from then on the chain is ahead by that much more.
+    /// Skips ahead, and returns the time `seconds` after `last`. With a wall clock the result may be a little later,
+    /// and the chain stays ahead by the skipped time.
     pub fn advance(&mut self, last: u64, seconds: u64) -> u64 {
         let target = last.saturating_add(seconds.saturating_mul(NANOS));
         if matches!(self.kind, Clock::Wall) {
-            self.travelled = self.travelled.saturating_add(seconds.saturating_mul(NANOS));
+            self.offset = self.offset.saturating_add(seconds.saturating_mul(NANOS));
             return self.next(target.saturating_sub(1));
         }
         target
     }
 
-    /// Makes the clock go on from `last`, the time of a block that was loaded or returned to.
+    /// Continues from `last`, the time of the latest block in a loaded chain.
     pub fn resume(&mut self, last: u64) {
         if matches!(self.kind, Clock::Wall) {
-            self.travelled = last.saturating_sub(wall());
+            self.offset = last.saturating_sub(wall());
         }
     }
 }
 
-/// The one place where the chain looks at the wall clock.
+/// The only place where the chain reads the wall clock.
 fn wall() -> u64 {
     let since = SystemTime::now()
         .duration_since(UNIX_EPOCH)

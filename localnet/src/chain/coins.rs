@@ -1,17 +1,17 @@
-//! Coins on the wire and in text.
+//! Parses, validates and formats lists of coins.
 
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use cosmwasm_std::{Coin, Uint256};
 
 use super::error::{AbciError, Kind};
 
-/// The coins in the SDK's text form, `5uatom,3ustake`.
+/// Formats coins as the SDK does: `5uatom,3ustake`.
 pub fn text(coins: &[Coin]) -> String {
     let each: Vec<String> = coins.iter().map(ToString::to_string).collect();
     each.join(",")
 }
 
-/// Checks that amounts are numbers at all, which is a part of reading a transaction.
+/// Checks that every amount is an integer. The SDK does this while decoding a transaction.
 pub fn readable(coins: &[ProtoCoin]) -> Result<(), AbciError> {
     let is_number = |amount: &str| {
         let digits = amount.strip_prefix('-').unwrap_or(amount);
@@ -29,7 +29,7 @@ pub fn readable(coins: &[ProtoCoin]) -> Result<(), AbciError> {
     }
 }
 
-/// Reads coins from the wire: positive amounts, sorted, no denomination twice.
+/// Parses protobuf coins. Amounts must be positive, and denominations sorted and unique.
 pub fn parse(coins: &[ProtoCoin]) -> Result<Vec<Coin>, AbciError> {
     let parsed: Vec<Coin> = coins.iter().map(parse_one).collect::<Result<_, _>>()?;
     let sorted = parsed.is_sorted_by(|left, right| left.denom < right.denom);
@@ -55,7 +55,7 @@ fn parse_one(coin: &ProtoCoin) -> Result<Coin, AbciError> {
     })
 }
 
-/// Whether it can be a denomination.
+/// Whether `denom` is a valid denomination.
 pub fn is_denom(denom: &str) -> bool {
     let mut bytes = denom.bytes();
     bytes
@@ -65,8 +65,7 @@ pub fn is_denom(denom: &str) -> bool {
         && bytes.all(|byte| byte.is_ascii_alphanumeric() || b"/:._-".contains(&byte))
 }
 
-/// Coins that a contract wants to move: zeros are dropped and equal denominations summed, as
-/// wasmd does on the way to the bank.
+/// Drops zero amounts and merges equal denominations, as wasmd does with the coins that a contract sends.
 pub fn normalise(coins: &[Coin]) -> Result<Vec<Coin>, AbciError> {
     let mut sums: std::collections::BTreeMap<&str, Uint256> = std::collections::BTreeMap::new();
     for coin in coins {
@@ -84,12 +83,10 @@ pub fn normalise(coins: &[Coin]) -> Result<Vec<Coin>, AbciError> {
         .collect())
 }
 
-/// Coins for the wire.
 pub fn to_proto(coins: &[Coin]) -> Vec<ProtoCoin> {
     coins.iter().map(one_to_proto).collect()
 }
 
-/// One coin for the wire.
 pub fn one_to_proto(coin: &Coin) -> ProtoCoin {
     ProtoCoin {
         denom: coin.denom.clone(),

@@ -1,4 +1,4 @@
-//! Runs messages: carries each kind to the module that handles it.
+//! Executes a transaction's messages by routing each one to its module.
 
 use std::rc::Rc;
 
@@ -12,24 +12,24 @@ use prost::Message;
 
 use super::error::{AbciError, Kind, from_std};
 use super::machine::{Machine, TxResult};
+use super::panic_recovery::catch_panic;
 use super::tx::{DecodedTx, Msg};
-use super::unwinding::caught;
 use super::wasm::{Ctx, Instantiation};
 use super::{address, coins, feegrant, gas};
 
-type Answered = (Any, Vec<Event>);
+type MessageResult = (Any, Vec<Event>);
 
 impl Machine {
-    /// Runs a transaction's messages, all of them or none; the result has the events of the checks
-    /// in any case.
-    pub(super) fn attempt(&mut self, tx: &DecodedTx, mut events: Vec<Event>) -> TxResult {
+    /// Executes a transaction's messages atomically. The result includes the ante handler's `events` even if a message
+    /// fails.
+    pub(super) fn run_messages(&mut self, tx: &DecodedTx, mut events: Vec<Event>) -> TxResult {
         let mark = self.journal.mark();
-        let mut happened = Vec::new();
+        let mut message_events = Vec::new();
         let meter = Rc::clone(&self.meter);
-        let answers = caught(&meter, || self.run_all(tx, &mut happened));
-        let (error, data) = match answers {
+        let responses = catch_panic(&meter, || self.run_all(tx, &mut message_events));
+        let (error, data) = match responses {
             Ok(msg_responses) => {
-                events.append(&mut happened);
+                events.append(&mut message_events);
                 let data = TxMsgData {
                     msg_responses,
                     ..TxMsgData::default()
@@ -55,9 +55,9 @@ impl Machine {
     fn run_all(
         &mut self,
         tx: &DecodedTx,
-        happened: &mut Vec<Event>,
+        message_events: &mut Vec<Event>,
     ) -> Result<Vec<Any>, AbciError> {
-        let mut answers = Vec::with_capacity(tx.messages.len());
+        let mut responses = Vec::with_capacity(tx.messages.len());
         for (index, message) in tx.messages.iter().enumerate() {
             let (answer, events) = self.run_message(message).map_err(|error| {
                 error.within(format!("failed to execute message; message index: {index}"))
@@ -67,16 +67,16 @@ impl Machine {
                 .add_attribute("sender", message.signer())
                 .add_attribute("module", message.module());
             for event in std::iter::once(opening).chain(events) {
-                happened.push(event.add_attribute("msg_index", index.to_string()));
+                message_events.push(event.add_attribute("msg_index", index.to_string()));
             }
-            answers.push(answer);
+            responses.push(answer);
         }
-        Ok(answers)
+        Ok(responses)
     }
 
-    /// Runs one message; returns its answer and events.
-    fn run_message(&mut self, message: &Msg) -> Result<Answered, AbciError> {
-        let prefix = &self.terms.prefix;
+    /// Executes one message, and returns its response and events.
+    fn run_message(&mut self, message: &Msg) -> Result<MessageResult, AbciError> {
+        let prefix = &self.params.prefix;
         let bytes = address::decode(prefix, message.signer())?;
         let sender = Addr::unchecked(address::encode(prefix, &bytes)?);
         let done = match message {
@@ -84,7 +84,7 @@ impl Machine {
             Msg::Instantiate2(msg) => self.instantiate2(&sender, msg)?,
             Msg::GrantAllowance(msg) => {
                 self.meter.pay(gas::FEE_GRANT, "fee grant");
-                let (prefix, now) = (self.terms.prefix.clone(), self.now());
+                let (prefix, now) = (self.params.prefix.clone(), self.now());
                 let granted = feegrant::grant(self.app.storage_mut(), &prefix, msg, now)?;
                 of_event(granted)
             }
@@ -92,7 +92,7 @@ impl Machine {
                 self.meter.pay(gas::FEE_GRANT, "fee grant");
                 of_event(feegrant::revoke(self.app.storage_mut(), msg)?)
             }
-            other => self.route(&sender, routed(other)?)?,
+            other => self.route(&sender, to_cosmos_msg(other)?)?,
         };
         let answer = Any {
             type_url: format!("{}Response", message.type_url()),
@@ -161,7 +161,7 @@ fn funds(sent: &[ProtoCoin]) -> Result<Vec<Coin>, AbciError> {
     coins::parse(sent).map_err(|error| error.within("funds"))
 }
 
-fn routed(message: &Msg) -> Result<CosmosMsg, AbciError> {
+fn to_cosmos_msg(message: &Msg) -> Result<CosmosMsg, AbciError> {
     Ok(match message {
         Msg::Send(msg) => BankMsg::Send {
             to_address: msg.to_address.clone(),

@@ -1,9 +1,9 @@
-//! Errors as a Cosmos SDK application reports them: a codespace, a code and a text.
+//! Errors as a Cosmos SDK application reports them: a codespace, a code and a log message.
 
 use std::fmt;
 
-/// What kind of thing went wrong; each kind has the codespace, number and text that the SDK or
-/// wasmd registered for it, because clients match on them.
+/// The kinds of error. Each has the codespace, code and description that the SDK or wasmd registers for it, because
+/// clients match on them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
     /// The bytes are not a transaction.
@@ -12,55 +12,55 @@ pub enum Kind {
     Unauthorized,
     /// Not enough coins.
     InsufficientFunds,
-    /// No such query or message.
+    /// An unknown query or message.
     UnknownRequest,
     /// Not an address of this chain.
     InvalidAddress,
-    /// A public key that does not fit.
+    /// The public key is malformed or does not match the signer.
     InvalidPubKey,
     /// No such account.
     UnknownAddress,
-    /// A list of coins that is empty, unsorted, doubled or not positive.
+    /// A list of coins is empty, unsorted, or has a duplicate or non-positive entry.
     InvalidCoins,
     /// The gas limit was reached.
     OutOfGas,
     /// The memo is too long.
     MemoTooLarge,
-    /// The fee is below the lowest gas price.
+    /// The fee is below the minimum gas price.
     InsufficientFee,
-    /// No signature at all.
+    /// The transaction has no signatures.
     NoSignatures,
-    /// The request makes no sense.
+    /// The request is malformed.
     InvalidRequest,
     /// The transaction is above the size limit.
     TxTooLarge,
     /// No such entry.
     KeyNotFound,
-    /// Something that a module's own logic refuses.
+    /// A module's own logic rejected the request.
     Logic,
-    /// Something is not there.
+    /// A record, such as a fee grant, does not exist.
     NotFound,
-    /// A height that is not there yet.
+    /// The height is in the future.
     InvalidHeight,
     /// The timeout height has passed.
     TimeoutHeight,
-    /// An extension option that this chain does not know.
+    /// The transaction has an extension option. This chain supports none.
     UnknownExtension,
     /// The signature is for another sequence.
     WrongSequence,
-    /// The gas limit is above what a block may hold.
+    /// The gas limit is above the block gas limit.
     InvalidGasLimit,
     /// feegrant: the fee is above the allowance.
     FeeLimitExceeded,
-    /// feegrant: the allowance's time is over.
+    /// feegrant: the allowance has expired.
     FeeLimitExpired,
     /// feegrant: no allowance.
     NoAllowance,
-    /// feegrant: an allowance for no message at all.
+    /// feegrant: the list of allowed messages is empty.
     NoMessages,
     /// feegrant: the allowance is for other messages.
     MessageNotAllowed,
-    /// An error that nobody registered.
+    /// An unregistered error.
     Plain,
     /// A panic in the application itself.
     Panic,
@@ -68,23 +68,23 @@ pub enum Kind {
     CreateFailed,
     /// wasm: the address is taken by an ordinary account.
     AccountExists,
-    /// wasm: the contract refused its instantiation.
+    /// wasm: the contract's `instantiate` returned an error.
     InstantiateFailed,
-    /// wasm: the contract refused the message.
+    /// wasm: the contract's `execute` or `reply` returned an error.
     ExecuteFailed,
-    /// wasm: the contract refused the query.
+    /// wasm: the contract's `query` returned an error.
     QueryFailed,
-    /// wasm: the contract refused its migration.
+    /// wasm: the contract's `migrate` returned an error.
     MigrationFailed,
-    /// wasm: something required is empty.
+    /// wasm: a required field is empty.
     Empty,
-    /// wasm: something is above its limit.
+    /// wasm: a field is too long.
     Limit,
-    /// wasm: something is invalid.
+    /// wasm: a field is invalid.
     Invalid,
-    /// wasm: it exists already.
+    /// wasm: the contract address is already taken.
     Duplicate,
-    /// wasm: a message from a contract that the chain does not carry.
+    /// wasm: a contract sent a message that the chain does not support.
     UnknownMessage,
     /// wasm: an event or attribute that is not allowed.
     InvalidEvent,
@@ -105,7 +105,7 @@ const WASM: &str = "wasm";
 const FEEGRANT: &str = "feegrant";
 
 impl Kind {
-    /// Codespace, code and registered text.
+    /// Returns the codespace, code and registered description.
     pub const fn registered(self) -> (&'static str, u32, &'static str) {
         match self {
             Self::TxParse => (SDK, 2, "tx parse error"),
@@ -158,7 +158,7 @@ impl Kind {
     }
 }
 
-/// A refusal by the application.
+/// An error from the application.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AbciError {
     kind: Kind,
@@ -167,7 +167,7 @@ pub struct AbciError {
 }
 
 impl AbciError {
-    /// The registered text of `kind` with `detail` before it.
+    /// Creates an error with the log `<detail>: <registered description>`.
     pub fn new(kind: Kind, detail: impl fmt::Display) -> Self {
         Self {
             kind,
@@ -176,7 +176,7 @@ impl AbciError {
         }
     }
 
-    /// The registered text alone.
+    /// Creates an error whose log is only the registered description.
     pub fn bare(kind: Kind) -> Self {
         Self {
             kind,
@@ -185,7 +185,7 @@ impl AbciError {
         }
     }
 
-    /// An error that nobody registered, and so without a registered text.
+    /// Creates an unregistered error, whose log is only `detail`.
     pub fn plain(detail: impl fmt::Display) -> Self {
         Self {
             kind: Kind::Plain,
@@ -194,7 +194,7 @@ impl AbciError {
         }
     }
 
-    /// A refusal spoken by a contract: a calling contract is told its text, not only its code.
+    /// Wraps an error that a contract returned. A calling contract sees its text as well as its code.
     pub fn from_contract(kind: Kind, text: impl fmt::Display) -> Self {
         Self {
             deterministic: true,
@@ -202,7 +202,7 @@ impl AbciError {
         }
     }
 
-    /// The same refusal with where it happened before it.
+    /// Prefixes the log with `place`, like Go's error wrapping.
     pub fn within(self, place: impl fmt::Display) -> Self {
         Self {
             kind: self.kind,
@@ -211,35 +211,35 @@ impl AbciError {
         }
     }
 
-    /// What kind of refusal it is.
+    /// The kind, which determines the codespace and code.
     pub fn kind(&self) -> Kind {
         self.kind
     }
 
-    /// Codespace, as in `code` and `codespace` of a response.
+    /// The `codespace` field of a response.
     pub fn codespace(&self) -> &'static str {
         self.kind.registered().0
     }
 
-    /// The number of the error in its codespace.
+    /// The `code` field of a response. Codes are unique only within a codespace.
     pub fn code(&self) -> u32 {
         self.kind.registered().1
     }
 
-    /// The text without the registered one.
+    /// The log without the registered description.
     pub fn detail(&self) -> &str {
         let registered = self.kind.registered().2;
         let rest = self.log.strip_suffix(registered).unwrap_or(&self.log);
         rest.strip_suffix(": ").unwrap_or(rest)
     }
 
-    /// The full text.
+    /// The `log` field of a response.
     pub fn log(&self) -> &str {
         &self.log
     }
 
-    /// What a contract's `reply` is told. wasmd hides texts that might differ between nodes and
-    /// shows those that a contract spoke, unless they were wrapped on the way.
+    /// The text that a contract's `reply` receives. wasmd hides text that could differ between nodes, but passes on a
+    /// contract's own error unless it has been wrapped.
     pub fn redacted(&self) -> String {
         match (self.kind, self.deterministic) {
             (_, true) => self.log.clone(),
@@ -257,8 +257,7 @@ impl fmt::Display for AbciError {
 
 impl std::error::Error for AbciError {}
 
-/// Gets the refusal back out of an error that travelled through the router of cw-multi-test, whose
-/// signatures know only [`cosmwasm_std::StdError`].
+/// Recovers an [`AbciError`] that passed through cw-multi-test's router, which only returns [`cosmwasm_std::StdError`].
 pub fn from_std(error: &cosmwasm_std::StdError) -> AbciError {
     let inner: &(dyn std::error::Error + Send + Sync + 'static) = error.as_ref();
     match inner.downcast_ref::<AbciError>() {
@@ -269,8 +268,8 @@ pub fn from_std(error: &cosmwasm_std::StdError) -> AbciError {
 
 /// The text that a contract compiled to wasm would have returned for `error`.
 ///
-/// The wrapper around native contracts turns their own errors into text of kind `Other`, while
-/// errors of `cosmwasm-std` keep their kind, which a contract would have printed.
+/// The wrapper around native contracts converts their own errors to kind `Other`. Errors from `cosmwasm-std` keep their
+/// kind, and a wasm contract would have printed it.
 pub fn contract_text(error: &cosmwasm_std::StdError) -> String {
     match error.kind() {
         cosmwasm_std::StdErrorKind::Other => error.as_ref().to_string(),

@@ -1,19 +1,18 @@
-//! Gas: a deterministic estimate, not what a virtual machine would burn.
+//! Gas metering. The result is a deterministic estimate of what wasmd would charge.
 //!
-//! Native contracts execute no wasm instructions, so there is nothing to count but what they ask
-//! of the chain. The estimate is a base for each transaction, its bytes, each message, each entry
-//! into a contract (cheap when its code was already entered in the same transaction, as on wasmd),
-//! each read, write and iteration of storage, and the events. The prices are those of the SDK
-//! where it has one; the constants for the base and the messages are set so that a bank send, an
-//! empty contract call and a single write cost what they were measured to cost on wasmd 0.61
-//! (71,452, 116,623 and 8,512 gas).
+//! Native contracts execute no wasm instructions, so only their calls to the chain can be counted. The estimate adds up
+//! a base cost per transaction, its bytes, its messages, each call into a contract, each storage access and the events.
+//! As on wasmd, a call is cheap if the same code was already loaded in this transaction.
+//!
+//! Prices are the SDK's where it has them. The base and message costs are calibrated so that a bank send, an empty
+//! contract call and a single write cost what they do on wasmd 0.61: 71,452, 116,623 and 8,512 gas.
 
 use std::cell::{Cell, RefCell};
 use std::collections::HashSet;
 use std::panic::resume_unwind;
 
-/// The most gas that a transaction may ask for and a simulation may use, which bounds how long a
-/// contract that never ends can hold up the chain.
+/// The most gas that a transaction may request or a simulation may use. It bounds how long a looping contract can block
+/// the chain.
 pub const MAX_TX: u64 = 1_000_000_000;
 /// Ante handler with one signature: parameters, account, signature check.
 pub const TX_BASE: u64 = 24_600;
@@ -23,23 +22,23 @@ pub const TX_BYTE: u64 = 10;
 pub const EXTRA_SIGNATURE: u64 = 1_000;
 /// Moving the fee from the payer to the collector.
 pub const FEE: u64 = 18_167;
-/// Reading and writing a fee grant: two reads, two writes and the event of a record of some 250 bytes.
+/// Reading and writing a fee grant of about 250 bytes: two reads, two writes and an event.
 pub const FEE_GRANT: u64 = 15_000;
 /// One transfer of coins.
 pub const TRANSFER: u64 = 25_300;
-/// Any contract message, apart from entering the contract.
+/// Any contract message, excluding the cost of loading the contract.
 pub const CONTRACT_MESSAGE: u64 = 9_500;
-/// Registering a contract, apart from its own instantiation.
+/// Registering a contract, excluding its `instantiate` entry point.
 pub const INSTANTIATE: u64 = 36_900;
-/// Entering a contract whose code was not yet entered in this transaction.
+/// Loading a contract's code for the first time in a transaction.
 pub const ENTER: u64 = 60_000;
-/// Entering a contract whose code was.
+/// Loading the same code again.
 pub const ENTER_AGAIN: u64 = 2_000;
 /// Changing the admin of a contract.
 pub const ADMIN: u64 = 8_000;
-/// Storing code, apart from its bytes.
+/// Storing code, excluding the cost per byte.
 pub const STORE_CODE: u64 = 30_000;
-/// Each byte of stored code, unpacked (compiling).
+/// Compiling one byte of uncompressed code.
 pub const CODE_BYTE: u64 = 3;
 
 const READ: u64 = 1_000;
@@ -48,18 +47,18 @@ const WRITE: u64 = 2_000;
 const WRITE_BYTE: u64 = 30;
 const DELETE: u64 = 1_000;
 const NEXT: u64 = 30;
-/// The prefix that wasmd puts before each key of a contract counts as key bytes.
+/// wasmd prefixes each of a contract's keys with this many bytes, and charges for them.
 const KEY_PREFIX: u64 = 33;
 
 const EVENT: u64 = 20;
 const ATTRIBUTE: u64 = 10;
 const FREE_ATTRIBUTE_BYTES: u64 = 100;
 
-/// Thrown (by unwinding, as the SDK does) when the limit is passed, because storage access has no
-/// way to return an error.
+/// The panic payload when the gas limit is exceeded. The SDK also panics here, because storage access can't return an
+/// error.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OutOfGas {
-    /// What was being paid for.
+    /// The operation that ran out of gas.
     pub location: &'static str,
 }
 
@@ -76,41 +75,39 @@ fn size(bytes: &[u8]) -> u64 {
 }
 
 impl Meter {
-    /// A meter for reading and writing outside of any transaction.
+    /// A meter for storage access outside a transaction.
     pub fn unlimited() -> Self {
         let meter = Self::default();
         meter.start(u64::MAX);
         meter
     }
 
-    /// Starts to count anew, up to `limit`.
+    /// Resets the meter, with a new limit.
     pub fn start(&self, limit: u64) {
         self.used.set(0);
         self.limit.set(limit);
         self.entered.borrow_mut().clear();
     }
 
-    /// Gas used so far.
     pub fn used(&self) -> u64 {
         self.used.get()
     }
 
-    /// The limit in force.
     pub fn limit(&self) -> u64 {
         self.limit.get()
     }
 
-    /// Puts another limit in force; returns the one before.
+    /// Replaces the limit, and returns the old one.
     pub fn set_limit(&self, limit: u64) -> u64 {
         self.limit.replace(limit)
     }
 
-    /// Sets what counts as used, after a limited message was cut off.
+    /// Overwrites the gas used, after a submessage has hit its own limit.
     pub fn set_used(&self, used: u64) {
         self.used.set(used);
     }
 
-    /// Pays; unwinds with [`OutOfGas`] above the limit.
+    /// Consumes gas. Unwinds with [`OutOfGas`] if that exceeds the limit.
     pub fn pay(&self, amount: u64, location: &'static str) {
         let used = self.used.get().saturating_add(amount);
         self.used.set(used);
@@ -119,36 +116,33 @@ impl Meter {
         }
     }
 
-    /// Pays for entering a contract with this code.
+    /// Charges for loading the code with this checksum.
     pub fn enter(&self, checksum: [u8; 32], location: &'static str) {
         let first = self.entered.borrow_mut().insert(checksum);
         self.pay(if first { ENTER } else { ENTER_AGAIN }, location);
     }
 
-    /// Pays for a read.
     pub fn read(&self, key: &[u8], value: Option<&[u8]>) {
         let bytes = size(key) + KEY_PREFIX + value.map_or(0, size);
         self.pay(READ + READ_BYTE * bytes, "ReadFlat");
     }
 
-    /// Pays for a write.
     pub fn write(&self, key: &[u8], value: &[u8]) {
         let bytes = size(key) + KEY_PREFIX + size(value);
         self.pay(WRITE + WRITE_BYTE * bytes, "WriteFlat");
     }
 
-    /// Pays for a removal.
     pub fn delete(&self) {
         self.pay(DELETE, "Delete");
     }
 
-    /// Pays for one step of an iteration.
+    /// Charges for one step of an iteration.
     pub fn next(&self, key: &[u8], value: &[u8]) {
         let bytes = size(key) + KEY_PREFIX + size(value);
         self.pay(NEXT + READ_BYTE * bytes, "IterNextFlat");
     }
 
-    /// Pays for the attributes and events of a contract's response.
+    /// Charges for the attributes and events in a contract's response.
     pub fn events<C>(&self, response: &cosmwasm_std::Response<C>) {
         let own = &response.attributes;
         let attributes = response.events.iter().flat_map(|event| &event.attributes);

@@ -1,28 +1,27 @@
-//! The state that a chain begins with.
+//! Builds the application and its genesis state.
 
 use std::rc::Rc;
 
 use cosmwasm_std::Coin;
 use serde_json::{Value, json};
 
-use super::database::Database;
 use super::error::AbciError;
 use super::machine::Machine;
+use super::persistence::database::Database;
 use super::store::Store;
-use super::tx::{Admission, Terms};
+use super::tx::{Admission, ChainParams};
 use super::wasm::Native;
 use super::{address, auth, bank, gas};
+use crate::accounts::DevAccount;
 use crate::config::{BlockMode, Config, Hosted};
-use crate::wallet::DevAccount;
 
-/// The module that fees go to.
+/// The module that receives fees.
 pub const FEE_COLLECTOR: &str = "fee_collector";
-/// Anybody can ask for a simulation, so a hosted chain bounds its work. Founding the largest group fits.
+/// Anyone can request a simulation, so a hosted chain limits its gas. This is enough to create the largest group.
 const MAX_HOSTED_SIMULATION: u64 = 200_000_000;
 
-/// What this chain asks of every transaction.
-fn terms(config: &Config, hosted: Option<&Hosted>) -> Result<Terms, AbciError> {
-    Ok(Terms {
+fn params(config: &Config, hosted: Option<&Hosted>) -> Result<ChainParams, AbciError> {
+    Ok(ChainParams {
         chain_id: config.chain_id.clone(),
         prefix: config.prefix.clone(),
         denom: config.denom.clone(),
@@ -32,11 +31,11 @@ fn terms(config: &Config, hosted: Option<&Hosted>) -> Result<Terms, AbciError> {
         gas_cap: u64::MAX,
         max_gas: hosted.map_or(gas::MAX_TX, |_| MAX_HOSTED_SIMULATION),
         admission: hosted.map(Admission::new),
-        estimates_ahead: config.block == BlockMode::PerTransaction,
+        simulates_next_block: config.block == BlockMode::PerTransaction,
     })
 }
 
-/// Makes the application on the state that `database` holds.
+/// Builds the application on the state in `database`.
 pub fn machine(
     config: &Config,
     hosted: Option<&Hosted>,
@@ -47,17 +46,21 @@ pub fn machine(
         version: code.version.clone(),
         contract: (code.contract)(),
     });
-    let terms = terms(config, hosted)?;
-    Ok(Machine::new(terms, natives.collect(), Store::new(database)))
+    let params = params(config, hosted)?;
+    Ok(Machine::new(
+        params,
+        natives.collect(),
+        Store::new(database),
+    ))
 }
 
-/// Writes the genesis state. The codes' ids follow their order, from 1.
+/// Writes the genesis state. Codes are numbered in order, from 1.
 pub fn write(
     machine: &mut Machine,
     config: &Config,
     accounts: &[DevAccount],
 ) -> Result<(), AbciError> {
-    let collector = machine.terms.fee_collector.clone();
+    let collector = machine.params.fee_collector.clone();
     let coin = |amount: u128| Coin::new(amount, &config.denom);
     let storage = machine.storage_mut();
     for account in accounts {
@@ -77,7 +80,7 @@ pub fn write(
     Ok(())
 }
 
-/// Genesis as `genesis` shows it: who held what.
+/// The `app_state` for the `genesis` method: the initial balances.
 pub fn describe(config: &Config, accounts: &[DevAccount]) -> Value {
     let balance = |address: &str, amount: u128| {
         json!({

@@ -1,4 +1,4 @@
-//! The application: executes transactions against the state.
+//! The state machine, which executes transactions. ABCI calls this the application.
 
 use std::rc::Rc;
 
@@ -9,17 +9,17 @@ use cw_multi_test::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::api::CachingApi;
 use super::auth;
 use super::bank::BankModule;
 use super::error::AbciError;
 use super::gas::Meter;
+use super::host_api::CachingApi;
+use super::panic_recovery::catch_panic;
 use super::store::{Changes, Journal, Layer, Store, apply};
-use super::tx::{Ante, DecodedTx, Mode, Terms, Verdict};
-use super::unwinding::caught;
+use super::tx::{Ante, ChainParams, DecodedTx, Mode, SignatureCheck};
 use super::wasm::{Keeper, Native, WasmModule};
 
-/// The application of this chain.
+/// The cw-multi-test application with this chain's modules.
 pub type ChainApp = App<
     BankModule,
     CachingApi,
@@ -33,93 +33,88 @@ pub type ChainApp = App<
     StargateFailing,
 >;
 
-/// What became of a transaction.
+/// The result of executing a transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TxResult {
-    /// 0, or the code of the error.
+    /// The error code, or 0 on success.
     pub code: u32,
-    /// Codespace of the error.
     pub codespace: String,
-    /// Text of the error.
+    /// The error message.
     pub log: String,
-    /// The answers of the messages, as protobuf.
+    /// The message responses, as a protobuf `TxMsgData`.
     pub data: Vec<u8>,
-    /// The gas limit.
     pub gas_wanted: u64,
-    /// The estimate of the gas used.
+    /// An estimate of what wasmd would have used.
     pub gas_used: u64,
-    /// What happened.
     pub events: Vec<Event>,
 }
 
-/// State and modules.
+/// The chain's state and modules.
 pub struct Machine {
     pub(super) app: ChainApp,
     pub(super) keeper: Rc<Keeper>,
     pub(super) meter: Rc<Meter>,
-    pub(super) terms: Terms,
+    pub(super) params: ChainParams,
     pub(super) journal: Rc<Journal>,
-    waiting: Changes,
+    mempool_changes: Changes,
 }
 
 impl Machine {
-    /// An application on the state in `store`.
-    pub fn new(terms: Terms, natives: Vec<Native>, store: Store) -> Self {
+    pub fn new(params: ChainParams, natives: Vec<Native>, store: Store) -> Self {
         let journal = store.journal();
         let meter = Rc::new(Meter::default());
         let keeper = Rc::new(Keeper::new(
-            terms.prefix.clone(),
+            params.prefix.clone(),
             natives,
             Rc::clone(&journal),
             Rc::clone(&meter),
         ));
         let app = AppBuilder::new()
-            .with_api(CachingApi::new(interned(&terms.prefix)))
+            .with_api(CachingApi::new(interned(&params.prefix)))
             .with_storage(store)
-            .with_bank(BankModule::new(Rc::clone(&meter), terms.prefix.clone()))
+            .with_bank(BankModule::new(Rc::clone(&meter), params.prefix.clone()))
             .with_wasm(WasmModule(Rc::clone(&keeper)))
             .build(no_init);
         Self {
             app,
             keeper,
             meter,
-            terms,
+            params,
             journal,
-            waiting: Changes::default(),
+            mempool_changes: Changes::default(),
         }
     }
 
-    /// The state.
     pub fn storage(&self) -> &Store {
         self.app.storage()
     }
 
-    /// The state, for genesis and for putting back an earlier one.
+    /// Direct access to the state, for genesis and for loading a saved chain.
     pub fn storage_mut(&mut self) -> &mut Store {
         self.app.storage_mut()
     }
 
-    /// Says which block is being made, or was made last.
+    /// Sets the block that contracts see: the one being built, or the latest one.
     pub fn set_block(&mut self, block: BlockInfo) {
         self.app.set_block(block);
     }
 
-    /// Makes everything since the last block final, and forgets what waited for this block.
+    /// Finalises the block's writes, and drops the state that mempool checks built up.
     pub fn commit(&mut self) {
         self.app.storage_mut().apply();
-        self.waiting.borrow_mut().clear();
+        self.mempool_changes.borrow_mut().clear();
     }
 
-    /// Puts another state in place of this one.
+    /// Replaces the whole state.
     pub fn replace(&mut self, state: impl IntoIterator<Item = Record>) {
         self.app.storage_mut().replace(state);
-        self.waiting.borrow_mut().clear();
+        self.mempool_changes.borrow_mut().clear();
     }
 
-    /// Goes back to the state that the database holds, after it has rolled back.
+    /// Returns to the state in the database, after the database has rolled back.
     pub fn reload(&mut self) {
         self.app.storage_mut().reload();
-        self.waiting.borrow_mut().clear();
+        self.mempool_changes.borrow_mut().clear();
     }
 
     /// Undoes everything since the last block.
@@ -128,21 +123,21 @@ impl Machine {
         self.keeper.set_position(None);
     }
 
-    /// Executes a transaction. An error means that it was refused before its messages and left
-    /// nothing behind; a result with a code means that its messages were undone and it was paid.
+    /// Executes a transaction. `Err` means that the ante handler rejected it and nothing changed. A result with a
+    /// non-zero code means that its messages were reverted but the fee was paid.
     pub fn deliver(
         &mut self,
         tx: &DecodedTx,
-        verdicts: &[Verdict],
+        signature_checks: &[SignatureCheck],
         index: u32,
     ) -> Result<TxResult, AbciError> {
         self.keeper
             .set_position(Some((index, tx.hash.to_vec().into())));
         let mark = self.journal.mark();
         self.meter.start(tx.fee.gas_limit);
-        let result = self.checked(tx, verdicts, Mode::Deliver);
+        let result = self.run_ante(tx, signature_checks, Mode::Deliver);
         let result = match result {
-            Ok(events) => Ok(self.attempt(tx, events)),
+            Ok(events) => Ok(self.run_messages(tx, events)),
             Err(error) => {
                 self.journal.undo(self.app.storage_mut(), mark);
                 Err(error)
@@ -152,48 +147,49 @@ impl Machine {
         result
     }
 
-    /// Executes a transaction and takes everything back.
+    /// Executes a transaction and reverts it.
     pub fn simulate(&mut self, tx: &DecodedTx) -> Result<TxResult, AbciError> {
         let now = self.app.block_info();
         self.app.set_block(BlockInfo {
-            height: now.height + u64::from(self.terms.estimates_ahead),
+            height: now.height + u64::from(self.params.simulates_next_block),
             ..now.clone()
         });
         self.keeper.set_position(Some((0, tx.hash.to_vec().into())));
-        self.meter.start(self.terms.max_gas.min(self.terms.gas_cap));
+        self.meter
+            .start(self.params.max_gas.min(self.params.gas_cap));
         let result = self
-            .checked(tx, &[], Mode::Simulate)
-            .map(|events| self.attempt(tx, events));
+            .run_ante(tx, &[], Mode::Simulate)
+            .map(|events| self.run_messages(tx, events));
         self.abandon();
         self.app.set_block(now);
         result
     }
 
-    /// Whether a transaction may wait for the next block, given those that wait already; with `keep`
-    /// it is one of them from now on. Returns the gas that the checks took.
+    /// Runs the ante handler on top of the mempool's transactions, and returns the gas used. With `keep`, later checks
+    /// see this transaction's fee and sequence too.
     pub fn check(
         &mut self,
         tx: &DecodedTx,
-        verdicts: &[Verdict],
+        signature_checks: &[SignatureCheck],
         keep: bool,
     ) -> Result<u64, AbciError> {
         self.meter.start(tx.fee.gas_limit);
         let height = self.app.block_info().height + 1;
         let own = Changes::default();
-        let below = Layer::new(self.app.storage(), &self.waiting);
+        let below = Layer::new(self.app.storage(), &self.mempool_changes);
         let mut layer = Layer::new(&below, &own);
         let ante = self.ante(height, Mode::Deliver);
-        caught(&self.meter, || ante.run(&mut layer, tx, verdicts))?;
+        catch_panic(&self.meter, || ante.run(&mut layer, tx, signature_checks))?;
         if keep {
-            self.waiting.borrow_mut().extend(own.into_inner());
+            self.mempool_changes.borrow_mut().extend(own.into_inner());
         }
         Ok(self.meter.used())
     }
 
-    /// Counts what a transaction adds to the disk against its sender's quota, on a hosted chain.
+    /// On a hosted chain, counts a transaction's disk usage against its sender's quota.
     pub fn charge(&mut self, tx: &DecodedTx, result: &TxResult) {
         let now = self.now();
-        if let Some(admission) = &mut self.terms.admission {
+        if let Some(admission) = &mut self.params.admission {
             let attributes = result.events.iter().flat_map(|event| &event.attributes);
             let events: usize = attributes.map(|one| one.key.len() + one.value.len()).sum();
             let state = self.app.storage().changed_bytes();
@@ -201,14 +197,14 @@ impl Machine {
         }
     }
 
-    /// The time of the block, unix seconds.
+    /// The block time, in Unix seconds.
     pub(super) fn now(&self) -> i64 {
         i64::try_from(self.app.block_info().time.seconds()).unwrap_or(i64::MAX)
     }
 
     fn ante(&self, height: u64, mode: Mode) -> Ante<'_> {
         Ante {
-            terms: &self.terms,
+            params: &self.params,
             meter: &self.meter,
             height,
             now: self.now(),
@@ -216,44 +212,44 @@ impl Machine {
         }
     }
 
-    fn checked(
+    fn run_ante(
         &mut self,
         tx: &DecodedTx,
-        verdicts: &[Verdict],
+        signature_checks: &[SignatureCheck],
         mode: Mode,
     ) -> Result<Vec<Event>, AbciError> {
         let height = self.app.block_info().height;
         let changes = Changes::default();
         let mut layer = Layer::new(self.app.storage(), &changes);
         let ante = self.ante(height, mode);
-        let events = caught(&self.meter, || ante.run(&mut layer, tx, verdicts))?;
+        let events = catch_panic(&self.meter, || ante.run(&mut layer, tx, signature_checks))?;
         apply(changes, self.app.storage_mut());
         Ok(events)
     }
 
-    /// Runs a query with the gas meter of its own that queries have.
-    pub fn ask<T>(
+    /// Runs a query under the query gas limit.
+    pub fn run_query<T>(
         &self,
         query: impl FnOnce(&Self) -> Result<T, AbciError>,
     ) -> Result<T, AbciError> {
         self.keeper.set_position(None);
         self.meter
-            .start(self.terms.query_gas.min(self.terms.gas_cap));
-        caught(&self.meter, || query(self))
+            .start(self.params.query_gas.min(self.params.gas_cap));
+        catch_panic(&self.meter, || query(self))
     }
 
-    /// Whether there is an account at `address`, and what a signature check must know of it.
-    pub fn known(&self, address: &str) -> Option<super::tx::Known> {
-        auth::load(self.storage(), address).map(|account| super::tx::known(&account))
+    /// Looks up the account number and public key of `address`, if it has an account.
+    pub fn signer_account(&self, address: &str) -> Option<super::tx::SignerAccount> {
+        auth::load(self.storage(), address).map(|account| super::tx::signer_account(&account))
     }
 
-    /// The state as anything that reads storage sees it.
+    /// The state as a read-only [`Storage`].
     pub fn view(&self) -> &dyn Storage {
         self.app.storage()
     }
 }
 
-/// cw-multi-test wants a prefix that lives for ever; the usual one already does.
+/// cw-multi-test needs a `'static` prefix. This leaks any prefix but the default.
 fn interned(prefix: &str) -> &'static str {
     match prefix {
         "wasm" => "wasm",

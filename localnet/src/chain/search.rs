@@ -1,9 +1,9 @@
-//! Finding transactions and blocks by what happened in them.
+//! Searches transactions and blocks by their events.
 
 use serde_json::{Value, json};
 
 use super::block::{Hash, TxRecord};
-use super::ledger::{Ledger, Position, is_indexed};
+use super::persistence::ledger::{Ledger, Position, is_indexed};
 use super::render;
 use crate::rpc::{Page, Query, RpcError};
 
@@ -17,7 +17,7 @@ fn too_broad(what: &str, limit: usize, key: &str) -> RpcError {
     ))
 }
 
-/// `tx_search`. A search that no index answers may read at most `scan_limit` transactions.
+/// Handles `tx_search`. A search that can't use an index may read at most `scan_limit` transactions.
 pub fn transactions(
     ledger: &Ledger,
     query: &str,
@@ -28,9 +28,9 @@ pub fn transactions(
     let heights = query.bounds("tx.height");
     let indexed = query.keys().find_map(|key| {
         let (event, attribute) = key.rsplit_once('.')?;
-        is_indexed(event, attribute).then_some((event, query.demanded(key)?))
+        is_indexed(event, attribute).then_some((event, query.required_value(key)?))
     });
-    let mut found = match (query.demanded("tx.hash"), indexed) {
+    let mut found = match (query.required_value("tx.hash"), indexed) {
         (Some(hash), _) => by_hash(ledger, hash).into_iter().collect(),
         (None, Some((event, address))) => ledger.positions_about(event, address, heights),
         (None, None) => ledger.positions(heights, scan_limit.saturating_add(1)),
@@ -47,7 +47,7 @@ pub fn transactions(
         found.retain(|at| ledger.tx_at(*at).is_some_and(|tx| tx_matches(&tx, &query)));
     }
     let total = found.len().to_string();
-    let txs = page.cut(found)?.into_iter();
+    let txs = page.paginate(found)?.into_iter();
     let txs = txs.filter_map(|position| ledger.tx_at(position));
     let txs: Value = txs.map(|record| render::tx(&record)).collect();
     Ok(json!({"txs": txs, "total_count": total}))
@@ -60,7 +60,7 @@ fn by_hash(ledger: &Ledger, text: &str) -> Option<Position> {
 
 fn tx_matches(record: &TxRecord, query: &Query) -> bool {
     query.matches(&|key, test| match key {
-        // hashes are compared as this chain writes them
+        // Accept the hash in upper or lower case.
         "tx.hash" => test(&render::hash(&record.hash)) || test(&hex::encode(record.hash)),
         "tx.height" => test(&record.height.to_string()),
         "tm.event" => test("Tx"),
@@ -79,7 +79,7 @@ fn tx_matches(record: &TxRecord, query: &Query) -> bool {
     })
 }
 
-/// `block_search`: by height, as blocks of this chain have no events of their own.
+/// Handles `block_search`. It matches on height only, because this chain's blocks have no events of their own.
 pub fn blocks(
     ledger: &Ledger,
     query: &str,
@@ -101,7 +101,7 @@ pub fn blocks(
     };
     let found: Vec<u64> = heights.filter(matches).collect();
     let total = found.len().to_string();
-    let blocks = page.cut(found)?.into_iter();
+    let blocks = page.paginate(found)?.into_iter();
     let blocks = blocks.filter_map(|height| ledger.block(height));
     let blocks: Value = blocks.map(|block| render::block(&block)).collect();
     Ok(json!({"blocks": blocks, "total_count": total}))

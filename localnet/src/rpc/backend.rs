@@ -1,4 +1,4 @@
-//! What the transport needs of whoever answers.
+//! The interface between the transport and the chain.
 
 use std::future::Future;
 use std::sync::Arc;
@@ -6,24 +6,23 @@ use std::sync::Arc;
 use serde_json::Value;
 use tokio::sync::broadcast;
 
-use super::envelope::RpcError;
+use super::error::RpcError;
 use super::method::Method;
 
-/// Answers requests and tells what happens.
+/// Handles RPC calls and publishes events.
 pub trait Backend: Send + Sync + 'static {
-    /// Answers one request.
     fn call(&self, method: Method) -> impl Future<Output = Result<Value, RpcError>> + Send;
 
-    /// Everything that happens from now on.
-    fn notices(&self) -> broadcast::Receiver<Arc<Notice>>;
+    /// Subscribes to all future events.
+    fn notifications(&self) -> broadcast::Receiver<Arc<Notification>>;
 }
 
-/// Something that happened, for subscribers whose query it matches.
-pub struct Notice {
-    /// CometBFT's name of the data, such as `tendermint/event/Tx`.
+/// An event, which is sent to the subscribers whose query matches it.
+pub struct Notification {
+    /// CometBFT's type name for the data, such as `tendermint/event/Tx`.
     pub kind: &'static str,
-    /// Builds the data. It is large, and most notices match no subscription.
+    /// Builds the data lazily, because it is large and most events match no subscription.
     pub render: Box<dyn Fn() -> Value + Send + Sync>,
-    /// What queries look at: composite keys such as `tm.event` with their values, in order.
+    /// The pairs that queries match against, in order. Keys are composite, such as `tm.event`.
     pub attributes: Vec<(String, String)>,
 }

@@ -3,64 +3,13 @@
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::method::{Method, Way};
+use super::error::RpcError;
+use super::method::{Method, ParamEncoding};
 
-/// A refused request.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("{message} ({code}): {data}")]
-pub struct RpcError {
-    /// JSON-RPC's code.
-    pub code: i32,
-    /// What the code means.
-    pub message: &'static str,
-    /// What went wrong here; may be empty.
-    pub data: String,
-}
-
-impl RpcError {
-    fn new(code: i32, message: &'static str, data: impl Into<String>) -> Self {
-        Self {
-            code,
-            message,
-            data: data.into(),
-        }
-    }
-
-    /// The body is no request.
-    pub fn parse(data: impl Into<String>) -> Self {
-        Self::new(-32700, "Parse error. Invalid JSON", data)
-    }
-
-    /// The body is JSON, but makes no sense.
-    pub fn invalid_request(data: impl Into<String>) -> Self {
-        Self::new(-32600, "Invalid Request", data)
-    }
-
-    /// There is no such method.
-    pub fn method_not_found() -> Self {
-        Self::new(-32601, "Method not found", "")
-    }
-
-    /// The parameters do not fit the method.
-    pub fn invalid_params(data: impl Into<String>) -> Self {
-        Self::new(-32602, "Invalid params", data)
-    }
-
-    /// Whether the parameters are what is wrong.
-    pub fn is_about_params(&self) -> bool {
-        self.code == Self::invalid_params("").code
-    }
-
-    /// The request was understood and could not be answered.
-    pub fn internal(data: impl Into<String>) -> Self {
-        Self::new(-32603, "Internal error", data)
-    }
-}
-
-/// A request as it arrives.
+/// A request whose parameters have not been parsed yet.
 #[derive(Debug, Deserialize)]
 pub struct Request {
-    /// What the answer is marked with; a request without one, or with null, gets no answer.
+    /// A request with a missing or null id gets no response.
     #[serde(default)]
     pub id: Option<Id>,
     #[serde(default)]
@@ -69,18 +18,16 @@ pub struct Request {
     params: Value,
 }
 
-/// What answers are marked with.
+/// A request id, which the response repeats.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(untagged)]
 pub enum Id {
-    /// A text.
     Text(String),
-    /// A number.
     Number(serde_json::Number),
 }
 
 impl Id {
-    /// What answers that belong to no request are marked with.
+    /// The id for a response to a request in a URI, which has no id of its own.
     pub fn none() -> Self {
         Self::Number((-1).into())
     }
@@ -94,19 +41,18 @@ impl Id {
 }
 
 impl Request {
-    /// Reads one request.
     pub fn parse(value: Value) -> Result<Self, RpcError> {
-        serde_json::from_value(value).map_err(|error| unreadable(&error))
+        serde_json::from_value(value).map_err(|error| parse_error(&error))
     }
 
-    /// Reads what it asks for.
+    /// Parses the method and its parameters.
     pub fn method(self) -> Result<Method, RpcError> {
-        Method::parse(&self.method, self.params, Way::Json)
+        Method::parse(&self.method, self.params, ParamEncoding::Json)
     }
 }
 
-/// The error for a body that is no request.
-pub fn unreadable(error: &serde_json::Error) -> RpcError {
+/// The error for a body that can't be parsed.
+pub fn parse_error(error: &serde_json::Error) -> RpcError {
     RpcError::parse(format!("error unmarshaling request: {error}"))
 }
 
@@ -116,16 +62,16 @@ pub fn with_field(mut object: Value, name: &str, value: Value) -> Value {
     object
 }
 
-/// Writes the response to the request with this id. What could not be read has none.
+/// Builds a response. `id` is `None` if the request could not be parsed.
 pub fn response(id: Option<&Id>, result: Result<Value, RpcError>) -> Value {
     let mut response = match result {
         Ok(result) => with_field(json!({"jsonrpc": "2.0"}), "result", result),
         Err(error) => {
-            let mut told = json!({"code": error.code, "message": error.message});
+            let mut object = json!({"code": error.code, "message": error.message});
             if !error.data.is_empty() {
-                told["data"] = error.data.into();
+                object["data"] = error.data.into();
             }
-            json!({"jsonrpc": "2.0", "error": told})
+            json!({"jsonrpc": "2.0", "error": object})
         }
     };
     if let Some(id) = id {

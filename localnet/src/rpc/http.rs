@@ -1,4 +1,4 @@
-//! Requests by POST and by GET.
+//! HTTP handlers: JSON-RPC over POST, and URI requests over GET.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -10,10 +10,11 @@ use axum::response::{IntoResponse, Response};
 use serde_json::{Map, Value};
 
 use super::backend::Backend;
-use super::envelope::{Id, Request, RpcError, response, unreadable};
-use super::method::{Method, Way};
-use super::server::Shared;
-use super::source::Source;
+use super::envelope::{Id, Request, parse_error, response};
+use super::error::RpcError;
+use super::method::{Method, ParamEncoding};
+use super::origin::Source;
+use super::state::ServerState;
 use super::uri;
 
 /// The most requests in one batch: CometBFT's default.
@@ -32,9 +33,9 @@ fn failed(error: RpcError) -> Response {
     json(status, &response(None, Err(error)))
 }
 
-/// Answers one request or a batch. Like CometBFT, it answers a batch that wants one answer with that answer alone.
+/// Handles one request or a batch. Like CometBFT, it unwraps a batch that has only one response.
 pub async fn post<B: Backend>(
-    State(shared): State<Arc<Shared<B>>>,
+    State(shared): State<Arc<ServerState<B>>>,
     headers: HeaderMap,
     body: Bytes,
 ) -> Response {
@@ -63,14 +64,14 @@ pub async fn post<B: Backend>(
 }
 
 fn read(body: &[u8]) -> Result<Vec<Request>, RpcError> {
-    let parsed = serde_json::from_slice(body).map_err(|error| unreadable(&error))?;
+    let parsed = serde_json::from_slice(body).map_err(|error| parse_error(&error))?;
     match parsed {
         Value::Array(batch) => batch.into_iter().map(Request::parse).collect(),
         single => Ok(vec![Request::parse(single)?]),
     }
 }
 
-/// Answers a request unless it wants no answer. One that wants none is not even looked at.
+/// Handles a request. A request without an id is ignored.
 pub async fn answer<B: Backend>(backend: &B, request: Request, source: Source) -> Option<Value> {
     let id = request.id.clone()?;
     let result = match request.method().and_then(|method| source.admit(method)) {
@@ -80,9 +81,9 @@ pub async fn answer<B: Backend>(backend: &B, request: Request, source: Source) -
     Some(response(Some(&id), result))
 }
 
-/// Answers a request in a URI, such as `/block?height=5` or `/tx?hash=0xAB…`.
+/// Handles a request in a URI, such as `/block?height=5` or `/tx?hash=0xAB…`.
 pub async fn get<B: Backend>(
-    State(shared): State<Arc<Shared<B>>>,
+    State(shared): State<Arc<ServerState<B>>>,
     Path(name): Path<String>,
     Query(query): Query<HashMap<String, String>>,
     headers: HeaderMap,
@@ -91,8 +92,8 @@ pub async fn get<B: Backend>(
     let params = params.map(|(key, text)| Ok((key.clone(), uri::value(&name, &key, &text)?)));
     let params: Result<Map<String, Value>, String> = params.collect();
     let method = params
-        .map_err(|error| Way::Http.refuse(error))
-        .and_then(|params| Method::parse(&name, Value::Object(params), Way::Http))
+        .map_err(|error| ParamEncoding::Http.invalid_params(error))
+        .and_then(|params| Method::parse(&name, Value::Object(params), ParamEncoding::Http))
         .and_then(|method| Source::of(&headers).admit(method));
     let result = match method {
         Ok(method) => shared.backend.call(method).await,
@@ -108,7 +109,7 @@ pub async fn get<B: Backend>(
     json(status, &response(Some(&Id::none()), result))
 }
 
-/// Says what this is, to those who look with a browser.
+/// Describes the server to someone who opens it in a browser.
 pub async fn index() -> &'static str {
     INDEX
 }

@@ -1,16 +1,16 @@
-//! The methods, each with its parameters.
+//! The RPC methods and their parameters.
 
 use std::fmt::Display;
 
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::envelope::RpcError;
+use super::error::RpcError;
 use super::params::{self, Bytes, Count, Flag, Hex, Number, Page, Text};
 
-/// A request, by method.
+/// A parsed RPC call.
 ///
-/// Names and parameters are CometBFT 0.38's, apart from the last ones, which are this chain's own.
+/// Names and parameters follow CometBFT 0.38. The `Folkmoot*` methods are extensions.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(tag = "method", content = "params", rename_all = "snake_case")]
 pub enum Method {
@@ -119,60 +119,60 @@ pub enum Method {
         query: Text,
     },
     UnsubscribeAll {},
-    /// Lets time pass and makes a block.
+    /// Skips time ahead and produces a block.
     FolkmootAdvanceTime {
         seconds: Count,
     },
-    /// Makes blocks.
+    /// Produces blocks.
     FolkmootMine {
         #[serde(default)]
         blocks: Count,
     },
-    /// Remembers the chain as it is.
+    /// Takes a snapshot of the chain.
     FolkmootSnapshot {},
-    /// Puts the chain back to a snapshot.
+    /// Reverts the chain to a snapshot.
     FolkmootRevert {
         id: Count,
     },
-    /// Sets the lowest price of a unit of gas.
+    /// Sets the minimum gas price.
     FolkmootSetGasPrice {
         price: String,
     },
-    /// Writes the chain to a file on the machine that it runs on.
+    /// Saves the chain to a file on the server.
     FolkmootSave {
         path: String,
     },
-    /// Puts the chain of such a file in place of this one.
+    /// Replaces the chain with a saved one.
     FolkmootLoad {
         path: String,
     },
 }
 
-/// How a request arrived, which its refusal names.
+/// How a request arrived. CometBFT mentions this in its error messages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Way {
-    /// By POST or over the websocket.
+pub enum ParamEncoding {
+    /// By POST or WebSocket.
     Json,
     /// In a URI.
     Http,
 }
 
-impl Way {
-    /// Refuses parameters in the words of CometBFT.
-    pub fn refuse(self, reason: impl Display) -> RpcError {
-        let way = match self {
+impl ParamEncoding {
+    /// Builds an "Invalid params" error with CometBFT's wording.
+    pub fn invalid_params(self, reason: impl Display) -> RpcError {
+        let encoding = match self {
             Self::Json => "json",
             Self::Http => "http",
         };
         RpcError::invalid_params(format!(
-            "error converting {way} params to arguments: {reason}"
+            "error converting {encoding} params to arguments: {reason}"
         ))
     }
 }
 
 impl Method {
-    /// Whether it is one of the development chain's own methods, which bypass every rule.
-    pub fn is_steering(&self) -> bool {
+    /// Whether this is one of the development methods, which bypass every rule.
+    pub fn is_dev_method(&self) -> bool {
         matches!(
             self,
             Self::FolkmootAdvanceTime { .. }
@@ -185,27 +185,29 @@ impl Method {
         )
     }
 
-    /// Reads a method and its parameters, given by name or in order.
-    pub fn parse(name: &str, params: Value, way: Way) -> Result<Self, RpcError> {
+    /// Parses a method and its named or positional parameters.
+    pub fn parse(name: &str, params: Value, encoding: ParamEncoding) -> Result<Self, RpcError> {
         let names = parameters(name).ok_or_else(RpcError::method_not_found)?;
         let params = match params {
             Value::Null => json!({}),
-            Value::Array(values) => by_name(names, values).map_err(|error| way.refuse(error))?,
+            Value::Array(values) => {
+                by_name(names, values).map_err(|error| encoding.invalid_params(error))?
+            }
             Value::Object(params) => Value::Object(params),
             other => {
                 let kind = params::kind(&other);
-                return Err(way.refuse(format!(
+                return Err(encoding.invalid_params(format!(
                     "unknown type for JSON params: json: cannot unmarshal {kind} into Go value of type \
                      []json.RawMessage. Expected map or array"
                 )));
             }
         };
         serde_json::from_value(json!({"method": name, "params": params}))
-            .map_err(|error| way.refuse(error))
+            .map_err(|error| encoding.invalid_params(error))
     }
 }
 
-/// The methods, each with its parameters in order.
+/// The names of a method's parameters, in order.
 fn parameters(method: &str) -> Option<&'static [&'static str]> {
     Some(match method {
         "health"
@@ -236,8 +238,7 @@ fn parameters(method: &str) -> Option<&'static [&'static str]> {
     })
 }
 
-/// Names parameters that came in order. All must be there, or the request is refused, in Go's words and with its way
-/// of printing them.
+/// Converts positional parameters to named ones. All are required, and the error copies Go's wording and formatting.
 fn by_name(names: &[&str], values: Vec<Value>) -> Result<Value, String> {
     let (wanted, got) = (names.len(), values.len());
     if wanted != got {
@@ -262,12 +263,14 @@ mod tests {
     use super::*;
 
     fn refusal(params: Value) -> String {
-        Method::parse("block", params, Way::Json).unwrap_err().data
+        Method::parse("block", params, ParamEncoding::Json)
+            .unwrap_err()
+            .data
     }
 
     #[test]
     fn parameters_come_by_name_in_order_or_not_at_all() {
-        let block = |params| Method::parse("block", params, Way::Json).unwrap();
+        let block = |params| Method::parse("block", params, ParamEncoding::Json).unwrap();
         let seven = Method::Block {
             height: Number(Some(7)),
         };
@@ -307,7 +310,7 @@ mod tests {
             assert_eq!(refusal(params), whole);
         }
         assert_eq!(
-            Method::parse("nope", json!({}), Way::Json)
+            Method::parse("nope", json!({}), ParamEncoding::Json)
                 .unwrap_err()
                 .code,
             -32601
@@ -324,8 +327,11 @@ mod tests {
             "folkmoot_mine",
             "folkmoot_revert",
         ] {
-            assert!(Method::parse(name, json!({}), Way::Json).is_ok() || name == "folkmoot_revert");
+            assert!(
+                Method::parse(name, json!({}), ParamEncoding::Json).is_ok()
+                    || name == "folkmoot_revert"
+            );
         }
-        assert!(Method::parse("folkmoot_revert", json!({"id": 1}), Way::Json).is_ok());
+        assert!(Method::parse("folkmoot_revert", json!({"id": 1}), ParamEncoding::Json).is_ok());
     }
 }

@@ -1,27 +1,30 @@
-//! CometBFT's RPC as a transport: JSON-RPC by POST, URIs by GET, and a websocket.
+//! CometBFT's RPC transport: JSON-RPC over POST, URIs over GET, and a WebSocket.
 //!
-//! Nothing here knows a chain. Requests become a [`Method`], a [`Backend`] answers with JSON, and
-//! what happens in between arrives as [`Notice`]s for those who subscribed.
+//! This module does not depend on the chain. It parses a request into a [`Method`] and passes it to a [`Backend`],
+//! which returns JSON and publishes [`Notification`]s for subscribers.
 
 mod backend;
 mod envelope;
+mod error;
 mod http;
 mod method;
+mod origin;
 mod params;
 mod query;
 mod rest;
 mod server;
-mod socket;
-mod source;
+mod state;
 mod subscriptions;
 mod uri;
+mod websocket;
 
-pub use backend::{Backend, Notice};
+pub use backend::{Backend, Notification};
 pub(crate) use envelope::Request;
-pub use envelope::{RpcError, with_field};
+pub use envelope::with_field;
+pub use error::RpcError;
 pub(crate) use http::answer;
 pub use method::Method;
-pub use params::{Bytes, Count, Hex, Number, Page, part_size};
+pub use origin::Source;
+pub use params::{Bytes, Count, Hex, Number, Page, page_size};
 pub use query::Query;
 pub use server::{public_routes, serve};
-pub use source::Source;

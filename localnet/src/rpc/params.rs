@@ -1,14 +1,14 @@
-//! The types of parameters, as Go's JSON reads them, and refused in its words: what a client gets wrong here must be
-//! wrong on a real node too.
+//! Parameter types. They accept what Go's JSON decoder accepts and copy its error messages, so that a client fails here
+//! if it would fail on a real node.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::envelope::RpcError;
+use super::error::RpcError;
 
-/// What Go calls a JSON value.
+/// Go's name for the type of a JSON value.
 pub fn kind(value: &Value) -> &'static str {
     match value {
         Value::Null => "null",
@@ -25,7 +25,7 @@ fn mismatch(value: &Value, wanted: &str) -> String {
     format!("json: cannot unmarshal {kind} into Go value of type {wanted}")
 }
 
-/// A text.
+/// A string. Null means empty.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "Value")]
 pub struct Text(pub String);
@@ -42,7 +42,7 @@ impl TryFrom<Value> for Text {
     }
 }
 
-/// Yes or no.
+/// A boolean. Null means false.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "Value")]
 pub struct Flag(pub bool);
@@ -59,7 +59,7 @@ impl TryFrom<Value> for Flag {
     }
 }
 
-/// A number in quotes; absent or null is none.
+/// An optional 64-bit integer, written as a string.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "Value")]
 pub struct Number(pub Option<i64>);
@@ -93,7 +93,7 @@ impl TryFrom<Value> for Number {
     }
 }
 
-/// A number from 0 on for this chain's own methods, in quotes or not.
+/// An optional unsigned integer for the `folkmoot_*` methods, written as a number or a string.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "Value")]
 pub struct Count(pub Option<u64>);
@@ -167,13 +167,12 @@ impl TryFrom<Value> for Hex {
     }
 }
 
-/// A part of a long list.
+/// Pagination parameters.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
 pub struct Page {
-    /// Which part, from 1.
+    /// The page number, from 1.
     #[serde(default)]
     pub page: Number,
-    /// How many entries a part has.
     #[serde(default)]
     pub per_page: Number,
     /// `asc` or `desc`.
@@ -181,15 +180,15 @@ pub struct Page {
     pub order_by: Text,
 }
 
-/// How many entries a part has if `asked` for: CometBFT's limits.
-pub fn part_size(asked: Number) -> usize {
+/// Applies CometBFT's default and maximum to a requested page size.
+pub fn page_size(asked: Number) -> usize {
     let size = asked.0.filter(|size| *size > 0).unwrap_or(30).min(100);
     usize::try_from(size).unwrap_or_default()
 }
 
 impl Page {
-    /// Cuts this page out of `all`.
-    pub fn cut<T>(&self, mut all: Vec<T>) -> Result<Vec<T>, RpcError> {
+    /// Returns this page of `all`.
+    pub fn paginate<T>(&self, mut all: Vec<T>) -> Result<Vec<T>, RpcError> {
         match self.order_by.0.as_str() {
             "" | "asc" => {}
             "desc" => all.reverse(),
@@ -198,7 +197,7 @@ impl Page {
                 return Err(RpcError::internal(detail));
             }
         }
-        let size = part_size(self.per_page);
+        let size = page_size(self.per_page);
         let pages = all.len().div_ceil(size).max(1);
         let asked = self.page.0.unwrap_or(1);
         let page = usize::try_from(asked).unwrap_or_default();
@@ -254,12 +253,17 @@ mod tests {
             order_by: Text(order.to_owned()),
         };
         let all: Vec<u32> = (1..=5).collect();
-        assert_eq!(page(2, 2, "asc").cut(all.clone()).unwrap(), [3, 4]);
-        assert_eq!(page(3, 2, "desc").cut(all.clone()).unwrap(), [1]);
+        assert_eq!(page(2, 2, "asc").paginate(all.clone()).unwrap(), [3, 4]);
+        assert_eq!(page(3, 2, "desc").paginate(all.clone()).unwrap(), [1]);
         for (number, order) in [(4, "asc"), (0, "asc"), (-1, "asc"), (1, "up")] {
-            assert!(page(number, 2, order).cut(all.clone()).is_err());
+            assert!(page(number, 2, order).paginate(all.clone()).is_err());
         }
-        assert_eq!(Page::default().cut(all).unwrap().len(), 5);
-        assert!(page(1, 2, "").cut(Vec::<u32>::new()).unwrap().is_empty());
+        assert_eq!(Page::default().paginate(all).unwrap().len(), 5);
+        assert!(
+            page(1, 2, "")
+                .paginate(Vec::<u32>::new())
+                .unwrap()
+                .is_empty()
+        );
     }
 }

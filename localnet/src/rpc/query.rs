@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-/// A query.
+/// A parsed event query, such as `tm.event='Tx' AND tx.height>5`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Query {
     conditions: Vec<Condition>,
@@ -40,10 +40,10 @@ impl Test {
     }
 }
 
-/// Says whether some value of a key passes a test.
+/// Returns whether any value of a key passes a test.
 pub type Lookup<'a> = dyn Fn(&str, &dyn Fn(&str) -> bool) -> bool + 'a;
 
-/// A query that cannot be read.
+/// A syntax error in a query.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("offset {position}: {problem}")]
 pub struct QueryError {
@@ -52,23 +52,22 @@ pub struct QueryError {
 }
 
 impl Query {
-    /// Reads a query.
     pub fn parse(text: &str) -> Result<Self, QueryError> {
-        let mut reader = Reader {
+        let mut parser = Parser {
             text,
             rest: text.trim_start(),
         };
-        let mut conditions = vec![reader.condition()?];
-        while !reader.rest.is_empty() {
-            if !reader.take_word("AND") {
-                return Err(reader.error("expected AND"));
+        let mut conditions = vec![parser.condition()?];
+        while !parser.rest.is_empty() {
+            if !parser.take_word("AND") {
+                return Err(parser.error("expected AND"));
             }
-            conditions.push(reader.condition()?);
+            conditions.push(parser.condition()?);
         }
         Ok(Self { conditions })
     }
 
-    /// Whether every condition holds. `any` says whether some value of a key passes a test.
+    /// Whether every condition holds for the attributes that `any` looks up.
     pub fn matches(&self, any: &Lookup<'_>) -> bool {
         self.conditions
             .iter()
@@ -81,7 +80,7 @@ impl Query {
         conditions.map(|condition| condition.key.as_str())
     }
 
-    /// A range that holds every number which passes the conditions on `key`.
+    /// A range that contains every number that satisfies the conditions on `key`.
     pub fn bounds(&self, key: &str) -> RangeInclusive<u64> {
         let (mut low, mut high) = (0, i128::from(u64::MAX));
         for condition in self.conditions.iter().filter(|one| one.key == key) {
@@ -98,8 +97,8 @@ impl Query {
         u64::try_from(low).unwrap_or(u64::MAX)..=u64::try_from(high).unwrap_or(0)
     }
 
-    /// The value that the query demands of `key` by `=`, if it does.
-    pub fn demanded(&self, key: &str) -> Option<&str> {
+    /// The value in a condition `key = value`, if the query has one.
+    pub fn required_value(&self, key: &str) -> Option<&str> {
         self.conditions
             .iter()
             .find_map(|condition| match &condition.test {
@@ -109,15 +108,15 @@ impl Query {
     }
 }
 
-struct Reader<'a> {
+struct Parser<'a> {
     text: &'a str,
     rest: &'a str,
 }
 
-impl Reader<'_> {
+impl Parser<'_> {
     fn error(&self, problem: &'static str) -> QueryError {
         let position = self.text.len() - self.rest.len();
-        // in the words of CometBFT, which clients may match
+        // This is CometBFT's wording, which clients may match on.
         let problem = if self.rest.is_empty() { "EOF" } else { problem };
         QueryError { problem, position }
     }
@@ -134,7 +133,7 @@ impl Reader<'_> {
         found
     }
 
-    /// Takes a keyword that is not the beginning of a longer word.
+    /// Consumes a keyword, unless it is the start of a longer word.
     fn take_word(&mut self, word: &str) -> bool {
         let ends = |rest: &str| !rest.starts_with(|next: char| next.is_alphanumeric());
         let found = self.rest.strip_prefix(word).is_some_and(ends);
@@ -263,7 +262,7 @@ mod tests {
     #[test]
     fn a_demanded_value_is_found() {
         let query = Query::parse("tx.hash='AB' AND tx.height>1").unwrap();
-        assert_eq!(query.demanded("tx.hash"), Some("AB"));
-        assert_eq!(query.demanded("tx.height"), None);
+        assert_eq!(query.required_value("tx.hash"), Some("AB"));
+        assert_eq!(query.required_value("tx.height"), None);
     }
 }

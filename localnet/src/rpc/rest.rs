@@ -1,4 +1,4 @@
-//! The REST paths of the Cosmos SDK that browser wallets ask for, as a gateway before the RPC.
+//! The Cosmos SDK REST routes that browser wallets use, implemented on top of the RPC methods.
 
 use std::sync::Arc;
 
@@ -21,14 +21,14 @@ use prost::Message;
 use serde_json::{Value, json};
 
 use super::backend::Backend;
-use super::method::{Method, Way};
-use super::server::Shared;
+use super::method::{Method, ParamEncoding};
+use super::state::ServerState;
 
-type Node<B> = State<Arc<Shared<B>>>;
+type Node<B> = State<Arc<ServerState<B>>>;
 type Failure = (StatusCode, Json<Value>);
 type Answer = Result<Json<Value>, Failure>;
 
-pub(super) fn routes<B: Backend>() -> Router<Arc<Shared<B>>> {
+pub(super) fn routes<B: Backend>() -> Router<Arc<ServerState<B>>> {
     Router::new()
         .route("/cosmos/base/tendermint/v1beta1/node_info", get(node_info))
         .route("/cosmos/auth/v1beta1/accounts/{address}", get(account))
@@ -45,7 +45,7 @@ pub(super) fn routes<B: Backend>() -> Router<Arc<Shared<B>>> {
         )
 }
 
-/// With gRPC's code. Wallets take "not found" for an account that is new.
+/// Builds an error with a gRPC status code. Wallets treat "not found" as a new account.
 fn failure(message: impl ToString) -> Failure {
     let message = message.to_string();
     let (status, code) = if message.contains("code = NotFound") {
@@ -61,7 +61,7 @@ fn failure(message: impl ToString) -> Failure {
 
 async fn call<B: Backend>(node: &Node<B>, name: &str, params: Value) -> Result<Value, Failure> {
     node.backend
-        .call(Method::parse(name, params, Way::Http).map_err(failure)?)
+        .call(Method::parse(name, params, ParamEncoding::Http).map_err(failure)?)
         .await
         .map_err(failure)
 }

@@ -1,4 +1,4 @@
-//! The server: routes, limits, and an end.
+//! The HTTP server: routes, body limits and graceful shutdown.
 
 use std::sync::Arc;
 
@@ -11,32 +11,25 @@ use tokio_util::sync::CancellationToken;
 use tower_http::cors::{AllowHeaders, AllowMethods, Any, CorsLayer};
 
 use super::backend::Backend;
-use super::{http, rest, socket};
+use super::state::ServerState;
+use super::{http, rest, websocket};
 
-/// A body may hold a transaction well above the size limit, so that it is refused as too large by
-/// the chain and not by a closed connection.
+/// Well above the transaction size limit, so that an oversized transaction gets an error from the chain instead of a
+/// closed connection.
 const MAX_BODY: usize = 8 * 1024 * 1024;
 /// Enough for the longest proposal, written in hexadecimal.
 const MAX_PUBLIC_BODY: usize = 256 * 1024;
 
-/// What every handler needs.
-pub struct Shared<B> {
-    /// Who answers.
-    pub backend: B,
-    /// Ends long-lived connections.
-    pub shutdown: CancellationToken,
-}
-
 /// The routes for another server to mount on the internet: smaller bodies, and no websocket.
 pub fn public_routes<B: Backend>(backend: B) -> Router {
-    http_routes(MAX_PUBLIC_BODY).with_state(Arc::new(Shared {
+    http_routes(MAX_PUBLIC_BODY).with_state(Arc::new(ServerState {
         backend,
         shutdown: CancellationToken::new(),
     }))
 }
 
-fn http_routes<B: Backend>(max_body: usize) -> Router<Arc<Shared<B>>> {
-    // as a node with `cors_allowed_origins = ["*"]`
+fn http_routes<B: Backend>(max_body: usize) -> Router<Arc<ServerState<B>>> {
+    // Behaves like a node with `cors_allowed_origins = ["*"]`.
     let cors = CorsLayer::new()
         .allow_origin(Any)
         .allow_methods(AllowMethods::mirror_request())
@@ -55,14 +48,14 @@ pub async fn serve<B: Backend>(
     backend: B,
     shutdown: CancellationToken,
 ) -> std::io::Result<()> {
-    let shared = Arc::new(Shared {
+    let shared = Arc::new(ServerState {
         backend,
         shutdown: shutdown.clone(),
     });
     let routes = http_routes(MAX_BODY)
-        .route("/websocket", get(socket::upgrade::<B>))
+        .route("/websocket", get(websocket::upgrade::<B>))
         .with_state(shared);
-    // answers are small and awaited one by one: waiting to fill packets would only slow them
+    // Responses are small and clients wait for each one, so Nagle's algorithm would only add latency.
     let listener = listener.tap_io(|stream| drop(stream.set_nodelay(true)));
     axum::serve(listener, routes)
         .with_graceful_shutdown(shutdown.cancelled_owned())

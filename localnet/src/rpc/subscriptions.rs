@@ -1,12 +1,13 @@
-//! What one websocket has subscribed to.
+//! The event subscriptions of a WebSocket connection.
 
 use serde_json::{Value, json};
 
-use super::backend::Notice;
-use super::envelope::{Id, RpcError, response, with_field};
+use super::backend::Notification;
+use super::envelope::{Id, response, with_field};
+use super::error::RpcError;
 use super::query::Query;
 
-/// CometBFT's limit on subscriptions of one client.
+/// CometBFT's limit on subscriptions per client.
 const MAX_SUBSCRIPTIONS: usize = 5;
 
 struct Subscription {
@@ -15,12 +16,11 @@ struct Subscription {
     query: Query,
 }
 
-/// The subscriptions of one connection.
 #[derive(Default)]
 pub struct Subscriptions(Vec<Subscription>);
 
 impl Subscriptions {
-    /// Adds one; events will carry `id` and the query exactly as it was sent.
+    /// Adds a subscription. Its events will repeat `id` and the query exactly as they were sent.
     pub fn add(&mut self, id: Id, text: String) -> Result<Value, RpcError> {
         let unread = |error| RpcError::internal(format!("failed to parse query: {error}"));
         let query = Query::parse(&text).map_err(unread)?;
@@ -35,7 +35,6 @@ impl Subscriptions {
         Ok(json!({}))
     }
 
-    /// Removes one.
     pub fn remove(&mut self, text: &str) -> Result<Value, RpcError> {
         let before = self.0.len();
         self.0.retain(|subscription| subscription.text != text);
@@ -45,7 +44,7 @@ impl Subscriptions {
         }
     }
 
-    /// Removes all, of which there must be one.
+    /// Removes all subscriptions. Fails if there are none.
     pub fn clear(&mut self) -> Result<Value, RpcError> {
         if self.0.is_empty() {
             return Err(RpcError::internal("subscription not found"));
@@ -54,10 +53,13 @@ impl Subscriptions {
         Ok(json!({}))
     }
 
-    /// The messages that a notice causes.
-    pub fn messages(&self, notice: &Notice) -> Vec<Value> {
+    /// Returns a message for each subscription that matches the event.
+    pub fn messages(&self, notification: &Notification) -> Vec<Value> {
         let any = |key: &str, test: &dyn Fn(&str) -> bool| {
-            let mut values = notice.attributes.iter().filter(|(name, _)| name == key);
+            let mut values = notification
+                .attributes
+                .iter()
+                .filter(|(name, _)| name == key);
             values.any(|(_, value)| test(value))
         };
         let interested = self
@@ -65,21 +67,25 @@ impl Subscriptions {
             .iter()
             .filter(|subscription| subscription.query.matches(&any));
         interested
-            .map(|subscription| message(subscription, notice))
+            .map(|subscription| message(subscription, notification))
             .collect()
     }
 }
 
-fn message(subscription: &Subscription, notice: &Notice) -> Value {
+fn message(subscription: &Subscription, notification: &Notification) -> Value {
     let mut events = serde_json::Map::new();
-    for (key, value) in &notice.attributes {
+    for (key, value) in &notification.attributes {
         let values = events.entry(key.clone()).or_insert_with(|| json!([]));
         if let Value::Array(values) = values {
             values.push(Value::from(value.as_str()));
         }
     }
     let mut result = json!({"query": subscription.text});
-    result["data"] = with_field(json!({"type": notice.kind}), "value", (notice.render)());
+    result["data"] = with_field(
+        json!({"type": notification.kind}),
+        "value",
+        (notification.render)(),
+    );
     result["events"] = events.into();
     response(Some(&subscription.id), Ok(result))
 }
@@ -103,18 +109,18 @@ mod tests {
                 .is_err()
         );
         assert!(subscriptions.add(Id::none(), "nonsense".into()).is_err());
-        let notice = Notice {
+        let notification = Notification {
             kind: "tendermint/event/Tx",
             render: Box::new(|| json!({})),
             attributes: vec![("tm.event".into(), "Tx".into())],
         };
-        let told = subscriptions.messages(&notice);
-        assert_eq!(told.len(), 1);
-        assert_eq!(told[0]["id"], "a");
-        assert_eq!(told[0]["result"]["query"], "tm.event = 'Tx'");
-        assert_eq!(told[0]["result"]["events"]["tm.event"], json!(["Tx"]));
+        let sent = subscriptions.messages(&notification);
+        assert_eq!(sent.len(), 1);
+        assert_eq!(sent[0]["id"], "a");
+        assert_eq!(sent[0]["result"]["query"], "tm.event = 'Tx'");
+        assert_eq!(sent[0]["result"]["events"]["tm.event"], json!(["Tx"]));
         subscriptions.remove("tm.event = 'Tx'").unwrap();
         assert!(subscriptions.remove("tm.event = 'Tx'").is_err());
-        assert!(subscriptions.messages(&notice).is_empty());
+        assert!(subscriptions.messages(&notification).is_empty());
     }
 }

@@ -1,10 +1,11 @@
-//! Parameters in URIs, which CometBFT reads by the type that the method wants.
+//! Parses URI parameters, which CometBFT interprets according to the type that the method expects.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
-/// A parameter as it would stand in JSON: numbers bare, texts in quotes, bytes as `0x` and hex or as a quoted text.
+/// Converts a URI parameter to JSON. In a URI, numbers are bare, strings are quoted, and bytes are either `0x` hex or a
+/// quoted string.
 pub fn value(method: &str, name: &str, text: &str) -> Result<Value, String> {
     let is_number = text
         .strip_prefix('-')
@@ -20,7 +21,7 @@ pub fn value(method: &str, name: &str, text: &str) -> Result<Value, String> {
     let in_hex = (method, name) == ("abci_query", "data") || method == "header_by_hash";
     let is_bytes = in_hex || matches!(name, "tx" | "hash");
     if let Some(quoted) = quoted {
-        // the bytes of the text are meant
+        // For a bytes parameter, a quoted string means its UTF-8 bytes.
         return Ok(match (is_bytes, in_hex) {
             (true, true) => Value::from(hex::encode(quoted)),
             (true, false) => Value::from(STANDARD.encode(quoted)),

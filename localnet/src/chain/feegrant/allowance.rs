@@ -1,4 +1,4 @@
-//! What a fee grant allows.
+//! The kinds of fee allowance, and how a fee is deducted from each.
 
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{
@@ -11,14 +11,14 @@ use prost::{Message, Name};
 use crate::chain::coins;
 use crate::chain::error::{AbciError, Kind};
 
-/// An allowance, as it is stored and sent.
+/// A decoded fee allowance.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Allowance {
-    /// Up to a limit and a time, where there are any.
+    /// Has an optional spend limit and expiry.
     Basic(BasicAllowance),
-    /// So much a period.
+    /// Has a spend limit for each period.
     Periodic(PeriodicAllowance),
-    /// Another allowance, for some messages only.
+    /// Restricts another allowance to the listed message types.
     Allowed(Box<Allowance>, Vec<String>),
 }
 
@@ -34,7 +34,7 @@ fn pack<M: Name>(message: &M) -> Any {
 }
 
 impl Allowance {
-    /// Reads it by its type.
+    /// Decodes an allowance according to its type URL.
     pub fn of_any(any: Option<&Any>) -> Result<Self, AbciError> {
         let none = || AbciError::new(Kind::NoAllowance, "failed to get allowance");
         let any = any.ok_or_else(none)?;
@@ -47,7 +47,7 @@ impl Allowance {
             let allowed: AllowedMsgAllowance = read(any)?;
             let inner = Self::of_any(allowed.allowance.as_ref())?;
             match inner {
-                // one inside of another only makes the reader deeper
+                // Nesting these adds nothing but recursion depth.
                 Self::Allowed(..) => Err(none()),
                 inner => Ok(Self::Allowed(Box::new(inner), allowed.allowed_messages)),
             }
@@ -57,7 +57,6 @@ impl Allowance {
         }
     }
 
-    /// As it is stored and sent.
     pub fn to_any(&self) -> Any {
         match self {
             Self::Basic(basic) => pack(basic),
@@ -69,7 +68,7 @@ impl Allowance {
         }
     }
 
-    /// Whether it makes sense.
+    /// Validates the allowance's limits and message list.
     pub fn check(&self) -> Result<(), AbciError> {
         match self {
             Self::Basic(basic) => coins::parse(&basic.spend_limit).map(drop),
@@ -90,7 +89,7 @@ impl Allowance {
         }
     }
 
-    /// The unix second after which it is void.
+    /// The expiry time, in Unix seconds.
     pub fn expires(&self) -> Option<i64> {
         let of = |basic: &BasicAllowance| basic.expiration.as_ref().map(|time| time.seconds);
         match self {
@@ -100,7 +99,7 @@ impl Allowance {
         }
     }
 
-    /// Takes a fee out of it. Says whether it is used up.
+    /// Deducts a fee. Returns true if the allowance is now used up.
     pub fn accept(&mut self, fee: &[Coin], messages: &[&str], now: i64) -> Result<bool, AbciError> {
         let expired = |what: &str| AbciError::new(Kind::FeeLimitExpired, what);
         match self {
@@ -134,7 +133,7 @@ fn exceeded(what: &str) -> AbciError {
     AbciError::new(Kind::FeeLimitExceeded, what)
 }
 
-/// No limit is no limit; one that comes to nothing is used up.
+/// Deducts `fee` from `limit`, and returns true if nothing is left. An empty limit means unlimited.
 fn take(limit: &mut Vec<ProtoCoin>, fee: &[Coin], what: &str) -> Result<bool, AbciError> {
     if limit.is_empty() {
         return Ok(false);
@@ -143,7 +142,7 @@ fn take(limit: &mut Vec<ProtoCoin>, fee: &[Coin], what: &str) -> Result<bool, Ab
     Ok(limit.is_empty())
 }
 
-/// What is left; `None` if it is too little.
+/// Subtracts `fee`. Returns `None` if there are not enough coins.
 fn minus(coins: &[ProtoCoin], fee: &[Coin]) -> Option<Vec<ProtoCoin>> {
     let mut left = coins::parse(coins).ok()?;
     for paid in fee {
@@ -154,7 +153,8 @@ fn minus(coins: &[ProtoCoin], fee: &[Coin]) -> Option<Vec<ProtoCoin>> {
     Some(coins::to_proto(&left))
 }
 
-/// Begins a new period if one is over: at its end, or now if another has passed since.
+/// Starts a new period if the current one is over. It starts where the old one ended, or now if a whole period has
+/// passed since.
 fn renew(allowance: &mut PeriodicAllowance, now: i64) {
     let reset = allowance.period_reset.as_ref().map_or(0, |at| at.seconds);
     if now < reset {

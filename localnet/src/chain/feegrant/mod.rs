@@ -1,4 +1,4 @@
-//! Fee grants, as the SDK's module `feegrant` has them: an account pays the fees of another, within an allowance.
+//! The SDK's `feegrant` module: one account pays another's fees, up to an allowance.
 
 mod allowance;
 
@@ -17,14 +17,13 @@ fn key(granter: &str, grantee: &str) -> Vec<u8> {
     [GRANTS, grantee.as_bytes(), b"/", granter.as_bytes()].concat()
 }
 
-/// What one account allows another.
 pub fn load(storage: &dyn Storage, granter: &str, grantee: &str) -> Result<Grant, AbciError> {
     let found = storage.get(&key(granter, grantee));
     let grant = found.and_then(|bytes| Grant::decode(bytes.as_slice()).ok());
     grant.ok_or_else(|| AbciError::new(Kind::NotFound, "fee-grant not found"))
 }
 
-/// All grants, by who was granted.
+/// All grants, ordered by grantee.
 pub fn all(storage: &dyn Storage) -> Vec<Grant> {
     let end = next_prefix(GRANTS);
     let found = storage.range(Some(GRANTS), end.as_deref(), Order::Ascending);
@@ -48,10 +47,10 @@ fn save(storage: &mut dyn Storage, granter: &str, grantee: &str, allowance: &All
     storage.set(&key(granter, grantee), &grant.encode_to_vec());
 }
 
-/// Message: grants an allowance. Who is granted one has an account from then on. `now` is the block's time.
+/// Handles `MsgGrantAllowance`, creating the grantee's account if needed. `now` is the block time.
 ///
 /// # Errors
-/// The two are the same, there is a grant already, or the allowance makes no sense.
+/// The granter is the grantee, a grant already exists, or the allowance is invalid.
 pub fn grant(
     storage: &mut dyn Storage,
     prefix: &str,
@@ -79,10 +78,10 @@ pub fn grant(
     Ok(event("set_feegrant", &granter, &grantee))
 }
 
-/// Message: takes an allowance back.
+/// Handles `MsgRevokeAllowance`.
 ///
 /// # Errors
-/// There is none.
+/// There is no such grant.
 pub fn revoke(storage: &mut dyn Storage, msg: &MsgRevokeAllowance) -> Result<Event, AbciError> {
     if msg.grantee == msg.granter {
         let detail = "addresses must be different";
@@ -93,7 +92,7 @@ pub fn revoke(storage: &mut dyn Storage, msg: &MsgRevokeAllowance) -> Result<Eve
     Ok(event("revoke_feegrant", &msg.granter, &msg.grantee))
 }
 
-/// Takes a fee out of an allowance; one that is used up ends. The coins are the granter's to pay.
+/// Deducts a fee from an allowance, and removes the grant if it is used up. The caller transfers the granter's coins.
 ///
 /// # Errors
 /// There is no allowance, or it does not cover the fee or the messages.

@@ -1,4 +1,4 @@
-//! Queries of accounts.
+//! The `cosmos.auth` queries.
 
 use cosmos_sdk_proto::cosmos::auth::v1beta1::{
     Params, QueryAccountInfoRequest, QueryAccountInfoResponse, QueryAccountRequest,
@@ -6,28 +6,28 @@ use cosmos_sdk_proto::cosmos::auth::v1beta1::{
 };
 use prost::Message;
 
-use super::{page, request, status, unknown};
+use super::grpc::{request, status, unknown};
+use super::pagination;
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::machine::Machine;
 use crate::chain::{address, auth};
 
-/// Answers one query.
 pub fn answer(machine: &Machine, name: &str, data: &[u8]) -> Result<Vec<u8>, AbciError> {
     Ok(match name {
         "Account" => {
-            let asked: QueryAccountRequest = request(data)?;
-            let account = Some(auth::to_any(&account(machine, &asked.address)?));
+            let req: QueryAccountRequest = request(data)?;
+            let account = Some(auth::to_any(&account(machine, &req.address)?));
             QueryAccountResponse { account }.encode_to_vec()
         }
         "AccountInfo" => {
-            let asked: QueryAccountInfoRequest = request(data)?;
-            let info = Some(account(machine, &asked.address)?);
+            let req: QueryAccountInfoRequest = request(data)?;
+            let info = Some(account(machine, &req.address)?);
             QueryAccountInfoResponse { info }.encode_to_vec()
         }
         "Accounts" => {
-            let asked: QueryAccountsRequest = request(data)?;
+            let req: QueryAccountsRequest = request(data)?;
             let all = auth::all(machine.view());
-            let (part, pagination) = page::cut(all, asked.pagination.as_ref())?;
+            let (part, pagination) = pagination::paginate(all, req.pagination.as_ref())?;
             QueryAccountsResponse {
                 accounts: part.iter().map(auth::to_any).collect(),
                 pagination,
@@ -55,7 +55,7 @@ fn account(machine: &Machine, text: &str) -> Result<Account, AbciError> {
         let detail = "Address cannot be empty";
         return Err(status("InvalidArgument", Kind::InvalidRequest, detail));
     }
-    address::check(&machine.terms.prefix, text)?;
+    address::check(&machine.params.prefix, text)?;
     auth::load(machine.view(), text).ok_or_else(|| {
         let detail = format!("account {text} not found");
         status("NotFound", Kind::KeyNotFound, detail)

@@ -1,4 +1,4 @@
-//! Queries of balances and supply.
+//! The `cosmos.bank` queries: balances, supply and metadata.
 
 use cosmos_sdk_proto::cosmos::bank::v1beta1::{
     DenomUnit, Metadata, Params, QueryAllBalancesRequest, QueryAllBalancesResponse,
@@ -10,27 +10,27 @@ use cosmos_sdk_proto::cosmos::bank::v1beta1::{
 use cosmwasm_std::Coin;
 use prost::Message;
 
-use super::{page, request, status, unknown};
+use super::grpc::{request, status, unknown};
+use super::pagination;
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::machine::Machine;
 use crate::chain::{address, bank, coins};
 
-/// Answers one query.
 pub fn answer(machine: &Machine, name: &str, data: &[u8]) -> Result<Vec<u8>, AbciError> {
     let state = machine.view();
     Ok(match name {
         "Balance" => {
-            let asked: QueryBalanceRequest = request(data)?;
-            check(machine, &asked.address)?;
-            check_denom(&asked.denom)?;
-            let coin = bank::balance(state, &asked.address, &asked.denom);
+            let req: QueryBalanceRequest = request(data)?;
+            check(machine, &req.address)?;
+            check_denom(&req.denom)?;
+            let coin = bank::balance(state, &req.address, &req.denom);
             let balance = Some(coins::one_to_proto(&coin));
             QueryBalanceResponse { balance }.encode_to_vec()
         }
         "AllBalances" => {
-            let asked: QueryAllBalancesRequest = request(data)?;
-            let all = held(machine, &asked.address)?;
-            let (part, pagination) = page::cut(all, asked.pagination.as_ref())?;
+            let req: QueryAllBalancesRequest = request(data)?;
+            let all = all_balances(machine, &req.address)?;
+            let (part, pagination) = pagination::paginate(all, req.pagination.as_ref())?;
             QueryAllBalancesResponse {
                 balances: coins::to_proto(&part),
                 pagination,
@@ -38,9 +38,9 @@ pub fn answer(machine: &Machine, name: &str, data: &[u8]) -> Result<Vec<u8>, Abc
             .encode_to_vec()
         }
         "SpendableBalances" => {
-            let asked: QuerySpendableBalancesRequest = request(data)?;
-            let all = held(machine, &asked.address)?;
-            let (part, pagination) = page::cut(all, asked.pagination.as_ref())?;
+            let req: QuerySpendableBalancesRequest = request(data)?;
+            let all = all_balances(machine, &req.address)?;
+            let (part, pagination) = pagination::paginate(all, req.pagination.as_ref())?;
             QuerySpendableBalancesResponse {
                 balances: coins::to_proto(&part),
                 pagination,
@@ -48,14 +48,15 @@ pub fn answer(machine: &Machine, name: &str, data: &[u8]) -> Result<Vec<u8>, Abc
             .encode_to_vec()
         }
         "SupplyOf" => {
-            let asked: QuerySupplyOfRequest = request(data)?;
-            check_denom(&asked.denom)?;
-            let amount = Some(coins::one_to_proto(&bank::supply(state, &asked.denom)));
+            let req: QuerySupplyOfRequest = request(data)?;
+            check_denom(&req.denom)?;
+            let amount = Some(coins::one_to_proto(&bank::supply(state, &req.denom)));
             QuerySupplyOfResponse { amount }.encode_to_vec()
         }
         "TotalSupply" => {
-            let asked: QueryTotalSupplyRequest = request(data)?;
-            let (part, pagination) = page::cut(bank::supplies(state), asked.pagination.as_ref())?;
+            let req: QueryTotalSupplyRequest = request(data)?;
+            let (part, pagination) =
+                pagination::paginate(bank::supplies(state), req.pagination.as_ref())?;
             QueryTotalSupplyResponse {
                 supply: coins::to_proto(&part),
                 pagination,
@@ -67,22 +68,22 @@ pub fn answer(machine: &Machine, name: &str, data: &[u8]) -> Result<Vec<u8>, Abc
 }
 
 fn metadata(machine: &Machine, name: &str, data: &[u8]) -> Result<Vec<u8>, AbciError> {
-    let known = &machine.terms.denom;
+    let known = &machine.params.denom;
     Ok(match name {
         "DenomMetadata" => {
-            let asked: QueryDenomMetadataRequest = request(data)?;
-            check_denom(&asked.denom)?;
-            if asked.denom != *known {
-                let detail = format!("client metadata for denom {}", asked.denom);
+            let req: QueryDenomMetadataRequest = request(data)?;
+            check_denom(&req.denom)?;
+            if req.denom != *known {
+                let detail = format!("client metadata for denom {}", req.denom);
                 return Err(status("NotFound", Kind::KeyNotFound, detail));
             }
             let metadata = Some(of_denom(known));
             QueryDenomMetadataResponse { metadata }.encode_to_vec()
         }
         "DenomsMetadata" => {
-            let asked: QueryDenomsMetadataRequest = request(data)?;
+            let req: QueryDenomsMetadataRequest = request(data)?;
             let all = vec![of_denom(known)];
-            let (metadatas, pagination) = page::cut(all, asked.pagination.as_ref())?;
+            let (metadatas, pagination) = pagination::paginate(all, req.pagination.as_ref())?;
             QueryDenomsMetadataResponse {
                 metadatas,
                 pagination,
@@ -117,7 +118,7 @@ fn of_denom(denom: &str) -> Metadata {
 }
 
 fn check(machine: &Machine, text: &str) -> Result<(), AbciError> {
-    address::check(&machine.terms.prefix, text).map_err(|error| {
+    address::check(&machine.params.prefix, text).map_err(|error| {
         let detail = format!("invalid address: {error}");
         status("InvalidArgument", Kind::InvalidRequest, detail)
     })
@@ -131,7 +132,7 @@ fn check_denom(denom: &str) -> Result<(), AbciError> {
     Err(status("InvalidArgument", Kind::InvalidRequest, detail))
 }
 
-fn held(machine: &Machine, text: &str) -> Result<Vec<Coin>, AbciError> {
+fn all_balances(machine: &Machine, text: &str) -> Result<Vec<Coin>, AbciError> {
     check(machine, text)?;
     Ok(bank::balances(machine.view(), text))
 }

@@ -1,4 +1,4 @@
-//! Queries of fee grants.
+//! The `cosmos.feegrant` queries.
 
 use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{
     QueryAllowanceRequest, QueryAllowanceResponse, QueryAllowancesByGranterRequest,
@@ -6,28 +6,28 @@ use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{
 };
 use prost::Message;
 
-use super::{page, request, status, unknown};
+use super::grpc::{request, status, unknown};
+use super::pagination;
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::feegrant;
 use crate::chain::machine::Machine;
 
-/// Answers one query.
 pub fn answer(machine: &Machine, name: &str, data: &[u8]) -> Result<Vec<u8>, AbciError> {
     let state = machine.view();
     Ok(match name {
         "Allowance" => {
-            let asked: QueryAllowanceRequest = request(data)?;
-            let found = feegrant::load(state, &asked.granter, &asked.grantee);
+            let req: QueryAllowanceRequest = request(data)?;
+            let found = feegrant::load(state, &req.granter, &req.grantee);
             let found =
                 found.map_err(|error| status("Internal", Kind::InvalidRequest, error.log()))?;
             let allowance = Some(found);
             QueryAllowanceResponse { allowance }.encode_to_vec()
         }
         "Allowances" => {
-            let asked: QueryAllowancesRequest = request(data)?;
+            let req: QueryAllowancesRequest = request(data)?;
             let mut all = feegrant::all(state);
-            all.retain(|grant| grant.grantee == asked.grantee);
-            let (allowances, pagination) = page::cut(all, asked.pagination.as_ref())?;
+            all.retain(|grant| grant.grantee == req.grantee);
+            let (allowances, pagination) = pagination::paginate(all, req.pagination.as_ref())?;
             QueryAllowancesResponse {
                 allowances,
                 pagination,
@@ -35,10 +35,10 @@ pub fn answer(machine: &Machine, name: &str, data: &[u8]) -> Result<Vec<u8>, Abc
             .encode_to_vec()
         }
         "AllowancesByGranter" => {
-            let asked: QueryAllowancesByGranterRequest = request(data)?;
+            let req: QueryAllowancesByGranterRequest = request(data)?;
             let mut all = feegrant::all(state);
-            all.retain(|grant| grant.granter == asked.granter);
-            let (allowances, pagination) = page::cut(all, asked.pagination.as_ref())?;
+            all.retain(|grant| grant.granter == req.granter);
+            let (allowances, pagination) = pagination::paginate(all, req.pagination.as_ref())?;
             QueryAllowancesByGranterResponse {
                 allowances,
                 pagination,

@@ -1,20 +1,19 @@
-//! Queries of the application, by their gRPC path.
+//! Routes ABCI queries by their gRPC path.
 
 mod auth;
 mod bank;
 mod feegrant;
+mod grpc;
 mod node;
-mod page;
+mod pagination;
 mod tx;
 mod wasm;
 
-use prost::Message;
-
 use super::error::{AbciError, Kind};
-use super::ledger::Ledger;
 use super::machine::Machine;
+use super::persistence::ledger::Ledger;
 
-/// Answers the query at `path`.
+/// Runs the query at `path`, and returns the protobuf response.
 pub fn answer(
     machine: &mut Machine,
     ledger: &Ledger,
@@ -27,38 +26,25 @@ pub fn answer(
         "/cosmos.bank.v1beta1.Query" => bank::answer(machine, name, data),
         "/cosmos.feegrant.v1beta1.Query" => feegrant::answer(machine, name, data),
         "/cosmos.base.node.v1beta1.Service" => node::answer(machine, name),
-        "/cosmwasm.wasm.v1.Query" => machine.ask(|machine| wasm::answer(machine, name, data)),
+        "/cosmwasm.wasm.v1.Query" => machine.run_query(|machine| wasm::answer(machine, name, data)),
         "/cosmos.tx.v1beta1.Service" => tx::answer(machine, ledger, name, data),
         _ if path.is_empty() => {
             let detail = "no query path provided";
             Err(AbciError::new(Kind::UnknownRequest, detail))
         }
-        _ => Err(unknown()),
+        _ => Err(grpc::unknown()),
     };
-    answer.map_err(passed_on)
+    answer.map_err(router_error)
 }
 
-/// What is left of a refusal on its way through the SDK's query router: the text, while codespace and code are those of
-/// its own few kinds. What a module refuses as a gRPC status keeps the kind that was chosen for it.
-fn passed_on(error: AbciError) -> AbciError {
+/// Converts an error as the SDK's query router does: the text survives, but the codespace and code become one of a few
+/// generic ones. An error that is already a gRPC status keeps its kind.
+fn router_error(error: AbciError) -> AbciError {
     match error.kind() {
         _ if error.log().starts_with("rpc error: ") => error,
         Kind::InvalidRequest | Kind::UnknownRequest | Kind::InvalidHeight => error,
-        // no registered error in Go, but a plain one
+        // In Go these are unregistered errors.
         Kind::InvalidAddress | Kind::Plain => AbciError::new(Kind::InvalidRequest, error.detail()),
         _ => AbciError::new(Kind::UnknownRequest, error.log()),
     }
-}
-
-fn unknown() -> AbciError {
-    AbciError::new(Kind::UnknownRequest, "unknown query path")
-}
-
-fn request<M: Message + Default>(data: &[u8]) -> Result<M, AbciError> {
-    M::decode(data).map_err(|error| AbciError::new(Kind::InvalidRequest, error))
-}
-
-/// An error as a gRPC server wraps it.
-fn status(code: &str, kind: Kind, detail: impl std::fmt::Display) -> AbciError {
-    AbciError::new(kind, format!("rpc error: code = {code} desc = {detail}"))
 }

@@ -1,24 +1,23 @@
-//! What the node says of its own settings.
+//! The query for the node's configuration.
 
 use cosmos_sdk_proto::cosmos::base::node::v1beta1::ConfigResponse;
 use prost::Message;
 
-use super::unknown;
+use super::grpc::unknown;
 use crate::chain::error::AbciError;
 use crate::chain::machine::Machine;
 
-/// Answers one query.
 pub fn answer(machine: &Machine, name: &str) -> Result<Vec<u8>, AbciError> {
     match name {
         "Config" => {
-            let price = machine.terms.min_gas_price;
+            let price = machine.params.min_gas_price;
             let atomics = price.atomics().to_string();
-            // the SDK writes all 18 digits behind the point
+            // The SDK prints all 18 decimal places.
             let digits = format!("{atomics:0>19}");
             let (whole, rest) = digits.split_at(digits.len() - 18);
             let minimum_gas_price = match price.is_zero() {
                 true => String::new(),
-                false => format!("{whole}.{rest}{}", machine.terms.denom),
+                false => format!("{whole}.{rest}{}", machine.params.denom),
             };
             let config = ConfigResponse {
                 minimum_gas_price,

@@ -1,4 +1,4 @@
-//! The transaction service: estimates, and transactions by hash.
+//! The `cosmos.tx` service: simulation, and lookup by hash.
 
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::base::abci::v1beta1::{GasInfo, Result as SdkResult, TxResponse};
@@ -10,16 +10,15 @@ use cosmwasm_std::Event;
 use prost::Message;
 use serde_json::Value;
 
-use super::{request, status, unknown};
+use super::grpc::{request, status, unknown};
 use crate::chain::block::TxRecord;
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::gas::MAX_TX;
-use crate::chain::ledger::Ledger;
 use crate::chain::machine::{Machine, TxResult};
+use crate::chain::persistence::ledger::Ledger;
 use crate::chain::{render, tx};
 use crate::rpc::Hex;
 
-/// Answers one query.
 pub fn answer(
     machine: &mut Machine,
     ledger: &Ledger,
@@ -33,8 +32,8 @@ pub fn answer(
     }
 }
 
-fn simulate(machine: &mut Machine, asked: SimulateRequest) -> Result<Vec<u8>, AbciError> {
-    let bytes = simulated_bytes(asked);
+fn simulate(machine: &mut Machine, req: SimulateRequest) -> Result<Vec<u8>, AbciError> {
+    let bytes = simulated_bytes(req);
     if bytes.is_empty() {
         let detail = "empty txBytes is not allowed";
         return Err(status("InvalidArgument", Kind::InvalidRequest, detail));
@@ -44,7 +43,7 @@ fn simulate(machine: &mut Machine, asked: SimulateRequest) -> Result<Vec<u8>, Ab
         status("Unknown", Kind::UnknownRequest, detail)
     };
     let decoded =
-        tx::decode(bytes, &machine.terms.prefix).map_err(|error| failed(error.log(), 0))?;
+        tx::decode(bytes, &machine.params.prefix).map_err(|error| failed(error.log(), 0))?;
     let result = machine
         .simulate(&decoded)
         .map_err(|error| failed(error.log(), 0))?;
@@ -65,14 +64,14 @@ fn simulate(machine: &mut Machine, asked: SimulateRequest) -> Result<Vec<u8>, Ab
     deprecated,
     reason = "old clients put a whole transaction into `tx` instead of its bytes"
 )]
-fn simulated_bytes(asked: SimulateRequest) -> Vec<u8> {
-    match asked.tx {
-        Some(tx) if asked.tx_bytes.is_empty() => tx.encode_to_vec(),
-        _ => asked.tx_bytes,
+fn simulated_bytes(req: SimulateRequest) -> Vec<u8> {
+    match req.tx {
+        Some(tx) if req.tx_bytes.is_empty() => tx.encode_to_vec(),
+        _ => req.tx_bytes,
     }
 }
 
-/// Events; only those of a block are marked as indexed.
+/// Converts events to protobuf. `index` is set only for a transaction in a block.
 fn events(events: &[Event], index: bool) -> Vec<ProtoEvent> {
     let attributes = |event: &Event| {
         let each = event.attributes.iter().map(|attribute| EventAttribute {
@@ -101,7 +100,7 @@ fn sdk_result(result: &TxResult) -> SdkResult {
     }
 }
 
-/// The SDK's types name the events of an older CometBFT, which are the same on the wire.
+/// The SDK's types use the event type of an older CometBFT, which has the same encoding.
 fn convert_all<T: Message + Default>(events: &[ProtoEvent]) -> Vec<T> {
     let each = events
         .iter()
@@ -109,21 +108,21 @@ fn convert_all<T: Message + Default>(events: &[ProtoEvent]) -> Vec<T> {
     each.collect()
 }
 
-fn by_hash(ledger: &Ledger, asked: &GetTxRequest) -> Result<Vec<u8>, AbciError> {
-    if asked.hash.is_empty() {
+fn by_hash(ledger: &Ledger, req: &GetTxRequest) -> Result<Vec<u8>, AbciError> {
+    if req.hash.is_empty() {
         let detail = "tx hash cannot be empty";
         return Err(status("InvalidArgument", Kind::InvalidRequest, detail));
     }
-    let bytes = Hex::try_from(Value::from(asked.hash.as_str()))
+    let bytes = Hex::try_from(Value::from(req.hash.as_str()))
         .map_err(|error| AbciError::new(Kind::InvalidRequest, error))?;
     let found = bytes.0.try_into().ok().and_then(|hash| ledger.tx(&hash));
     let Some(record) = found else {
-        let detail = format!("tx not found: {}", asked.hash);
+        let detail = format!("tx not found: {}", req.hash);
         return Err(status("NotFound", Kind::KeyNotFound, detail));
     };
     let nanos = ledger.block(record.height).map_or(0, |block| block.nanos);
     Ok(GetTxResponse {
-        // the parts of a raw transaction are those of a transaction, encoded
+        // A `TxRaw` has the same encoding as a `Tx`.
         tx: Tx::decode(record.bytes.as_slice()).ok(),
         tx_response: Some(tx_response(&record, nanos)),
     }
@@ -146,7 +145,7 @@ fn tx_response(record: &TxRecord, nanos: u64) -> TxResponse {
         gas_used: signed(result.gas_used),
         tx: Some(Any {
             type_url: "/cosmos.tx.v1beta1.Tx".to_owned(),
-            // the parts of a raw transaction are those of a transaction, encoded
+            // A `TxRaw` has the same encoding as a `Tx`.
             value: record.bytes.clone(),
         }),
         timestamp: render::time(nanos),

@@ -1,4 +1,4 @@
-//! Queries of contracts and codes.
+//! The `cosmwasm.wasm` queries: contracts and codes.
 
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     CodeInfo, CodeInfoResponse, Model, Params, QueryAllContractStateRequest,
@@ -14,7 +14,8 @@ use cosmwasm_std::{Addr, Storage};
 use prost::Message;
 use serde_json::Value;
 
-use super::{page, request, status, unknown};
+use super::grpc::{request, status, unknown};
+use super::pagination;
 use crate::chain::address;
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::gas::Meter;
@@ -23,7 +24,6 @@ use crate::chain::store::{Changes, Layer};
 use crate::chain::wasm;
 use crate::rpc::Hex;
 
-/// Answers one query.
 pub fn answer(machine: &Machine, name: &str, data: &[u8]) -> Result<Vec<u8>, AbciError> {
     match name {
         "SmartContractState" => smart(machine, &request(data)?),
@@ -52,21 +52,21 @@ pub fn answer(machine: &Machine, name: &str, data: &[u8]) -> Result<Vec<u8>, Abc
     }
 }
 
-fn existing(machine: &Machine, text: &str) -> Result<(), AbciError> {
-    address::decode(&machine.terms.prefix, text)?;
+fn require_contract(machine: &Machine, text: &str) -> Result<(), AbciError> {
+    address::decode(&machine.params.prefix, text)?;
     wasm::contract(machine.view(), text).map(drop)
 }
 
-fn smart(machine: &Machine, asked: &QuerySmartContractStateRequest) -> Result<Vec<u8>, AbciError> {
-    if !wasm::json(&asked.query_data) {
+fn smart(machine: &Machine, req: &QuerySmartContractStateRequest) -> Result<Vec<u8>, AbciError> {
+    if !wasm::json(&req.query_data) {
         return Err(status(
             "InvalidArgument",
             Kind::InvalidRequest,
             "invalid query data",
         ));
     }
-    existing(machine, &asked.address)?;
-    let contract = Addr::unchecked(&asked.address);
+    require_contract(machine, &req.address)?;
+    let contract = Addr::unchecked(&req.address);
     let block = machine.app.block_info();
     let data = machine.app.read_module(|router, api, storage| {
         let querier = wasm::ContractQuerier {
@@ -75,7 +75,7 @@ fn smart(machine: &Machine, asked: &QuerySmartContractStateRequest) -> Result<Ve
             storage,
             block: &block,
         };
-        let message = &asked.query_data;
+        let message = &req.query_data;
         machine
             .keeper
             .smart(api, storage, &querier, &block, &contract, message)
@@ -84,45 +84,42 @@ fn smart(machine: &Machine, asked: &QuerySmartContractStateRequest) -> Result<Ve
     Ok(QuerySmartContractStateResponse { data }.encode_to_vec())
 }
 
-fn raw(machine: &Machine, asked: &QueryRawContractStateRequest) -> Result<Vec<u8>, AbciError> {
-    existing(machine, &asked.address)?;
-    let key = [&wasm::raw_prefix(&asked.address), &asked.query_data[..]].concat();
+fn raw(machine: &Machine, req: &QueryRawContractStateRequest) -> Result<Vec<u8>, AbciError> {
+    require_contract(machine, &req.address)?;
+    let key = [&wasm::raw_prefix(&req.address), &req.query_data[..]].concat();
     let data = machine.view().get(&key).unwrap_or_default();
     Ok(QueryRawContractStateResponse { data }.encode_to_vec())
 }
 
-fn all_state(
-    machine: &Machine,
-    asked: &QueryAllContractStateRequest,
-) -> Result<Vec<u8>, AbciError> {
-    address::decode(&machine.terms.prefix, &asked.address)?;
-    page::cut_by_key(Vec::<()>::new(), asked.pagination.as_ref())?;
-    existing(machine, &asked.address)?;
+fn all_state(machine: &Machine, req: &QueryAllContractStateRequest) -> Result<Vec<u8>, AbciError> {
+    address::decode(&machine.params.prefix, &req.address)?;
+    pagination::paginate_by_key(Vec::<()>::new(), req.pagination.as_ref())?;
+    require_contract(machine, &req.address)?;
     let (changes, meter) = (Changes::default(), Meter::unlimited());
     let layer = Layer::new(machine.view(), &changes);
-    let storage = wasm::ContractStorage::new(layer, &asked.address, &meter);
-    let (records, pagination) = page::cut_storage(
+    let storage = wasm::ContractStorage::new(layer, &req.address, &meter);
+    let (records, pagination) = pagination::paginate_storage(
         |start, end, order| storage.range(start, end, order),
-        asked.pagination.as_ref(),
+        req.pagination.as_ref(),
     )?;
     let models = records.into_iter().map(|(key, value)| Model { key, value });
     let models = models.collect();
     Ok(QueryAllContractStateResponse { models, pagination }.encode_to_vec())
 }
 
-fn info(machine: &Machine, asked: &QueryContractInfoRequest) -> Result<Vec<u8>, AbciError> {
-    existing(machine, &asked.address)?;
+fn info(machine: &Machine, req: &QueryContractInfoRequest) -> Result<Vec<u8>, AbciError> {
+    require_contract(machine, &req.address)?;
     Ok(QueryContractInfoResponse {
-        address: asked.address.clone(),
-        contract_info: Some(wasm::contract(machine.view(), &asked.address)?),
+        address: req.address.clone(),
+        contract_info: Some(wasm::contract(machine.view(), &req.address)?),
     }
     .encode_to_vec())
 }
 
-fn history(machine: &Machine, asked: &QueryContractHistoryRequest) -> Result<Vec<u8>, AbciError> {
-    address::decode(&machine.terms.prefix, &asked.address)?;
-    let all = wasm::history(machine.view(), &asked.address);
-    let (entries, pagination) = page::cut_by_key(all, asked.pagination.as_ref())?;
+fn history(machine: &Machine, req: &QueryContractHistoryRequest) -> Result<Vec<u8>, AbciError> {
+    address::decode(&machine.params.prefix, &req.address)?;
+    let all = wasm::history(machine.view(), &req.address);
+    let (entries, pagination) = pagination::paginate_by_key(all, req.pagination.as_ref())?;
     Ok(QueryContractHistoryResponse {
         entries,
         pagination,
@@ -130,10 +127,10 @@ fn history(machine: &Machine, asked: &QueryContractHistoryRequest) -> Result<Vec
     .encode_to_vec())
 }
 
-fn by_code(machine: &Machine, asked: &QueryContractsByCodeRequest) -> Result<Vec<u8>, AbciError> {
-    valid_id(asked.code_id)?;
-    let all = wasm::contracts_of_code(machine.view(), asked.code_id);
-    let (contracts, pagination) = page::cut_by_key(all, asked.pagination.as_ref())?;
+fn by_code(machine: &Machine, req: &QueryContractsByCodeRequest) -> Result<Vec<u8>, AbciError> {
+    valid_id(req.code_id)?;
+    let all = wasm::contracts_of_code(machine.view(), req.code_id);
+    let (contracts, pagination) = pagination::paginate_by_key(all, req.pagination.as_ref())?;
     Ok(QueryContractsByCodeResponse {
         contracts,
         pagination,
@@ -143,11 +140,12 @@ fn by_code(machine: &Machine, asked: &QueryContractsByCodeRequest) -> Result<Vec
 
 fn by_creator(
     machine: &Machine,
-    asked: &QueryContractsByCreatorRequest,
+    req: &QueryContractsByCreatorRequest,
 ) -> Result<Vec<u8>, AbciError> {
-    address::decode(&machine.terms.prefix, &asked.creator_address)?;
-    let all = wasm::contracts_of_creator(machine.view(), &asked.creator_address);
-    let (contract_addresses, pagination) = page::cut_by_key(all, asked.pagination.as_ref())?;
+    address::decode(&machine.params.prefix, &req.creator_address)?;
+    let all = wasm::contracts_of_creator(machine.view(), &req.creator_address);
+    let (contract_addresses, pagination) =
+        pagination::paginate_by_key(all, req.pagination.as_ref())?;
     Ok(QueryContractsByCreatorResponse {
         contract_addresses,
         pagination,
@@ -171,19 +169,19 @@ fn code_info(id: u64, info: CodeInfo) -> CodeInfoResponse {
     }
 }
 
-fn code(machine: &Machine, asked: &QueryCodeRequest) -> Result<Vec<u8>, AbciError> {
-    valid_id(asked.code_id)?;
-    let info = wasm::code(machine.view(), asked.code_id)?;
+fn code(machine: &Machine, req: &QueryCodeRequest) -> Result<Vec<u8>, AbciError> {
+    valid_id(req.code_id)?;
+    let info = wasm::code(machine.view(), req.code_id)?;
     Ok(QueryCodeResponse {
-        code_info: Some(code_info(asked.code_id, info)),
-        data: wasm::code_bytes(machine.view(), asked.code_id),
+        code_info: Some(code_info(req.code_id, info)),
+        data: wasm::code_bytes(machine.view(), req.code_id),
     }
     .encode_to_vec())
 }
 
-fn codes(machine: &Machine, asked: &QueryCodesRequest) -> Result<Vec<u8>, AbciError> {
+fn codes(machine: &Machine, req: &QueryCodesRequest) -> Result<Vec<u8>, AbciError> {
     let all = wasm::codes(machine.view());
-    let (part, pagination) = page::cut_by_key(all, asked.pagination.as_ref())?;
+    let (part, pagination) = pagination::paginate_by_key(all, req.pagination.as_ref())?;
     let code_infos = part.into_iter().map(|(id, info)| code_info(id, info));
     Ok(QueryCodesResponse {
         code_infos: code_infos.collect(),
@@ -192,10 +190,7 @@ fn codes(machine: &Machine, asked: &QueryCodesRequest) -> Result<Vec<u8>, AbciEr
     .encode_to_vec())
 }
 
-fn build_address(
-    machine: &Machine,
-    asked: &QueryBuildAddressRequest,
-) -> Result<Vec<u8>, AbciError> {
+fn build_address(machine: &Machine, req: &QueryBuildAddressRequest) -> Result<Vec<u8>, AbciError> {
     let invalid = |what: &str, reason: &str| {
         AbciError::new(Kind::InvalidRequest, format!("invalid {what}: {reason}"))
     };
@@ -204,11 +199,11 @@ fn build_address(
             .map(|bytes| bytes.0)
             .map_err(|error| invalid(what, &error))
     };
-    let hash = hex("code hash", &asked.code_hash)?;
-    let prefix = &machine.terms.prefix;
-    let creator = address::decode(prefix, &asked.creator_address)
+    let hash = hex("code hash", &req.code_hash)?;
+    let prefix = &machine.params.prefix;
+    let creator = address::decode(prefix, &req.creator_address)
         .map_err(|error| invalid("creator address", error.detail()))?;
-    let salt = hex("salt", &asked.salt)?;
+    let salt = hex("salt", &req.salt)?;
     if salt.is_empty() {
         return Err(status(
             "InvalidArgument",
@@ -216,7 +211,7 @@ fn build_address(
             "empty salt",
         ));
     }
-    let bytes = address::salted_contract(&hash, &creator, &salt, &asked.init_args);
+    let bytes = address::salted_contract(&hash, &creator, &salt, &req.init_args);
     let address = address::encode(prefix, &bytes)?;
     Ok(QueryBuildAddressResponse { address }.encode_to_vec())
 }

@@ -1,4 +1,4 @@
-//! Blocks and headers.
+//! JSON for blocks and headers.
 
 use serde_json::{Value, json};
 
@@ -7,7 +7,6 @@ use crate::chain::block::{
     BLOCK_PROTOCOL, Block, Hash, constant_hash, merkle, part_set_hash, validator_address,
 };
 
-/// A block's id.
 pub fn block_id(id: Option<&Hash>) -> Value {
     match id {
         Some(id) => json!({
@@ -18,7 +17,6 @@ pub fn block_id(id: Option<&Hash>) -> Value {
     }
 }
 
-/// A header.
 pub fn header(block: &Block) -> Value {
     json!({
         "version": {"block": BLOCK_PROTOCOL.to_string()},
@@ -38,8 +36,7 @@ pub fn header(block: &Block) -> Value {
     })
 }
 
-/// The commit for a block. Its signature is a placeholder: no consensus happens, so there is
-/// nothing that a light client could verify.
+/// The commit for a block. Its signature is a placeholder, because there is no consensus for a light client to verify.
 fn signatures(height: u64, id: &Hash, nanos: u64) -> Value {
     json!({
         "height": height.to_string(),
@@ -73,12 +70,12 @@ fn content(block: &Block) -> Value {
     })
 }
 
-/// A block with its id.
+/// The result of `block`.
 pub fn block(block: &Block) -> Value {
     json!({"block_id": block_id(Some(&block.hash)), "block": content(block)})
 }
 
-/// A header with the commit for it.
+/// The result of `commit`.
 pub fn commit(block: &Block, canonical: bool) -> Value {
     json!({
         "signed_header": {
@@ -89,7 +86,7 @@ pub fn commit(block: &Block, canonical: bool) -> Value {
     })
 }
 
-/// What a list of blocks says of each.
+/// One entry in the result of `blockchain`.
 pub fn meta(block: &Block) -> Value {
     let size: usize = block.txs.iter().map(|tx| tx.bytes.len()).sum();
     json!({

@@ -1,4 +1,4 @@
-//! What subscribers are told.
+//! Notifications for WebSocket subscribers.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::node::updated_params;
 use super::{base64, blocks, hash, results};
 use crate::chain::block::{Block, TxRecord};
-use crate::rpc::{Notice, with_field};
+use crate::rpc::{Notification, with_field};
 
 type Attributes = Vec<(String, String)>;
 
@@ -15,7 +15,7 @@ fn of_event(name: &str) -> Attributes {
     vec![("tm.event".to_owned(), name.to_owned())]
 }
 
-/// What queries for a transaction look at: its hash, its height and its indexed attributes.
+/// The attributes that a subscription query can match: a transaction's hash, height and event attributes.
 pub fn attributes(tx: &TxRecord) -> Attributes {
     let mut found = vec![
         ("tx.hash".to_owned(), hash(&tx.hash)),
@@ -30,11 +30,11 @@ pub fn attributes(tx: &TxRecord) -> Attributes {
     found
 }
 
-/// A transaction was executed.
-pub fn tx_notice(tx: Arc<TxRecord>) -> Notice {
+/// The `Tx` event.
+pub fn tx_event(tx: Arc<TxRecord>) -> Notification {
     let mut all = of_event("Tx");
     all.extend(attributes(&tx));
-    Notice {
+    Notification {
         kind: "tendermint/event/Tx",
         render: Box::new(move || tx_data(&tx)),
         attributes: all,
@@ -48,21 +48,21 @@ fn tx_data(tx: &TxRecord) -> Value {
         "tx": base64(&tx.bytes),
     });
     data["result"] = results::tx_result(&tx.result);
-    leave_out_zeros(&mut data);
-    leave_out_zeros(&mut data["result"]);
+    omit_zero_values(&mut data);
+    omit_zero_values(&mut data["result"]);
     with_field(json!({}), "TxResult", data)
 }
 
-/// In this event, and nowhere else, CometBFT leaves out numbers that are 0 and texts that are empty.
-fn leave_out_zeros(value: &mut Value) {
+/// CometBFT omits zeros and empty strings, but only in the `Tx` event.
+fn omit_zero_values(value: &mut Value) {
     if let Value::Object(fields) = value {
         fields.retain(|_, value| *value != json!(0) && *value != json!("") && !value.is_null());
     }
 }
 
-/// A block was made.
-pub fn new_block(block: Arc<Block>) -> Notice {
-    Notice {
+/// The `NewBlock` event.
+pub fn new_block(block: Arc<Block>) -> Notification {
+    Notification {
         kind: "tendermint/event/NewBlock",
         render: Box::new(move || block_data(&block)),
         attributes: of_event("NewBlock"),
@@ -83,9 +83,9 @@ fn block_data(block: &Block) -> Value {
     with_field(blocks::block(block), "result_finalize_block", result)
 }
 
-/// A block was made, without its contents.
-pub fn new_header(block: Arc<Block>) -> Notice {
-    Notice {
+/// The `NewBlockHeader` event.
+pub fn new_header(block: Arc<Block>) -> Notification {
+    Notification {
         kind: "tendermint/event/NewBlockHeader",
         render: Box::new(move || json!({"header": blocks::header(&block)})),
         attributes: of_event("NewBlockHeader"),

@@ -1,4 +1,4 @@
-//! What the node says about itself.
+//! JSON for the node's status and parameters.
 
 use serde_json::{Value, json};
 
@@ -7,7 +7,7 @@ use crate::chain::block::{Block, validator_address, validator_key};
 use crate::chain::gas::MAX_TX;
 use crate::chain::tx::MAX_TX_BYTES;
 
-/// The version that clients take for CometBFT's; they choose their dialect by its beginning.
+/// The CometBFT version that the node reports. Clients choose their RPC dialect from it.
 const COMET_VERSION: &str = "0.38.17";
 
 fn node_id() -> String {
@@ -22,7 +22,7 @@ fn validator() -> Value {
     })
 }
 
-/// `status`.
+/// The result of `status`.
 pub fn status(address: &str, first: &Block, last: &Block) -> Value {
     json!({
         "node_info": {
@@ -50,7 +50,7 @@ pub fn status(address: &str, first: &Block, last: &Block) -> Value {
     })
 }
 
-/// `validators`.
+/// The result of `validators`.
 pub fn validators(height: u64) -> Value {
     let mut validator = validator();
     validator["proposer_priority"] = "0".into();
@@ -62,7 +62,7 @@ pub fn validators(height: u64) -> Value {
     })
 }
 
-/// `net_info`: nobody else is there.
+/// The result of `net_info`. The node has no peers.
 pub fn net_info() -> Value {
     json!({
         "listening": true,
@@ -72,7 +72,7 @@ pub fn net_info() -> Value {
     })
 }
 
-/// The parameters of consensus as a block's results repeat them: without the versions that are zero.
+/// The consensus parameters as they appear in block results, which omit zero values.
 pub fn updated_params() -> Value {
     let mut params = params();
     params["version"] = json!({});
@@ -94,12 +94,12 @@ fn params() -> Value {
     })
 }
 
-/// `consensus_params`.
+/// The result of `consensus_params`.
 pub fn consensus_params(height: u64) -> Value {
     json!({"block_height": height.to_string(), "consensus_params": params()})
 }
 
-/// `genesis`.
+/// The result of `genesis`.
 pub fn genesis(first: &Block, app_state: &Value) -> Value {
     json!({
         "genesis": {

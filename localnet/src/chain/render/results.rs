@@ -1,4 +1,4 @@
-//! What became of transactions and queries.
+//! JSON for the results of transactions and queries.
 
 use cosmwasm_std::Event;
 use serde_json::{Value, json};
@@ -29,7 +29,6 @@ fn data(bytes: &[u8]) -> Value {
     }
 }
 
-/// The result of a transaction.
 pub fn tx_result(result: &TxResult) -> Value {
     let fields = json!({
         "code": result.code,
@@ -43,7 +42,7 @@ pub fn tx_result(result: &TxResult) -> Value {
     with_field(fields, "events", result.events.iter().map(event).collect())
 }
 
-/// The result of a transaction that was not executed.
+/// The empty result of a transaction that was not executed.
 pub fn no_result() -> Value {
     tx_result(&TxResult {
         code: 0,
@@ -56,7 +55,7 @@ pub fn no_result() -> Value {
     })
 }
 
-/// A transaction with its result.
+/// The result of `tx`.
 pub fn tx(record: &TxRecord) -> Value {
     let fields = json!({
         "hash": hash(&record.hash),
@@ -67,7 +66,7 @@ pub fn tx(record: &TxRecord) -> Value {
     with_field(fields, "tx_result", tx_result(&record.result))
 }
 
-/// The results of a block.
+/// The result of `block_results`.
 pub fn block_results(block: &Block) -> Value {
     let results = match block.txs.as_slice() {
         [] => Value::Null,
@@ -83,12 +82,12 @@ pub fn block_results(block: &Block) -> Value {
     with_field(fields, "txs_results", results)
 }
 
-/// The answer to a transaction that was taken.
+/// The response to an accepted broadcast.
 pub fn broadcast(tx_hash: &[u8]) -> Value {
     json!({"code": 0, "data": "", "log": "", "codespace": "", "hash": hash(tx_hash)})
 }
 
-/// The answer to a transaction that was refused before execution.
+/// The response to a broadcast that was rejected before execution.
 pub fn refused(tx_hash: &[u8], error: &AbciError) -> Value {
     json!({
         "code": error.code(),
@@ -99,7 +98,7 @@ pub fn refused(tx_hash: &[u8], error: &AbciError) -> Value {
     })
 }
 
-/// The part of an answer that speaks of the checks before execution.
+/// The `check_tx` part of a response.
 pub fn check_tx(gas_wanted: u64, result: Result<u64, &AbciError>) -> Value {
     json!({
         "code": result.err().map_or(0, AbciError::code),
@@ -113,7 +112,7 @@ pub fn check_tx(gas_wanted: u64, result: Result<u64, &AbciError>) -> Value {
     })
 }
 
-/// The answer to a query of the application; a refusal is an answer too.
+/// The result of `abci_query`. An application error is reported here, not as a JSON-RPC error.
 pub fn query(height: u64, key: &[u8], result: &Result<Vec<u8>, AbciError>) -> Value {
     let error = result.as_ref().err();
     json!({
@@ -123,7 +122,7 @@ pub fn query(height: u64, key: &[u8], result: &Result<Vec<u8>, AbciError>) -> Va
             "info": "",
             "index": "0",
             "key": data(key),
-            // an empty answer is an answer
+            // An empty value is `""`, not null.
             "value": result.as_ref().map_or(Value::Null, |value| base64(value).into()),
             "proofOps": null,
             "height": height.to_string(),

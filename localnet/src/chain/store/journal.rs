@@ -1,4 +1,4 @@
-//! Storage that remembers how to undo what was written.
+//! Storage with an undo log.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -7,7 +7,7 @@ use cosmwasm_std::{Order, Record, Storage};
 
 use super::layer::{Changes, overlaid};
 use super::table::Table;
-use crate::chain::database::Database;
+use crate::chain::persistence::database::Database;
 
 /// The state of the chain: the writes of the open block on top of the state after the last one.
 ///
@@ -20,10 +20,10 @@ pub struct Store {
     journal: Rc<Journal>,
 }
 
-/// A key and the value that it had.
+/// A key and its previous value.
 type Replaced = (Vec<u8>, Option<Vec<u8>>);
 
-/// The replaced values of one transaction, oldest first.
+/// The undo log: the values that writes have replaced, oldest first.
 #[derive(Debug, Default)]
 pub struct Journal {
     replaced: RefCell<Vec<Replaced>>,
@@ -31,7 +31,7 @@ pub struct Journal {
 }
 
 impl Journal {
-    /// A point to come back to.
+    /// Returns a savepoint for [`Self::undo`].
     pub fn mark(&self) -> usize {
         self.replaced.borrow().len()
     }
@@ -53,7 +53,7 @@ impl Journal {
         self.paused.set(false);
     }
 
-    /// Makes every write final.
+    /// Clears the log, which makes every write final.
     fn settle(&self) {
         self.replaced.borrow_mut().clear();
     }
@@ -74,12 +74,11 @@ impl Store {
         }
     }
 
-    /// The journal of this storage.
     pub fn journal(&self) -> Rc<Journal> {
         Rc::clone(&self.journal)
     }
 
-    /// The whole state, by key.
+    /// The whole state, ordered by key.
     pub fn records(&self) -> impl Iterator<Item = Record> + '_ {
         self.range(None, None, Order::Ascending)
     }
@@ -92,7 +91,7 @@ impl Store {
         sizes.sum()
     }
 
-    /// Hands the open block's writes to the database. They can no longer be undone.
+    /// Flushes the open block's writes to the database. They can no longer be undone.
     pub fn apply(&mut self) {
         for (key, value) in self.changes.take() {
             self.table.put(key, value);
@@ -112,7 +111,7 @@ impl Store {
         self.table.clear_cache();
     }
 
-    /// Puts another state in place of this one.
+    /// Replaces the whole state.
     pub fn replace(&mut self, state: impl IntoIterator<Item = Record>) {
         self.discard();
         self.table.clear();

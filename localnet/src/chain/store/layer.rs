@@ -1,17 +1,17 @@
-//! A layer above a storage that holds changes back.
+//! A write buffer on top of another storage.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use cosmwasm_std::{Order, Record, Storage};
 
-/// Writes that are not yet in the storage below.
+/// Buffered writes. `None` is a deletion.
 pub type Changes = RefCell<BTreeMap<Vec<u8>, Option<Vec<u8>>>>;
 
-/// A storage seen through changes that were not written to it yet.
+/// A view of a storage with buffered writes applied.
 ///
-/// A contract and the queries that it makes while it runs look through two layers with the same
-/// changes, so queries see what the contract has already written, as they do on a real chain.
+/// A contract and the queries that it makes use two layers that share one buffer. The queries therefore see what the
+/// contract has already written, as on a real chain.
 #[derive(Clone, Copy)]
 pub struct Layer<'a> {
     base: &'a dyn Storage,
@@ -19,13 +19,12 @@ pub struct Layer<'a> {
 }
 
 impl<'a> Layer<'a> {
-    /// Looks at `base` through `changes`.
     pub fn new(base: &'a dyn Storage, changes: &'a Changes) -> Self {
         Self { base, changes }
     }
 }
 
-/// Writes held back changes to `storage`.
+/// Flushes buffered writes to `storage`.
 pub fn apply(changes: Changes, storage: &mut dyn Storage) {
     for (key, value) in changes.into_inner() {
         match value {
@@ -66,7 +65,7 @@ impl Storage for Layer<'_> {
 
 type Change = (Vec<u8>, Option<Vec<u8>>);
 
-/// The records of a range, as they are after `changes`.
+/// Applies `changes` to the records of a range.
 pub(super) fn overlaid<'a>(
     changes: &Changes,
     below: Box<dyn Iterator<Item = Record> + 'a>,
@@ -85,7 +84,7 @@ pub(super) fn overlaid<'a>(
     Box::new(Merged::new(changed, below, order))
 }
 
-/// Merges changed entries with those below; a change hides the entry with its key.
+/// Merges buffered writes with the underlying records. A write hides the record with the same key.
 struct Merged<'a> {
     changed: std::iter::Peekable<std::vec::IntoIter<Change>>,
     below: std::iter::Peekable<Box<dyn Iterator<Item = Record> + 'a>>,
@@ -135,7 +134,7 @@ impl Iterator for Merged<'_> {
     }
 }
 
-/// The first key after all those that begin with `prefix`.
+/// The smallest key above all keys that start with `prefix`.
 pub fn next_prefix(prefix: &[u8]) -> Option<Vec<u8>> {
     let last = prefix.iter().rposition(|byte| *byte != u8::MAX)?;
     let mut next = prefix.get(..=last)?.to_vec();

@@ -1,4 +1,4 @@
-//! The chain's key-value state, how changes to it are undone, and layers above it.
+//! The chain's key-value state, with an undo log and write buffers.
 
 mod journal;
 mod layer;

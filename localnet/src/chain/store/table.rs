@@ -7,9 +7,9 @@ use std::rc::Rc;
 use cosmwasm_std::{Order, Record};
 use rusqlite::OptionalExtension;
 
-use crate::chain::database::Database;
+use crate::chain::persistence::database::Database;
 
-/// The cache starts over when it holds about this many bytes.
+/// The cache is emptied when it holds about this many bytes.
 const CACHE_BYTES: usize = 16 * 1024 * 1024;
 /// The memory that a cache entry takes besides its key and value.
 const ENTRY_OVERHEAD: usize = 128;
@@ -113,7 +113,7 @@ impl Table {
     }
 
     fn page(&self, start: &[u8], end: &[u8], order: Order, limit: u16) -> Vec<Record> {
-        // the limit is applied here: as a parameter it would have SQLite plan the query on each call
+        // The limit is applied in Rust, because as a parameter it would make SQLite plan the query on every call.
         let query = match order {
             Order::Ascending => "SELECT * FROM state WHERE key >= ? AND key < ? ORDER BY key",
             Order::Descending => "SELECT * FROM state WHERE key >= ? AND key < ? ORDER BY key DESC",

@@ -12,7 +12,7 @@ use crate::config::Hosted;
 
 /// Bytes a day for one account: several hundred votes.
 const ACCOUNT_QUOTA: usize = 1_000_000;
-/// Bytes a day for all accounts together, because anybody with coins can create more accounts.
+/// Bytes a day for all accounts together, because anyone with coins can create more accounts.
 const TOTAL_QUOTA: usize = 10_000_000;
 /// Bounds the time and space that a single transaction takes.
 const MAX_GAS: u64 = 20_000_000;

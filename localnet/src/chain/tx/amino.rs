@@ -1,4 +1,4 @@
-//! The document that a wallet signs in the old amino mode: canonical JSON.
+//! Builds the canonical JSON that a wallet signs in legacy Amino mode.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -10,7 +10,6 @@ use super::decode::DecodedTx;
 use super::message::Msg;
 use crate::chain::error::{AbciError, Kind};
 
-/// The bytes that amino mode signs.
 pub fn sign_bytes(
     tx: &DecodedTx,
     chain_id: &str,
@@ -53,7 +52,7 @@ fn contract_message(bytes: &[u8]) -> Result<Value, AbciError> {
         .map_err(|error| AbciError::new(Kind::TxParse, format!("contract message: {error}")))
 }
 
-/// A message with its amino name.
+/// Encodes a message with its Amino type name.
 fn message(msg: &Msg) -> Result<Value, AbciError> {
     let name = match msg {
         Msg::Send(_) => "cosmos-sdk/MsgSend",
@@ -117,7 +116,7 @@ fn instantiation(msg: &MsgInstantiateContract) -> Result<Value, AbciError> {
         "msg": contract_message(&msg.msg)?,
         "funds": coins(&msg.funds),
     });
-    // amino leaves out fields that are empty; lists of coins are the exception
+    // Amino omits empty fields, except for lists of coins.
     if !msg.admin.is_empty() {
         value["admin"] = json!(msg.admin);
     }

@@ -1,6 +1,6 @@
-//! What a transaction must pass before its messages run, in the order of the SDK's ante handler.
+//! The ante handler: the checks that run before a transaction's messages, in the same order as the SDK's.
 //!
-//! Whatever happens to the messages afterwards, the fee stays paid and the sequence stays counted.
+//! Once they pass, the fee is paid and the sequence incremented, even if a message then fails.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -15,30 +15,29 @@ use prost::Message;
 use super::admission::Admission;
 use super::decode::DecodedTx;
 use super::message::Msg;
-use super::verify::{self, Known, PUBKEY_TYPE, Verdict, key_bytes};
+use super::verify::{self, PUBKEY_TYPE, SignatureCheck, SignerAccount, key_bytes};
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::gas::{self, Meter};
 use crate::chain::{address, auth, bank, coins, feegrant};
 
-/// Why the checks are made.
+/// Why the ante handler is running.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mode {
-    /// For a block, or to let the transaction wait for one.
+    /// To include the transaction in a block or the mempool.
     Deliver,
-    /// To estimate gas: signatures may be empty and fees absent.
+    /// To estimate gas. Signatures and fees may be missing.
     Simulate,
 }
 
-/// What this chain asks of every transaction.
+/// The chain's settings for transactions and queries.
 #[derive(Debug, Clone)]
-pub struct Terms {
-    /// The chain's id.
+pub struct ChainParams {
     pub chain_id: String,
-    /// Prefix of its addresses.
+    /// The Bech32 prefix of addresses.
     pub prefix: String,
     /// The denomination that fees are priced in.
     pub denom: String,
-    /// Lowest fee per unit of gas.
+    /// The minimum fee per unit of gas.
     pub min_gas_price: Decimal256,
     /// The most gas that a query may use.
     pub query_gas: u64,
@@ -48,49 +47,46 @@ pub struct Terms {
     pub gas_cap: u64,
     /// Who may send what, if the chain is hosted.
     pub admission: Option<Admission>,
-    /// The account that fees go to.
+    /// The account that receives fees.
     pub fee_collector: String,
-    /// Whether gas is estimated as if in the next block and not, as on other chains, in the last one: where blocks are
-    /// made only when something is sent, the last one would be that of the last transaction for ever.
-    pub estimates_ahead: bool,
+    /// Whether to simulate in the next block. Other chains simulate in the latest block, but when blocks are produced
+    /// on demand, the height would stay at that of the previous transaction.
+    pub simulates_next_block: bool,
 }
 
-/// One run of the checks.
+/// One run of the ante handler.
 pub struct Ante<'a> {
-    /// The chain's terms.
-    pub terms: &'a Terms,
-    /// Pays for the checks.
+    pub params: &'a ChainParams,
     pub meter: &'a Meter,
-    /// The block that the transaction would be in.
+    /// The height of the block that would include the transaction.
     pub height: u64,
-    /// The time of the last block, unix seconds.
+    /// The current block time, in Unix seconds.
     pub now: i64,
-    /// Why the checks are made.
     pub mode: Mode,
 }
 
 impl Ante<'_> {
-    /// Checks `tx`, takes the fee and counts the sequences. `verdicts` are what was found out about
-    /// the signatures beforehand; one that rests on an account that has changed is made anew.
+    /// Checks `tx`, deducts the fee and increments the sequences. A signature is verified again unless it has a check
+    /// whose account is still current.
     pub fn run(
         &self,
         storage: &mut dyn Storage,
         tx: &DecodedTx,
-        verdicts: &[Verdict],
+        signature_checks: &[SignatureCheck],
     ) -> Result<Vec<Event>, AbciError> {
         let timeout = tx.body.timeout_height;
         if timeout > 0 && self.height > timeout {
             let detail = format!("block height: {}, timeout height: {timeout}", self.height);
             return Err(AbciError::new(Kind::TimeoutHeight, detail));
         }
-        if let Some(admission) = &self.terms.admission {
+        if let Some(admission) = &self.params.admission {
             admission.check(tx, self.now)?;
         }
         self.pay_for_size(tx);
         let mut events = self.take_fee(storage, tx)?;
         for (index, signer) in tx.signers.iter().enumerate() {
             let account = self.with_key(storage, tx, index, signer)?;
-            self.check_signature(tx, index, &account, verdicts.get(index))?;
+            self.check_signature(tx, index, &account, signature_checks.get(index))?;
             events.extend(signature_events(tx, index, signer));
             auth::save(
                 storage,
@@ -104,7 +100,7 @@ impl Ante<'_> {
     }
 
     fn pay_for_size(&self, tx: &DecodedTx) {
-        // what a real transaction has and a simulated one lacks: signature, fee, gas limit
+        // The bytes that a simulated transaction lacks: signature, fee and gas limit.
         const MISSING: usize = 66 + 60;
         let size = match self.mode {
             Mode::Deliver => tx.bytes.len(),
@@ -133,8 +129,8 @@ impl Ante<'_> {
             self.meter.pay(gas::FEE, "fee");
         }
         if !tx.fee_coins.is_empty() {
-            let to = &self.terms.fee_collector;
-            // the SDK wraps the bank's refusal in the same error once more
+            let to = &self.params.fee_collector;
+            // The SDK wraps the bank's error in a second one of the same kind.
             let paid = bank::transfer(storage, payer, to, &tx.fee_coins)
                 .map_err(|error| AbciError::new(Kind::InsufficientFunds, error))?;
             events.extend(paid);
@@ -147,13 +143,13 @@ impl Ante<'_> {
         Ok(events)
     }
 
-    /// Who pays the fee: the payer, or whoever grants it to them.
+    /// Returns the account that pays the fee. If that is a granter, deducts the fee from its allowance.
     fn payer(
         &self,
         storage: &mut dyn Storage,
         tx: &DecodedTx,
     ) -> Result<(String, Vec<Event>), AbciError> {
-        let prefix = &self.terms.prefix;
+        let prefix = &self.params.prefix;
         let normal = |text: &str| address::encode(prefix, &address::decode(prefix, text)?);
         let payer = normal(tx.payer())?;
         if tx.fee.granter.is_empty() {
@@ -174,16 +170,16 @@ impl Ante<'_> {
     }
 
     fn check_price(&self, tx: &DecodedTx) -> Result<(), AbciError> {
-        if self.terms.min_gas_price.is_zero() {
+        if self.params.min_gas_price.is_zero() {
             return Ok(());
         }
         let gas = Decimal256::from_ratio(tx.fee.gas_limit, 1_u64);
         let required = self
-            .terms
+            .params
             .min_gas_price
             .checked_mul(gas)
             .map_or(Uint256::MAX, |price| price.to_uint_ceil());
-        let denom = &self.terms.denom;
+        let denom = &self.params.denom;
         let offered = tx.fee_coins.iter().find(|coin| coin.denom == *denom);
         if offered.is_some_and(|coin| coin.amount >= required) {
             return Ok(());
@@ -193,7 +189,7 @@ impl Ante<'_> {
         Err(AbciError::new(Kind::InsufficientFee, detail))
     }
 
-    /// The signer's account, with the public key that it shows for the first time now.
+    /// Loads the signer's account, and sets its public key if this is the first transaction to include it.
     fn with_key(
         &self,
         storage: &dyn Storage,
@@ -230,7 +226,7 @@ impl Ante<'_> {
     fn address_of(&self, key: &[u8]) -> Result<String, AbciError> {
         let key = VerifyingKey::from_sec1_bytes(key)
             .map_err(|error| AbciError::new(Kind::InvalidPubKey, error))?;
-        address::encode(&self.terms.prefix, Id::from(key).as_bytes())
+        address::encode(&self.params.prefix, Id::from(key).as_bytes())
     }
 
     fn check_signature(
@@ -238,7 +234,7 @@ impl Ante<'_> {
         tx: &DecodedTx,
         index: usize,
         account: &BaseAccount,
-        verdict: Option<&Verdict>,
+        signature_check: Option<&SignatureCheck>,
     ) -> Result<(), AbciError> {
         let got = tx.signer_infos.get(index).map_or(0, |info| info.sequence);
         let expected = account.sequence;
@@ -249,24 +245,25 @@ impl Ante<'_> {
         if self.mode == Mode::Simulate {
             return Ok(());
         }
-        let known = known(account);
+        let signer_account = signer_account(account);
         let info = tx.signer_infos.get(index);
-        // a signer that shows its key does not need the one on the account
+        // The stored key does not matter if the transaction includes one.
         let shown = info.is_some_and(|info| info.public_key.is_some());
-        let holds = |verdict: &&Verdict| {
-            let then = &verdict.known;
-            then.account_number == known.account_number && (shown || then.pub_key == known.pub_key)
+        let is_current = |signature_check: &&SignatureCheck| {
+            let then = &signature_check.signer_account;
+            then.account_number == signer_account.account_number
+                && (shown || then.pub_key == signer_account.pub_key)
         };
-        match verdict.filter(holds) {
-            Some(verdict) => verdict.result.clone(),
-            None => verify::verify(tx, index, &self.terms.chain_id, known).result,
+        match signature_check.filter(is_current) {
+            Some(signature_check) => signature_check.result.clone(),
+            None => verify::verify(tx, index, &self.params.chain_id, signer_account).result,
         }
     }
 }
 
-/// What a signature check needs to know of an account.
-pub fn known(account: &BaseAccount) -> Known {
-    Known {
+/// Extracts the fields that signature verification needs.
+pub fn signer_account(account: &BaseAccount) -> SignerAccount {
+    SignerAccount {
         account_number: account.account_number,
         pub_key: account.pub_key.as_ref().and_then(|key| key_bytes(key).ok()),
     }

@@ -1,4 +1,4 @@
-//! Reading a transaction from its bytes, with every check that needs no state.
+//! Decodes a transaction, and runs the checks that need no state.
 
 use cosmos_sdk_proto::cosmos::tx::v1beta1::{AuthInfo, Fee, SignerInfo, TxBody, TxRaw};
 use cosmwasm_std::Coin;
@@ -16,31 +16,26 @@ const MAX_MEMO: usize = 256;
 /// The SDK's limit on signatures, which also bounds the work of checking them.
 const MAX_SIGNATURES: usize = 7;
 
-/// A transaction that makes sense by itself.
+/// A transaction that has passed the stateless checks.
 #[derive(Debug, Clone)]
 pub struct DecodedTx {
-    /// Its bytes as sent.
     pub bytes: Vec<u8>,
-    /// Their sha256.
+    /// The SHA-256 of `bytes`.
     pub hash: [u8; 32],
-    /// The signed parts as sent.
+    /// The signed parts, exactly as sent.
     pub raw: TxRaw,
-    /// The body.
     pub body: TxBody,
-    /// Signers, in the order of the signatures; the fee payer is the first unless named otherwise.
+    /// One entry for each signature, in the same order.
     pub signer_infos: Vec<SignerInfo>,
-    /// The fee as sent.
     pub fee: Fee,
-    /// The fee's coins.
     pub fee_coins: Vec<Coin>,
-    /// The messages.
     pub messages: Vec<Msg>,
-    /// Who must sign: each signer once, in the order of the messages, then the fee payer.
+    /// The accounts that must sign, without duplicates: the messages' signers in order, then the fee payer.
     pub signers: Vec<String>,
 }
 
 impl DecodedTx {
-    /// Who pays the fee.
+    /// The fee payer, which defaults to the first signer.
     pub fn payer(&self) -> &str {
         match self.fee.payer.as_str() {
             "" => self.signers.first().map_or("", String::as_str),
@@ -53,7 +48,7 @@ fn parse<M: Message + Default>(bytes: &[u8]) -> Result<M, AbciError> {
     M::decode(bytes).map_err(|error| AbciError::new(Kind::TxParse, error))
 }
 
-/// Reads a transaction. What can't be parsed is said to be so twice, as the SDK's layers do.
+/// Decodes a transaction. A parse error is wrapped twice, as it is in the SDK.
 pub fn decode(bytes: Vec<u8>, prefix: &str) -> Result<DecodedTx, AbciError> {
     read(bytes, prefix).map_err(|error| match error.kind() {
         Kind::TxParse => AbciError::new(Kind::TxParse, error.log()),
@@ -127,7 +122,7 @@ fn signers(messages: &[Msg], fee: &Fee, prefix: &str) -> Result<Vec<String>, Abc
     let payer = (!fee.payer.is_empty()).then_some(fee.payer.as_str());
     let mut signers: Vec<String> = Vec::new();
     for text in messages.iter().map(Msg::signer).chain(payer) {
-        // the same account may be written in upper case
+        // Normalise the address, which may be in upper case.
         let signer = address::encode(prefix, &address::decode(prefix, text)?)?;
         if !signers.contains(&signer) {
             signers.push(signer);

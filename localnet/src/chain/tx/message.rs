@@ -1,4 +1,4 @@
-//! The messages that a transaction may carry.
+//! The message types that the chain supports.
 
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::bank::v1beta1::MsgSend;
@@ -14,28 +14,18 @@ use crate::chain::address;
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::wasm::validate;
 
-/// A message of a transaction, decoded.
+/// A decoded message.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Msg {
-    /// Moves coins.
     Send(MsgSend),
-    /// Calls a contract.
     Execute(MsgExecuteContract),
-    /// Makes a contract.
     Instantiate(MsgInstantiateContract),
-    /// Makes a contract at a predictable address.
     Instantiate2(MsgInstantiateContract2),
-    /// Stores code.
     StoreCode(MsgStoreCode),
-    /// Changes a contract's code.
     Migrate(MsgMigrateContract),
-    /// Grants a fee allowance.
     GrantAllowance(MsgGrantAllowance),
-    /// Takes a fee allowance back.
     RevokeAllowance(MsgRevokeAllowance),
-    /// Changes a contract's admin.
     UpdateAdmin(MsgUpdateAdmin),
-    /// Removes a contract's admin.
     ClearAdmin(MsgClearAdmin),
 }
 
@@ -45,7 +35,7 @@ fn read<M: Message + Default>(any: &Any) -> Result<M, AbciError> {
 }
 
 impl Msg {
-    /// Reads a message by its type.
+    /// Decodes a message according to its type URL.
     pub fn decode(any: &Any) -> Result<Self, AbciError> {
         let name = any.type_url.strip_prefix('/').unwrap_or_default();
         let is = |expected: String| name == expected;
@@ -91,7 +81,7 @@ impl Msg {
         }
     }
 
-    /// The type, as in `action` of the `message` event.
+    /// The type URL, which is also the `action` attribute of the `message` event.
     pub fn type_url(&self) -> &'static str {
         match self {
             Self::Send(_) => "/cosmos.bank.v1beta1.MsgSend",
@@ -107,7 +97,7 @@ impl Msg {
         }
     }
 
-    /// The module that handles it, as in `module` of the `message` event.
+    /// The `module` attribute of the `message` event.
     pub fn module(&self) -> &'static str {
         match self {
             Self::Send(_) => "bank",
@@ -116,7 +106,7 @@ impl Msg {
         }
     }
 
-    /// The coins that it names, as sent.
+    /// The coins in the message, not yet validated.
     pub fn coins(&self) -> &[Coin] {
         match self {
             Self::Send(msg) => &msg.amount,
@@ -127,7 +117,7 @@ impl Msg {
         }
     }
 
-    /// wasmd's checks that need no state (`ValidateBasic`), in its order. The bank has none.
+    /// Runs wasmd's stateless checks (`ValidateBasic`), in the same order. Bank messages have none.
     pub fn check(&self, prefix: &str) -> Result<(), AbciError> {
         match self {
             Self::Send(_) | Self::GrantAllowance(_) | Self::RevokeAllowance(_) => Ok(()),

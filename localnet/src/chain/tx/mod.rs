@@ -1,4 +1,4 @@
-//! Transactions: reading, signatures, checks before execution, execution.
+//! Transactions: decoding, signature verification and the checks before execution.
 
 mod admission;
 mod amino;
@@ -8,7 +8,7 @@ mod message;
 mod verify;
 
 pub use admission::Admission;
-pub use ante::{Ante, Mode, Terms, known};
+pub use ante::{Ante, ChainParams, Mode, signer_account};
 pub use decode::{DecodedTx, MAX_TX_BYTES, decode};
 pub use message::Msg;
-pub use verify::{Known, Verdict, verify};
+pub use verify::{SignatureCheck, SignerAccount, verify};

@@ -1,5 +1,5 @@
-//! Signatures. Checking them needs no more of the state than each signer's account number and
-//! public key, so that many can be checked at once while the chain executes.
+//! Signature verification. It needs only each signer's account number and public key, so it can run in parallel with
+//! the chain's thread.
 
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::crypto::secp256k1::PubKey;
@@ -13,28 +13,25 @@ use super::amino;
 use super::decode::DecodedTx;
 use crate::chain::error::{AbciError, Kind};
 
-/// The type of the only keys that may sign.
+/// The only supported key type.
 pub const PUBKEY_TYPE: &str = "/cosmos.crypto.secp256k1.PubKey";
 
-/// What the state says about a signer.
+/// The parts of a signer's account that verification needs.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Known {
-    /// The account's number.
+pub struct SignerAccount {
     pub account_number: u64,
-    /// The public key that the account has shown before.
+    /// The stored public key, if the account has sent a transaction before.
     pub pub_key: Option<Vec<u8>>,
 }
 
-/// Whether a signature holds if the account is as it was `known`.
+/// The result of verifying a signature. It applies only while the signer's account still matches the copy held here.
 #[derive(Debug, Clone)]
-pub struct Verdict {
-    /// The account as it was looked up.
-    pub known: Known,
-    /// Whether the signature holds.
+pub struct SignatureCheck {
+    pub signer_account: SignerAccount,
     pub result: Result<(), AbciError>,
 }
 
-/// The key in `any`, 33 bytes.
+/// Extracts the 33-byte compressed key.
 pub fn key_bytes(any: &Any) -> Result<Vec<u8>, AbciError> {
     if any.type_url != PUBKEY_TYPE {
         let detail = format!("only {PUBKEY_TYPE} may sign here, got {}", any.type_url);
@@ -51,7 +48,7 @@ pub fn key_bytes(any: &Any) -> Result<Vec<u8>, AbciError> {
     }
 }
 
-/// The mode that a signer says it used.
+/// The sign mode that a signer declares.
 pub fn mode(info: &SignerInfo) -> Option<SignMode> {
     match info.mode_info.as_ref()?.sum.as_ref()? {
         Sum::Single(single) => SignMode::try_from(single.mode).ok(),
@@ -59,18 +56,31 @@ pub fn mode(info: &SignerInfo) -> Option<SignMode> {
     }
 }
 
-/// Checks the signature with this index.
-pub fn verify(tx: &DecodedTx, index: usize, chain_id: &str, known: Known) -> Verdict {
-    let result = check(tx, index, chain_id, &known);
-    Verdict { known, result }
+/// Verifies the signature at `index`.
+pub fn verify(
+    tx: &DecodedTx,
+    index: usize,
+    chain_id: &str,
+    signer_account: SignerAccount,
+) -> SignatureCheck {
+    let result = check(tx, index, chain_id, &signer_account);
+    SignatureCheck {
+        signer_account,
+        result,
+    }
 }
 
-fn check(tx: &DecodedTx, index: usize, chain_id: &str, known: &Known) -> Result<(), AbciError> {
+fn check(
+    tx: &DecodedTx,
+    index: usize,
+    chain_id: &str,
+    signer_account: &SignerAccount,
+) -> Result<(), AbciError> {
     let (Some(info), Some(signature)) = (tx.signer_infos.get(index), tx.raw.signatures.get(index))
     else {
         return Err(AbciError::bare(Kind::NoSignatures));
     };
-    let key = match (&info.public_key, &known.pub_key) {
+    let key = match (&info.public_key, &signer_account.pub_key) {
         (Some(any), _) => key_bytes(any)?,
         (None, Some(stored)) => stored.clone(),
         (None, None) => {
@@ -78,7 +88,7 @@ fn check(tx: &DecodedTx, index: usize, chain_id: &str, known: &Known) -> Result<
             return Err(AbciError::new(Kind::InvalidPubKey, detail));
         }
     };
-    let number = known.account_number;
+    let number = signer_account.account_number;
     let (signed, sequence) = match mode(info) {
         Some(SignMode::Direct) => (direct_bytes(tx, chain_id, number), None),
         Some(SignMode::LegacyAminoJson) => {
@@ -87,12 +97,12 @@ fn check(tx: &DecodedTx, index: usize, chain_id: &str, known: &Known) -> Result<
         }
         other => {
             let name = other.map_or("SIGN_MODE_UNSPECIFIED", |mode| mode.as_str_name());
-            // the SDK spells it so
+            // The misspelling is the SDK's.
             let reason = format!("unsuppored sign mode {name}");
             return Err(unverified(number, chain_id, &reason));
         }
     };
-    if holds(&key, &signed, signature) {
+    if is_valid(&key, &signed, signature) {
         return Ok(());
     }
     Err(match sequence {
@@ -125,7 +135,7 @@ fn direct_bytes(tx: &DecodedTx, chain_id: &str, account_number: u64) -> Vec<u8> 
     .encode_to_vec()
 }
 
-fn holds(key: &[u8], signed: &[u8], signature: &[u8]) -> bool {
+fn is_valid(key: &[u8], signed: &[u8], signature: &[u8]) -> bool {
     folkmoot_ecdsa::verify_low_s(&Sha256::digest(signed), signature, key)
 }
 
@@ -142,12 +152,12 @@ mod tests {
         let digest = Sha256::digest(b"x");
         let signature: Signature = secret.sign_prehash(&digest).unwrap();
         let low = signature.normalize_s().unwrap_or(signature);
-        assert!(holds(&key, b"x", &low.to_bytes()));
-        assert!(!holds(&key, b"y", &low.to_bytes()));
+        assert!(is_valid(&key, b"x", &low.to_bytes()));
+        assert!(!is_valid(&key, b"y", &low.to_bytes()));
         let high = Signature::from_scalars(low.r(), -*low.s()).unwrap();
-        assert!(!holds(&key, b"x", &high.to_bytes()));
-        assert!(!holds(&key, b"x", &[]));
-        assert!(!holds(&key, b"x", &[0; 64]));
-        assert!(!holds(&[2; 33], b"x", &low.to_bytes()));
+        assert!(!is_valid(&key, b"x", &high.to_bytes()));
+        assert!(!is_valid(&key, b"x", &[]));
+        assert!(!is_valid(&key, b"x", &[0; 64]));
+        assert!(!is_valid(&[2; 33], b"x", &low.to_bytes()));
     }
 }

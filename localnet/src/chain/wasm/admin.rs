@@ -1,24 +1,24 @@
-//! What only a contract's admin may do: give it other code, or another admin.
+//! The admin's operations: migrating a contract and changing its admin.
 
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     ContractCodeHistoryEntry, ContractCodeHistoryOperationType, ContractInfo,
 };
 use cosmwasm_std::{Addr, Binary, Event, MigrateInfo, Storage};
 
-use super::call::Entry;
+use super::call::EntryPoint;
 use super::keeper::{Ctx, Keeper};
-use super::respond::CONTRACT_ATTRIBUTE;
+use super::response::CONTRACT_ATTRIBUTE;
 use super::{records, validate};
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::gas;
 
-const MIGRATE: Entry = Entry {
+const MIGRATE: EntryPoint = EntryPoint {
     location: "Loading CosmWasm module: migrate",
-    refusal: Kind::MigrationFailed,
+    error_kind: Kind::MigrationFailed,
 };
 
 impl Keeper {
-    /// Gives a contract other code.
+    /// Migrates a contract to another code.
     pub(super) fn migrate(
         &self,
         ctx: &Ctx<'_>,
@@ -31,12 +31,12 @@ impl Keeper {
         validate::code_id(code_id)?;
         validate::payload(&msg)?;
         self.meter.pay(gas::CONTRACT_MESSAGE, MIGRATE.location);
-        let mut info = self.administered(storage, sender, to, "can not migrate")?;
+        let mut info = self.require_admin(storage, sender, to, "can not migrate")?;
         records::code(storage, code_id)
             .map_err(|_| AbciError::new(Kind::InvalidRequest, "unknown code"))?;
         let migrate_info = MigrateInfo {
             sender: sender.clone(),
-            // contracts here declare no migrate version, so there is none to compare
+            // Native contracts declare no migrate version.
             old_migrate_version: None,
         };
         let (at, bytes) = ((to, code_id), msg.to_vec());
@@ -61,22 +61,22 @@ impl Keeper {
             .map_err(|error| error.within("dispatch"))
     }
 
-    fn administered(
+    fn require_admin(
         &self,
         storage: &dyn Storage,
         sender: &Addr,
         to: &Addr,
-        refusal: &str,
+        denied: &str,
     ) -> Result<ContractInfo, AbciError> {
         let info = records::contract(storage, to.as_str())
             .map_err(|_| AbciError::new(Kind::InvalidRequest, "unknown contract"))?;
         if info.admin != sender.as_str() {
-            return Err(AbciError::new(Kind::Unauthorized, refusal));
+            return Err(AbciError::new(Kind::Unauthorized, denied));
         }
         Ok(info)
     }
 
-    /// Gives a contract another admin, or none.
+    /// Changes a contract's admin. An empty `admin` clears it.
     pub(super) fn set_admin(
         &self,
         storage: &mut dyn Storage,
@@ -84,13 +84,13 @@ impl Keeper {
         contract: &str,
         admin: &str,
     ) -> Result<Event, AbciError> {
-        let to = self.named("contract", contract)?;
+        let to = self.parse_address("contract", contract)?;
         if admin == sender.as_str() {
             let detail = "new admin is the same as the old";
             return Err(AbciError::new(Kind::Invalid, detail));
         }
         self.meter.pay(gas::ADMIN, "wasm admin");
-        let mut info = self.administered(storage, sender, &to, "can not modify contract")?;
+        let mut info = self.require_admin(storage, sender, &to, "can not modify contract")?;
         admin.clone_into(&mut info.admin);
         records::save_contract(storage, to.as_str(), &info);
         Ok(Event::new("update_contract_admin")

@@ -1,4 +1,4 @@
-//! Entering a contract: its storage, its environment, and what can go wrong inside.
+//! Calls a contract's entry points: sets up its storage and environment, and catches its panics.
 
 use std::cell::Cell;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
@@ -18,16 +18,16 @@ use crate::chain::error::{AbciError, Kind, contract_text};
 use crate::chain::gas::OutOfGas;
 use crate::chain::store::{Changes, Layer, apply};
 
-/// wasmd's limit on contracts querying contracts, which bounds the stack here as there.
+/// wasmd's limit on nested queries, which also bounds the stack.
 const MAX_QUERY_DEPTH: u32 = 10;
-/// wasmd's limit on contracts calling contracts.
+/// wasmd's limit on nested contract calls.
 pub const MAX_CALL_DEPTH: u32 = 500;
 
-/// Counts one level of nesting until dropped, also when a panic unwinds past it.
-pub struct Level<'a>(&'a Cell<u32>);
+/// Counts one level of nesting until it is dropped, even by a panic.
+pub struct DepthGuard<'a>(&'a Cell<u32>);
 
-impl<'a> Level<'a> {
-    /// One level deeper, unless that is above `limit`.
+impl<'a> DepthGuard<'a> {
+    /// Increments `depth`, or fails if it has reached `limit`.
     pub fn enter(depth: &'a Cell<u32>, limit: u32, kind: Kind) -> Result<Self, AbciError> {
         if depth.get() >= limit {
             return Err(AbciError::bare(kind));
@@ -37,25 +37,28 @@ impl<'a> Level<'a> {
     }
 }
 
-impl Drop for Level<'_> {
+impl Drop for DepthGuard<'_> {
     fn drop(&mut self) {
         self.0.set(self.0.get().saturating_sub(1));
     }
 }
 
-/// Which entry point is called, for messages and for what its refusal is called.
-pub struct Entry {
-    /// What the gas is paid for.
+/// How an entry point appears in error messages.
+pub struct EntryPoint {
+    /// The location in an out-of-gas error.
     pub location: &'static str,
-    /// What a refusal by the contract is.
-    pub refusal: Kind,
+    /// The kind of error to report when the contract returns one.
+    pub error_kind: Kind,
 }
 
 /// Calls an entry point and turns a panic inside it into an error, as a virtual machine would.
-fn guarded<T>(refusal: Kind, action: impl FnOnce() -> StdResult<T>) -> Result<T, AbciError> {
+fn catch_contract_panic<T>(
+    error_kind: Kind,
+    action: impl FnOnce() -> StdResult<T>,
+) -> Result<T, AbciError> {
     match catch_unwind(AssertUnwindSafe(action)) {
         Ok(Ok(value)) => Ok(value),
-        Ok(Err(error)) => Err(AbciError::from_contract(refusal, contract_text(&error))),
+        Ok(Err(error)) => Err(AbciError::from_contract(error_kind, contract_text(&error))),
         Err(payload) if payload.is::<OutOfGas>() => resume_unwind(payload),
         Err(payload) => {
             let text = panic_text(payload.as_ref());
@@ -77,13 +80,13 @@ pub fn panic_text(payload: &(dyn std::any::Any + Send)) -> &str {
 }
 
 impl Keeper {
-    /// Runs an entry point that may write. `info` says which code runs: the new one in a migration.
+    /// Calls an entry point that may write to storage. During a migration, `code_id` is the new code.
     pub fn call<T>(
         &self,
         ctx: &Ctx<'_>,
         storage: &mut dyn Storage,
         (address, code_id): (&Addr, u64),
-        entry: &Entry,
+        entry: &EntryPoint,
         action: impl FnOnce(&dyn Contract<Empty>, DepsMut<'_>, Env) -> StdResult<T>,
     ) -> Result<T, AbciError> {
         let contract = self.enter(storage, code_id, entry.location)?;
@@ -98,7 +101,7 @@ impl Keeper {
             block: ctx.block,
         };
         let env = self.env(address, ctx.block);
-        let outcome = guarded(entry.refusal, || {
+        let outcome = catch_contract_panic(entry.error_kind, || {
             let deps = DepsMut {
                 storage: &mut own,
                 api: ctx.api,
@@ -110,7 +113,7 @@ impl Keeper {
         Ok(outcome)
     }
 
-    /// Asks a contract.
+    /// Runs a smart query.
     pub fn smart(
         &self,
         api: &dyn Api,
@@ -120,14 +123,14 @@ impl Keeper {
         address: &Addr,
         message: &[u8],
     ) -> Result<Binary, AbciError> {
-        let _level = Level::enter(&self.query_depth, MAX_QUERY_DEPTH, Kind::QueryDepth)?;
+        let _level = DepthGuard::enter(&self.query_depth, MAX_QUERY_DEPTH, Kind::QueryDepth)?;
         let info: ContractInfo = records::contract(storage, address.as_str())?;
         let contract = self.enter(storage, info.code_id, "Loading CosmWasm module: query")?;
         let changes = Changes::default();
         let view = Layer::new(storage, &changes);
         let own = ContractStorage::new(view, address.as_str(), &self.meter);
         let env = self.env(address, block);
-        guarded(Kind::QueryFailed, || {
+        catch_contract_panic(Kind::QueryFailed, || {
             let deps = Deps {
                 storage: &own,
                 api,

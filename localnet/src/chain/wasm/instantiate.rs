@@ -1,4 +1,4 @@
-//! Making contracts.
+//! Contract instantiation.
 
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     ContractCodeHistoryEntry, ContractCodeHistoryOperationType, ContractInfo,
@@ -8,35 +8,30 @@ use cosmwasm_std::{Addr, Binary, Coin, Event, MessageInfo, Storage, WasmMsg};
 use cw_multi_test::AppResponse;
 use prost::Message;
 
-use super::call::Entry;
+use super::call::EntryPoint;
 use super::keeper::{Ctx, Keeper};
-use super::respond::CONTRACT_ATTRIBUTE;
+use super::response::CONTRACT_ATTRIBUTE;
 use super::{records, validate};
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::{address, auth, gas};
 
-const INSTANTIATE: Entry = Entry {
+const INSTANTIATE: EntryPoint = EntryPoint {
     location: "Loading CosmWasm module: instantiate",
-    refusal: Kind::InstantiateFailed,
+    error_kind: Kind::InstantiateFailed,
 };
-/// A contract to be made.
+/// The parameters of `Instantiate` or `Instantiate2`.
 pub struct Instantiation {
-    /// Code that it runs.
     pub code_id: u64,
-    /// Who may migrate it.
     pub admin: Option<String>,
-    /// Message for the contract.
     pub msg: Binary,
-    /// Coins sent with it.
     pub funds: Vec<Coin>,
-    /// Its label.
     pub label: String,
-    /// The salt that gives it a predictable address, and whether the message counts in as well.
+    /// For `Instantiate2`: the salt, and whether the address also depends on the message (`fix_msg`).
     pub salt: Option<(Binary, bool)>,
 }
 
 impl Instantiation {
-    /// What a contract's message asks for.
+    /// Converts a [`WasmMsg`]. Fails if it is not an instantiation.
     pub(super) fn of(msg: WasmMsg) -> Result<Self, AbciError> {
         let (admin, code_id, msg, funds, label, salt) = match msg {
             WasmMsg::Instantiate {
@@ -71,7 +66,7 @@ impl Instantiation {
 }
 
 impl Keeper {
-    /// Makes a contract.
+    /// Creates a contract and calls its `instantiate` entry point.
     pub fn instantiate(
         &self,
         ctx: &Ctx<'_>,
@@ -123,7 +118,7 @@ impl Keeper {
         }
         match new.admin.as_deref() {
             None | Some("") => Ok(String::new()),
-            Some(admin) => Ok(self.named("admin", admin)?.into_string()),
+            Some(admin) => Ok(self.parse_address("admin", admin)?.into_string()),
         }
     }
 

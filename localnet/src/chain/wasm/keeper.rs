@@ -1,37 +1,25 @@
-//! The contract messages of wasmd.
+//! The wasm keeper's state, and the helpers that its message handlers share.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use cosmos_sdk_proto::cosmwasm::wasm::v1::{AbsoluteTxPosition, MsgExecuteContractResponse};
-use cosmwasm_std::{
-    Addr, Api, Binary, BlockInfo, Coin, Empty, Event, MessageInfo, Storage, WasmMsg,
-};
-use cw_multi_test::{AppResponse, Contract, CosmosRouter};
-use prost::Message;
+use cosmos_sdk_proto::cosmwasm::wasm::v1::AbsoluteTxPosition;
+use cosmwasm_std::{Addr, Api, Binary, BlockInfo, Coin, Empty, Event, Storage};
+use cw_multi_test::{Contract, CosmosRouter};
 
-use super::call::{Entry, Level, MAX_CALL_DEPTH};
-use super::instantiate::Instantiation;
 use super::native::Native;
-use super::respond::CONTRACT_ATTRIBUTE;
-use super::{records, validate};
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::gas::{self, Meter};
 use crate::chain::store::Journal;
 use crate::chain::{address, bank, coins};
 
-const EXECUTE: Entry = Entry {
-    location: "Loading CosmWasm module: execute",
-    refusal: Kind::ExecuteFailed,
-};
-/// What the application lends to a module while a message runs.
+/// The application context in which a message runs.
 #[derive(Clone, Copy)]
 pub struct Ctx<'a> {
-    /// Address checks and cryptography.
+    /// Address validation and cryptography.
     pub api: &'a dyn Api,
-    /// Carries messages and queries to other modules.
+    /// Routes messages and queries to other modules.
     pub router: &'a dyn CosmosRouter<ExecC = Empty, QueryC = Empty>,
-    /// The block being made.
     pub block: &'a BlockInfo,
 }
 
@@ -42,13 +30,12 @@ pub struct Keeper {
     pub(super) journal: Rc<Journal>,
     pub(super) meter: Rc<Meter>,
     pub(super) position: RefCell<Option<(u32, Binary)>>,
-    depth: Cell<u32>,
+    pub(super) depth: Cell<u32>,
     pub(super) query_depth: Cell<u32>,
-    pub(super) refused: RefCell<Option<AbciError>>,
+    pub(super) last_query_error: RefCell<Option<AbciError>>,
 }
 
 impl Keeper {
-    /// A keeper of these native contracts.
     pub fn new(
         prefix: String,
         natives: Vec<Native>,
@@ -63,23 +50,22 @@ impl Keeper {
             position: RefCell::new(None),
             depth: Cell::new(0),
             query_depth: Cell::new(0),
-            refused: RefCell::new(None),
+            last_query_error: RefCell::new(None),
         }
     }
 
-    /// Says which transaction runs from now on; `None` between transactions.
+    /// Sets the index and hash of the current transaction, or `None` between transactions.
     pub fn set_position(&self, position: Option<(u32, Binary)>) {
         *self.position.borrow_mut() = position;
         self.depth.set(0);
         self.query_depth.set(0);
     }
 
-    /// The native contracts of this chain.
     pub(super) fn natives(&self) -> &[Native] {
         &self.natives
     }
 
-    /// The native contract that runs code of this name and version.
+    /// Finds the native contract that runs code with this name and version.
     pub(super) fn native(
         &self,
         name: &str,
@@ -94,91 +80,18 @@ impl Keeper {
         }
     }
 
-    /// Reads an address.
+    /// Parses and normalises an address.
     pub(super) fn address(&self, text: &str) -> Result<Addr, AbciError> {
         let bytes = address::decode(&self.prefix, text)?;
         Ok(Addr::unchecked(address::encode(&self.prefix, &bytes)?))
     }
 
-    /// Reads an address; an error says which one it was.
-    pub(super) fn named(&self, what: &str, text: &str) -> Result<Addr, AbciError> {
+    /// Parses an address, and prefixes any error with `what`.
+    pub(super) fn parse_address(&self, what: &str, text: &str) -> Result<Addr, AbciError> {
         self.address(text).map_err(|error| error.within(what))
     }
 
-    /// Carries out a contract message; the answer's data is the message's protobuf response.
-    pub fn run(
-        &self,
-        ctx: &Ctx<'_>,
-        storage: &mut dyn Storage,
-        sender: &Addr,
-        msg: WasmMsg,
-    ) -> Result<AppResponse, AbciError> {
-        let _level = Level::enter(&self.depth, MAX_CALL_DEPTH, Kind::CallDepth)?;
-        let mut events = Vec::new();
-        let data = match msg {
-            WasmMsg::Execute {
-                contract_addr,
-                msg,
-                funds,
-            } => {
-                let to = self.named("contract", &contract_addr)?;
-                self.execute(ctx, storage, (sender, &to), msg, funds, &mut events)?
-            }
-            WasmMsg::Migrate {
-                contract_addr,
-                new_code_id,
-                msg,
-            } => {
-                let to = self.named("contract", &contract_addr)?;
-                let parties = (sender, &to);
-                self.migrate(ctx, storage, parties, new_code_id, msg, &mut events)?
-            }
-            WasmMsg::UpdateAdmin {
-                contract_addr,
-                admin,
-            } => {
-                let admin = self.named("new admin", &admin)?;
-                events.push(self.set_admin(storage, sender, &contract_addr, admin.as_str())?);
-                None
-            }
-            WasmMsg::ClearAdmin { contract_addr } => {
-                events.push(self.set_admin(storage, sender, &contract_addr, "")?);
-                None
-            }
-            other => {
-                let new = Instantiation::of(other)?;
-                return self.instantiate(ctx, storage, sender, new);
-            }
-        };
-        Ok(answered(events, data))
-    }
-
-    fn execute(
-        &self,
-        ctx: &Ctx<'_>,
-        storage: &mut dyn Storage,
-        (sender, to): (&Addr, &Addr),
-        msg: Binary,
-        funds: Vec<Coin>,
-        events: &mut Vec<Event>,
-    ) -> Result<Option<Binary>, AbciError> {
-        validate::payload(&msg)?;
-        self.meter.pay(gas::CONTRACT_MESSAGE, EXECUTE.location);
-        let code_id = records::contract(storage, to.as_str())?.code_id;
-        let funds = self.deposit(storage, (sender, to), &funds, events)?;
-        let info = MessageInfo {
-            sender: sender.clone(),
-            funds,
-        };
-        let at = (to, code_id);
-        let response = self.call(ctx, storage, at, &EXECUTE, |contract, deps, env| {
-            contract.execute(deps, env, info, msg.into())
-        })?;
-        events.push(Event::new("execute").add_attribute(CONTRACT_ATTRIBUTE, to));
-        self.respond(ctx, storage, to, response, events)
-    }
-
-    /// Moves the coins that come with a message.
+    /// Transfers the funds attached to a message.
     pub(super) fn deposit(
         &self,
         storage: &mut dyn Storage,
@@ -190,13 +103,13 @@ impl Keeper {
         if !funds.is_empty() {
             self.meter.pay(gas::TRANSFER, "bank transfer");
             let moved = bank::transfer(storage, from.as_str(), to.as_str(), &funds)?;
-            // wasmd asks the bank behind its messages' back, and leaves out what only a message would tell
+            // wasmd calls the bank keeper directly here, so there is no `message` event.
             events.extend(moved.into_iter().filter(|event| event.ty != "message"));
         }
         Ok(funds)
     }
 
-    /// Where in the chain the running message is.
+    /// The height and index of the current transaction.
     pub(super) fn tx_position(&self, block: &BlockInfo) -> AbsoluteTxPosition {
         let index = self
             .position
@@ -207,14 +120,5 @@ impl Keeper {
             block_height: block.height,
             tx_index: index.into(),
         }
-    }
-}
-
-/// An answer whose protobuf response has at most its data, as those of execute and migrate do.
-fn answered(events: Vec<Event>, data: Option<Binary>) -> AppResponse {
-    let encode = |data: Binary| MsgExecuteContractResponse { data: data.into() }.encode_to_vec();
-    AppResponse {
-        events,
-        data: data.map(|data| encode(data).into()),
     }
 }

@@ -1,17 +1,17 @@
-//! Contracts: a wasm module for cw-multi-test that behaves as wasmd's keeper does.
+//! A wasm module for cw-multi-test that behaves like wasmd's keeper.
 //!
-//! cw-multi-test's own keeper leaves out what clients look at: wasmd's errors with their codes,
-//! contract addresses by wasmd's counter, events, gas, history, and a panic that stays inside the
-//! contract's call.
+//! cw-multi-test's own keeper lacks details that clients rely on: wasmd's error codes, contract addresses, events, gas
+//! and history, and containing a contract's panic.
 
 mod admin;
 mod call;
+mod execute;
 mod instantiate;
 mod keeper;
 mod native;
 mod querier;
 mod records;
-mod respond;
+mod response;
 mod storage;
 mod upload;
 pub mod validate;
@@ -32,7 +32,7 @@ pub use records::{codes, contract, contracts_of_code, contracts_of_creator, hist
 pub use storage::ContractStorage;
 pub use validate::json;
 
-/// The keeper as a module of the application; the chain keeps another handle to it.
+/// Adapts the keeper to cw-multi-test. The chain holds a second reference to the keeper.
 pub struct WasmModule(pub Rc<Keeper>);
 
 impl Wasm<Empty, Empty> for WasmModule {
@@ -72,7 +72,7 @@ impl Wasm<Empty, Empty> for WasmModule {
     }
 
     fn store_code(&mut self, _creator: Addr, _code: Box<dyn Contract<Empty>>) -> u64 {
-        // code 0 exists on no chain; code is stored by transactions and at genesis only
+        // 0 is never a valid code id. Code is stored only by transactions and at genesis.
         0
     }
 

@@ -1,7 +1,7 @@
-//! Native contracts, and how an uploaded wasm file is matched with one of them.
+//! Matches an uploaded wasm file to a native contract.
 //!
-//! The chain runs no wasm. A file carries a custom section `folkmoot.contract` holding the JSON
-//! `{"name":"…","version":"…"}`; the native contract of that name and version runs in its place.
+//! The chain runs no wasm. A file has a custom section `folkmoot.contract` with the JSON `{"name":"…","version":"…"}`,
+//! and the native contract with that name and version runs in its place.
 
 use std::io::Read;
 
@@ -11,18 +11,15 @@ use serde::Deserialize;
 
 use crate::chain::error::{AbciError, Kind};
 
-/// Name of the section that says which contract a file is.
+/// The name of the custom section that identifies a contract.
 pub const SECTION: &str = "folkmoot.contract";
-/// wasmd's limit for code, packed or not.
+/// wasmd's size limit for code, compressed or not.
 pub const MAX_WASM: usize = 800 * 1024;
 
-/// A native contract that stands for wasm code.
+/// A native contract that runs in place of wasm code.
 pub struct Native {
-    /// Name of the contract.
     pub name: String,
-    /// Its version.
     pub version: String,
-    /// The contract.
     pub contract: Box<dyn Contract<Empty>>,
 }
 
@@ -44,17 +41,15 @@ impl Native {
     }
 }
 
-/// What the section of a file says.
+/// The content of the custom section.
 #[derive(Debug, PartialEq, Eq, Deserialize)]
 pub struct Label {
-    /// Name of the contract.
     pub name: String,
-    /// Its version.
     pub version: String,
 }
 
-/// Unpacks an uploaded file if it is packed, and finds out which contract it is.
-pub fn recognise(file: &[u8], known: &[Native]) -> Result<(Vec<u8>, Label), AbciError> {
+/// Decompresses an uploaded file if needed, and identifies its contract.
+pub fn identify(file: &[u8], known: &[Native]) -> Result<(Vec<u8>, Label), AbciError> {
     if file.is_empty() {
         let empty = "code bytes is required: empty";
         return Err(AbciError::new(Kind::InvalidRequest, empty));
@@ -92,7 +87,7 @@ fn unpack(file: &[u8]) -> Result<Vec<u8>, AbciError> {
     }
     let limit = u64::try_from(MAX_WASM).unwrap_or(u64::MAX);
     let mut wasm = Vec::new();
-    // one byte more than allowed, to tell "exactly the limit" from "above it"
+    // Read one extra byte, to distinguish a file at the limit from one above it.
     let mut unpacked = flate2::read::GzDecoder::new(file).take(limit.saturating_add(1));
     let read = unpacked.read_to_end(&mut wasm);
     let problem = match read {
@@ -104,7 +99,7 @@ fn unpack(file: &[u8]) -> Result<Vec<u8>, AbciError> {
     Err(AbciError::new(Kind::CreateFailed, detail))
 }
 
-/// Reads the label out of a wasm file.
+/// Reads the label from a wasm file.
 fn label(wasm: &[u8]) -> Result<Label, String> {
     let mut rest = wasm
         .strip_prefix(b"\0asm\x01\0\0\0")
@@ -130,7 +125,7 @@ fn label(wasm: &[u8]) -> Result<Label, String> {
     Err(format!("the file has no custom section {SECTION}"))
 }
 
-/// An unsigned LEB128 number of at most 32 bits, and what follows it.
+/// Reads an unsigned 32-bit LEB128 number, and returns it with the remaining bytes.
 fn leb(bytes: &[u8]) -> Option<(usize, &[u8])> {
     let mut number = 0_u64;
     for (index, byte) in bytes.iter().enumerate().take(5) {
@@ -152,7 +147,7 @@ mod tests {
         body.extend(section.bytes());
         body.extend(content.bytes());
         let mut wasm = b"\0asm\x01\0\0\0".to_vec();
-        // an empty type section first, so that skipping is tried as well
+        // An empty type section comes first, to test that other sections are skipped.
         wasm.extend([1, 1, 0, 0, u8::try_from(body.len()).unwrap()]);
         wasm.extend(body);
         wasm
@@ -177,13 +172,13 @@ mod tests {
             (b"\0asm\x01\0\0\0\0\xff".to_vec(), "no size"),
             (b"\0asm\x01\0\0\0\0\x7f".to_vec(), "longer than the file"),
         ] {
-            let refused = recognise(&bytes, &[]).err().unwrap();
+            let refused = identify(&bytes, &[]).err().unwrap();
             assert!(refused.log().contains(reason), "{refused}");
             assert_eq!(refused.kind(), Kind::CreateFailed);
         }
-        assert_eq!(recognise(&[], &[]).err().unwrap().code(), 18);
+        assert_eq!(identify(&[], &[]).err().unwrap().code(), 18);
         assert_eq!(
-            recognise(&vec![0; MAX_WASM + 1], &[]).err().unwrap().code(),
+            identify(&vec![0; MAX_WASM + 1], &[]).err().unwrap().code(),
             18
         );
     }
@@ -193,7 +188,7 @@ mod tests {
         let mut packer = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::best());
         packer.write_all(&vec![0; 8 * MAX_WASM]).unwrap();
         let bomb = packer.finish().unwrap();
-        let refused = recognise(&bomb, &[]).err().unwrap();
+        let refused = identify(&bomb, &[]).err().unwrap();
         assert!(refused.log().contains("exceeds limit"), "{refused}");
     }
 }

@@ -1,4 +1,4 @@
-//! Queries: those of contracts while they run, and those into contracts.
+//! Handles the queries that contracts make, and wasm queries to contracts.
 
 use cosmwasm_std::{
     Addr, Api, Binary, BlockInfo, CodeInfoResponse, ContractInfoResponse, ContractResult, Empty,
@@ -13,15 +13,12 @@ use super::storage::ContractStorage;
 use crate::chain::error::{AbciError, Kind, from_std};
 use crate::chain::store::{Changes, Layer};
 
-/// What a running contract's queries go through.
+/// The querier that a running contract uses.
 pub struct ContractQuerier<'a> {
-    /// Carries the query to the module that answers it.
     pub router: &'a dyn CosmosRouter<ExecC = Empty, QueryC = Empty>,
-    /// Address checks for the modules.
     pub api: &'a dyn Api,
     /// The state as the contract sees it.
     pub storage: &'a dyn Storage,
-    /// The block being made.
     pub block: &'a BlockInfo,
 }
 
@@ -36,22 +33,22 @@ impl Querier for ContractQuerier<'_> {
                 });
             }
         };
-        if !answerable(&parsed) {
+        if !is_supported(&parsed) {
             return unsupported();
         }
-        let asked = parsed.clone();
+        let query_request = parsed.clone();
         match self
             .router
             .query(self.api, self.storage, self.block, parsed)
         {
             Ok(answer) => SystemResult::Ok(ContractResult::Ok(answer)),
-            Err(error) => refusal(&asked, &from_std(&error)),
+            Err(error) => query_error(&query_request, &from_std(&error)),
         }
     }
 }
 
-/// What a queried contract's own queries go through. They come back from the application as text,
-/// so the keeper remembers what the refusal was.
+/// The querier for a contract that is itself being queried. The application flattens errors to text, so the original
+/// error is read back from the keeper.
 struct NestedQuerier<'a> {
     inner: &'a dyn Querier,
     keeper: &'a Keeper,
@@ -59,20 +56,23 @@ struct NestedQuerier<'a> {
 
 impl Querier for NestedQuerier<'_> {
     fn raw_query(&self, request: &[u8]) -> QuerierResult {
-        let asked: Option<QueryRequest<Empty>> = from_json(request).ok();
-        if asked.as_ref().is_some_and(|asked| !answerable(asked)) {
+        let query_request: Option<QueryRequest<Empty>> = from_json(request).ok();
+        if query_request
+            .as_ref()
+            .is_some_and(|query_request| !is_supported(query_request))
+        {
             return unsupported();
         }
-        self.keeper.refused.take();
+        self.keeper.last_query_error.take();
         let answer = self.inner.raw_query(request);
-        match (asked, self.keeper.refused.take()) {
-            (Some(asked), Some(error)) => refusal(&asked, &error),
+        match (query_request, self.keeper.last_query_error.take()) {
+            (Some(query_request), Some(error)) => query_error(&query_request, &error),
             _ => answer,
         }
     }
 }
 
-fn answerable(request: &QueryRequest<Empty>) -> bool {
+fn is_supported(request: &QueryRequest<Empty>) -> bool {
     matches!(request, QueryRequest::Wasm(_) | QueryRequest::Bank(_))
 }
 
@@ -81,9 +81,9 @@ fn unsupported() -> QuerierResult {
     SystemResult::Err(SystemError::UnsupportedRequest { kind })
 }
 
-/// wasmvm tells contracts that something does not exist by system errors of their own.
-fn refusal(asked: &QueryRequest<Empty>, error: &AbciError) -> QuerierResult {
-    match (asked, error.kind()) {
+/// wasmvm reports a missing contract or code as a system error.
+fn query_error(query_request: &QueryRequest<Empty>, error: &AbciError) -> QuerierResult {
+    match (query_request, error.kind()) {
         (
             QueryRequest::Wasm(
                 WasmQuery::Smart { contract_addr, .. }
@@ -102,7 +102,7 @@ fn refusal(asked: &QueryRequest<Empty>, error: &AbciError) -> QuerierResult {
 }
 
 impl Keeper {
-    /// Answers a wasm query of a contract.
+    /// Handles a [`WasmQuery`].
     pub fn query(
         &self,
         api: &dyn Api,
@@ -112,7 +112,8 @@ impl Keeper {
         request: WasmQuery,
     ) -> Result<Binary, AbciError> {
         let answer = self.answer(api, storage, querier, block, request);
-        self.refused.replace(answer.as_ref().err().cloned());
+        self.last_query_error
+            .replace(answer.as_ref().err().cloned());
         answer
     }
 

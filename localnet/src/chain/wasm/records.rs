@@ -1,6 +1,6 @@
-//! What the chain stores about codes and contracts.
+//! Storage for code and contract metadata.
 //!
-//! Values are the protobuf records that wasmd stores and answers queries with.
+//! Values are the same protobuf records that wasmd stores and returns.
 
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     AbsoluteTxPosition, AccessConfig, AccessType, CodeInfo, ContractCodeHistoryEntry, ContractInfo,
@@ -35,7 +35,7 @@ fn position_bytes(position: &AbsoluteTxPosition) -> [u8; 16] {
     joined.to_be_bytes()
 }
 
-/// Where a contract's own entries are, as cw-multi-test's accessors expect them.
+/// The key prefix of a contract's own storage, in the format that cw-multi-test expects.
 pub fn raw_prefix(address: &str) -> Vec<u8> {
     let namespace = [b"contract_data/", address.as_bytes()].concat();
     let mut prefix = Vec::with_capacity(namespace.len() + 8);
@@ -47,7 +47,6 @@ pub fn raw_prefix(address: &str) -> Vec<u8> {
     prefix
 }
 
-/// The record of a contract.
 pub fn contract(storage: &dyn Storage, address: &str) -> Result<ContractInfo, AbciError> {
     storage
         .get(&of_contract(CONTRACT, address))
@@ -55,19 +54,18 @@ pub fn contract(storage: &dyn Storage, address: &str) -> Result<ContractInfo, Ab
         .ok_or_else(|| AbciError::new(Kind::NoSuchContract, format!("address {address}")))
 }
 
-/// Writes the record of a contract.
 pub fn save_contract(storage: &mut dyn Storage, address: &str, info: &ContractInfo) {
     storage.set(&of_contract(CONTRACT, address), &info.encode_to_vec());
 }
 
-/// Everything that was ever decided about a contract's code, oldest first.
+/// A contract's instantiation and migrations, oldest first.
 pub fn history(storage: &dyn Storage, address: &str) -> Vec<ContractCodeHistoryEntry> {
     scan(storage, &of_contract(HISTORY, address))
         .filter_map(|(_, value)| ContractCodeHistoryEntry::decode(value.as_slice()).ok())
         .collect()
 }
 
-/// Adds to a contract's history and lists it under its code instead of the one before.
+/// Appends to a contract's history, and moves the contract to its new code in the index.
 pub fn append_history(storage: &mut dyn Storage, address: &str, entry: &ContractCodeHistoryEntry) {
     let past = history(storage, address);
     if let Some(last) = past.last() {
@@ -85,7 +83,7 @@ fn by_code_key(entry: &ContractCodeHistoryEntry, address: &str) -> Vec<u8> {
     [&space[..], &position, address.as_bytes()].concat()
 }
 
-/// Lists a contract under its creator.
+/// Adds a contract to the index by creator.
 pub fn list_by_creator(storage: &mut dyn Storage, info: &ContractInfo, address: &str) {
     let position = info.created.as_ref().map_or([0; 16], position_bytes);
     let space = of_contract(BY_CREATOR, &info.creator);
@@ -101,12 +99,12 @@ pub fn contracts(storage: &dyn Storage) -> Vec<String> {
     scan(storage, CONTRACT).filter_map(address).collect()
 }
 
-/// Contracts that run this code, in the order in which they came to it.
+/// The contracts that run this code, in the order in which they started to.
 pub fn contracts_of_code(storage: &dyn Storage, id: u64) -> Vec<String> {
     addresses(storage, &of_code(BY_CODE, id))
 }
 
-/// Contracts that this account made, oldest first.
+/// The contracts that this account created, oldest first.
 pub fn contracts_of_creator(storage: &dyn Storage, creator: &str) -> Vec<String> {
     addresses(storage, &of_contract(BY_CREATOR, creator))
 }
@@ -126,7 +124,6 @@ fn scan<'a>(
     storage.range(Some(prefix), end.as_deref(), Order::Ascending)
 }
 
-/// The record of a code.
 pub fn code(storage: &dyn Storage, id: u64) -> Result<CodeInfo, AbciError> {
     storage
         .get(&of_code(CODE, id))
@@ -141,7 +138,7 @@ pub fn codes(storage: &dyn Storage) -> Vec<(u64, CodeInfo)> {
     (1..=count).filter_map(known).collect()
 }
 
-/// Which native contract runs for a code: its name and version.
+/// The name and version of the native contract that runs this code.
 pub fn native_of(storage: &dyn Storage, id: u64) -> Result<(String, String), AbciError> {
     storage
         .get(&of_code(NATIVE, id))
@@ -149,22 +146,20 @@ pub fn native_of(storage: &dyn Storage, id: u64) -> Result<(String, String), Abc
         .ok_or_else(|| AbciError::new(Kind::NoSuchCode, format!("code id {id}")))
 }
 
-/// The uploaded file of a code; empty for the codes of genesis.
+/// The uploaded wasm. Empty for codes stored at genesis.
 pub fn code_bytes(storage: &dyn Storage, id: u64) -> Vec<u8> {
     storage.get(&of_code(BYTES, id)).unwrap_or_default()
 }
 
-/// What is known of a code when it is stored.
+/// A code to store.
 pub struct NewCode<'a> {
-    /// Who stores it.
     pub creator: &'a str,
-    /// Name of the native contract.
+    /// The name of the native contract.
     pub name: &'a str,
-    /// Version of the native contract.
+    /// The version of the native contract.
     pub version: &'a str,
-    /// Checksum of the file.
     pub checksum: [u8; 32],
-    /// The file.
+    /// The uncompressed wasm.
     pub bytes: &'a [u8],
 }
 
@@ -187,7 +182,7 @@ pub fn add_code(storage: &mut dyn Storage, new: &NewCode<'_>) -> Result<u64, Abc
     Ok(id)
 }
 
-/// The permission of every code here: anybody may make contracts of it.
+/// The instantiate permission of every code on this chain.
 pub fn everybody() -> AccessConfig {
     AccessConfig {
         permission: AccessType::Everybody.into(),
@@ -195,7 +190,7 @@ pub fn everybody() -> AccessConfig {
     }
 }
 
-/// The next instance number; wasmd counts from 1 and only classic instantiations.
+/// Allocates an instance number. Like wasmd, it counts from 1, and `Instantiate2` does not use it.
 pub fn next_instance(storage: &mut dyn Storage) -> u64 {
     let number = read_number(storage, INSTANCE_COUNT).saturating_add(1);
     write_number(storage, INSTANCE_COUNT, number);

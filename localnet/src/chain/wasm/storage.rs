@@ -1,4 +1,4 @@
-//! A contract's own storage: a prefix, held back writes, and gas for each access.
+//! A contract's own storage, which prefixes keys, buffers writes and charges gas.
 
 use cosmwasm_std::{Order, Record, Storage};
 
@@ -6,7 +6,6 @@ use super::records::raw_prefix;
 use crate::chain::gas::Meter;
 use crate::chain::store::{Layer, next_prefix};
 
-/// What a contract sees as its storage while it runs.
 pub struct ContractStorage<'a> {
     layer: Layer<'a>,
     prefix: Vec<u8>,
@@ -14,7 +13,6 @@ pub struct ContractStorage<'a> {
 }
 
 impl<'a> ContractStorage<'a> {
-    /// The storage of the contract at `address`.
     pub fn new(layer: Layer<'a>, address: &str, meter: &'a Meter) -> Self {
         Self {
             layer,

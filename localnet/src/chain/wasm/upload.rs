@@ -3,20 +3,20 @@
 use cosmwasm_std::{Event, Storage};
 
 use super::keeper::Keeper;
-use super::native::recognise;
+use super::native::identify;
 use super::records::{self, NewCode};
 use crate::chain::error::AbciError;
 use crate::chain::gas;
 
 impl Keeper {
-    /// Stores an uploaded file; returns its id, checksum and event.
+    /// Stores an uploaded file, and returns its code id, checksum and event.
     pub fn store_code(
         &self,
         storage: &mut dyn Storage,
         creator: &str,
         file: &[u8],
     ) -> Result<(u64, [u8; 32], Event), AbciError> {
-        let (wasm, label) = recognise(file, self.natives())?;
+        let (wasm, label) = identify(file, self.natives())?;
         let bytes = u64::try_from(wasm.len()).unwrap_or(u64::MAX);
         let cost = gas::CODE_BYTE.saturating_mul(bytes);
         self.meter
@@ -36,7 +36,7 @@ impl Keeper {
         Ok((id, checksum, event))
     }
 
-    /// Stores a native contract at genesis, under the checksum that its wasm file has.
+    /// Stores a native contract at genesis, under the checksum of its wasm file.
     pub fn store_native(
         &self,
         storage: &mut dyn Storage,

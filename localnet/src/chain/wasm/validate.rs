@@ -1,4 +1,4 @@
-//! wasmd's checks of a contract message before anything happens (`ValidateBasic`).
+//! wasmd's stateless checks of contract messages (`ValidateBasic`).
 
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin;
 
@@ -9,7 +9,7 @@ const MAX_CODE: usize = 800 * 1024;
 const MAX_LABEL: usize = 128;
 const MAX_SALT: usize = 64;
 
-/// A label: something printable of at most 128 bytes.
+/// A label must be printable, and 1 to 128 bytes long.
 pub fn label(label: &str) -> Result<(), AbciError> {
     let problem = if label.is_empty() {
         AbciError::new(Kind::Empty, "is required")
@@ -26,7 +26,7 @@ pub fn label(label: &str) -> Result<(), AbciError> {
     Err(problem.within("label"))
 }
 
-/// A salt of 1 to 64 bytes.
+/// A salt must be 1 to 64 bytes long.
 pub fn salt(salt: &[u8]) -> Result<(), AbciError> {
     let problem = match salt.len() {
         0 => AbciError::new(Kind::Empty, "is required"),
@@ -39,7 +39,7 @@ pub fn salt(salt: &[u8]) -> Result<(), AbciError> {
     Err(problem.within("salt"))
 }
 
-/// A code id above 0.
+/// A code id must not be 0.
 pub fn code_id(id: u64) -> Result<(), AbciError> {
     match id {
         0 => Err(AbciError::new(Kind::InvalidRequest, "code id is required")),
@@ -47,7 +47,7 @@ pub fn code_id(id: u64) -> Result<(), AbciError> {
     }
 }
 
-/// A file to be stored: something, and no more than wasmd takes.
+/// Code must not be empty or exceed wasmd's size limit.
 pub fn code(file: &[u8]) -> Result<(), AbciError> {
     let problem = match file.len() {
         0 => AbciError::new(Kind::Empty, "is required"),
@@ -61,7 +61,7 @@ pub fn code(file: &[u8]) -> Result<(), AbciError> {
     Err(AbciError::new(Kind::InvalidRequest, detail))
 }
 
-/// The coins that come with a message: positive amounts, sorted, no denomination twice; there may be none.
+/// Amounts must be positive, and denominations sorted and unique. The list may be empty.
 pub fn funds(funds: &[Coin]) -> Result<(), AbciError> {
     let refused = |reason: String| Err(AbciError::plain(format!("funds: {reason}")));
     let mut before: Option<&str> = None;
@@ -89,7 +89,7 @@ pub fn funds(funds: &[Coin]) -> Result<(), AbciError> {
     Ok(())
 }
 
-/// A contract's message: any JSON.
+/// A contract message must be valid JSON.
 pub fn payload(message: &[u8]) -> Result<(), AbciError> {
     match json(message) {
         true => Ok(()),

@@ -1,11 +1,11 @@
-//! Tells requests that a web page sent from those of a program.
+//! Distinguishes requests sent by a web page from those sent by a program, to prevent cross-site request forgery.
 //!
-//! Any page can make a browser on the same machine send requests to a loopback port. Wallets need
-//! that, but a page must not move the chain's time or write files.
+//! Any page can make a browser on the same machine send requests to a loopback port. Wallets need that, but a page must
+//! not change the chain's time or write files.
 
 use axum::http::{HeaderMap, header};
 
-use super::envelope::RpcError;
+use super::error::RpcError;
 use super::method::Method;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -35,7 +35,7 @@ impl Source {
     }
 
     pub fn admit(self, method: Method) -> Result<Method, RpcError> {
-        if self == Self::WebPage && method.is_steering() {
+        if self == Self::WebPage && method.is_dev_method() {
             return Err(RpcError::invalid_request(
                 "a web page may not steer the chain: use `folkmoot localnet` or another program",
             ));

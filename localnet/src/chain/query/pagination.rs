@@ -1,37 +1,37 @@
-//! Lists in parts, as the SDK's queries give them.
+//! Pagination for gRPC queries.
 
 use cosmos_sdk_proto::cosmos::base::query::v1beta1::{PageRequest, PageResponse};
 use cosmwasm_std::{Order, Record};
 
-use super::status;
+use super::grpc::status;
 use crate::chain::error::{AbciError, Kind};
 
-/// The SDK's size of a part if none is asked for.
+/// The SDK's default page size.
 const DEFAULT_LIMIT: u64 = 100;
 
-/// Cuts out the part that was asked for. Keys are positions here, and the answer always carries a
-/// page, or clients ask for ever.
-pub fn cut<T>(
+/// Returns the requested page. Page keys are offsets. The response always has a `PageResponse`, because clients loop
+/// forever without one.
+pub fn paginate<T>(
     mut all: Vec<T>,
-    asked: Option<&PageRequest>,
+    req: Option<&PageRequest>,
 ) -> Result<(Vec<T>, Option<PageResponse>), AbciError> {
     let none = PageRequest::default();
-    let asked = asked.unwrap_or(&none);
-    if asked.offset > 0 && !asked.key.is_empty() {
+    let req = req.unwrap_or(&none);
+    if req.offset > 0 && !req.key.is_empty() {
         let detail = "invalid request, either offset or key is expected, got both";
         return Err(AbciError::new(Kind::InvalidRequest, detail));
     }
-    if asked.reverse {
+    if req.reverse {
         all.reverse();
     }
     let total = u64::try_from(all.len()).unwrap_or(u64::MAX);
-    let start = match asked.key.as_slice() {
-        [] => asked.offset,
+    let start = match req.key.as_slice() {
+        [] => req.offset,
         key => <[u8; 8]>::try_from(key)
             .map(u64::from_be_bytes)
             .map_err(|_| AbciError::new(Kind::InvalidRequest, "invalid pagination key"))?,
     };
-    let limit = match asked.limit {
+    let limit = match req.limit {
         0 => DEFAULT_LIMIT,
         limit => limit,
     };
@@ -43,46 +43,46 @@ pub fn cut<T>(
         true => end.to_be_bytes().to_vec(),
         false => Vec::new(),
     };
-    let counted = asked.key.is_empty() && (asked.count_total || asked.limit == 0);
+    let counted = req.key.is_empty() && (req.count_total || req.limit == 0);
     let total = if counted { total } else { 0 };
     Ok((part, Some(PageResponse { next_key, total })))
 }
 
-/// The same as wasmd's own lists have it: found by key alone, never counted.
-pub fn cut_by_key<T>(
+/// Paginates as wasmd does: by key only, and without a total count.
+pub fn paginate_by_key<T>(
     all: Vec<T>,
-    asked: Option<&PageRequest>,
+    req: Option<&PageRequest>,
 ) -> Result<(Vec<T>, Option<PageResponse>), AbciError> {
-    cut(all, Some(&by_key(asked)?))
+    paginate(all, Some(&by_key(req)?))
 }
 
-fn by_key(asked: Option<&PageRequest>) -> Result<PageRequest, AbciError> {
-    let mut asked = asked.cloned().unwrap_or_default();
-    if asked.offset != 0 || asked.count_total {
+fn by_key(req: Option<&PageRequest>) -> Result<PageRequest, AbciError> {
+    let mut req = req.cloned().unwrap_or_default();
+    if req.offset != 0 || req.count_total {
         let detail = "offset and count queries not supported";
         return Err(status("InvalidArgument", Kind::InvalidRequest, detail));
     }
-    if asked.limit == 0 || asked.limit > DEFAULT_LIMIT {
-        asked.limit = DEFAULT_LIMIT;
+    if req.limit == 0 || req.limit > DEFAULT_LIMIT {
+        req.limit = DEFAULT_LIMIT;
     }
-    Ok(asked)
+    Ok(req)
 }
 
-/// Like [`cut_by_key`], for a contract's storage, which may be too large to read whole. Its page
+/// Like [`paginate_by_key`], for a contract's storage, which may be too large to read whole. Its page
 /// keys are storage keys, as on wasmd. `range` reads from a start key up to an end key.
-pub fn cut_storage<I: Iterator<Item = Record>>(
+pub fn paginate_storage<I: Iterator<Item = Record>>(
     range: impl FnOnce(Option<&[u8]>, Option<&[u8]>, Order) -> I,
-    asked: Option<&PageRequest>,
+    req: Option<&PageRequest>,
 ) -> Result<(Vec<Record>, Option<PageResponse>), AbciError> {
-    let asked = by_key(asked)?;
-    let from = Some(asked.key.as_slice()).filter(|key| !key.is_empty());
-    let mut records = if asked.reverse {
+    let req = by_key(req)?;
+    let from = Some(req.key.as_slice()).filter(|key| !key.is_empty());
+    let mut records = if req.reverse {
         let end = from.map(|key| [key, &[0]].concat());
         range(None, end.as_deref(), Order::Descending)
     } else {
         range(from, None, Order::Ascending)
     };
-    let limit = usize::try_from(asked.limit).unwrap_or(usize::MAX);
+    let limit = usize::try_from(req.limit).unwrap_or(usize::MAX);
     let part = records.by_ref().take(limit).collect();
     let next_key = records.next().map(|(key, _)| key).unwrap_or_default();
     Ok((part, Some(PageResponse { next_key, total: 0 })))
@@ -95,16 +95,16 @@ mod tests {
     #[test]
     fn following_the_keys_visits_every_entry_once() {
         let all: Vec<u32> = (0..7).collect();
-        let mut asked = PageRequest {
+        let mut req = PageRequest {
             limit: 3,
             ..PageRequest::default()
         };
         let mut seen = Vec::new();
         loop {
-            let (part, page) = cut(all.clone(), Some(&asked)).unwrap();
+            let (part, page) = paginate(all.clone(), Some(&req)).unwrap();
             seen.extend(part);
-            asked.key = page.unwrap().next_key;
-            if asked.key.is_empty() {
+            req.key = page.unwrap().next_key;
+            if req.key.is_empty() {
                 break;
             }
         }
@@ -115,14 +115,14 @@ mod tests {
     fn odd_requests_are_answered_or_refused() {
         let all = vec![1, 2, 3];
         let ask = |offset, limit, key: &[u8], reverse| {
-            let asked = PageRequest {
+            let req = PageRequest {
                 offset,
                 limit,
                 key: key.to_vec(),
                 reverse,
                 count_total: true,
             };
-            cut(all.clone(), Some(&asked)).map(|(part, _)| part)
+            paginate(all.clone(), Some(&req)).map(|(part, _)| part)
         };
         assert!(ask(9, 1, b"", false).unwrap().is_empty());
         assert_eq!(ask(1, u64::MAX, b"", false).unwrap(), [2, 3]);

@@ -1,5 +1,5 @@
-//! The way to the actor: everything that can be done before it is asked is done here, by as many
-//! tasks as there are requests.
+//! The actor's client. It decodes transactions and verifies signatures in the caller's task, so that this work runs in
+//! parallel and does not hold up the actor.
 
 use std::collections::HashMap;
 use std::sync::mpsc::Sender;
@@ -10,20 +10,19 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use tokio::sync::{broadcast, oneshot};
 
-use super::command::{Command, Prepared, Purpose, Sent};
-use super::render;
-use super::tx::{self, DecodedTx, Known, Verdict};
-use crate::rpc::{Backend, Bytes, Method, Notice, RpcError};
+use super::command::{BroadcastMode, Command, PreparedTx, TxStatus};
+use crate::chain::render;
+use crate::chain::tx::{self, DecodedTx, SignatureCheck, SignerAccount};
+use crate::rpc::{Backend, Bytes, Method, Notification, RpcError};
 
-/// How long a request may take. A native contract that never ends cannot be stopped, but those
-/// who wait for it can be told.
-const PATIENCE: Duration = Duration::from_secs(60);
+/// A native contract that loops forever can't be stopped, but its callers can be given an error.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Asks the actor.
+/// Sends commands to the actor.
 #[derive(Clone)]
 pub struct ChainClient {
     commands: Sender<Command>,
-    notices: broadcast::Sender<Arc<Notice>>,
+    notifications: broadcast::Sender<Arc<Notification>>,
     shared: Arc<Shared>,
     gas_cap: u64,
 }
@@ -31,37 +30,36 @@ pub struct ChainClient {
 struct Shared {
     chain_id: String,
     prefix: String,
-    /// Whether the methods that move time, roll back and touch files exist.
-    is_steerable: bool,
-    /// Accounts that were looked up before. The actor checks that they are still so, and makes a
-    /// verdict anew if they are not.
-    known: RwLock<HashMap<String, Known>>,
+    /// Whether the methods that change time, revert state and access files are enabled.
+    allows_dev_methods: bool,
+    /// A cache of signer accounts. The actor verifies a signature again if the cached account turns out to be stale.
+    accounts: RwLock<HashMap<String, SignerAccount>>,
 }
 
 impl ChainClient {
-    /// A way to the actor at the other end of `commands`.
     pub fn new(
         commands: Sender<Command>,
-        notices: broadcast::Sender<Arc<Notice>>,
+        notifications: broadcast::Sender<Arc<Notification>>,
         chain_id: String,
         prefix: String,
-        is_steerable: bool,
+        allows_dev_methods: bool,
     ) -> Self {
-        let known = RwLock::default();
+        let accounts = RwLock::default();
         Self {
             commands,
-            notices,
+            notifications,
             shared: Arc::new(Shared {
                 chain_id,
                 prefix,
-                is_steerable,
-                known,
+                allows_dev_methods,
+                accounts,
             }),
             gas_cap: u64::MAX,
         }
     }
 
-    /// A client whose simulations and queries stop at this much gas, if the chain's own limits are higher.
+    /// Returns a client whose simulations and queries are limited to `gas_cap`, or to the chain's own limit if that is
+    /// lower.
     pub fn with_gas_cap(&self, gas_cap: u64) -> Self {
         Self {
             gas_cap,
@@ -69,20 +67,20 @@ impl ChainClient {
         }
     }
 
-    async fn ask<T>(
+    async fn request<T>(
         &self,
         command: impl FnOnce(oneshot::Sender<T>) -> Command,
     ) -> Result<T, RpcError> {
         let (reply, answer) = oneshot::channel();
         let ended = || RpcError::internal("the chain has ended");
         self.commands.send(command(reply)).map_err(|_| ended())?;
-        match tokio::time::timeout(PATIENCE, answer).await {
+        match tokio::time::timeout(REQUEST_TIMEOUT, answer).await {
             Ok(Ok(answer)) => Ok(answer),
             Ok(Err(_)) => Err(RpcError::internal(
                 "the chain gave no answer: it has ended, or this request made it panic",
             )),
             Err(_) => {
-                let seconds = PATIENCE.as_secs();
+                let seconds = REQUEST_TIMEOUT.as_secs();
                 Err(RpcError::internal(format!("no answer in {seconds} s")))
             }
         }
@@ -90,24 +88,27 @@ impl ChainClient {
 
     /// Stops the actor, and returns once its file is closed.
     pub async fn stop(&self) -> Result<(), RpcError> {
-        self.ask(|reply| Command::Stop { reply }).await?
+        self.request(|reply| Command::Stop { reply }).await?
     }
 
     /// Stops the actor without waiting for it.
     pub fn stop_soon(&self) {
         let (reply, _) = oneshot::channel();
-        // an actor that is gone already needs no stopping
+        // Sending fails only if the actor has already stopped.
         drop(self.commands.send(Command::Stop { reply }));
     }
 
-    async fn known(&self, signers: &[String]) -> Result<Vec<Option<Known>>, RpcError> {
+    async fn signer_accounts(
+        &self,
+        signers: &[String],
+    ) -> Result<Vec<Option<SignerAccount>>, RpcError> {
         {
             let cache = self
                 .shared
-                .known
+                .accounts
                 .read()
                 .unwrap_or_else(PoisonError::into_inner);
-            let cached: Option<Vec<Known>> = signers
+            let cached: Option<Vec<SignerAccount>> = signers
                 .iter()
                 .map(|signer| cache.get(signer).cloned())
                 .collect();
@@ -115,86 +116,93 @@ impl ChainClient {
                 return Ok(cached.into_iter().map(Some).collect());
             }
         }
-        let asked = signers.to_vec();
+        let addresses = signers.to_vec();
         let found = self
-            .ask(|reply| Command::Known {
-                signers: asked,
+            .request(|reply| Command::LookUpSigners {
+                signers: addresses,
                 reply,
             })
             .await?;
         let mut cache = self
             .shared
-            .known
+            .accounts
             .write()
             .unwrap_or_else(PoisonError::into_inner);
-        for (signer, known) in signers.iter().zip(&found) {
-            if let Some(known) = known {
-                cache.insert(signer.clone(), known.clone());
+        for (signer, account) in signers.iter().zip(&found) {
+            if let Some(account) = account {
+                cache.insert(signer.clone(), account.clone());
             }
         }
         Ok(found)
     }
 
-    async fn verdicts(&self, tx: &DecodedTx) -> Result<Vec<Verdict>, RpcError> {
-        let known = self.known(&tx.signers).await?;
-        let each = known.into_iter().enumerate();
-        // a signer without an account is refused by the actor, so the gap needs no verdict
-        let checked = each.map_while(|(index, known)| {
-            known.map(|known| tx::verify(tx, index, &self.shared.chain_id, known))
+    async fn signature_checks(&self, tx: &DecodedTx) -> Result<Vec<SignatureCheck>, RpcError> {
+        let accounts = self.signer_accounts(&tx.signers).await?;
+        let each = accounts.into_iter().enumerate();
+        // The actor rejects a signer without an account, so later signatures need no check.
+        let checked = each.map_while(|(index, account)| {
+            account.map(|account| tx::verify(tx, index, &self.shared.chain_id, account))
         });
         Ok(checked.collect())
     }
 
-    async fn send(&self, bytes: Vec<u8>, purpose: Purpose) -> Result<Value, RpcError> {
+    async fn send(&self, bytes: Vec<u8>, mode: BroadcastMode) -> Result<Value, RpcError> {
         let hash = Sha256::digest(&bytes);
         let decoded = match tx::decode(bytes, &self.shared.prefix) {
             Ok(decoded) => decoded,
-            Err(error) => return Ok(outcome(&hash, purpose, 0, Sent::Refused(error))),
+            Err(error) => {
+                return Ok(broadcast_response(
+                    &hash,
+                    mode,
+                    0,
+                    TxStatus::Rejected(error),
+                ));
+            }
         };
         let gas_wanted = decoded.fee.gas_limit;
-        let verdicts = self.verdicts(&decoded).await?;
-        let prepared = Box::new(Prepared {
+        let signature_checks = self.signature_checks(&decoded).await?;
+        let prepared = Box::new(PreparedTx {
             tx: decoded,
-            verdicts,
+            signature_checks,
         });
         let sent = self
-            .ask(|reply| Command::Send {
+            .request(|reply| Command::Send {
                 prepared,
-                purpose,
+                mode,
                 reply,
             })
             .await??;
-        Ok(outcome(&hash, purpose, gas_wanted, sent))
+        Ok(broadcast_response(&hash, mode, gas_wanted, sent))
     }
 
-    /// Forgets accounts, because the chain was put back or replaced.
-    fn forget(&self) {
+    /// Clears the account cache, after the chain was reverted or replaced.
+    fn clear_account_cache(&self) {
         let mut cache = self
             .shared
-            .known
+            .accounts
             .write()
             .unwrap_or_else(PoisonError::into_inner);
         cache.clear();
     }
 }
 
-fn outcome(hash: &[u8], purpose: Purpose, gas_wanted: u64, sent: Sent) -> Value {
+fn broadcast_response(hash: &[u8], mode: BroadcastMode, gas_wanted: u64, sent: TxStatus) -> Value {
     let checked = match &sent {
-        Sent::Refused(error) => render::check_tx(gas_wanted, Err(error)),
-        Sent::Waiting(gas) => render::check_tx(gas_wanted, Ok(*gas)),
-        Sent::Included(record) => render::check_tx(gas_wanted, Ok(record.result.gas_used)),
+        TxStatus::Rejected(error) => render::check_tx(gas_wanted, Err(error)),
+        TxStatus::InMempool(gas) => render::check_tx(gas_wanted, Ok(*gas)),
+        TxStatus::Included(record) => render::check_tx(gas_wanted, Ok(record.result.gas_used)),
     };
-    match (purpose, sent) {
-        (Purpose::Check, _) => checked,
-        (Purpose::Take, Sent::Refused(error)) => render::refused(hash, &error),
-        (Purpose::Take, _) => render::broadcast(hash),
-        (Purpose::Include, Sent::Included(record)) => json!({
+    match (mode, sent) {
+        (BroadcastMode::Check, _) => checked,
+        (BroadcastMode::Sync, TxStatus::Rejected(error)) => render::refused(hash, &error),
+        (BroadcastMode::Sync, _) => render::broadcast(hash),
+        (BroadcastMode::Commit, TxStatus::Included(record)) => json!({
             "check_tx": checked,
             "tx_result": render::tx_result(&record.result),
             "hash": render::hash(hash),
             "height": record.height.to_string(),
         }),
-        (Purpose::Include, _) => json!({
+        (BroadcastMode::Commit, _) => json!({
             "check_tx": checked,
             "tx_result": render::no_result(),
             "hash": render::hash(hash),
@@ -206,27 +214,29 @@ fn outcome(hash: &[u8], purpose: Purpose, gas_wanted: u64, sent: Sent) -> Value 
 impl Backend for ChainClient {
     async fn call(&self, method: Method) -> Result<Value, RpcError> {
         match method {
-            Method::BroadcastTxSync { tx: Bytes(bytes) } => self.send(bytes, Purpose::Take).await,
+            Method::BroadcastTxSync { tx: Bytes(bytes) } => {
+                self.send(bytes, BroadcastMode::Sync).await
+            }
             Method::BroadcastTxCommit { tx: Bytes(bytes) } => {
-                self.send(bytes, Purpose::Include).await
+                self.send(bytes, BroadcastMode::Commit).await
             }
             Method::BroadcastTxAsync { tx: Bytes(bytes) } => {
                 let answer = render::broadcast(&Sha256::digest(&bytes));
                 let client = self.clone();
-                // whoever sends this way does not want to know what becomes of it
-                tokio::spawn(async move { drop(client.send(bytes, Purpose::Take).await) });
+                // An asynchronous broadcast does not report the outcome.
+                tokio::spawn(async move { drop(client.send(bytes, BroadcastMode::Sync).await) });
                 Ok(answer)
             }
-            Method::CheckTx { tx: Bytes(bytes) } => self.send(bytes, Purpose::Check).await,
+            Method::CheckTx { tx: Bytes(bytes) } => self.send(bytes, BroadcastMode::Check).await,
             Method::Subscribe { .. } | Method::Unsubscribe { .. } | Method::UnsubscribeAll {} => {
-                // they need the websocket, which answers them itself
+                // The WebSocket handler implements these itself.
                 Err(RpcError::method_not_found())
             }
-            method if method.is_steering() && !self.shared.is_steerable => {
+            method if method.is_dev_method() && !self.shared.allows_dev_methods => {
                 Err(RpcError::method_not_found())
             }
             method => {
-                let moves = matches!(
+                let replaces_state = matches!(
                     method,
                     Method::FolkmootRevert { .. } | Method::FolkmootLoad { .. }
                 );
@@ -236,17 +246,17 @@ impl Backend for ChainClient {
                     gas_cap,
                     reply,
                 };
-                let answer = self.ask(call).await?;
-                if moves {
-                    self.forget();
+                let answer = self.request(call).await?;
+                if replaces_state {
+                    self.clear_account_cache();
                 }
                 answer
             }
         }
     }
 
-    fn notices(&self) -> broadcast::Receiver<Arc<Notice>> {
-        self.notices.subscribe()
+    fn notifications(&self) -> broadcast::Receiver<Arc<Notification>> {
+        self.notifications.subscribe()
     }
 }
 
@@ -256,8 +266,8 @@ mod tests {
     use std::sync::mpsc;
 
     fn client(commands: Sender<Command>) -> ChainClient {
-        let (notices, _) = broadcast::channel(1);
-        ChainClient::new(commands, notices, "c".into(), "wasm".into(), true)
+        let (notifications, _) = broadcast::channel(1);
+        ChainClient::new(commands, notifications, "c".into(), "wasm".into(), true)
     }
 
     #[tokio::test]

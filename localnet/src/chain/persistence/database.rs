@@ -35,10 +35,10 @@ const SCHEMA: &str = "
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum FileError {
-    /// The file system refused.
+    /// A file operation failed.
     #[error(transparent)]
     Io(#[from] std::io::Error),
-    /// SQLite refused, for example because the disk is full.
+    /// SQLite failed, for example because the disk is full.
     #[error(transparent)]
     Sqlite(#[from] rusqlite::Error),
     /// A JSON chain file or an export is malformed.
@@ -47,7 +47,7 @@ pub enum FileError {
     /// Only one chain can write to a file.
     #[error("another chain is running on it")]
     InUse,
-    /// The content is not what a chain file of this chain holds.
+    /// The file is not a valid chain file, or belongs to another chain.
     #[error("{0}")]
     Invalid(String),
 }
@@ -192,8 +192,8 @@ impl Database {
         !self.connection.is_autocommit()
     }
 
-    /// Keeps all writes since the last commit, or none of them. They are then durable, unless
-    /// [syncs are deferred](Self::defer_syncs).
+    /// Commits all writes since the last commit, or none of them. They are then durable, unless [syncs are
+    /// deferred](Self::defer_syncs).
     pub fn commit(&self) -> Result<(), FileError> {
         if self.has_uncommitted_writes() {
             self.read(|connection| connection.execute_batch("COMMIT"));
@@ -213,7 +213,7 @@ impl Database {
     /// Stops commits from syncing, and returns the write-ahead log, which the caller must sync in
     /// their place. A database without a file is left as it is.
     pub fn defer_syncs(&self) -> Result<Option<File>, FileError> {
-        // This sync covers a process that was killed between a commit and its own.
+        // This sync covers a process that was killed after a commit but before syncing it.
         let log = synced_log(&self.connection)?;
         if log.is_some() {
             self.connection

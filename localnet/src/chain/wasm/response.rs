@@ -1,4 +1,4 @@
-//! What follows a contract's answer: its events, its messages and the replies to them.
+//! Processes a contract's response: its events, submessages and replies.
 
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
@@ -8,22 +8,22 @@ use cosmwasm_std::{
 };
 use cw_multi_test::AppResponse;
 
-use super::call::Entry;
+use super::call::EntryPoint;
 use super::keeper::{Ctx, Keeper};
 use super::records;
 use crate::chain::error::{AbciError, Kind, from_std};
 use crate::chain::gas::{ENTER_AGAIN, OutOfGas};
 
-/// The attribute that says which contract an event is of.
+/// The attribute that identifies the contract that emitted an event.
 pub const CONTRACT_ATTRIBUTE: &str = "_contract_address";
 
-const REPLY: Entry = Entry {
+const REPLY: EntryPoint = EntryPoint {
     location: "Loading CosmWasm module: reply",
-    refusal: Kind::ExecuteFailed,
+    error_kind: Kind::ExecuteFailed,
 };
 
 impl Keeper {
-    /// Emits the response's events, carries its messages, and returns the data to hand on.
+    /// Emits the response's events, dispatches its submessages, and returns the final data.
     pub fn respond(
         &self,
         ctx: &Ctx<'_>,
@@ -77,11 +77,11 @@ impl Keeper {
         let before = self.meter.used();
         let result = match self.attempt(ctx, storage, address, (msg, gas_limit)) {
             Ok(done) => {
-                let told = emitted(&done, is_wasm, events);
+                let reply_events = forward_events(&done, is_wasm, events);
                 if matches!(reply_on, ReplyOn::Never | ReplyOn::Error) {
                     return Ok(None);
                 }
-                SubMsgResult::Ok(succeeded(done.data, told, type_url))
+                SubMsgResult::Ok(succeeded(done.data, reply_events, type_url))
             }
             Err(error) if matches!(reply_on, ReplyOn::Never | ReplyOn::Success) => {
                 return Err(error);
@@ -98,7 +98,7 @@ impl Keeper {
             .map_err(|error| error.within("reply"))
     }
 
-    /// Carries a message for a contract; a failed one leaves nothing behind.
+    /// Executes a submessage, and reverts its writes if it fails.
     fn attempt(
         &self,
         ctx: &Ctx<'_>,
@@ -108,7 +108,7 @@ impl Keeper {
     ) -> Result<AppResponse, AbciError> {
         let mark = self.journal.mark();
         let sender = sender.clone();
-        let outcome = self.limited(gas_limit, || {
+        let outcome = self.with_gas_limit(gas_limit, || {
             let sent = ctx.router.execute(ctx.api, storage, ctx.block, sender, msg);
             sent.map_err(|error| from_std(&error))
         });
@@ -118,9 +118,9 @@ impl Keeper {
         outcome
     }
 
-    /// Runs with a gas limit of its own; passing that limit is an error like any other, passing
-    /// the transaction's ends the transaction.
-    fn limited(
+    /// Runs `action` under a submessage's gas limit. Exceeding that limit is an ordinary error, but exceeding the
+    /// transaction's limit aborts the transaction.
+    fn with_gas_limit(
         &self,
         gas_limit: Option<u64>,
         action: impl FnOnce() -> Result<AppResponse, AbciError>,
@@ -164,9 +164,9 @@ impl Keeper {
     }
 }
 
-/// Hands a message's events on, without the SDK's `message` events, and returns what a reply is
-/// told of them: nothing unless it was a wasm message, whose attributes wasmd sorts.
-fn emitted(done: &AppResponse, is_wasm: bool, events: &mut Vec<Event>) -> Vec<Event> {
+/// Appends a submessage's events, except the SDK's `message` events, and returns the ones that the reply receives. Only
+/// a wasm message passes events to the reply, and wasmd sorts their attributes.
+fn forward_events(done: &AppResponse, is_wasm: bool, events: &mut Vec<Event>) -> Vec<Event> {
     let kept = done.events.iter().filter(|event| event.ty != "message");
     let mut kept: Vec<Event> = kept.cloned().collect();
     if is_wasm {
@@ -216,7 +216,7 @@ fn contract_event(
     Ok(event)
 }
 
-/// The type of the answer to a message.
+/// The type URL of a message's response.
 pub fn response_type(msg: &CosmosMsg) -> &'static str {
     match msg {
         CosmosMsg::Bank(_) => "/cosmos.bank.v1beta1.MsgSendResponse",

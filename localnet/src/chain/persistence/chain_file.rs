@@ -10,9 +10,9 @@ use serde::{Deserialize, Serialize};
 
 use super::database::{Database, FileError};
 use super::ledger::Ledger;
-use super::store::{Store, next_prefix};
-use super::tx::Terms;
-use super::{address, auth, bank, genesis, wasm};
+use crate::chain::store::{Store, next_prefix};
+use crate::chain::tx::ChainParams;
+use crate::chain::{address, auth, bank, genesis, wasm};
 
 /// Which chain a file belongs to.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -24,10 +24,10 @@ pub struct Identity {
 impl Identity {
     const KEY: &str = "identity";
 
-    pub fn of(terms: &Terms) -> Self {
+    pub fn of(params: &ChainParams) -> Self {
         Self {
-            chain_id: terms.chain_id.clone(),
-            prefix: terms.prefix.clone(),
+            chain_id: params.chain_id.clone(),
+            prefix: params.prefix.clone(),
         }
     }
 
@@ -125,7 +125,7 @@ impl ChainFile {
         address::encode(self.prefix(), &address::module(module)).ok()
     }
 
-    /// Everybody who ever was an operator of this chain.
+    /// Every address that has ever been an operator of this chain.
     pub fn operators(&self) -> Result<Vec<String>, FileError> {
         let grants = Grant::read(&self.database)?.into_iter();
         Ok(grants.map(|grant| grant.address).collect())

@@ -1,4 +1,14 @@
-//! The actor: one thread that owns the chain and does one thing after another.
+//! The actor: a single thread that owns the chain and handles commands in order.
+
+mod block_production;
+pub mod client;
+mod command;
+pub mod outbox;
+pub mod public_client;
+mod rpc_methods;
+mod snapshot;
+pub mod start;
+mod syncer;
 
 use std::collections::HashSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -10,15 +20,15 @@ use std::time::{Duration, Instant};
 use serde_json::Value;
 use tokio::sync::oneshot;
 
+use self::command::{BroadcastMode, Command, PreparedTx, TxReply, TxStatus};
+use self::outbox::Outbox;
+use self::snapshot::Snapshots;
+use self::syncer::Syncer;
 use super::block::Hash;
 use super::clock::ChainClock;
-use super::command::{Command, Prepared, Purpose, Sent, SentReply};
-use super::database::{Database, FileError};
-use super::ledger::Ledger;
 use super::machine::Machine;
-use super::outbox::Outbox;
-use super::snapshot::Snapshots;
-use super::syncer::Syncer;
+use super::persistence::database::{Database, FileError};
+use super::persistence::ledger::Ledger;
 use super::tx::DecodedTx;
 use crate::config::{BlockMode, Options};
 use crate::rpc::RpcError;
@@ -29,48 +39,44 @@ const MAX_BATCH: Duration = Duration::from_micros(2_500);
 
 type StopReply = oneshot::Sender<Result<(), RpcError>>;
 
-/// A transaction that waits for a block.
-pub struct Pending {
-    /// The transaction.
-    pub prepared: Box<Prepared>,
-    /// Who waits for it to be in the block.
-    pub reply: Option<SentReply>,
+/// A transaction in the mempool.
+pub struct PendingTx {
+    pub prepared: Box<PreparedTx>,
+    /// Set if the sender is waiting for the transaction to be included in a block.
+    pub reply: Option<TxReply>,
 }
 
-/// What a chain is made of.
+/// The components of an [`Actor`].
 pub struct Parts {
-    /// The application.
     pub machine: Machine,
-    /// Its clock.
     pub clock: ChainClock,
-    /// When blocks are made.
     pub mode: BlockMode,
     pub options: Options,
     pub database: Rc<Database>,
     /// The server's address, for `status`.
     pub address: String,
-    /// What `genesis` shows.
+    /// The `app_state` that the `genesis` method returns.
     pub genesis: Value,
-    /// The file of the database, if it has one.
+    /// The path of the database, unless it is in memory.
     pub state: Option<PathBuf>,
 }
 
-/// The chain.
+/// Owns the application, the blocks and the mempool.
 pub struct Actor {
     pub(super) parts: Parts,
     pub(super) ledger: Ledger,
     pub(super) outbox: Outbox,
-    /// Without one, a commit does its own syncing.
+    /// Without a syncer, each commit syncs to disk itself.
     syncer: Option<Syncer>,
     pub(super) snapshots: Snapshots,
-    pub(super) pending: Vec<Pending>,
+    pub(super) pending: Vec<PendingTx>,
     pub(super) pending_hashes: HashSet<Hash>,
 }
 
 impl Actor {
-    /// The chain that the database holds, which may have no block yet.
+    /// Opens the chain in the database, which may have no blocks yet.
     pub fn new(parts: Parts, outbox: Outbox) -> Self {
-        let chain_id = parts.machine.terms.chain_id.clone();
+        let chain_id = parts.machine.params.chain_id.clone();
         let mut actor = Self {
             ledger: Ledger::open(Rc::clone(&parts.database), chain_id),
             parts,
@@ -80,18 +86,18 @@ impl Actor {
             pending: Vec::new(),
             pending_hashes: HashSet::new(),
         };
-        actor.reopen();
+        actor.restore_latest_block();
         actor
     }
 
-    /// Leaves the syncing of later commits to another thread, if the chain has a file.
+    /// Moves disk syncs to another thread, if the chain has a file.
     pub fn sync_in_background(&mut self) -> Result<(), FileError> {
         let log = self.parts.database.defer_syncs()?;
         self.syncer = log.map(Syncer::spawn).transpose()?;
         Ok(())
     }
 
-    /// Works until it is told to stop or nobody is left to ask. Returns who waits for the end.
+    /// Runs until a stop command arrives or all clients are dropped. Returns the stop command's reply channel.
     pub fn run(mut self, commands: &Receiver<Command>) -> Option<StopReply> {
         let waiting = self.serve(commands);
         if let Some(syncer) = self.syncer {
@@ -118,7 +124,7 @@ impl Actor {
                     self.commit_or_log();
                     return Some(reply);
                 }
-                self.guarded(command);
+                self.handle_catching_panics(command);
                 if self.parts.database.has_uncommitted_writes() && started.elapsed() < MAX_BATCH {
                     next = commands.try_recv().ok();
                 }
@@ -134,7 +140,7 @@ impl Actor {
         }
     }
 
-    /// How long the chain goes without a block at most.
+    /// The longest time between two blocks.
     fn period(&self) -> Option<Duration> {
         match self.parts.mode {
             BlockMode::PerTransaction => self.parts.options.idle_blocks,
@@ -142,7 +148,7 @@ impl Actor {
         }
     }
 
-    /// Makes the block that the clock calls for, and returns when the next one is due.
+    /// Produces a timed block, and returns when the next one is due.
     fn tick(&mut self) -> Option<Instant> {
         let due = Instant::now() + self.period()?;
         match self.parts.mode {
@@ -152,8 +158,8 @@ impl Actor {
         Some(due)
     }
 
-    /// Commits the new blocks, and sends the replies once they are durable. If the commit fails, the
-    /// chain goes back to the one before and every reply becomes an error.
+    /// Commits the new blocks, and sends the replies once they are durable. If the commit fails, the chain reverts to
+    /// the previous commit and every reply becomes an error.
     pub(super) fn commit(&mut self) -> Result<(), FileError> {
         let database = &self.parts.database;
         let has_writes = database.has_uncommitted_writes();
@@ -166,10 +172,10 @@ impl Actor {
             (Ok(()), None) => self.outbox.release(),
             (Err(error), _) => {
                 self.outbox.fail(error);
-                self.drop_waiting();
+                self.clear_mempool();
                 self.parts.machine.reload();
                 self.ledger.reload();
-                self.reopen();
+                self.restore_latest_block();
             }
         }
         outcome
@@ -181,13 +187,12 @@ impl Actor {
         }
     }
 
-    /// Handles a command so that whatever goes wrong ends that command and not the chain: its
-    /// sender is told by the reply being dropped.
-    fn guarded(&mut self, command: Command) {
+    /// Handles a command, and keeps the chain running if it panics. The sender then sees its reply channel close.
+    fn handle_catching_panics(&mut self, command: Command) {
         if catch_unwind(AssertUnwindSafe(|| self.handle(command))).is_err() {
             tracing::error!("a request ended in a panic; its changes are undone");
             self.parts.machine.abandon();
-            self.reopen();
+            self.restore_latest_block();
         }
     }
 
@@ -195,19 +200,19 @@ impl Actor {
         match command {
             Command::Send {
                 prepared,
-                purpose,
+                mode,
                 reply,
-            } => self.take(prepared, purpose, reply),
-            Command::Known { signers, reply } => {
-                let known = |signer: &String| self.parts.machine.known(signer);
-                drop(reply.send(signers.iter().map(known).collect()));
+            } => self.broadcast(prepared, mode, reply),
+            Command::LookUpSigners { signers, reply } => {
+                let signer_account = |signer: &String| self.parts.machine.signer_account(signer);
+                drop(reply.send(signers.iter().map(signer_account).collect()));
             }
             Command::Call {
                 method,
                 gas_cap,
                 reply,
             } => {
-                self.parts.machine.terms.gas_cap = gas_cap;
+                self.parts.machine.params.gas_cap = gas_cap;
                 let answer = self.call(method);
                 self.outbox.hold(reply, answer);
             }
@@ -215,16 +220,19 @@ impl Actor {
         }
     }
 
-    fn take(&mut self, prepared: Box<Prepared>, purpose: Purpose, reply: SentReply) {
-        if purpose == Purpose::Check {
-            let Prepared { tx, verdicts } = prepared.as_ref();
-            let checked = self.parts.machine.check(tx, verdicts, false);
-            let sent = checked.map_or_else(Sent::Refused, Sent::Waiting);
+    fn broadcast(&mut self, prepared: Box<PreparedTx>, mode: BroadcastMode, reply: TxReply) {
+        if mode == BroadcastMode::Check {
+            let PreparedTx {
+                tx,
+                signature_checks,
+            } = prepared.as_ref();
+            let checked = self.parts.machine.check(tx, signature_checks, false);
+            let sent = checked.map_or_else(TxStatus::Rejected, TxStatus::InMempool);
             self.outbox.hold(reply, Ok(sent));
             return;
         }
         let hash = prepared.tx.hash;
-        // like a node's memory of transactions, which forgets those that failed
+        // Mimics CometBFT's mempool cache, which allows a failed transaction to be sent again.
         let done = self
             .ledger
             .tx(&hash)
@@ -242,29 +250,29 @@ impl Actor {
         let checked = self
             .parts
             .machine
-            .check(&prepared.tx, &prepared.verdicts, true);
+            .check(&prepared.tx, &prepared.signature_checks, true);
         let reply = match checked {
             Err(error) => {
-                self.outbox.hold(reply, Ok(Sent::Refused(error)));
+                self.outbox.hold(reply, Ok(TxStatus::Rejected(error)));
                 return;
             }
-            Ok(_) if purpose == Purpose::Include => Some(reply),
+            Ok(_) if mode == BroadcastMode::Commit => Some(reply),
             Ok(gas) => {
-                self.outbox.hold(reply, Ok(Sent::Waiting(gas)));
+                self.outbox.hold(reply, Ok(TxStatus::InMempool(gas)));
                 None
             }
         };
         self.pending_hashes.insert(hash);
-        self.pending.push(Pending { prepared, reply });
+        self.pending.push(PendingTx { prepared, reply });
     }
 
-    /// The transactions that wait for a block.
-    pub(super) fn waiting(&self) -> impl ExactSizeIterator<Item = &DecodedTx> {
+    /// The transactions in the mempool.
+    pub(super) fn mempool(&self) -> impl ExactSizeIterator<Item = &DecodedTx> {
         self.pending.iter().map(|pending| &pending.prepared.tx)
     }
 
-    /// Forgets the transactions that wait, because the chain that they were checked on is gone.
-    pub(super) fn drop_waiting(&mut self) {
+    /// Empties the mempool. Call this when the state that its transactions were checked against is replaced.
+    pub(super) fn clear_mempool(&mut self) {
         self.pending.clear();
         self.pending_hashes.clear();
     }

@@ -10,11 +10,11 @@ use flate2::write::GzEncoder;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use super::block::TxRecord;
+use super::chain_file::{ChainFile, Grant};
 use super::database::FileError;
-use super::file::{ChainFile, Grant};
-use super::store::Store;
-use super::wasm;
+use crate::chain::block::TxRecord;
+use crate::chain::store::Store;
+use crate::chain::wasm;
 
 pub const FORMAT: u32 = 1;
 

@@ -6,7 +6,7 @@ use serde_json::Value;
 use tokio::sync::{Semaphore, broadcast};
 
 use super::client::ChainClient;
-use crate::rpc::{Backend, Method, Notice, RpcError};
+use crate::rpc::{Backend, Method, Notification, RpcError};
 
 /// Gas for a simulation or a contract query. A member's transaction on a hosted chain may use the same amount.
 const MAX_GAS: u64 = 20_000_000;
@@ -16,14 +16,14 @@ const MAX_SEARCH_BYTES: usize = 512;
 /// Passes one call at a time to the chain, so that the site's own calls wait for at most one public call.
 pub struct PublicClient {
     client: ChainClient,
-    turn: Arc<Semaphore>,
+    permit: Arc<Semaphore>,
 }
 
 impl PublicClient {
     pub fn new(client: &ChainClient) -> Self {
         Self {
             client: client.with_gas_cap(MAX_GAS),
-            turn: Arc::new(Semaphore::new(1)),
+            permit: Arc::new(Semaphore::new(1)),
         }
     }
 }
@@ -31,19 +31,19 @@ impl PublicClient {
 impl Backend for PublicClient {
     async fn call(&self, method: Method) -> Result<Value, RpcError> {
         let method = bounded(method)?;
-        let turn = Arc::clone(&self.turn).acquire_owned().await;
+        let permit = Arc::clone(&self.permit).acquire_owned().await;
         let client = self.client.clone();
-        // the chain finishes a call even if its client disconnects, so a separate task holds the turn
+        // The chain finishes a call even if its client disconnects, so a separate task holds the permit.
         let calling = tokio::spawn(async move {
-            let _turn = turn;
+            let _permit = permit;
             client.call(method).await
         });
         let answer = calling.await;
         answer.map_err(|error| RpcError::internal(error.to_string()))?
     }
 
-    fn notices(&self) -> broadcast::Receiver<Arc<Notice>> {
-        self.client.notices()
+    fn notifications(&self) -> broadcast::Receiver<Arc<Notification>> {
+        self.client.notifications()
     }
 }
 
@@ -57,7 +57,7 @@ fn bounded(method: Method) -> Result<Method, RpcError> {
                 format!("the query has {bytes} bytes, and the limit is {MAX_SEARCH_BYTES}");
             Err(RpcError::invalid_params(detail))
         }
-        // the asynchronous form would release its turn before the work starts
+        // An asynchronous broadcast would release the permit before the work starts.
         Method::BroadcastTxAsync { tx } => Ok(Method::BroadcastTxSync { tx }),
         other => Ok(other),
     }

@@ -8,8 +8,8 @@ use std::sync::{Arc, OnceLock};
 use std::thread::{self, JoinHandle};
 use std::{io, iter};
 
-use super::database::FileError;
 use super::outbox::Outbox;
+use crate::chain::persistence::database::FileError;
 
 /// Sends each outbox once everything that was committed before it is on disk.
 pub struct Syncer {

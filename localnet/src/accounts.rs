@@ -5,42 +5,42 @@ use cosmrs::bip32::{ChildNumber, DerivationPath, XPrv};
 use cosmrs::crypto::secp256k1::SigningKey;
 use sha2::{Digest, Sha256};
 
-/// Where the accounts of the Cosmos hub's kind are derived.
+/// The Cosmos Hub's derivation path, without the address index.
 const PARENT: &str = "m/44'/118'/0'/0";
 
-/// A funded test account. Its key is public knowledge: never use it where coins have a value.
+/// A funded test account. Its key is public, so never use it for anything of value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DevAccount {
-    /// The address.
+    /// The Bech32 address.
     pub address: String,
     /// The mnemonic, the same for all accounts of a chain.
     pub mnemonic: String,
-    /// The derivation path, which tells the accounts apart.
+    /// The derivation path, which differs between accounts.
     pub path: String,
 }
 
 /// The accounts cannot be derived.
 #[derive(Debug, thiserror::Error)]
 pub enum WalletError {
-    /// The mnemonic.
+    /// The mnemonic can't be generated.
     #[error("mnemonic of seed {seed}: {reason}")]
     Mnemonic {
-        /// The seed.
+        /// The value of [`Config::seed`](crate::Config::seed).
         seed: u64,
-        /// Why.
+        /// The underlying error.
         reason: String,
     },
-    /// A key.
+    /// A key or its address can't be derived.
     #[error("key at {path}: {reason}")]
     Key {
-        /// The path.
+        /// The derivation path.
         path: String,
-        /// Why.
+        /// The underlying error.
         reason: String,
     },
 }
 
-/// Derives `count` accounts from `seed`: one mnemonic of 24 words, and the path's last number.
+/// Derives `count` accounts from `seed`. They share one 24-word mnemonic, and differ in the address index.
 pub fn dev_accounts(seed: u64, count: usize, prefix: &str) -> Result<Vec<DevAccount>, WalletError> {
     let entropy = Sha256::digest(format!("folkmoot localnet {seed}"));
     let mnemonic = Mnemonic::from_entropy(&entropy).map_err(|error| WalletError::Mnemonic {

@@ -1,19 +1,20 @@
-//! Requests that the actor answers.
+//! The actor's handlers for RPC methods.
 
 use std::path::Path;
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use super::actor::Actor;
-use super::block::{Block, Hash};
-use super::error::{AbciError, Kind};
-use super::{query, render, search};
-use crate::rpc::{Count, Method, Number, Page, RpcError, part_size};
+use super::Actor;
+use super::snapshot::Snapshot;
+use crate::chain::block::{Block, Hash};
+use crate::chain::error::{AbciError, Kind};
+use crate::chain::{query, render, search};
+use crate::rpc::{Count, Method, Number, Page, RpcError, page_size};
 
-/// The most blocks that one request may make.
+/// The most blocks that one request may mine.
 const MAX_MINED: u64 = 100_000;
-/// A hundred years: beyond that, times leave what a block can carry.
+/// A hundred years, in seconds. A much larger step would overflow the block time.
 const MAX_ADVANCE: u64 = 100 * 366 * 86_400;
 /// CometBFT's limit for `blockchain`.
 const MAX_METAS: u64 = 20;
@@ -21,7 +22,7 @@ const MAX_METAS: u64 = 20;
 const MAX_HOSTED_SCAN: usize = 2_000;
 
 impl Actor {
-    /// Answers one request.
+    /// Handles one RPC call.
     pub(super) fn call(&mut self, method: Method) -> Result<Value, RpcError> {
         match method {
             Method::Health {} => Ok(json!({})),
@@ -38,13 +39,15 @@ impl Actor {
             Method::BlockSearch { query, page } => {
                 search::blocks(&self.ledger, &query.0, &page, self.scan_limit())
             }
-            Method::Block { height } => Ok(render::block(&*self.at(height)?)),
+            Method::Block { height } => Ok(render::block(&*self.block_at(height)?)),
             Method::BlockByHash { hash } => Ok(match self.with_hash(&hash.0) {
                 Some(block) => render::block(&block),
                 None => json!({"block_id": render::block_id(None), "block": null}),
             }),
-            Method::BlockResults { height } => Ok(render::block_results(&*self.at(height)?)),
-            Method::Header { height } => Ok(json!({"header": render::header(&*self.at(height)?)})),
+            Method::BlockResults { height } => Ok(render::block_results(&*self.block_at(height)?)),
+            Method::Header { height } => {
+                Ok(json!({"header": render::header(&*self.block_at(height)?)}))
+            }
             Method::HeaderByHash { hash } => {
                 let header = self.with_hash(&hash.0).map(|block| render::header(&block));
                 Ok(json!({"header": header}))
@@ -56,20 +59,20 @@ impl Actor {
             Method::Commit { height } => self.block_commit(height),
             Method::Validators { height, page } => self.validators(height, &page),
             Method::ConsensusParams { height } => {
-                Ok(render::consensus_params(self.at(height)?.height))
+                Ok(render::consensus_params(self.block_at(height)?.height))
             }
             Method::Genesis {} => {
-                let first = self.at(Number(Some(1)))?;
+                let first = self.block_at(Number(Some(1)))?;
                 Ok(render::genesis(&first, &self.parts.genesis))
             }
-            Method::UnconfirmedTxs { limit } => Ok(self.unconfirmed(part_size(limit))),
+            Method::UnconfirmedTxs { limit } => Ok(self.unconfirmed(page_size(limit))),
             Method::NumUnconfirmedTxs {} => Ok(self.unconfirmed(0)),
-            other => self.call_own(other),
+            other => self.call_dev_method(other),
         }
     }
 
-    /// Answers this chain's own requests.
-    fn call_own(&mut self, method: Method) -> Result<Value, RpcError> {
+    /// Handles the `folkmoot_*` methods.
+    fn call_dev_method(&mut self, method: Method) -> Result<Value, RpcError> {
         match method {
             Method::FolkmootAdvanceTime { seconds } => self.advance_time(seconds),
             Method::FolkmootMine { blocks } => self.mine(blocks.0.unwrap_or(1)),
@@ -85,7 +88,7 @@ impl Actor {
                     let detail = format!("price must be a number such as 0.025, got {price}");
                     RpcError::invalid_params(detail)
                 })?;
-                self.parts.machine.terms.min_gas_price = parsed;
+                self.parts.machine.params.min_gas_price = parsed;
                 Ok(json!({"price": price}))
             }
             Method::FolkmootSave { path } => {
@@ -104,7 +107,7 @@ impl Actor {
     }
 
     fn scan_limit(&self) -> usize {
-        match self.parts.machine.terms.admission {
+        match self.parts.machine.params.admission {
             Some(_) => MAX_HOSTED_SCAN,
             None => usize::MAX,
         }
@@ -115,7 +118,7 @@ impl Actor {
         self.ledger.last().ok_or_else(none)
     }
 
-    fn at(&self, height: Number) -> Result<Arc<Block>, RpcError> {
+    fn block_at(&self, height: Number) -> Result<Arc<Block>, RpcError> {
         let latest = self.latest()?;
         let height = match height.0 {
             None => latest.height,
@@ -141,7 +144,7 @@ impl Actor {
     }
 
     fn status(&self) -> Result<Value, RpcError> {
-        let first = self.at(Number(Some(1)))?;
+        let first = self.block_at(Number(Some(1)))?;
         Ok(render::status(&self.parts.address, &first, self.latest()?))
     }
 
@@ -181,16 +184,16 @@ impl Actor {
     }
 
     fn block_commit(&self, height: Number) -> Result<Value, RpcError> {
-        let block = self.at(height)?;
-        // the commit for the last block is final only in the next one
+        let block = self.block_at(height)?;
+        // A block's commit becomes canonical only when the next block includes it.
         let canonical = block.height < self.latest()?.height;
         Ok(render::commit(&block, canonical))
     }
 
     fn validators(&self, height: Number, page: &Page) -> Result<Value, RpcError> {
-        let height = self.at(height)?.height;
-        // there is one
-        page.cut(vec![()])?;
+        let height = self.block_at(height)?.height;
+        // Validates the page number against a list of one validator.
+        page.paginate(vec![()])?;
         Ok(render::validators(height))
     }
 
@@ -231,10 +234,10 @@ impl Actor {
     }
 
     fn unconfirmed(&self, limit: usize) -> Value {
-        let bytes: usize = self.waiting().map(|tx| tx.bytes.len()).sum();
-        let shown = self.waiting().take(limit);
+        let bytes: usize = self.mempool().map(|tx| tx.bytes.len()).sum();
+        let shown = self.mempool().take(limit);
         let txs: Value = shown.map(|tx| render::base64(&tx.bytes)).collect();
-        let total = self.waiting().len().to_string();
+        let total = self.mempool().len().to_string();
         json!({
             "n_txs": total,
             "total": total,
@@ -243,10 +246,30 @@ impl Actor {
         })
     }
 
-    /// Where the chain stands, as the answer to whatever moved it.
+    /// Returns the latest block height and time.
     fn position(&self) -> Result<Value, RpcError> {
         let last = self.latest()?;
         Ok(json!({"height": last.height.to_string(), "time": render::time(last.nanos)}))
+    }
+
+    fn snapshot(&mut self) -> u64 {
+        self.snapshots.push(Snapshot {
+            height: self.ledger.height(),
+            clock: self.parts.clock.clone(),
+            state: self.parts.machine.storage().records().collect(),
+        })
+    }
+
+    fn revert(&mut self, id: u64) -> Result<(), RpcError> {
+        let Some(snapshot) = self.snapshots.take(id) else {
+            return Err(RpcError::invalid_params(format!("no snapshot {id}")));
+        };
+        self.clear_mempool();
+        self.ledger.truncate(snapshot.height);
+        self.parts.clock = snapshot.clock;
+        self.parts.machine.replace(snapshot.state);
+        self.restore_latest_block();
+        Ok(())
     }
 
     fn advance_time(&mut self, seconds: Count) -> Result<Value, RpcError> {

@@ -1,13 +1,13 @@
-//! Replies and block notices that wait until the blocks they reveal are durable.
+//! Holds back replies and notifications until the blocks that they reveal are durable.
 
 use std::sync::Arc;
 
 use tokio::sync::{broadcast, oneshot};
 
-use super::block::Block;
-use super::database::FileError;
-use super::render;
-use crate::rpc::{Notice, RpcError};
+use crate::chain::block::Block;
+use crate::chain::persistence::database::FileError;
+use crate::chain::render;
+use crate::rpc::{Notification, RpcError};
 
 /// Sends a reply, or the given error in its place.
 type Reply = Box<dyn FnOnce(Option<&RpcError>) + Send>;
@@ -15,21 +15,21 @@ type Reply = Box<dyn FnOnce(Option<&RpcError>) + Send>;
 pub struct Outbox {
     replies: Vec<Reply>,
     blocks: Vec<Arc<Block>>,
-    notices: broadcast::Sender<Arc<Notice>>,
+    notifications: broadcast::Sender<Arc<Notification>>,
 }
 
 impl Outbox {
-    pub fn new(notices: broadcast::Sender<Arc<Notice>>) -> Self {
+    pub fn new(notifications: broadcast::Sender<Arc<Notification>>) -> Self {
         Self {
             replies: Vec::new(),
             blocks: Vec::new(),
-            notices,
+            notifications,
         }
     }
 
-    /// Moves everything that waits into a new outbox.
+    /// Moves the contents into a new outbox.
     pub fn take(&mut self) -> Self {
-        std::mem::replace(self, Self::new(self.notices.clone()))
+        std::mem::replace(self, Self::new(self.notifications.clone()))
     }
 
     pub fn hold<T: Send + 'static>(
@@ -38,25 +38,25 @@ impl Outbox {
         answer: Result<T, RpcError>,
     ) {
         self.replies.push(Box::new(move |failure| {
-            // a client that has left needs no reply
+            // The client may have disconnected.
             drop(reply.send(failure.cloned().map_or(answer, Err)));
         }));
     }
 
     pub fn announce(&mut self, block: Arc<Block>) {
-        if self.notices.receiver_count() > 0 {
+        if self.notifications.receiver_count() > 0 {
             self.blocks.push(block);
         }
     }
 
     pub fn release(&mut self) {
         for block in self.blocks.drain(..) {
-            let notices = [render::new_block, render::new_header]
-                .map(|notice| notice(Arc::clone(&block)))
+            let notifications = [render::new_block, render::new_header]
+                .map(|notification| notification(Arc::clone(&block)))
                 .into_iter()
-                .chain(block.txs.iter().cloned().map(render::tx_notice));
-            for notice in notices {
-                drop(self.notices.send(Arc::new(notice)));
+                .chain(block.txs.iter().cloned().map(render::tx_event));
+            for notification in notifications {
+                drop(self.notifications.send(Arc::new(notification)));
             }
         }
         self.replies.drain(..).for_each(|reply| reply(None));

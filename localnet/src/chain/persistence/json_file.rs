@@ -10,13 +10,13 @@ use std::rc::Rc;
 use cosmwasm_std::Binary;
 use serde::{Deserialize, Serialize};
 
-use super::actor::Actor;
-use super::block::{Block, Executed};
+use super::chain_file::{ChainFile, Identity};
 use super::database::{Database, FileError, FileKind, sibling};
-use super::file::{ChainFile, Identity};
 use super::ledger::Ledger;
-use super::machine::TxResult;
-use super::store::Store;
+use crate::chain::actor::Actor;
+use crate::chain::block::{Block, Executed};
+use crate::chain::machine::TxResult;
+use crate::chain::store::Store;
 use crate::rpc::RpcError;
 
 const FORMAT: u32 = 1;
@@ -92,7 +92,7 @@ impl JsonFile {
         Ok(file)
     }
 
-    /// Writes a file that is complete or not there at all.
+    /// Writes the file atomically.
     fn write(&self, path: &Path) -> Result<(), FileError> {
         let mut temporary = tempfile::NamedTempFile::new_in(folder_of(path))?;
         let mut writer = BufWriter::new(&mut temporary);
@@ -120,8 +120,8 @@ fn folder_of(path: &Path) -> &Path {
     folder.unwrap_or(Path::new("."))
 }
 
-/// Replaces a JSON chain file with a database of the same chain, in one step. The original stays
-/// beside it, for the release that wrote it.
+/// Atomically replaces a JSON chain file with a database of the same chain. Keeps a copy of the original, for the
+/// release that wrote it.
 pub fn convert(path: &Path, expected: &Identity) -> Result<(), FileError> {
     let file = JsonFile::read(path)?;
     file.identity().check(expected)?;
@@ -138,7 +138,7 @@ pub fn convert(path: &Path, expected: &Identity) -> Result<(), FileError> {
     if !original.exists() {
         std::fs::copy(path, &original)?;
     }
-    // SQLite would apply the log of a database that was here before the JSON file
+    // SQLite would otherwise apply a log left by an earlier database at this path.
     for suffix in ["-wal", "-shm"] {
         match std::fs::remove_file(sibling(path, suffix)) {
             Err(error) if error.kind() != std::io::ErrorKind::NotFound => return Err(error.into()),
@@ -153,7 +153,7 @@ pub fn convert(path: &Path, expected: &Identity) -> Result<(), FileError> {
 
 impl Actor {
     /// Writes the chain to a new file, or over an earlier JSON chain file.
-    pub(super) fn save(&self, path: &Path) -> Result<(), RpcError> {
+    pub(crate) fn save(&self, path: &Path) -> Result<(), RpcError> {
         let save = || {
             if self.is_own_file(path) {
                 return Ok(());
@@ -169,7 +169,7 @@ impl Actor {
             }
             let machine = &self.parts.machine;
             JsonFile::of(
-                Identity::of(&machine.terms),
+                Identity::of(&machine.params),
                 &self.ledger,
                 machine.storage(),
             )
@@ -178,22 +178,22 @@ impl Actor {
         save().map_err(|error| RpcError::internal(format!("write {}: {error}", path.display())))
     }
 
-    /// Puts the chain of a file in place of this one.
-    pub(super) fn load(&mut self, path: &Path) -> Result<(), RpcError> {
+    /// Replaces the running chain with the one in a file.
+    pub(crate) fn load(&mut self, path: &Path) -> Result<(), RpcError> {
         if self.is_own_file(path) {
             return Ok(());
         }
         let failed = |error| RpcError::internal(format!("load {}: {error}", path.display()));
         let file = JsonFile::read(path).map_err(failed)?;
-        let own = Identity::of(&self.parts.machine.terms);
+        let own = Identity::of(&self.parts.machine.params);
         file.identity().check(&own).map_err(failed)?;
-        self.drop_waiting();
+        self.clear_mempool();
         self.snapshots.clear();
         file.replace(&mut self.ledger, self.parts.machine.storage_mut());
         self.resume().map_err(failed)
     }
 
-    /// The chain's own file always holds the chain as it is now.
+    /// The chain's own file is always up to date, so saving or loading it does nothing.
     fn is_own_file(&self, path: &Path) -> bool {
         let real = |path: &Path| path.canonicalize().ok();
         let own = self.parts.state.as_deref().and_then(real);

@@ -79,7 +79,7 @@ impl Api for CachingApi {
     }
 
     fn secp256k1_recover_pubkey(&self, hash: &[u8], signature: &[u8], parity: u8) -> Recovered {
-        // This one has a cache of its own.
+        // `recover` has its own cache.
         match folkmoot_ecdsa::recover(hash, signature, parity) {
             Some(key) => Ok(key),
             None => self.inner.secp256k1_recover_pubkey(hash, signature, parity),

@@ -1,4 +1,4 @@
-//! The websocket: every method, and subscriptions.
+//! The WebSocket handler, which supports every method as well as subscriptions.
 
 use std::sync::Arc;
 
@@ -10,19 +10,19 @@ use serde_json::Value;
 use tokio::sync::broadcast::error::RecvError;
 
 use super::backend::Backend;
-use super::envelope::{Request, RpcError, response, unreadable};
+use super::envelope::{Request, parse_error, response};
+use super::error::RpcError;
 use super::method::Method;
+use super::origin::Source;
 use super::params::Text;
-use super::server::Shared;
-use super::source::Source;
+use super::state::ServerState;
 use super::subscriptions::Subscriptions;
 
-/// The largest message, as large as the largest body.
+/// The same as the limit on HTTP bodies.
 const MAX_MESSAGE: usize = 8 * 1024 * 1024;
 
-/// Turns the request into a websocket.
 pub async fn upgrade<B: Backend>(
-    State(shared): State<Arc<Shared<B>>>,
+    State(shared): State<Arc<ServerState<B>>>,
     headers: HeaderMap,
     upgrade: WebSocketUpgrade,
 ) -> Response {
@@ -33,8 +33,8 @@ pub async fn upgrade<B: Backend>(
         .on_upgrade(move |socket| run(shared, socket, source))
 }
 
-async fn run<B: Backend>(shared: Arc<Shared<B>>, mut socket: WebSocket, source: Source) {
-    let mut notices = shared.backend.notices();
+async fn run<B: Backend>(shared: Arc<ServerState<B>>, mut socket: WebSocket, source: Source) {
+    let mut notifications = shared.backend.notifications();
     let mut subscriptions = Subscriptions::default();
     loop {
         let outgoing = tokio::select! {
@@ -47,14 +47,14 @@ async fn run<B: Backend>(shared: Arc<Shared<B>>, mut socket: WebSocket, source: 
                     let text = String::from_utf8_lossy(&bytes);
                     received(&shared.backend, &mut subscriptions, &text, source).await
                 }
-                // pings and a close are answered below this, while the next message is awaited
+                // The library replies to pings and close frames during the next `recv`.
                 Some(Ok(Message::Ping(_) | Message::Pong(_) | Message::Close(_))) => continue,
-                // gone: there is nobody left to say goodbye to
+                // The client has gone, so there is no need for a close frame.
                 Some(Err(_)) | None => return,
             },
-            notice = notices.recv() => match notice {
-                Ok(notice) => subscriptions.messages(&notice),
-                // too slow: CometBFT drops such a subscriber rather than leave gaps unsaid
+            notification = notifications.recv() => match notification {
+                Ok(notification) => subscriptions.messages(&notification),
+                // CometBFT disconnects a slow subscriber rather than silently skip events.
                 Err(RecvError::Lagged(_) | RecvError::Closed) => break,
             },
         };
@@ -65,7 +65,7 @@ async fn run<B: Backend>(shared: Arc<Shared<B>>, mut socket: WebSocket, source: 
             }
         }
     }
-    // the other side may be gone already, and then nobody is left to be told
+    // The client may already have gone.
     drop(socket.send(Message::Close(None)).await);
 }
 
@@ -78,18 +78,18 @@ async fn received<B: Backend>(
     let unread = |error| vec![response(None, Err(error))];
     let parsed: Value = match serde_json::from_str(text) {
         Ok(parsed) => parsed,
-        Err(error) => return unread(unreadable(&error)),
+        Err(error) => return unread(parse_error(&error)),
     };
     let request = match Request::parse(parsed) {
         Ok(request) => request,
         Err(error) => return unread(error),
     };
-    // nobody waits for an answer to a request without an id
+    // A request without an id gets no response.
     let Some(id) = request.id.clone() else {
         return vec![];
     };
     let result = match request.method().and_then(|method| source.admit(method)) {
-        // CometBFT has another code for wrong parameters here
+        // Over a WebSocket, CometBFT reports invalid parameters as an internal error.
         Err(error) if error.is_about_params() => Err(RpcError::internal(error.data)),
         Err(error) => Err(error),
         Ok(Method::Subscribe { query: Text(query) }) => subscriptions.add(id.clone(), query),

@@ -7,24 +7,24 @@ use cosmwasm_std::Event;
 use flate2::read::GzDecoder;
 use tokio::sync::broadcast;
 
-use super::actor::Actor;
-use super::block::{Block, Executed, Hash};
+use super::chain_file::Grant;
 use super::database::{Database, FileError};
 use super::export::{ExportedTx, FORMAT, Line, Start, state_hash};
-use super::file::Grant;
-use super::outbox::Outbox;
-use super::start::{self, STACK};
-use super::{bank, genesis, tx};
+use crate::chain::actor::Actor;
+use crate::chain::actor::outbox::Outbox;
+use crate::chain::actor::start::{self, STACK_SIZE};
+use crate::chain::block::{Block, Executed, Hash};
+use crate::chain::{bank, genesis, tx};
 use crate::config::{Config, NativeCode, Options};
 
-/// An export that does not replay.
+/// Why an export can't be replayed.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum ReplayError {
-    /// The file is damaged, cut short, or no export at all.
+    /// The file is damaged, truncated or not an export.
     #[error("it is not a complete chain export: {0}")]
     Malformed(String),
-    /// The export claims something that the chain's rules do not lead to.
+    /// Executing the transactions does not give the result that the export records.
     #[error("block {height} does not replay: {reason}")]
     Diverged {
         /// The first block that differs.
@@ -37,7 +37,7 @@ pub enum ReplayError {
     Storage(#[from] FileError),
 }
 
-/// What a successful replay found.
+/// The outcome of a successful replay.
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct Replay {
@@ -45,7 +45,7 @@ pub struct Replay {
     pub chain_id: String,
     /// The prefix of its addresses.
     pub prefix: String,
-    /// Everybody who ever was an operator.
+    /// Every address that has ever been an operator.
     pub operators: Vec<String>,
     /// The height of the last block.
     pub height: u64,
@@ -53,12 +53,12 @@ pub struct Replay {
     pub transactions: u64,
     /// The requested blocks, as the replay computed them.
     pub blocks: BTreeMap<u64, ReplayedBlock>,
-    /// Whether the final state was compared too. It is not if the chain began with an earlier
-    /// version of a contract, which stored other bytes.
+    /// Whether the final state was compared too. It is not if the chain began with an earlier version of a contract,
+    /// whose storage format may differ.
     pub is_state_checked: bool,
 }
 
-/// A block of a replay.
+/// A block as the replay computed it.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct ReplayedBlock {
@@ -76,7 +76,7 @@ pub fn replay(
     heights: &BTreeSet<u64>,
 ) -> Result<Replay, ReplayError> {
     std::thread::scope(|scope| {
-        let thread = std::thread::Builder::new().stack_size(STACK);
+        let thread = std::thread::Builder::new().stack_size(STACK_SIZE);
         let running = thread.spawn_scoped(scope, || run(export, codes, heights));
         let ended = running.map_err(FileError::from)?.join();
         ended.unwrap_or_else(|panic| std::panic::resume_unwind(panic))
@@ -163,7 +163,7 @@ impl<'a> Replayer<'a> {
         let outbox = Outbox::new(broadcast::channel(1).0);
         let mut actor = start::actor(&config, Options::default(), Database::temporary()?, outbox)
             .map_err(malformed)?;
-        // genesis stores the codes under the versions and checksums that they had then
+        // Genesis must store the codes with their original versions and checksums.
         config.codes.clear();
         let mut is_state_checked = true;
         for stored in start.codes {
@@ -231,7 +231,7 @@ impl<'a> Replayer<'a> {
                 result.code, claimed.code
             ));
         }
-        // gas is an estimate that may change between releases, but block hashes cover it
+        // Gas is an estimate that may change between releases, but block hashes cover it.
         (result.gas_wanted, result.gas_used) = (claimed.gas_wanted, claimed.gas_used);
         Ok(Executed::new(tx.bytes, result))
     }

@@ -1,4 +1,4 @@
-//! Where unwinding ends: running out of gas, and panics.
+//! Converts panics, including running out of gas, to errors.
 
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -6,18 +6,18 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use super::error::{AbciError, Kind};
 use super::gas::{Meter, OutOfGas};
 
-/// Turns unwinding into an error: running out of gas, or a panic, which the SDK reports as such.
-pub fn caught<T>(
+/// Runs `action`, and reports a panic or running out of gas as the SDK does.
+pub fn catch_panic<T>(
     meter: &Meter,
     action: impl FnOnce() -> Result<T, AbciError>,
 ) -> Result<T, AbciError> {
     match catch_unwind(AssertUnwindSafe(action)) {
         Ok(result) => result,
-        Err(payload) => Err(unwound(meter, payload.as_ref())),
+        Err(payload) => Err(to_error(meter, payload.as_ref())),
     }
 }
 
-fn unwound(meter: &Meter, payload: &(dyn Any + Send)) -> AbciError {
+fn to_error(meter: &Meter, payload: &(dyn Any + Send)) -> AbciError {
     match payload.downcast_ref::<OutOfGas>() {
         Some(OutOfGas { location }) => {
             let (limit, used) = (meter.limit(), meter.used());

@@ -1,4 +1,4 @@
-//! Starting the actor on a thread of its own.
+//! Opens the database and starts the actor's thread.
 
 use std::fs::File;
 use std::path::Path;
@@ -8,44 +8,45 @@ use std::sync::{Arc, mpsc};
 use cosmwasm_std::Coin;
 use tokio::sync::{broadcast, oneshot};
 
-use super::actor::{Actor, Parts};
 use super::client::ChainClient;
-use super::clock::ChainClock;
-use super::database::{self, Database, FileError, FileKind};
-use super::error::AbciError;
-use super::file::{Grant, Identity};
-use super::gas::Meter;
 use super::outbox::Outbox;
-use super::store::{Changes, Layer, apply};
-use super::wasm::{self, ContractStorage};
-use super::{address, bank, genesis, json_file};
+use super::{Actor, Parts};
+use crate::accounts::DevAccount;
+use crate::chain::clock::ChainClock;
+use crate::chain::error::AbciError;
+use crate::chain::gas::Meter;
+use crate::chain::persistence::chain_file::{Grant, Identity};
+use crate::chain::persistence::database::{self, Database, FileError, FileKind};
+use crate::chain::persistence::json_file;
+use crate::chain::store::{Changes, Layer, apply};
+use crate::chain::wasm::{self, ContractStorage};
+use crate::chain::{address, bank, genesis};
 use crate::config::{Config, Options};
-use crate::rpc::{Notice, RpcError};
-use crate::wallet::DevAccount;
+use crate::rpc::{Notification, RpcError};
 
-/// How many notices a slow subscriber may be behind before it is dropped.
-const NOTICES: usize = 16_384;
+/// How many notifications a slow subscriber may fall behind before it is dropped.
+const NOTIFICATION_BUFFER: usize = 16_384;
 /// Contracts may call each other 500 deep, and each level takes several frames of native code.
-pub(super) const STACK: usize = 256 * 1024 * 1024;
+pub(crate) const STACK_SIZE: usize = 256 * 1024 * 1024;
 
 /// The chain cannot be started.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
-    /// Genesis is impossible.
+    /// The configuration does not give a valid genesis state.
     #[error("genesis: {0}")]
     Genesis(#[from] AbciError),
     /// The state file cannot be used.
     #[error("state: {0}")]
     State(RpcError),
-    /// The thread.
+    /// The chain's thread can't be spawned.
     #[error("chain thread: {0}")]
     Thread(#[from] std::io::Error),
-    /// The thread ended before the chain began.
+    /// The thread ended during start-up.
     #[error("chain thread ended while it started")]
     Ended,
 }
 
-/// Starts the chain. Returns once it has a block, with the height that its file held, if any.
+/// Starts the chain, and returns once it has a block. Also returns the height that it resumed from, if any.
 pub async fn start(
     config: Config,
     options: Options,
@@ -53,10 +54,10 @@ pub async fn start(
     address: String,
 ) -> Result<(ChainClient, Option<u64>), StartError> {
     let (commands, received) = mpsc::channel();
-    let (notices, _) = broadcast::channel::<Arc<Notice>>(NOTICES);
+    let (notifications, _) = broadcast::channel::<Arc<Notification>>(NOTIFICATION_BUFFER);
     let client = ChainClient::new(
         commands,
-        notices.clone(),
+        notifications.clone(),
         config.chain_id.clone(),
         config.prefix.clone(),
         options.hosted.is_none(),
@@ -64,7 +65,7 @@ pub async fn start(
     let (ready, started) = oneshot::channel();
     let run = move || {
         let opened = open(&config).and_then(|(database, lock)| {
-            let outbox = Outbox::new(notices);
+            let outbox = Outbox::new(notifications);
             let mut actor = actor(&config, options, database, outbox)?;
             actor.parts.address = address;
             actor.parts.genesis = genesis::describe(&config, &accounts);
@@ -83,7 +84,7 @@ pub async fn start(
     };
     std::thread::Builder::new()
         .name("folkmoot-chain".to_owned())
-        .stack_size(STACK)
+        .stack_size(STACK_SIZE)
         .spawn(run)?;
     let resumed_at = started.await.map_err(|_| StartError::Ended)??;
     Ok((client, resumed_at))
@@ -117,8 +118,8 @@ fn open(config: &Config) -> Result<(Database, Option<File>), StartError> {
     open().map_err(|error| state_error(config, &error))
 }
 
-/// The chain that `database` holds, which may have no block yet.
-pub(super) fn actor(
+/// Builds an actor for the chain in `database`, which may have no blocks yet.
+pub(crate) fn actor(
     config: &Config,
     options: Options,
     database: Database,
@@ -139,7 +140,7 @@ pub(super) fn actor(
 }
 
 impl Actor {
-    /// Makes the first block, or goes on after the last. Returns the height that was found.
+    /// Produces the genesis block, or resumes an existing chain. Returns the height that it resumed from.
     fn begin(
         &mut self,
         config: &Config,
@@ -148,7 +149,7 @@ impl Actor {
         let failed = |error| state_error(config, &error);
         let database = Rc::clone(&self.parts.database);
         database.check().map_err(failed)?;
-        let identity = Identity::of(&self.parts.machine.terms);
+        let identity = Identity::of(&self.parts.machine.params);
         let found = self.ledger.last().map(|block| block.height);
         if found.is_some() {
             let stored = Identity::read(&database).map_err(failed)?;
@@ -157,7 +158,7 @@ impl Actor {
         } else {
             identity.write(&database).map_err(failed)?;
             genesis::write(&mut self.parts.machine, config, accounts)?;
-            self.close(self.parts.clock.first(), Vec::new());
+            self.end_block(self.parts.clock.first(), Vec::new());
         }
         self.fund_new_operators(config)?;
         self.commit().map_err(failed)?;
@@ -165,15 +166,15 @@ impl Actor {
         Ok(found)
     }
 
-    /// Goes on from blocks and state that came out of a file.
-    pub(super) fn resume(&mut self) -> Result<(), FileError> {
-        // a hosted chain never travels, so a clock that was once set wrong must not keep it ahead
+    /// Continues from blocks and state that were loaded from a file.
+    pub(crate) fn resume(&mut self) -> Result<(), FileError> {
+        // A hosted chain never skips time, so a clock that was once wrong must not keep it ahead.
         if let (Some(last), None) = (self.ledger.last(), &self.parts.options.hosted) {
             self.parts.clock.resume(last.nanos);
         }
         let upgraded = self.upgrade_contracts();
         self.parts.machine.commit();
-        self.reopen();
+        self.restore_latest_block();
         upgraded
     }
 

@@ -14,8 +14,8 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use super::block::{Block, Executed, Hash, TxRecord};
 use super::database::Database;
+use crate::chain::block::{Block, Executed, Hash, TxRecord};
 
 /// The most idle blocks in one row. Reading one of them hashes all of them.
 const MAX_IDLE: usize = 127;
@@ -80,7 +80,7 @@ impl Run {
     }
 }
 
-/// Every block from the first on; nothing is ever pruned.
+/// Every block since genesis. Nothing is pruned.
 #[derive(Debug)]
 pub struct Ledger {
     database: Rc<Database>,
@@ -130,7 +130,7 @@ impl Ledger {
         find(&self.cached.borrow())
     }
 
-    /// Finds any block but an idle one that is older than the last row.
+    /// Finds a block by hash. Idle blocks are found only if they are in the last row.
     pub fn block_by_hash(&self, hash: &Hash) -> Option<Arc<Block>> {
         let recent = self.tip.iter().find(|block| block.hash == *hash);
         recent.cloned().or_else(|| {
@@ -143,7 +143,7 @@ impl Ledger {
         self.tx_at(self.position(hash)?)
     }
 
-    /// Where the transaction with this hash was included last.
+    /// The latest position of the transaction with this hash.
     pub fn position(&self, hash: &Hash) -> Option<Position> {
         let found = self.numbers("SELECT position FROM txs WHERE hash = ?", [hash]);
         found.into_iter().max().map(Position)
@@ -183,7 +183,7 @@ impl Ledger {
         })
     }
 
-    /// Makes the next block of what was executed.
+    /// Appends a block of executed transactions.
     pub fn append(&mut self, nanos: u64, executed: Vec<Executed>) -> Arc<Block> {
         let last = self.last().map(Arc::as_ref);
         let block = Arc::new(Block::after(last, &self.chain_id, nanos, executed));
@@ -192,7 +192,7 @@ impl Ledger {
         block
     }
 
-    /// Makes the next block an empty one that takes only a few bytes.
+    /// Appends an empty block, which takes only a few bytes.
     pub fn append_idle(&mut self, nanos: u64) -> Arc<Block> {
         let last = self.last().filter(|_| self.tip.len() <= MAX_IDLE);
         let Some(last) = last.filter(|last| last.nanos <= nanos) else {
@@ -204,7 +204,7 @@ impl Ledger {
         block
     }
 
-    /// Forgets every block above `height`.
+    /// Deletes every block above `height`.
     pub fn truncate(&mut self, height: u64) {
         let first = Position::new(height + 1, 0).0;
         self.database.write(|db| {

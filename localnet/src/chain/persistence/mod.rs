@@ -1,0 +1,8 @@
+//! Stores the chain in SQLite, and saves, exports and replays it.
+
+pub mod chain_file;
+pub mod database;
+mod export;
+pub mod json_file;
+pub mod ledger;
+pub mod replay;

@@ -11,6 +11,7 @@
     reason = "a run ends at the first surprise, as a test does"
 )]
 
+mod chain_params;
 mod doubles;
 mod draw;
 mod machine;

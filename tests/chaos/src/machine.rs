@@ -9,11 +9,12 @@ use faults::{Disk, Gate, Proxy};
 use folkmoot_chain::Node;
 use folkmoot_daemon::duty::Point;
 
+use crate::chain_params::{DENOM, GAS_PRICE, PREFIX};
 use crate::process::Process;
 use crate::relayer::{Order, Start};
 use crate::town::{CARRIER, Town, relayer_of};
 use crate::trouble::{Kind, Trouble, held, mute, refused};
-use crate::world::{DENOM, GAS_PRICE, PREFIX, Stage};
+use crate::world::Stage;
 
 /// The most that a relayer may spend for a group a day.
 pub const BUDGET: u64 = 20_000;

@@ -9,7 +9,7 @@ use folkmoot_chain::{Client, Job, LocalSigner, Writer, WriterConfig, gzipped, st
 use folkmoot_wasmd::Description;
 use sha2::{Digest, Sha256};
 
-use crate::world::{DENOM, GAS_PRICE, PREFIX};
+use crate::chain_params::{DENOM, GAS_PRICE, PREFIX};
 
 /// A network of real nodes on which the group's code is stored.
 #[derive(Debug)]

@@ -11,9 +11,10 @@ use folkmoot_rules::{
 };
 use folkmoot_wallets::collect;
 
+use crate::chain_params::{DENOM, PREFIX};
 use crate::doubles::{Double, Kind};
 use crate::draw::{FOUNDER, GroupPlan, Means, Person, Plan};
-use crate::world::{DENOM, FUNDS, PREFIX, Stage, World, account};
+use crate::world::{FUNDS, Stage, World, account};
 
 /// Whose account carries ballots.
 pub const CARRIER: &str = "carrier";

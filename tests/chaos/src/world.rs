@@ -24,11 +24,9 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use tempfile::TempDir;
 
+use crate::chain_params::{DENOM, GAS_PRICE, PREFIX};
 use crate::real::Real;
 
-pub const DENOM: &str = "ustake";
-pub const PREFIX: &str = "wasm";
-pub const GAS_PRICE: &str = "0.0005";
 /// What each account has at first.
 pub const FUNDS: u128 = 1_000_000_000;
 pub const DAY: u64 = 86_400;

@@ -1,8 +1,5 @@
 //! What a node with a fault answers.
 
-use std::collections::HashMap;
-use std::sync::{Mutex, PoisonError};
-
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cosmos_sdk_proto::cosmos::tx::v1beta1::SimulateResponse;
@@ -12,8 +9,9 @@ use serde_json::{Map, Value, json};
 use sha2::{Digest, Sha256};
 
 use crate::Fault;
-use crate::call::{Answer, Call, Node};
-use crate::heights::{Heights, number, real_height};
+use crate::cache::Kept;
+use crate::call::{Answer, Call, Node, hash_of, unsent};
+use crate::heights::{Heights, real_height};
 
 /// Where the application is asked for a simulation.
 const SIMULATE: &str = "/cosmos.tx.v1beta1.Service/Simulate";
@@ -29,36 +27,6 @@ pub(crate) enum Reply {
     Half(Answer),
     /// The connection ends.
     None,
-}
-
-/// What the application answered, by question, oldest first. Few are ever wanted again, so none is read before that.
-#[derive(Debug, Default)]
-pub(crate) struct Kept(Mutex<HashMap<String, Vec<Vec<u8>>>>);
-
-impl Kept {
-    /// Keeps what the application answers to a question.
-    pub(crate) fn keep(&self, call: &Call, answer: Answer) -> Answer {
-        if call.method == "abci_query" {
-            let mut kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-            kept.entry(call.question())
-                .or_default()
-                .push(answer.body.to_vec());
-        }
-        answer
-    }
-
-    /// The last answer to a question that is not above a height, and its own height.
-    pub(crate) fn answer(&self, call: &Call, height: u64) -> Option<(u64, Value)> {
-        let kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        kept.get(&call.question())?.iter().rev().find_map(|body| {
-            let result = serde_json::from_slice::<Value>(body)
-                .ok()?
-                .get_mut("result")?
-                .take();
-            let own = number(&result["response"]["height"])?;
-            (own <= height).then_some((own, result))
-        })
-    }
 }
 
 /// Answers as a node with a fault does.
@@ -308,23 +276,5 @@ async fn hidden(node: &Node, call: Call, hash: Option<&str>) -> Answer {
     match is_meant {
         true => unsent(&call),
         false => call.ask(node).await,
-    }
-}
-
-/// What a node says of a transaction that it does not know.
-pub(crate) fn unsent(call: &Call) -> Answer {
-    call.error(&format!("tx ({}) not found", hash_of(call)))
-}
-
-/// The hash that `tx` asks for: base64 in a body, hexadecimal in a URI.
-fn hash_of(call: &Call) -> String {
-    let hash = call
-        .params
-        .get("hash")
-        .and_then(Value::as_str)
-        .unwrap_or_default();
-    match hash.strip_prefix("0x") {
-        Some(hash) => hash.to_ascii_uppercase(),
-        None => hex::encode_upper(BASE64_STANDARD.decode(hash).unwrap_or_default()),
     }
 }

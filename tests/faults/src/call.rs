@@ -5,6 +5,8 @@ use std::sync::OnceLock;
 
 use axum::body::Bytes;
 use axum::http::{Method, Uri};
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
 use futures::future::BoxFuture;
 use serde_json::{Map, Value, json};
 
@@ -247,4 +249,27 @@ impl Answer {
             ..self
         }
     }
+}
+
+/// What a node says of a transaction that it does not know.
+pub(crate) fn unsent(call: &Call) -> Answer {
+    call.error(&format!("tx ({}) not found", hash_of(call)))
+}
+
+/// The hash that `tx` asks for: base64 in a body, hexadecimal in a URI.
+pub(crate) fn hash_of(call: &Call) -> String {
+    let hash = call
+        .params
+        .get("hash")
+        .and_then(Value::as_str)
+        .unwrap_or_default();
+    match hash.strip_prefix("0x") {
+        Some(hash) => hash.to_ascii_uppercase(),
+        None => hex::encode_upper(BASE64_STANDARD.decode(hash).unwrap_or_default()),
+    }
+}
+
+/// Parses a number that CometBFT writes as a string.
+pub(crate) fn number(value: &Value) -> Option<u64> {
+    value.as_str()?.parse().ok()
 }

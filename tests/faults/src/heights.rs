@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::answer::{Kept, unsent};
-use crate::call::{Answer, Call, Node};
+use crate::cache::Kept;
+use crate::call::{Answer, Call, Node, number, unsent};
 
 /// What nodes say that have thrown a state away: the embedded chain, and the SDK.
 const NOT_KEPT: [&str; 2] = ["is not kept", "failed to load state at height"];
@@ -160,10 +160,6 @@ async fn is_quiet(node: &Node, since: u64, height: u64) -> bool {
 pub(crate) async fn real_height(node: &Node) -> Option<u64> {
     let status = node.result("status", &json!({})).await?;
     number(&status["sync_info"]["latest_block_height"])
-}
-
-pub(crate) fn number(value: &Value) -> Option<u64> {
-    value.as_str()?.parse().ok()
 }
 
 #[cfg(test)]

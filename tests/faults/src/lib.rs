@@ -17,6 +17,7 @@
 //! to ([`Fault::Late`]), and chance is drawn from a seed that is printed.
 
 mod answer;
+mod cache;
 mod call;
 mod disk;
 mod fault;
@@ -26,6 +27,7 @@ mod proxy;
 mod rule;
 mod server;
 mod socket;
+mod state;
 
 pub use disk::Disk;
 pub use fault::Fault;

@@ -3,17 +3,17 @@
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher, RandomState};
 use std::net::{Ipv4Addr, SocketAddr};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::sync::{Arc, OnceLock};
 
-use serde_json::{Value, json};
+use serde_json::Value;
 use thiserror::Error;
 use tokio::net::TcpListener;
 use tokio_util::sync::{CancellationToken, DropGuard};
 
-use crate::answer::{Kept, Reply, misbehave};
-use crate::call::{Call, Node, Shortcut};
+use crate::call::{Node, Shortcut};
 use crate::heights::real_height;
-use crate::{Fault, Rule, server};
+use crate::state::State;
+use crate::{Rule, server};
 
 /// Another seed than a new one each time.
 const SEED: &str = "FOLKMOOT_FAULTS_SEED";
@@ -65,17 +65,12 @@ impl Proxy {
     async fn start(url: &str, seed: u64, tells_seed: bool) -> Result<Self, ProxyError> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
         let address = listener.local_addr()?;
-        let state = Arc::new(State {
-            node: Node {
-                url: url.trim_end_matches('/').to_owned(),
-                http: reqwest::Client::new(),
-                shortcut: OnceLock::new(),
-            },
-            seed,
-            tells_seed,
-            kept: Kept::default(),
-            switches: Mutex::default(),
-        });
+        let node = Node {
+            url: url.trim_end_matches('/').to_owned(),
+            http: reqwest::Client::new(),
+            shortcut: OnceLock::new(),
+        };
+        let state = Arc::new(State::new(node, seed, tells_seed));
         let stop = CancellationToken::new();
         tokio::spawn(server::serve(listener, Arc::clone(&state), stop.clone()));
         Ok(Self {
@@ -106,7 +101,7 @@ impl Proxy {
     }
 
     /// Switches a fault on, beside those that are on. Of several that could show with a request the first set does; only
-    /// waits ([`Fault::Late`], [`Fault::Held`]) come before whatever else there is.
+    /// waits ([`Late`](crate::Fault::Late), [`Held`](crate::Fault::Held)) come before whatever else there is.
     #[expect(
         clippy::print_stderr,
         reason = "who reads of a failed test needs the seed to play it again"
@@ -142,77 +137,5 @@ impl Proxy {
     pub async fn height(&self) -> Result<u64, ProxyError> {
         let height = real_height(&self.state.node).await;
         height.ok_or_else(|| ProxyError::NoNode(self.state.node.url.clone()))
-    }
-}
-
-/// What the proxy's connections share.
-#[derive(Debug)]
-pub(crate) struct State {
-    pub node: Node,
-    seed: u64,
-    /// Whether the seed is printed when chance comes in.
-    tells_seed: bool,
-    kept: Kept,
-    switches: Mutex<Switches>,
-}
-
-#[derive(Debug, Default)]
-struct Switches {
-    rules: Vec<Rule>,
-    requests: BTreeMap<String, u64>,
-    spoilt: u64,
-}
-
-impl State {
-    fn switches(&self) -> MutexGuard<'_, Switches> {
-        self.switches.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    /// Counts a request, and says what shows with it: waits, and at most one other fault.
-    fn take(&self, call: &Call) -> Vec<Fault> {
-        let mut switches = self.switches();
-        let Switches {
-            rules,
-            requests,
-            spoilt,
-        } = &mut *switches;
-        let nth = requests.entry(call.method.clone()).or_default();
-        *nth += 1;
-        let (mut waits, mut other) = (Vec::new(), None);
-        for rule in rules {
-            let is_wait = matches!(rule.fault, Fault::Late(_) | Fault::Held(_));
-            if (is_wait || other.is_none()) && rule.takes(call, *nth, self.seed) {
-                match is_wait {
-                    true => waits.push(rule.fault.clone()),
-                    false => other = Some(rule.fault.clone()),
-                }
-            }
-        }
-        *spoilt += u64::from(other.is_some());
-        waits.extend(other);
-        waits
-    }
-
-    /// Whether sockets are silent just now.
-    pub(crate) fn is_silent(&self) -> bool {
-        let switches = self.switches();
-        let mut faults = switches.rules.iter().map(|rule| &rule.fault);
-        faults.any(|fault| matches!(fault, Fault::Stalled { .. }))
-    }
-
-    /// Counts and answers a request. A websocket that may be opened has an empty answer.
-    pub(crate) async fn answer(&self, call: Call) -> Reply {
-        for fault in self.take(&call) {
-            match fault {
-                Fault::Late(by) => tokio::time::sleep(by).await,
-                Fault::Held(gate) => gate.pass().await,
-                Fault::Stalled { .. } if call.method == "websocket" => {}
-                other => return misbehave(&self.node, &self.kept, &other, call).await,
-            }
-        }
-        if call.method == "websocket" {
-            return Reply::Whole(crate::call::Answer::json(200, &json!({})));
-        }
-        Reply::Whole(self.kept.keep(&call, call.ask(&self.node).await))
     }
 }

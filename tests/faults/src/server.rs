@@ -18,8 +18,8 @@ use tokio_util::sync::CancellationToken;
 
 use crate::answer::Reply;
 use crate::call::{Answer, Call};
-use crate::proxy::State;
 use crate::socket;
+use crate::state::State;
 
 /// The largest request, as large as the embedded chain's.
 const MAX_BODY: usize = 8 * 1024 * 1024;

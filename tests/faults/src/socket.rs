@@ -12,7 +12,7 @@ use tokio_tungstenite::tungstenite::Message as Theirs;
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
 use tokio_util::sync::CancellationToken;
 
-use crate::proxy::State;
+use crate::state::State;
 
 /// Opens the node's socket, and the client's if there is one.
 pub(crate) async fn open(

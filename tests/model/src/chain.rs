@@ -16,7 +16,7 @@ use folkmoot_group::json::Json;
 use folkmoot_group::msg::{ExecuteMsg, InstantiateMsg, QueryMsg};
 use serde::de::DeserializeOwned;
 
-use crate::querier::Neighbours;
+use crate::querier::{Contracts, Neighbours};
 use crate::store::Store;
 
 /// The chain's id in what contracts are told.
@@ -248,6 +248,16 @@ impl Chain {
             data: None,
             msg_responses,
         })
+    }
+}
+
+impl Contracts for Chain {
+    fn exists(&self, address: &str) -> bool {
+        self.groups.contains_key(address)
+    }
+
+    fn query(&self, address: &str, query: QueryMsg) -> Result<Binary> {
+        self.answer(address, query)
     }
 }
 

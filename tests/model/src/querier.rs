@@ -4,15 +4,20 @@ use cosmwasm_std::{
     Addr, Binary, ContractResult, Empty, HexBinary, Querier, QuerierResult, QueryRequest,
     SystemError, SystemResult, WasmQuery, from_json, to_json_binary,
 };
+use folkmoot_group::msg::QueryMsg;
 use serde::Serialize;
-
-use crate::chain::Chain;
 
 /// All groups run one code, of this number.
 const CODE: u64 = 1;
 
+/// The contracts that can be queried.
+pub(crate) trait Contracts {
+    fn exists(&self, address: &str) -> bool;
+    fn query(&self, address: &str, query: QueryMsg) -> anyhow::Result<Binary>;
+}
+
 /// The chain as its contracts may ask it.
-pub(crate) struct Neighbours<'a>(pub(crate) &'a Chain);
+pub(crate) struct Neighbours<'a>(pub(crate) &'a dyn Contracts);
 
 #[derive(Serialize)]
 struct Contract {
@@ -38,7 +43,7 @@ impl Querier for Neighbours<'_> {
             Ok(QueryRequest::Wasm(WasmQuery::Smart { contract_addr, msg })) => from_json(msg)
                 .map_err(|error| error.to_string())
                 .and_then(|question| {
-                    let answer = self.0.answer(&contract_addr, question);
+                    let answer = self.0.query(&contract_addr, question);
                     answer.map_err(|error| error.to_string())
                 }),
             Ok(_) | Err(_) => {
@@ -56,7 +61,7 @@ impl Querier for Neighbours<'_> {
 
 impl Neighbours<'_> {
     fn contract(&self, address: &str) -> Result<Binary, String> {
-        if !self.0.groups.contains_key(address) {
+        if !self.0.exists(address) {
             return Err(format!("there is no contract {address}"));
         }
         let info = Contract {

@@ -7,7 +7,8 @@ use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::Status;
 
 use super::count::Stop;
-use super::{Action, BUFFER, CARRIERS, RESPONSE, Referred, State};
+use super::scenario::{BUFFER, CARRIERS, RESPONSE};
+use super::{Action, Referred, State};
 use crate::chain::{Starved, account, group};
 use crate::parts::{HOUR, newest, statement, vote};
 

@@ -4,7 +4,7 @@ use anyhow::{Context, Result, ensure};
 use folkmoot_group::msg::ProposalId;
 use folkmoot_rules::HouseWord;
 
-use super::{EXECUTION, RESPONSE, WINDOW};
+use super::scenario::{EXECUTION, RESPONSE, WINDOW};
 
 /// A veto.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

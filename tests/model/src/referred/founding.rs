@@ -8,7 +8,8 @@ use folkmoot_group::msg::{ExecuteMsg, ProposalId};
 use folkmoot_rules::{Choice, Fallback, Resolving, ReviewMode, Rule, Seconds, Status};
 
 use super::count::Count;
-use super::{BUFFER, CARRIERS, EXECUTION, RESPONSE, Referred, State, WINDOW};
+use super::scenario::{BUFFER, CARRIERS, EXECUTION, RESPONSE, WINDOW};
+use super::{Referred, State};
 use crate::chain::{Chain, account};
 use crate::parts::{DAY, FOUNDED, agree, decide, founding, newest, person, statement, vote};
 

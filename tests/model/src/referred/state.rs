@@ -4,8 +4,19 @@ use anyhow::{Context, Result};
 use folkmoot_group::msg::{NoticeView, ProposalId, ProposalView, QueryMsg};
 use folkmoot_rules::{Outcome, Status};
 
-use super::State;
+use super::count::Count;
+use crate::chain::Chain;
 use crate::parts::DAY;
+
+/// Where it stands: the chain, and what the people know that they did.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct State {
+    pub(super) chain: Chain,
+    pub(super) moment: usize,
+    pub(super) proposal: ProposalId,
+    pub(super) count: Count,
+    pub(super) broken: Vec<&'static str>,
+}
 
 impl State {
     pub(super) fn keeps(&self, rule: &str) -> bool {

@@ -1,7 +1,6 @@
-//! Random groups and random faults, and whether anything was lost, doubled, wrong or late.
+//! Runs random groups under random faults, and checks that nothing is lost, duplicated, wrong or late.
 //!
-//! The runs are a program of their own, `tests/chaos`: they bring the whole relayer and a chain along, which no other task
-//! needs.
+//! The runs are a separate program, `tests/chaos`, because they need the whole relayer and a chain.
 
 use std::path::Path;
 use std::process::Command;
@@ -9,16 +8,16 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 use clap::Args;
 
-use crate::{cargo, target};
+use crate::workspace::{cargo, target};
 
-/// What the program is given.
+/// The arguments of `cargo xtask chaos`.
 #[derive(Args, Debug)]
 #[command(disable_help_flag = true)]
 pub struct Options {
-    /// Builds with optimisation, which takes minutes, and plays several times as fast; stands first
+    /// Build with optimisation, which takes minutes but runs several times faster. Must come first
     #[arg(long)]
     release: bool,
-    /// `--runs N --seed S`, and what `--help` tells
+    /// Arguments for the chaos program, such as `--runs N --seed S` or `--help`
     #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
     arguments: Vec<String>,
 }
@@ -30,7 +29,7 @@ pub fn run(root: &Path, options: &Options) -> Result<()> {
         build.args(["build", "--quiet", "--release", "--package", "chaos"]);
         "release"
     } else {
-        // for the whole workspace, as `cargo test --workspace` has built it: for one crate alone it would be built anew
+        // Selecting the whole workspace reuses the build of `cargo test --workspace`. One crate alone would be rebuilt.
         build.args(["test", "--quiet", "--workspace", "--test", "runs"]);
         build.arg("--no-run");
         "debug"
@@ -40,11 +39,11 @@ pub fn run(root: &Path, options: &Options) -> Result<()> {
     let status = Command::new(target(root).join(profile).join("chaos"))
         .current_dir(root)
         .args(&options.arguments)
-        // nothing there speaks TLS, and each of its many clients would read all the system's certificates
+        // Nothing here uses TLS, and each of the many HTTP clients would otherwise load all system certificates.
         .env("SSL_CERT_FILE", "/dev/null")
         .env_remove("SSL_CERT_DIR")
         .status()
-        .context("the program can't be run")?;
+        .context("can't run the chaos program")?;
     ensure!(status.success(), "chaos ended with {status}");
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! What others rely on, generated from the code: one command writes it, the same with `--check` finds drift.
+//! Generates the files in `schema/` from the code. With `--check`, reports the files that are out of date.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -48,7 +48,7 @@ fn files(root: &Path) -> Result<BTreeMap<String, String>> {
     for (query, answer) in QueryMsg::answers() {
         answers.insert(query, to_value(answer)?);
     }
-    // what cosmwasm-schema writes, and ts-codegen reads
+    // The format that cosmwasm-schema writes and ts-codegen reads.
     let idl = json!({
         "contract_name": "folkmoot-group", "contract_version": group_version(root)?, "idl_version": "1.0.0",
         "instantiate": instantiate, "execute": execute, "query": query, "migrate": migrate, "sudo": null,

@@ -1,4 +1,4 @@
-//! Keys made of names, which sign in each form that wallets sign in.
+//! Deterministic test keys, which can sign in each wallet format.
 
 use anyhow::Result;
 use base64::Engine as _;
@@ -12,29 +12,33 @@ use p256::ecdsa::signature::hazmat::PrehashSigner;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-/// The page that the passkeys belong to.
+/// The relying party of the passkeys.
 const HOST: &str = "vote.example";
-/// The user is present and was verified.
+/// The WebAuthn flags for "user present" and "user verified".
 const FLAGS: u8 = 0x05;
 
-/// How a key signs.
+/// A signature format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Form {
+pub enum SignatureFormat {
     /// An Ethereum wallet's typed data.
     Eip712,
     /// An Ethereum wallet's `personal_sign`.
     Eip191,
     /// A Cosmos wallet's `signArbitrary`.
     Adr036,
-    /// A passkey.
+    /// A WebAuthn assertion.
     Passkey,
 }
 
-/// All of them.
-pub const FORMS: [Form; 4] = [Form::Eip712, Form::Eip191, Form::Adr036, Form::Passkey];
+pub const FORMATS: [SignatureFormat; 4] = [
+    SignatureFormat::Eip712,
+    SignatureFormat::Eip191,
+    SignatureFormat::Adr036,
+    SignatureFormat::Passkey,
+];
 
-impl Form {
-    /// Its name.
+impl SignatureFormat {
+    /// The name that test vectors and gas figures use.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Eip712 => "eip712",
@@ -45,17 +49,16 @@ impl Form {
     }
 }
 
-/// A key that signs in one form.
+/// A key that signs in one format.
 #[derive(Debug, Clone)]
 pub struct Key {
-    /// How it signs.
-    pub form: Form,
+    pub form: SignatureFormat,
     seed: [u8; 32],
 }
 
 impl Key {
-    /// The key whose secret is the sha-256 of this text.
-    pub fn new(form: Form, seed: &str) -> Self {
+    /// Creates the key whose secret is the SHA-256 of `seed`.
+    pub fn new(form: SignatureFormat, seed: &str) -> Self {
         Self {
             form,
             seed: Sha256::digest(seed).into(),
@@ -74,38 +77,40 @@ impl Key {
         Ok(p256::ecdsa::SigningKey::from_slice(&self.seed)?)
     }
 
-    /// Its wallet, on a chain whose addresses have this prefix.
+    /// The key's wallet, on a chain with this address prefix.
     pub fn wallet(&self, prefix: &str) -> Result<Wallet> {
         Ok(match self.form {
-            Form::Eip712 | Form::Eip191 => Wallet::Ethereum(self.ethereum()?.address()),
-            Form::Adr036 => Wallet::Cosmos(self.cosmos()?.address(prefix)?),
-            Form::Passkey => {
+            SignatureFormat::Eip712 | SignatureFormat::Eip191 => {
+                Wallet::Ethereum(self.ethereum()?.address())
+            }
+            SignatureFormat::Adr036 => Wallet::Cosmos(self.cosmos()?.address(prefix)?),
+            SignatureFormat::Passkey => {
                 let point = self.passkey()?.verifying_key().to_encoded_point(true);
                 Wallet::Passkey(hex::encode(point.as_bytes()))
             }
         })
     }
 
-    /// Its signature as it is carried, over the typed data's digest or the text.
-    pub async fn signs(
+    /// Signs the EIP-712 `digest` or the `text`, depending on the format, and encodes the signature for the contract.
+    pub async fn sign(
         &self,
         prefix: &str,
         digest: &[u8; 32],
         text: &str,
     ) -> Result<WalletSignature> {
         Ok(match self.form {
-            Form::Eip712 => sign_eip712(&self.ethereum()?, digest)?,
-            Form::Eip191 => sign_eip191(&self.ethereum()?, text)?,
-            Form::Adr036 => sign_adr036(&self.cosmos()?, prefix, text).await?,
-            Form::Passkey => {
-                let answer = self.asserts(text)?;
+            SignatureFormat::Eip712 => sign_eip712(&self.ethereum()?, digest)?,
+            SignatureFormat::Eip191 => sign_eip191(&self.ethereum()?, text)?,
+            SignatureFormat::Adr036 => sign_adr036(&self.cosmos()?, prefix, text).await?,
+            SignatureFormat::Passkey => {
+                let answer = self.passkey_assertion(text)?;
                 collect(&self.wallet(prefix)?, &answer, digest, text)?
             }
         })
     }
 
-    /// What a browser answers for a passkey that is asked to sign a text.
-    pub fn asserts(&self, text: &str) -> Result<Value> {
+    /// Builds the assertion that a browser returns when a passkey signs `text`.
+    pub fn passkey_assertion(&self, text: &str) -> Result<Value> {
         let challenge = URL_SAFE_NO_PAD.encode(Sha256::digest(text));
         let client_data = format!(
             r#"{{"type":"webauthn.get","challenge":"{challenge}","origin":"https://{HOST}","crossOrigin":false}}"#

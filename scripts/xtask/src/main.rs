@@ -1,6 +1,6 @@
 //! Project tasks, run as `cargo xtask …`.
 
-// the table of answers is one object with as many fields as there are queries
+// The table of query responses is one object with a field for every query.
 #![recursion_limit = "256"]
 
 mod chaos;
@@ -12,12 +12,9 @@ mod mutants;
 mod size;
 mod tidy;
 mod vectors;
+mod workspace;
 
-use std::env;
-use std::path::{Path, PathBuf};
-use std::process::Command;
-
-use anyhow::{Context, Result};
+use anyhow::Result;
 use clap::{Parser, Subcommand};
 
 /// Project tasks.
@@ -30,28 +27,28 @@ struct Args {
 
 #[derive(Subcommand)]
 enum Task {
-    /// Writes everything outward into schema/: messages, events, permissions, signed orders.
+    /// Generate the files in schema/: messages, events, permissions and signature test vectors.
     Gen {
-        /// Write nothing; fail if a file differs from what would be written.
+        /// Write nothing, and fail if a file is out of date.
         #[arg(long)]
         check: bool,
     },
-    /// Prints what the contract's wasm is made of: each crate's and each of our modules' share.
+    /// Break down the size of the contract's wasm by crate and module.
     Size(size::Options),
-    /// Lets random groups decide while things go wrong with their relayer, and checks what came out.
+    /// Run random groups while injecting faults into their relayer, and check the outcomes.
     Chaos(chaos::Options),
-    /// Measures what operations cost on a real chain, beside their goals and two other systems.
+    /// Measure the gas cost of operations on wasmd, and compare it with the goals, cw3 and DAO DAO.
     Gas(gas::Options),
-    /// Searches every order of calls in a joint decision with the contract's own code; best with `--release`.
+    /// Model-check every ordering of calls against the contract's own code. Best run with `--release`.
     Model(model::Options),
-    /// Changes the rules one place at a time, and fails if too few of the changes are noticed by a test.
+    /// Run mutation tests, and fail if too few mutants are caught.
     Mutants(mutants::Options),
-    /// Checks what no compiler checks: paths named in documents, words left for the reader, file lengths.
+    /// Check file and function lengths, import cycles, to-do markers, and links and paths in the docs.
     Tidy,
 }
 
 fn main() -> Result<()> {
-    let root = root()?;
+    let root = workspace::root()?;
     match Args::parse().task {
         Task::Gen { check } => generate::run(&root, check),
         Task::Chaos(options) => chaos::run(&root, &options),
@@ -61,32 +58,4 @@ fn main() -> Result<()> {
         Task::Size(options) => size::run(&root, &options),
         Task::Tidy => tidy::run(&root),
     }
-}
-
-/// The project's root: two folders above this crate.
-fn root() -> Result<PathBuf> {
-    let here = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
-    let root = here
-        .ancestors()
-        .nth(2)
-        .context("this crate is not in scripts/xtask")?;
-    Ok(root.to_path_buf())
-}
-
-/// Where cargo puts what it builds.
-fn target(root: &Path) -> PathBuf {
-    env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), PathBuf::from)
-}
-
-/// Cargo, as if it was called by hand: what it tells this program of itself would make it build some crates anew.
-fn cargo(root: &Path) -> Command {
-    let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    for (name, _) in env::vars_os() {
-        let name = name.to_string_lossy();
-        if name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_") {
-            cargo.env_remove(&*name);
-        }
-    }
-    cargo.current_dir(root);
-    cargo
 }

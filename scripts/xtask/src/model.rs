@@ -1,4 +1,4 @@
-//! Model checking with the contract's own code: every order of calls, losses, repetitions and time.
+//! Model-checks the contract's own code against every ordering of calls, lost calls, repeated calls and passing time.
 
 use std::time::{Duration, Instant};
 
@@ -9,52 +9,52 @@ use model::joint::Joint;
 use model::referred::Referred;
 use model::search::{Bounds, Found, search};
 
-/// What is searched through.
+/// The scenario to check.
 #[derive(ValueEnum, Clone, Copy, Debug, PartialEq, Eq)]
-enum Story {
+enum Scenario {
     /// Two groups decide together.
     Joint,
-    /// A house may stop a decision.
+    /// An oversight group may veto a decision.
     Notice,
-    /// A house must ratify a decision.
+    /// An oversight group must ratify a decision.
     Ratify,
     /// A linked group decides what a group could not resolve.
     Escalate,
 }
 
-/// How far to search.
+/// The arguments of `cargo xtask model`.
 #[derive(Args, Debug)]
 pub struct Options {
-    /// What to search through
+    /// The scenario to check
     #[arg(value_enum, default_value = "joint")]
-    story: Story,
-    /// Members of each of the two groups, or of the house and how many vetoes it opens
+    story: Scenario,
+    /// The sizes of the two groups, or the size of the oversight group and the number of vetoes that it opens
     #[arg(long, value_names = ["FIRST", "SECOND"], num_args = 2, default_values_t = [2, 3])]
     members: Vec<u8>,
-    /// More moments between which anything may happen
+    /// Explore more points in time
     #[arg(long)]
     more_turns: bool,
-    /// Without calls that run out of gas
+    /// Leave out calls that run out of gas
     #[arg(long)]
     fed: bool,
-    /// Stop after so many different states
+    /// Stop after this many distinct states
     #[arg(long)]
     states: Option<usize>,
-    /// Stop after so many minutes
+    /// Stop after this many minutes
     #[arg(long)]
     minutes: Option<u64>,
-    /// Threads
+    /// Number of threads
     #[arg(long, default_value_t = 2)]
     threads: usize,
 }
 
-/// Searches, prints what was found, and fails if a property does not hold.
+/// Runs the search, prints the result, and fails if a property does not hold.
 pub fn run(options: &Options) -> Result<()> {
     match options.story {
-        Story::Joint => joint(options),
-        Story::Notice => referred(options, ReviewMode::Optimistic),
-        Story::Ratify => referred(options, ReviewMode::Ratify),
-        Story::Escalate => referred(options, ReviewMode::Escalate),
+        Scenario::Joint => joint(options),
+        Scenario::Notice => referred(options, ReviewMode::Optimistic),
+        Scenario::Ratify => referred(options, ReviewMode::Ratify),
+        Scenario::Escalate => referred(options, ReviewMode::Escalate),
     }
 }
 

@@ -1,7 +1,7 @@
-//! Mutation testing of the rules, and of how values are written and read: both are changed one place at a time, and a test
-//! must notice.
+//! Mutation testing of the rules and serialization crates: each mutant changes one place, and a test must catch it.
 //!
-//! What is changed, and what is not and why, stands in `.cargo/mutants.toml`; the last result in `docs/development/testing.md`.
+//! `.cargo/mutants.toml` lists the exclusions and their reasons, and `docs/development/testing.md` has the latest
+//! result.
 
 use std::env;
 use std::fs;
@@ -11,38 +11,38 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 use clap::Args;
 
-use crate::target;
+use crate::workspace::target;
 
-/// So many of a hundred changes must be noticed.
-const LEAST: usize = 95;
-/// What cargo-mutants answers when it has looked at all: every change noticed, some missed, some that never ended.
-const LOOKED_AT_ALL: [i32; 3] = [0, 2, 3];
+/// The percentage of mutants that must be caught.
+const MIN_CAUGHT_PERCENT: usize = 95;
+/// cargo-mutants' exit codes for a complete run: all caught, some missed, and some timed out.
+const COMPLETED: [i32; 3] = [0, 2, 3];
 
-/// The same run every time: few cases of the tests' own seeds, and none kept from a change before.
+/// Keeps runs repeatable: few cases from the tests' own seeds, and no failures saved from an earlier mutant.
 const REPEATABLE: [(&str, &str); 3] = [
     ("PROPTEST_CASES", "64"),
     ("PROPTEST_DISABLE_FAILURE_PERSISTENCE", "1"),
     ("PROPTEST_MAX_SHRINK_ITERS", "0"),
 ];
 
-/// Which changes are tried.
+/// The arguments of `cargo xtask mutants`.
 #[derive(Args, Debug)]
 pub struct Options {
-    /// Only this part of all changes, such as 0/40
+    /// Test only this shard of the mutants, such as 0/40
     #[arg(long, value_name = "K/N")]
     shard: Option<String>,
-    /// Only changes of files that fit this pattern
+    /// Mutate only files that match this pattern
     #[arg(long, value_name = "GLOB")]
     file: Vec<String>,
-    /// Only changes whose description fits this regular expression
+    /// Test only mutants whose description matches this regular expression
     #[arg(long, value_name = "REGEX")]
     re: Vec<String>,
-    /// Only what the run before did not see noticed
+    /// Test only mutants that the previous run did not catch
     #[arg(long)]
     again: bool,
 }
 
-/// Tries the changes on a copy of the tree, prints those that no test noticed, and fails if they are too many.
+/// Tests the mutants in a copy of the tree, prints the missed ones, and fails if there are too many.
 pub fn run(root: &Path, options: &Options) -> Result<()> {
     let tool = tool(root)?;
     let folder = target(root).join("mutants");
@@ -68,13 +68,13 @@ pub fn run(root: &Path, options: &Options) -> Result<()> {
         .context("cargo-mutants can't be run")?;
     let code = status.code().unwrap_or(1);
     ensure!(
-        LOOKED_AT_ALL.contains(&code),
+        COMPLETED.contains(&code),
         "cargo-mutants stopped with {status}: do the tests pass on the unchanged code?"
     );
-    report(&Found::read(&folder.join("mutants.out"))?)
+    report(&Outcomes::read(&folder.join("mutants.out"))?)
 }
 
-/// Copies what git knows and what it would take. What has not changed is left as it is, so that it is not built again.
+/// Copies every file that Git does not ignore. Unchanged files are left alone, so that they are not rebuilt.
 fn copy(root: &Path, tree: &Path) -> Result<()> {
     let listed = Command::new("git")
         .current_dir(root)
@@ -88,7 +88,7 @@ fn copy(root: &Path, tree: &Path) -> Result<()> {
         .output()
         .context("git can't be run")?;
     ensure!(listed.status.success(), "git ls-files: {}", listed.status);
-    let names = String::from_utf8(listed.stdout).context("a file's name is no text")?;
+    let names = String::from_utf8(listed.stdout).context("a file name is not valid UTF-8")?;
     for name in names.split_terminator('\0') {
         let (from, to) = (root.join(name), tree.join(name));
         if !from.is_file() {
@@ -105,7 +105,7 @@ fn copy(root: &Path, tree: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The tool, installed if it is not.
+/// Returns the path of cargo-mutants, installing it if needed.
 fn tool(root: &Path) -> Result<PathBuf> {
     let status = Command::new(root.join("scripts/tools"))
         .arg("cargo-mutants")
@@ -134,15 +134,15 @@ impl Options {
     }
 }
 
-/// What came of the changes that compile.
+/// The outcomes of the mutants that compile.
 #[derive(Debug, Default, PartialEq, Eq)]
-struct Found {
-    noticed: usize,
+struct Outcomes {
+    caught: usize,
     missed: Vec<String>,
 }
 
-impl Found {
-    /// Reads the lists that cargo-mutants leaves. A change that never ends is noticed: nobody would wait for it.
+impl Outcomes {
+    /// Reads cargo-mutants' output. A timeout counts as caught.
     fn read(folder: &Path) -> Result<Self> {
         let list = |name: &str| -> Result<Vec<String>> {
             let file = folder.join(name);
@@ -152,34 +152,33 @@ impl Found {
             let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;
             Ok(text.lines().map(str::to_owned).collect())
         };
-        let noticed = ["caught.txt", "timeout.txt", "previously_caught.txt"];
-        let counts: Result<Vec<usize>> =
-            noticed.into_iter().map(|it| Ok(list(it)?.len())).collect();
+        let caught = ["caught.txt", "timeout.txt", "previously_caught.txt"];
+        let counts: Result<Vec<usize>> = caught.into_iter().map(|it| Ok(list(it)?.len())).collect();
         Ok(Self {
-            noticed: counts?.into_iter().sum(),
+            caught: counts?.into_iter().sum(),
             missed: list("missed.txt")?,
         })
     }
 
     fn all(&self) -> usize {
-        self.noticed.saturating_add(self.missed.len())
+        self.caught.saturating_add(self.missed.len())
     }
 
     fn is_enough(&self) -> bool {
-        self.noticed.saturating_mul(100) >= self.all().saturating_mul(LEAST)
+        self.caught.saturating_mul(100) >= self.all().saturating_mul(MIN_CAUGHT_PERCENT)
     }
 }
 
 #[expect(clippy::print_stdout, reason = "a command's output")]
-fn report(found: &Found) -> Result<()> {
+fn report(found: &Outcomes) -> Result<()> {
     for missed in &found.missed {
         println!("missed: {missed}");
     }
-    let (noticed, all) = (found.noticed, found.all());
-    println!("{noticed} of {all} changes were noticed");
+    let (caught, all) = (found.caught, found.all());
+    println!("{caught} of {all} mutants were caught");
     ensure!(
         found.is_enough(),
-        "fewer than {LEAST} % of the changes were noticed"
+        "fewer than {MIN_CAUGHT_PERCENT}% of the mutants were caught"
     );
     Ok(())
 }
@@ -188,20 +187,20 @@ fn report(found: &Found) -> Result<()> {
 mod tests {
     use super::*;
 
-    fn left(lists: &[(&str, usize)]) -> Found {
+    fn left(lists: &[(&str, usize)]) -> Outcomes {
         let folder = tempfile::tempdir().unwrap();
         for (name, count) in lists {
             let lines: Vec<String> = (0..*count).map(|line| format!("{name} {line}")).collect();
             fs::write(folder.path().join(name), lines.join("\n")).unwrap();
         }
-        Found::read(folder.path()).unwrap()
+        Outcomes::read(folder.path()).unwrap()
     }
 
     #[test]
     fn what_never_ends_and_what_was_noticed_before_counts_as_noticed() {
         let lists = [("caught.txt", 90), ("timeout.txt", 3), ("missed.txt", 5)];
         let first = left(&lists);
-        assert_eq!((first.noticed, first.all()), (93, 98));
+        assert_eq!((first.caught, first.all()), (93, 98));
         assert_eq!(first.missed[4], "missed.txt 4");
         assert!(!first.is_enough());
         let again = [
@@ -211,7 +210,7 @@ mod tests {
             ("previously_caught.txt", 93),
         ];
         let second = left(&again);
-        assert_eq!((second.noticed, second.all()), (95, 100));
+        assert_eq!((second.caught, second.all()), (95, 100));
         assert!(second.is_enough());
     }
 }

@@ -1,4 +1,4 @@
-//! Orders and ballots signed in each form, for whoever builds a wallet or a page.
+//! Generates test vectors of signed orders and ballots in every format, for authors of wallets and clients.
 
 use anyhow::{Context, Result};
 use base64::Engine as _;
@@ -13,7 +13,7 @@ use folkmoot_rules::{BallotFields, Choice, ProposalId, SeatId, adr036_sign_bytes
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use crate::key::{FORMS, Form, Key};
+use crate::key::{FORMATS, Key, SignatureFormat};
 
 const ABOUT: &str = "Orders and ballots signed in each form; written by `cargo xtask gen`. fields: what is signed, as \
 docs/wallets.md has it, integers of 64 bits as decimal strings. digest: what the key signs (of adr036 the sha-256 of the document, of a \
@@ -26,7 +26,7 @@ const NAME: &str = "Grill Club";
 const EXPIRES: u64 = 1_800_000_000;
 const CONTENT: [u8; 32] = [0xab; 32];
 
-/// Something to be signed.
+/// An order or ballot to sign.
 struct ToSign {
     name: &'static str,
     fields: Value,
@@ -35,14 +35,14 @@ struct ToSign {
     text: String,
 }
 
-/// The vectors.
+/// Builds the content of `schema/vectors/orders.json`.
 pub fn orders() -> Result<Value> {
     let runtime = tokio::runtime::Builder::new_current_thread().build()?;
-    runtime.block_on(made())
+    runtime.block_on(build())
 }
 
-async fn made() -> Result<Value> {
-    let keys = FORMS.map(|form| (seed(form), Key::new(form, &seed(form))));
+async fn build() -> Result<Value> {
+    let keys = FORMATS.map(|form| (seed(form), Key::new(form, &seed(form))));
     let mut described = vec![];
     for (seed, key) in &keys {
         described.push(json!({
@@ -74,16 +74,16 @@ async fn made() -> Result<Value> {
         "keys": described,
         "orders": orders,
         "ballots": [voted],
-        // each good for the first order, handed in for the ballot
+        // Valid signatures of the first order, which must be rejected for the ballot.
         "other_signer": first.context("no order")?,
     }))
 }
 
-fn seed(form: Form) -> String {
+fn seed(form: SignatureFormat) -> String {
     format!("folkmoot order vectors, {}", form.as_str())
 }
 
-/// Acts with the titles of what they are about.
+/// Returns each vector's name, the title of its subject, and its message.
 fn acts() -> Result<Vec<(&'static str, &'static str, ExecuteMsg)>> {
     let read = |json: Value| -> Result<ExecuteMsg> { Ok(serde_json::from_value(json)?) };
     let long = "All of it, in three parts. ".repeat(30);
@@ -138,7 +138,7 @@ fn order(name: &'static str, title: &str, act: ExecuteMsg) -> Result<(ToSign, Si
         subject: title,
     };
     let fields = order.fields(&json, &place).context("no act")?;
-    let told = json!({
+    let described_fields = json!({
         "chain": CHAIN, "group": GROUP, "group_name": NAME, "seat": order.seat, "act": fields.act,
         "details": fields.details, "subject": title, "content_hash": hex::encode(fields.content_hash),
         "act_hash": hex::encode(fields.act_hash), "number": order.number.to_string(),
@@ -146,7 +146,7 @@ fn order(name: &'static str, title: &str, act: ExecuteMsg) -> Result<(ToSign, Si
     });
     let to_sign = ToSign {
         name,
-        fields: told,
+        fields: described_fields,
         digest: fields.eip712_digest(),
         typed_data: fields.typed_data(),
         text: fields.text(),
@@ -166,14 +166,14 @@ fn ballot() -> (ToSign, SignedBallot) {
         revision: 1,
         expires: EXPIRES,
     };
-    let told = json!({
+    let described_fields = json!({
         "chain": CHAIN, "group": GROUP, "group_name": NAME, "proposal": "7", "title": fields.title,
         "content_hash": hex::encode(CONTENT), "choice": fields.choice, "reason": fields.reason,
         "revision": 1, "expires": EXPIRES.to_string(),
     });
     let to_sign = ToSign {
         name: "yes",
-        fields: told,
+        fields: described_fields,
         digest: fields.eip712_digest(),
         typed_data: fields.typed_data(),
         text: fields.text(NAME),
@@ -199,25 +199,25 @@ fn vector(to_sign: &ToSign, signed: Vec<Value>) -> Value {
     })
 }
 
-/// The signature of each key, described and as it is carried.
+/// Signs with every key. Returns a JSON description of each signature, and the signatures as the contract takes them.
 async fn signatures(
     keys: &[(String, Key)],
     to_sign: &ToSign,
 ) -> Result<(Vec<Value>, Vec<WalletSignature>)> {
     let (mut described, mut carried) = (vec![], vec![]);
     for (_, key) in keys {
-        let signed = key.signs(PREFIX, &to_sign.digest, &to_sign.text).await?;
+        let signed = key.sign(PREFIX, &to_sign.digest, &to_sign.text).await?;
         let wallet = &signed.wallet;
         let bytes = signed.signature.as_slice();
         let (digest, answer) = match key.form {
-            Form::Eip712 => (to_sign.digest, json!(prefixed(bytes))),
-            Form::Eip191 => (eip191_digest(&to_sign.text), json!(prefixed(&bytes[1..]))),
-            Form::Adr036 => (
+            SignatureFormat::Eip712 => (to_sign.digest, json!(prefixed(bytes))),
+            SignatureFormat::Eip191 => (eip191_digest(&to_sign.text), json!(prefixed(&bytes[1..]))),
+            SignatureFormat::Adr036 => (
                 adr036(wallet, &to_sign.text),
                 keplr(&bytes[..33], &bytes[33..]),
             ),
-            Form::Passkey => {
-                let answer = key.asserts(&to_sign.text)?;
+            SignatureFormat::Passkey => {
+                let answer = key.passkey_assertion(&to_sign.text)?;
                 (passkey_digest(&answer)?, answer)
             }
         };

@@ -1,4 +1,4 @@
-//! Transactions of a measurement: every one is signed alike, and its gas is what the chain has charged in a block.
+//! Sends the benchmark's transactions. All are signed the same way, and their gas is read from the block.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -9,44 +9,39 @@ use folkmoot_chain::{Account, Client, Draft, LocalSigner, Node, Signer, TxHash, 
 
 use super::network::Network;
 
-/// Paid for each transaction: its transfer is in the gas, as on a live chain.
+/// Every transaction pays a fee, so that its gas includes the transfer, as on a live chain.
 const FEE: u128 = 5_000;
-/// The gas that a transaction may use. More does not cost more.
+/// A higher limit does not change the gas used.
 const GAS_LIMIT: u64 = 6_000_000;
-/// The same for what takes more: storing the code, founding large groups. A chain's least fee is by the limit.
+/// For storing the code and creating large groups. The minimum fee grows with the gas limit.
 const LARGE_FEE: u128 = 10_000;
 const LARGE_GAS_LIMIT: u64 = 20_000_000;
-/// From one look for a transaction to the next.
-const POLL: Duration = Duration::from_millis(40);
-/// How often it is looked for: a minute.
-const LOOKS: usize = 1_500;
+const POLL_INTERVAL: Duration = Duration::from_millis(40);
+/// Enough polls for one minute.
+const MAX_POLLS: usize = 1_500;
 
-/// The chain that is measured on.
+/// The chain that the benchmark runs on.
 pub struct Chain {
-    /// Its client.
     pub client: Client,
-    /// The prefix of its addresses.
     pub prefix: String,
     /// The denomination of fees and treasuries.
     pub denom: String,
 }
 
-/// Somebody who signs transactions. The sequence is counted here, so that several can wait for one block.
+/// An account that signs transactions. It tracks its own sequence, so that it can send several in one block.
 pub struct Sender {
-    /// The account's address.
     pub address: String,
     signer: LocalSigner,
     numbers: Cell<Account>,
 }
 
-/// A transaction on its way.
+/// A transaction that has been broadcast.
 pub struct Sent {
     what: String,
     hash: TxHash,
 }
 
 impl Chain {
-    /// The chain of a network.
     pub async fn connect(network: &Network) -> Result<Self> {
         let client = Client::connect(network.node()?).await?;
         Ok(Self {
@@ -56,7 +51,7 @@ impl Chain {
         })
     }
 
-    /// The sender with this key; the account has to be there.
+    /// Loads the account for this key, which must exist.
     pub async fn sender(&self, signer: LocalSigner) -> Result<Sender> {
         let address = signer.address(&self.prefix)?;
         let numbers = self.client.account(&address).await?;
@@ -68,12 +63,12 @@ impl Chain {
         })
     }
 
-    /// Signs and sends a transaction, behind all that were sent before.
+    /// Signs and broadcasts a transaction with the sender's next sequence.
     pub async fn send(&self, by: &Sender, what: &str, messages: Vec<Any>) -> Result<Sent> {
         self.send_within(by, what, messages, (GAS_LIMIT, FEE)).await
     }
 
-    /// The same with room for what takes more than any comparison allows.
+    /// Like [`Self::send`], with a higher gas limit.
     pub async fn send_large(&self, by: &Sender, what: &str, messages: Vec<Any>) -> Result<Sent> {
         self.send_within(by, what, messages, (LARGE_GAS_LIMIT, LARGE_FEE))
             .await
@@ -109,27 +104,32 @@ impl Chain {
         })
     }
 
-    /// Waits until a transaction is in a block. It has to have succeeded.
+    /// Waits until a transaction is in a block. Returns an error if it failed.
     pub async fn included(&self, sent: &Sent) -> Result<TxResult> {
-        for _ in 0..LOOKS {
+        for _ in 0..MAX_POLLS {
             if let Some(found) = self.client.transaction(sent.hash).await? {
                 let (what, log) = (&sent.what, &found.log);
                 ensure!(found.code == 0, "{what} failed: {log}");
                 return Ok(found);
             }
-            tokio::time::sleep(POLL).await;
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
-        let limit = POLL * u32::try_from(LOOKS)?;
-        anyhow::bail!("{} is in no block after {limit:?}", sent.what)
+        let limit = POLL_INTERVAL * u32::try_from(MAX_POLLS)?;
+        anyhow::bail!("{} was not included in a block within {limit:?}", sent.what)
     }
 
     /// Sends a transaction and waits for it.
-    pub async fn done(&self, by: &Sender, what: &str, messages: Vec<Any>) -> Result<TxResult> {
+    pub async fn send_and_wait(
+        &self,
+        by: &Sender,
+        what: &str,
+        messages: Vec<Any>,
+    ) -> Result<TxResult> {
         let sent = self.send(by, what, messages).await?;
         self.included(&sent).await
     }
 
-    /// Waits for all of them.
+    /// Waits until all of these transactions are in a block.
     pub async fn all(&self, sent: &[Sent]) -> Result<Vec<TxResult>> {
         let mut results = Vec::with_capacity(sent.len());
         for sent in sent {
@@ -138,7 +138,7 @@ impl Chain {
         Ok(results)
     }
 
-    /// What an address has.
+    /// The balance of `address` in the chain's denomination.
     pub async fn balance(&self, address: &str) -> Result<u128> {
         Ok(self.client.balance(address, &self.denom).await?)
     }

@@ -1,45 +1,45 @@
-//! What an operation may cost, and what it costs in the two systems that are compared with.
+//! The gas goal for each operation, and its cost in cw3 and DAO DAO for comparison.
 
-use super::operation::{Operation, Size, Step, Way};
-use crate::key::Form;
+use super::operation::{Batching, Operation, Size, Step};
+use crate::key::SignatureFormat;
 
-/// A figure without and with the code pinned.
+/// Gas with the code unpinned, then pinned.
 type Pair = [u64; 2];
 
-/// By the size of the text: 0, 10 and 25 kB.
+/// Gas for a text of 0, 10 and 25 kB.
 type ByText = [Pair; 3];
 
-/// Votes cost the same at any text, membership and number of votes, within this many per cent.
-pub const VOTES_WITHIN: u64 = 2;
+/// The percentage by which a vote's cost may vary with text size, group size and the number of earlier votes.
+pub const VOTE_TOLERANCE_PERCENT: u64 = 2;
 
 impl Operation {
-    /// At most so much.
+    /// The most gas that this operation should use.
     pub fn goal(self, pinned: bool) -> Option<u64> {
         let unpinned_only = |goal| (!pinned).then_some(goal);
         match self {
             Self::Vote(..) => Some(if pinned { 82_000 } else { 133_500 }),
             Self::Ballot(50) => unpinned_only(15_800),
-            Self::SignedBallot(Form::Eip712, 50) => unpinned_only(15_800),
-            Self::SignedBallot(Form::Adr036, 50) => unpinned_only(18_000),
-            Self::SignedBallot(Form::Passkey, 50) => unpinned_only(25_000),
-            // the same by transaction took 136,350
+            Self::SignedBallot(SignatureFormat::Eip712, 50) => unpinned_only(15_800),
+            Self::SignedBallot(SignatureFormat::Adr036, 50) => unpinned_only(18_000),
+            Self::SignedBallot(SignatureFormat::Passkey, 50) => unpinned_only(25_000),
+            // Opening the same proposal by transaction was measured at 136,350.
             Self::Order(_, 20) => unpinned_only(136_350 - 60_000),
             Self::Propose(Size { text: 0, .. }) => unpinned_only(160_000),
             Self::ProposeCarried(Size { text: 25, .. }) => unpinned_only(450_000),
             Self::Execute(_) | Self::Joint(Step::Execute) => unpinned_only(158_260),
             Self::Instantiate(50) => unpinned_only(1_000_000),
-            Self::Decision(Way::Votes) => unpinned_only(1_400_000),
-            Self::Decision(Way::Ballots) => unpinned_only(700_000),
+            Self::Decision(Batching::Votes) => unpinned_only(1_400_000),
+            Self::Decision(Batching::Ballots) => unpinned_only(700_000),
             _ => None,
         }
     }
 
-    /// In cw3-flex-multisig 2.0 with cw4-group 2.0.
+    /// The cost in cw3-flex-multisig 2.0 with cw4-group 2.0.
     pub fn cw3(self, pinned: bool) -> Option<u64> {
         self.compared(pinned, &CW3)
     }
 
-    /// In DAO DAO 2.6.
+    /// The cost in DAO DAO 2.6.
     pub fn dao_dao(self, pinned: bool) -> Option<u64> {
         self.compared(pinned, &DAO_DAO)
     }
@@ -51,23 +51,23 @@ impl Operation {
             Self::Propose(size) | Self::ProposeCarried(size) => by_text(&other.propose, size)?,
             Self::Vote(_, size) => by_text(&other.vote, size)?,
             Self::Execute(size) => by_text(&other.execute, size)?,
-            Self::Decision(Way::StepByStep | Way::Votes) => other.decision,
-            Self::Decision(Way::Ballots) => other.fewest,
+            Self::Decision(Batching::StepByStep | Batching::Votes) => other.decision,
+            Self::Decision(Batching::Ballots) => other.fewest,
             _ => return None,
         };
         Some(pair[usize::from(pinned)])
     }
 }
 
-/// The figures of another system, measured in groups of 3; the number of members moves them by less than 100.
+/// Another system's costs, measured in groups of 3. Group size changes them by less than 100 gas.
 struct Other {
     instantiate: [u64; 2],
     propose: ByText,
     vote: ByText,
     execute: ByText,
-    /// The whole joint decision, votes by transaction.
+    /// A whole joint decision, with votes sent by transaction.
     decision: Pair,
-    /// The same with as many messages in a transaction as possible.
+    /// The same decision in as few transactions as possible.
     fewest: Pair,
 }
 

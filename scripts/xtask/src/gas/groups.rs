@@ -1,4 +1,4 @@
-//! The groups of a measurement.
+//! Creates and calls the benchmark's groups.
 
 use anyhow::{Context, Result};
 use bech32::{Bech32, Hrp};
@@ -13,41 +13,35 @@ use serde::de::DeserializeOwned;
 
 use super::chain::{Chain, Sender};
 
-/// How long a group has for a mirror, and for what is its own.
+/// A member group's voting period, for mirrors and for its own proposals.
 pub const INTERNAL: Seconds = Seconds::days(3);
-/// The time kept free for carrying votes up.
+/// The time reserved for rolling votes up.
 const BUFFER: Seconds = Seconds::days(4);
-/// How long a joint proposal is open.
+/// The joint group's voting period.
 pub const JOINT: Seconds = Seconds::days(7);
 
-/// The contract's code on the chain.
+/// The stored group contract.
 pub struct Code {
-    /// Its number.
     pub id: u64,
-    /// Its checksum.
     pub checksum: [u8; 32],
 }
 
-/// Founds groups.
+/// Creates groups.
 pub struct Founder<'c> {
-    /// The chain.
     pub chain: &'c Chain,
-    /// The code.
     pub code: &'c Code,
-    /// Who pays for the founding.
-    pub purse: &'c Sender,
-    /// Whether the code is pinned by now.
+    /// The account that pays for creating them.
+    pub funder: &'c Sender,
+    /// Whether the code has been pinned yet.
     pub pinned: bool,
 }
 
-/// A group.
 #[derive(Clone)]
 pub struct Group {
-    /// Its contract.
     pub address: String,
 }
 
-/// The charter of the measured groups: half of the members take part, more yes than no decide.
+/// The charter of the measured groups: a simple majority, with a quorum of half.
 pub fn charter(period: Seconds, group_account: &str) -> CharterSpec {
     CharterSpec {
         relay_buffer: BUFFER,
@@ -57,7 +51,7 @@ pub fn charter(period: Seconds, group_account: &str) -> CharterSpec {
 }
 
 impl Founder<'_> {
-    /// Founds a group in one message.
+    /// Creates a group in one message.
     pub async fn found(
         &self,
         name: &str,
@@ -67,12 +61,12 @@ impl Founder<'_> {
         let (group, message) = self.founding(name, charter, seats, true)?;
         let sent = self
             .chain
-            .send(self.purse, &format!("founding {name}"), vec![message])
+            .send(self.funder, &format!("founding {name}"), vec![message])
             .await?;
         Ok((group, self.chain.included(&sent).await?))
     }
 
-    /// Founds a group of more seats than fit into a message.
+    /// Creates a group with more seats than fit in one message.
     pub async fn found_large(
         &self,
         name: &str,
@@ -80,23 +74,23 @@ impl Founder<'_> {
         seats: Vec<SeatSpec>,
     ) -> Result<Group> {
         let (group, message) = self.founding(name, charter, vec![], false)?;
-        let mut sent = vec![self.chain.send(self.purse, name, vec![message]).await?];
+        let mut sent = vec![self.chain.send(self.funder, name, vec![message]).await?];
         for seats in seats.chunks(MAX_SEATS_A_MESSAGE) {
             let seats = ExecuteMsg::AddSeats {
                 seats: seats.to_vec(),
             };
-            let add = group.call(&self.purse.address, &seats)?;
+            let add = group.call(&self.funder.address, &seats)?;
             let what = format!("adding seats to {name}");
-            sent.push(self.chain.send_large(self.purse, &what, vec![add]).await?);
+            sent.push(self.chain.send_large(self.funder, &what, vec![add]).await?);
         }
-        let founded = group.call(&self.purse.address, &ExecuteMsg::Found {})?;
+        let founded = group.call(&self.funder.address, &ExecuteMsg::Found {})?;
         let what = format!("completing {name}");
-        sent.push(self.chain.send(self.purse, &what, vec![founded]).await?);
+        sent.push(self.chain.send(self.funder, &what, vec![founded]).await?);
         self.chain.all(&sent).await?;
         Ok(group)
     }
 
-    /// A group's address, which it needs to be its own admin, and the message that makes it.
+    /// Builds the instantiate message. It predicts the group's address, because the group is its own admin.
     fn founding(
         &self,
         name: &str,
@@ -104,9 +98,9 @@ impl Founder<'_> {
         seats: Vec<SeatSpec>,
         founded: bool,
     ) -> Result<(Group, Any)> {
-        // another address in each round, and in each measurement on a chain that has seen one
+        // The salt gives a new address in each round, and in each run on a reused chain.
         let salt = format!("{name}, {}, {}", self.pinned, self.code.id);
-        let (_, creator) = bech32::decode(&self.purse.address)?;
+        let (_, creator) = bech32::decode(&self.funder.address)?;
         let address = instantiate2_address(&self.code.checksum, &creator.into(), salt.as_bytes())?;
         let prefix = Hrp::parse(&self.chain.prefix)?;
         let address = bech32::encode::<Bech32>(prefix, address.as_slice())?;
@@ -116,7 +110,7 @@ impl Founder<'_> {
             seats,
             founded,
         };
-        let (from, admin) = (&self.purse.address, Some(address.as_str()));
+        let (from, admin) = (&self.funder.address, Some(address.as_str()));
         let message = instantiate2(
             from,
             admin,
@@ -131,30 +125,30 @@ impl Founder<'_> {
 }
 
 impl Group {
-    /// A call by this account.
+    /// Builds an execute message from `by`.
     pub fn call(&self, by: &str, msg: &ExecuteMsg) -> Result<Any> {
         Ok(execute(by, &self.address, msg, vec![])?)
     }
 
-    /// A gift to its common fund.
-    pub fn gift(&self, by: &str, amount: u128, denom: &str) -> Result<Any> {
-        let gift = ExecuteMsg::Contribute {};
+    /// Builds a contribution to the group's common fund.
+    pub fn contribute(&self, by: &str, amount: u128, denom: &str) -> Result<Any> {
+        let funding = ExecuteMsg::Contribute {};
         Ok(execute(
             by,
             &self.address,
-            &gift,
+            &funding,
             vec![coin(amount, denom)],
         )?)
     }
 
-    /// Asks it.
-    pub async fn ask<T: DeserializeOwned>(&self, chain: &Chain, query: &QueryMsg) -> Result<T> {
+    /// Queries the group.
+    pub async fn query<T: DeserializeOwned>(&self, chain: &Chain, query: &QueryMsg) -> Result<T> {
         let answer = chain.client.smart(&self.address, query).await;
         answer.with_context(|| format!("{query:?}"))
     }
 
-    /// One of its proposals.
     pub async fn proposal(&self, chain: &Chain, proposal: ProposalId) -> Result<ProposalView> {
-        self.ask(chain, &QueryMsg::ProposalView { proposal }).await
+        self.query(chain, &QueryMsg::ProposalView { proposal })
+            .await
     }
 }

@@ -1,4 +1,4 @@
-//! The joint decision of a family, step by step and in as few transactions as its people and a relayer need.
+//! Measures a joint decision, both step by step and in as few transactions as possible.
 
 use anyhow::{Context, Result, ensure};
 use cosmos_sdk_proto::Any;
@@ -6,113 +6,123 @@ use folkmoot_api::msg::{ExecuteMsg, GroupView, ProposalView, QueryMsg, Text};
 use folkmoot_chain::TxResult;
 use folkmoot_rules::{ProposalId, Status};
 
-use super::family::{Child, Family, ballots};
-use super::lives::{PRICE, Surroundings};
-use super::operation::{Operation, Step, Way};
+use super::federation::{Federation, MemberGroup, ballots};
+use super::lifecycle::{Fixture, PRICE};
+use super::operation::{Batching, Operation, Step};
 use super::rows::Rows;
 
-/// A transaction of a decision, and the step that it is where it is one.
-type Taken = (Option<Step>, TxResult);
+/// A transaction's result, and its step if it contains exactly one.
+type StepResult = (Option<Step>, TxResult);
 
-impl Family<'_> {
-    /// The whole decision in one of its ways; it has to end with the payment.
-    pub async fn decide(&self, way: Way, around: &Surroundings<'_>, rows: &mut Rows) -> Result<()> {
-        let before = around.chain.balance(around.payee).await?;
-        let (number, mut took) = self.open(way, around).await?;
+impl Federation<'_> {
+    /// Measures a whole decision, and checks that it ends with the payment.
+    pub async fn decide(
+        &self,
+        batching: Batching,
+        fixture: &Fixture<'_>,
+        rows: &mut Rows,
+    ) -> Result<()> {
+        let before = fixture.chain.balance(fixture.payee).await?;
+        let (number, mut results) = self.open(batching, fixture).await?;
         let mut last = vec![];
         for child in &self.children {
-            let mirror = self.mirror(around, child, ProposalId(number)).await?;
-            if way == Way::Ballots {
-                last.push(ballots(around, child, &mirror)?);
+            let mirror = self.mirror(fixture, child, ProposalId(number)).await?;
+            if batching == Batching::Ballots {
+                last.push(ballots(fixture, child, &mirror)?);
             } else {
-                let votes = self.vote(around, child, &mirror).await?;
+                let votes = self.vote(fixture, child, &mirror).await?;
                 let steps = [Step::FirstVote, Step::DecidingVote];
-                took.extend(steps.map(Some).into_iter().zip(votes));
+                results.extend(steps.map(Some).into_iter().zip(votes));
             }
             let roll_up = ExecuteMsg::RollUp {
                 mirror: mirror.proposal,
             };
-            last.push(child.group.call(&around.relayer.address, &roll_up)?);
+            last.push(child.group.call(&fixture.relayer.address, &roll_up)?);
         }
         let execute = ExecuteMsg::Execute {
             proposal: ProposalId(number),
         };
-        last.push(self.joint.call(&around.relayer.address, &execute)?);
-        took.extend(self.finish(way, around, last).await?);
-        let count = took.len();
+        last.push(self.joint.call(&fixture.relayer.address, &execute)?);
+        results.extend(self.finish(batching, fixture, last).await?);
+        let count = results.len();
         ensure!(
-            count == way.transactions(),
-            "{way} took {count} transactions"
+            count == batching.transactions(),
+            "{batching} took {count} transactions"
         );
-        self.check(around, number, before).await?;
-        note(way, &took, rows);
+        self.check(fixture, number, before).await?;
+        record(batching, &results, rows);
         Ok(())
     }
 
-    /// The representative opens the joint proposal, and unless each step is on its own asks the three groups with it.
-    async fn open(&self, way: Way, around: &Surroundings<'_>) -> Result<(u64, Vec<Taken>)> {
+    /// Has the representative open the joint proposal, and fans it out. Unless measuring step by step, both share a
+    /// transaction.
+    async fn open(
+        &self,
+        batching: Batching,
+        fixture: &Fixture<'_>,
+    ) -> Result<(u64, Vec<StepResult>)> {
         let first = self.children.first().context("a family without groups")?;
         let by = first.representative()?;
-        let view: GroupView = self.joint.ask(around.chain, &QueryMsg::Group {}).await?;
+        let view: GroupView = self.joint.query(fixture.chain, &QueryMsg::Group {}).await?;
         let number = view.proposals + 1;
         let propose = ExecuteMsg::ProposeUpstream {
             group: self.joint.address.clone(),
-            proposal: around.proposal(Text::None),
+            proposal: fixture.proposal(Text::None),
         };
         let fan_out = ExecuteMsg::FanOut {
             proposal: ProposalId(number),
             seats: None,
         };
         let propose = first.group.call(&by.address, &propose)?;
-        if way == Way::StepByStep {
-            let opened = around
+        if batching == Batching::StepByStep {
+            let opened = fixture
                 .chain
-                .done(by, "proposing upstream", vec![propose])
+                .send_and_wait(by, "proposing upstream", vec![propose])
                 .await?;
-            let fan_out = self.joint.call(&around.relayer.address, &fan_out)?;
-            let asked = around
+            let fan_out = self.joint.call(&fixture.relayer.address, &fan_out)?;
+            let asked = fixture
                 .chain
-                .done(around.relayer, "fan-out", vec![fan_out])
+                .send_and_wait(fixture.relayer, "fan-out", vec![fan_out])
                 .await?;
             let steps = [(Step::Propose, opened), (Step::FanOut, asked)];
-            let took = steps.map(|(step, result)| (Some(step), result));
-            return Ok((number, took.to_vec()));
+            let results = steps.map(|(step, result)| (Some(step), result));
+            return Ok((number, results.to_vec()));
         }
         let both = vec![propose, self.joint.call(&by.address, &fan_out)?];
-        let opened = around
+        let opened = fixture
             .chain
-            .done(by, "proposing upstream, and fan-out", both)
+            .send_and_wait(by, "proposing upstream, and fan-out", both)
             .await?;
         Ok((number, vec![(None, opened)]))
     }
 
     async fn mirror(
         &self,
-        around: &Surroundings<'_>,
-        child: &Child<'_>,
+        fixture: &Fixture<'_>,
+        child: &MemberGroup<'_>,
         proposal: ProposalId,
     ) -> Result<ProposalView> {
         let query = QueryMsg::MirrorOf {
             group: self.joint.address.clone(),
             proposal,
         };
-        let view: Option<ProposalView> = child.group.ask(around.chain, &query).await?;
+        let view: Option<ProposalView> = child.group.query(fixture.chain, &query).await?;
         view.with_context(|| format!("{} was not asked", child.group.address))
     }
 
-    /// The relayer's part at the end: in one transaction, or each in its own.
+    /// Sends the relayer's final messages, in one transaction or one each.
     async fn finish(
         &self,
-        way: Way,
-        around: &Surroundings<'_>,
+        batching: Batching,
+        fixture: &Fixture<'_>,
         last: Vec<Any>,
-    ) -> Result<Vec<Taken>> {
+    ) -> Result<Vec<StepResult>> {
         let groups = self.children.len();
-        let mut took = vec![];
-        if way != Way::StepByStep {
-            let result = around
+        let mut results = vec![];
+        if batching != Batching::StepByStep {
+            let result = fixture
                 .chain
-                .done(around.relayer, "the relayer's part", last)
+                .send_and_wait(fixture.relayer, "the relayer's part", last)
                 .await?;
             return Ok(vec![(None, result)]);
         }
@@ -123,19 +133,19 @@ impl Family<'_> {
                 Step::Execute
             };
             let what = step.to_string();
-            let result = around
+            let result = fixture
                 .chain
-                .done(around.relayer, &what, vec![message])
+                .send_and_wait(fixture.relayer, &what, vec![message])
                 .await?;
-            took.push((Some(step), result));
+            results.push((Some(step), result));
         }
-        Ok(took)
+        Ok(results)
     }
 
-    async fn check(&self, around: &Surroundings<'_>, number: u64, before: u128) -> Result<()> {
+    async fn check(&self, fixture: &Fixture<'_>, number: u64, before: u128) -> Result<()> {
         let view = self
             .joint
-            .proposal(around.chain, ProposalId(number))
+            .proposal(fixture.chain, ProposalId(number))
             .await?;
         let (yes, groups) = (view.tally.seats.yes, self.children.len());
         ensure!(
@@ -143,7 +153,7 @@ impl Family<'_> {
             "the joint proposal is {:?}",
             view.status
         );
-        let paid = around.chain.balance(around.payee).await? - before;
+        let paid = fixture.chain.balance(fixture.payee).await? - before;
         ensure!(
             paid == PRICE,
             "the joint group paid {paid}, expected {PRICE}"
@@ -156,19 +166,19 @@ impl Family<'_> {
     }
 }
 
-/// The whole, and where each step has its own transaction the first of each.
-fn note(way: Way, took: &[Taken], rows: &mut Rows) {
-    if way == Way::StepByStep {
-        let mut noted = vec![];
-        for (step, result) in took {
-            let Some(step) = step.filter(|step| !noted.contains(step)) else {
+/// Records the total. When measuring step by step, also records the first transaction of each step.
+fn record(batching: Batching, results: &[StepResult], rows: &mut Rows) {
+    if batching == Batching::StepByStep {
+        let mut recorded = vec![];
+        for (step, result) in results {
+            let Some(step) = step.filter(|step| !recorded.contains(step)) else {
                 continue;
             };
-            rows.note(Operation::Joint(step), result);
-            noted.push(step);
+            rows.record(Operation::Joint(step), result);
+            recorded.push(step);
         }
     }
-    let whole = took.iter().map(|(_, result)| result.gas_used).sum();
-    let hashes = took.iter().map(|(_, result)| result.hash).collect();
-    rows.note_all(Operation::Decision(way), whole, hashes);
+    let whole = results.iter().map(|(_, result)| result.gas_used).sum();
+    let hashes = results.iter().map(|(_, result)| result.hash).collect();
+    rows.record_gas(Operation::Decision(batching), whole, hashes);
 }

@@ -1,4 +1,4 @@
-//! The whole measurement: accounts, code, groups, and every operation without and with the code pinned.
+//! Runs the whole benchmark: sets up accounts, code and groups, then measures every operation unpinned and pinned.
 
 use std::io::Write;
 use std::path::Path;
@@ -10,47 +10,47 @@ use folkmoot_api::msg::SeatSpec;
 use folkmoot_chain::{attribute, coin, send, store_code};
 
 use super::chain::{Chain, Sender};
-use super::family::{self, Family};
+use super::federation::{self, Federation};
 use super::groups::{Code, Founder, Group, INTERNAL, charter};
-use super::lives::{Assembly, Member, Surroundings};
+use super::lifecycle::{Fixture, Member, VotingGroup};
+use super::member_actions::{Members, OverseenGroup};
 use super::network::Network;
-use super::operation::{Operation, Way};
-use super::rights::{Members, Rights};
+use super::operation::{Batching, Operation};
 use super::rows::Rows;
-use super::turns::turn;
-use super::{orders, people, pin};
+use super::vote_order::turn;
+use super::{accounts, orders, pin};
 
-/// The groups whose own proposals are measured, by their number of members.
+/// The sizes of the groups whose own proposals are measured.
 const MEMBERS: [usize; 3] = [3, 50, 1_000];
-/// Groups up to this size are founded in one message, which is measured.
-const FOUNDED_AT_ONCE: usize = 50;
-/// What each group's treasury gets.
+/// Groups up to this size are created in one message, which is measured.
+const MAX_SINGLE_MESSAGE_GROUP: usize = 50;
+/// Each group's initial balance.
 const TREASURY: u128 = 100_000;
 
-/// Members of the group whose decisions a house looks at, one of whom leaves, and of the house.
+/// The sizes of the overseen group, one of whose members leaves, and of its oversight group.
 const OPERATING: usize = 4;
 const HOUSE: usize = 3;
 
-/// Everybody who takes part.
+/// Every account and wallet in the benchmark.
 struct People {
-    purse: Sender,
+    funder: Sender,
     validator: Sender,
     payee: String,
     assemblies: Vec<Vec<Member>>,
-    voters: Vec<Vec<family::Member>>,
-    signers: Vec<Vec<family::Member>>,
+    voters: Vec<Vec<federation::Member>>,
+    signers: Vec<Vec<federation::Member>>,
     houses: Members,
-    /// Who open proposals in the groups of signing wallets.
+    /// The accounts that open proposals in the groups of signing wallets.
     openers: Vec<Sender>,
 }
 
-/// Measures everything on a network whose code is this wasm.
+/// Stores `wasm` on the network and measures every operation.
 pub async fn measure(network: &Network, wasm: &Path) -> Result<Rows> {
     let mut rows = Rows::default();
     let chain = Chain::connect(network).await?;
-    let people = People::introduced(&chain, network).await?;
+    let people = People::set_up(&chain, network).await?;
     send_coins(&chain, &people, &mut rows).await?;
-    let code = store(&chain, &people.purse, wasm, &mut rows).await?;
+    let code = store(&chain, &people.funder, wasm, &mut rows).await?;
     round(&chain, &code, &people, &mut rows).await?;
     pin::pin(&chain, &people.validator, code.id).await?;
     rows.pinned = true;
@@ -59,33 +59,31 @@ pub async fn measure(network: &Network, wasm: &Path) -> Result<Rows> {
 }
 
 impl People {
-    async fn introduced(chain: &Chain, network: &Network) -> Result<Self> {
-        let purse = chain.sender(network.purse()?).await?;
-        let mut signers = vec![people::account("payee", 0)?];
+    async fn set_up(chain: &Chain, network: &Network) -> Result<Self> {
+        let funder = chain.sender(network.funder()?).await?;
+        let mut signers = vec![accounts::account("payee", 0)?];
         for members in MEMBERS {
-            for number in accounts(members) {
-                signers.push(people::account(&format!("group of {members}"), number)?);
+            for number in account_holders(members) {
+                signers.push(accounts::account(&format!("group of {members}"), number)?);
             }
         }
         for group in 0..3 {
-            signers.push(people::account(&format!("ballots {group}"), 0)?);
+            signers.push(accounts::account(&format!("ballots {group}"), 0)?);
             for number in 0..3 {
-                signers.push(people::account(&format!("votes {group}"), number)?);
+                signers.push(accounts::account(&format!("votes {group}"), number)?);
             }
         }
         for number in 0..OPERATING {
-            signers.push(people::account("operation", number)?);
+            signers.push(accounts::account("operation", number)?);
         }
         for number in 0..HOUSE {
-            signers.push(people::account("house", number)?);
+            signers.push(accounts::account("house", number)?);
         }
         for name in orders::openers() {
-            signers.push(people::account(&name, 0)?);
+            signers.push(accounts::account(&name, 0)?);
         }
-        let mut senders = people::introduced(chain, &purse, signers)
-            .await?
-            .into_iter();
-        let mut next = || senders.next().context("an account too few");
+        let mut senders = accounts::set_up(chain, &funder, signers).await?.into_iter();
+        let mut next = || senders.next().context("too few accounts");
         let payee = next()?.address;
         let mut assemblies = vec![];
         for members in MEMBERS {
@@ -93,14 +91,14 @@ impl People {
         }
         let (mut voters, mut signers) = (vec![], vec![]);
         for group in 0..3 {
-            signers.push(carried(group, next()?)?);
+            signers.push(ballot_signers(group, next()?)?);
             voters.push(vec![voter(next()?), voter(next()?), voter(next()?)]);
         }
         let operation = (0..OPERATING).map(|_| next()).collect::<Result<_>>()?;
         let house = (0..HOUSE).map(|_| next()).collect::<Result<_>>()?;
         let openers = orders::openers().map(|_| next()).collect::<Result<_>>()?;
         Ok(Self {
-            purse,
+            funder,
             houses: Members { operation, house },
             openers,
             validator: chain.sender(network.validator()?).await?,
@@ -112,42 +110,43 @@ impl People {
     }
 }
 
-/// The places, from 0, of those members of a group who have accounts: all, or in a large group who is measured.
-fn accounts(members: usize) -> impl Iterator<Item = usize> {
-    (0..members).filter(move |place| members <= FOUNDED_AT_ONCE || turn(*place, members).is_some())
+/// The indexes of the members who have accounts. In a large group, only members whose vote is measured have one.
+fn account_holders(members: usize) -> impl Iterator<Item = usize> {
+    (0..members)
+        .filter(move |place| members <= MAX_SINGLE_MESSAGE_GROUP || turn(*place, members).is_some())
 }
 
 fn assembly(members: usize, next: &mut impl FnMut() -> Result<Sender>) -> Result<Vec<Member>> {
-    let with_account: Vec<usize> = accounts(members).collect();
+    let with_account: Vec<usize> = account_holders(members).collect();
     let member = |place| {
         Ok(if with_account.contains(&place) {
             Member::Account(next()?)
         } else {
-            Member::Wallet(people::ethereum(&format!("group of {members}"), place)?)
+            Member::Wallet(accounts::ethereum(&format!("group of {members}"), place)?)
         })
     };
     (0..members).map(member).collect()
 }
 
-fn voter(account: Sender) -> family::Member {
-    family::Member {
+fn voter(account: Sender) -> federation::Member {
+    federation::Member {
         account: Some(account),
         wallet: None,
     }
 }
 
-/// Three with Ethereum wallets, but one who opens proposals with an account: in the first group, which also opens the
-/// joint proposal, one of the two who act, with both; else the third.
-fn carried(group: usize, account: Sender) -> Result<Vec<family::Member>> {
-    let wallet = |number| people::ethereum(&format!("ballots {group}"), number);
-    let signer = |number| -> Result<family::Member> {
-        Ok(family::Member {
+/// Three members who vote by signed ballot. One needs an account, to open proposals. In the first group, which also
+/// opens the joint proposal, that is a voter with both a wallet and an account. In the others it is the third member.
+fn ballot_signers(group: usize, account: Sender) -> Result<Vec<federation::Member>> {
+    let wallet = |number| accounts::ethereum(&format!("ballots {group}"), number);
+    let signer = |number| -> Result<federation::Member> {
+        Ok(federation::Member {
             account: None,
             wallet: Some(wallet(number)?),
         })
     };
     if group == 0 {
-        let opener = family::Member {
+        let opener = federation::Member {
             wallet: Some(wallet(0)?),
             ..voter(account)
         };
@@ -157,10 +156,12 @@ fn carried(group: usize, account: Sender) -> Result<Vec<family::Member>> {
 }
 
 async fn send_coins(chain: &Chain, people: &People, rows: &mut Rows) -> Result<()> {
-    let from = &people.purse;
+    let from = &people.funder;
     let coins = send(&from.address, &people.payee, vec![coin(500, &chain.denom)]);
-    let result = chain.done(from, "sending coins", vec![coins]).await?;
-    rows.note(Operation::BankSend, &result);
+    let result = chain
+        .send_and_wait(from, "sending coins", vec![coins])
+        .await?;
+    rows.record(Operation::BankSend, &result);
     Ok(())
 }
 
@@ -174,9 +175,9 @@ async fn store(chain: &Chain, by: &Sender, wasm: &Path, rows: &mut Rows) -> Resu
         .send_large(by, "storing the code", vec![store_code])
         .await?;
     let result = chain.included(&sent).await?;
-    rows.note(Operation::Store, &result);
+    rows.record(Operation::Store, &result);
     let id = attribute(&result.events, "store_code", "code_id");
-    let id = id.context("a code without number")?.parse()?;
+    let id = id.context("the event has no code id")?.parse()?;
     let info = chain.client.code_info(id).await?;
     let checksum = info
         .context("the code that was stored is not there")?
@@ -185,59 +186,59 @@ async fn store(chain: &Chain, by: &Sender, wasm: &Path, rows: &mut Rows) -> Resu
     Ok(Code { id, checksum })
 }
 
-/// Every operation once, in groups of their own.
+/// Measures every operation once, in new groups.
 async fn round(chain: &Chain, code: &Code, people: &People, rows: &mut Rows) -> Result<()> {
     let founder = Founder {
         chain,
         code,
-        purse: &people.purse,
+        funder: &people.funder,
         pinned: rows.pinned,
     };
-    let around = Surroundings {
+    let fixture = Fixture {
         chain,
-        relayer: &people.purse,
+        relayer: &people.funder,
         payee: &people.payee,
     };
     let mut assemblies = vec![];
     for members in &people.assemblies {
-        let group = founded(&founder, members, rows).await?;
-        assemblies.push(Assembly { group, members });
+        let group = create(&founder, members, rows).await?;
+        assemblies.push(VotingGroup { group, members });
     }
-    around.lives(&assemblies, rows).await?;
+    fixture.measure_lifecycles(&assemblies, rows).await?;
     if let Some(first) = assemblies.first() {
-        around.carried(first, rows).await?;
+        fixture.carried(first, rows).await?;
     }
-    let voters = Family::founded("votes", &founder, &around, &people.voters).await?;
-    voters.decide(Way::StepByStep, &around, rows).await?;
-    voters.decide(Way::Votes, &around, rows).await?;
-    let signers = Family::founded("ballots", &founder, &around, &people.signers).await?;
-    signers.decide(Way::Ballots, &around, rows).await?;
-    let rights = Rights::founded(&founder, &around, &people.houses).await?;
-    rights.measured(rows).await?;
-    orders::measured(&founder, &around, &people.openers, rows).await
+    let voters = Federation::create("votes", &founder, &fixture, &people.voters).await?;
+    voters.decide(Batching::StepByStep, &fixture, rows).await?;
+    voters.decide(Batching::Votes, &fixture, rows).await?;
+    let signers = Federation::create("ballots", &founder, &fixture, &people.signers).await?;
+    signers.decide(Batching::Ballots, &fixture, rows).await?;
+    let rights = OverseenGroup::create(&founder, &fixture, &people.houses).await?;
+    rights.measure(rows).await?;
+    orders::measure(&founder, &fixture, &people.openers, rows).await
 }
 
-/// A group of these members with a treasury.
-async fn founded(founder: &Founder<'_>, members: &[Member], rows: &mut Rows) -> Result<Group> {
-    let purse = founder.purse;
+/// Creates and funds a group with these members.
+async fn create(founder: &Founder<'_>, members: &[Member], rows: &mut Rows) -> Result<Group> {
+    let funder = founder.funder;
     let count = members.len();
     let name = format!("group of {count}");
     let seats = members.iter().enumerate();
     let seats: Vec<SeatSpec> = seats
         .map(|(place, member)| member.seat(place + 1))
         .collect();
-    let charter = charter(INTERNAL, &purse.address);
-    let group = if count <= FOUNDED_AT_ONCE {
+    let charter = charter(INTERNAL, &funder.address);
+    let group = if count <= MAX_SINGLE_MESSAGE_GROUP {
         let (group, result) = founder.found(&name, charter, seats).await?;
-        rows.note(Operation::Instantiate(count), &result);
+        rows.record(Operation::Instantiate(count), &result);
         group
     } else {
         founder.found_large(&name, charter, seats).await?
     };
-    let gift = group.gift(&purse.address, TREASURY, &founder.chain.denom)?;
+    let funding = group.contribute(&funder.address, TREASURY, &founder.chain.denom)?;
     founder
         .chain
-        .done(purse, "filling a treasury", vec![gift])
+        .send_and_wait(funder, "filling a treasury", vec![funding])
         .await?;
     Ok(group)
 }

@@ -1,24 +1,24 @@
-//! What operations cost on a real chain, measured as the two systems were that they are compared with: committed gas, fee
-//! paid, one signer a transaction whose key the chain knows already.
+//! Measures the gas cost of operations on wasmd, under the same conditions as the cw3 and DAO DAO figures: gas from the
+//! block, a fee paid, and one signer whose public key is already on chain.
 
+mod accounts;
 mod chain;
 mod check;
-mod family;
+mod federation;
 mod goal;
 mod groups;
 mod joint;
-mod lives;
+mod lifecycle;
 mod measure;
+mod member_actions;
 mod network;
 mod operation;
 mod orders;
-mod people;
 mod pin;
 mod profile;
-mod rights;
 mod rows;
 mod table;
-mod turns;
+mod vote_order;
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -29,25 +29,25 @@ use clap::Args;
 
 use network::Network;
 
-/// Where the figures of each release of wasmd are kept.
+/// The file with the committed figures for each wasmd release.
 const COMMITTED: [(&str, &str); 2] = [
     ("0.61.", "schema/gas.json"),
     ("0.70.", "schema/gas-0.70.json"),
 ];
 
-/// What is measured on, and what is done with the figures.
+/// The arguments of `cargo xtask gas`.
 #[derive(Args)]
 pub struct Options {
-    /// Print one object, gas by operation, and nothing else.
+    /// Print only a JSON object with the gas for each operation.
     #[arg(long)]
     json: bool,
-    /// Fail if a figure is more than 1 % from the committed one of this release of wasmd, or above its goal.
+    /// Fail if a figure exceeds its goal, or differs by more than 1% from the committed one for this wasmd release.
     #[arg(long)]
     check: bool,
-    /// Print what this operation reads and writes, instead of the table: by its name in schema/gas.json.
+    /// Print the storage reads and writes of one operation, named as in schema/gas.json.
     #[arg(long, value_name = "OPERATION", conflicts_with_all = ["json", "network"])]
     profile: Option<String>,
-    /// Measure on the network of this folder, of one node, and let it run on; unless given one is started and ended.
+    /// Use the single-node network in this folder and leave it running, instead of a temporary one.
     #[arg(long, value_name = "HOME")]
     network: Option<PathBuf>,
     /// Measure this build of the contract instead of artifacts/folkmoot_group.wasm.
@@ -55,11 +55,11 @@ pub struct Options {
     wasm: Option<PathBuf>,
 }
 
-/// Measures, prints, and checks.
+/// Runs the benchmark, prints the results and optionally checks them.
 #[expect(clippy::print_stdout, reason = "the figures are what the task is for")]
 pub fn run(root: &Path, options: &Options) -> Result<()> {
     if options.profile.is_some() {
-        profile::record()?;
+        profile::trace_file()?;
     }
     let network = Network::of(options.network.as_deref())?;
     let artifact = || root.join("artifacts/folkmoot_group.wasm");
@@ -81,14 +81,14 @@ pub fn run(root: &Path, options: &Options) -> Result<()> {
         return Ok(());
     }
     let file = committed(&network.description.version)?;
-    let wrong = check::check(&rows, &read(&root.join(file))?, file)?;
-    if wrong.is_empty() {
+    let problems = check::check(&rows, &read(&root.join(file))?, file)?;
+    if problems.is_empty() {
         return Ok(());
     }
-    bail!("{}", wrong.join("\n"))
+    bail!("{}", problems.join("\n"))
 }
 
-/// Where the figures of a version of wasmd are kept.
+/// Returns the file with the committed figures for this wasmd version.
 fn committed(version: &str) -> Result<&'static str> {
     let mut kept = COMMITTED.iter();
     let found = kept.find(|(release, _)| version.starts_with(release));

@@ -1,4 +1,4 @@
-//! The network that is measured on: one node of the real chain.
+//! The single-node wasmd network that the benchmark runs on.
 
 use std::path::Path;
 
@@ -7,16 +7,14 @@ use folkmoot_chain::LocalSigner;
 use folkmoot_wasmd::{Account, Description, Network as Running, Options};
 use tempfile::TempDir;
 
-/// A running network of one node.
 pub struct Network {
-    /// What it is.
     pub description: Description,
-    /// Where nobody named a folder the network ends with this, and its folder goes.
+    /// A temporary network and its folder, which are stopped and deleted on drop.
     _own: Option<(Running, TempDir)>,
 }
 
 impl Network {
-    /// Starts a network that ends with the measurement, or takes that of a folder, which then stays.
+    /// Starts the network in `home` and leaves it running, or starts a temporary one.
     pub fn of(home: Option<&Path>) -> Result<Self> {
         if let Some(home) = home {
             let running = Running::start(&Options::new(home))?;
@@ -35,18 +33,18 @@ impl Network {
         })
     }
 
-    /// The address of its node.
+    /// The node's RPC URL.
     pub fn node(&self) -> Result<&str> {
         let node = self.description.nodes.first();
         Ok(&node.context("a network without nodes")?.rpc)
     }
 
-    /// The key of an account that has coins.
-    pub fn purse(&self) -> Result<LocalSigner> {
+    /// The key of a funded account.
+    pub fn funder(&self) -> Result<LocalSigner> {
         self.signer(self.description.accounts.first())
     }
 
-    /// The key of the account that holds the stake, and so decides what is pinned.
+    /// The key of the account that holds the stake, and so can pin codes.
     pub fn validator(&self) -> Result<LocalSigner> {
         self.signer(self.description.validators.first())
     }

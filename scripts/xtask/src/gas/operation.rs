@@ -1,123 +1,120 @@
-//! What is measured, by the name that it has in tables and in schema/gas.json.
+//! The measured operations, and their names in tables and in `schema/gas.json`.
 
 use std::fmt;
 
-use crate::key::Form;
+use crate::key::SignatureFormat;
 
 /// The sizes of text that are measured, in kB.
 pub const TEXTS: [usize; 3] = [0, 10, 25];
 
-/// Something that costs gas.
+/// A measured operation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Operation {
-    /// A bank send, no contract at all: what any transaction costs.
+    /// A bank send, which shows the base cost of any transaction.
     BankSend,
     /// Storing the code.
     Store,
-    /// A new group of this many members.
+    /// Creating a group with this many members.
     Instantiate(usize),
     /// Opening a proposal.
     Propose(Size),
     /// Opening a proposal whose text is only in the transaction.
     ProposeCarried(Size),
     /// A vote by transaction.
-    Vote(Turn, Size),
-    /// Executing a decided proposal, which pays once.
+    Vote(VotePosition, Size),
+    /// Executing a passed proposal that makes one payment.
     Execute(Size),
     /// A signed ballot in a batch of this many.
     Ballot(usize),
-    /// The same in a group whose wallets all sign in one form.
-    SignedBallot(Form, usize),
-    /// A signed order in a batch of this many; it opens a proposal without a text.
-    Order(Form, usize),
+    /// A signed ballot in a batch of this many, in a group whose wallets all use one signature format.
+    SignedBallot(SignatureFormat, usize),
+    /// A signed order in a batch of this many. It opens a proposal without text.
+    Order(SignatureFormat, usize),
     /// A step of a joint decision.
     Joint(Step),
     /// A whole joint decision.
-    Decision(Way),
-    /// What members and houses may do beside voting.
-    Right(Right),
+    Decision(Batching),
+    /// An action by a member or an oversight group, other than voting.
+    MemberAction(MemberAction),
 }
 
-/// How large what is voted on is.
+/// The size of a proposal and of its group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Size {
-    /// Members of the group.
     pub members: usize,
-    /// Text, in kB.
+    /// The length of the text, in kB.
     pub text: usize,
 }
 
-/// Which vote on a proposal it is.
+/// A vote's position among the votes on a proposal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Turn {
-    /// The first.
+pub enum VotePosition {
     First,
-    /// The second, if it does not decide.
+    /// The second vote, unless it decides the outcome.
     Second,
-    /// The one after which no missing ballot could change the outcome.
+    /// The vote that makes the outcome certain.
     Deciding,
-    /// The next one.
+    /// The vote after the deciding one.
     Afterwards,
-    /// The vote of the last member.
     Last,
 }
 
-/// A step of a joint decision in a transaction of its own.
+/// A step of a joint decision, in its own transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Step {
     /// A representative opens the joint proposal.
     Propose,
-    /// Three groups are asked.
+    /// The proposal is fanned out to three groups.
     FanOut,
-    /// A member of a group votes on its mirror, first.
+    /// The first vote on a mirror.
     FirstVote,
-    /// The same, deciding.
+    /// The deciding vote on a mirror.
     DecidingVote,
-    /// A group's vote is carried up.
+    /// A group's vote is rolled up.
     RollUp,
     /// The joint group pays.
     Execute,
 }
 
-/// How three groups of three come to a decision, two members acting in each.
+/// How a joint decision is split into transactions. Two members vote in each of three groups.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Way {
-    /// Every step in a transaction of its own.
+pub enum Batching {
+    /// Every step has its own transaction.
     StepByStep,
-    /// The representative's transaction proposes and asks, members vote by transaction, the relayer's rolls up and
+    /// One transaction proposes and fans out, each member votes by transaction, and one transaction rolls up and
     /// executes.
     Votes,
-    /// The same, with the members' signed ballots in the relayer's transaction.
+    /// Like `Votes`, but the last transaction also submits the members' signed ballots.
     Ballots,
 }
 
-/// What members and houses may do beside voting.
+/// An action by a member or an oversight group, other than voting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Right {
-    /// A member lets another vote for it.
+pub enum MemberAction {
+    /// A member delegates their vote.
     Delegate,
-    /// A vote that carries one other seat.
+    /// A vote that also counts for one delegating seat.
     CarryingVote,
-    /// A member puts a stake in.
+    /// A member deposits a stake.
     Stake,
     /// Executing a decision that opens a cycle.
     OpenCycle,
     /// A member with a stake in a cycle leaves.
     Exit,
-    /// What is due to it is paid.
+    /// The former member's claim is paid.
     Claim,
-    /// A decision is referred to a house, which opens a mirror to ratify it.
+    /// A decision is referred to an oversight group, which opens a mirror to ratify it.
     Refer,
-    /// A decision is referred to a house, which takes notice.
+    /// A decision is referred to an oversight group, which only receives a notice.
     Notice,
-    /// A member of the house raises a concern.
+    /// A member of the oversight group raises a concern.
     Concern,
-    /// Executing the house's veto, which stops the decision.
+    /// Executing the oversight group's veto.
     Veto,
 }
 
-impl Way {
-    /// In how many transactions.
+impl Batching {
+    /// The number of transactions in the whole decision.
     pub const fn transactions(self) -> usize {
         match self {
             Self::StepByStep => 12,
@@ -160,16 +157,16 @@ impl fmt::Display for Operation {
                 )
             }
             Self::Joint(step) => write!(f, "joint decision, {step}"),
-            Self::Decision(way) => {
-                let count = way.transactions();
-                write!(f, "joint decision, whole, {way}, {count} transactions")
+            Self::Decision(batching) => {
+                let count = batching.transactions();
+                write!(f, "joint decision, whole, {batching}, {count} transactions")
             }
-            Self::Right(right) => write!(f, "{right}"),
+            Self::MemberAction(right) => write!(f, "{right}"),
         }
     }
 }
 
-impl fmt::Display for Turn {
+impl fmt::Display for VotePosition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::First => "first",
@@ -194,7 +191,7 @@ impl fmt::Display for Step {
     }
 }
 
-impl fmt::Display for Right {
+impl fmt::Display for MemberAction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Delegate => "delegate",
@@ -211,7 +208,7 @@ impl fmt::Display for Right {
     }
 }
 
-impl fmt::Display for Way {
+impl fmt::Display for Batching {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::StepByStep => "step by step",

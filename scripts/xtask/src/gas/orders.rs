@@ -1,4 +1,4 @@
-//! Orders and ballots of every form in which wallets sign, in a group of such wallets for each form.
+//! Measures signed orders and ballots in each signature format, with one group per format.
 
 use anyhow::{Context, Result, ensure};
 use folkmoot_api::msg::{
@@ -9,15 +9,15 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::{Node, TxResult, attribute};
 use folkmoot_rules::{BallotFields, Choice};
 
+use super::accounts;
 use super::chain::Sender;
 use super::groups::{Founder, Group, INTERNAL, charter};
-use super::lives::Surroundings;
+use super::lifecycle::Fixture;
 use super::operation::Operation;
-use super::people;
 use super::rows::Rows;
-use crate::key::{FORMS, Form, Key};
+use crate::key::{FORMATS, Key, SignatureFormat};
 
-/// Members beside the one who opens a proposal: so many that a batch of ballots decides nothing.
+/// The number of members besides the proposer. It is large enough that a batch of ballots does not decide the outcome.
 const MEMBERS: usize = 100;
 /// Ballots in a batch.
 const BALLOTS: usize = 50;
@@ -25,29 +25,31 @@ const BALLOTS: usize = 50;
 const ORDERS: usize = 20;
 const DAY: u64 = 86_400;
 
-/// A group whose members sign in one form.
+/// A group whose members all use one signature format.
 struct Signing<'a> {
-    around: &'a Surroundings<'a>,
-    form: Form,
+    fixture: &'a Fixture<'a>,
+    form: SignatureFormat,
     group: Group,
     name: String,
     keys: Vec<Key>,
 }
 
-/// The accounts that open proposals, one for each form.
+/// The names of the accounts that open proposals, one for each format.
 pub fn openers() -> impl Iterator<Item = String> {
-    FORMS.iter().map(|form| format!("orders {}", form.as_str()))
+    FORMATS
+        .iter()
+        .map(|form| format!("orders {}", form.as_str()))
 }
 
-/// Measures ballots and orders of every form; the accounts are those of [`openers`].
-pub async fn measured(
+/// Measures ballots and orders in every format. `accounts` corresponds to [`openers`].
+pub async fn measure(
     founder: &Founder<'_>,
-    around: &Surroundings<'_>,
+    fixture: &Fixture<'_>,
     accounts: &[Sender],
     rows: &mut Rows,
 ) -> Result<()> {
-    for (form, opener) in FORMS.into_iter().zip(accounts) {
-        let signing = Signing::founded(founder, around, form, opener).await?;
+    for (form, opener) in FORMATS.into_iter().zip(accounts) {
+        let signing = Signing::create(founder, fixture, form, opener).await?;
         signing.ballots(opener, rows).await?;
         signing.orders(rows).await?;
     }
@@ -55,30 +57,30 @@ pub async fn measured(
 }
 
 impl<'a> Signing<'a> {
-    async fn founded(
+    async fn create(
         founder: &Founder<'_>,
-        around: &'a Surroundings<'a>,
-        form: Form,
+        fixture: &'a Fixture<'a>,
+        form: SignatureFormat,
         opener: &Sender,
     ) -> Result<Self> {
         let name = format!("signing {}", form.as_str());
         let key = |number| Key::new(form, &format!("folkmoot gas, {name} {number}"));
         let keys: Vec<Key> = (0..MEMBERS).map(key).collect();
-        let mut seats: Vec<SeatSpec> = vec![people::seat(
+        let mut seats: Vec<SeatSpec> = vec![accounts::seat(
             1,
             vec![Wallet::Cosmos(opener.address.clone())],
         )];
         for (place, key) in keys.iter().enumerate() {
-            seats.push(people::seat(
+            seats.push(accounts::seat(
                 place + 2,
-                vec![key.wallet(&around.chain.prefix)?],
+                vec![key.wallet(&fixture.chain.prefix)?],
             ));
         }
-        let charter = charter(INTERNAL, &around.relayer.address);
+        let charter = charter(INTERNAL, &fixture.relayer.address);
         let group = founder.found_large(&name, charter, seats).await?;
-        let view: GroupView = group.ask(around.chain, &QueryMsg::Group {}).await?;
+        let view: GroupView = group.query(fixture.chain, &QueryMsg::Group {}).await?;
         Ok(Self {
-            around,
+            fixture,
             form,
             name: view.name,
             group,
@@ -86,33 +88,33 @@ impl<'a> Signing<'a> {
         })
     }
 
-    /// A batch of ballots on a proposal that they don't decide.
+    /// Measures a batch of ballots that does not decide the proposal.
     async fn ballots(&self, opener: &Sender, rows: &mut Rows) -> Result<()> {
         let propose = ExecuteMsg::Propose {
-            proposal: self.around.proposal(Text::None),
+            proposal: self.fixture.proposal(Text::None),
         };
-        let done = self.call(opener, "opening a proposal", &propose).await?;
-        let number = attribute(&done.events, "wasm-proposal_opened", "proposal");
-        let number = number.context("a proposal without number")?.parse()?;
-        let question = self.group.proposal(self.around.chain, number).await?;
+        let result = self.call(opener, "opening a proposal", &propose).await?;
+        let number = attribute(&result.events, "wasm-proposal_opened", "proposal");
+        let number = number.context("the event has no proposal id")?.parse()?;
+        let proposal_view = self.group.proposal(self.fixture.chain, number).await?;
         let mut ballots = vec![];
         for key in self.keys.iter().take(BALLOTS) {
-            ballots.push(self.ballot(key, &question).await?);
+            ballots.push(self.ballot(key, &proposal_view).await?);
         }
         let cast = ExecuteMsg::CastBallots {
             proposal: number,
             ballots,
         };
-        let done = self
-            .call(self.around.relayer, "carrying ballots", &cast)
+        let result = self
+            .call(self.fixture.relayer, "carrying ballots", &cast)
             .await?;
-        self.note(
+        self.record(
             Operation::SignedBallot(self.form, BALLOTS),
             BALLOTS,
-            &done,
+            &result,
             rows,
         )?;
-        let view = self.group.proposal(self.around.chain, number).await?;
+        let view = self.group.proposal(self.fixture.chain, number).await?;
         let counted = view.tally.seats.yes;
         ensure!(
             counted == u128::try_from(BALLOTS)?,
@@ -122,33 +124,33 @@ impl<'a> Signing<'a> {
         Ok(())
     }
 
-    async fn ballot(&self, key: &Key, question: &ProposalView) -> Result<SignedBallot> {
-        let (choice, revision, expires) = (Choice::Yes, 1, question.deadline);
+    async fn ballot(&self, key: &Key, proposal_view: &ProposalView) -> Result<SignedBallot> {
+        let (choice, revision, expires) = (Choice::Yes, 1, proposal_view.deadline);
         let fields = BallotFields {
-            chain: self.around.chain.client.chain_id(),
+            chain: self.fixture.chain.client.chain_id(),
             group: &self.group.address,
-            proposal: question.proposal,
-            title: &question.title,
-            content_hash: question.content_hash.as_slice().try_into()?,
+            proposal: proposal_view.proposal,
+            title: &proposal_view.title,
+            content_hash: proposal_view.content_hash.as_slice().try_into()?,
             choice: choice.as_str(),
             reason: "",
             revision,
             expires,
         };
         let (digest, text) = (fields.eip712_digest(), fields.text(&self.name));
-        let prefix = &self.around.chain.prefix;
+        let prefix = &self.fixture.chain.prefix;
         Ok(SignedBallot {
             choice,
             reason: String::new(),
             revision,
             expires,
-            signatures: vec![key.signs(prefix, &digest, &text).await?],
+            signatures: vec![key.sign(prefix, &digest, &text).await?],
         })
     }
 
-    /// An order alone, and a batch of them: each opens the proposal that is also opened by transaction.
+    /// Measures one order alone, then a batch. Each order opens the standard proposal.
     async fn orders(&self, rows: &mut Rows) -> Result<()> {
-        let expires = self.around.chain.client.status().await?.time + DAY;
+        let expires = self.fixture.chain.client.status().await?.time + DAY;
         let mut signed = vec![];
         for (place, key) in self.keys.iter().enumerate().take(ORDERS + 1) {
             signed.push(self.order(place, key, expires).await?);
@@ -157,18 +159,18 @@ impl<'a> Signing<'a> {
         for orders in [signed, rest] {
             let count = orders.len();
             let carry = ExecuteMsg::CarryOrders { orders };
-            let done = self
-                .call(self.around.relayer, "carrying orders", &carry)
+            let result = self
+                .call(self.fixture.relayer, "carrying orders", &carry)
                 .await?;
-            let refused = attribute(&done.events, "wasm-order_refused", "reason");
+            let refused = attribute(&result.events, "wasm-order_refused", "reason");
             ensure!(refused.is_none(), "an order was refused: {refused:?}");
-            self.note(Operation::Order(self.form, count), count, &done, rows)?;
+            self.record(Operation::Order(self.form, count), count, &result, rows)?;
         }
         Ok(())
     }
 
     async fn order(&self, place: usize, key: &Key, expires: u64) -> Result<SignedOrder> {
-        let proposal = self.around.proposal(Text::None);
+        let proposal = self.fixture.proposal(Text::None);
         let title = proposal.title.clone();
         let order = SignedOrder {
             seat: SeatId(u32::try_from(place + 2)?),
@@ -180,15 +182,15 @@ impl<'a> Signing<'a> {
         };
         let json = order.act_json()?;
         let at = OrderPlace {
-            chain: self.around.chain.client.chain_id(),
+            chain: self.fixture.chain.client.chain_id(),
             group: &self.group.address,
             group_name: &self.name,
             subject: &title,
         };
         let fields = order.fields(&json, &at).context("no act")?;
         let (digest, text) = (fields.eip712_digest(), fields.text());
-        let prefix = &self.around.chain.prefix;
-        let signatures = vec![key.signs(prefix, &digest, &text).await?];
+        let prefix = &self.fixture.chain.prefix;
+        let signatures = vec![key.sign(prefix, &digest, &text).await?];
         Ok(SignedOrder {
             signatures,
             ..order
@@ -197,19 +199,19 @@ impl<'a> Signing<'a> {
 
     async fn call(&self, by: &Sender, what: &str, msg: &ExecuteMsg) -> Result<TxResult> {
         let call = self.group.call(&by.address, msg)?;
-        self.around.chain.done(by, what, vec![call]).await
+        self.fixture.chain.send_and_wait(by, what, vec![call]).await
     }
 
-    /// Notes each one's share of a transaction.
-    fn note(
+    /// Records the gas per item of a transaction with `count` items.
+    fn record(
         &self,
         operation: Operation,
         count: usize,
-        done: &TxResult,
+        result: &TxResult,
         rows: &mut Rows,
     ) -> Result<()> {
-        let gas = done.gas_used.div_ceil(u64::try_from(count)?);
-        rows.note_all(operation, gas, vec![done.hash]);
+        let gas = result.gas_used.div_ceil(u64::try_from(count)?);
+        rows.record_gas(operation, gas, vec![result.hash]);
         Ok(())
     }
 }

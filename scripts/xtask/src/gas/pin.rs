@@ -1,5 +1,5 @@
-//! Pinning a code: its contracts then stay in every node's memory, and entering one costs 2,000 instead of 60,000. The
-//! chain's own governance decides it.
+//! Pins a code through the chain's governance. A pinned code stays in every node's memory, so loading it costs 2,000
+//! gas instead of 60,000.
 
 use std::time::Duration;
 
@@ -16,11 +16,10 @@ use sha2::{Digest, Sha256};
 
 use super::chain::{Chain, Sender};
 
-/// From one look at the pinned codes to the next.
-const POLL: Duration = Duration::from_millis(300);
-/// How often they are looked at: a minute. The chain's voting period has to be shorter.
-const LOOKS: u32 = 200;
-/// Deposited with the proposal, above every test chain's minimum.
+const POLL_INTERVAL: Duration = Duration::from_millis(300);
+/// Enough polls for one minute. The chain's voting period must be shorter.
+const MAX_POLLS: u32 = 200;
+/// The proposal's deposit, which is above every test chain's minimum.
 const DEPOSIT: u128 = 10_000_000;
 
 fn any<M: Name>(message: &M) -> Any {
@@ -30,13 +29,13 @@ fn any<M: Name>(message: &M) -> Any {
     }
 }
 
-/// The address of the chain's governance: no key has it.
+/// The address of the governance module's account.
 fn governance(prefix: &str) -> Result<String> {
     let hash = Sha256::digest("gov");
     Ok(bech32::encode::<Bech32>(Hrp::parse(prefix)?, &hash[..20])?)
 }
 
-/// Has a code pinned, by the vote of the one validator.
+/// Pins a code by the vote of the only validator.
 pub async fn pin(chain: &Chain, validator: &Sender, code: u64) -> Result<()> {
     let pin = MsgPinCodes {
         authority: governance(&chain.prefix)?,
@@ -52,25 +51,28 @@ pub async fn pin(chain: &Chain, validator: &Sender, code: u64) -> Result<()> {
         expedited: false,
     };
     let result = chain
-        .done(validator, "proposing to pin the code", vec![any(&proposal)])
+        .send_and_wait(validator, "proposing to pin the code", vec![any(&proposal)])
         .await?;
     let number = attribute(&result.events, "submit_proposal", "proposal_id");
     let vote = MsgVote {
-        proposal_id: number.context("a proposal without number")?.parse()?,
+        proposal_id: number.context("the event has no proposal id")?.parse()?,
         voter: validator.address.clone(),
         option: VoteOption::Yes.into(),
         metadata: String::new(),
     };
     chain
-        .done(validator, "voting to pin the code", vec![any(&vote)])
+        .send_and_wait(validator, "voting to pin the code", vec![any(&vote)])
         .await?;
-    for _ in 0..LOOKS {
+    for _ in 0..MAX_POLLS {
         if is_pinned(chain, code).await? {
             return Ok(());
         }
-        tokio::time::sleep(POLL).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
-    anyhow::bail!("code {code} is not pinned after {:?}", POLL * LOOKS)
+    anyhow::bail!(
+        "code {code} is not pinned after {:?}",
+        POLL_INTERVAL * MAX_POLLS
+    )
 }
 
 async fn is_pinned(chain: &Chain, code: u64) -> Result<bool> {

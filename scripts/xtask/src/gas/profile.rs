@@ -1,8 +1,7 @@
-//! What an operation reads and writes, from the node's own record of its stores.
+//! Lists an operation's storage reads and writes, from the node's store trace.
 //!
-//! A node writes that record if the variable `WASMD_TRACE_STORE` names a file. It has what passed from a transaction's
-//! cache to the store: a second read or write of a key in one transaction costs again and is not in it, so the sums are
-//! the least that the stores cost.
+//! A node writes the trace to the file that `WASMD_TRACE_STORE` names. It records only what passes from a transaction's
+//! cache to the store. A second access to the same key costs gas but is not recorded, so the totals are lower bounds.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -17,11 +16,11 @@ use serde::Deserialize;
 use super::rows::Rows;
 
 const VARIABLE: &str = "WASMD_TRACE_STORE";
-/// Before a key of a contract stand a byte and the contract's address.
+/// A contract's keys are prefixed with one byte and the contract's address.
 const CONTRACT_PREFIX: usize = 33;
 const CONTRACT_STATE: u8 = 3;
 
-/// An access to a store.
+/// One line of the store trace.
 #[derive(Deserialize)]
 struct Access {
     operation: String,
@@ -38,22 +37,22 @@ struct Metadata {
     tx_hash: Option<String>,
 }
 
-/// The file that the node records into, which has to be named before it starts.
-pub fn record() -> Result<PathBuf> {
+/// Returns the path of the trace file, which must be set before the node starts.
+pub fn trace_file() -> Result<PathBuf> {
     let file = std::env::var_os(VARIABLE).map(PathBuf::from);
     file.with_context(|| {
-        format!("a profile is made from the node's record: set {VARIABLE} to a new file")
+        format!("profiling needs the node's store trace: set {VARIABLE} to a new file")
     })
 }
 
-/// The accesses of an operation's transactions, with what each costs.
+/// Lists the storage accesses of an operation's transactions, with the gas for each.
 pub fn profile(rows: &Rows, name: &str) -> Result<String> {
     let row = rows.iter().find(|row| row.name() == name);
     let row =
         row.with_context(|| format!("no operation is named '{name}': see schema/gas.json"))?;
     let mut text = format!("{name}: {} gas\n", row.gas);
     let mut stores = 0;
-    let file = record()?;
+    let file = trace_file()?;
     for hash in &row.hashes {
         let lines = accesses(&file, &hash.to_string())?;
         ensure!(
@@ -84,7 +83,7 @@ fn accesses(file: &PathBuf, hash: &str) -> Result<Vec<(u64, String)>> {
         }
         let access: Access = serde_json::from_str(&line)?;
         let ours = access.metadata.tx_hash.as_deref() == Some(hash);
-        // each cache between the contract and the store passes the access on, and every pass is recorded
+        // The trace repeats an access for each cache layer between the contract and the store.
         let new = seen.insert((
             access.operation.clone(),
             access.metadata.store.clone(),

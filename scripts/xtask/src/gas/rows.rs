@@ -1,4 +1,4 @@
-//! What was measured.
+//! The benchmark's results.
 
 use std::collections::BTreeMap;
 
@@ -7,15 +7,13 @@ use folkmoot_chain::{TxHash, TxResult};
 
 use super::operation::Operation;
 
-/// A measured operation.
+/// The gas that one operation used.
 pub struct Row {
-    /// What it is.
     pub operation: Operation,
     /// Whether the code was pinned.
     pub pinned: bool,
-    /// The gas.
     pub gas: u64,
-    /// The transactions.
+    /// The transactions that the gas was measured in.
     pub hashes: Vec<TxHash>,
 }
 
@@ -27,22 +25,22 @@ impl Row {
     }
 }
 
-/// All of them, in the order in which they were measured.
+/// All results, in the order in which they were measured.
 #[derive(Default)]
 pub struct Rows {
-    /// Whether the code is pinned by now.
+    /// Whether the code has been pinned yet.
     pub pinned: bool,
     rows: Vec<Row>,
 }
 
 impl Rows {
-    /// Notes an operation of one transaction.
-    pub fn note(&mut self, operation: Operation, result: &TxResult) {
-        self.note_all(operation, result.gas_used, vec![result.hash]);
+    /// Records an operation that took one transaction.
+    pub fn record(&mut self, operation: Operation, result: &TxResult) {
+        self.record_gas(operation, result.gas_used, vec![result.hash]);
     }
 
-    /// Notes what an operation took of these transactions.
-    pub fn note_all(&mut self, operation: Operation, gas: u64, hashes: Vec<TxHash>) {
+    /// Records an operation's gas, measured in these transactions.
+    pub fn record_gas(&mut self, operation: Operation, gas: u64, hashes: Vec<TxHash>) {
         self.rows.push(Row {
             operation,
             pinned: self.pinned,
@@ -51,12 +49,11 @@ impl Rows {
         });
     }
 
-    /// The rows.
     pub fn iter(&self) -> impl Iterator<Item = &Row> + Clone {
         self.rows.iter()
     }
 
-    /// Gas by name; no two rows may have one name.
+    /// Returns the gas by operation name. Fails if a name appears twice.
     pub fn by_name(&self) -> Result<BTreeMap<String, u64>> {
         let mut named = BTreeMap::new();
         for row in self.iter() {

@@ -1,4 +1,4 @@
-//! The figures beside their goals and beside the two systems that are compared with.
+//! Formats the results next to their goals and the cw3 and DAO DAO figures.
 
 use super::rows::{Row, Rows};
 
@@ -7,7 +7,7 @@ const HEAD: &str = "\
 |---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|
 ";
 
-/// All figures as a table in Markdown, an operation a line.
+/// Returns a Markdown table with one row per operation.
 pub fn table(rows: &Rows) -> String {
     let unpinned = rows.iter().filter(|row| !row.pinned);
     let lines = unpinned.map(|row| {
@@ -54,7 +54,7 @@ fn ratio(row: &Row, other: Option<u64>) -> String {
     other.map_or_else(String::new, |other| format!("{} %", row.gas * 100 / other))
 }
 
-/// A number with a comma before every third digit.
+/// Formats a number with thousands separators.
 fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();

@@ -1,6 +1,6 @@
-//! What the contract's code is made of: the share of each crate and of each of our modules.
+//! Breaks down the size of the contract's code by crate and by module.
 //!
-//! The released wasm has no names, so this reads a build of the same recipe that keeps them.
+//! The released wasm has no function names, so this reads an otherwise identical build that keeps them.
 
 mod module;
 mod owner;
@@ -16,24 +16,24 @@ use clap::Args;
 use module::{Function, Module};
 use owner::{crate_of, own_module_of};
 
-/// The contract may be this large, in bytes.
+/// The maximum size of the contract, in bytes.
 const LIMIT: u64 = 600_000;
 
-/// A chain's virtual machine refuses a function with more local variables.
+/// The CosmWasm VM rejects a function with more local variables than this.
 const MAX_LOCALS: u32 = 100;
 
-/// Which wasm, and how much of it is shown.
+/// The arguments of `cargo xtask size`.
 #[derive(Args)]
 pub struct Options {
-    /// A wasm that has names; unless given it is built with `scripts/build-wasm --names`.
+    /// A wasm file with function names. By default one is built with `scripts/build-wasm --names`.
     #[arg(long, value_name = "FILE")]
     wasm: Option<PathBuf>,
-    /// Also name so many of the largest functions.
+    /// Also list this many of the largest functions.
     #[arg(long, value_name = "COUNT", default_value_t = 0)]
     functions: usize,
 }
 
-/// Prints the shares of the code.
+/// Prints the size tables.
 #[expect(clippy::print_stdout, reason = "the tables are what the task is for")]
 pub fn run(root: &Path, options: &Options) -> Result<()> {
     let file = match &options.wasm {
@@ -89,7 +89,7 @@ fn summary(module: &Module) -> String {
     sizes + &most.unwrap_or_default()
 }
 
-/// By the crate whose code it is, and how much of it was made for our types.
+/// Size by defining crate, with the part that was instantiated for our types.
 fn by_crate(module: &Module) -> String {
     let mut shares: BTreeMap<String, Share> = BTreeMap::new();
     for function in &module.functions {
@@ -102,7 +102,7 @@ fn by_crate(module: &Module) -> String {
     table("code of the crate", &shares, module.code, true)
 }
 
-/// By our module: what is written in it, and what others' generic code became for its types.
+/// Size by module of ours, including other crates' generic code instantiated for the module's types.
 fn by_module(module: &Module) -> String {
     let mut shares: BTreeMap<String, Share> = BTreeMap::new();
     for function in &module.functions {

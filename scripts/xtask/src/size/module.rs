@@ -1,4 +1,4 @@
-//! A wasm's functions, with their names and sizes.
+//! Reads the names and sizes of a wasm module's functions.
 
 use std::collections::HashMap;
 use std::ops::Range;
@@ -12,28 +12,27 @@ use wasmparser::{
 
 /// A function that the wasm defines.
 pub struct Function {
-    /// Its path in Rust, or what the wasm calls it.
+    /// The demangled Rust path, or the raw name.
     pub name: String,
-    /// Bytes of its body.
+    /// The size of the body, in bytes.
     pub size: u64,
-    /// Its local variables.
+    /// The number of local variables.
     pub locals: u32,
 }
 
-/// What a wasm consists of, in bytes.
+/// A wasm module's sizes, in bytes.
 pub struct Module {
-    /// All of it, but for the names.
+    /// The whole file, without the name section.
     pub total: u64,
     /// Function bodies.
     pub code: u64,
-    /// Constants.
+    /// The data section.
     pub data: u64,
-    /// The functions in the order of the code.
+    /// In the order of the code section.
     pub functions: Vec<Function>,
 }
 
 impl Module {
-    /// Reads a wasm.
     pub fn read(bytes: &[u8]) -> Result<Self> {
         let mut module = Self {
             total: u64::try_from(bytes.len())?,
@@ -78,7 +77,7 @@ fn locals(body: &FunctionBody<'_>) -> Result<u32> {
     groups.into_iter().map(|group| Ok(group?.0)).sum()
 }
 
-/// Functions that come from outside are numbered before the wasm's own.
+/// Counts the imported functions, which are numbered before the module's own.
 fn imported_functions(imports: ImportSectionReader<'_>) -> Result<u32> {
     let mut count = 0;
     for import in imports.into_imports() {

@@ -1,9 +1,9 @@
-//! Whose a function is, by its name.
+//! Attributes a function to a crate and a module, based on its name.
 
 /// Our crates in the wasm.
 const OURS: [&str; 3] = ["folkmoot_api", "folkmoot_group", "folkmoot_rules"];
 
-/// The crate whose code a function is: that of the type in `<Type as Trait>::function`, else that of the function.
+/// The crate that defines a function. For `<Type as Trait>::function`, this is the crate of `Type`.
 pub fn crate_of(name: &str) -> String {
     match paths(name).next() {
         Some(path) => path.split("::").next().unwrap_or_default().to_owned(),
@@ -11,8 +11,8 @@ pub fn crate_of(name: &str) -> String {
     }
 }
 
-/// Our module that a function is written in or, for others' generic code, made for. The type that is served says more
-/// than the visitor that serves it, so the first of our paths counts.
+/// The module of ours that defines a function, or that generic code was instantiated for. The first of our paths is
+/// used, because a serialized type says more than its visitor.
 pub fn own_module_of(name: &str) -> Option<String> {
     let ours = |path: &&str| OURS.iter().any(|own| path.starts_with(&format!("{own}::")));
     paths(name).find(ours).map(module_of)
@@ -24,7 +24,7 @@ fn module_of(path: &str) -> String {
         |part: &&str| *part != "_" && part.starts_with(|c: char| c.is_ascii_lowercase());
     let parts: Vec<&str> = path.split("::").collect();
     let mut modules: Vec<&str> = parts.iter().copied().take_while(is_module).collect();
-    // nothing but lower case: the last part is the function's own name
+    // If every segment is lower case, the last one is the function's name.
     if modules.len() == parts.len() {
         modules.pop();
     }

@@ -1,12 +1,12 @@
-//! The length of functions, as rustfmt lays them out.
+//! Checks the length of functions, assuming rustfmt's layout.
 
-/// Longer ones do a second thing, unless they are one flat match.
+/// The limit for any function that is not one flat `match`.
 pub const MAX_LINES: usize = 70;
-/// What a flat match may have around it, and in one of its arms.
+/// The most lines around a flat `match`, and in one of its arms.
 const AROUND: usize = 40;
 const ARM: usize = 20;
 
-/// The functions that are too long: the line of each, its name and its length.
+/// Returns the line number, name and length of each function that is too long.
 pub fn too_long(text: &str) -> Vec<(usize, &str, usize)> {
     let lines: Vec<&str> = text.lines().collect();
     let mut found = Vec::new();
@@ -23,7 +23,7 @@ pub fn too_long(text: &str) -> Vec<(usize, &str, usize)> {
     found
 }
 
-/// The name of the function whose first line this is.
+/// Returns the function's name, if this line starts a function.
 fn name(line: &str) -> Option<&str> {
     let before = line.split('(').next()?;
     let (qualifiers, name) = before
@@ -40,7 +40,7 @@ fn indent(line: &str) -> usize {
     line.len() - line.trim_start().len()
 }
 
-/// How many lines a block has whose first line is the first, closed at this indentation.
+/// Counts the lines of the block that starts at `lines[0]` and closes at the given indentation.
 fn length(lines: &[&str], indent_of: usize) -> Option<usize> {
     let first = lines.first()?.trim_end();
     if first.ends_with(';') || first.ends_with('}') {
@@ -75,7 +75,7 @@ fn is_flat_match(body: &[&str], inner: usize) -> bool {
         return false;
     };
     let arms = &body[start + 1..start + length - 1];
-    // an arm begins where a line stands as far in as arms do, and is no closing bracket
+    // An arm starts at any line with the arms' indentation, unless the line continues the previous arm.
     let begins = |line: &&str| {
         indent(line) == inner + 4 && !line.trim_start().starts_with(['}', ')', ']', '|'])
     };

@@ -1,7 +1,9 @@
-//! What no compiler checks.
+//! Repository checks that the compiler and Clippy don't cover.
 
-mod circles;
+mod cycles;
 mod functions;
+mod imports;
+mod lexer;
 mod markdown;
 
 use std::fs;
@@ -9,9 +11,9 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 
-/// Production files above this do a second thing. docs/development/style.md names the same figures.
+/// The limit for files other than tests. `docs/development/style.md` must state the same number.
 const MAX_LINES: usize = 500;
-const WORDS_FOR_THE_READER: [&str; 3] = ["TODO", "FIXME", "XXX"];
+const TO_DO_MARKERS: [&str; 3] = ["TODO", "FIXME", "XXX"];
 const CODE: [&str; 6] = [
     "contracts",
     "localnet",
@@ -23,24 +25,24 @@ const CODE: [&str; 6] = [
 /// Folders that hold no sources.
 const SKIPPED: [&str; 4] = [".git", "artifacts", "node_modules", "target"];
 
-/// Checks the whole tree and names everything that is wrong.
+/// Checks the whole tree and reports every problem.
 pub fn run(root: &Path) -> Result<()> {
-    let mut wrong = Vec::new();
+    let mut problems = Vec::new();
     for folder in CODE {
         for file in files(&root.join(folder), &["rs", "sh", "mjs"])? {
-            check_code(root, &file, &mut wrong)?;
+            check_code(root, &file, &mut problems)?;
         }
     }
-    circles::check(root, &mut wrong)?;
-    check_style(root, &mut wrong)?;
+    cycles::check(root, &mut problems)?;
+    check_style(root, &mut problems)?;
     for file in files(root, &["md"])? {
         let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;
-        wrong.extend(markdown::broken_references(root, &file, &text));
+        problems.extend(markdown::broken_references(root, &file, &text));
     }
-    if wrong.is_empty() {
+    if problems.is_empty() {
         return Ok(());
     }
-    bail!("{}", wrong.join("\n"))
+    bail!("{}", problems.join("\n"))
 }
 
 fn files(folder: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>> {
@@ -68,27 +70,27 @@ fn files(folder: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>> {
     Ok(found)
 }
 
-fn check_code(root: &Path, file: &Path, wrong: &mut Vec<String>) -> Result<()> {
+fn check_code(root: &Path, file: &Path, problems: &mut Vec<String>) -> Result<()> {
     let text = fs::read_to_string(file)?;
     let name = file.strip_prefix(root).unwrap_or(file).display();
     let is_test = name.to_string().contains("tests");
     if !is_test && text.lines().count() > MAX_LINES {
-        wrong.push(format!("{name} has more than {MAX_LINES} lines"));
+        problems.push(format!("{name} has more than {MAX_LINES} lines"));
     }
     if !is_test {
         for (line, function, lines) in functions::too_long(&text) {
             let limit = functions::MAX_LINES;
-            wrong.push(format!(
-                "{name}:{line}: {function} has {lines} lines, more than {limit}, and is no flat match"
+            problems.push(format!(
+                "{name}:{line}: {function} has {lines} lines; the limit is {limit} unless it is one flat match"
             ));
         }
     }
-    // This file names the words that it looks for.
+    // This file contains the markers that it looks for.
     let own = file.ends_with("scripts/xtask/src/tidy/mod.rs");
     for (number, line) in text.lines().enumerate() {
-        if !own && WORDS_FOR_THE_READER.iter().any(|word| line.contains(word)) {
-            wrong.push(format!(
-                "{name}:{}: left for the reader: {}",
+        if !own && TO_DO_MARKERS.iter().any(|word| line.contains(word)) {
+            problems.push(format!(
+                "{name}:{}: remove this to-do marker: {}",
                 number + 1,
                 line.trim()
             ));
@@ -97,15 +99,15 @@ fn check_code(root: &Path, file: &Path, wrong: &mut Vec<String>) -> Result<()> {
     Ok(())
 }
 
-/// docs/development/style.md names the limits that are checked here.
-fn check_style(root: &Path, wrong: &mut Vec<String>) -> Result<()> {
+/// Checks that the style guide states the limits that are enforced here.
+fn check_style(root: &Path, problems: &mut Vec<String>) -> Result<()> {
     let style = fs::read_to_string(root.join("docs/development/style.md"))?;
     for limit in [
         format!("{MAX_LINES} lines a file"),
         format!("{} a function", functions::MAX_LINES),
     ] {
         if !style.contains(&limit) {
-            wrong.push(format!("docs/development/style.md does not say: {limit}"));
+            problems.push(format!("docs/development/style.md does not say: {limit}"));
         }
     }
     Ok(())

@@ -1,4 +1,4 @@
-//! Members with keys made of numbers, so that every measurement is of the same signatures' shapes and addresses.
+//! Deterministic member keys, so that every run uses the same addresses and signature formats.
 
 use anyhow::Result;
 use cosmos_sdk_proto::Any;
@@ -14,10 +14,10 @@ use sha2::{Digest, Sha256};
 
 use super::chain::{Chain, Sender};
 
-/// What each of them gets: enough for the fees of all their transactions.
-const POCKET_MONEY: u128 = 1_000_000;
+/// Enough to pay the fees of all of an account's transactions.
+const INITIAL_BALANCE: u128 = 1_000_000;
 
-/// The key of the member with this number in a group of this name.
+/// Derives a key from a group's name and a member's number.
 fn key(group: &str, number: usize) -> Result<SigningKey> {
     let seed = Sha256::digest(format!("folkmoot gas, {group} {number}"));
     Ok(SigningKey::from_slice(&seed)?)
@@ -46,34 +46,34 @@ pub fn seat(number: usize, wallets: Vec<Wallet>) -> SeatSpec {
     }
 }
 
-/// Gives accounts coins, and has each send once: a chain stores an account's public key with its first transaction,
-/// which must be in no figure.
-pub async fn introduced(
+/// Funds accounts and has each send one transaction. An account's first transaction stores its public key, and that
+/// cost must not appear in any measurement.
+pub async fn set_up(
     chain: &Chain,
-    purse: &Sender,
+    funder: &Sender,
     signers: Vec<LocalSigner>,
 ) -> Result<Vec<Sender>> {
     let mut outputs = vec![];
     for signer in &signers {
         outputs.push(Output {
             address: signer.address(&chain.prefix)?,
-            coins: vec![coin(POCKET_MONEY, &chain.denom)],
+            coins: vec![coin(INITIAL_BALANCE, &chain.denom)],
         });
     }
-    let total = POCKET_MONEY * u128::try_from(signers.len())?;
-    let gift = MsgMultiSend {
+    let total = INITIAL_BALANCE * u128::try_from(signers.len())?;
+    let funding = MsgMultiSend {
         inputs: vec![Input {
-            address: purse.address.clone(),
+            address: funder.address.clone(),
             coins: vec![coin(total, &chain.denom)],
         }],
         outputs,
     };
-    let gift = Any {
+    let funding = Any {
         type_url: MsgMultiSend::type_url(),
-        value: prost::Message::encode_to_vec(&gift),
+        value: prost::Message::encode_to_vec(&funding),
     };
     let sent = chain
-        .send(purse, "giving accounts coins", vec![gift])
+        .send(funder, "giving accounts coins", vec![funding])
         .await?;
     chain.included(&sent).await?;
     let mut senders = vec![];
@@ -96,20 +96,20 @@ pub async fn introduced(
     Ok(senders)
 }
 
-/// A yes to a proposal, signed for others to carry.
+/// Signs a yes ballot for the relayer to submit.
 pub fn ballot(
     signer: &EthereumSigner,
     chain_id: &str,
     group: &str,
-    question: &ProposalView,
+    proposal_view: &ProposalView,
 ) -> Result<SignedBallot> {
-    let (choice, revision, expires) = (Choice::Yes, 1, question.deadline);
+    let (choice, revision, expires) = (Choice::Yes, 1, proposal_view.deadline);
     let fields = BallotFields {
         chain: chain_id,
         group,
-        proposal: question.proposal,
-        title: &question.title,
-        content_hash: question.content_hash.as_slice().try_into()?,
+        proposal: proposal_view.proposal,
+        title: &proposal_view.title,
+        content_hash: proposal_view.content_hash.as_slice().try_into()?,
         choice: choice.as_str(),
         reason: "",
         revision,

@@ -1,5 +1,4 @@
-//! What members and houses may do beside voting: delegating, stakes and cycles, leaving, and a house that looks at what
-//! another group decides.
+//! Measures actions other than voting: delegation, stakes and cycles, leaving, and review by an oversight group.
 
 use anyhow::{Context, Result, ensure};
 use folkmoot_api::action::{Action, Ground};
@@ -9,80 +8,84 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::{Node, TxResult, attribute, coin, execute};
 use folkmoot_rules::{Choice, ProposalId, ReviewMode, Rule, Seconds, Status};
 
+use super::accounts;
 use super::chain::Sender;
 use super::groups::{Founder, Group, INTERNAL, charter};
-use super::lives::{PRICE, Surroundings};
-use super::operation::{Operation, Right};
-use super::people;
+use super::lifecycle::{Fixture, PRICE};
+use super::operation::{MemberAction, Operation};
 use super::rows::Rows;
 
-/// How long a house has at least.
+/// The minimum time that the oversight group has to respond.
 const RESPONSE: Seconds = Seconds::days(7);
-/// The window of a notice, and of a ratification: the relay buffer longer than the house needs.
+/// The window for a notice or a ratification. It allows for the response time plus the relay buffer.
 const WINDOW: Seconds = Seconds::days(14);
-/// What a member stakes, and pledges of it.
+/// The amount that a member stakes, and the part of it that they pledge.
 const STAKE: u128 = 1_000;
 const PLEDGE: u128 = 600;
-/// What the common fund gets.
+/// The common fund's initial balance.
 const TREASURY: u128 = 100_000;
 const DAY: u64 = 86_400;
 
-/// A group and its members' accounts. A majority of them acts.
-struct Acting<'m> {
+/// A group and its members' accounts.
+struct GroupWithMembers<'m> {
     group: Group,
     members: &'m [Sender],
 }
 
-/// Who takes part.
+/// The members of both groups.
 pub struct Members {
-    /// Of the group that decides; the last one leaves.
+    /// The members of the overseen group. The last one leaves.
     pub operation: Vec<Sender>,
-    /// Of the house.
+    /// The members of the oversight group.
     pub house: Vec<Sender>,
 }
 
-/// The operation of a measurement and its house.
-pub struct Rights<'a> {
-    around: &'a Surroundings<'a>,
-    operation: Acting<'a>,
-    house: Acting<'a>,
+/// A group and its oversight group.
+pub struct OverseenGroup<'a> {
+    fixture: &'a Fixture<'a>,
+    operation: GroupWithMembers<'a>,
+    house: GroupWithMembers<'a>,
 }
 
-impl<'a> Rights<'a> {
-    /// Founds both.
-    pub async fn founded(
+impl<'a> OverseenGroup<'a> {
+    /// Creates both groups.
+    pub async fn create(
         founder: &Founder<'_>,
-        around: &'a Surroundings<'a>,
+        fixture: &'a Fixture<'a>,
         members: &'a Members,
     ) -> Result<Self> {
-        let account = &around.relayer.address;
+        let account = &fixture.relayer.address;
         let operating = CharterSpec {
             delegation: Delegating::InVotes,
             ..charter(INTERNAL, account)
         };
-        let operation = acting(founder, "operation", operating, &members.operation).await?;
-        let house = acting(founder, "house", charter(INTERNAL, account), &members.house).await?;
-        let gift = operation
+        let operation = create_group(founder, "operation", operating, &members.operation).await?;
+        let house =
+            create_group(founder, "house", charter(INTERNAL, account), &members.house).await?;
+        let funding = operation
             .group
-            .gift(account, TREASURY, &around.chain.denom)?;
+            .contribute(account, TREASURY, &fixture.chain.denom)?;
         let what = "filling the operation's treasury";
-        around.chain.done(around.relayer, what, vec![gift]).await?;
+        fixture
+            .chain
+            .send_and_wait(fixture.relayer, what, vec![funding])
+            .await?;
         Ok(Self {
-            around,
+            fixture,
             operation,
             house,
         })
     }
 
-    /// Measures everything, each thing once.
-    pub async fn measured(&self, rows: &mut Rows) -> Result<()> {
+    /// Measures each action once.
+    pub async fn measure(&self, rows: &mut Rows) -> Result<()> {
         self.delegation(rows).await?;
         self.treasury(rows).await?;
-        self.guarded().await?;
+        self.link_oversight().await?;
         self.reviews(rows).await
     }
 
-    /// The second member lets the first vote for it, once.
+    /// The second member delegates to the first for one vote.
     async fn delegation(&self, rows: &mut Rows) -> Result<()> {
         let [first, second, ..] = self.operation.members else {
             anyhow::bail!("the operation has to have two members");
@@ -94,11 +97,11 @@ impl<'a> Rights<'a> {
             until,
         };
         let group = &self.operation.group;
-        let done = self.call(second, group, &delegate(Some(SeatId(1)))).await?;
-        rows.note(Operation::Right(Right::Delegate), &done);
+        let result = self.call(second, group, &delegate(Some(SeatId(1)))).await?;
+        rows.record(Operation::MemberAction(MemberAction::Delegate), &result);
         let proposal = self.proposed(&self.operation, vec![self.payment()]).await?;
-        let done = self.vote(first, group, proposal).await?;
-        rows.note(Operation::Right(Right::CarryingVote), &done);
+        let result = self.vote(first, group, proposal).await?;
+        rows.record(Operation::MemberAction(MemberAction::CarryingVote), &result);
         self.call(second, group, &delegate(None)).await?;
         Ok(())
     }
@@ -106,7 +109,7 @@ impl<'a> Rights<'a> {
     /// The last member stakes, pledges, and leaves.
     async fn treasury(&self, rows: &mut Rows) -> Result<()> {
         let group = &self.operation.group;
-        let denom = &self.around.chain.denom;
+        let denom = &self.fixture.chain.denom;
         let leaver = self.operation.members.last().context("nobody can leave")?;
         let seat = SeatId(u32::try_from(self.operation.members.len())?);
         let stake = execute(
@@ -115,8 +118,11 @@ impl<'a> Rights<'a> {
             &ExecuteMsg::Stake {},
             vec![coin(STAKE, denom)],
         )?;
-        let done = self.around.chain.done(leaver, "staking", vec![stake]);
-        rows.note(Operation::Right(Right::Stake), &done.await?);
+        let result = self
+            .fixture
+            .chain
+            .send_and_wait(leaver, "staking", vec![stake]);
+        rows.record(Operation::MemberAction(MemberAction::Stake), &result.await?);
         let pledge = ExecuteMsg::Pledge {
             amount: cosmwasm_std::coin(PLEDGE, denom),
         };
@@ -125,21 +131,21 @@ impl<'a> Rights<'a> {
             denom: denom.clone(),
             ends_at: self.now().await? + 30 * DAY,
         };
-        let (_, done) = self.decided(&self.operation, vec![cycle]).await?;
-        rows.note(Operation::Right(Right::OpenCycle), &done);
-        let done = self.call(leaver, group, &ExecuteMsg::Leave {}).await?;
-        rows.note(Operation::Right(Right::Exit), &done);
+        let (_, result) = self.decided(&self.operation, vec![cycle]).await?;
+        rows.record(Operation::MemberAction(MemberAction::OpenCycle), &result);
+        let result = self.call(leaver, group, &ExecuteMsg::Leave {}).await?;
+        rows.record(Operation::MemberAction(MemberAction::Exit), &result);
         let claim = ExecuteMsg::PayClaim {
             claimant: Claimant::Seat(seat),
             denom: denom.clone(),
         };
-        let done = self.call(self.around.relayer, group, &claim).await?;
-        rows.note(Operation::Right(Right::Claim), &done);
+        let result = self.call(self.fixture.relayer, group, &claim).await?;
+        rows.record(Operation::MemberAction(MemberAction::Claim), &result);
         Ok(())
     }
 
-    /// Both agree that the one looks at the other's decisions, and the operation puts it into its charter.
-    async fn guarded(&self) -> Result<()> {
+    /// Both groups agree to the oversight link, and the overseen group adds it to its charter.
+    async fn link_oversight(&self) -> Result<()> {
         let (operation, house) = (&self.operation.group, &self.house.group);
         let become_house = Action::BecomeHouse {
             group: operation.address.clone(),
@@ -153,14 +159,14 @@ impl<'a> Rights<'a> {
         self.decided(&self.operation, vec![appoint]).await?;
         let amend = Action::AmendCharter {
             version: 1,
-            charter: Box::new(self.reviewed()),
+            charter: Box::new(self.charter_with_oversight()),
         };
         self.decided(&self.operation, vec![amend]).await?;
         Ok(())
     }
 
-    /// The operation's charter with a house: what pays is seen, proposals without an action are ratified.
-    fn reviewed(&self) -> CharterSpec {
+    /// The charter with oversight: statements need ratification, and every other decision is referred with a notice.
+    fn charter_with_oversight(&self) -> CharterSpec {
         let stages = |mode| {
             vec![
                 Stage::Decide(Round::new(Rule::majority(), INTERNAL)),
@@ -186,68 +192,79 @@ impl<'a> Rights<'a> {
                     ..Procedure::new("ordinary", everything, round)
                 },
             ],
-            ..charter(INTERNAL, &self.around.relayer.address)
+            ..charter(INTERNAL, &self.fixture.relayer.address)
         }
     }
 
-    /// A decision is ratified; another is seen, doubted and stopped.
+    /// Refers one decision for ratification. Refers another with a notice, then raises a concern and vetoes it.
     async fn reviews(&self, rows: &mut Rows) -> Result<()> {
-        let (operation, relayer) = (&self.operation.group, self.around.relayer);
+        let (operation, relayer) = (&self.operation.group, self.fixture.relayer);
         let statement = self.passed(&self.operation, vec![]).await?;
         let refer = |proposal| ExecuteMsg::Refer { proposal };
-        let done = self.call(relayer, operation, &refer(statement)).await?;
-        rows.note(Operation::Right(Right::Refer), &done);
+        let result = self.call(relayer, operation, &refer(statement)).await?;
+        rows.record(Operation::MemberAction(MemberAction::Refer), &result);
         let proposal = self.passed(&self.operation, vec![self.payment()]).await?;
-        let done = self.call(relayer, operation, &refer(proposal)).await?;
-        rows.note(Operation::Right(Right::Notice), &done);
+        let result = self.call(relayer, operation, &refer(proposal)).await?;
+        rows.record(Operation::MemberAction(MemberAction::Notice), &result);
         let concern = ExecuteMsg::RaiseConcern {
             group: operation.address.clone(),
             proposal,
             text: "What is it for?".to_owned(),
         };
-        let by = self.house.members.first().context("a house of nobody")?;
-        let done = self.call(by, &self.house.group, &concern).await?;
-        rows.note(Operation::Right(Right::Concern), &done);
+        let by = self
+            .house
+            .members
+            .first()
+            .context("the oversight group has no members")?;
+        let result = self.call(by, &self.house.group, &concern).await?;
+        rows.record(Operation::MemberAction(MemberAction::Concern), &result);
         let veto = Action::Veto {
             group: operation.address.clone(),
             proposal,
             ground: Ground::BreachOfAgreement,
         };
-        let (_, done) = self.decided(&self.house, vec![veto]).await?;
-        rows.note(Operation::Right(Right::Veto), &done);
+        let (_, result) = self.decided(&self.house, vec![veto]).await?;
+        rows.record(Operation::MemberAction(MemberAction::Veto), &result);
         let status = operation
-            .proposal(self.around.chain, proposal)
+            .proposal(self.fixture.chain, proposal)
             .await?
             .status;
-        ensure!(status == Status::Vetoed, "what was vetoed is {status:?}");
+        ensure!(
+            status == Status::Vetoed,
+            "the vetoed proposal is {status:?}"
+        );
         Ok(())
     }
 
     fn payment(&self) -> Action {
         Action::Spend {
-            to: self.around.payee.to_owned(),
-            amount: cosmwasm_std::coins(PRICE, &self.around.chain.denom),
+            to: self.fixture.payee.to_owned(),
+            amount: cosmwasm_std::coins(PRICE, &self.fixture.chain.denom),
             cycle: None,
         }
     }
 
-    /// The number of a proposal that the first member has opened.
-    async fn proposed(&self, by: &Acting<'_>, actions: Vec<Action>) -> Result<ProposalId> {
+    /// Has the first member open a proposal.
+    async fn proposed(
+        &self,
+        by: &GroupWithMembers<'_>,
+        actions: Vec<Action>,
+    ) -> Result<ProposalId> {
         let proposal = ProposalSpec {
             title: "T".to_owned(),
             text: Text::None,
             actions,
             parties: vec![],
         };
-        let first = by.members.first().context("a group of nobody")?;
+        let first = by.members.first().context("the group has no members")?;
         let propose = ExecuteMsg::Propose { proposal };
-        let done = self.call(first, &by.group, &propose).await?;
-        let number = attribute(&done.events, "wasm-proposal_opened", "proposal");
-        Ok(number.context("a proposal without number")?.parse()?)
+        let result = self.call(first, &by.group, &propose).await?;
+        let number = attribute(&result.events, "wasm-proposal_opened", "proposal");
+        Ok(number.context("the event has no proposal id")?.parse()?)
     }
 
-    /// The number of a proposal on which a majority has said yes.
-    async fn passed(&self, by: &Acting<'_>, actions: Vec<Action>) -> Result<ProposalId> {
+    /// Opens a proposal and has a majority vote yes.
+    async fn passed(&self, by: &GroupWithMembers<'_>, actions: Vec<Action>) -> Result<ProposalId> {
         let proposal = self.proposed(by, actions).await?;
         for voter in by.members.iter().take(by.members.len() / 2 + 1) {
             self.vote(voter, &by.group, proposal).await?;
@@ -255,23 +272,23 @@ impl<'a> Rights<'a> {
         Ok(proposal)
     }
 
-    /// The same, executed: its number, and what executing took.
+    /// Passes and executes a proposal. Returns its id and the result of the execution.
     async fn decided(
         &self,
-        by: &Acting<'_>,
+        by: &GroupWithMembers<'_>,
         actions: Vec<Action>,
     ) -> Result<(ProposalId, TxResult)> {
         let proposal = self.passed(by, actions).await?;
         let execute = ExecuteMsg::Execute { proposal };
-        let done = self.call(self.around.relayer, &by.group, &execute).await?;
-        let view = by.group.proposal(self.around.chain, proposal).await?;
+        let result = self.call(self.fixture.relayer, &by.group, &execute).await?;
+        let view = by.group.proposal(self.fixture.chain, proposal).await?;
         let failure = view.failure.unwrap_or_default();
         ensure!(
             view.status == Status::Executed,
             "a decision is {:?}: {failure}",
             view.status
         );
-        Ok((proposal, done))
+        Ok((proposal, result))
     }
 
     async fn vote(&self, by: &Sender, group: &Group, proposal: ProposalId) -> Result<TxResult> {
@@ -286,25 +303,28 @@ impl<'a> Rights<'a> {
     async fn call(&self, by: &Sender, group: &Group, msg: &ExecuteMsg) -> Result<TxResult> {
         let call = group.call(&by.address, msg)?;
         let what = format!("{msg:?}");
-        self.around.chain.done(by, &what, vec![call]).await
+        self.fixture
+            .chain
+            .send_and_wait(by, &what, vec![call])
+            .await
     }
 
-    /// The time of the last block, unix seconds.
+    /// The latest block time, in Unix seconds.
     async fn now(&self) -> Result<u64> {
-        Ok(self.around.chain.client.status().await?.time)
+        Ok(self.fixture.chain.client.status().await?.time)
     }
 }
 
-async fn acting<'m>(
+async fn create_group<'m>(
     founder: &Founder<'_>,
     name: &str,
     charter: CharterSpec,
     members: &'m [Sender],
-) -> Result<Acting<'m>> {
+) -> Result<GroupWithMembers<'m>> {
     let seats = members.iter().enumerate().map(|(place, member)| {
-        people::seat(place + 1, vec![Wallet::Cosmos(member.address.clone())])
+        accounts::seat(place + 1, vec![Wallet::Cosmos(member.address.clone())])
     });
     let seats: Vec<SeatSpec> = seats.collect();
     let (group, _) = founder.found(name, charter, seats).await?;
-    Ok(Acting { group, members })
+    Ok(GroupWithMembers { group, members })
 }

@@ -1,4 +1,4 @@
-//! Three groups of three as members of a fourth.
+//! Sets up a federation: three groups of three members, which are the members of a joint group.
 
 use anyhow::{Context, Result, ensure};
 use cosmos_sdk_proto::Any;
@@ -9,25 +9,23 @@ use folkmoot_chain::TxResult;
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_rules::{Choice, ProposalId, Status};
 
+use super::accounts;
 use super::chain::Sender;
 use super::groups::{Founder, Group, INTERNAL, JOINT, charter};
-use super::lives::Surroundings;
-use super::people;
+use super::lifecycle::Fixture;
 
-/// So many members act in each group.
+/// The number of members who vote in each group.
 const ACTING: usize = 2;
-/// What the joint group owns.
+/// The joint group's initial balance.
 const TREASURY: u128 = 100_000;
 
-/// A group of three in the joint group.
-pub struct Child<'m> {
-    /// The group.
+/// A member group of the joint group.
+pub struct MemberGroup<'m> {
     pub(super) group: Group,
-    /// Its members.
     members: &'m [Member],
 }
 
-/// Somebody who votes by transaction if they have an account only, else by signed ballot.
+/// A member. One without a wallet votes by transaction, and any other by signed ballot.
 pub struct Member {
     /// Sends transactions.
     pub account: Option<Sender>,
@@ -35,9 +33,9 @@ pub struct Member {
     pub wallet: Option<EthereumSigner>,
 }
 
-/// The four groups.
-pub struct Family<'m> {
-    pub(super) children: Vec<Child<'m>>,
+/// The joint group and its three member groups.
+pub struct Federation<'m> {
+    pub(super) children: Vec<MemberGroup<'m>>,
     pub(super) joint: Group,
 }
 
@@ -51,11 +49,11 @@ impl Member {
             .wallet
             .as_ref()
             .map(|own| Wallet::Ethereum(own.address()));
-        people::seat(number, account.into_iter().chain(wallet).collect())
+        accounts::seat(number, account.into_iter().chain(wallet).collect())
     }
 }
 
-impl Child<'_> {
+impl MemberGroup<'_> {
     /// The member who opens proposals.
     pub(super) fn representative(&self) -> Result<&Sender> {
         let with_account = self
@@ -70,15 +68,15 @@ impl Child<'_> {
     }
 }
 
-impl<'m> Family<'m> {
-    /// Founds the four groups, and each of the three decides to join.
-    pub async fn founded(
+impl<'m> Federation<'m> {
+    /// Creates the four groups, and has each member group join the joint group.
+    pub async fn create(
         name: &str,
         founder: &Founder<'_>,
-        around: &Surroundings<'_>,
+        fixture: &Fixture<'_>,
         members: &'m [Vec<Member>],
     ) -> Result<Self> {
-        let account = &around.relayer.address;
+        let account = &fixture.relayer.address;
         let mut children = vec![];
         for (number, members) in members.iter().enumerate() {
             let seats = members.iter().enumerate();
@@ -89,7 +87,7 @@ impl<'m> Family<'m> {
             let (group, _) = founder
                 .found(&name, charter(INTERNAL, account), seats)
                 .await?;
-            children.push(Child { group, members });
+            children.push(MemberGroup { group, members });
         }
         let seats = children.iter().enumerate().map(|(number, child)| SeatSpec {
             name: format!("group {number}"),
@@ -103,16 +101,21 @@ impl<'m> Family<'m> {
         let (joint, _) = founder
             .found(name, charter(JOINT, account), seats.collect())
             .await?;
-        let family = Self { children, joint };
-        family.join(around).await?;
-        let gift = family.joint.gift(account, TREASURY, &around.chain.denom)?;
+        let federation = Self { children, joint };
+        federation.join(fixture).await?;
+        let funding = federation
+            .joint
+            .contribute(account, TREASURY, &fixture.chain.denom)?;
         let what = "filling the joint treasury";
-        around.chain.done(around.relayer, what, vec![gift]).await?;
-        Ok(family)
+        fixture
+            .chain
+            .send_and_wait(fixture.relayer, what, vec![funding])
+            .await?;
+        Ok(federation)
     }
 
-    /// Each of the three decides to join; their first members speak for them.
-    async fn join(&self, around: &Surroundings<'_>) -> Result<()> {
+    /// Has each member group vote to join, with its first member as representative.
+    async fn join(&self, fixture: &Fixture<'_>) -> Result<()> {
         let spec = ProposalSpec {
             title: "Join".to_owned(),
             text: Text::None,
@@ -131,21 +134,21 @@ impl<'m> Family<'m> {
                 proposal: spec.clone(),
             };
             let propose = child.group.call(&by.address, &propose)?;
-            around
+            fixture
                 .chain
-                .done(by, "proposing to join", vec![propose])
+                .send_and_wait(by, "proposing to join", vec![propose])
                 .await?;
-            let question = child.group.proposal(around.chain, ProposalId(1)).await?;
-            self.vote(around, child, &question).await?;
+            let proposal_view = child.group.proposal(fixture.chain, ProposalId(1)).await?;
+            self.vote(fixture, child, &proposal_view).await?;
             let execute = ExecuteMsg::Execute {
                 proposal: ProposalId(1),
             };
-            let execute = child.group.call(&around.relayer.address, &execute)?;
-            around
+            let execute = child.group.call(&fixture.relayer.address, &execute)?;
+            fixture
                 .chain
-                .done(around.relayer, "joining", vec![execute])
+                .send_and_wait(fixture.relayer, "joining", vec![execute])
                 .await?;
-            let view = child.group.proposal(around.chain, ProposalId(1)).await?;
+            let view = child.group.proposal(fixture.chain, ProposalId(1)).await?;
             let failure = view.failure.unwrap_or_default();
             ensure!(
                 view.status == Status::Executed,
@@ -156,12 +159,12 @@ impl<'m> Family<'m> {
         Ok(())
     }
 
-    /// Two members vote, each by what they have: their transactions and what each took.
+    /// Has two members vote, by transaction or signed ballot, and returns the transaction results.
     pub(super) async fn vote(
         &self,
-        around: &Surroundings<'_>,
-        child: &Child<'_>,
-        question: &ProposalView,
+        fixture: &Fixture<'_>,
+        child: &MemberGroup<'_>,
+        proposal_view: &ProposalView,
     ) -> Result<Vec<TxResult>> {
         let mut sent = vec![];
         for member in child.acting() {
@@ -173,48 +176,48 @@ impl<'m> Family<'m> {
                 continue;
             };
             let vote = ExecuteMsg::Vote {
-                proposal: question.proposal,
+                proposal: proposal_view.proposal,
                 choice: Choice::Yes,
                 reason: None,
             };
             let vote = child.group.call(&voter.address, &vote)?;
             sent.push(
-                around
+                fixture
                     .chain
                     .send(voter, "voting in a group of three", vec![vote])
                     .await?,
             );
         }
         if sent.is_empty() {
-            let carry = ballots(around, child, question)?;
+            let carry = ballots(fixture, child, proposal_view)?;
             sent.push(
-                around
+                fixture
                     .chain
-                    .send(around.relayer, "carrying ballots", vec![carry])
+                    .send(fixture.relayer, "carrying ballots", vec![carry])
                     .await?,
             );
         }
-        around.chain.all(&sent).await
+        fixture.chain.all(&sent).await
     }
 }
 
-/// The message with the ballots of those who act.
+/// Builds the message that submits the voting members' signed ballots.
 pub(super) fn ballots(
-    around: &Surroundings<'_>,
-    child: &Child<'_>,
-    question: &ProposalView,
+    fixture: &Fixture<'_>,
+    child: &MemberGroup<'_>,
+    proposal_view: &ProposalView,
 ) -> Result<Any> {
     let mut ballots = vec![];
     for signer in child.acting().filter_map(|member| member.wallet.as_ref()) {
-        let chain_id = around.chain.client.chain_id();
-        ballots.push(people::ballot(
+        let chain_id = fixture.chain.client.chain_id();
+        ballots.push(accounts::ballot(
             signer,
             chain_id,
             &child.group.address,
-            question,
+            proposal_view,
         )?);
     }
-    let proposal = question.proposal;
+    let proposal = proposal_view.proposal;
     let cast = ExecuteMsg::CastBallots { proposal, ballots };
-    child.group.call(&around.relayer.address, &cast)
+    child.group.call(&fixture.relayer.address, &cast)
 }

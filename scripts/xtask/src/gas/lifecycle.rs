@@ -1,4 +1,4 @@
-//! A proposal's life in a group of its own people: opened, voted on, executed.
+//! Measures a proposal's lifecycle in a single group: opening, voting and executing.
 
 use anyhow::{Context, Result, ensure};
 use cosmos_sdk_proto::Any;
@@ -10,60 +10,56 @@ use folkmoot_chain::attribute;
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_rules::{Choice, Status};
 
+use super::accounts;
 use super::chain::{Chain, Sender, Sent};
 use super::groups::Group;
 use super::operation::{Operation, Size, TEXTS};
-use super::people;
 use super::rows::Rows;
-use super::turns::{turn, voters};
+use super::vote_order::{turn, voters};
 
-/// What each proposal pays.
+/// The amount that each proposal pays.
 pub const PRICE: u128 = 500;
-/// Sizes of the first batches; what is left goes in batches as large as they may be.
+/// The sizes of the measured batches. Remaining ballots go in batches of the maximum size.
 const BATCHES: [usize; 3] = [1, 10, 50];
 
-/// A member: with an account, or with an Ethereum wallet whose ballots others carry.
+/// A member, with either an account or an Ethereum wallet.
 pub enum Member {
     /// Votes by transaction.
     Account(Sender),
-    /// Signs ballots.
+    /// Signs ballots, which the relayer submits.
     Wallet(EthereumSigner),
 }
 
 impl Member {
-    /// A seat for the member.
     pub fn seat(&self, number: usize) -> SeatSpec {
         let wallet = match self {
             Self::Account(sender) => Wallet::Cosmos(sender.address.clone()),
             Self::Wallet(signer) => Wallet::Ethereum(signer.address()),
         };
-        people::seat(number, vec![wallet])
+        accounts::seat(number, vec![wallet])
     }
 }
 
-/// A group and its members in the order in which they vote.
-pub struct Assembly<'m> {
-    /// The group.
+/// A group and its members, in voting order.
+pub struct VotingGroup<'m> {
     pub group: Group,
-    /// The members.
     pub members: &'m [Member],
 }
 
-/// What is common to all lives.
-pub struct Surroundings<'c> {
-    /// The chain.
+/// The chain and accounts that all measurements share.
+pub struct Fixture<'c> {
     pub chain: &'c Chain,
-    /// Who carries ballots.
+    /// Submits signed ballots.
     pub relayer: &'c Sender,
-    /// Who is paid.
+    /// Receives the proposals' payments.
     pub payee: &'c str,
 }
 
-/// A transaction on its way, what it measures, and among how many ballots its gas is shared.
+/// A broadcast transaction, the operation that it measures, and the number of ballots that share its gas.
 type Measured = (Sent, Option<Operation>, u64);
 
-impl Surroundings<'_> {
-    /// What is proposed: a payment, with a text of so many bytes.
+impl Fixture<'_> {
+    /// The standard proposal: one payment, with this text.
     pub fn proposal(&self, text: Text) -> ProposalSpec {
         ProposalSpec {
             title: "T".to_owned(),
@@ -77,17 +73,22 @@ impl Surroundings<'_> {
         }
     }
 
-    /// Lives of proposals of every size of text, in all groups.
-    pub async fn lives(&self, assemblies: &[Assembly<'_>], rows: &mut Rows) -> Result<()> {
+    /// Measures the lifecycle for every text size in every group.
+    pub async fn measure_lifecycles(
+        &self,
+        assemblies: &[VotingGroup<'_>],
+        rows: &mut Rows,
+    ) -> Result<()> {
         let paid_before = self.chain.balance(self.payee).await?;
         let opened = self.opened(assemblies, rows).await?;
         let mut sent = vec![];
-        for ((assembly, size), question) in &opened {
-            self.votes(assembly, *size, question, &mut sent).await?;
+        for ((assembly, size), proposal_view) in &opened {
+            self.votes(assembly, *size, proposal_view, &mut sent)
+                .await?;
         }
-        for ((assembly, size), question) in &opened {
+        for ((assembly, size), proposal_view) in &opened {
             let execute = ExecuteMsg::Execute {
-                proposal: question.proposal,
+                proposal: proposal_view.proposal,
             };
             let by = assembly.first()?;
             sent.push(
@@ -95,11 +96,11 @@ impl Surroundings<'_> {
                     .await?,
             );
         }
-        self.noted(sent, rows).await?;
-        for ((assembly, size), question) in &opened {
+        self.wait_and_record(sent, rows).await?;
+        for ((assembly, size), proposal_view) in &opened {
             let view = assembly
                 .group
-                .proposal(self.chain, question.proposal)
+                .proposal(self.chain, proposal_view.proposal)
                 .await?;
             ensure!(
                 view.status == Status::Executed,
@@ -116,9 +117,9 @@ impl Surroundings<'_> {
     /// Opens a proposal of each size in each group.
     async fn opened<'a, 'm>(
         &self,
-        assemblies: &'a [Assembly<'m>],
+        assemblies: &'a [VotingGroup<'m>],
         rows: &mut Rows,
-    ) -> Result<Vec<((&'a Assembly<'m>, Size), ProposalView)>> {
+    ) -> Result<Vec<((&'a VotingGroup<'m>, Size), ProposalView)>> {
         let mut sent = vec![];
         let mut sizes = vec![];
         for assembly in assemblies {
@@ -138,18 +139,18 @@ impl Surroundings<'_> {
                 sizes.push((assembly, size));
             }
         }
-        let results = self.noted(sent, rows).await?;
+        let results = self.wait_and_record(sent, rows).await?;
         let mut opened = vec![];
         for (at, result) in sizes.into_iter().zip(results) {
             let number = attribute(&result.events, "wasm-proposal_opened", "proposal");
-            let number = number.context("a proposal without number")?.parse()?;
+            let number = number.context("the event has no proposal id")?.parse()?;
             opened.push((at, at.0.group.proposal(self.chain, number).await?));
         }
         Ok(opened)
     }
 
     /// Opens proposals whose text is only in the transaction.
-    pub async fn carried(&self, assembly: &Assembly<'_>, rows: &mut Rows) -> Result<()> {
+    pub async fn carried(&self, assembly: &VotingGroup<'_>, rows: &mut Rows) -> Result<()> {
         let mut sent = vec![];
         for text in TEXTS.into_iter().filter(|text| *text > 0) {
             let size = Size {
@@ -164,16 +165,16 @@ impl Surroundings<'_> {
                     .await?,
             );
         }
-        self.noted(sent, rows).await?;
+        self.wait_and_record(sent, rows).await?;
         Ok(())
     }
 
-    /// All that is voted on one proposal, in order.
+    /// Sends all votes on one proposal, in order.
     async fn votes(
         &self,
-        assembly: &Assembly<'_>,
+        assembly: &VotingGroup<'_>,
         size: Size,
-        question: &ProposalView,
+        proposal_view: &ProposalView,
         sent: &mut Vec<Measured>,
     ) -> Result<()> {
         let mut waiting = vec![];
@@ -184,13 +185,13 @@ impl Surroundings<'_> {
                 Member::Wallet(signer) => {
                     let chain_id = self.chain.client.chain_id();
                     let group = &assembly.group.address;
-                    waiting.push(people::ballot(signer, chain_id, group, question)?);
+                    waiting.push(accounts::ballot(signer, chain_id, group, proposal_view)?);
                 }
                 Member::Account(voter) => {
-                    self.carry(assembly, question, &mut waiting, &mut sizes, sent)
+                    self.submit_ballots(assembly, proposal_view, &mut waiting, &mut sizes, sent)
                         .await?;
                     let vote = ExecuteMsg::Vote {
-                        proposal: question.proposal,
+                        proposal: proposal_view.proposal,
                         choice: Choice::Yes,
                         reason: None,
                     };
@@ -208,11 +209,11 @@ impl Surroundings<'_> {
         Ok(())
     }
 
-    /// Carries the ballots that wait.
-    async fn carry(
+    /// Submits the pending signed ballots.
+    async fn submit_ballots(
         &self,
-        assembly: &Assembly<'_>,
-        question: &ProposalView,
+        assembly: &VotingGroup<'_>,
+        proposal_view: &ProposalView,
         waiting: &mut Vec<SignedBallot>,
         sizes: &mut impl Iterator<Item = usize>,
         sent: &mut Vec<Measured>,
@@ -221,7 +222,7 @@ impl Surroundings<'_> {
             let measured = sizes.next();
             let count = measured.unwrap_or(MAX_BATCH).min(waiting.len());
             let ballots = waiting.drain(..count).collect();
-            let proposal = question.proposal;
+            let proposal = proposal_view.proposal;
             let cast = ExecuteMsg::CastBallots { proposal, ballots };
             let call = assembly.group.call(&self.relayer.address, &cast)?;
             let operation = measured.map(Operation::Ballot);
@@ -234,7 +235,7 @@ impl Surroundings<'_> {
     async fn call(
         &self,
         by: &Sender,
-        assembly: &Assembly<'_>,
+        assembly: &VotingGroup<'_>,
         operation: Operation,
         msg: &ExecuteMsg,
     ) -> Result<Measured> {
@@ -260,8 +261,8 @@ impl Surroundings<'_> {
         ))
     }
 
-    /// Waits for all of them and notes what they took.
-    async fn noted(
+    /// Waits for the transactions, and records their gas.
+    async fn wait_and_record(
         &self,
         sent: Vec<Measured>,
         rows: &mut Rows,
@@ -271,7 +272,7 @@ impl Surroundings<'_> {
             let result = self.chain.included(&sent).await?;
             if let Some(operation) = operation {
                 let gas = result.gas_used.div_ceil(share);
-                rows.note_all(operation, gas, vec![result.hash]);
+                rows.record_gas(operation, gas, vec![result.hash]);
             }
             results.push(result);
         }
@@ -279,7 +280,7 @@ impl Surroundings<'_> {
     }
 }
 
-impl Assembly<'_> {
+impl VotingGroup<'_> {
     /// The first member, who has an account.
     fn first(&self) -> Result<&Sender> {
         match self.members.first() {
@@ -297,7 +298,7 @@ fn stored(text: usize) -> Text {
     }
 }
 
-/// A text of so many kB, of one byte a letter.
+/// A text of `text` kB, in ASCII.
 fn letters(text: usize) -> String {
     const LINE: &str = "The quick brown fox jumps over the lazy dog and then it rests. ";
     LINE.chars().cycle().take(text * 1_000).collect()

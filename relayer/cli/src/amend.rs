@@ -33,7 +33,7 @@ pub struct AmendArgs {
     sign: ActingArgs,
 }
 
-/// A version that took the place of another, or would.
+/// The report for an amended proposal.
 #[derive(Debug, Serialize)]
 struct Amended {
     group: String,
@@ -41,14 +41,13 @@ struct Amended {
     proposal: ProposalId,
     version: u32,
     title: String,
-    /// What could not be done today.
+    /// Actions that would fail if the proposal were executed today.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<Warned>,
     #[serde(flatten)]
     transaction: Transaction,
 }
 
-/// Runs the command.
 pub async fn run(args: AmendArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&args.sign).await?;
     let target = args.upstream.as_deref().unwrap_or(&args.group);

@@ -1,4 +1,4 @@
-//! A relayer's API as commands use it: what is to be signed, handing in, receipts.
+//! A client for a relayer's REST API: signing forms, submissions and receipts.
 
 use std::time::Duration;
 
@@ -14,44 +14,41 @@ use serde_json::Value;
 
 use crate::CliError;
 
-/// From one look at a receipt to the next.
+/// The interval at which a receipt is polled.
 const POLL: Duration = Duration::from_millis(250);
-/// How long the relayer may take for one answer.
+/// The timeout for a single request.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(15);
-/// The longest that the relayer is waited for where it says to come again later.
+/// The longest `Retry-After` that is honoured when the relayer rate-limits a request.
 const MAX_PAUSE: Duration = Duration::from_secs(10);
-/// How often that is done in a row.
+/// How many times a rate-limited request is retried.
 const MAX_PAUSES: u32 = 6;
-/// Marks the errors in which the relayer itself says no.
+/// Marks the errors in which the relayer rejected a request. See [`is_refusal`].
 const REFUSED: &str = "refused it (";
 
-/// A relayer.
 #[derive(Debug, Clone)]
 pub struct Api {
     url: String,
     http: reqwest::Client,
 }
 
-/// What the relayer says when something is handed in.
 #[derive(Debug, Deserialize)]
 struct Handed {
     receipt: String,
 }
 
-/// What became of a ballot or an order.
+/// The status of a ballot or order that was submitted to a relayer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Receipt {
-    /// Its number.
     pub receipt: String,
     /// `received`, `carried` or `refused`.
     pub state: String,
-    /// The transaction that carries it.
+    /// The hash of the transaction that includes it.
     pub tx: Option<String>,
-    /// The block that holds that.
+    /// The height of that transaction's block.
     pub height: Option<u64>,
-    /// Why it does not count.
+    /// Why it was rejected.
     pub reason: Option<String>,
-    /// What else `folkmoot verify` needs, where a site has signed the receipt.
+    /// The extra fields that `folkmoot verify` needs, if a site has signed the receipt.
     #[serde(flatten)]
     pub signed: Option<Signed>,
 }
@@ -65,24 +62,24 @@ pub struct Signed {
     proof: Box<ReceiptProof>,
 }
 
-/// Where ballots on a proposal are handed in.
+/// Returns the path to which ballots on a proposal are posted.
 pub fn ballots(group: &str, proposal: ProposalId) -> String {
     format!("/api/v1/groups/{group}/proposals/{proposal}/ballots")
 }
 
-/// Where a group's orders are handed in.
+/// Returns the path to which a group's orders are posted.
 pub fn orders(group: &str) -> String {
     format!("/api/v1/groups/{group}/orders")
 }
 
 impl Receipt {
-    /// Why it was refused, if it was.
+    /// Returns the reason if the ballot or order was rejected.
     pub fn refusal(&self) -> Option<&str> {
         let reason = self.reason.as_deref().unwrap_or("no reason was given");
         (self.state == "refused").then_some(reason)
     }
 
-    /// In words.
+    /// Describes the status in one line.
     pub fn words(&self) -> String {
         let receipt = &self.receipt;
         match (self.state.as_str(), &self.tx, self.height) {
@@ -96,10 +93,7 @@ impl Receipt {
 }
 
 impl Api {
-    /// The relayer at an address.
-    ///
-    /// # Errors
-    /// It is no address of the web, or the system offers no connections.
+    /// Creates a client. Fails if `url` isn't an HTTP or HTTPS address, or the HTTP client can't be built.
     pub fn at(url: &str) -> Result<Self, CliError> {
         check_address(url)?;
         let http = reqwest::Client::builder().timeout(ANSWER_TIMEOUT).build();
@@ -109,10 +103,7 @@ impl Api {
         })
     }
 
-    /// Asks for something.
-    ///
-    /// # Errors
-    /// The relayer does not answer, or refuses it.
+    /// Posts a JSON body and parses the response. Fails if the relayer is unreachable or rejects the request.
     pub async fn ask<R: DeserializeOwned>(
         &self,
         path: &str,
@@ -122,10 +113,7 @@ impl Api {
         self.send(|| self.http.post(&url).json(body)).await
     }
 
-    /// Hands a ballot or an order in. Gives the receipt's number.
-    ///
-    /// # Errors
-    /// As [`Api::ask`].
+    /// Submits a ballot or an order, and returns the receipt's ID.
     pub async fn hand_in(
         &self,
         path: &str,
@@ -134,15 +122,12 @@ impl Api {
         Ok(self.ask::<Handed>(path, body).await?.receipt)
     }
 
-    /// Where a receipt is looked at.
+    /// Returns the URL at which a receipt can be read.
     pub fn receipt_url(&self, number: &str) -> String {
         format!("{}/api/v1/receipts/{number}", self.url)
     }
 
-    /// The receipt, once it tells what became of it or `wait` has passed: the relayer carries it all the same.
-    ///
-    /// # Errors
-    /// As [`Api::ask`].
+    /// Polls a receipt until it is final or `wait` has passed. Giving up doesn't stop the relayer from submitting it.
     pub async fn receipt(&self, number: &str, wait: Duration) -> Result<Receipt, CliError> {
         let url = self.receipt_url(number);
         let mut left = wait;
@@ -161,7 +146,7 @@ impl Api {
         }
     }
 
-    /// Sends a request, again where the relayer says to come again soon.
+    /// Sends a request, and retries it if it is rate-limited for a short time.
     async fn send<R: DeserializeOwned>(
         &self,
         request: impl Fn() -> reqwest::RequestBuilder,
@@ -210,7 +195,7 @@ pub fn is_refusal(error: &CliError) -> bool {
     matches!(error, CliError::Refused(text) if text.contains(REFUSED))
 }
 
-/// The words of a problem document (RFC 9457), or the whole body.
+/// Extracts the message of a problem document (RFC 9457), or else returns the start of the body.
 fn problem(body: &str) -> String {
     let document: Option<Value> = serde_json::from_str(body).ok();
     let part = |key| document.as_ref()?.get(key)?.as_str().map(str::to_owned);
@@ -219,10 +204,7 @@ fn problem(body: &str) -> String {
         .unwrap_or_else(|| body.chars().take(300).collect())
 }
 
-/// Refuses a relayer's address that is none of the web.
-///
-/// # Errors
-/// It begins with neither `http://` nor `https://`.
+/// Rejects a relayer address that doesn't begin with `http://` or `https://`.
 pub fn check_address(relayer: &str) -> Result<(), CliError> {
     no_scheme(relayer).map_or(Ok(()), |reason| {
         let text = format!("relayer address {relayer} can't be used: {reason}");

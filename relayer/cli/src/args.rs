@@ -1,4 +1,4 @@
-//! Arguments that commands share: where the chain is, where the keys are, who signs.
+//! Arguments that many commands share: the node, the keystore and the signing key.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -16,7 +16,7 @@ use super::{CliError, parse};
 
 /// The environment variable that may hold a mnemonic to sign with, for tests and test chains.
 const MNEMONIC_VARIABLE: &str = "FOLKMOOT_MNEMONIC";
-/// The environment variable that may hold another derivation path for it.
+/// The environment variable that overrides that mnemonic's derivation path.
 const MNEMONIC_PATH_VARIABLE: &str = "FOLKMOOT_MNEMONIC_PATH";
 
 /// Where the chain is.
@@ -50,12 +50,12 @@ pub struct HomeArgs {
 }
 
 impl HomeArgs {
-    /// The folder, which may not be there yet.
+    /// Returns the home folder, which may not exist yet.
     pub fn find(&self) -> Result<Home, CliError> {
         Ok(Home::find(self.home.as_deref())?)
     }
 
-    /// The folder, if `folkmoot serve` keeps a site in it.
+    /// Returns the home folder if `folkmoot serve` keeps a site in it.
     pub fn site(&self) -> Option<SiteHome> {
         Some(SiteHome::new(self.find().ok()?)).filter(SiteHome::is_site)
     }
@@ -144,7 +144,7 @@ pub struct SignerArgs {
 }
 
 impl KeystoreArgs {
-    /// The keystore that a relayer's configuration names.
+    /// Uses the keystore that a relayer's configuration names.
     pub fn of_config(config: &Config) -> Self {
         Self {
             home: HomeArgs::default(),
@@ -153,7 +153,7 @@ impl KeystoreArgs {
         }
     }
 
-    /// The keystore's folder.
+    /// Returns `--keystore`, or else the keystore in the home folder.
     pub fn folder(&self) -> Result<PathBuf, CliError> {
         match &self.keystore {
             Some(named) => Ok(named.clone()),
@@ -161,13 +161,13 @@ impl KeystoreArgs {
         }
     }
 
-    /// The keystore, with its passphrase from the file, the environment or whoever sits at the terminal.
+    /// Opens the keystore with the passphrase from a file, the environment or a prompt.
     pub fn open(&self) -> Result<Keystore, CliError> {
         let passphrase = self.passphrase("Passphrase of the keystore: ")?;
         Ok(Keystore::open(&self.folder()?, passphrase)?)
     }
 
-    /// The passphrase.
+    /// Returns the configured passphrase, or else prompts for it.
     pub fn passphrase(&self, prompt: &str) -> Result<SecretString, CliError> {
         match self.given_passphrase()? {
             Some(passphrase) => Ok(passphrase),
@@ -175,7 +175,7 @@ impl KeystoreArgs {
         }
     }
 
-    /// The passphrase, if nobody has to be asked for it.
+    /// Returns the passphrase if it is available without a prompt.
     pub fn given_passphrase(&self) -> Result<Option<SecretString>, CliError> {
         if let Some(site) = self.site() {
             return Ok(site.passphrase(self.passphrase_file.as_deref())?);
@@ -186,7 +186,7 @@ impl KeystoreArgs {
         Ok(passphrase_of_environment()?)
     }
 
-    /// The site whose keystore this is.
+    /// Returns the site that owns this keystore, if any.
     pub fn site(&self) -> Option<SiteHome> {
         let folder = self.folder().ok()?;
         let home = Home::find(Some(folder.parent()?)).ok()?;
@@ -194,15 +194,15 @@ impl KeystoreArgs {
         Some(SiteHome::new(home)).filter(|site| is_its_own && site.is_site())
     }
 
-    /// All keys; their public part is not encrypted.
+    /// Lists the keys. This needs no passphrase, because their public parts aren't encrypted.
     pub fn list(&self) -> Result<Vec<KeyInfo>, CliError> {
-        // listing decrypts nothing, so any passphrase opens the folder for it
+        // Listing decrypts nothing, so any passphrase will do.
         let store = Keystore::open(&self.folder()?, SecretString::from("-"))?;
         Ok(store.list()?)
     }
 }
 
-/// Asks whoever sits at the terminal, without showing what is typed.
+/// Prompts for a secret without echoing it. Fails if stdin isn't a terminal.
 pub fn ask(prompt: &str) -> Result<SecretString, CliError> {
     use std::io::IsTerminal;
     if !std::io::stdin().is_terminal() {
@@ -216,7 +216,7 @@ pub fn ask(prompt: &str) -> Result<SecretString, CliError> {
 }
 
 impl SignerArgs {
-    /// Which key signs: the one that was named, a site's operator, or the only one there is.
+    /// Selects the signing key: `--key`, or else a site's operator key, or else the only key in the keystore.
     pub fn key(&self) -> Result<KeyInfo, CliError> {
         let keys = self.keys.list()?;
         let folder = self.keys.folder()?;
@@ -252,17 +252,17 @@ impl SignerArgs {
         }
     }
 
-    /// Whether the key that signs is an Ethereum wallet's, which signs ballots and orders, and no transactions.
+    /// Whether the signing key is an Ethereum key, which can sign ballots and orders but not transactions.
     pub fn is_ethereum(&self) -> Result<bool, CliError> {
         Ok(!self.is_mnemonic() && self.key()?.kind == KeyKind::Ethereum)
     }
 
-    /// Whether the environment's mnemonic signs, and no key of the keystore.
+    /// Whether the mnemonic in the environment signs, instead of a key from the keystore.
     pub fn is_mnemonic(&self) -> bool {
         mnemonic_of_environment().is_some() && self.key.is_none()
     }
 
-    /// The key, ready to sign transactions.
+    /// Loads the key for signing transactions. Fails for an Ethereum key.
     pub fn signer(&self) -> Result<LocalSigner, CliError> {
         if let (Some(mnemonic), None) = (mnemonic_of_environment(), &self.key) {
             let path = std::env::var(MNEMONIC_PATH_VARIABLE);
@@ -277,7 +277,7 @@ impl SignerArgs {
     }
 }
 
-/// That an Ethereum key can't do what only a transaction does.
+/// Returns the error for using an Ethereum key where a transaction is needed.
 pub fn no_transactions(key: &KeyName) -> CliError {
     CliError::refused(format!(
         "key {key} is an Ethereum wallet's: it signs ballots and orders, and this needs a transaction with its fee; name a \

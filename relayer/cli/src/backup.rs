@@ -1,4 +1,4 @@
-//! `folkmoot backup` and `folkmoot restore`.
+//! `folkmoot backup`.
 
 mod reports;
 
@@ -50,7 +50,6 @@ pub struct RestoreArgs {
     place: ConfigArgs,
 }
 
-/// Runs `folkmoot backup`.
 pub async fn backup(args: BackupArgs, output: &mut Output) -> Result<(), CliError> {
     let layout = Layout::read(&args.place.home.find()?, args.place.config.as_deref())?;
     let encryption = match args.backup_passphrase_file {
@@ -66,7 +65,6 @@ pub async fn backup(args: BackupArgs, output: &mut Output) -> Result<(), CliErro
     })
 }
 
-/// Runs `folkmoot restore`.
 pub async fn restore(args: RestoreArgs, output: &mut Output) -> Result<(), CliError> {
     let home = args.place.home.find()?;
     let mut options = RestoreOptions::default();

@@ -28,7 +28,6 @@ enum Command {
     Change(Box<change::ChangeArgs>),
 }
 
-/// Runs the command.
 pub async fn run(args: CharterArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Show(args) => show::run(*args, output).await,

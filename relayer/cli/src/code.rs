@@ -1,4 +1,4 @@
-//! Which of the chain's codes is the group's, and storing it where there is none.
+//! Finds the group contract's code on the chain, and uploads it if it is missing.
 
 use std::path::{Path, PathBuf};
 
@@ -25,22 +25,18 @@ pub struct CodeArgs {
     pub wasm: Option<PathBuf>,
 }
 
-/// The group's code, or that it has to be stored first.
+/// The result of looking for the group contract's code on the chain.
 #[derive(Debug, Clone)]
 pub enum Code {
-    /// It is there.
     Stored(CodeInfo),
-    /// It is not, and this is its wasm.
+    /// The code isn't on the chain, so this wasm has to be uploaded first.
     Missing {
-        /// Its bytes.
         wasm: Vec<u8>,
-        /// Their checksum.
         checksum: Checksum,
     },
 }
 
 impl Code {
-    /// Its checksum.
     pub fn checksum(&self) -> Checksum {
         match self {
             Self::Stored(code) => code.checksum,
@@ -48,7 +44,7 @@ impl Code {
         }
     }
 
-    /// The code as if it were stored, to compute addresses with.
+    /// Returns the code's details for computing addresses. Missing code gets the ID 0.
     pub fn info(&self) -> CodeInfo {
         match self {
             Self::Stored(code) => code.clone(),
@@ -61,8 +57,8 @@ impl Code {
     }
 }
 
-/// Whether the chain that runs this code is an embedded one: there a group opens proposals at once, elsewhere from the
-/// block after its founding on.
+/// Whether this is the embedded chain's native code. There a new group can open proposals at once. On other chains it
+/// has to wait for the next block.
 pub fn is_native(code: &CodeInfo) -> bool {
     code.checksum.0 == folkmoot_embedded::group_code().checksum
 }
@@ -79,7 +75,7 @@ pub async fn group_code(client: &Client, args: &CodeArgs) -> Result<CodeInfo, Cl
     }
 }
 
-/// The same, or that it is to be stored. A chain that runs the group natively takes no wasm and needs none.
+/// Like [`group_code`], but missing code isn't an error. A chain that runs the contract natively never needs a wasm.
 pub async fn find(client: &Client, args: &CodeArgs) -> Result<Code, CliError> {
     if let Some(id) = args.code {
         return named(client, id).await.map(Code::Stored);
@@ -112,7 +108,7 @@ async fn named(client: &Client, id: u64) -> Result<CodeInfo, CliError> {
     })
 }
 
-/// Stores the code unless it is there.
+/// Uploads the code if it is missing.
 pub async fn stored(session: &Session, code: Code) -> Result<CodeInfo, CliError> {
     let (wasm, checksum) = match code {
         Code::Stored(code) => return Ok(code),

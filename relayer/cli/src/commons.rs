@@ -1,4 +1,4 @@
-//! The commons on the command line: `coop`, `resource`, `booking`, `exchange`, `aid`, `labour` and `event`.
+//! The commands for shared resources: `coop`, `resource`, `booking`, `exchange`, `aid`, `labour` and `event`.
 
 mod coop;
 mod dealings;
@@ -49,7 +49,7 @@ pub struct Topic<C: Subcommand> {
     server: ServerArgs,
 }
 
-/// Signs in, and does it.
+/// Signs in to the server and runs the command.
 pub async fn run(command: Commons, output: &mut Output) -> Result<(), CliError> {
     match command {
         Commons::Coop(topic) => topic.command.run(topic.server.visit(output).await?).await,

@@ -1,4 +1,4 @@
-//! `folkmoot completions`: what a shell completes.
+//! `folkmoot completions`.
 
 use clap::{Args, CommandFactory};
 use clap_complete::Shell;
@@ -15,7 +15,6 @@ pub struct CompletionsArgs {
     shell: Shell,
 }
 
-/// Runs the command.
 pub fn run(args: &CompletionsArgs, output: &mut Output) -> Result<(), CliError> {
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut Cli::command(), "folkmoot", &mut script);

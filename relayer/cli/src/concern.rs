@@ -95,7 +95,7 @@ struct Concerned {
     proposal: ProposalId,
     title: String,
     withdrawn: bool,
-    /// When the window ends now, unix seconds.
+    /// When the review window now ends, in Unix seconds.
     until: Option<u64>,
     #[serde(flatten)]
     transaction: Transaction,
@@ -103,7 +103,6 @@ struct Concerned {
     named: Words,
 }
 
-/// Runs the command.
 pub async fn run(args: ConcernArgs, output: &mut Output) -> Result<(), CliError> {
     let (about, sign, text) = match args.command {
         ConcernCommand::Raise { about, text, sign } => (about, sign, Some(text)),

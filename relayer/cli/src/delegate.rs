@@ -80,7 +80,7 @@ struct Listed {
 struct Told {
     group: String,
     group_name: String,
-    /// The delegate; none where the seat speaks for itself again.
+    /// The delegate, or `None` if the delegation was ended.
     to: Option<SeatId>,
     #[serde(flatten)]
     transaction: Transaction,
@@ -88,7 +88,6 @@ struct Told {
     named: Words,
 }
 
-/// Runs the command.
 pub async fn run(args: DelegateArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::List { group, chain } => list(group, &chain, output).await,

@@ -1,4 +1,4 @@
-//! `folkmoot demo`: tells a story, the joint venture from founding to payment unless another is asked for.
+//! `folkmoot demo`: plays and narrates an example story, by default the joint venture from founding to payment.
 
 mod place;
 
@@ -13,9 +13,9 @@ use super::localnet::stop_signal;
 use super::output::{Report, bold, good};
 use super::{CliError, Output};
 
-/// Where the words of a step begin, after its time.
+/// The column at which a step's text begins, after its time.
 const MARGIN: usize = 15;
-/// How long a line is at most.
+/// The maximum line length, in characters.
 const WIDTH: usize = 92;
 
 /// Play an example story step by step, on a built-in chain or on another chain
@@ -49,13 +49,13 @@ pub struct Args {
     place: place::PlaceArgs,
 }
 
-/// The names of all stories.
+/// Parses a story's name, and lists all the names in the help.
 fn tales() -> impl TypedValueParser<Value = &'static Tale> {
     PossibleValuesParser::new(Tale::all().map(|tale| PossibleValue::new(tale.name)))
         .try_map(|name| name.parse::<&'static Tale>())
 }
 
-/// Runs the command. Ctrl-C ends it also in the middle of the story.
+/// Runs the demo. Ctrl-C stops it, even in the middle of the story.
 pub async fn run(args: Args, output: &mut Output) -> Result<(), CliError> {
     tokio::select! {
         stopped = stop_signal() => stopped,
@@ -98,7 +98,7 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
         return Ok(());
     }
     let pages = host.open_pages().await.map_err(failed)?;
-    // elsewhere time can't be moved, and a seat would cost real coins
+    // The playground needs the built-in chain: on another, time can't be moved and a seat would cost real coins.
     let wishes = place
         .is_none()
         .then(|| pages.open_playground(host.node_url()));
@@ -117,7 +117,7 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
     std::future::pending().await
 }
 
-/// The chain that was named, or one of the story's own.
+/// Connects to the given chain, or else starts an embedded one.
 async fn host(place: Option<Place>) -> Result<Rpc, HostError> {
     match place {
         Some(place) => Rpc::connect(place).await,
@@ -125,7 +125,7 @@ async fn host(place: Option<Place>) -> Result<Rpc, HostError> {
     }
 }
 
-/// Each variation with people and groups of its own.
+/// Plays each variation with its own people and groups.
 async fn variations(place: Option<&Place>, output: &mut Output) -> Result<(), CliError> {
     if !output.is_json() {
         output.line(&format!("\n{}", bold("What else could have happened")))?;
@@ -161,7 +161,7 @@ async fn variations(place: Option<&Place>, output: &mut Output) -> Result<(), Cl
     Ok(())
 }
 
-/// A variation that came out as it is written.
+/// The report for a variation that ended as expected.
 #[derive(Debug, Serialize)]
 struct Played {
     step: &'static str,
@@ -176,14 +176,14 @@ impl Report for Played {
     }
 }
 
-/// All variations came out as they are written.
+/// The last JSON object, printed once every variation has ended as expected.
 #[derive(Debug, Serialize)]
 struct Ended {
     step: &'static str,
     variations: usize,
 }
 
-/// Where chain and relayer are; scripts are told at the start, people when the story is over.
+/// The addresses of the chain and the relayer. They are printed first in JSON, and after the story in text.
 #[derive(Debug, Serialize)]
 struct Open {
     step: &'static str,
@@ -199,12 +199,12 @@ impl Open {
     }
 }
 
-/// Tells a story on stdout.
+/// Prints a story's steps on stdout.
 struct Voice<'o> {
     output: RefCell<&'o mut Output>,
     tale: &'static Tale,
     chapter: RefCell<&'static str>,
-    /// Why stdout took no more.
+    /// The error from a failed write to stdout.
     broken: RefCell<Option<CliError>>,
 }
 
@@ -218,7 +218,8 @@ impl<'o> Voice<'o> {
         }
     }
 
-    /// What came of telling it: that stdout broke is its own error, for it is none where nobody listens any more.
+    /// Converts the story's result. A failed write keeps its own error, so that a closed pipe still ends the command
+    /// quietly.
     fn end(self, told: StoryResult<()>) -> Result<(), CliError> {
         match (told, self.broken.into_inner()) {
             (Ok(()), _) => Ok(()),
@@ -255,12 +256,12 @@ impl Teller for Voice<'_> {
     }
 }
 
-/// A step for stdout.
+/// A step of the story, as it is printed.
 #[derive(Serialize)]
 struct Told<'s> {
     #[serde(flatten)]
     step: &'s Step,
-    /// What the story leads up to.
+    /// Whether the step is one of the story's outcomes, which are highlighted.
     #[serde(skip)]
     lasting: bool,
 }
@@ -280,13 +281,13 @@ impl Report for Told<'_> {
     }
 }
 
-/// Day and time of day, which RFC 3339 has in its middle.
+/// Formats a step's day and time of day, taking the latter from its RFC 3339 timestamp.
 fn time(step: &Step) -> String {
     let time_of_day = step.at.get(11..16).unwrap_or_default();
     format!("Day {}, {time_of_day}", step.day)
 }
 
-/// A text in lines that fit behind the margin.
+/// Wraps text to fit to the right of the margin.
 fn wrapped(text: &str) -> Vec<String> {
     let mut lines: Vec<String> = vec![];
     for word in text.split_whitespace() {

@@ -1,6 +1,7 @@
-//! `folkmoot deploy`: a whole federation out of one file. Everything is checked before anything is sent; every address is
-//! known before its group is founded; and whatever was done before is found on the chain, so that the same command goes
-//! on where it was interrupted, and does nothing where all is done.
+//! `folkmoot deploy`: creates a federation of groups from one file.
+//!
+//! Everything is checked before anything is sent, and every address is known before its group is created. Progress is
+//! read from the chain, so the same command resumes an interrupted deployment, and does nothing once it is complete.
 
 mod decisions;
 mod deployment;
@@ -43,7 +44,6 @@ pub struct DeployArgs {
     sign: SignArgs,
 }
 
-/// Runs the command.
 pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> {
     let beside = args.file.parent().unwrap_or(Path::new("."));
     let mut federation = Federation::of(file::read(&args.file)?, beside).map_err(|error| {

@@ -1,4 +1,4 @@
-//! `folkmoot doctor`: everything a member or a relayer needs, one line each, and what to mend.
+//! `folkmoot doctor`: checks a member's or relayer's setup, and suggests fixes.
 
 pub(crate) mod checks;
 pub(crate) mod disk;
@@ -39,7 +39,6 @@ pub struct DoctorArgs {
     chain: ChainArgs,
 }
 
-/// How a check went.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Health {
@@ -53,7 +52,7 @@ pub(crate) struct Check {
     name: &'static str,
     health: Health,
     found: String,
-    /// What to do about it.
+    /// The suggested fix.
     #[serde(skip_serializing_if = "Option::is_none")]
     mend: Option<String>,
 }
@@ -99,14 +98,13 @@ impl Check {
     }
 }
 
-/// Runs the command.
 pub async fn run(args: DoctorArgs, output: &mut Output) -> Result<(), CliError> {
     let mut checks = Vec::new();
     checks::all(args, &mut checks).await;
     conclude(checks, output)
 }
 
-/// Tells the checks, and fails if something is broken.
+/// Prints the checks, and fails if any of them is broken.
 pub(crate) fn conclude(checks: Vec<Check>, output: &mut Output) -> Result<(), CliError> {
     let well = checks.iter().all(|check| check.health != Health::Broken);
     output.tell(&Checkup { well, checks })?;

@@ -109,7 +109,6 @@ struct Documents {
     documents: Vec<DocumentView>,
 }
 
-/// Runs the command.
 pub async fn run(args: DocumentArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::List { group, chain } => {
@@ -158,7 +157,7 @@ pub async fn run(args: DocumentArgs, output: &mut Output) -> Result<(), CliError
     }
 }
 
-/// Tells the newest version of which the file is a copy.
+/// Reports the newest adopted version whose hash matches the file.
 async fn check(paper: &InFile, chain: &ChainArgs, output: &mut Output) -> Result<(), CliError> {
     let sha256 = paper.sha256()?;
     let client = Client::connect(&chain.node).await?;

@@ -1,4 +1,4 @@
-//! What can go wrong in a command.
+//! The error type that all commands share.
 
 use std::io;
 use std::path::PathBuf;
@@ -14,90 +14,90 @@ use thiserror::Error;
 
 use super::parse::ParseError;
 
-/// An error of a command. Its text says what to do about it where that isn't plain.
+/// The error that a command fails with. Its message suggests a fix unless that is obvious.
 #[derive(Debug, Error)]
 pub enum CliError {
-    /// A server of the commons refuses.
+    /// A commons server rejected the request.
     #[error(transparent)]
     Commons(#[from] folkmoot_commons::Refusal),
-    /// A founding.
+    /// A group can't be founded as described.
     #[error(transparent)]
     Founding(#[from] folkmoot_founding::FoundingError),
-    /// The journal.
+    /// The journal can't be read or updated.
     #[error("{0}")]
     Journal(Box<folkmoot_journal::JournalError>),
-    /// What was typed makes no sense.
+    /// An argument or other input is invalid.
     #[error(transparent)]
     Parse(#[from] ParseError),
     /// A file can't be read or written.
     #[error("{path}: {source}")]
     File {
-        /// The file.
+        /// The path that was accessed.
         path: PathBuf,
-        /// What the system said.
+        /// The operating system's error.
         source: io::Error,
     },
-    /// A file does not hold what it should.
+    /// A file's content is invalid.
     #[error("{path} is not a valid {what}: {reason}")]
     Content {
-        /// The file.
+        /// The path that was read.
         path: PathBuf,
-        /// What it should hold.
+        /// The kind of content that was expected, such as `charter`.
         what: &'static str,
-        /// What is wrong with it.
+        /// What is wrong with the content.
         reason: String,
     },
-    /// The chain did not answer, or said no.
+    /// The node was unreachable, or rejected a query.
     #[error(transparent)]
     Chain(#[from] ChainError),
-    /// Something was not written.
+    /// A transaction was rejected, failed or wasn't confirmed.
     #[error(transparent)]
     Write(#[from] WriteError),
-    /// The keystore.
+    /// The keystore or one of its keys can't be used.
     #[error(transparent)]
     Keystore(#[from] KeystoreError),
     /// A key can't sign.
     #[error(transparent)]
     Signer(#[from] SignerError),
-    /// The configuration.
+    /// The relayer's configuration is missing or invalid.
     #[error(transparent)]
     Config(#[from] ConfigError),
-    /// The folder of keys and database.
+    /// The home folder, which holds the keys and the database, can't be used.
     #[error(transparent)]
     Home(#[from] HomeError),
-    /// The gas price makes no sense.
+    /// The gas price is invalid.
     #[error(transparent)]
     GasPrice(#[from] GasPriceError),
-    /// The relayer's database.
+    /// An operation on the relayer's database failed.
     #[error(transparent)]
     Store(#[from] StoreError),
-    /// The log can't be started.
+    /// Logging can't be started.
     #[error(transparent)]
     Log(#[from] LogError),
-    /// The actions of a proposal can't stand together.
+    /// A proposal's actions can't be combined.
     #[error(transparent)]
     Action(#[from] ActionError),
-    /// A report that can't be written as JSON.
+    /// A value can't be serialized as JSON.
     #[error("the answer can't be written as JSON: {0}")]
     Json(serde_json::Error),
     /// Stdout can't be written.
     #[error("stdout can't be written: {0}")]
     Stdout(io::Error),
-    /// Whoever read stdout has gone: nothing is left to be said.
+    /// The reader of stdout has closed the pipe. The program exits quietly and successfully.
     #[error("nobody reads stdout any more")]
     Closed,
-    /// A check failed whose report has been told already.
+    /// A check or step failed. Any report on it has already been printed.
     #[error("{0}")]
     Failed(String),
-    /// A command can't be done as things stand; the text says why and what to do.
+    /// The command can't be carried out in the current state. The message says why, and what to do.
     #[error("{0}")]
     Refused(String),
     /// Another part of the program failed.
     #[error("{what}")]
     Other {
-        /// What was being done.
+        /// The operation that failed.
         what: String,
-        /// Why it failed.
+        /// The underlying error.
         #[source]
         source: Box<dyn std::error::Error + Send + Sync>,
     },
@@ -116,12 +116,12 @@ impl From<folkmoot_site::SiteError> for CliError {
 }
 
 impl CliError {
-    /// A refusal in these words.
+    /// Creates a [`CliError::Refused`] with this message.
     pub fn refused(text: impl Into<String>) -> Self {
         Self::Refused(text.into())
     }
 
-    /// An error of another part of the program.
+    /// Wraps an error from another part of the program, with a description of what failed.
     pub fn other(
         what: impl Into<String>,
         source: impl Into<Box<dyn std::error::Error + Send + Sync>>,
@@ -132,13 +132,13 @@ impl CliError {
         }
     }
 
-    /// A file that can't be read or written.
+    /// Returns a function for `map_err` that attaches a path to an I/O error.
     pub fn file(path: impl Into<PathBuf>) -> impl FnOnce(io::Error) -> Self {
         let path = path.into();
         |source| Self::File { path, source }
     }
 
-    /// The error and what it came from, on one line.
+    /// Joins the message and its causes with colons, leaving out causes that the text already contains.
     pub fn chain(&self) -> String {
         let mut text = self.to_string();
         for cause in causes(self) {
@@ -150,7 +150,7 @@ impl CliError {
         text
     }
 
-    /// The same for scripts.
+    /// Returns the message and its causes as a JSON object, for `--json`.
     pub fn json(&self) -> Value {
         json!({ "error": self.to_string(), "causes": causes(self) })
     }

@@ -1,4 +1,4 @@
-//! `folkmoot execute`: the steps that anybody may take, so that nothing ever waits for a relayer.
+//! `folkmoot execute`: the steps that anyone can take, so that a group never depends on a relayer.
 
 use clap::Args;
 use folkmoot_chain::Node;
@@ -68,12 +68,12 @@ struct Taken {
     named: folkmoot_words::Words,
     group: String,
     step: Step,
-    /// As it is afterwards; in a dry run as it is now.
+    /// The proposal after the step or, in a dry run, as it is now.
     #[serde(serialize_with = "crate::former_names::add")]
     proposal: ProposalView,
     #[serde(flatten)]
     transaction: Transaction,
-    /// What somebody should look at: a failed execution, seats that could not be asked.
+    /// Problems that the contract reported, such as a failed execution or member groups that couldn't be asked.
     attention: Vec<Attention>,
     #[serde(skip)]
     actions: Vec<String>,
@@ -81,7 +81,6 @@ struct Taken {
     now: u64,
 }
 
-/// Runs the command.
 pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::open(&args.sign).await?;
     let reader = Reader::new(&session.client, &args.group);
@@ -111,7 +110,7 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
             (Step::Execute, ExecuteMsg::Execute { proposal })
         }
     };
-    // in words beforehand, while a seat that is removed still has its name
+    // Describe the actions first, while a seat that they remove still has its name.
     let actions = match step {
         Step::Execute => reader.content(proposal).await?.actions,
         _ => Vec::new(),
@@ -148,16 +147,17 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
 }
 
 impl Taken {
-    /// Whether an action fails. The transaction itself succeeds, for it keeps the reason.
+    /// Whether an action failed. The transaction still succeeds, because the contract stores the reason.
     fn failed(&self) -> bool {
         let mut attention = self.attention.iter();
         attention.any(|attention| attention.what == "execution_failed")
     }
 }
 
-/// The contract names only the time of a review, which may be over while its blocks are not.
+/// Builds the error for a proposal under review. The contract's error gives only the review's end time, which may have
+/// passed while the review still needs more blocks.
 async fn under_review(reader: &Reader<'_>, view: &ProposalView) -> Result<CliError, CliError> {
-    // what was decided early reaches its house only by this very call
+    // A proposal that was decided early would only reach its oversight group through this same call.
     if view.status == Status::Open {
         return Ok(untold(view.proposal));
     }
@@ -189,7 +189,8 @@ fn untold(proposal: ProposalId) -> CliError {
     ))
 }
 
-/// Says what stands in the way better than the contract can, which does not know what the caller wants.
+/// Explains why a proposal can't be executed. The contract's error is less helpful, as it doesn't know the caller's
+/// aim.
 fn check_executable(group: &str, view: &ProposalView, now: u64) -> Result<(), CliError> {
     let number = view.proposal;
     let due = due(group, proposal_of(view, 0, now), now);
@@ -198,7 +199,7 @@ fn check_executable(group: &str, view: &ProposalView, now: u64) -> Result<(), Cl
     if is_due(Kind::Refer) {
         return Err(untold(number));
     }
-    // what was decided early is moved on by its execution, which the contract refuses while a stage runs
+    // Executing also moves on a proposal that was decided early. The contract refuses that while a stage is running.
     if is_due(Kind::Execute) || is_due(Kind::MoveOn) && !may_resolve {
         return Ok(());
     }

@@ -46,7 +46,7 @@ fn repeat(fields: &mut Map<String, Value>) {
     {
         condition.insert("longest".to_owned(), max);
     }
-    // `course` was `consent` with `rounds` inside it
+    // `course` was `consent` with `rounds` inside it.
     if let (Some(Value::Object(consent)), Some(rounds)) =
         (fields.get("consent"), fields.get("rounds"))
     {

@@ -1,4 +1,4 @@
-//! `folkmoot group`: found groups and look at them.
+//! `folkmoot group`: creates, inspects, upgrades and closes groups.
 
 mod admission;
 mod create;
@@ -44,7 +44,6 @@ enum Command {
     WindUp(Box<wind_up::WindUpArgs>),
 }
 
-/// Runs the command.
 pub async fn run(args: GroupArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Create(args) => create::run(*args, output).await,

@@ -49,7 +49,7 @@ pub fn with_sections(program: Command) -> Command {
     let styles = program.get_styles();
     let (header, literal) = (styles.get_header(), styles.get_literal());
     let mut template = "{about}\n\n{usage-heading} {usage}\n".to_owned();
-    // writing to a string cannot fail
+    // Writing to a string can't fail.
     for (heading, names) in SECTIONS {
         let _ = writeln!(template, "\n{header}{heading}:{header:#}");
         for command in names

@@ -40,14 +40,13 @@ struct Item {
     until: u64,
     #[serde(skip)]
     has_deadline: bool,
-    /// The command that shows it.
+    /// The command that shows the item.
     command: String,
     /// The command that cancels the pending change.
     #[serde(skip)]
     remedy: Option<String>,
 }
 
-/// Runs the command.
 pub async fn run(args: InboxArgs, output: &mut Output) -> Result<(), CliError> {
     let wallet = args.viewer.wallet(&args.chain.prefix)?;
     let wallet = wallet

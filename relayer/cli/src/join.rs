@@ -31,7 +31,6 @@ pub struct JoinArgs {
     sign: ActingArgs,
 }
 
-/// Runs the command.
 pub async fn run(args: JoinArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&args.sign).await?;
     let parent = Reader::new(&session.client, &args.parent).group().await?;

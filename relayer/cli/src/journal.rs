@@ -1,4 +1,5 @@
-//! `folkmoot journal`: the events and read models of a relayer with pages, while it runs or not.
+//! `folkmoot journal`: lists, checks and rebuilds the events and read models behind the web app. The relayer may be
+//! running.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -55,7 +56,6 @@ enum Command {
     },
 }
 
-/// Does what is asked.
 pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Check(config) => {
@@ -213,7 +213,7 @@ impl Report for Listed {
     }
 }
 
-/// What `verify` found to be sound.
+/// The result of a successful `journal verify`, which `--against` reads back.
 #[derive(Serialize, serde::Deserialize)]
 struct Sound {
     events: u64,

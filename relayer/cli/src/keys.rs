@@ -1,4 +1,4 @@
-//! `folkmoot keys`: the keystore.
+//! `folkmoot keys`: manages the keystore.
 
 mod fund;
 
@@ -16,7 +16,7 @@ use super::args::{KeystoreArgs, ask};
 use super::output::{Report, bold, warn};
 use super::{CliError, Output};
 
-/// Characters that the passphrase of a new keystore has at least.
+/// The minimum length of a new keystore's passphrase, in characters.
 const MIN_PASSPHRASE: usize = 8;
 
 /// Manage your signing keys. Each is encrypted with the keystore's passphrase
@@ -131,14 +131,13 @@ impl Which {
     }
 }
 
-/// A key and its address.
 #[derive(Debug, Serialize)]
 struct KeyReport {
     name: KeyName,
     kind: KeyKind,
     address: String,
     public_key: String,
-    /// Of a new key only.
+    /// Present only for a newly created key.
     #[serde(skip_serializing_if = "Option::is_none")]
     mnemonic: Option<String>,
 }
@@ -148,14 +147,14 @@ struct KeyList {
     keys: Vec<KeyReport>,
 }
 
-/// Accounts of one key; the place in the list is the number.
+/// The accounts derived from one key. An account's index in the list is its number.
 #[derive(Debug, Serialize)]
 struct AccountList {
     name: KeyName,
     accounts: Vec<String>,
 }
 
-/// A key that has another name now, or none.
+/// The report for a renamed key or, if `now` is `None`, a removed one.
 #[derive(Debug, Serialize)]
 struct Moved {
     name: KeyName,
@@ -175,7 +174,7 @@ impl KeysArgs {
     }
 }
 
-/// Runs the command, whether it needs a chain or not.
+/// Runs any subcommand, including those that need a chain.
 pub async fn run_on_chain(args: KeysArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Fund(args) => fund::run(*args, output).await,
@@ -249,8 +248,8 @@ pub fn run(args: KeysArgs, output: &mut Output) -> Result<(), CliError> {
     }
 }
 
-/// The keystore to put a key in. A passphrase that is chosen now at the terminal is asked for twice; one that is in use
-/// already must open what is there, or two passphrases would end up in one keystore.
+/// Opens the keystore for adding a key. A new passphrase is prompted for twice. If there are keys already, the
+/// passphrase must open them, or the keystore would end up with two passphrases.
 fn open(keys: &KeystoreArgs) -> Result<Keystore, CliError> {
     let there = keys.list()?;
     let Some(first) = there.first() else {
@@ -282,7 +281,7 @@ fn choose() -> Result<SecretString, CliError> {
     Ok(chosen)
 }
 
-/// What a key is imported from.
+/// Reads the mnemonic or private key to import, from a file or a prompt.
 fn secret(from_file: Option<PathBuf>) -> Result<SecretString, CliError> {
     let Some(path) = from_file else {
         return ask("Mnemonic, or 64 hexadecimal digits: ").map_err(|error| match error {
@@ -328,7 +327,7 @@ fn report(info: &KeyInfo, prefix: &str, mnemonic: Option<String>) -> Result<KeyR
     })
 }
 
-/// The address of a key, from its public part.
+/// Derives a key's address from its public key, so no passphrase is needed.
 pub fn address_of(info: &KeyInfo, prefix: &str) -> Result<String, CliError> {
     let damaged = |reason: String| CliError::refused(format!("key {}: {reason}", info.name));
     let bytes = hex::decode(&info.public_key).map_err(|error| damaged(error.to_string()))?;

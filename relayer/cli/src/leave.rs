@@ -38,7 +38,6 @@ struct Left {
     transaction: Transaction,
 }
 
-/// Runs the command.
 pub async fn run(args: LeaveArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&args.sign).await?;
     if let Some(parent) = args.parent {

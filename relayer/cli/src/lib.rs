@@ -1,8 +1,8 @@
-//! The command line `folkmoot`: one file a command. A command reads its arguments, asks or tells the chain, and hands a
-//! report to the one [`Output`].
+//! The `folkmoot` command line, which starts at [`main`].
 //!
-//! The door is [`main`]. Names that people type are looked up in `names`, the rest is read in `parse`; what they read is put
-//! in words in `words`.
+//! Each command has a file in `commands`. It reads its arguments, queries or writes to the chain through `chain`, and
+//! passes a [`Report`] to the [`Output`]. Before that, `argv` replaces names with addresses and `parse` parses the
+//! values. `display` formats the results as text.
 
 mod amend;
 mod api;
@@ -63,7 +63,7 @@ use folkmoot_daemon::log::{self, LogFormat};
 pub use error::CliError;
 pub use output::{Output, Report};
 
-/// How much a command that isn't a daemon logs.
+/// The default log filter for commands other than servers.
 const QUIET: &str = "warn";
 
 /// Governance for cooperatives, and for groups of cooperatives
@@ -78,7 +78,7 @@ pub struct Cli {
     /// Print JSON, one object per line
     #[arg(long, global = true)]
     json: bool,
-    // commands that keep no files take it too, to find the site that runs there
+    // Commands that store no files accept this too, to find the site that runs in the folder.
     #[arg(long, global = true, hide = true, value_name = "FOLDER")]
     home: Option<std::path::PathBuf>,
     #[command(subcommand)]
@@ -204,7 +204,7 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     }
 }
 
-/// Help and version go to stdout, a wrong argument to stderr; scripts get the latter as JSON.
+/// Prints help and the version on stdout, and usage errors on stderr, as JSON if `json` is set.
 fn misread(error: &clap::Error, json: bool) -> ExitCode {
     let cause = std::error::Error::source(error);
     let number = cause.and_then(|cause| cause.downcast_ref::<ParseIntError>());
@@ -298,7 +298,7 @@ fn runtime() -> Result<tokio::runtime::Runtime, CliError> {
         .map_err(|error| CliError::other("the program can't start its threads", error))
 }
 
-/// The log of a command, on stderr: `FOLKMOOT_LOG` says how much.
+/// Starts logging to stderr, with the filter in `FOLKMOOT_LOG`.
 fn start_log() -> Result<(), CliError> {
     let wanted = std::env::var("FOLKMOOT_LOG");
     let filter = log::filter(wanted.as_deref().unwrap_or(QUIET))?;

@@ -1,4 +1,4 @@
-//! `folkmoot localnet`: the embedded chain alone.
+//! `folkmoot localnet`: runs the embedded chain on its own.
 
 mod steer;
 
@@ -13,7 +13,7 @@ use serde::Serialize;
 use super::output::{Report, bold, remark};
 use super::{CliError, Output, parse};
 
-/// The most test accounts: each is derived and funded at the start.
+/// The maximum number of test accounts. Each is derived and funded at startup.
 const MAX_ACCOUNTS: i64 = 10_000;
 
 /// Run a built-in development chain that clients can use like a wasmd node
@@ -39,7 +39,7 @@ pub struct LocalnetArgs {
     state: Option<PathBuf>,
 }
 
-/// What a client needs to know.
+/// The connection details that are printed at startup.
 #[derive(Debug, Serialize)]
 struct Started {
     rpc: String,
@@ -69,7 +69,7 @@ struct Account {
     path: String,
 }
 
-/// Runs the chain until it is told to stop.
+/// Runs a subcommand, or else runs the chain until it gets a stop signal.
 pub async fn run(args: LocalnetArgs, output: &mut Output) -> Result<(), CliError> {
     if let Some(command) = args.command {
         return steer::run(command, output).await;
@@ -88,7 +88,7 @@ pub async fn run(args: LocalnetArgs, output: &mut Output) -> Result<(), CliError
         codes: vec![group_code()],
         ..Config::default()
     };
-    // told to stop while it starts, it still stops properly
+    // Listen first, so that a signal during startup still causes a clean shutdown.
     let stop = stop_signal();
     let chain = folkmoot_localnet::spawn_with(config, options)
         .await
@@ -134,7 +134,7 @@ fn started(chain: &Handle) -> Result<Started, CliError> {
     })
 }
 
-/// Resolves when the process is asked to end: Ctrl-C, or SIGTERM where there is one.
+/// Resolves on Ctrl-C or, on Unix, SIGTERM. Listening starts in the background, without the future being polled.
 pub fn stop_signal() -> impl Future<Output = Result<(), CliError>> {
     let failed = |error| CliError::other("signals can't be listened to", error);
     let task = tokio::spawn(async move {

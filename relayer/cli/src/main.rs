@@ -1,4 +1,4 @@
-//! The `folkmoot` command: see the library beside it.
+//! The `folkmoot` binary. All of its code is in the library, starting at `lib.rs`.
 
 use std::process::ExitCode;
 

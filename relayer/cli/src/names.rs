@@ -1,7 +1,4 @@
-//! Names in the place of addresses and numbers, and `folkmoot names`.
-//!
-//! `book` has those that this user gave, `typed` and `lookup` put addresses and numbers in the place of those that are typed,
-//! `called` reads those that are shown.
+//! `folkmoot names`: manages the address book.
 
 mod book;
 mod called;
@@ -22,10 +19,10 @@ use book::Book;
 pub use called::{Called, Named};
 pub use typed::{Typed, lenient};
 
-/// By address: what the address book calls it, or what was typed for it. Like the time zone it is the same for a whole run.
+/// Names by address, from the address book and from the payees on the command line. Set once for the whole run.
 static OWN: OnceLock<BTreeMap<String, String>> = OnceLock::new();
 
-/// What this user calls an address.
+/// Returns this user's name for an address.
 fn own_name(address: &str) -> Option<&'static str> {
     OWN.get()?.get(address).map(String::as_str)
 }
@@ -88,7 +85,6 @@ fn address_or_wallet(text: &str) -> Result<String, parse::ParseError> {
     parse::address(text).or_else(wallet)
 }
 
-/// Runs the command.
 pub fn run(args: NamesArgs, output: &mut Output) -> Result<(), CliError> {
     let told = match args.command {
         Command::Add {

@@ -75,7 +75,6 @@ struct Resolved {
     transaction: Transaction,
 }
 
-/// Runs the command.
 pub async fn run(args: ObjectionArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::List {

@@ -1,5 +1,4 @@
-//! Orders and ballots that travel as files: `folkmoot sign`, `folkmoot verify` and `folkmoot carry`; and the same
-//! in one step, for any command that an Ethereum key signs.
+//! Ballots and orders (signed actions): drafting them, signing them, and submitting them through a relayer.
 
 mod acts;
 mod by_relayer;

@@ -1,4 +1,4 @@
-//! What a command says on stdout: words for people, or JSON, one object a line, for scripts. Nothing else writes there.
+//! Writes a command's results to stdout, as text for people or as one JSON object per line for scripts.
 
 use std::fmt;
 use std::io::{self, Write};
@@ -9,13 +9,14 @@ use serde::Serialize;
 
 use super::CliError;
 
-/// What a command has to tell, in both forms.
+/// A command's result, which can be printed as text or serialized as JSON.
 pub trait Report: Serialize {
-    /// For people: lines without a last line break. May hold colours, which are dropped where they can't be seen.
+    /// Returns the text for people, without a final line break. It may contain colours, which are removed if stdout
+    /// doesn't support them.
     fn words(&self) -> String;
 }
 
-/// The one way to stdout.
+/// The destination of a command's results, and the format in which they are printed.
 pub struct Output {
     json: bool,
     stream: Box<dyn Write + Send>,
@@ -30,22 +31,22 @@ impl fmt::Debug for Output {
 }
 
 impl Output {
-    /// Stdout, with colours only on a terminal that has them.
+    /// Writes to stdout, with colours only on a terminal that supports them.
     pub fn stdout(json: bool) -> Self {
         Self::to(json, Box::new(anstream::stdout()))
     }
 
-    /// Anything that takes bytes.
+    /// Writes to any stream.
     pub fn to(json: bool, stream: Box<dyn Write + Send>) -> Self {
         Self { json, stream }
     }
 
-    /// Whether a script reads it.
+    /// Whether reports are printed as JSON.
     pub fn is_json(&self) -> bool {
         self.json
     }
 
-    /// Tells a report in the form that was asked for.
+    /// Prints a report in the selected format. In text, control characters are replaced.
     pub fn tell<R: Report>(&mut self, report: &R) -> Result<(), CliError> {
         if self.json {
             self.object(report)
@@ -54,13 +55,13 @@ impl Output {
         }
     }
 
-    /// A JSON object on a line of its own, whatever form was asked for.
+    /// Prints a JSON object on one line, whichever format is selected.
     pub fn object<T: Serialize>(&mut self, value: &T) -> Result<(), CliError> {
         let text = serde_json::to_string(value).map_err(CliError::Json)?;
         self.line(&text)
     }
 
-    /// A line of text, whatever form was asked for.
+    /// Prints a line of text, whichever format is selected.
     pub fn line(&mut self, text: &str) -> Result<(), CliError> {
         writeln!(self.stream, "{text}")
             .and_then(|()| self.stream.flush())
@@ -76,13 +77,13 @@ pub fn write_error(error: io::Error) -> CliError {
     }
 }
 
-/// A line on stderr, beside what a command has to tell.
+/// Prints a line on stderr, apart from the command's results.
 pub fn remark(text: &str) {
-    // where stderr is gone there is nobody to tell
+    // If stderr is closed, there is nowhere to report that.
     drop(writeln!(anstream::stderr(), "{text}"));
 }
 
-/// What this module itself puts around words.
+/// The escape sequences that this module produces, which [`scrubbed`] keeps.
 const OWN_STYLES: [&str; 5] = [
     "\u{1b}[0m",
     "\u{1b}[1m",
@@ -91,8 +92,8 @@ const OWN_STYLES: [&str; 5] = [
     "\u{1b}[33m",
 ];
 
-/// Makes text harmless that strangers wrote, such as titles: whatever would move the cursor, hide or turn words around
-/// shows as a replacement character.
+/// Makes untrusted text, such as a title, safe to print. Characters that would move the cursor, hide text or reverse
+/// its direction become replacement characters.
 pub fn scrubbed(text: &str) -> String {
     let mut clean = String::with_capacity(text.len());
     let mut rest = text;
@@ -111,22 +112,22 @@ pub fn scrubbed(text: &str) -> String {
     }
 }
 
-/// A heading.
+/// Styles a heading.
 pub fn bold(text: &str) -> String {
     styled(Style::new().bold(), text)
 }
 
-/// What is well.
+/// Styles a success in green.
 pub fn good(text: &str) -> String {
     styled(AnsiColor::Green.on_default(), text)
 }
 
-/// What asks for attention.
+/// Styles a warning in yellow.
 pub fn warn(text: &str) -> String {
     styled(AnsiColor::Yellow.on_default(), text)
 }
 
-/// What is broken or refused.
+/// Styles a failure in red.
 pub fn bad(text: &str) -> String {
     styled(AnsiColor::Red.on_default(), text)
 }
@@ -135,7 +136,7 @@ fn styled(style: Style, text: &str) -> String {
     format!("{style}{text}{style:#}")
 }
 
-/// Moves every line but empty ones to the right.
+/// Indents every non-empty line by two spaces.
 pub fn indent(text: &str) -> String {
     let lines = text.lines().map(|line| match line {
         "" => String::new(),

@@ -1,5 +1,4 @@
-//! What people type, read into the messages' types. Each error names the thing, what it should look like and what was
-//! typed.
+//! Parsers for argument values. Each error names the kind of value, the input, and the expected format.
 
 mod amount;
 
@@ -24,16 +23,16 @@ use thiserror::Error;
 pub use amount::{coin, coin_or_none, coins, money};
 use folkmoot_wallets::passkey;
 
-/// Bytes of an account's address; a contract's has more.
+/// The length of an account's address, in bytes. A contract's address is longer.
 const ACCOUNT_BYTES: usize = 20;
 
-/// Hexadecimal digits from which on they are meant as a key.
+/// Hexadecimal text longer than this is treated as a passkey's public key.
 const MIN_HEX_KEY: usize = 40;
 
-/// How a day is written.
+/// The hint for an invalid date.
 const A_DAY: &str = "write year, month and day, such as 2027-03-31";
 
-/// Something that was typed and makes no sense.
+/// An invalid value, with a description of what was expected.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("{what} {value:?}: {expected}")]
 pub struct ParseError {
@@ -50,7 +49,7 @@ fn wrong(what: &'static str, value: &str, expected: impl Into<String>) -> ParseE
     }
 }
 
-/// A choice in its word; in a circle one says consent or object.
+/// Parses a choice, including `consent` and `object` as a sociocratic circle uses them.
 pub fn choice(text: &str) -> Result<Choice, ChoiceError> {
     match text {
         "consent" => Ok(Choice::Yes),
@@ -60,7 +59,7 @@ pub fn choice(text: &str) -> Result<Choice, ChoiceError> {
     }
 }
 
-/// A length of time as `3d`, `12h`, `1d12h`, `30min` or `90s`.
+/// Parses a duration in whole seconds, such as `3d`, `12h`, `1d12h`, `30min` or `90s`.
 pub fn period(text: &str) -> Result<Seconds, ParseError> {
     let whole = text.parse::<Span>()?.0;
     if whole % 1_000 != 0 {
@@ -69,12 +68,12 @@ pub fn period(text: &str) -> Result<Seconds, ParseError> {
     Ok(Seconds(whole / 1_000))
 }
 
-/// A length of time that may be finer than a second, as `500ms`.
+/// Parses a duration that may include milliseconds, such as `500ms`.
 pub fn duration(text: &str) -> Result<Duration, ParseError> {
     Ok(Duration::from_millis(text.parse::<Span>()?.0))
 }
 
-/// Milliseconds.
+/// A positive duration in milliseconds.
 struct Span(u64);
 
 impl FromStr for Span {
@@ -130,8 +129,7 @@ pub fn degrees(text: &str) -> Result<f64, ParseError> {
         .map_err(|_| wrong("coordinate", text, expected))
 }
 
-/// The address of an account or a contract. One in capitals, as QR codes have it, is brought into the form that the chain
-/// knows.
+/// Parses the address of an account or a contract. Upper case, as used in QR codes, is converted to lower case.
 pub fn address(text: &str) -> Result<String, ParseError> {
     let expected = "write an address such as wasm1…";
     match bech32::decode(text) {
@@ -148,7 +146,7 @@ pub fn address(text: &str) -> Result<String, ParseError> {
     }
 }
 
-/// What is expected, and what is wrong with a text that was close to it.
+/// Describes the expected format, and points out a typo if only the checksum is wrong.
 fn no_address(expected: &str, error: &bech32::DecodeError) -> String {
     match error {
         bech32::DecodeError::Checksum(_) => {
@@ -158,12 +156,12 @@ fn no_address(expected: &str, error: &bech32::DecodeError) -> String {
     }
 }
 
-/// Whether it is the address of a contract.
+/// Whether text is a contract's address, judging by its length.
 pub fn is_contract(text: &str) -> bool {
     bech32::decode(text).is_ok_and(|(_, bytes)| bytes.len() > ACCOUNT_BYTES)
 }
 
-/// Refuses an address of another chain than the one with this prefix; whatever is no address passes.
+/// Rejects an address with another chain's prefix. Text that isn't an address is accepted.
 pub fn of_this_chain(text: &str, prefix: &str) -> Result<(), ParseError> {
     let found = bech32::decode(text).map(|(found, _)| found.to_lowercase());
     match found {
@@ -178,20 +176,20 @@ pub fn of_this_chain(text: &str, prefix: &str) -> Result<(), ParseError> {
     }
 }
 
-/// The unix second at which a day such as `2027-03-31` begins here.
+/// Returns the Unix time at which a day such as `2027-03-31` begins in the local time zone.
 pub fn start_of_day(text: &str) -> Result<u64, ParseError> {
     let start = crate::words::here().read_date(text);
     start.ok_or_else(|| wrong("day", text, A_DAY))
 }
 
-/// The first unix second behind it.
+/// Returns the Unix time of the first second after a day, in the local time zone.
 pub fn end_of_day(text: &str) -> Result<u64, ParseError> {
     let end = crate::words::here().read_end_of_day(text);
     end.ok_or_else(|| wrong("day", text, A_DAY))
 }
 
-/// A wallet: an account's address; `0x` and 40 hexadecimal digits, checked where they are of both cases; or a passkey's
-/// compressed key.
+/// Parses a wallet: an account's address, an Ethereum address, or a passkey's compressed key. An Ethereum address in
+/// mixed case must have a valid checksum.
 pub fn wallet(text: &str) -> Result<Wallet, ParseError> {
     if let Some(digits) = text.strip_prefix("0x").or_else(|| text.strip_prefix("0X")) {
         return match ethereum_account(&format!("0x{digits}")) {
@@ -221,8 +219,8 @@ pub fn wallet(text: &str) -> Result<Wallet, ParseError> {
     Ok(Wallet::Cosmos(text.to_ascii_lowercase()))
 }
 
-/// A seat's holder: one wallet or several (`A+B`: any of them), of which some must sign (`2of:A+B+C`), a group with
-/// its lead time (`group:ADDRESS@3d`), or another contract (`contract:ADDRESS`).
+/// Parses a seat's holder: one wallet, any of several (`A+B`), some of several (`2of:A+B+C`), a group with its lead
+/// time (`group:ADDRESS@3d`), or another contract (`contract:ADDRESS`).
 pub fn holder(text: &str) -> Result<Holder, ParseError> {
     if let Some(rest) = text.strip_prefix("group:") {
         let (group, lead_time) = rest.split_once('@').ok_or_else(|| {
@@ -258,7 +256,7 @@ pub fn holder(text: &str) -> Result<Holder, ParseError> {
     })
 }
 
-/// A seat as `NAME=HOLDER`.
+/// Parses `NAME=HOLDER`.
 pub fn member(text: &str) -> Result<(String, Holder), ParseError> {
     let expected = "write NAME=WALLET, such as Joe=wasm1…";
     let (name, rest) = text
@@ -298,7 +296,7 @@ pub fn title(text: &str) -> Result<String, Infallible> {
     Ok(lines.collect::<Vec<_>>().join(" "))
 }
 
-/// An address and coins as `ADDRESS:500ustake`.
+/// Parses a payee and an amount, such as `wasm1…:500ustake`.
 pub fn payment(text: &str) -> Result<(String, Vec<Coin>), ParseError> {
     let expected = "write ADDRESS:AMOUNT, such as wasm1…:500ustake";
     let (to, amount) = text
@@ -307,7 +305,7 @@ pub fn payment(text: &str) -> Result<(String, Vec<Coin>), ParseError> {
     Ok((address(to)?, coins(amount)?))
 }
 
-/// A proposal of a group, as `wasm1…:12`.
+/// Parses a group and a proposal number, such as `wasm1…:12`.
 pub fn proposal_of(text: &str) -> Result<(String, ProposalId), ParseError> {
     let expected = "write GROUP:PROPOSAL, such as wasm1…:12";
     let (group, number) = text
@@ -319,7 +317,7 @@ pub fn proposal_of(text: &str) -> Result<(String, ProposalId), ParseError> {
     Ok((address(group)?, number))
 }
 
-/// To whom something is due: a seat's number or an address.
+/// Parses a seat number or an address.
 pub fn claimant(text: &str) -> Result<Claimant, ParseError> {
     match text.parse() {
         Ok(seat) => Ok(Claimant::Seat(seat)),
@@ -327,8 +325,8 @@ pub fn claimant(text: &str) -> Result<Claimant, ParseError> {
     }
 }
 
-/// A cycle to open, as `ustake@2027-03-31` or `ustake@1830000000`: the denomination, and the day or the unix second in
-/// which it ends.
+/// Parses a funding cycle's denomination and its end, as a date or a Unix time: `ustake@2027-03-31` or
+/// `ustake@1830000000`.
 pub fn cycle(text: &str) -> Result<(String, u64), ParseError> {
     let expected = "write DENOM@DAY, such as ustake@2027-03-31, or unix seconds for the day";
     let parts = text.rsplit_once('@').filter(|(denom, _)| is_denom(denom));
@@ -338,7 +336,7 @@ pub fn cycle(text: &str) -> Result<(String, u64), ParseError> {
     Ok((denom.to_owned(), ends_at))
 }
 
-/// A kind of document: one of three, or another by its name.
+/// Parses a kind of document: one of the three built-in kinds, or any other name.
 pub fn document(text: &str) -> Result<DocumentKind, ParseError> {
     let expected = "write purpose, requirements, cell-state, or another document's name";
     match text {
@@ -348,7 +346,7 @@ pub fn document(text: &str) -> Result<DocumentKind, ParseError> {
     }
 }
 
-/// What a cell state answers, as `REQUIREMENT=AGREEMENT`.
+/// Parses an answer in a cell-state document, written as `REQUIREMENT=AGREEMENT`.
 pub fn answer(text: &str) -> Result<Answer, ParseError> {
     let expected = "write REQUIREMENT=AGREEMENT, such as 3=hours";
     let parts = text.split_once('=').filter(|(requirement, agreement)| {
@@ -361,12 +359,13 @@ pub fn answer(text: &str) -> Result<Answer, ParseError> {
     })
 }
 
-/// A preset of a whole charter, or of a rule that decides everything; hyphens and underscores are the same.
+/// Parses the name of a charter preset, or of a rule to use for everything. Hyphens and underscores are
+/// interchangeable.
 pub fn preset(text: &str) -> Result<Preset, UnknownPreset> {
     text.parse()
 }
 
-/// A house as `ADDRESS@7d`: its contract, and how long it has agreed to take at most.
+/// Parses an oversight group's address and its maximum response time, such as `wasm1…@7d`.
 pub fn house(text: &str) -> Result<House, ParseError> {
     let expected = "write ADDRESS@RESPONSE-TIME, such as wasm1…@7d";
     let (contract, time) = text
@@ -378,7 +377,7 @@ pub fn house(text: &str) -> Result<House, ParseError> {
     })
 }
 
-/// The ground of a veto by its name; hyphens and underscores are the same.
+/// Parses the ground for a veto. Hyphens and underscores are interchangeable.
 pub fn ground(text: &str) -> Result<Ground, ParseError> {
     let grounds = [
         Ground::MisalignedWithPurpose,
@@ -393,7 +392,7 @@ pub fn ground(text: &str) -> Result<Ground, ParseError> {
     })
 }
 
-/// A standing by its name.
+/// Parses `core`, `contributor` or `observer`.
 pub fn standing(text: &str) -> Result<Standing, ParseError> {
     let standings = [Standing::Core, Standing::Contributor, Standing::Observer];
     let found = standings.into_iter().find(|one| one.as_str() == text);
@@ -403,7 +402,7 @@ pub fn standing(text: &str) -> Result<Standing, ParseError> {
     })
 }
 
-/// A rule by its name; hyphens and underscores are the same.
+/// Parses the name of a voting rule. Hyphens and underscores are interchangeable.
 pub fn rule(text: &str) -> Result<Rule, ParseError> {
     let preset = text.replace('-', "_").parse::<rules::Preset>();
     preset.map(rules::Preset::rule).map_err(|_| {
@@ -412,7 +411,7 @@ pub fn rule(text: &str) -> Result<Rule, ParseError> {
     })
 }
 
-/// An action as JSON, as the contract takes it.
+/// Parses an action in the contract's JSON format.
 pub fn action(text: &str) -> Result<Action, ParseError> {
     crate::input::parse_json(text).map_err(|error| wrong("action", text, error.to_string()))
 }

@@ -71,7 +71,7 @@ pub struct ContentArgs {
 }
 
 impl ContentArgs {
-    /// As the contract takes it, in the group that the reader reads.
+    /// Builds the proposal in the contract's format, for the group that `reader` queries.
     pub async fn spec(self, reader: &Reader<'_>) -> Result<ProposalSpec, CliError> {
         let mut actions = actions(self.actions, reader).await?;
         actions.extend(self.houses.actions());
@@ -132,7 +132,6 @@ struct ActionArgs {
     action: Vec<Action>,
 }
 
-/// Runs the command.
 pub async fn run(args: ProposeArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&args.sign).await?;
     let target = args.upstream.as_deref().unwrap_or(&args.group);
@@ -152,7 +151,7 @@ pub async fn run(args: ProposeArgs, output: &mut Output) -> Result<(), CliError>
     output.tell(&opened)
 }
 
-/// A call as a file describes it: its message as JSON, not yet as bytes.
+/// The content of a `--call` file. The message is plain JSON, not yet encoded as bytes.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Call {
@@ -259,20 +258,18 @@ async fn actions(args: ActionArgs, reader: &Reader<'_>) -> Result<Vec<Action>, C
     Ok(actions)
 }
 
-/// A proposal that was opened, or would be.
+/// The report for a new proposal.
 #[derive(Debug, Serialize)]
 pub struct Opened {
     group: String,
     group_name: String,
-    /// Its number.
     pub proposal: ProposalId,
     title: String,
-    /// When its ballots end, unix seconds.
+    /// When voting ends, in Unix seconds.
     deadline: Option<u64>,
-    /// Who is paid.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     payees: Vec<Payee>,
-    /// What could not be done today.
+    /// Actions that would fail if the proposal were executed today.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<Warned>,
     #[serde(flatten)]
@@ -283,7 +280,7 @@ pub struct Opened {
     procedure: Option<String>,
 }
 
-/// Opens a proposal in a group, without a text, that does one thing.
+/// Opens a proposal with a single action and no text.
 pub async fn open_one(
     session: &Session,
     group: &str,
@@ -299,7 +296,7 @@ pub async fn open_one(
     open(session, group, None, proposal).await
 }
 
-/// Opens a proposal in a group, or through it in a group above.
+/// Opens a proposal in a group or, as its representative, in the joint group `upstream`.
 pub async fn open(
     session: &Session,
     group: &str,
@@ -375,7 +372,7 @@ fn number_and_deadline(
     Ok((number, deadline))
 }
 
-/// The procedure that decides a proposal with these actions; the chain itself refuses those that mix procedures.
+/// Finds the procedure that applies to these actions. The contract itself rejects a proposal that mixes procedures.
 async fn procedure(reader: &Reader<'_>, actions: &[Action]) -> Result<Option<Procedure>, CliError> {
     let bill = Bill::of(actions)?;
     let charter = reader.charter(None).await?.charter;

@@ -1,4 +1,4 @@
-//! Asks a group's contract, whole lists where the contract answers in pages.
+//! Typed queries to a group's contract. Paginated lists are fetched in full.
 
 use cosmwasm_std::Coin;
 use folkmoot_chain::{ChainError, Client, Node, Page};
@@ -15,10 +15,10 @@ use serde::de::DeserializeOwned;
 
 use super::CliError;
 
-/// Denominations that are listed although only plain transfers brought them. Anybody can send a new one.
+/// The most denominations to list that arrived only by plain transfer. It is limited because anyone can send a new one.
 const MAX_TRANSFERRED: usize = 100;
 
-/// A group on a chain.
+/// Queries one group's contract.
 #[derive(Debug, Clone, Copy)]
 pub struct Reader<'a> {
     client: &'a Client,
@@ -26,17 +26,16 @@ pub struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    /// The group at an address.
     pub fn new(client: &'a Client, group: &'a str) -> Self {
         Self { client, group }
     }
 
-    /// What it asks through.
+    /// Returns the underlying chain client.
     pub fn client(&self) -> &'a Client {
         self.client
     }
 
-    /// Another group on the same chain.
+    /// Returns a reader for another group on the same chain.
     pub fn of<'b>(&self, group: &'b str) -> Reader<'b>
     where
         'a: 'b,
@@ -44,7 +43,6 @@ impl<'a> Reader<'a> {
         Reader::new(self.client, group)
     }
 
-    /// Its address.
     pub fn address(&self) -> &'a str {
         self.group
     }
@@ -53,7 +51,7 @@ impl<'a> Reader<'a> {
         self.told(self.client.smart(self.group, query).await).await
     }
 
-    /// An answer, or an error in words for people.
+    /// Converts a failed query to an error that a user can understand.
     async fn told<R>(&self, answer: Result<R, ChainError>) -> Result<R, CliError> {
         match answer {
             Ok(answer) => Ok(answer),
@@ -67,7 +65,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// A whole list: `query` asks for at most so many entries behind the last one that is known.
+    /// Fetches every page of a list. `query` builds the request from the last entry so far and the page size.
     async fn all<R: DeserializeOwned>(
         &self,
         query: impl Fn(Option<&R>, u32) -> QueryMsg,
@@ -75,7 +73,7 @@ impl<'a> Reader<'a> {
         self.at_least(usize::MAX, query).await
     }
 
-    /// The same, ended with the page on which so many are known.
+    /// Like [`Self::all`], but stops after the page that brings the total to `least`.
     async fn at_least<R: DeserializeOwned>(
         &self,
         least: usize,
@@ -85,7 +83,7 @@ impl<'a> Reader<'a> {
         self.told(found).await
     }
 
-    /// What a refused question means: no contract there, or the contract's own no.
+    /// Explains a rejected query: either there is no contract at the address, or the contract returned an error.
     async fn refused(&self, reason: String) -> CliError {
         match self.client.contract_info(self.group).await {
             Ok(None) => CliError::refused(format!(
@@ -98,34 +96,32 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The time of the last block, which is what the contract counts with.
+    /// Returns the time of the latest block, which is the time that the contract uses.
     pub async fn now(&self) -> Result<u64, CliError> {
         Ok(self.client.status().await?.time)
     }
 
-    /// The group.
     pub async fn group(&self) -> Result<GroupView, CliError> {
         self.ask(&QueryMsg::Group {}).await
     }
 
-    /// A charter; the one in force unless a version is named.
+    /// Returns a version of the charter, by default the current one.
     pub async fn charter(&self, version: Option<u32>) -> Result<CharterView, CliError> {
         self.ask(&QueryMsg::Charter { version }).await
     }
 
-    /// The seat that a wallet or contract holds.
+    /// Returns the seat that a wallet or contract holds.
     pub async fn seat_of(&self, holder: &str) -> Result<Option<SeatView>, CliError> {
         let holder = holder.to_owned();
         self.ask(&QueryMsg::SeatOf { holder }).await
     }
 
-    /// The seat that a wallet holds. An error says of which group it holds none: by its name, or by its address.
+    /// Like [`Self::seat_of`], but fails if there is no seat. `group` is how the error refers to the group.
     pub async fn seat_held(&self, wallet: &str, group: &str) -> Result<SeatView, CliError> {
         let seat = self.seat_of(wallet).await?;
         seat.ok_or_else(|| CliError::refused(format!("{wallet} holds no seat of {group}")))
     }
 
-    /// A seat by its number.
     pub async fn seat(&self, seat: SeatId) -> Result<SeatView, CliError> {
         self.ask(&QueryMsg::Seat { seat }).await
     }
@@ -161,7 +157,7 @@ impl<'a> Reader<'a> {
         self.told(contract.takes_payment_format().await).await
     }
 
-    /// The seats in order, the first `most` of them.
+    /// Returns the first `most` seats, in order.
     pub async fn seats(&self, most: usize) -> Result<Vec<SeatView>, CliError> {
         let next = |last: Option<&SeatView>, limit| QueryMsg::Seats {
             start_after: last.map(|seat| seat.seat),
@@ -172,7 +168,7 @@ impl<'a> Reader<'a> {
         Ok(seats)
     }
 
-    /// The groups above.
+    /// Returns the links to the joint groups that this group has joined or offered to join.
     pub async fn uplinks(&self) -> Result<Vec<UplinkView>, CliError> {
         self.all(|last: Option<&UplinkView>, limit| QueryMsg::Uplinks {
             start_after: last.map(|link| link.group.clone()),
@@ -181,12 +177,12 @@ impl<'a> Reader<'a> {
         .await
     }
 
-    /// The groups that look at this one's decisions.
+    /// Returns the oversight groups that review this group's decisions.
     pub async fn houses(&self) -> Result<Vec<HouseView>, CliError> {
         self.ask(&QueryMsg::Houses {}).await
     }
 
-    /// The groups whose decisions this one looks at.
+    /// Returns the groups whose decisions this group reviews.
     pub async fn reviewed(&self) -> Result<Vec<HouseView>, CliError> {
         self.all(|last: Option<&HouseView>, limit| QueryMsg::Reviewed {
             start_after: last.map(|link| link.group.clone()),
@@ -195,7 +191,7 @@ impl<'a> Reader<'a> {
         .await
     }
 
-    /// The notice of a reviewed group's proposal.
+    /// Returns this oversight group's notice of a reviewed group's proposal.
     pub async fn notice(
         &self,
         group: &str,
@@ -205,12 +201,12 @@ impl<'a> Reader<'a> {
         self.ask(&QueryMsg::Notice { group, proposal }).await
     }
 
-    /// The roles and who holds them.
+    /// Returns the roles and their holders.
     pub async fn roles(&self) -> Result<Vec<RoleView>, CliError> {
         self.ask(&QueryMsg::Roles {}).await
     }
 
-    /// Who lets whom carry their weight.
+    /// Returns every seat's delegation.
     pub async fn delegations(&self) -> Result<Vec<DelegationView>, CliError> {
         self.all(
             |last: Option<&DelegationView>, limit| QueryMsg::Delegations {
@@ -221,12 +217,11 @@ impl<'a> Reader<'a> {
         .await
     }
 
-    /// The representatives.
     pub async fn representatives(&self) -> Result<Vec<SeatView>, CliError> {
         self.ask(&QueryMsg::Representatives {}).await
     }
 
-    /// The latest version of each document.
+    /// Returns the latest version of each document.
     pub async fn documents(&self) -> Result<Vec<DocumentView>, CliError> {
         self.all(|last: Option<&DocumentView>, limit| QueryMsg::Documents {
             start_after: last.map(|document| document.kind.clone()),
@@ -235,7 +230,7 @@ impl<'a> Reader<'a> {
         .await
     }
 
-    /// Every version of a document.
+    /// Returns every version of a document.
     pub async fn document_versions(
         &self,
         kind: &DocumentKind,
@@ -250,7 +245,7 @@ impl<'a> Reader<'a> {
         .await
     }
 
-    /// A document; the latest version unless one is named.
+    /// Returns a version of a document, by default the latest.
     pub async fn document(
         &self,
         kind: DocumentKind,
@@ -259,7 +254,7 @@ impl<'a> Reader<'a> {
         self.ask(&QueryMsg::Document { kind, version }).await
     }
 
-    /// The groups that this one founded.
+    /// Returns the groups that this group founded.
     pub async fn subgroups(&self) -> Result<Vec<SubgroupView>, CliError> {
         self.all(|last: Option<&SubgroupView>, limit| QueryMsg::Subgroups {
             start_after: last.map(|subgroup| subgroup.number),
@@ -268,12 +263,12 @@ impl<'a> Reader<'a> {
         .await
     }
 
-    /// What this group asks of another, and whether that fulfils it.
+    /// Returns this group's conditions for joining, and whether `group` meets them.
     pub async fn admission(&self, group: String) -> Result<AdmissionView, CliError> {
         self.ask(&QueryMsg::Admission { group }).await
     }
 
-    /// The treasury.
+    /// Returns the treasury's totals, including denominations that arrived only by plain transfer.
     pub async fn treasury(&self) -> Result<TreasuryView, CliError> {
         let mut treasury: TreasuryView = self.ask(&QueryMsg::Treasury {}).await?;
         if treasury.more {
@@ -291,8 +286,8 @@ impl<'a> Reader<'a> {
         Ok(treasury)
     }
 
-    /// A page of the treasury's sums, in denominations that the group has to do with or that only strangers gave, and whether
-    /// there may be more.
+    /// Returns a page of the treasury's totals, and whether there may be more. `gifts` selects the denominations that
+    /// only outsiders have donated, instead of those that the group uses.
     pub async fn sums(
         &self,
         gifts: bool,
@@ -310,17 +305,17 @@ impl<'a> Reader<'a> {
         Ok((page.entries, page.more))
     }
 
-    /// What a seat has in the treasury.
+    /// Returns a seat's stakes in the treasury.
     pub async fn stakes(&self, seat: SeatId) -> Result<Vec<StakeView>, CliError> {
         self.ask(&QueryMsg::Stakes { seat }).await
     }
 
-    /// Where a seat is paid to.
+    /// Returns a seat's payout address, and any pending change to it.
     pub async fn pay_out(&self, seat: SeatId) -> Result<PayOutView, CliError> {
         self.ask(&QueryMsg::PayOut { seat }).await
     }
 
-    /// All cycles of a denomination.
+    /// Returns every funding cycle in a denomination.
     pub async fn cycles(&self, denom: &str) -> Result<Vec<CycleView>, CliError> {
         self.all(|last: Option<&CycleView>, limit| QueryMsg::Cycles {
             denom: denom.to_owned(),
@@ -330,7 +325,7 @@ impl<'a> Reader<'a> {
         .await
     }
 
-    /// All that is due and not paid yet.
+    /// Returns everything that the group owes and hasn't paid yet.
     pub async fn claims(&self) -> Result<Vec<ClaimView>, CliError> {
         self.all(|last: Option<&ClaimView>, limit| QueryMsg::Claims {
             start_after: last.map(|claim| ClaimKey {
@@ -342,7 +337,7 @@ impl<'a> Reader<'a> {
         .await
     }
 
-    /// Proposals, the newest first: all, or only those that can still change.
+    /// Returns the proposals, newest first. Unless `all` is set, only those that can still change.
     pub async fn proposals(&self, all: bool) -> Result<Vec<ProposalView>, CliError> {
         let next = |last: Option<&ProposalView>, limit| QueryMsg::Proposals {
             start_after: last.map(|view| view.proposal),
@@ -354,17 +349,16 @@ impl<'a> Reader<'a> {
         Ok(found)
     }
 
-    /// A proposal.
     pub async fn proposal(&self, proposal: ProposalId) -> Result<ProposalView, CliError> {
         self.ask(&QueryMsg::ProposalView { proposal }).await
     }
 
-    /// A proposal's text and actions.
+    /// Returns a proposal's text and actions.
     pub async fn content(&self, proposal: ProposalId) -> Result<ContentView, CliError> {
         self.ask(&QueryMsg::Content { proposal }).await
     }
 
-    /// The objections to a proposal.
+    /// Returns the objections to every version of a proposal.
     pub async fn objections(&self, proposal: ProposalId) -> Result<Vec<ObjectionView>, CliError> {
         self.all(|last: Option<&ObjectionView>, limit| QueryMsg::Objections {
             proposal,
@@ -377,7 +371,7 @@ impl<'a> Reader<'a> {
         .await
     }
 
-    /// A seat's ballot.
+    /// Returns a seat's ballot, if it has one.
     pub async fn ballot(
         &self,
         proposal: ProposalId,
@@ -386,13 +380,13 @@ impl<'a> Reader<'a> {
         self.ask(&QueryMsg::Ballot { proposal, seat }).await
     }
 
-    /// What a seat weighs in a proposal's electorate, and for whom it speaks there.
+    /// Returns a seat's weight in a proposal's electorate, and the seats that have delegated to it.
     pub async fn weight(&self, proposal: ProposalId, seat: SeatId) -> Result<WeightView, CliError> {
         self.ask(&QueryMsg::Weight { proposal, seat }).await
     }
 }
 
-/// Whether a proposal can still change: a passed mirror only until it is carried up.
+/// Whether a proposal can still change. A mirror can until its result is rolled up or it is superseded.
 fn is_alive(view: &ProposalView) -> bool {
     use folkmoot_group::msg::Origin;
     match view.origin {

@@ -163,7 +163,6 @@ struct Status {
     lines: Vec<String>,
 }
 
-/// Runs the command.
 pub async fn run(args: RecoveryArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Show { target, chain } => {

@@ -1,4 +1,4 @@
-//! `folkmoot relay`: the daemon, and looks inside it.
+//! `folkmoot relay`: runs the relayer, and inspects and controls it.
 
 mod check;
 mod duties;
@@ -190,7 +190,6 @@ fn duty_state(text: &str) -> Result<DutyState, String> {
     })
 }
 
-/// Runs the command.
 pub async fn run(args: RelayArgs, output: &mut Output) -> Result<(), CliError> {
     let Some(command) = args.command else {
         let config = args.config.read()?;
@@ -217,7 +216,7 @@ pub async fn run(args: RelayArgs, output: &mut Output) -> Result<(), CliError> {
     }
 }
 
-/// Runs a server with the log and the traces that its configuration asks for.
+/// Runs a server with the logging and tracing that its configuration specifies.
 pub(crate) async fn with_log(
     config: &Config,
     server: impl Future<Output = Result<(), CliError>>,
@@ -233,7 +232,7 @@ pub(crate) async fn with_log(
     ended
 }
 
-/// The database, which must be there: looking inside makes none.
+/// Opens the relayer's database. Fails if it is missing, because inspecting a relayer must not create one.
 async fn open(config: &Config) -> Result<SqliteStore, CliError> {
     if !config.database.exists() {
         return Err(CliError::refused(format!(
@@ -244,7 +243,7 @@ async fn open(config: &Config) -> Result<SqliteStore, CliError> {
     Ok(SqliteStore::open(&config.database).await?)
 }
 
-/// The chain that the database belongs to, or the configuration names: no node is asked.
+/// Returns the chain ID from the database, or else from the configuration, without contacting a node.
 async fn chain_of(config: &Config, store: &SqliteStore) -> Result<String, CliError> {
     let known = store.chain_id().await?.or_else(|| config.chain_id.clone());
     known.ok_or_else(|| {
@@ -252,7 +251,7 @@ async fn chain_of(config: &Config, store: &SqliteStore) -> Result<String, CliErr
     })
 }
 
-/// Makes a folder that its owner alone can look into, unless it is there.
+/// Creates a folder that only its owner can access, unless it already exists.
 fn make_folder(folder: &Path) -> Result<(), CliError> {
     let mut builder = std::fs::DirBuilder::new();
     builder.recursive(true);

@@ -122,7 +122,7 @@ struct Listed {
 #[derive(Serialize)]
 struct Told {
     group: String,
-    /// The role afterwards; in a dry run as it is now.
+    /// The role after the command or, in a dry run, as it is now.
     role: Option<RoleView>,
     #[serde(flatten)]
     transaction: Transaction,
@@ -132,7 +132,6 @@ struct Told {
     named: Words,
 }
 
-/// Runs the command.
 pub async fn run(args: RoleArgs, output: &mut Output) -> Result<(), CliError> {
     let (group, name, sign, message) = match args.command {
         Command::List { group, chain } => return list(group, &chain, output).await,
@@ -218,7 +217,7 @@ pub async fn run(args: RoleArgs, output: &mut Output) -> Result<(), CliError> {
     })
 }
 
-/// Opens a proposal about who has a role.
+/// Opens a proposal to appoint or release a member.
 async fn decide(
     about: &SeatArgs,
     title: String,
@@ -258,7 +257,7 @@ async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(
     output.tell(&listed)
 }
 
-/// A role in some lines.
+/// Describes a role with its holders, vacancies, nominations and allowance.
 fn described(named: &Words, view: &RoleView, now: u64) -> String {
     let view = &words::shown(view);
     let mut lines = vec![bold(&view.role.name)];

@@ -104,12 +104,12 @@ struct Changes {
     weight: Option<u64>,
 }
 
-/// What became of a seat's wallets, or would.
+/// The report for a change to a seat's wallets or weight.
 #[derive(Debug, Serialize)]
 struct Told {
     group: String,
     group_name: String,
-    /// The seat afterwards; in a dry run as it is now.
+    /// The seat after the command or, in a dry run, as it is now.
     seat: SeatView,
     #[serde(flatten)]
     transaction: Transaction,
@@ -117,7 +117,6 @@ struct Told {
     what: String,
 }
 
-/// Runs the command.
 pub async fn run(args: SeatArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::List(args) => list::list(args, output).await,
@@ -173,7 +172,7 @@ async fn tell(
     let sent = session.act(&args.group, message).await;
     let sent = sent.map_err(|error| suggest_keeping(error, &args, &own))?;
     output.tell(&Told {
-        // whoever dropped the wallet that signed is found by its number only
+        // Look the seat up by number, because the signing wallet may just have been removed.
         seat: reader.seat(own.seat).await?,
         group: args.group.clone(),
         group_name,

@@ -1,4 +1,4 @@
-//! `folkmoot serve`: a lasting site in one process.
+//! `folkmoot serve`: runs a persistent site in one process.
 
 use std::io::IsTerminal;
 use std::net::SocketAddr;
@@ -45,17 +45,17 @@ struct Started {
     admin: String,
     chain_id: String,
     home: PathBuf,
-    /// Where the setup link is, until the site is set up.
+    /// The file that holds the setup link, until the site has been set up.
     #[serde(skip_serializing_if = "Option::is_none")]
     setup_link_file: Option<PathBuf>,
-    /// Only for a terminal: a service's output goes to its log.
+    /// Shown only on a terminal, because a service's output goes to its log.
     #[serde(skip)]
     setup_link: Option<String>,
     #[serde(skip)]
     resumed_at: Option<u64>,
 }
 
-/// Runs the site until it is told to stop.
+/// Runs the site until Ctrl-C or SIGTERM.
 pub async fn run(args: ServeArgs, output: &mut Output) -> Result<(), CliError> {
     let home = SiteHome::new(args.home.find()?);
     let mut options = ServeOptions::default();
@@ -68,7 +68,7 @@ pub async fn run(args: ServeArgs, output: &mut Output) -> Result<(), CliError> {
     let serve = async {
         let stop = stop_signal();
         tokio::pin!(stop);
-        // it waits for a database that is down, and can be stopped all the same
+        // Startup waits for an unreachable database, so it must be interruptible.
         let site = tokio::select! {
             site = Site::start(home.clone(), &options) => site?,
             stopped = &mut stop => return stopped,

@@ -1,5 +1,4 @@
-//! What a command that sends something needs: a client, and an account with its one writer, or an Ethereum key with a
-//! relayer that carries what it signs.
+//! Sends a command's messages: in the signer's own transactions, or as signed ballots and orders through a relayer.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,25 +18,23 @@ use super::orders::ByRelayer;
 use super::reader::Reader;
 use super::{CliError, transaction};
 
-/// From one look for the transaction to the next: somebody is waiting.
+/// The interval at which a transaction is polled. It is short because a user is waiting.
 const POLL: Duration = Duration::from_millis(100);
 
-/// How often the next block is looked for, and how long after the time before: a minute.
+/// The number of polls for the next block, and the interval between them: a minute in total.
 const NEXT_BLOCK: (usize, Duration) = (600, POLL);
 
-/// A wallet on a chain, ready to write.
+/// A wallet that is connected to a chain and ready to send messages.
 #[derive(Debug)]
 pub struct Session {
-    /// The chain.
     pub client: Client,
-    /// The wallet's address.
     pub address: String,
-    /// Whether nothing is to be sent.
+    /// Whether messages are only simulated.
     pub dry_run: bool,
     way: Way,
 }
 
-/// How what is signed gets to the chain.
+/// How messages reach the chain.
 #[derive(Debug)]
 enum Way {
     Own(Box<Payer>),
@@ -52,26 +49,26 @@ struct Payer {
     writer: Writer,
 }
 
-/// What became of messages that were to be sent.
+/// The result of sending messages.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Sent {
-    /// They are in a block.
+    /// The transaction is in a block.
     Included(Included),
-    /// They would have been taken.
+    /// The transaction was simulated successfully.
     DryRun(Tried),
-    /// A relayer has taken a ballot, or carried an order.
+    /// A relayer has accepted a ballot, or put an order on the chain.
     Relayed {
-        /// What it says of it.
         receipt: Receipt,
-        /// What the order did, as far as the node tells.
+        /// The order's events, if the node provided them.
         events: Vec<Event>,
     },
-    /// A dry run of what a relayer would carry. It is not tried: whoever sees a signed order can have it carried.
+    /// A dry run of a relayed message. Nothing is signed or simulated, because anyone who sees a signed order can
+    /// submit it.
     Unsigned,
 }
 
 impl Sent {
-    /// What happened, or would have.
+    /// Returns the events that were emitted, or would have been.
     pub fn events(&self) -> &[Event] {
         match self {
             Self::Included(included) => &included.events,
@@ -82,26 +79,25 @@ impl Sent {
     }
 }
 
-/// A transaction that was only tried.
+/// The result of a simulation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Tried {
-    /// What it would cost.
     pub cost: Cost,
-    /// What would have happened.
+    /// The events that would have been emitted.
     pub events: Vec<Event>,
 }
 
-/// What a transaction would cost.
+/// The estimated cost of a transaction.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
 pub struct Cost {
-    /// The gas that the simulation took.
+    /// The gas that the simulation used.
     pub gas: u64,
     /// The fee that would be paid.
     pub fee: String,
 }
 
 impl Session {
-    /// Connects, finds the key and starts its writer.
+    /// Loads the key, connects to the node and starts a transaction writer.
     pub async fn open(args: &SignArgs) -> Result<Self, CliError> {
         let signer = args.signer.signer()?;
         let client = Client::connect(&args.chain.node).await?;
@@ -113,8 +109,8 @@ impl Session {
         })
     }
 
-    /// The same for what a seat does. An Ethereum key does that through a relayer, and so does a Cosmos key that has no
-    /// account to send transactions from.
+    /// Like [`Self::open`], for a member's own actions. These go through a relayer for an Ethereum key, and also for a
+    /// Cosmos key that has no account yet, if a relayer is given.
     pub async fn acting(args: &ActingArgs) -> Result<Self, CliError> {
         let sign = &args.sign;
         let (prefix, is_ethereum) = (&sign.chain.prefix, sign.signer.is_ethereum()?);
@@ -135,7 +131,7 @@ impl Session {
         })
     }
 
-    /// The account of a signer on a chain.
+    /// Creates a session with a fixed gas price.
     pub fn of(
         client: Client,
         signer: LocalSigner,
@@ -167,7 +163,7 @@ impl Session {
         })
     }
 
-    /// Tells a group something that takes no coins along, in whichever way this wallet can, and waits until it is done.
+    /// Sends a message without funds to a group, by transaction or through the relayer, and waits for the result.
     pub async fn act(&self, group: &str, message: ExecuteMsg) -> Result<Sent, CliError> {
         match &self.way {
             Way::Own(_) => {
@@ -185,7 +181,7 @@ impl Session {
         }
     }
 
-    /// Sends messages in one transaction and waits until it is in a block; in a dry run they are only tried.
+    /// Sends messages in one transaction, and waits until it is in a block. A dry run only simulates them.
     pub async fn send(&self, messages: Vec<Any>) -> Result<Sent, CliError> {
         let payer = match &self.way {
             Way::Own(payer) => payer,
@@ -198,8 +194,8 @@ impl Session {
         written.map(Sent::Included).map_err(transaction::explain)
     }
 
-    /// Until the chain has another block: a node tries a transaction in its last one, and a group that is founded there
-    /// opens proposals from the next one on.
+    /// Waits for a new block. Nodes simulate transactions in the latest block, and a group can't open proposals in the
+    /// block in which it was founded.
     pub async fn next_block(&self) -> Result<(), CliError> {
         let last = self.client.status().await?.height;
         for _ in 0..NEXT_BLOCK.0 {
@@ -214,7 +210,7 @@ impl Session {
         )))
     }
 
-    /// Tries it on the node: what would happen and what it would cost, if the chain would take it.
+    /// Simulates a transaction on the node, and returns its events and cost.
     async fn attempt(&self, payer: &Payer, messages: Vec<Any>) -> Result<Tried, CliError> {
         let account = self.client.account(&self.address).await?;
         let draft = Draft {

@@ -18,7 +18,7 @@ use crate::output::{Report, bold};
 use crate::reader::Reader;
 use crate::{CliError, Output, parse, words};
 
-/// Signs of a full bar.
+/// The width of a full bar, in characters.
 const WIDTH: usize = 40;
 
 /// Test a charter on random votes before you adopt it
@@ -60,7 +60,7 @@ pub struct SimulateArgs {
     preset: PresetArgs,
 }
 
-/// How the first rounds of many votes ended.
+/// Counts how the first rounds of the simulated votes ended.
 #[derive(Debug, Default, Serialize)]
 struct Outcomes {
     passed: u32,
@@ -79,7 +79,7 @@ struct Simulated {
     by_turnout: Vec<(u8, Outcomes)>,
 }
 
-/// Tells it for each procedure.
+/// Simulates votes and prints a report for each procedure.
 pub async fn run(mut args: SimulateArgs, output: &mut Output) -> Result<(), CliError> {
     let charter = args
         .file
@@ -123,7 +123,7 @@ pub async fn run(mut args: SimulateArgs, output: &mut Output) -> Result<(), CliE
     Ok(())
 }
 
-/// A group's seats, and the turnout of each vote that it finished within a year.
+/// Returns a group's number of seats, and the turnout of each vote that opened in the last year and was decided.
 async fn last_year(client: &Client, address: &str) -> Result<(u32, Vec<f64>), CliError> {
     let (group, now, mut past) = (
         Reader::new(client, address).group().await?,

@@ -1,4 +1,4 @@
-//! `folkmoot site`: what only the operator of a site does.
+//! `folkmoot site`: commands for a site's operator.
 
 mod discovery;
 mod genesis;
@@ -53,7 +53,6 @@ enum Command {
     Genesis(genesis::GenesisArgs),
 }
 
-/// Runs the command.
 pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Issue {
@@ -76,7 +75,7 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
     }
 }
 
-/// The site in the home folder, whether it runs or not.
+/// Returns the site in the home folder, whether or not it is running.
 fn existing(home: &HomeArgs) -> Result<SiteHome, CliError> {
     home.site().ok_or_else(|| match home.find() {
         Ok(home) => CliError::refused(format!(

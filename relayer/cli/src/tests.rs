@@ -1,10 +1,10 @@
-//! The whole command line, as clap reads it.
+//! Tests of the command-line definition: the help, and which arguments are accepted.
 
 use clap::CommandFactory;
 
 use super::*;
 
-/// Lines of a screen that is not a large one.
+/// The number of lines on a modest screen.
 const SCREEN: usize = 50;
 
 #[test]
@@ -28,7 +28,7 @@ fn every_help_fits_a_screen_and_has_an_example() {
     for path in found {
         let asked = path.iter().map(String::as_str).chain(["--help"]);
         let help = Cli::try_parse_from(asked).unwrap_err().to_string();
-        // the top level has a line for each command, and headings to find them by
+        // The top level is exempt: it has a line for each command, grouped under headings.
         let fits = path.len() == 1 || help.lines().count() <= SCREEN;
         assert!(fits, "{path:?}:\n{help}");
         assert!(help.contains("Example:\n  folkmoot "), "{path:?}:\n{help}");
@@ -100,7 +100,7 @@ fn every_command_that_sends_can_say_what_would_happen() {
     }
 }
 
-/// Each line is a command, with addresses in the places of GROUP and ACCOUNT.
+/// Checks that each line parses, after replacing GROUP and ACCOUNT with addresses.
 fn parse<'a>(lines: impl IntoIterator<Item = &'a str>) {
     let group = "wasm14hj2tavq8fpesdwxxcu44rty3hh90vhujrvcmstl4zr3txmfvw9s0phg4d";
     let account = "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3";
@@ -112,7 +112,7 @@ fn parse<'a>(lines: impl IntoIterator<Item = &'a str>) {
     }
 }
 
-/// Whatever a group can decide, somebody without a programmer can propose.
+/// Every action that a group can decide on can be proposed without writing JSON by hand.
 #[test]
 fn every_action_has_a_command() {
     let commands = [
@@ -194,7 +194,7 @@ fn every_action_has_a_command() {
     assert_eq!(named, known);
 }
 
-/// Whatever a person may send, a command sends; the rest contracts tell each other and themselves.
+/// Every message that a person can send has a command. Only contracts send the others.
 #[test]
 fn every_message_has_a_command() {
     let commands = [

@@ -1,4 +1,4 @@
-//! What became of a transaction, or would become of it.
+//! The result of sending or simulating a transaction, and how it appears in a report.
 
 use std::collections::BTreeMap;
 
@@ -10,32 +10,25 @@ use super::CliError;
 use super::api::Receipt;
 use super::session::{Cost, Sent};
 
-/// A transaction in a report.
+/// A transaction, as it appears in a report.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
 pub enum Transaction {
-    /// It is in a block.
+    /// The transaction is in a block.
     Included {
-        /// Its hash.
         hash: String,
-        /// The block's height.
         height: u64,
-        /// The gas it took.
         gas_used: u64,
     },
-    /// It was only tried.
+    /// The transaction was only simulated.
     DryRun {
         /// Always true.
         dry_run: bool,
-        /// What it would cost.
         cost: Cost,
     },
-    /// It is a relayer's.
-    Relayed {
-        /// What the relayer says.
-        receipt: Receipt,
-    },
-    /// It would be a relayer's.
+    /// The message was submitted to a relayer.
+    Relayed { receipt: Receipt },
+    /// The message would have been submitted to a relayer.
     Unsigned {
         /// Always true.
         dry_run: bool,
@@ -43,17 +36,17 @@ pub enum Transaction {
 }
 
 impl Transaction {
-    /// Whether nothing was sent.
+    /// Whether this was a dry run.
     pub fn is_dry_run(&self) -> bool {
         matches!(self, Self::DryRun { .. } | Self::Unsigned { .. })
     }
 
-    /// The words for what it would do, if it is a dry run, or else those for what it did.
+    /// Returns `would` for a dry run, and `did` otherwise.
     pub fn tense<'a>(&self, would: &'a str, did: &'a str) -> &'a str {
         if self.is_dry_run() { would } else { did }
     }
 
-    /// Its line in a report.
+    /// Describes the transaction in one line.
     pub fn words(&self) -> String {
         match self {
             Self::Included { hash, height, .. } => format!("Transaction {hash} in block {height}."),
@@ -89,7 +82,7 @@ impl From<&Sent> for Transaction {
     }
 }
 
-/// An attribute of an event that a contract of this address gave.
+/// Finds an attribute of an event that the given contract emitted.
 pub fn attribute<'a>(
     events: &'a [Event],
     contract: &str,
@@ -110,18 +103,18 @@ fn of_contract<'a>(
     })
 }
 
-/// Something that a contract says somebody should look at.
+/// A problem from a contract's `attention_needed` event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Attention {
-    /// Why, in a word.
+    /// The kind of problem, such as `execution_failed`.
     pub what: String,
     /// The number of the proposal or seat.
     pub subject: String,
-    /// Why, in the contract's words.
+    /// The contract's description of the problem.
     pub reason: String,
 }
 
-/// What a contract asks attention for in a transaction.
+/// Collects the problems that a contract reported in a transaction.
 pub fn attention(events: &[Event], contract: &str) -> Vec<Attention> {
     let told = |event: &Event, key| event.attribute(key).unwrap_or_default().to_owned();
     of_contract(events, contract, "attention_needed")
@@ -133,19 +126,19 @@ pub fn attention(events: &[Event], contract: &str) -> Vec<Attention> {
         .collect()
 }
 
-/// What a group warns of when a proposal is opened or amended: an action that could not be done today.
+/// A warning about a new or amended proposal, such as an action that would fail if it were executed today.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Warned {
-    /// The action's place in the proposal, from 1.
+    /// The action's position in the proposal, starting at 1.
     pub action: u64,
-    /// What stands in its way, in a word.
+    /// The kind of obstacle.
     pub what: String,
-    /// The same in the contract's words.
+    /// The contract's description of the obstacle.
     pub reason: String,
 }
 
 impl Warned {
-    /// Its line in a report.
+    /// Describes the warning in one line.
     pub fn words(&self) -> String {
         let (action, reason) = (self.action, crate::words::here().reason(&self.reason));
         match self.what == folkmoot_group::msg::Hindrance::Stake.as_str() {
@@ -157,7 +150,7 @@ impl Warned {
     }
 }
 
-/// The warnings of a group in a transaction.
+/// Collects the warnings that a group emitted in a transaction.
 pub fn warnings(events: &[Event], group: &str) -> Vec<Warned> {
     let told = |event: &Event, key| event.attribute(key).unwrap_or_default().to_owned();
     of_contract(events, group, "opening_warned")
@@ -172,7 +165,7 @@ pub fn warnings(events: &[Event], group: &str) -> Vec<Warned> {
         .collect()
 }
 
-/// Why some of a batch were refused, by their place in it.
+/// Returns the reason for each rejected item in a batch, by its index.
 pub fn refusals(events: &[Event], group: &str, event: &str) -> BTreeMap<usize, String> {
     of_contract(events, group, event)
         .filter_map(|event| {
@@ -191,12 +184,12 @@ pub fn is_cancelled(events: &[Event], group: &str, seat: SeatId, number: u64) ->
     })
 }
 
-/// The chain's no in the contract's own words, without what the chain wraps around them.
+/// Extracts the contract's own message from the chain's error log.
 pub fn plain(refusal: &Refusal) -> String {
     crate::words::here().reason(&refusal.log)
 }
 
-/// A write that failed, its refusal in the contract's own words.
+/// Converts a failed write to an error with the contract's own message, or with advice on fees.
 pub fn explain(error: WriteError) -> CliError {
     if let Some(advice) = super::fees::advice(&error) {
         return CliError::refused(advice);

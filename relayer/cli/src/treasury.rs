@@ -75,7 +75,6 @@ struct Given {
     transaction: Transaction,
 }
 
-/// Runs the command.
 pub async fn run(args: TreasuryArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Show { group, chain } => {
@@ -99,7 +98,7 @@ pub async fn run(args: TreasuryArgs, output: &mut Output) -> Result<(), CliError
     }
 }
 
-/// Gives coins of the signer to a group's common fund.
+/// Donates the signer's coins to a group's common fund.
 pub async fn give(
     group: String,
     amount: &str,
@@ -118,7 +117,7 @@ async fn contribute(
     name: String,
     mut amount: Vec<Coin>,
 ) -> Result<Given, CliError> {
-    // the bank takes coins in the order of their denominations
+    // The bank module requires coins to be sorted by denomination.
     amount.sort_by(|one, other| one.denom.cmp(&other.denom));
     let coins = amount
         .iter()

@@ -40,7 +40,7 @@ pub struct VoteArgs {
     sign: ActingArgs,
 }
 
-/// A ballot that was cast, or would be.
+/// The report for a ballot.
 #[derive(Serialize)]
 struct Voted {
     #[serde(skip)]
@@ -50,7 +50,7 @@ struct Voted {
     seat: SeatId,
     name: String,
     choice: Choice,
-    /// The proposal with the ballot in it, also where it would be cast only.
+    /// The proposal with the ballot counted. In a dry run, this is a prediction.
     #[serde(serialize_with = "crate::former_names::add")]
     proposal: ProposalView,
     #[serde(flatten)]
@@ -59,7 +59,6 @@ struct Voted {
     now: u64,
 }
 
-/// Runs the command.
 pub async fn run(args: VoteArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&args.sign).await?;
     let reader = Reader::new(&session.client, &args.group);
@@ -91,7 +90,7 @@ pub async fn run(args: VoteArgs, output: &mut Output) -> Result<(), CliError> {
     })
 }
 
-/// The proposal as the rules say that it would be with this ballot.
+/// Checks that the ballot is allowed, and predicts the proposal's state after it.
 async fn with_ballot(
     reader: &Reader<'_>,
     view: &ProposalView,

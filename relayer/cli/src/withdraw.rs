@@ -34,7 +34,7 @@ pub struct WithdrawArgs {
     sign: ActingArgs,
 }
 
-/// A proposal that was taken back, or would be.
+/// The report for a withdrawn proposal.
 #[derive(Debug, Serialize)]
 struct Withdrawn {
     group: String,
@@ -45,7 +45,6 @@ struct Withdrawn {
     transaction: Transaction,
 }
 
-/// Runs the command.
 pub async fn run(args: WithdrawArgs, output: &mut Output) -> Result<(), CliError> {
     let WithdrawArgs {
         group,

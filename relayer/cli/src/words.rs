@@ -1,4 +1,4 @@
-//! Actions, charters, proposals, figures and times in plain words, for whoever decides about them.
+//! Formats actions, charters, proposals, amounts and times as plain text for members.
 
 mod action;
 mod charter;
@@ -27,7 +27,7 @@ pub use proposal::{
 };
 pub use seat::{claimant, seat, uplink};
 
-/// Denominations that are shown with decimals and a name, with commas between them.
+/// The variable that lists, separated by commas, the denominations to show with decimals and a name.
 const DENOMINATIONS: &str = "FOLKMOOT_DENOMINATIONS";
 
 static ON_SITE: OnceLock<Words> = OnceLock::new();
@@ -41,7 +41,8 @@ pub fn use_site_denominations(denominations: Vec<Denomination>) {
     ON_SITE.get_or_init(|| words);
 }
 
-/// How things are said on this machine: in English, in its time zone, with the denominations of its site or environment.
+/// Returns this machine's formatter: English, the local time zone, and the denominations of the site or the
+/// environment.
 pub fn here() -> &'static Words {
     static HERE: LazyLock<Words> = LazyLock::new(|| match cfg!(test) {
         true => Words::default(),
@@ -54,7 +55,7 @@ pub fn here() -> &'static Words {
     ON_SITE.get().unwrap_or(&HERE)
 }
 
-/// Those that the environment names.
+/// Parses `FOLKMOOT_DENOMINATIONS`.
 pub fn denominations() -> Result<Vec<Denomination>, CliError> {
     let read = |text: &str| {
         text.trim_matches([' ', '"', '\''])
@@ -72,7 +73,6 @@ pub fn denominations() -> Result<Vec<Denomination>, CliError> {
         .collect()
 }
 
-/// Moves every line to the right.
 fn indented(text: &str) -> String {
     super::output::indent(text)
 }

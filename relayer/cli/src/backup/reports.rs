@@ -1,4 +1,4 @@
-//! What `folkmoot backup` and `folkmoot restore` print.
+//! The output of `folkmoot backup` and `folkmoot restore`.
 
 use folkmoot_backup::{Backup, Keys, Manifest, Part, Reason, Restored};
 use indicatif::DecimalBytes;

@@ -54,7 +54,6 @@ fn share(text: &str) -> Result<Ratio, String> {
     Ratio::new(part, whole).map_err(|error| error.to_string())
 }
 
-/// Runs the command.
 pub async fn run(args: ChangeArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&args.sign).await?;
     let mut view = Reader::new(&session.client, &args.group)

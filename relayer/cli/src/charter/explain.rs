@@ -46,12 +46,11 @@ pub struct ExplainArgs {
 
 #[derive(Debug, Serialize)]
 struct Explained {
-    /// A group's version, a file or a preset.
+    /// Where the charter came from: a group and version, a file or a preset.
     charter: String,
     sections: Vec<Section>,
 }
 
-/// Runs the command.
 pub async fn run(args: ExplainArgs, output: &mut Output) -> Result<(), CliError> {
     let (name, charter) = match (&args.group, &args.file) {
         (Some(group), _) => return output.tell(&of_group(&args, group).await?),

@@ -25,7 +25,6 @@ struct Listed {
     for_whom: String,
 }
 
-/// Runs the command.
 pub fn run(PresetsArgs {}: &PresetsArgs, output: &mut Output) -> Result<(), CliError> {
     let presets = Preset::all().map(|preset| Listed {
         name: preset.name(),

@@ -55,7 +55,6 @@ struct Suggested {
     named: Words,
 }
 
-/// Runs the command.
 pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     let Some(group) = args.group else {
         let (preset, charter) = (args.preset.preset(), args.preset.charter(&[])?);

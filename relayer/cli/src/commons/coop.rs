@@ -113,7 +113,7 @@ impl Command {
                     denom: coin.denom,
                     units_per_cent,
                 };
-                // as a server without a public_url calls itself
+                // A server without a `public_url` calls itself `localhost`.
                 let arrangements = Arrangements {
                     server: visit
                         .origin

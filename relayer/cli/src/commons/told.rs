@@ -1,4 +1,4 @@
-//! The commons in words.
+//! The text output of the commands for shared resources.
 
 use folkmoot_commons::wire::{Accepted, Decision, DecisionState, Logged, LoggedGovernanceEvent};
 use folkmoot_commons::{Aggregate, Body, Complaint, Event, Fact, Status, Unit, Uuid};
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::output::{Report, bold, good, indent};
 use crate::words;
 
-/// An answer, and a sentence for it.
+/// A JSON result, with the sentence to print when the output is text.
 #[derive(Serialize)]
 #[serde(transparent)]
 pub(super) struct Said(pub Value, #[serde(skip)] pub String);
@@ -46,7 +46,7 @@ fn series(events: &[Event]) -> Vec<String> {
     lines
 }
 
-/// What a command has come to, and the cooperative of its `--as`.
+/// The report for an accepted command, with the cooperative that `--as` named.
 #[derive(Serialize)]
 #[serde(transparent)]
 pub(super) struct Done<'a>(pub &'a Accepted, #[serde(skip)] pub Option<Uuid>);
@@ -160,7 +160,7 @@ impl Shown<'_> {
             .collect()
     }
 
-    /// Damage that was named, and disputes that are not over.
+    /// Lists any reported damage and open disputes.
     fn differences(&self) -> impl Iterator<Item = String> {
         let damage = self.one.booking().and_then(|booking| booking.damage);
         let disputes = self.disputes.iter().filter_map(|one| {

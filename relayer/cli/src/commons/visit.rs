@@ -1,4 +1,4 @@
-//! One sign-in to a server of the commons, and what can be done with any kind of aggregate.
+//! A signed-in session with a commons server, and the subcommands that every kind of record shares.
 
 use std::time::Duration;
 
@@ -66,9 +66,8 @@ pub(super) struct Visit<'o> {
     pub client: Client,
     pub output: &'o mut Output,
     pub origin: String,
-    /// The idempotency key.
     pub key: String,
-    /// The cooperative of `--as`.
+    /// The cooperative that `--as` named.
     acting_for: Option<Uuid>,
     wallet: Wallet,
 }
@@ -100,7 +99,7 @@ impl ServerArgs {
         };
         let token = visit.sign_in(None, None).await?;
         visit.client = visit.client.with_token(&token);
-        // only who has signed in may look a domain up
+        // Looking up a domain requires a token, so `--as` needs a second sign-in.
         if let Some(named) = self.acting_for {
             visit.acting_for = Some(visit.cooperative(Some(&named)).await?);
             let token = visit.sign_in(visit.acting_for, None).await?;
@@ -147,7 +146,7 @@ pub struct Which {
 }
 
 impl Visit<'_> {
-    /// Gives an access token.
+    /// Signs the server's challenge, and returns an access token.
     pub async fn sign_in(
         &self,
         cooperative: Option<Uuid>,
@@ -188,7 +187,7 @@ impl Visit<'_> {
             Err(refusal) => Err(refusal.into()),
             Ok(accepted) => {
                 self.output.tell(&Done(&accepted, self.acting_for))?;
-                // it is done, even if it can't be shown
+                // The command has succeeded, even if the record can't be shown.
                 match self.client.aggregate(accepted.aggregate_id).await {
                     Ok(now) if !self.output.is_json() => self.show(&[now], false).await.or(Ok(())),
                     _ => Ok(()),
@@ -221,7 +220,7 @@ impl Visit<'_> {
         }
     }
 
-    /// A cooperative by its domain or its id; the caller's own without either.
+    /// Finds a cooperative by its domain or ID. Defaults to the caller's own.
     pub async fn cooperative(&self, named: Option<&str>) -> Result<Uuid, CliError> {
         let Some(named) = named else {
             return Ok(self.client.me().await?.acting()?.cooperative);
@@ -302,7 +301,7 @@ impl Visit<'_> {
             Any::List { status } => self.show(&self.all(kind, status).await?, false).await,
             Any::Show(Which { id }) => {
                 self.show(&[self.client.aggregate(id).await?], true).await?;
-                // whoever only has to vote on a registration reads no log yet
+                // Someone who only votes on a registration isn't allowed to read the log yet.
                 match self.client.me().await?.is_among(true, &[]) {
                     true => {
                         self.events(EventQuery {
@@ -327,7 +326,8 @@ impl Visit<'_> {
         }
     }
 
-    /// It is for good, so the id of something else must not pass. Disputes have no commands of their own.
+    /// Withdrawal is permanent, so this rejects the ID of another kind of record. Disputes are allowed, because they
+    /// have no commands of their own.
     async fn withdraw(self, kind: Kind, which: Which) -> Result<(), CliError> {
         let found = self.client.aggregate(which.id).await?;
         if ![kind, Kind::Dispute].contains(&found.kind()) {
@@ -349,7 +349,8 @@ impl Visit<'_> {
             signed: None,
         };
         let signing = self.client.propose(&new).await?;
-        // a key signs unseen, so a server must not get a ballot or another order out of it
+        // The user doesn't see the text, so a server must not be able to obtain a signed ballot or another order this
+        // way.
         if !signing
             .text
             .starts_with("Folkmoot order\nDo: open a proposal\n")
@@ -371,7 +372,7 @@ impl Visit<'_> {
     }
 }
 
-/// A time in RFC 3339, or a local one.
+/// Parses an RFC 3339 time, or a time in the local zone.
 pub(super) fn time(text: &str) -> Result<DateTime<Utc>, &'static str> {
     if words::here().is_skipped_time(text) {
         return Err(

@@ -1,4 +1,4 @@
-//! Where the demo is played, if not on a chain of its own.
+//! Prepares an existing chain for the demo.
 
 use std::io::{IsTerminal, stdin};
 
@@ -14,7 +14,7 @@ use crate::output::remark;
 use crate::session::Session;
 use crate::{CliError, words};
 
-/// Bytes that tell two tellings on one chain apart.
+/// The number of random bytes that distinguish two runs on the same chain.
 const EDITION: usize = 8;
 
 /// A chain that is there already.
@@ -39,7 +39,7 @@ pub struct PlaceArgs {
 }
 
 impl PlaceArgs {
-    /// The place, with the group's code stored; none if no node is named.
+    /// Checks the funds and uploads the group contract's code. Returns `None` if no node was given.
     pub async fn open(&self, tale: &Tale) -> Result<Option<Place>, CliError> {
         if self.node.is_empty() {
             return Ok(None);
@@ -97,7 +97,7 @@ async fn confirm_time_travel(client: &Client) -> Result<(), CliError> {
     }
 }
 
-/// Everything of the story is paid out of one account.
+/// Checks that the signing account can pay for the whole story.
 async fn funded(session: &Session, place: &Place, tale: &Tale) -> Result<(), CliError> {
     let (address, denom) = (&session.address, &place.denom);
     let held = session.client.balance(address, denom).await?;

@@ -1,5 +1,6 @@
-//! What founding can't say for a group: that it takes the seat it is offered, and who speaks for it. Those are decisions
-//! of its members. Where the deployer has a seat it opens them and votes; where one vote decides it has them done.
+//! The steps of a deployment that need a vote: accepting a seat in a joint group, and appointing representatives.
+//!
+//! If the deployer has a seat, it opens the proposal and votes yes. If that decides the proposal, it also executes it.
 
 use std::collections::BTreeMap;
 
@@ -19,22 +20,19 @@ use crate::reader::Reader;
 use crate::session::{Sent, Session};
 use crate::transaction::attribute;
 
-/// Something that a group has to decide.
+/// A proposal that a group has to pass to complete the deployment.
 #[derive(Debug, Clone)]
 pub struct Decision {
-    /// The group's name.
     pub group: String,
-    /// Its address.
     pub address: String,
-    /// What is proposed.
     pub title: String,
     actions: Vec<Action>,
 }
 
-/// How far one is.
+/// A decision's proposal, if it has been opened, and its state.
 pub type Progress = (Option<ProposalId>, Decided);
 
-/// All that the groups have to decide and have not.
+/// Returns the decisions that the groups still have to make.
 pub async fn open_ones(
     session: &Session,
     federation: &Federation,
@@ -66,7 +64,7 @@ pub async fn open_ones(
     Ok(decisions)
 }
 
-/// The contract takes no longer titles.
+/// Replaces a title that is too long for the contract.
 fn short(title: String) -> String {
     match title.len() {
         0..=MAX_TITLE => title,
@@ -89,7 +87,7 @@ async fn joins(
             continue;
         };
         let seat = Reader::new(&session.client, address).seat_of(own).await?;
-        // a seat that was removed since, or never was, is none to take
+        // There is nothing to accept if the seat was removed or never offered.
         if seat.is_some_and(|seat| seat.link == Some(LinkState::Offered)) {
             names.push(above.name.clone());
             joins.push(Action::Join {
@@ -121,7 +119,7 @@ async fn appointments(
 }
 
 impl Decision {
-    /// Takes it as far as the deployer can.
+    /// Proposes, votes and executes, as far as the deployer is able to.
     pub async fn advance(&self, session: &Session) -> Result<Progress, CliError> {
         let reader = Reader::new(&session.client, &self.address);
         let seat = reader.seat_of(&session.address).await?.filter(can_vote);
@@ -147,7 +145,7 @@ impl Decision {
         Ok((Some(id), Decided::Waits(how)))
     }
 
-    /// What a member types.
+    /// Returns the command with which a member can open the proposal.
     fn by_a_member(&self) -> String {
         let actions = self.actions.iter().map(|action| {
             let json = serde_json::to_string(action).unwrap_or_default();
@@ -160,7 +158,7 @@ impl Decision {
         )
     }
 
-    /// The proposal that is open for it, under whatever title.
+    /// Finds a live proposal with the same actions, whatever its title.
     async fn proposal(&self, reader: &Reader<'_>) -> Result<Option<ProposalId>, CliError> {
         for view in reader.proposals(false).await? {
             let content = reader.content(view.proposal).await?;
@@ -234,13 +232,13 @@ impl Decision {
     }
 }
 
-/// Whether this seat can propose and vote by one signature.
+/// Whether this seat can propose and vote with a single signature.
 fn can_vote(seat: &SeatView) -> bool {
     let signs = matches!(seat.holder, Holder::Keys { signatures: 1, .. });
     signs && seat.standing == Standing::Core && seat.left_at.is_none()
 }
 
-/// Whether it may be executed.
+/// Whether the proposal can be executed now.
 fn is_ripe(view: &ProposalView) -> bool {
     let early = view.status == Status::Open && view.outcome == Outcome::Passed && view.early_finish;
     early || matches!(view.status, Status::Passed | Status::ExecutionFailed)

@@ -1,4 +1,4 @@
-//! A deployment at work: it looks at the chain before each step, does what is missing, and writes it down.
+//! Carries out a deployment. Each step checks the chain, does what is missing, and updates the manifest.
 
 use folkmoot_rules::ProposalId;
 use std::collections::BTreeMap;
@@ -20,7 +20,7 @@ use crate::session::Session;
 use crate::transaction::Transaction;
 use crate::{CliError, Output};
 
-/// A deployment at work.
+/// A deployment in progress.
 pub struct Deployment<'a> {
     session: &'a Session,
     federation: &'a Federation,
@@ -31,7 +31,7 @@ pub struct Deployment<'a> {
 }
 
 impl<'a> Deployment<'a> {
-    /// What is to be done, checked against what was begun before.
+    /// Computes every group's address. Fails if an existing manifest belongs to a different deployment.
     pub fn of(
         session: &'a Session,
         federation: &'a Federation,
@@ -76,7 +76,7 @@ impl<'a> Deployment<'a> {
     }
 
     fn founding(&self, group: &Group, code: &CodeInfo) -> Result<Founding, CliError> {
-        // an address does not depend on the seats, and those of seated groups are known when their turn comes
+        // An address doesn't depend on the seats. Member groups come first, so their addresses are already known.
         let seats = group.seats_at(&self.addresses)?;
         Ok(Founding {
             group: InstantiateMsg {
@@ -92,7 +92,7 @@ impl<'a> Deployment<'a> {
         })
     }
 
-    /// All that is done where nothing was done before, for people to read before anything is signed.
+    /// Describes a full deployment, for the user to read before anything is signed.
     pub fn plan(&self, code: &Code) -> Result<Vec<String>, CliError> {
         let (words, deployer) = (crate::words::here(), &self.session.address);
         let mut lines = Vec::new();
@@ -137,7 +137,7 @@ impl<'a> Deployment<'a> {
         address.ok_or_else(|| CliError::refused("it has no address"))
     }
 
-    /// Looks at what is there: groups founded otherwise than the file says, and coins for the deposits that are left.
+    /// Checks that existing groups match the file, and that the deployer can pay the remaining deposits.
     pub async fn check(&self) -> Result<(), CliError> {
         let client = &self.session.client;
         let mut deposits: BTreeMap<&str, Uint256> = BTreeMap::new();
@@ -165,7 +165,7 @@ impl<'a> Deployment<'a> {
         Ok(())
     }
 
-    /// Whether it is founded; with this charter, or the file was changed since.
+    /// Returns whether the group's founding is complete. Fails if its first charter differs from the one in the file.
     async fn check_founded(&self, group: &Group, address: &str) -> Result<bool, CliError> {
         let reader = Reader::new(&self.session.client, address);
         let first = reader.charter(Some(1)).await?.charter;
@@ -179,7 +179,7 @@ impl<'a> Deployment<'a> {
         Ok(reader.group().await?.founded_at.is_some())
     }
 
-    /// Stores the code unless it is there.
+    /// Uploads the contract's code if it is missing.
     pub async fn store(&mut self, code: Code, output: &mut Output) -> Result<CodeInfo, CliError> {
         let checksum = code.checksum();
         let missing = matches!(code, Code::Missing { .. });
@@ -202,7 +202,7 @@ impl<'a> Deployment<'a> {
         Ok(code)
     }
 
-    /// Founds a group unless it is there.
+    /// Creates a group, or resumes its founding. Sends nothing if it is already founded.
     pub async fn found(
         &mut self,
         group: &Group,
@@ -233,7 +233,7 @@ impl<'a> Deployment<'a> {
         self.bar.suspend(|| output.tell(&step))
     }
 
-    /// What becomes of a group in this run, and how many of its seats are there if it was begun.
+    /// Returns what this run will do for a group and, if its founding was interrupted, how many seats it already has.
     async fn begun(
         &self,
         founding: &Founding,
@@ -269,13 +269,13 @@ impl<'a> Deployment<'a> {
         Ok(transactions)
     }
 
-    /// What the groups have to decide, as far as it goes; whether nothing is left.
+    /// Advances every pending decision, and returns whether all of them are done.
     pub async fn decide(&mut self, output: &mut Output) -> Result<bool, CliError> {
         if self.session.dry_run {
             return Ok(false);
         }
         let open = open_ones(self.session, self.federation, &self.addresses).await?;
-        // what was open before and is not now has been decided
+        // Assume that earlier decisions are done. The loop below resets those that are still pending.
         for line in &mut self.manifest.decisions {
             line.done = true;
         }
@@ -299,7 +299,7 @@ impl<'a> Deployment<'a> {
         Ok(complete)
     }
 
-    /// Where it is written down, at the end.
+    /// Clears the progress bar, and returns the manifest's path.
     pub fn end(&self) -> String {
         self.bar.finish_and_clear();
         self.path.display().to_string()
@@ -322,7 +322,7 @@ fn line(decision: &Decision, proposal: Option<ProposalId>, state: &Decided) -> D
     }
 }
 
-/// A bar on stderr, on a terminal.
+/// Creates a progress bar, which appears on stderr if that is a terminal.
 fn progress(groups: usize, dry_run: bool) -> ProgressBar {
     if dry_run {
         return ProgressBar::hidden();

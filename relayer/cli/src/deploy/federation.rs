@@ -1,5 +1,5 @@
-//! A federation that makes sense: every name is known, no group sits in itself by any way round, and each has its place
-//! in the order of founding, seated groups before those that seat them.
+//! Validates a federation file: every name resolves, no group is indirectly its own member, and the groups are sorted
+//! into the order in which they can be created.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -18,32 +18,27 @@ use super::words::charter_of;
 use crate::group::{members_of, read_charter};
 use crate::{CliError, parse};
 
-/// A whole federation.
 #[derive(Debug, Clone)]
 pub struct Federation {
-    /// Tells it apart from another one with groups of the same names.
+    /// Distinguishes this federation from another whose groups have the same names.
     pub salt: String,
-    /// Its groups: each after those that sit in it.
+    /// Sorted so that each group comes after its member groups.
     pub groups: Vec<Group>,
 }
 
-/// A group of it.
 #[derive(Debug, Clone)]
 pub struct Group {
-    /// Its name.
     pub name: String,
-    /// How it decides.
     pub charter: CharterSpec,
-    /// Its seats.
     pub seats: Vec<Seat>,
-    /// Who speaks for it above, by name.
+    /// The names of the members who represent it in joint groups.
     pub representatives: Vec<String>,
-    /// What its treasury begins with.
+    /// The opening balance of its treasury.
     pub deposit: Vec<Coin>,
 }
 
 impl Group {
-    /// The groups of this federation that sit in it, with their lead times.
+    /// Returns the names and lead times of its member groups that belong to this federation.
     pub fn sitting(&self) -> impl Iterator<Item = (&str, Seconds)> {
         self.seats.iter().filter_map(|seat| match &seat.sitter {
             Sitter::Group { name, lead_time } => Some((name.as_str(), *lead_time)),
@@ -51,7 +46,7 @@ impl Group {
         })
     }
 
-    /// Its seats as the contract takes them, by the addresses of groups.
+    /// Converts the seats to the contract's format. `addresses` maps group names to addresses.
     pub fn seats_at(
         &self,
         addresses: &BTreeMap<String, String>,
@@ -78,7 +73,7 @@ impl Group {
 }
 
 impl Federation {
-    /// Checks all of a file; paths in it are beside it.
+    /// Validates a file. Relative paths in it are resolved against the folder `beside`.
     pub fn of(file: FederationFile, beside: &Path) -> Result<Self, CliError> {
         if file.groups.is_empty() {
             return Err(CliError::refused(
@@ -99,7 +94,7 @@ impl Federation {
     }
 }
 
-/// The names of the groups, each once.
+/// Collects the groups' names, and rejects invalid and duplicate ones.
 fn names(groups: &[GroupWords]) -> Result<BTreeSet<String>, CliError> {
     let mut names = BTreeSet::new();
     for group in groups {
@@ -120,7 +115,7 @@ fn names(groups: &[GroupWords]) -> Result<BTreeSet<String>, CliError> {
     Ok(names)
 }
 
-/// Names the group that an error is about.
+/// Prefixes an error with the name of the group that it is about.
 pub fn in_group(name: &str, error: &CliError) -> CliError {
     CliError::refused(format!("group {name}: {}", error.chain()))
 }

@@ -1,4 +1,4 @@
-//! A federation as it is written: TOML, every word of it checked here or by whoever reads the words.
+//! The TOML format of a federation file. The values are validated in `federation`, `seat` and `charter`.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -9,84 +9,76 @@ use serde::Deserialize;
 use crate::CliError;
 use crate::input::read_document;
 
-/// A whole federation.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FederationFile {
-    /// Any text, to deploy another federation with groups of the same names.
+    /// Any text. A new value deploys another federation whose groups have the same names.
     #[serde(default)]
     pub salt: String,
-    /// Its groups, in any order.
     #[serde(default)]
     pub groups: Vec<GroupWords>,
 }
 
-/// A group of it.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GroupWords {
-    /// The name, by which seats of other groups refer to it.
+    /// The name by which other groups' seats refer to this group.
     pub name: String,
-    /// The charter in the words of `folkmoot group create`, or …
+    /// The charter, with the options of `folkmoot group create` as keys. Excludes `charter_file`.
     #[serde(default)]
     pub charter: BTreeMap<String, Word>,
-    /// … a JSON file with a charter as the contract takes it.
+    /// A JSON file with a charter in the contract's format.
     pub charter_file: Option<PathBuf>,
-    /// Checksums of code that its linked groups may run besides its own.
+    /// Checksums of the code that linked groups may run, in addition to this group's own code.
     #[serde(default)]
     pub trusted_code: Vec<String>,
-    /// Accounts that relayers operate for it.
+    /// Accounts that relayers operate for the group.
     #[serde(default)]
     pub group_accounts: Vec<String>,
-    /// Its seats.
     #[serde(default)]
     pub seats: Vec<SeatWords>,
-    /// A file with more of them: one `NAME=WALLET` a line, as for `folkmoot group create`.
+    /// A file with more seats, one `NAME=WALLET` per line, as for `folkmoot group create`.
     pub members_file: Option<PathBuf>,
-    /// Names of seats that speak for it in the groups above.
+    /// The names of the seats that represent the group in joint groups.
     #[serde(default)]
     pub representatives: Vec<String>,
-    /// What the deployer gives to its treasury when it is founded, such as `400ustake`.
+    /// The amount that the deployer gives to the treasury at the founding, such as `400ustake`.
     pub deposit: Option<String>,
 }
 
-/// A value of a charter's words.
+/// The value of a charter option.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(untagged)]
 pub enum Word {
-    /// A switch.
     Switch(bool),
-    /// A number without quotes, which is read like the same text.
+    /// An unquoted number, which is treated like the same text in quotes.
     Number(serde_json::Number),
-    /// A text.
     Text(String),
 }
 
-/// A seat; exactly one of wallet, wallets, group and contract says who sits in it.
+/// A seat. Exactly one of `wallet`, `wallets`, `group` and `contract` names its holder.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct SeatWords {
-    /// Display name; a group's seat bears the group's name unless it is named.
+    /// The display name. A member group's seat defaults to that group's name.
     pub name: Option<String>,
-    /// A person's one wallet.
+    /// A person's only wallet.
     pub wallet: Option<String>,
-    /// Several wallets.
     pub wallets: Vec<String>,
-    /// How many of them must sign.
+    /// How many of `wallets` must sign.
     pub signatures: Option<u8>,
-    /// A group: its name in this file, or the address of one that is there.
+    /// A member group: its name in this file, or the address of an existing group.
     pub group: Option<String>,
-    /// The longest that group may take to decide what this one asks of it.
+    /// The longest that the member group may take to decide its vote.
     pub lead_time: Option<String>,
-    /// Another contract.
     pub contract: Option<String>,
-    /// core, contributor or observer.
+    /// `core`, `contributor` or `observer`.
     pub standing: Option<String>,
-    /// Its weight where weights are fixed.
+    /// The seat's weight, if the group uses fixed weights.
     pub weight: Option<u64>,
 }
 
-/// Reads a file.
+/// Parses a federation file, without validating its values.
 pub fn read(path: &Path) -> Result<FederationFile, CliError> {
     read_document(path, Format::Toml, "federation", Document::read)
 }

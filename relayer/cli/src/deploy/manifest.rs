@@ -1,5 +1,5 @@
-//! What was deployed where, as it is written down after each step. It is a note for people and programs: what is so is
-//! read from the chain each time.
+//! The manifest, which records what has been deployed and is saved after each step. It is a record for people and
+//! scripts: the actual state is always read from the chain.
 
 use folkmoot_rules::ProposalId;
 use std::collections::BTreeSet;
@@ -12,56 +12,44 @@ use serde::{Deserialize, Serialize};
 
 use crate::CliError;
 
-/// What was deployed where.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Manifest {
-    /// The chain.
     pub chain_id: String,
-    /// The account that founds and gives.
+    /// The account that creates the groups and pays the deposits.
     pub deployer: String,
-    /// The group's code.
     pub code: CodeLine,
-    /// The groups, in the order of founding.
+    /// The groups, in the order in which they are created.
     pub groups: Vec<GroupLine>,
-    /// What the groups have to decide: founding is one's own word, a link is theirs.
+    /// The steps that need a vote, because the deployer can't take them on a group's behalf.
     pub decisions: Vec<DecisionLine>,
 }
 
-/// The group's code.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CodeLine {
-    /// Its number, once it is stored.
+    /// The code ID, once the code has been uploaded.
     pub id: Option<u64>,
-    /// Its checksum.
     pub checksum: String,
 }
 
-/// A group.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupLine {
-    /// Its name.
     pub name: String,
-    /// Its address, known before it is founded.
+    /// The address, which is known before the group is created.
     pub address: String,
-    /// Whether it is.
     pub founded: bool,
 }
 
-/// Something that a group has to decide.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DecisionLine {
-    /// The group.
     pub group: String,
-    /// What.
     pub title: String,
-    /// Its proposal, if there is one.
+    /// The proposal, once it has been opened.
     pub proposal: Option<ProposalId>,
-    /// Whether it is done.
     pub done: bool,
 }
 
 impl Manifest {
-    /// Reads one; `None` if there is no such file.
+    /// Returns `None` if the file doesn't exist.
     pub fn read(path: &Path) -> Result<Option<Self>, CliError> {
         let text = match folkmoot_input::read_file(path) {
             Ok(file) => file.text,
@@ -76,7 +64,7 @@ impl Manifest {
         read.map(Some)
     }
 
-    /// Writes it, whole or not at all, and only if it says something new.
+    /// Writes the file atomically, unless it is unchanged.
     pub fn write(&self, path: &Path) -> Result<(), CliError> {
         if Self::read(path)?.as_ref() == Some(self) {
             return Ok(());
@@ -91,14 +79,14 @@ impl Manifest {
         kept.map(|_| ()).map_err(CliError::file(path))
     }
 
-    /// The code's number, the addresses of groups that are founded, and the decisions, as they were left.
+    /// Returns the code ID, the addresses of the founded groups, and the decisions.
     pub fn into_parts(self) -> (Option<u64>, BTreeSet<String>, Vec<DecisionLine>) {
         let founded = self.groups.into_iter().filter(|group| group.founded);
         let founded = founded.map(|group| group.address).collect();
         (self.code.id, founded, self.decisions)
     }
 
-    /// Notes how far a decision is.
+    /// Adds or updates a decision's entry.
     pub fn note(&mut self, line: DecisionLine) {
         let is_same = |it: &&mut DecisionLine| it.group == line.group && it.title == line.title;
         match self.decisions.iter_mut().find(is_same) {
@@ -107,8 +95,8 @@ impl Manifest {
         }
     }
 
-    /// Refuses to go on with what was begun on another chain, by another account or with another code: its addresses
-    /// would be others, and everything be founded a second time.
+    /// Refuses to resume a deployment that began on another chain, from another account or with other code. The
+    /// addresses would differ, so every group would be created a second time.
     pub fn check_same(
         &self,
         path: &Path,

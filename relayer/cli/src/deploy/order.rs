@@ -1,4 +1,4 @@
-//! The order of founding: seated groups before those that seat them, so no group sits in itself by any way round.
+//! Sorts a federation's groups topologically, member groups first, and checks their lead times.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +7,7 @@ use folkmoot_rules::Seconds;
 use super::federation::Group;
 use crate::CliError;
 
-/// A group may not take longer to decide what is asked of it than its seat above promises.
+/// Checks that each group's voting period for joint decisions fits within the lead time of its seats.
 pub fn check_leads(groups: &[Group]) -> Result<(), CliError> {
     let takes: BTreeMap<&str, Seconds> = groups
         .iter()
@@ -30,7 +30,7 @@ pub fn check_leads(groups: &[Group]) -> Result<(), CliError> {
     Ok(())
 }
 
-/// Each after those that sit in it.
+/// Sorts the groups so that each comes after its member groups. Fails if there is a cycle.
 pub fn in_order(groups: Vec<Group>) -> Result<Vec<Group>, CliError> {
     let mut left = groups;
     let mut done: Vec<Group> = Vec::new();
@@ -48,7 +48,7 @@ pub fn in_order(groups: Vec<Group>) -> Result<Vec<Group>, CliError> {
     Ok(done)
 }
 
-/// Names the groups that sit in each other, in a circle.
+/// Returns an error that names the groups in a cycle.
 fn circle(waiting: &[Group]) -> CliError {
     let names: BTreeSet<&str> = waiting.iter().map(|group| group.name.as_str()).collect();
     let below = |name: &str| {

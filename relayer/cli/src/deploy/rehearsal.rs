@@ -1,5 +1,4 @@
-//! Founds a federation in memory, with the contract itself: whatever the contract refuses is known before anything is
-//! sent, and in its own words.
+//! Deploys a federation in memory with the real contract, so that the contract's errors appear before anything is sent.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +16,7 @@ use folkmoot_group::wallet::Holder;
 use super::federation::{Federation, Group, in_group};
 use crate::CliError;
 
-/// The chain in memory.
+/// An in-memory chain with the group contract's code.
 struct Stage {
     app: App,
     founder: Addr,
@@ -25,7 +24,7 @@ struct Stage {
     checksum: Vec<u8>,
 }
 
-/// Founds all groups; the first that the contract refuses is the error.
+/// Creates every group, and stops at the first that the contract rejects.
 pub fn rehearse(federation: &Federation, prefix: &str, chain_id: &str) -> Result<(), CliError> {
     let mut stage = Stage::empty(prefix, chain_id)?;
     let mut addresses = BTreeMap::new();
@@ -43,9 +42,9 @@ fn failed(error: impl std::fmt::Display) -> CliError {
 
 impl Stage {
     fn empty(prefix: &str, chain_id: &str) -> Result<Self, CliError> {
-        // nothing of a founding depends on the time
+        // Founding doesn't depend on the time.
         let time = Timestamp::from_seconds(1);
-        // the API keeps its prefix for as long as the program runs
+        // `MockApi` needs a `'static` prefix.
         let api = MockApi::default().with_prefix(prefix.to_owned().leak());
         let founder = api.addr_make("founder");
         let mut app = AppBuilder::new()
@@ -74,7 +73,7 @@ impl Stage {
         let salt = group.name.as_bytes();
         let address = self.address(salt)?;
         let seats = group.seats_at(addresses)?;
-        // whoever is on the real chain only can't be asked here
+        // Leave out the holders that exist only on the real chain, because they can't be queried here.
         let here = |seat: &SeatSpec| match &seat.holder {
             Holder::Keys { .. } => true,
             Holder::Group { address, .. } => addresses.values().any(|known| known == address),

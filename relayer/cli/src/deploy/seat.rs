@@ -1,4 +1,4 @@
-//! Who sits in a group.
+//! Validates the seats in a federation file.
 
 use std::collections::BTreeSet;
 
@@ -9,34 +9,25 @@ use folkmoot_rules::Seconds;
 use super::file::SeatWords;
 use crate::{CliError, parse};
 
-/// A seat.
 #[derive(Debug, Clone)]
 pub struct Seat {
-    /// Display name.
     pub name: String,
-    /// Who sits in it.
     pub sitter: Sitter,
-    /// What it may do.
     pub standing: Standing,
-    /// Its weight where weights are fixed.
+    /// The seat's weight, if the group uses fixed weights.
     pub weight: Option<u64>,
 }
 
-/// Who sits in a seat.
+/// A seat's holder, before the addresses of the federation's groups are known.
 #[derive(Debug, Clone)]
 pub enum Sitter {
-    /// Whoever is known.
+    /// A holder whose address is given in the file.
     Known(Holder),
-    /// A group of this federation, whose address is known later.
-    Group {
-        /// Its name.
-        name: String,
-        /// The agreed lead time.
-        lead_time: Seconds,
-    },
+    /// A group in this federation, whose address is computed later.
+    Group { name: String, lead_time: Seconds },
 }
 
-/// A seat, where these are the names of the federation's groups.
+/// Validates a seat. `names` are the names of the federation's groups.
 pub fn seat(words: &SeatWords, names: &BTreeSet<String>) -> Result<Seat, CliError> {
     let sitter = sitter(words, names)?;
     let name = match (&words.name, &sitter) {

@@ -1,4 +1,4 @@
-//! What a deployment tells, one step after the other.
+//! The output of a deployment, with one report for each step.
 
 use folkmoot_rules::ProposalId;
 use serde::Serialize;
@@ -7,77 +7,67 @@ use crate::output::{Report, bold, good, warn};
 use crate::transaction::Transaction;
 use crate::words;
 
-/// One step.
 #[derive(Debug, Serialize)]
 #[serde(tag = "step", rename_all = "snake_case")]
 pub enum Step {
-    /// The code is there.
+    /// The contract's code was found or uploaded.
     Code {
-        /// Its number; none where a dry run would store it.
+        /// The code ID, or `None` if a dry run would upload the code.
         id: Option<u64>,
-        /// Its checksum.
         checksum: String,
-        /// Whether this run stored it.
+        /// Whether this run uploaded the code.
         stored: bool,
     },
-    /// A group is there.
+    /// A group was found or created.
     Group {
-        /// Its name.
         name: String,
-        /// Its address.
         address: String,
-        /// How many seats it was founded with.
+        /// The number of founding seats.
         seats: usize,
-        /// What it is.
         state: Founded,
-        /// The transactions of this run.
+        /// The transactions that this run sent for the group.
         transactions: Vec<Transaction>,
     },
-    /// A group has decided something, or has to.
+    /// A group has made a decision, or still has to.
     Decision {
-        /// The group.
         group: String,
-        /// Its address.
         address: String,
-        /// What.
         title: String,
-        /// Its proposal, if there is one.
+        /// The proposal, once it has been opened.
         proposal: Option<ProposalId>,
-        /// How far it is.
         state: Decided,
     },
-    /// All that could be done is done.
+    /// The deployment has gone as far as it can.
     Done {
-        /// Where it is written down.
+        /// The manifest's path.
         manifest: String,
-        /// Whether the groups have decided all that they have to.
+        /// Whether the groups have made all their decisions.
         complete: bool,
-        /// Whether nothing was sent.
+        /// Whether this was a dry run.
         dry_run: bool,
     },
 }
 
-/// How a group came to be there.
+/// What this run did for a group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Founded {
-    /// It was there.
+    /// The group already existed.
     Before,
-    /// It is now.
+    /// This run created the group.
     Now,
-    /// It had been begun, and is now.
+    /// This run completed an interrupted founding.
     Resumed,
-    /// It would be.
+    /// The group would have been created.
     DryRun,
 }
 
-/// How far a decision is.
+/// The state of a decision.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case", tag = "is", content = "how")]
 pub enum Decided {
-    /// It is done.
     Done,
-    /// Others have to do something: what.
+    /// Members have to act. The text tells them how.
     Waits(String),
 }
 

@@ -1,4 +1,4 @@
-//! A charter in the words of `folkmoot group create`: what is an option there is a key here.
+//! Builds a charter from a table in a federation file, whose keys are the options of `folkmoot group create`.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +20,7 @@ struct Words {
     preset: PresetArgs,
 }
 
-/// The charter of a group with these seats.
+/// Builds the charter for a group with these seats.
 pub fn charter_of(words: &BTreeMap<String, Word>, seats: &[Seat]) -> Result<CharterSpec, CliError> {
     let mut options = Vec::new();
     for (key, word) in words {
@@ -71,7 +71,7 @@ fn explain(error: &clap::Error, words: &BTreeMap<String, Word>) -> String {
     first
 }
 
-/// As far as a charter's periods depend on a seat: on its lead time.
+/// Converts a seat for computing a charter's periods. Only the lead time matters, so a name stands in for the address.
 fn spec(seat: &Seat) -> SeatSpec {
     let holder = match &seat.sitter {
         Sitter::Known(holder) => holder.clone(),

@@ -1,4 +1,4 @@
-//! The checks, each with what it found.
+//! The checks that `folkmoot doctor` runs. `folkmoot relay check` shares some of them.
 
 use std::path::Path;
 
@@ -15,12 +15,12 @@ use crate::keys::address_of;
 use crate::reader::Reader;
 use crate::words;
 
-/// The chain's time may be this much off the clock before somebody should look, in seconds.
+/// The largest difference between the chain's time and the local clock that causes no warning, in seconds.
 const MAX_DRIFT: u64 = 60;
-/// Pays for some ten transactions at the usual price.
+/// Enough for about ten transactions at the usual gas price.
 const LOW_BALANCE: u128 = 50_000;
 
-/// Runs all of them.
+/// Runs every check that applies.
 pub async fn all(args: DoctorArgs, checks: &mut Vec<Check>) {
     let (args, config) = configured(args, checks);
     let client = node(&args, checks).await;
@@ -39,7 +39,7 @@ pub async fn all(args: DoctorArgs, checks: &mut Vec<Check>) {
     }
 }
 
-/// What is wrong with the groups of a configuration.
+/// Reports the configured groups that can't be read, and warns if there are none.
 async fn groups(config: &Config, client: Option<&Client>) -> Vec<Check> {
     let mend = "name groups under [[groups]]; `folkmoot relay check` tells more";
     let mut wrong = Vec::new();
@@ -56,7 +56,7 @@ async fn groups(config: &Config, client: Option<&Client>) -> Vec<Check> {
     wrong
 }
 
-/// The arguments with what the configuration says.
+/// Reads the configuration file, if one was given, and overrides the arguments with its settings.
 fn configured(mut args: DoctorArgs, checks: &mut Vec<Check>) -> (DoctorArgs, Option<Config>) {
     let Some(path) = args.config.clone() else {
         return (args, None);
@@ -86,7 +86,7 @@ fn configured(mut args: DoctorArgs, checks: &mut Vec<Check>) -> (DoctorArgs, Opt
     }
 }
 
-/// Keys that the configuration names and the keystore lacks.
+/// Reports each configured key that isn't in the keystore.
 pub(crate) fn missing_keys(config: &Config) -> Vec<Check> {
     let there = KeystoreArgs::of_config(config).list().unwrap_or_default();
     let named = config.groups.iter().map(|group| &group.key);
@@ -188,7 +188,7 @@ async fn keys(client: Option<&Client>, args: &DoctorArgs, checks: &mut Vec<Check
     }
     checks.push(passphrase(&args.keys, &folder, &keys));
     if (args.keys.site()).is_some_and(|site| site.running().is_some()) {
-        // gas is free on a site, so no balance is too low
+        // Gas is free on a site, so no balance is too low.
         return;
     }
     for key in keys.iter().filter(|key| key.kind == KeyKind::Cosmos) {
@@ -200,14 +200,14 @@ async fn keys(client: Option<&Client>, args: &DoctorArgs, checks: &mut Vec<Check
     }
 }
 
-/// Whether the passphrase that a relayer of this configuration has opens its keystore.
+/// Checks that a relayer's configured passphrase opens its keystore.
 pub(crate) fn passphrase_of(config: &Config) -> Option<Check> {
     let given = KeystoreArgs::of_config(config);
     let keys = given.list().ok().filter(|keys| !keys.is_empty())?;
     Some(passphrase(&given, &config.keystore, &keys))
 }
 
-/// Whether the passphrase opens the first key, if one is given; nobody is asked for it.
+/// Checks that the passphrase opens the first key, if a passphrase is available without a prompt.
 fn passphrase(given: &KeystoreArgs, folder: &Path, keys: &[KeyInfo]) -> Check {
     let found = words::count(u128::try_from(keys.len()).unwrap_or_default(), "key");
     let opened = given
@@ -253,7 +253,8 @@ async fn balance(client: &Client, name: &str, address: &str, denom: &str) -> Che
     }
 }
 
-/// Whether the database opens, belongs to the chain and can be written. One that isn't there yet is made by the relayer.
+/// Checks that the database opens, belongs to this chain and is writable. A missing one is fine: the relayer creates
+/// it.
 pub(crate) async fn database(path: &Path, chain_id: Option<&str>) -> Check {
     let shown = path.display();
     if !path.exists() {

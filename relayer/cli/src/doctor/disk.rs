@@ -5,14 +5,14 @@ use std::path::Path;
 
 use crate::doctor::Check;
 
-/// Below this much free room the disk is as good as full, in bytes.
+/// The check fails below this much free space, in bytes.
 const LEAST: u64 = 100 << 20;
-/// Below this much somebody should look, in bytes.
+/// The check warns below this much free space, in bytes.
 const LOW: u64 = 1 << 30;
 
 /// Writes a temporary file beside `file`, and reports the free space.
 pub(crate) fn check(file: &Path) -> Check {
-    // a folder that isn't there yet is made where the nearest one is
+    // If the folder doesn't exist yet, it will be created in its nearest existing ancestor.
     let folder = file.ancestors().skip(1).find(|folder| folder.is_dir());
     let folder = folder.unwrap_or(Path::new("."));
     let shown = folder.display();

@@ -35,7 +35,6 @@ struct Checked {
     candidate: String,
 }
 
-/// Runs the command.
 pub async fn run(args: AdmissionArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&args.chain.node).await?;
     let reader = Reader::new(&client, &args.group);

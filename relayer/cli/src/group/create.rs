@@ -63,7 +63,7 @@ pub struct CreateArgs {
     sign: SignArgs,
 }
 
-/// What a file may hold.
+/// The content of `--file`.
 #[derive(Deserialize, Default)]
 #[serde(deny_unknown_fields)]
 struct GroupFile {
@@ -87,7 +87,6 @@ struct Created {
     named: Words,
 }
 
-/// Runs the command.
 pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> {
     let mut group = group_of(&args)?;
     crate::site::adapt_charter(&mut group.charter, &args.sign);
@@ -120,7 +119,7 @@ async fn found(session: &Session, founding: Founding) -> Result<Created, CliErro
     let mut transactions = Vec::new();
     let batches = founding.batches(done)?;
     if session.dry_run {
-        // all in one: later messages can only be tried behind the earlier ones
+        // Simulate one transaction, because later messages depend on the earlier ones.
         let messages = triable(batches)
             .into_iter()
             .flat_map(|batch| batch.messages);
@@ -176,7 +175,7 @@ fn triable(mut batches: Vec<Batch>) -> Vec<Batch> {
     batches
 }
 
-/// A bar on stderr, on a terminal, where there is more than one step.
+/// Creates a progress bar if there is more than one step. It appears on stderr if that is a terminal.
 fn progress(seats: usize, steps: usize) -> ProgressBar {
     if steps < 2 {
         return ProgressBar::hidden();
@@ -216,7 +215,7 @@ fn group_of(args: &CreateArgs) -> Result<InstantiateMsg, CliError> {
             "a group needs at least one seat: name one with --member NAME=WALLET",
         ));
     }
-    // before the first of several transactions
+    // Check the addresses now, before the first of several transactions is sent.
     for key in seats.iter().flat_map(|seat| seat.holder.keys()) {
         parse::of_this_chain(key, &args.sign.chain.prefix)?;
     }
@@ -232,7 +231,7 @@ fn group_of(args: &CreateArgs) -> Result<InstantiateMsg, CliError> {
     })
 }
 
-/// A charter, or what `charter show --json` prints, or a group's file.
+/// Reads a charter from a JSON file: a bare charter, the output of `charter show --json`, or a group file.
 pub fn read_charter(path: &Path) -> Result<CharterSpec, CliError> {
     read_document(path, Format::Json, "charter", |file| {
         file.read_nested("charter")

@@ -34,7 +34,6 @@ struct LetGo {
     transaction: Transaction,
 }
 
-/// Runs the command.
 pub async fn run(args: LetGoArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::open(&args.sign).await?;
     let name = Reader::new(&session.client, &args.group)

@@ -28,7 +28,6 @@ struct GroupList {
     groups: Vec<GroupView>,
 }
 
-/// Runs the command.
 pub async fn run(args: ListArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&args.chain.node).await?;
     let code = group_code(&client, &args.code).await?;

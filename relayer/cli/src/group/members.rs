@@ -1,4 +1,4 @@
-//! Lists of members as files: `NAME=WALLET` on each line, or CSV.
+//! Reads and writes member lists: files with `NAME=WALLET` on each line, or CSV.
 
 use std::path::Path;
 
@@ -9,7 +9,7 @@ use folkmoot_words::{csv, say, spreadsheet_time};
 
 use crate::{CliError, input, parse, words};
 
-/// A list that is read needs `name` and `wallet`. Where a seat is paid to only it says itself, so `pay_out` is not read.
+/// The exported columns. An import needs only `name` and `wallet`. It ignores `pay_out`, which only the member can set.
 const COLUMNS: [&str; 8] = [
     "seat",
     "name",
@@ -52,7 +52,7 @@ pub fn members_of(path: &Path, prefix: Option<&str>) -> Result<Vec<SeatSpec>, Cl
     Ok(seats)
 }
 
-/// A seat with a vote.
+/// Builds a seat for a voting member.
 pub fn core_seat((name, holder): (String, Holder)) -> SeatSpec {
     SeatSpec {
         name,
@@ -62,7 +62,7 @@ pub fn core_seat((name, holder): (String, Holder)) -> SeatSpec {
     }
 }
 
-/// Seats with where they are paid to, as [`members_of`] reads them again.
+/// Formats seats and their payout addresses as CSV that [`members_of`] can read back.
 pub fn members_csv<'a>(
     seats: impl Iterator<Item = (&'a SeatView, Option<&'a str>)>,
     has_fixed_weights: bool,
@@ -83,7 +83,7 @@ pub fn members_csv<'a>(
     csv(COLUMNS, rows)
 }
 
-/// A holder as it is typed.
+/// Formats a holder in the syntax of [`parse::holder`].
 fn typed(holder: &Holder) -> String {
     match holder {
         Holder::Keys { signatures: 1, .. } => holder.keys().join("+"),

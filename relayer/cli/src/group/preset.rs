@@ -1,4 +1,4 @@
-//! A charter from a few words: a preset, and what is to be different from it.
+//! Builds a charter from a preset and the options that adjust it.
 
 use clap::{Args, ValueEnum};
 use folkmoot_group::charter::{Basis, CharterSpec, Delegating, Procedure, Round, Stage};
@@ -9,7 +9,7 @@ use folkmoot_rules::{Rule, Seconds, Translation};
 
 use crate::{CliError, parse};
 
-/// The preset where nobody names one.
+/// The preset that is used without `--preset`.
 const PLAINEST: Preset = Preset::Plain(folkmoot_rules::Preset::Majority);
 
 /// How the group decides; a charter in --file takes the place of all of these.
@@ -92,13 +92,13 @@ pub enum Weigh {
 }
 
 impl PresetArgs {
-    /// The preset that was named, or the plainest.
+    /// Returns `--preset`, or else the default.
     pub fn preset(&self) -> Preset {
         self.preset.unwrap_or(PLAINEST)
     }
 
-    /// The charter of a group with these seats. A period that nobody named leaves its group seats their lead time and
-    /// the relay buffer; one that was named is left to the contract's judgement.
+    /// Builds the charter for a group with these seats. Default periods allow for the member groups' lead times and the
+    /// relay buffer. Explicit periods are left for the contract to validate.
     pub fn charter(&self, seats: &[SeatSpec]) -> Result<CharterSpec, CliError> {
         let leads = seats.iter().filter_map(|seat| match seat.holder {
             Holder::Group { lead_time, .. } => Some(lead_time),
@@ -140,8 +140,8 @@ impl PresetArgs {
         Ok(charter)
     }
 
-    /// Budgets are decided as the preset has it. One that has none gets them where their rule is named; to a plain one,
-    /// a supermajority can be added without a word.
+    /// Applies the budget options. A preset's own budget procedure is kept. If it has none, one is added with
+    /// `--budget-rule`, which defaults to a supermajority for plain presets only.
     fn set_budget(
         &self,
         preset: Preset,

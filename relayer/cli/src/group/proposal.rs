@@ -1,4 +1,4 @@
-//! One proposal in full.
+//! The output of `folkmoot group show --proposal`.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ use crate::output::{Report, bold, indent};
 use crate::reader::Reader;
 use crate::{CliError, words};
 
-/// All there is to know of a proposal.
+/// A proposal with its content, ballots and reviews.
 #[derive(Debug, Serialize)]
 pub struct ProposalReport {
     now: u64,
@@ -26,12 +26,12 @@ pub struct ProposalReport {
     content: ContentView,
     ballots: Vec<Named<BallotView>>,
     asks: Vec<Named<AskView>>,
-    /// The seats of its electorate without a ballot.
+    /// The seats in the electorate that haven't voted.
     not_voted: Vec<Named<Silent>>,
-    /// Of a mirror what its original says, if that has the hash that is voted on.
+    /// For a mirror, the original's content, if it matches the hash that is being voted on.
     #[serde(skip_serializing_if = "Option::is_none")]
     original: Option<ContentView>,
-    /// What houses have of it, by their addresses.
+    /// The oversight groups' notices of the proposal, by their addresses.
     notices: BTreeMap<String, Notice>,
     #[serde(skip)]
     group: String,
@@ -41,13 +41,12 @@ pub struct ProposalReport {
     you: Option<Need>,
 }
 
-/// A seat without a ballot.
 #[derive(Debug, Serialize)]
 struct Silent {
     seat: SeatId,
 }
 
-/// Reads it.
+/// Reads a proposal, and what it needs from `viewer`.
 pub async fn read(
     reader: &Reader<'_>,
     number: ProposalId,
@@ -103,7 +102,7 @@ pub async fn read(
 }
 
 impl ProposalReport {
-    /// A row for each seat of its electorate.
+    /// Formats the ballots as CSV, with a row for each seat in the electorate.
     pub fn csv(&self) -> String {
         let (words, options) = (words::here(), self.proposal.ballot_options);
         let name = |seat| {
@@ -181,7 +180,7 @@ impl ProposalReport {
     }
 }
 
-/// A proposal in some lines: where it stands, its ballots, what it needs.
+/// Summarises a proposal: its status, its tally and the votes that it still needs.
 pub fn summary(named: &Words, view: &ProposalView, now: u64) -> String {
     let mut lines = vec![
         bold(&words::proposal_title_in(named, view)),

@@ -17,7 +17,7 @@ use crate::output::{Report, bold, indent, warn};
 use crate::reader::Reader;
 use crate::{CliError, Output, parse, words};
 
-/// Seats shown unless all are asked for.
+/// The number of seats that are shown without `--seats`.
 const FIRST_SEATS: usize = 20;
 
 /// Show a group's members, treasury and charter, its proposals, or one proposal in full
@@ -63,7 +63,7 @@ struct Shown {
     houses: Vec<HouseView>,
     reviewed: Vec<HouseView>,
     treasury: TreasuryView,
-    /// What waits for it as a house.
+    /// The decisions that await this group's review as an oversight group.
     notices: Vec<Notice>,
     #[serde(skip)]
     around: Surroundings,
@@ -74,7 +74,7 @@ struct Proposals {
     group: String,
     now: u64,
     proposals: Vec<Listed>,
-    /// What waits for it as a house.
+    /// The decisions that await this group's review as an oversight group.
     notices: Vec<Notice>,
     #[serde(skip)]
     notices_in_words: Vec<String>,
@@ -93,7 +93,6 @@ struct Listed {
     you: Option<Need>,
 }
 
-/// Runs the command.
 pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&args.chain.node).await?;
     let reader = Reader::new(&client, &args.group);

@@ -1,4 +1,4 @@
-//! A group with those that it has to do with: what names, originals and notices are read from.
+//! Loads a group together with related groups, to show names, the originals of mirrors, and review notices.
 
 use std::collections::BTreeSet;
 
@@ -13,17 +13,18 @@ use crate::output::indent;
 use crate::reader::Reader;
 use crate::{CliError, words};
 
-/// Some groups as their contracts have them now.
+/// The current state of a group and its related groups.
 #[derive(Debug)]
 pub struct Surroundings {
-    /// Those that were read whole.
+    /// The groups that were read in full.
     pub model: Model,
-    /// Their names, and those of all that they mention.
+    /// The names of those groups, and of the groups that they mention.
     pub called: Called,
 }
 
 impl Surroundings {
-    /// A group; with a proposal, all that it mirrors and what the group's houses have of it.
+    /// Reads a group. Given a proposal, it also reads the proposals that it mirrors and the oversight groups' notices
+    /// of it.
     pub async fn read(reader: &Reader<'_>, proposal: Option<ProposalId>) -> Result<Self, CliError> {
         let (client, address) = (reader.client(), reader.address());
         let mut model = Model::default();
@@ -41,7 +42,7 @@ impl Surroundings {
             last = (above, Some(id));
         }
         for link in &own.state.about.houses {
-            // one that can't be read stays without its notice
+            // If an oversight group can't be read, its notice is left out.
             if let Some(id) = proposal
                 && model.group(&link.group).is_none()
                 && let Ok(house) = model.read(client, &link.group, BTreeSet::new()).await
@@ -64,7 +65,7 @@ impl Surroundings {
         Ok(Self { model, called })
     }
 
-    /// Words with the names of a group.
+    /// Returns a formatter that knows a group's names.
     pub fn words(&self, group: &str) -> Words {
         self.called.words(group)
     }
@@ -85,7 +86,7 @@ impl Surroundings {
             .collect()
     }
 
-    /// A house's notice with its concerns and its veto.
+    /// Describes an oversight group's notice, with its concerns and vetoes.
     pub fn notice(&self, house: &Group, notice: &Notice) -> String {
         let (words, view, now) = (self.words(house.address()), &notice.view, self.model.now);
         let mut lines = vec![format!(

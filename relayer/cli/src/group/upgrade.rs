@@ -20,7 +20,6 @@ pub struct UpgradeArgs {
     sign: ActingArgs,
 }
 
-/// Runs the command.
 pub async fn run(args: UpgradeArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&args.sign).await?;
     let title = format!("Upgrade to code {}", args.code);

@@ -1,4 +1,4 @@
-//! Whoever looks: their seat, and what is needed of them.
+//! Finds the seat of the user who is viewing a group, and whether that user still has to vote.
 
 use clap::Args;
 use folkmoot_group::msg::{BallotView, Cast, ProposalView, SeatView, Standing};
@@ -30,7 +30,7 @@ pub struct ViewerArgs {
 }
 
 impl ViewerArgs {
-    /// The viewer's seat in a group, if there is a viewer and they have one.
+    /// Returns the viewer's seat in a group, if there is a viewer and they have one.
     pub async fn seat(
         &self,
         reader: &Reader<'_>,
@@ -41,7 +41,8 @@ impl ViewerArgs {
         };
         let seat = reader.seat_of(&wallet).await?;
         match (seat, &self.viewer) {
-            // the key of the environment is for all commands, also for those about other groups
+            // `FOLKMOOT_KEY` applies to every command, including those about other groups, so only `--as` causes an
+            // error.
             (None, Some(viewer)) if std::env::var(KEY).ok().as_ref() != Some(viewer) => {
                 Err(CliError::refused(format!(
                     "{wallet} holds no seat of group {}",
@@ -52,7 +53,7 @@ impl ViewerArgs {
         }
     }
 
-    /// The viewer's wallet, if there is a viewer.
+    /// Returns the wallet that `--as` names, or else that of the only key in the keystore.
     pub fn wallet(&self, prefix: &str) -> Result<Option<String>, CliError> {
         let keys = self.keys.list()?;
         let key = match &self.viewer {
@@ -72,16 +73,16 @@ impl ViewerArgs {
     }
 }
 
-/// What is needed of a member on a proposal.
+/// A member's part in the vote on a proposal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Need {
     seat: SeatId,
     name: String,
-    /// What the seat weighs in the proposal's electorate.
+    /// The seat's weight in the proposal's electorate.
     weight: u64,
-    /// The ballot, if one is cast.
+    /// The seat's current ballot, if any.
     ballot: Option<BallotView>,
-    /// Whether a ballot of theirs is still waited for.
+    /// Whether the member still has to vote.
     vote: bool,
     #[serde(skip)]
     group: String,
@@ -94,7 +95,7 @@ pub struct Need {
 }
 
 impl Need {
-    /// Asks the contract.
+    /// Queries the seat's weight and ballot.
     pub async fn of(
         reader: &Reader<'_>,
         view: &ProposalView,
@@ -119,7 +120,7 @@ impl Need {
         })
     }
 
-    /// In words.
+    /// Describes the status in one line, addressed to the member.
     pub fn words(&self) -> String {
         let who = format!("You, {} in seat {}", words::line(&self.name), self.seat);
         match &self.ballot {
@@ -144,7 +145,7 @@ impl Need {
     }
 }
 
-/// Whether a delegate said it for the seat.
+/// Whether a delegate cast the ballot for the seat.
 const fn is_carried(ballot: &BallotView) -> bool {
     matches!(ballot.cast, Cast::Carried { .. })
 }

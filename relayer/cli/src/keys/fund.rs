@@ -1,4 +1,4 @@
-//! `folkmoot keys fund`: coins for the account of a key.
+//! `folkmoot keys fund`: sends coins to a key's account.
 
 use clap::Args;
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
@@ -38,7 +38,7 @@ struct Funded {
     transaction: Transaction,
 }
 
-/// Runs the command. On an embedded chain a test account pays unless another key is named.
+/// Sends the coins. On an embedded chain, a test account pays unless another key is named.
 pub async fn run(args: FundArgs, output: &mut Output) -> Result<(), CliError> {
     let FundArgs { name, amount, sign } = args;
     let address = parse::address(&name).or_else(|_| address_of_key(&name, &sign))?;
@@ -85,7 +85,7 @@ fn address_of_key(name: &str, sign: &SignArgs) -> Result<String, CliError> {
     address_of(&key, &sign.chain.prefix)
 }
 
-/// The first test account of an embedded chain. A site has none.
+/// Opens a session for the embedded chain's first test account. Returns `None` on a site, which has no test accounts.
 async fn test_account(client: Client, sign: &SignArgs) -> Result<Option<Session>, CliError> {
     let seed = folkmoot_localnet::Config::default().seed;
     let accounts = dev_accounts(seed, 1, &sign.chain.prefix)

@@ -1,4 +1,4 @@
-//! `folkmoot localnet time` and `mine`: a running embedded chain is moved on.
+//! `folkmoot localnet time` and `folkmoot localnet mine`, which advance a running embedded chain.
 
 use std::time::Duration;
 
@@ -46,7 +46,7 @@ enum Direction {
     },
 }
 
-/// Where the chain stands now.
+/// The chain's height and time after the command.
 #[derive(Debug, Serialize)]
 struct Moved {
     chain_id: String,
@@ -54,7 +54,6 @@ struct Moved {
     time: u64,
 }
 
-/// Runs the command.
 pub async fn run(command: Command, output: &mut Output) -> Result<(), CliError> {
     let (chain, method, params) = match command {
         Command::Time(TimeArgs {

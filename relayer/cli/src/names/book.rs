@@ -1,4 +1,4 @@
-//! The address book: one file of JSON in the home folder.
+//! The address book, a JSON file in the home folder.
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -13,16 +13,17 @@ use crate::input::read_json;
 use crate::{CliError, words};
 
 const FILE: &str = "names.json";
-/// What stands between the parts of an argument.
+/// The characters that separate the parts of an argument, and so can't appear in a name.
 pub const BETWEEN: [char; 4] = [':', '@', '=', '+'];
-/// Letters and digits in a row from which on they are meant as an address.
+/// Alphanumeric text of at least this length is treated as an address, if it contains a digit.
 const MIN_ADDRESS: usize = 30;
 
-/// Addresses by their names.
+/// Maps names to addresses.
 #[derive(Debug, Default)]
 pub struct Book(BTreeMap<String, String>);
 
-/// Whether it is meant as a name: what is meant as a number or an address, a mistyped one too, is read as such.
+/// Whether text should be looked up as a name. Numbers and anything that resembles an address, even a mistyped one,
+/// aren't.
 pub fn is_name(text: &str) -> bool {
     let is_address = text.len() >= MIN_ADDRESS
         && text.bytes().all(|byte| byte.is_ascii_alphanumeric())
@@ -36,7 +37,7 @@ fn path(home: &Home) -> PathBuf {
 }
 
 impl Book {
-    /// The one of a home folder; empty where there is none.
+    /// Reads a home folder's address book. It is empty if the file doesn't exist.
     pub fn read(home: &Home) -> Result<Self, CliError> {
         match path(home) {
             path if path.exists() => read_json(&path, "address book").map(Self),
@@ -44,7 +45,7 @@ impl Book {
         }
     }
 
-    /// Writes it, whole or not at all.
+    /// Writes the file atomically.
     pub fn write(&self, home: &Home) -> Result<(), CliError> {
         let text = serde_json::to_string_pretty(&self.0).map_err(CliError::Json)?;
         let write = || {
@@ -58,19 +59,19 @@ impl Book {
         write().map_err(CliError::file(path(home)))
     }
 
-    /// Names with their addresses, in order.
+    /// Returns the names and their addresses, sorted by name.
     pub fn entries(self) -> impl Iterator<Item = (String, String)> {
         self.0.into_iter()
     }
 
-    /// What a name stands for, whatever its case.
+    /// Looks up a name, ignoring case.
     pub fn address(&self, name: &str) -> Option<&str> {
         let name = folded(name);
         let found = self.0.iter().find(|(known, _)| folded(known) == name);
         found.map(|(_, address)| address.as_str())
     }
 
-    /// Adds a name. One that is there keeps its address: payments go by it.
+    /// Adds a name. An existing name can't be given another address, because payments rely on it.
     pub fn add(&mut self, name: &str, address: &str) -> Result<(), CliError> {
         let is_plain = name == name.trim() && name == words::line(name) && !name.contains(BETWEEN);
         if !is_name(name) || !is_plain || name.len() > MAX_NAME {
@@ -91,7 +92,7 @@ impl Book {
         Ok(())
     }
 
-    /// Forgets a name. Gives what it stood for.
+    /// Removes a name, and returns its address.
     pub fn remove(&mut self, name: &str) -> Result<String, CliError> {
         let address = self.address(name).map(str::to_owned).ok_or_else(|| {
             CliError::refused(format!(

@@ -1,4 +1,4 @@
-//! What seats and groups are called, read without all else that a group has.
+//! Fetches and caches the names of seats and groups for display, without reading whole groups.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -16,34 +16,35 @@ use crate::output::{bad, good, indent};
 use crate::reader::Reader;
 use crate::{parse, words};
 
-/// Addresses whose names are asked for at one time: strangers can fill some lists.
+/// The most addresses that one call looks up. Anyone can add entries to some of the lists that are searched.
 const MAX_ASKED: usize = 300;
 
-/// The names that were read. No command fails for want of one: what can't be read stays a number or an address.
+/// The names fetched so far. A failed lookup never fails a command: the number or address is shown instead.
 #[derive(Debug, Clone, Default)]
 pub struct Called {
     groups: BTreeMap<String, String>,
     seats: BTreeMap<String, Arc<Seats>>,
-    /// By group and version: those that actions would replace.
+    /// The charters that actions would replace, by group and version.
     charters: BTreeMap<(String, u32), Arc<CharterSpec>>,
 }
 
 impl Called {
-    /// Words with the names of a group's seats.
+    /// Returns a formatter that knows the names of a group's seats.
     pub async fn seats_of(reader: &Reader<'_>) -> Words {
         let mut called = Self::default();
         called.read_seats(reader).await;
         called.words(reader.address())
     }
 
-    /// Words with the names of the groups that something mentions.
+    /// Returns a formatter that knows the names of the groups mentioned in `value`.
     pub async fn groups_in(reader: &Reader<'_>, value: &impl Serialize) -> Words {
         let mut called = Self::default();
         called.read_groups(reader, value).await;
         called.words(reader.address())
     }
 
-    /// The same for what needs no chain, such as a preset: a node is asked only if a group is mentioned, and need not answer.
+    /// Like [`Self::groups_in`], for commands that work offline. It contacts the node only if a group is mentioned, and
+    /// ignores a failure to connect.
     pub async fn groups_at(node: &str, value: &impl Serialize) -> Words {
         let client = match contracts_in(value).is_empty() {
             true => None,
@@ -55,14 +56,14 @@ impl Called {
         }
     }
 
-    /// All that a group's actions are told with.
+    /// Creates a cache with everything that is needed to describe a group's actions.
     pub async fn for_actions(reader: &Reader<'_>, actions: &[Action]) -> Self {
         let mut called = Self::default();
         called.read_actions(reader, actions).await;
         called
     }
 
-    /// Takes the names of a group that was read whole.
+    /// Adds the names from a group that has already been read in full.
     pub fn take(&mut self, group: &Group) {
         let address = group.address().to_owned();
         let seats = Arc::clone(&group.state.seats);
@@ -70,7 +71,7 @@ impl Called {
         self.seats.insert(address, seats);
     }
 
-    /// Reads those of a group's seats.
+    /// Fetches the names of a group's seats.
     pub async fn read_seats(&mut self, reader: &Reader<'_>) {
         if !self.seats.contains_key(reader.address())
             && let Ok(seats) = reader.seats(usize::MAX).await
@@ -80,7 +81,7 @@ impl Called {
         }
     }
 
-    /// Reads those of the groups that something mentions, wherever in it.
+    /// Fetches the names of the groups mentioned anywhere in `value`.
     pub async fn read_groups(&mut self, reader: &Reader<'_>, value: &impl Serialize) {
         let mut found = contracts_in(value);
         found.retain(|address| !self.groups.contains_key(address));
@@ -91,7 +92,7 @@ impl Called {
         }
     }
 
-    /// Reads what a group's actions are told with.
+    /// Fetches the names and charters that are needed to describe a group's actions.
     pub async fn read_actions(&mut self, reader: &Reader<'_>, actions: &[Action]) {
         if !actions.is_empty() {
             self.read_seats(reader).await;
@@ -113,7 +114,7 @@ impl Called {
         }
     }
 
-    /// Words with these names, about a group.
+    /// Returns a formatter that uses these names, in the context of `group`.
     pub fn words(&self, group: &str) -> Words {
         Words {
             names: Some(Arc::new(self.clone())),
@@ -121,7 +122,7 @@ impl Called {
         }
     }
 
-    /// An action of a group; of a new charter only what changes.
+    /// Describes a group's action. For a charter amendment, it shows only the changes.
     pub fn action(&self, group: &str, action: &Action) -> String {
         let words = self.words(group);
         let Action::AmendCharter { version, charter } = action else {
@@ -160,7 +161,7 @@ impl Names for Called {
     }
 }
 
-/// The addresses of contracts that stand in something.
+/// Collects the contract addresses anywhere in `value`.
 fn contracts_in(value: &impl Serialize) -> BTreeSet<String> {
     let mut found = BTreeSet::new();
     let mut left = vec![serde_json::to_value(value).unwrap_or_default()];
@@ -175,18 +176,16 @@ fn contracts_in(value: &impl Serialize) -> BTreeSet<String> {
     found
 }
 
-/// Something of a seat with the seat's name, for programs.
+/// Adds a seat's name to a value in JSON output.
 #[derive(Debug, Serialize)]
 pub struct Named<T> {
-    /// It.
     #[serde(flatten)]
     pub of: T,
-    /// What the seat is called.
     pub name: Option<String>,
 }
 
 impl<T> Named<T> {
-    /// With the name that these words have for a seat.
+    /// Looks up the seat's name in `words`.
     pub fn new(words: &Words, seat: SeatId, of: T) -> Self {
         let names = words.names.as_ref();
         let name = names.and_then(|names| names.of_seat(&words.group, seat));

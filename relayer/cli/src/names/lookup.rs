@@ -1,4 +1,4 @@
-//! What a name stands for. One that could stand for two things is refused, with both.
+//! Resolves a name to an address or seat. An ambiguous name is an error that lists the candidates.
 
 use std::collections::BTreeMap;
 
@@ -10,32 +10,30 @@ use crate::code::{CodeArgs, group_code};
 use crate::reader::Reader;
 use crate::{CliError, words};
 
-/// Candidates that a refusal lists.
+/// The maximum number of candidates that an error lists.
 const MAX_LISTED: usize = 10;
-/// How a name is given to an address.
+/// The command that errors suggest for naming an address.
 const ADD: &str = "`folkmoot names add NAME ADDRESS`";
 
-/// Where names are looked up.
+/// The sources in which names are looked up, and the results that need to be shown.
 #[derive(Debug)]
 pub struct Lookup {
-    /// This user's names.
     pub book: Book,
-    /// The node, if the command has one. It is asked only for what the book does not have.
+    /// The command's node, if it has one. It is queried for seats, and for groups that aren't in the address book.
     pub node: Option<String>,
-    /// Which code is the groups'.
     pub code: CodeArgs,
-    /// Whether the command signs something.
+    /// Whether the command signs anything.
     pub signs: bool,
-    /// The group whose seats are meant.
+    /// The group in which seat names are looked up.
     pub group: Option<String>,
-    /// By address: the seats that are paid by their names.
+    /// The names of the seats that were given as payees, by payout address.
     pub payees: BTreeMap<String, String>,
-    /// Which names were taken from the chain, in words.
+    /// Notes for the user about the group names that were resolved on the chain.
     pub remarks: Vec<String>,
 }
 
 impl Lookup {
-    /// What the book has for a name.
+    /// Resolves a name with the address book only.
     pub fn in_book(&self, name: &str) -> Result<String, CliError> {
         self.book.address(name).map(str::to_owned).ok_or_else(|| {
             CliError::refused(format!(
@@ -45,8 +43,8 @@ impl Lookup {
         })
     }
 
-    /// A group's address. A name on the chain proves nothing, and neither does a seat there, which a founder gives to any
-    /// wallet: so it is taken only for looking.
+    /// Resolves a group's name. An on-chain name is accepted only by read-only commands, because anyone can create a
+    /// group with any name. Having a seat there proves nothing either, as a founder can give one to any wallet.
     pub async fn group(&mut self, name: &str, is_signed: bool) -> Result<String, CliError> {
         let (None, Some(node)) = (self.book.address(name), &self.node) else {
             return self.in_book(name);
@@ -88,7 +86,7 @@ impl Lookup {
         )))
     }
 
-    /// A seat's number.
+    /// Resolves a member's name to a seat number.
     pub async fn seat(&self, name: &str) -> Result<SeatId, CliError> {
         let (client, group) = self.place(name).await?;
         let seats = Reader::new(&client, group).seats(usize::MAX).await?;
@@ -98,7 +96,7 @@ impl Lookup {
         }
     }
 
-    /// Where somebody is paid to: what the book has, or a seat's pay-out address.
+    /// Resolves a payee to a seat's payout address or an address book entry. If both exist, they must agree.
     pub async fn payee(&mut self, name: &str) -> Result<String, CliError> {
         if self.node.is_none() || self.group.is_none() {
             return self.in_book(name);
@@ -138,7 +136,7 @@ impl Lookup {
         Ok(address)
     }
 
-    /// To whom something is due: a seat's number, or else what the book has.
+    /// Resolves a claimant to a seat number, or else to an address book entry.
     pub async fn claimant(&self, name: &str) -> Result<String, CliError> {
         let (client, group) = self.place(name).await?;
         let seats = Reader::new(&client, group).seats(usize::MAX).await?;
@@ -157,7 +155,7 @@ impl Lookup {
     }
 }
 
-/// Those that have this name, and those in whose name it stands.
+/// Returns the exact matches for a name, and the partial matches.
 fn matching<'a, T>(
     all: &'a [T],
     name: &str,
@@ -169,7 +167,7 @@ fn matching<'a, T>(
         .partition(|one| folded(name_of(one).trim()) == name)
 }
 
-/// The one seat of a name: one that is held comes before those that have ended.
+/// Finds the only seat with this name. Current seats take priority over those that have ended.
 fn seats_called<'a>(seats: &'a [SeatView], name: &str) -> Result<Option<&'a SeatView>, CliError> {
     let (mut same, _) = matching(seats, name, |seat| &seat.name);
     if same.iter().any(|seat| seat.left_at.is_none()) {
@@ -205,7 +203,7 @@ fn group_line(group: &GroupView) -> String {
     )
 }
 
-/// The first of them, each on a further line.
+/// Formats the first candidates, each on a new line.
 fn listed<T>(all: &[&T], line: impl Fn(&T) -> String) -> String {
     let mut lines = vec![String::new()];
     lines.extend(all.iter().take(MAX_LISTED).map(|one| line(one)));

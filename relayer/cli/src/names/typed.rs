@@ -1,5 +1,7 @@
-//! The door through which a command line comes: names become addresses and numbers, and an address of another chain is
-//! turned away. So no command knows of names: what an argument takes is said by the name of its value in the help.
+//! Replaces the names on a command line with addresses and seat numbers, and rejects addresses of other chains.
+//!
+//! This happens before the arguments are parsed, so commands never see names. An argument's value name in the help,
+//! such as `GROUP`, determines how it is resolved.
 
 use std::collections::BTreeMap;
 use std::ffi::{OsStr, OsString};
@@ -15,21 +17,22 @@ use super::lookup::Lookup;
 use crate::code::CodeArgs;
 use crate::{CliError, output, parse};
 
-/// What an argument's value begins with.
+/// What the name at the start of an argument's value refers to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Group,
-    /// A group that is written into a charter or an action, which may be signed by a later command.
+    /// A group that goes into a charter or an action. A later command may sign that, so on-chain names are never
+    /// accepted.
     Partner,
     Payee,
     Seat,
     Claimant,
     Wallet,
-    /// Wallets or a group, in the ways of [`parse::holder`], which only addresses stand in.
+    /// A value in the syntax of [`parse::holder`], which accepts only addresses.
     Holder,
 }
 
-/// By the name of a value: its kind, and the sign at which the name ends.
+/// For each value name, the kind of name that it accepts and the character that ends the name.
 const FORMS: [(&str, Kind, Option<char>); 15] = [
     ("GROUP", Kind::Group, None),
     ("PARENT", Kind::Group, None),
@@ -48,7 +51,7 @@ const FORMS: [(&str, Kind, Option<char>); 15] = [
     ("NAME=WALLET", Kind::Holder, None),
 ];
 
-/// The arguments that say whose seats are meant; the first that is there does.
+/// The arguments that select the group in which seats are looked up. The first one present wins.
 const SEATS_OF: [&str; 3] = ["upstream", "house", "group"];
 
 fn form(arg: &Arg) -> Option<(Kind, Option<char>)> {
@@ -57,7 +60,7 @@ fn form(arg: &Arg) -> Option<(Kind, Option<char>)> {
     found.map(|(_, kind, end)| (*kind, *end))
 }
 
-/// The same commands, taking any text where a name may stand.
+/// Makes every argument that may hold a name accept any text.
 pub fn lenient(command: Command) -> Command {
     let any_text = |arg: Arg| match form(&arg) {
         Some(_) => arg.value_parser(ValueParser::string()),
@@ -66,15 +69,15 @@ pub fn lenient(command: Command) -> Command {
     command.mut_args(any_text).mut_subcommands(lenient)
 }
 
-/// A command line as [`lenient`] commands have read it.
+/// A command line that was parsed with [`lenient`], and may still contain names.
 #[derive(Debug)]
 pub struct Typed<'a> {
-    /// The program, its command, and so on inwards.
+    /// The program and each nested subcommand, outermost first.
     levels: Vec<(&'a Command, &'a ArgMatches)>,
 }
 
 impl<'a> Typed<'a> {
-    /// What was read for a program.
+    /// Pairs each level of subcommands with its matches.
     pub fn new(program: &'a Command, matches: &'a ArgMatches) -> Self {
         let inner = |(command, matches): &(&'a Command, &'a ArgMatches)| {
             let (name, matches) = matches.subcommand()?;
@@ -85,7 +88,7 @@ impl<'a> Typed<'a> {
         }
     }
 
-    /// Whether any argument that was typed may hold a name or an address.
+    /// Whether any given argument may hold a name or an address.
     pub fn may_name(&self) -> bool {
         self.levels.iter().any(|(command, matches)| {
             let mut arguments = command.get_arguments();
@@ -93,10 +96,10 @@ impl<'a> Typed<'a> {
         })
     }
 
-    /// The command line with addresses and numbers for its names.
+    /// Rebuilds the command line with addresses and numbers in place of names.
     ///
     /// # Errors
-    /// A name stands for nothing, or for several things; an address is another chain's.
+    /// Fails if a name is unknown or ambiguous, or an address belongs to another chain.
     pub async fn without_names(&self) -> Result<Vec<OsString>, CliError> {
         let mut lookup = self.lookup()?;
         let named = SEATS_OF.iter().find_map(|id| {
@@ -136,7 +139,8 @@ impl<'a> Typed<'a> {
         Ok(line)
     }
 
-    /// A chain's refusal of an address that passed the door, as one out of a file does, in the door's words.
+    /// Rewrites the chain's error for a wrong address prefix. Addresses in files, for example, aren't checked in
+    /// advance.
     pub fn explained(&self, error: CliError) -> CliError {
         let mut text = error.chain();
         let Some(prefix) = self.text("prefix") else {
@@ -145,7 +149,7 @@ impl<'a> Typed<'a> {
         if !text.to_lowercase().contains("bech32 prefix") {
             return error;
         }
-        // a chain does not always say which address it means
+        // The chain's error doesn't always name the address, so search the arguments too.
         for (command, matches) in &self.levels {
             let values = command.get_arguments().flat_map(|arg| given(arg, matches));
             text.extend(values.map(|value| format!(" {}", value.display())));
@@ -168,7 +172,7 @@ impl<'a> Typed<'a> {
     ) -> Result<String, CliError> {
         let (name, rest) = match end.map(|end| text.find(end)) {
             Some(Some(at)) => text.split_at(at),
-            // its own parser says what is missing
+            // The separator is missing, which the argument's own parser will report.
             Some(None) => ("", text),
             None => (text, ""),
         };
@@ -185,7 +189,8 @@ impl<'a> Typed<'a> {
         self.checked(&(found + rest), lookup)
     }
 
-    /// Whoever only looks at a group has not had to say the prefix of its chain.
+    /// Checks address prefixes, but only for commands that sign. Read-only commands work without the right prefix being
+    /// set.
     fn checked(&self, text: &str, lookup: &Lookup) -> Result<String, CliError> {
         if let Some(prefix) = self.text("prefix").filter(|_| lookup.signs) {
             let mut parts = text.split(BETWEEN).map(str::trim);
@@ -195,7 +200,7 @@ impl<'a> Typed<'a> {
     }
 
     fn lookup(&self) -> Result<Lookup, CliError> {
-        // not every command has these as options, and each has the environment
+        // Not every command has these options, so fall back on the environment.
         let setting = |id: &str| {
             let variable = || std::env::var_os(format!("FOLKMOOT_{}", id.to_uppercase()));
             self.raw(id).map(OsStr::to_owned).or_else(variable)
@@ -215,7 +220,7 @@ impl<'a> Typed<'a> {
         })
     }
 
-    /// An argument of the innermost command that has it.
+    /// Finds an argument in the innermost command that has it.
     fn arg(&self, id: &str) -> Option<(&'a Arg, &'a ArgMatches)> {
         self.levels.iter().rev().find_map(|(command, matches)| {
             let arg = command.get_arguments().find(|arg| arg.get_id() == id)?;
@@ -223,7 +228,7 @@ impl<'a> Typed<'a> {
         })
     }
 
-    /// Its value, wherever that comes from.
+    /// Returns an argument's value from the command line, the environment or its default.
     fn raw(&self, id: &str) -> Option<&'a OsStr> {
         self.arg(id)?.1.get_raw(id)?.next()
     }
@@ -233,7 +238,7 @@ impl<'a> Typed<'a> {
     }
 }
 
-/// An argument's values, if they were typed.
+/// Returns an argument's values only if they were given on the command line.
 fn given<'a>(arg: &Arg, matches: &'a ArgMatches) -> Vec<&'a OsStr> {
     let id = arg.get_id().as_str();
     match matches.value_source(id) {
@@ -257,7 +262,7 @@ mod tests {
 
     use super::*;
 
-    /// Whether an argument's own parser takes a value.
+    /// Whether an argument's own parser accepts a value.
     fn takes(arg: &Arg, value: &str) -> bool {
         let alone = Arg::new("alone").value_parser(arg.get_value_parser().clone());
         let read = Command::new("try").arg(alone);

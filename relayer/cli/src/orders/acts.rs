@@ -1,5 +1,4 @@
-//! What an order does: a message as JSON, or one of the short ways to say it; and orders and ballots as the chain would
-//! have them signed now.
+//! Drafts unsigned orders and ballots from the current state of the chain.
 
 use std::path::PathBuf;
 
@@ -44,10 +43,7 @@ pub struct ActArgs {
 }
 
 impl ActArgs {
-    /// The message.
-    ///
-    /// # Errors
-    /// It can't be read, or no order carries it.
+    /// Builds the message. Fails if it can't be parsed, or isn't allowed in an order.
     pub fn act(self) -> Result<ExecuteMsg, CliError> {
         let act = if let Some(text) = self.act {
             input::parse_json(&text)
@@ -74,10 +70,10 @@ impl ActArgs {
     }
 }
 
-/// A seat's order, not signed yet; its number is drawn unless one is named.
+/// Drafts a seat's order. Its number is random unless `number` is given.
 ///
 /// # Errors
-/// The group, or what the act is about, can't be read.
+/// Fails if the group, or the proposal or notice that the order is about, can't be read.
 pub async fn order_file(
     reader: &Reader<'_>,
     seat: SeatId,
@@ -91,7 +87,7 @@ pub async fn order_file(
         seat,
         act: Box::new(act),
         content_hash,
-        // below 2^53, which any tool can write
+        // Stay below 2^53, so that any JSON tool can represent the number.
         number: number.unwrap_or_else(|| OsRng.next_u64() >> 11),
         expires: reader.now().await?.saturating_add(good_for.0),
     };
@@ -100,10 +96,10 @@ pub async fn order_file(
     Ok(file)
 }
 
-/// A seat's next ballot with its reason, not signed yet; good for as long as the proposal takes it, unless that is named.
+/// Drafts a seat's next ballot. Without `good_for`, it is valid for as long as the proposal accepts ballots.
 ///
 /// # Errors
-/// The proposal can't be read, or its rule knows no such choice.
+/// Fails if a query fails, or the proposal's rule doesn't allow the choice.
 pub async fn ballot_file(
     reader: &Reader<'_>,
     seat: SeatId,
@@ -147,7 +143,7 @@ async fn file(
     ))
 }
 
-/// The title of what an act is about, and the hash of the version that is in force, as the chain has them.
+/// Queries the title and current content hash of the proposal or notice that an action is about.
 async fn subject(
     reader: &Reader<'_>,
     act: &ExecuteMsg,

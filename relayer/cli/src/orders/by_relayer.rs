@@ -1,4 +1,5 @@
-//! What a seat does with a key that sends no transactions: signed as a ballot or an order, handed in, and waited for.
+//! Acts for a key that can't send transactions: signs a ballot or an order, submits it to a relayer, and waits for the
+//! result.
 
 use std::time::Duration;
 
@@ -21,9 +22,9 @@ use crate::session::Sent;
 use crate::transaction::is_cancelled;
 use crate::{CliError, words};
 
-/// How long an order may be carried: whoever was told that it failed must not find it done next week.
+/// How long an order stays valid. It is short, so that an order reported as failed can't take effect a week later.
 const GOOD_FOR: Seconds = Seconds(3_600);
-/// How often the relayer's block is looked for on a node that lags, and how long after the time before.
+/// The number of attempts to fetch the relayer's block from a lagging node, and the interval between them.
 const LOOKS: (usize, Duration) = (50, Duration::from_millis(100));
 
 /// A key that sends no transactions, and the relayer that submits what it signs.
@@ -37,7 +38,7 @@ pub struct ByRelayer {
 }
 
 impl ByRelayer {
-    /// Neither passphrase nor relayer is needed before something is signed.
+    /// Doesn't check the passphrase or the relayer, which aren't needed until something is signed.
     pub fn new(key: KeyInfo, args: &ActingArgs) -> Self {
         Self {
             key,
@@ -60,10 +61,10 @@ impl ByRelayer {
         }
     }
 
-    /// A message as the ballot or the order of a wallet's seat.
+    /// Converts a message to an unsigned ballot or order for the wallet's seat.
     ///
     /// # Errors
-    /// Only a transaction carries it, or the wallet has no seat.
+    /// Fails if the message needs a transaction, or the wallet has no seat.
     pub async fn draft(
         &self,
         reader: &Reader<'_>,
@@ -91,10 +92,10 @@ impl ByRelayer {
         }
     }
 
-    /// Signs it, hands it in, and waits until the relayer has carried it.
+    /// Signs a draft, submits it, and waits for the relayer to put it on the chain.
     ///
     /// # Errors
-    /// No relayer is named, it or the group refuses, or an order is not carried in time.
+    /// Fails if no relayer was given, the relayer or the group rejects it, or an order isn't confirmed in time.
     pub async fn carry(&self, client: &Client, file: &SignedFile) -> Result<Sent, CliError> {
         let what = file.order.as_ref().map_or("ballot", |_| "order");
         let relayer = self.relayer.as_deref().ok_or_else(|| {
@@ -127,7 +128,7 @@ impl ByRelayer {
         }
         let events = match &file.order {
             None => Vec::new(),
-            // the very same ballot counts once, but a command that is run again signs another order
+            // A repeated ballot counts once, but rerunning the command would sign a second order.
             Some(order) if receipt.state != "carried" => {
                 return Err(CliError::refused(format!(
                     "the relayer has the order, and has not carried it within {} s. It may do so until {}: before you \
@@ -151,7 +152,8 @@ impl ByRelayer {
     }
 }
 
-/// The events of a receipt's transaction, once the node has its block. What is done is done without them.
+/// Fetches the events of a receipt's transaction, waiting for the node to get its block. A failure only loses the
+/// events.
 async fn transaction_events(client: &Client, receipt: &Receipt) -> Option<Vec<Event>> {
     let (hash, height) = (receipt.tx.as_ref()?.parse().ok()?, receipt.height?);
     for _ in 0..LOOKS.0 {

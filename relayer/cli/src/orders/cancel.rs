@@ -34,7 +34,6 @@ struct Cancelled {
     transaction: Transaction,
 }
 
-/// Runs the command.
 pub async fn run(args: CancelArgs, output: &mut Output) -> Result<(), CliError> {
     let file = SignedFile::read(&args.file)?;
     let path = args.file.display();

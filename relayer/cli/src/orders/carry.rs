@@ -40,7 +40,6 @@ pub struct CarryArgs {
     sign: SignArgs,
 }
 
-/// What became of all of them.
 #[derive(Debug, Serialize)]
 struct Carried {
     files: Vec<Fate>,
@@ -49,7 +48,7 @@ struct Carried {
     dry_run: bool,
 }
 
-/// What became of a file.
+/// The outcome for one file.
 #[derive(Debug, Serialize)]
 pub(super) struct Fate {
     file: PathBuf,
@@ -58,7 +57,7 @@ pub(super) struct Fate {
     pub carried: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// The relayer's, by which it can be asked later.
+    /// The ID of the relayer's receipt, for checking the status later.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub receipt: Option<String>,
     #[serde(skip)]
@@ -78,17 +77,16 @@ pub(super) enum Detail {
     ProbablyCancelled,
 }
 
-/// A file whose signatures are valid, and its place among the files.
+/// A file whose signatures are valid, and its index among the files.
 pub(super) struct ValidFile {
     pub place: usize,
     pub file: SignedFile,
     pub signed: Vec<WalletSignature>,
 }
 
-/// What goes into one message: a group's orders, or its ballots on a proposal.
+/// Files grouped by the message that can hold them: a group's orders, or its ballots on one proposal.
 type Batches = BTreeMap<(String, Option<ProposalId>), Vec<ValidFile>>;
 
-/// Runs the command.
 pub async fn run(args: CarryArgs, output: &mut Output) -> Result<(), CliError> {
     let (mut files, valid) = read(args.files);
     let transactions = match &args.relayer {
@@ -123,7 +121,7 @@ pub async fn run(args: CarryArgs, output: &mut Output) -> Result<(), CliError> {
     ))
 }
 
-/// Sends them in transactions of one's own.
+/// Submits the files in the signer's own transactions.
 async fn send_all(
     sign: &SignArgs,
     valid: Vec<ValidFile>,
@@ -143,7 +141,8 @@ async fn send_all(
                     settle(files, &places, &refused);
                     add_details(files, &batch, &sent);
                 }
-                // the whole message, such as ballots on a proposal that is closed; the others are told of all the same
+                // The whole message failed, for example because the proposal is closed. Continue with the other
+                // batches.
                 Err(error) => fail_all(files, &places, &error),
             }
         }
@@ -184,7 +183,7 @@ fn read(paths: Vec<PathBuf>) -> (Vec<Fate>, Vec<ValidFile>) {
     (fates, valid)
 }
 
-/// Sorts them into messages. One for another chain, or signed for a group of another name, is refused here.
+/// Groups the files into messages. Rejects those that were signed for another chain, or with the wrong group name.
 async fn batches(
     session: &Session,
     valid: Vec<ValidFile>,

@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use crate::words;
 
-/// Who must have signed.
+/// The signers that a download is checked against: `--signed-by`, and the operators of a replayed chain.
 #[derive(Clone, Copy)]
 pub struct Trusted<'a> {
     pub account: Option<&'a str>,

@@ -1,4 +1,4 @@
-//! The file in which an order or a ballot travels from who signs it to who carries it.
+//! The JSON file that passes an order or a ballot from its signers to the account that submits it.
 
 use std::fs;
 use std::path::Path;
@@ -24,162 +24,146 @@ const ABOUT: &str = "A Folkmoot order or ballot. A wallet signs to_sign: an Ethe
 answers into signatures, as {\"wallet\": …, \"signature\": …}, or use `folkmoot sign add`; check it with `folkmoot verify`; \
 anybody may then carry it with `folkmoot carry`. docs/wallets.md has the details.";
 
-/// An order or a ballot, what of it is signed, and the signatures so far.
+/// An order or a ballot, with the messages to sign and the signatures collected so far.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SignedFile {
-    /// What the file is, for whoever opens it.
+    /// Instructions for a person who opens the file.
     #[serde(default)]
     about: String,
-    /// The chain id.
     pub chain: String,
     /// The group's address.
     pub group: String,
-    /// The group's name.
     pub group_name: String,
-    /// The title of the proposal that it is about; may be empty.
+    /// The title of the proposal that the order or ballot is about. May be empty.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub title: String,
-    /// The order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub order: Option<Order>,
-    /// The ballot.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ballot: Option<Ballot>,
     /// Whether the order is signed in the payment format, which lists payees and amounts.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub payment_format: bool,
-    /// What wallets sign; made from all of the above.
+    /// The messages for wallets to sign, derived from the fields above.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     to_sign: Option<Value>,
-    /// Who has signed, in whatever form their wallets answered.
+    /// The signatures, in whatever format the wallets returned.
     #[serde(default)]
     pub signatures: Vec<Signature>,
 }
 
-/// What a file holds.
 #[derive(Debug)]
 pub enum Content {
-    /// An order.
     Order(Order),
-    /// A ballot.
     Ballot(Ballot),
 }
 
-/// An act of a seat.
+/// A seat's action other than a vote, which anyone can submit once it is signed.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Order {
     /// The seat that acts.
     pub seat: SeatId,
-    /// The message that a transaction would carry.
+    /// The message that the seat would otherwise send in a transaction.
     pub act: Box<ExecuteMsg>,
-    /// Of the version that it is about, if it is about a proposal or a notice.
+    /// The content hash of the proposal or notice that the action is about, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub content_hash: Option<HexBinary>,
-    /// Of two orders of a seat with one number and one expiry, one counts.
+    /// Prevents replays: of a seat's orders with the same number and expiry, only one counts.
     pub number: u64,
-    /// Until when it may be carried, unix seconds.
+    /// The deadline for submitting the order, in Unix seconds.
     pub expires: u64,
 }
 
-/// A vote.
+/// A seat's vote, which anyone can submit once it is signed.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Ballot {
-    /// The proposal.
     pub proposal: ProposalId,
-    /// Of the version that is voted on.
+    /// The content hash of the version that is voted on.
     pub content_hash: HexBinary,
-    /// The choice.
     pub choice: Choice,
-    /// Why, for all to read.
+    /// The voter's reason, which is public.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub reason: String,
-    /// 1 for the seat's first ballot, one more for each change of it.
+    /// 1 for the seat's first ballot, and one more for each change.
     pub revision: u32,
-    /// Until when it may be carried, unix seconds.
+    /// The deadline for submitting the ballot, in Unix seconds.
     pub expires: u64,
 }
 
-/// A wallet, and what it answered.
+/// A wallet and its signature, neither of which has been validated.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Signature {
-    /// Its address or key, or the same with its kind as messages have it.
+    /// The wallet's address or key, either as a string or tagged with its kind as in the contract's messages.
     wallet: Value,
-    /// Bytes in hexadecimal or base64, or the object that the wallet gave.
+    /// Bytes in hexadecimal or base64, or the object that the wallet returned.
     signature: Value,
 }
 
-/// What wallets sign.
+/// The message to sign, in the format for each kind of wallet.
 #[derive(Debug, Clone)]
 pub struct Signable {
-    /// The typed data's digest.
+    /// The EIP-712 digest of the typed data.
     pub digest: [u8; 32],
     /// The request for `eth_signTypedData_v4`.
     pub typed_data: Value,
-    /// The text for all others.
+    /// The text for every other signing method.
     pub text: String,
 }
 
-/// What is wrong with a file.
+/// Why a file is invalid.
 #[derive(Debug, Error)]
 pub enum FileError {
-    /// Neither or both.
+    /// The file has neither an order nor a ballot, or has both.
     #[error("it has to hold either an order or a ballot")]
     Kind,
-    /// Another message.
+    /// The message isn't allowed in an order.
     #[error(
         "an order can't carry {0}: it carries what a seat does by transaction without coins, except voting"
     )]
     NotAnAct(String),
-    /// The act has no canonical form.
+    /// The action has no canonical JSON form.
     #[error("the act: {0}")]
     Canonical(#[from] CanonicalError),
-    /// Not 32 bytes.
+    /// The content hash has the wrong length.
     #[error("content_hash has {0} bytes, it must have 32")]
     ContentHash(usize),
-    /// Somebody changed one and not the other.
+    /// `to_sign` or the fields that it is derived from were edited.
     #[error(
         "to_sign does not follow from the rest of the file: make the file again with `folkmoot sign`"
     )]
     ToSign,
-    /// A signer that is no wallet.
+    /// A signer isn't a valid wallet.
     #[error("signature {place}: wallet {wallet} is not a wallet: {reason}")]
     Wallet {
-        /// Its place, from 1.
+        /// The signature's position, starting at 1.
         place: usize,
-        /// As written.
         wallet: String,
-        /// What is wrong with it.
         reason: String,
     },
-    /// A signature that is not good.
+    /// A signature doesn't verify.
     #[error("signature {place}, of wallet {wallet}: {reason}")]
     Signature {
-        /// Its place, from 1.
+        /// The signature's position, starting at 1.
         place: usize,
-        /// Whose it should be.
         wallet: String,
-        /// What is wrong with it.
         reason: String,
     },
-    /// One wallet, two signatures.
     #[error("signature {place}: wallet {wallet} has signed already")]
     Twice {
-        /// Its place, from 1.
+        /// The signature's position, starting at 1.
         place: usize,
-        /// The wallet.
         wallet: String,
     },
-    /// Nobody has signed.
     #[error("nobody has signed it yet")]
     Unsigned,
 }
 
 impl Signable {
-    /// What a passkey is given: the sha-256 of the text, base64url.
+    /// Returns the challenge for a passkey: the SHA-256 of the text, in base64url.
     pub fn challenge(&self) -> String {
         URL_SAFE_NO_PAD.encode(Sha256::digest(&self.text))
     }
@@ -190,7 +174,7 @@ impl Signable {
 }
 
 impl Signature {
-    /// Of a wallet, in the form in which it is carried.
+    /// Converts a signature from the normalised form that the contract takes.
     pub fn carried(signed: &WalletSignature) -> Self {
         Self {
             wallet: json!(signed.wallet.key()),
@@ -217,7 +201,7 @@ impl Signature {
 }
 
 impl SignedFile {
-    /// A new file, not signed yet: the chain, the group's address and name, and the title of what it is about.
+    /// Creates an unsigned file from the chain ID, the group's address and name, and the title of the subject.
     pub fn new(
         chain: &str,
         (group, group_name): (&str, String),
@@ -242,19 +226,16 @@ impl SignedFile {
         }
     }
 
-    /// Reads a file.
-    ///
-    /// # Errors
-    /// It can't be read, or is no order and no ballot.
+    /// Parses a file, without checking its signatures.
     pub fn read(path: &Path) -> Result<Self, CliError> {
         let text = crate::input::read_exact(path)?;
         serde_json::from_str(&text).map_err(|error| wrong(path, error.to_string()))
     }
 
-    /// Writes it; what is there already is overwritten only where that is meant.
+    /// Writes the file, including `to_sign`.
     ///
     /// # Errors
-    /// It can't be written, or is there already, or holds nothing that could be signed.
+    /// Fails if the write fails, the content can't be signed, or the file exists and `overwrite` is false.
     pub fn write(&self, path: &Path, again: bool) -> Result<(), CliError> {
         if path.exists() && !again {
             let path = path.display();
@@ -274,10 +255,10 @@ impl SignedFile {
         fs::write(path, text).map_err(CliError::file(path))
     }
 
-    /// What wallets sign.
+    /// Computes the messages for wallets to sign.
     ///
     /// # Errors
-    /// It holds no act that an order carries, or its parts don't agree.
+    /// Fails if the action isn't allowed in an order, or the file's fields are inconsistent.
     pub fn signable(&self) -> Result<Signable, FileError> {
         let signable = match (&self.order, &self.ballot) {
             (Some(order), None) => self.of_order(order)?,
@@ -338,10 +319,10 @@ impl SignedFile {
         })
     }
 
-    /// The signatures as they are carried, each checked.
+    /// Verifies the signatures, and returns them in the form that the contract takes.
     ///
     /// # Errors
-    /// One of them is not good, or there is none.
+    /// Fails if a signature is invalid or repeated, or there are none.
     pub fn checked(&self) -> Result<Vec<WalletSignature>, FileError> {
         let signable = self.signable()?;
         let mut checked: Vec<WalletSignature> = Vec::with_capacity(self.signatures.len());
@@ -367,7 +348,7 @@ impl SignedFile {
         }
     }
 
-    /// What it says, in a line.
+    /// Describes the order or ballot in one line.
     pub fn words(&self) -> String {
         let what = match (&self.order, &self.ballot) {
             (Some(order), _) => {
@@ -387,7 +368,7 @@ impl SignedFile {
         }
     }
 
-    /// Until when it is good, unix seconds.
+    /// Returns the deadline for submission, in Unix seconds.
     pub fn expires(&self) -> u64 {
         let order = self.order.as_ref().map(|order| order.expires);
         let ballot = self.ballot.as_ref().map(|ballot| ballot.expires);
@@ -396,7 +377,7 @@ impl SignedFile {
 }
 
 impl Order {
-    /// As it is carried.
+    /// Converts the order to the contract's format.
     pub fn signed(&self, signatures: Vec<WalletSignature>) -> SignedOrder {
         SignedOrder {
             seat: self.seat,
@@ -410,7 +391,7 @@ impl Order {
 }
 
 impl Ballot {
-    /// As it is carried.
+    /// Converts the ballot to the contract's format.
     pub fn signed(&self, signatures: Vec<WalletSignature>) -> SignedBallot {
         SignedBallot {
             choice: self.choice,
@@ -422,14 +403,14 @@ impl Ballot {
     }
 }
 
-/// A message's name.
+/// Returns the name that a message has in JSON.
 pub fn name_of(message: &ExecuteMsg) -> String {
     let json = serde_json::to_value(message).unwrap_or_default();
     let name = json.as_object().and_then(|object| object.keys().next());
     name.cloned().unwrap_or_default()
 }
 
-/// A file that is none.
+/// Returns the error for a file that isn't a valid order or ballot.
 pub fn wrong(path: &Path, reason: String) -> CliError {
     CliError::Content {
         path: path.to_owned(),

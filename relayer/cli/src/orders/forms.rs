@@ -1,4 +1,4 @@
-//! What a relayer says that is to be signed: whoever signs by it needs no node.
+//! Drafts unsigned orders and ballots from a relayer's signing forms, so that the signer needs no node.
 
 use cosmwasm_std::HexBinary;
 use folkmoot_group::msg::{ExecuteMsg, ProposalId, SeatId};
@@ -11,8 +11,8 @@ use super::file::{Ballot, Content, Order, SignedFile};
 use crate::CliError;
 use crate::api::Api;
 
-/// What both forms tell. What is to be signed is worked out here, out of what the signer sees; the relayer's own digest only
-/// shows whether both mean the same.
+/// The fields that both forms share. The message to sign is computed locally, from what the signer sees. The relayer's
+/// digest is used only to check that both sides agree.
 #[derive(Deserialize)]
 struct Told {
     chain: String,
@@ -35,7 +35,7 @@ struct OrderForm {
     #[serde(flatten)]
     told: Told,
     order: Numbered,
-    /// Present if the group accepts the payment format. The text is worked out here.
+    /// Present if the group accepts the payment format. Its text is computed locally.
     payment_format: Option<IgnoredAny>,
 }
 
@@ -47,24 +47,19 @@ struct Numbered {
     expires: u64,
 }
 
-/// Who asks for a form, and until when it is to be good.
+/// The parameters of a request for a signing form.
 #[derive(Debug, Clone, Copy)]
 pub struct Asking<'a> {
-    /// The relayer.
     pub api: &'a Api,
-    /// The group.
     pub group: &'a str,
     /// The wallet that will sign.
     pub wallet: &'a str,
-    /// Unix seconds, or what the relayer finds usual.
+    /// The expiry in Unix seconds, or `None` for the relayer's default.
     pub expires: Option<u64>,
 }
 
 impl Asking<'_> {
-    /// A ballot to sign.
-    ///
-    /// # Errors
-    /// The relayer does not answer, refuses it, or means something else.
+    /// Drafts a ballot. Fails if the relayer is unreachable, rejects the request, or computes a different digest.
     pub async fn ballot(
         self,
         proposal: ProposalId,
@@ -87,10 +82,7 @@ impl Asking<'_> {
         self.file(form.told, Content::Ballot(ballot))
     }
 
-    /// An order to sign.
-    ///
-    /// # Errors
-    /// As for a ballot.
+    /// Drafts an order. Fails in the same cases as [`Self::ballot`].
     pub async fn order(self, act: ExecuteMsg, number: Option<u64>) -> Result<SignedFile, CliError> {
         let (group, wallet, expires) = (self.group, self.wallet, self.expires);
         let path = format!("/api/v1/groups/{group}/order-form");

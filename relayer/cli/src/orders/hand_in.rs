@@ -1,4 +1,4 @@
-//! Files that go by a relayer, which pays for them.
+//! `folkmoot carry --relayer`: submits files through a relayer, which pays the fees.
 
 use std::time::Duration;
 
@@ -13,10 +13,10 @@ use crate::api::{self, Api};
 /// How long to spend, in total, on finding out which ballots were replaced.
 const REVISIONS_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Hands them in one by one, then looks what became of each, all in all for so long.
+/// Submits the files one by one, then polls their receipts for at most `wait` in total.
 ///
 /// # Errors
-/// The system offers no connections.
+/// Fails only if the client can't be created. Errors for a single file are recorded in `files`.
 pub async fn hand_in(
     relayer: &str,
     wait: Duration,
@@ -59,7 +59,7 @@ pub async fn hand_in(
             }
         }
     };
-    // what isn't known by then has its receipt, and is carried all the same
+    // A file that is still pending after the timeout keeps its receipt, and the relayer will still submit it.
     drop(tokio::time::timeout(wait, looking).await);
     drop(tokio::time::timeout(REVISIONS_TIMEOUT, mark_replaced(&api, &valid, files)).await);
     Ok(())
@@ -92,10 +92,7 @@ async fn mark_replaced(api: &Api, valid: &[ValidFile], files: &mut [Fate]) {
     }
 }
 
-/// Hands one in with its signatures. Gives the receipt's number.
-///
-/// # Errors
-/// The relayer does not answer, or refuses it.
+/// Posts a signed ballot or order to a relayer, and returns the receipt's ID.
 pub async fn hand_in_one(
     api: &Api,
     file: &SignedFile,

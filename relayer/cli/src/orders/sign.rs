@@ -159,16 +159,16 @@ struct FormArgs {
 /// How a wallet signs. The values have no help of their own, which would spread each option over three lines.
 #[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
 enum Format {
-    // typed data of an Ethereum wallet
+    // An Ethereum wallet's typed data.
     Eip712,
-    // its personal_sign
+    // An Ethereum wallet's `personal_sign`.
     Eip191,
-    // signArbitrary of a Cosmos wallet
+    // A Cosmos wallet's `signArbitrary`.
     Adr036,
     Passkey,
 }
 
-/// What was signed, or is to be.
+/// The report for a file: the messages to sign, and who has signed so far.
 #[derive(Debug, Serialize)]
 struct ToSign {
     chain: String,
@@ -186,7 +186,6 @@ struct ToSign {
     exactly: Option<Format>,
 }
 
-/// Runs the command.
 pub async fn run(args: SignArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Order(args) => order(*args, output).await,
@@ -316,7 +315,7 @@ fn signable(file: &SignedFile, path: &std::path::Path) -> Result<Signable, CliEr
 }
 
 impl WhoArgs {
-    /// The seat that acts.
+    /// Returns `--seat`, or else the seat of the signing wallet.
     async fn seat(
         &self,
         reader: &Reader<'_>,
@@ -331,7 +330,7 @@ impl WhoArgs {
         Ok(reader.seat_held(&wallet, &group).await?.seat)
     }
 
-    /// The wallet that will sign.
+    /// Returns `--wallet`, or else the address of `--key`.
     fn wallet(&self, form: &FormArgs, prefix: &str) -> Result<String, CliError> {
         match (&self.wallet, &form.key) {
             (Some(wallet), _) => Ok(wallet.key().to_owned()),
@@ -353,7 +352,7 @@ impl FormArgs {
         })
     }
 
-    /// The signature of the key, if one is named.
+    /// Signs with `--key`, if it was given.
     async fn sign(
         &self,
         signable: &Signable,
@@ -408,7 +407,7 @@ fn report(
     }
 }
 
-/// JSON in ASCII, so that no terminal and no copy changes it.
+/// Formats JSON with only ASCII characters, so that terminals and copying can't change it.
 fn ascii_json(value: &Value) -> String {
     let mut ascii = String::new();
     for character in serde_json::to_string_pretty(value)

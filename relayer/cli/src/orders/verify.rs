@@ -38,7 +38,7 @@ struct Verified {
     files: Vec<Verdict>,
 }
 
-/// What is to be said of a file.
+/// The result of checking one file.
 #[derive(Debug, Serialize)]
 struct Verdict {
     file: PathBuf,
@@ -58,7 +58,6 @@ struct Signed {
     format: &'static str,
 }
 
-/// Runs the command.
 pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
     let VerifyArgs {
         mut files,

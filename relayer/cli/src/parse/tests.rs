@@ -1,4 +1,4 @@
-//! Tables: what is typed and what it is read as.
+//! Table tests for the parsers.
 
 use super::*;
 use folkmoot_rules::SeatId;
@@ -7,7 +7,7 @@ const ACCOUNT: &str = "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3";
 const CONTRACT: &str = "wasm14hj2tavq8fpesdwxxcu44rty3hh90vhujrvcmstl4zr3txmfvw9s0phg4d";
 const PASSKEY: &str = "0245101097cb148785b0011320b371cbd99593d14691ef03e2c05a9d37cce43cbf";
 const ETHEREUM: &str = "0x2c7536e3605d9c16a7a3d7b1898e529396a65c23";
-/// An address of both cases, as EIP-55 has it.
+/// An address with an EIP-55 mixed-case checksum.
 const CHECKED: &str = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
 
 fn texts<T: ToString, E: ToString>(result: Result<T, E>) -> String {
@@ -127,7 +127,7 @@ fn holders() {
     let cosmos = || Wallet::Cosmos(ACCOUNT.to_owned());
     let ethereum = || Wallet::Ethereum(ETHEREUM.to_owned());
     assert_eq!(holder(ACCOUNT), keys(vec![cosmos()], 1));
-    // as QR codes have it
+    // QR codes use upper case.
     assert_eq!(holder(&ACCOUNT.to_uppercase()), keys(vec![cosmos()], 1));
     assert_eq!(address(&CONTRACT.to_uppercase()), Ok(CONTRACT.to_owned()));
     assert_eq!(
@@ -136,7 +136,7 @@ fn holders() {
     );
     let both = format!("{ACCOUNT}+{ETHEREUM}");
     assert_eq!(holder(&both), keys(vec![cosmos(), ethereum()], 1));
-    // several signatures of any mix of wallets
+    // A seat can require several signatures from any mix of wallets.
     let passkey = || Wallet::Passkey(PASSKEY.to_owned());
     assert_eq!(
         holder(&format!("3of:{both}+{}", PASSKEY.to_uppercase())),

@@ -1,4 +1,4 @@
-//! Actions about houses, as they are typed.
+//! The options of `folkmoot propose` that concern oversight groups (houses).
 
 use clap::Args;
 use folkmoot_group::action::{Action, Ground};
@@ -32,7 +32,7 @@ pub struct HouseArgs {
 }
 
 impl HouseArgs {
-    /// As the contract takes them.
+    /// Converts the options to the contract's actions.
     pub fn actions(self) -> impl Iterator<Item = Action> {
         let appoint = self.appoint_house.into_iter().map(|house| {
             let House {

@@ -1,4 +1,4 @@
-//! Who is paid: an address says nothing to those who vote on it.
+//! Identifies a proposal's payees, because a bare address means nothing to voters.
 
 use folkmoot_chain::Node;
 use folkmoot_group::action::Action;
@@ -7,19 +7,17 @@ use serde::Serialize;
 use crate::reader::Reader;
 use crate::{CliError, words};
 
-/// A payee of a proposal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Payee {
-    /// The address.
     pub address: String,
-    /// What it is, in words.
+    /// A description of the address's owner.
     pub is: String,
-    /// The same for behind its name and address.
+    /// The description without the name, for use after the payee's name and address.
     #[serde(skip)]
     aside: String,
 }
 
-/// The payees of these actions, each once and in order.
+/// Returns the distinct payees of these actions, in order.
 pub async fn payees(reader: &Reader<'_>, actions: &[Action]) -> Result<Vec<Payee>, CliError> {
     let mut found: Vec<Payee> = Vec::new();
     for address in actions.iter().filter_map(paid) {
@@ -35,7 +33,7 @@ pub async fn payees(reader: &Reader<'_>, actions: &[Action]) -> Result<Vec<Payee
     Ok(found)
 }
 
-/// What stands behind an action's words, which end with its payee; nothing where nobody is paid.
+/// Returns the text to append to an action's description, which ends with its payee. Empty if the action pays nobody.
 pub fn aside(payees: &[Payee], action: &Action) -> String {
     let address = paid(action);
     let payee = payees.iter().find(|one| Some(&*one.address) == address);
@@ -51,7 +49,7 @@ fn paid(action: &Action) -> Option<&str> {
     }
 }
 
-/// What an address is; and the same without its name, where that has one.
+/// Describes an address's owner. If the owner has a name, also returns a description without it.
 async fn who(reader: &Reader<'_>, address: &str) -> Result<(String, Option<String>), CliError> {
     if let Some(seat) = reader.seat_of(address).await? {
         let number = format!("seat {}", seat.seat);

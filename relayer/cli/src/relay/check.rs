@@ -1,4 +1,4 @@
-//! `folkmoot relay check`: everything that a relayer of this configuration needs, one line each, and what to mend.
+//! `folkmoot relay check`: checks everything that a relayer's configuration depends on, and suggests fixes.
 
 mod accounts;
 mod grants;
@@ -10,7 +10,6 @@ use folkmoot_daemon::config::Config;
 use crate::doctor::{Check, checks, conclude, disk};
 use crate::{CliError, Output};
 
-/// Runs the command.
 pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     let mut found: Vec<Check> = checks::missing_keys(config);
     found.extend(checks::passphrase_of(config));

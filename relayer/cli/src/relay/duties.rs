@@ -11,13 +11,12 @@ use crate::{CliError, Output, words};
 #[derive(Debug, Serialize)]
 struct DutyList {
     duties: Vec<Duty>,
-    /// The keys of those that the operator wants left alone, tried or not.
+    /// The keys of the jobs that the operator has skipped, whether or not they were ever tried.
     skipped: Vec<String>,
-    /// Whether there are more.
+    /// Whether `--limit` cut the list short.
     more: bool,
 }
 
-/// Runs the command.
 pub async fn run(
     config: &Config,
     state: Option<DutyState>,

@@ -1,4 +1,4 @@
-//! `folkmoot relay explain`: why a duty is done, or isn't.
+//! `folkmoot relay explain`: says why a job is or isn't being done.
 
 use std::sync::Arc;
 
@@ -20,15 +20,15 @@ use crate::{CliError, Output, words};
 #[derive(Debug, Serialize)]
 struct Explained {
     key: String,
-    /// When it is done, if it is due.
+    /// When the job will run, if it is due.
     #[serde(flatten)]
     next: Option<Next>,
-    /// Why it isn't due.
+    /// Why the job isn't due.
     #[serde(skip_serializing_if = "Option::is_none")]
     why_not: Option<String>,
-    /// Its entry in the book.
+    /// The job's record in the database.
     entry: Option<Duty>,
-    /// What its last transaction cost, if it can be looked up.
+    /// The cost of the job's last transaction, if it can be looked up.
     cost: Option<Cost>,
 }
 
@@ -36,11 +36,10 @@ struct Explained {
 struct Cost {
     height: u64,
     gas_used: u64,
-    /// The fee, which is paid on the gas that was allowed.
+    /// The fee, which is paid on the gas limit and not on the gas used.
     fee: String,
 }
 
-/// Runs the command.
 pub async fn run(config: &Config, key: &str, output: &mut Output) -> Result<(), CliError> {
     let seen = survey(config, onlookers(config)?, Arc::new(SystemClock))
         .await
@@ -92,7 +91,7 @@ async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Duty>
     found.await.unwrap_or_else(|error| error.chain())
 }
 
-/// What the last transaction cost. A node without an index, or one that has forgotten it, doesn't say.
+/// Looks up the last transaction's cost. Returns `None` if the node has no index or has pruned the transaction.
 async fn cost(config: &Config, client: &Client, entry: Option<&Duty>) -> Option<Cost> {
     let hash = entry?.tx.as_ref()?.hash.parse().ok()?;
     let found = client.transaction(hash).await.ok()??;

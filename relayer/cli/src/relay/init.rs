@@ -1,4 +1,4 @@
-//! `folkmoot relay init`: a configuration with every setting, its comment, and what can be found out.
+//! `folkmoot relay init`: writes a commented configuration file, filled in from the chain and the keystore.
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -36,14 +36,14 @@ pub struct InitArgs {
 struct Written {
     config: PathBuf,
     chain_id: String,
-    /// Groups whose charter names an account of the keystore.
+    /// The groups whose charters name an account in the keystore.
     groups: Vec<UncheckedGroup>,
     carrier: Option<KeyName>,
-    /// What could not be found out.
+    /// The settings that couldn't be detected, with advice for each.
     missing: Vec<String>,
 }
 
-/// Runs the command. A file that is there is left alone.
+/// Writes the configuration. An existing file is never overwritten.
 pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
     let path = match &args.config {
         Some(path) => path.clone(),
@@ -104,7 +104,7 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
     })
 }
 
-/// The prefix of the chain's addresses, where the node tells it.
+/// Queries the chain's address prefix. Returns `None` if the node doesn't provide it.
 async fn prefix(client: &Client) -> Result<Option<String>, CliError> {
     const PATH: &str = "/cosmos.auth.v1beta1.Query/Bech32Prefix";
     let answer: Result<Bech32PrefixResponse, _> = client.query(PATH, &Bech32PrefixRequest {}).await;
@@ -115,7 +115,7 @@ async fn prefix(client: &Client) -> Result<Option<String>, CliError> {
     }
 }
 
-/// The first price that the node takes, as number and denomination.
+/// Queries the node's first minimum gas price, as a number and a denomination.
 async fn price(client: &Client) -> Result<Option<(String, String)>, CliError> {
     const PATH: &str = "/cosmos.base.node.v1beta1.Service/Config";
     let answer: Result<ConfigResponse, _> = client.query(PATH, &ConfigRequest {}).await;
@@ -129,7 +129,7 @@ async fn price(client: &Client) -> Result<Option<(String, String)>, CliError> {
     let Some((_, denom)) = end.map(|end| first.split_at(end)) else {
         return Ok(None);
     };
-    // written short, and without a price of nothing
+    // The client's version is normalised, and leaves out a price of zero.
     let price = client.minimum_gas_price(denom).await?;
     Ok(price.map(|price| {
         let price = price.to_string();
@@ -138,7 +138,7 @@ async fn price(client: &Client) -> Result<Option<(String, String)>, CliError> {
     }))
 }
 
-/// The keystore's accounts by address.
+/// Maps the keystore's Cosmos addresses to their keys' names.
 fn accounts(keys: &KeystoreArgs, prefix: &str) -> Result<BTreeMap<String, KeyName>, CliError> {
     let keys = keys.list()?.into_iter();
     keys.filter(|key| key.kind == KeyKind::Cosmos)
@@ -146,7 +146,7 @@ fn accounts(keys: &KeystoreArgs, prefix: &str) -> Result<BTreeMap<String, KeyNam
         .collect()
 }
 
-/// The groups whose charter names one of the accounts.
+/// Finds the groups whose charters name one of the accounts.
 async fn groups(
     client: &Client,
     code: &CodeArgs,
@@ -158,7 +158,7 @@ async fn groups(
     }
     let code = group_code(client, code).await?;
     for address in client.contracts_by_code(code.id).await? {
-        // somebody's broken contract is none of this relayer's business
+        // Skip any broken contract that someone else has deployed.
         let Ok(charter) = Reader::new(client, &address).charter(None).await else {
             continue;
         };
@@ -178,7 +178,7 @@ async fn groups(
     Ok(found)
 }
 
-/// The key that carries for others: the one that signs for all groups, or the only one there is.
+/// Chooses the key that submits other people's messages: the one that signs for all groups, or else the only key.
 fn carrier(keys: &BTreeMap<String, KeyName>, groups: &[UncheckedGroup]) -> Option<KeyName> {
     let mut signing: Vec<&KeyName> = keys
         .values()
@@ -191,7 +191,7 @@ fn carrier(keys: &BTreeMap<String, KeyName>, groups: &[UncheckedGroup]) -> Optio
     }
 }
 
-/// Readable by its owner alone: a node's address may hold a key.
+/// Creates the file so that only its owner can read it, because a node's URL may contain an API key.
 fn write(path: &Path, text: &str) -> Result<(), CliError> {
     if let Some(folder) = path.parent() {
         super::make_folder(folder)?;

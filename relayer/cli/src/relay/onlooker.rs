@@ -1,4 +1,4 @@
-//! Accounts that are looked at and sign nothing, so that a plan needs no passphrase.
+//! Watch-only signers, which let commands compute the relayer's plan without a passphrase.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use crate::CliError;
 use crate::args::KeystoreArgs;
 use crate::keys::address_of;
 
-/// The public half of an account.
+/// An account's address and public key. Signing always fails.
 #[derive(Debug)]
 struct Onlooker {
     address: String,
@@ -35,7 +35,7 @@ impl Signer for Onlooker {
     }
 }
 
-/// The accounts that a configuration names. Where a key isn't in the keystore an address that nobody has stands for it.
+/// Builds signers for the configured accounts. A key that is missing from the keystore gets the zero address.
 pub fn onlookers(config: &Config) -> Result<Signers, CliError> {
     let keys = KeystoreArgs::of_config(config).list()?;
     let mut signers = Signers::default();

@@ -1,4 +1,4 @@
-//! `folkmoot relay plan`: what is due, and what the book says of it.
+//! `folkmoot relay plan`: lists the jobs that are due, with their state in the database.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,11 +17,11 @@ use crate::{CliError, Output, words};
 #[derive(Debug, Serialize)]
 struct Outlook {
     chain_id: String,
-    /// How many groups are followed.
+    /// The number of groups that the relayer follows.
     groups: usize,
-    /// What is due, the most urgent first.
+    /// The due jobs, most urgent first.
     due: Vec<Due>,
-    /// Why groups can't be read, by their addresses.
+    /// The error for each unreadable group, by address.
     unread: BTreeMap<String, String>,
 }
 
@@ -33,38 +33,33 @@ struct Due {
     next: Next,
 }
 
-/// When a duty that is due will be done.
+/// When a due job will run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "next", rename_all = "snake_case")]
 pub enum Next {
-    /// At the relayer's next look.
+    /// On the relayer's next pass.
     Now,
-    /// The relayer is at it.
+    /// The job is running now.
     Running,
-    /// Not before this time, in unix seconds, because the last try failed.
-    Waits {
-        /// The time.
-        until: u64,
-        /// Why the last try failed.
-        error: String,
-    },
-    /// Once something has changed, because the contract says no.
+    /// Not before `until`, in Unix seconds, because the last attempt failed.
+    Waits { until: u64, error: String },
+    /// Only after the state changes, because the contract rejected the job.
     GivenUp {
-        /// What it said.
+        /// The contract's error.
         error: String,
     },
-    /// The operator wants it left alone.
+    /// Never, because the operator has skipped the job.
     Skipped,
 }
 
-/// What the book knows of duties. It may not be there: then nothing was tried.
+/// The stored state of jobs. If the database doesn't exist, no job has been tried.
 pub struct Notes {
     store: Option<SqliteStore>,
     skip: std::collections::BTreeSet<String>,
 }
 
 impl Notes {
-    /// The book that a configuration names.
+    /// Opens the configured database, if it exists.
     pub async fn open(config: &Config) -> Result<Self, CliError> {
         let store = match config.database.exists() {
             true => Some(SqliteStore::open(&config.database).await?),
@@ -74,7 +69,7 @@ impl Notes {
         Ok(Self { store, skip })
     }
 
-    /// A duty's entry, and whether it is to be left alone.
+    /// Returns a job's record, and whether the job is skipped.
     pub async fn of(&self, key: &Key) -> Result<(Option<Duty>, bool), CliError> {
         let is_configured = self.skip.contains(&key.without_chain());
         let Some(store) = &self.store else {
@@ -89,7 +84,7 @@ impl Notes {
     }
 }
 
-/// When a duty that is due will be done, as the book has it.
+/// Works out from its record when a due job will run.
 pub fn next(entry: Option<&Duty>, is_skipped: bool, now: u64) -> Next {
     if is_skipped {
         return Next::Skipped;
@@ -104,7 +99,6 @@ pub fn next(entry: Option<&Duty>, is_skipped: bool, now: u64) -> Next {
     }
 }
 
-/// Runs the command.
 pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     let clock = Arc::new(SystemClock);
     let seen = survey(config, onlookers(config)?, clock)
@@ -130,7 +124,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
 }
 
 impl Next {
-    /// In words.
+    /// Describes the state in a phrase.
     pub fn words(&self) -> String {
         match self {
             Self::Now => good("now"),

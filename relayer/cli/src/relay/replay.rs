@@ -15,7 +15,7 @@ struct Moved {
     next_height: u64,
 }
 
-/// Runs the command: moves the cursor, which a relayer that runs hears within a second.
+/// Moves the block cursor. A running relayer notices within a second.
 pub async fn run(config: &Config, from: u64, output: &mut Output) -> Result<(), CliError> {
     let store = super::open(config).await?;
     let asked = async { Client::connect_any(&config.nodes).await?.status().await };

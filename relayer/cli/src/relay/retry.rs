@@ -14,7 +14,7 @@ struct Reopened {
     keys: Vec<String>,
 }
 
-/// Runs the command: opens one duty again, or all that failed.
+/// Reopens one job, or every failed job.
 pub async fn run(
     config: &Config,
     key: Option<String>,
@@ -36,7 +36,7 @@ pub async fn run(
                 state: Some(DutyState::Failed),
                 ..DutyFilter::default()
             };
-            // each reopened duty leaves the list, so the first page is always the next one
+            // A reopened job leaves the list, so the first page always holds the next ones.
             loop {
                 let request = PageRequest::first(MAX_PAGE);
                 let page = repository.duties().list(&filter, request).await?;
@@ -54,7 +54,7 @@ pub async fn run(
     output.tell(&Reopened { keys })
 }
 
-/// The whole key; what is none is looked for as it is, and named as unknown.
+/// Adds the chain ID to a job's key. An invalid key is returned unchanged, and is later reported as unknown.
 fn key_on(chain: String, key: String) -> String {
     Key::on(&chain, &key).map_or(key, |key| key.to_string())
 }

@@ -1,4 +1,4 @@
-//! The daemon.
+//! `folkmoot relay` without a subcommand, which runs the relayer.
 
 use std::sync::Arc;
 
@@ -20,7 +20,7 @@ struct Started {
     pages: Option<String>,
 }
 
-/// Runs it until it is told to stop: Ctrl-C, or SIGTERM where there is one.
+/// Runs the relayer until Ctrl-C or SIGTERM.
 pub async fn run(config: &Config, options: &Options, output: &mut Output) -> Result<(), CliError> {
     let stop = stop_signal();
     tokio::pin!(stop);
@@ -28,7 +28,7 @@ pub async fn run(config: &Config, options: &Options, output: &mut Output) -> Res
     if let Some(folder) = config.database.parent() {
         super::make_folder(folder)?;
     }
-    // it waits for a node that is gone, and can be stopped all the same
+    // Startup waits for an unreachable node, so it must be interruptible.
     let started = tokio::select! {
         started = relay::start_with_options(config, options, signers, Arc::new(SystemClock)) => started,
         stopped = &mut stop => return stopped,
@@ -54,7 +54,7 @@ pub async fn run(config: &Config, options: &Options, output: &mut Output) -> Res
     ended.map_err(|error| CliError::other("the relayer ended", error))
 }
 
-/// The keys that the configuration names. One that names none needs no passphrase.
+/// Loads the configured keys. If there are none, it fails without asking for a passphrase.
 fn signers(config: &Config) -> Result<Signers, CliError> {
     if config.groups.is_empty() && config.carrier.is_none() {
         return Err(CliError::refused(

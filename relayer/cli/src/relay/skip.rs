@@ -1,4 +1,4 @@
-//! `folkmoot relay skip`: a duty that the operator wants left alone.
+//! `folkmoot relay skip`.
 
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_daemon::config::Config;
@@ -12,13 +12,13 @@ use crate::{CliError, Output};
 #[derive(Debug, Serialize)]
 struct Skipped {
     key: String,
-    /// Whether it is left alone now.
+    /// Whether the job is now skipped.
     skipped: bool,
-    /// Whether that is new.
+    /// Whether the command changed anything.
     changed: bool,
 }
 
-/// Runs the command: leaves a duty alone, or has it done again.
+/// Skips a job or, with `undo`, stops skipping it.
 pub async fn run(
     config: &Config,
     key: &str,

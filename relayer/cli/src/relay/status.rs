@@ -13,36 +13,36 @@ use serde::Serialize;
 use crate::output::{Report, bad, bold, good, warn};
 use crate::{CliError, Output, words};
 
-/// How long the relayer may take to say how it is: it asks its node.
+/// The timeout for the relayer's health check, which itself queries a node.
 const PATIENCE: Duration = Duration::from_secs(10);
-/// A chain without a block for so many seconds is told.
+/// A chain with no new block for this many seconds is reported as stalled.
 const STILL: u64 = 300;
 
 #[derive(Debug, Serialize)]
 struct Progress {
     chain_id: String,
-    /// Whether a relayer answers where this one would.
+    /// Whether a relayer answers at the configured admin address.
     running: bool,
-    /// How it is by its own word, such as that its chain was set back or stands still.
+    /// The relayer's own health report, which may say that the chain was rolled back or has stalled.
     #[serde(skip_serializing_if = "Option::is_none")]
     health: Option<Health>,
-    /// The chain's last height; none if no node answers.
+    /// The chain's latest height, or `None` if no node answers.
     height: Option<u64>,
-    /// When that was made, unix seconds.
+    /// The time of that block, in Unix seconds.
     time: Option<u64>,
-    /// Why no node answers.
+    /// The error if no node answers.
     #[serde(skip_serializing_if = "Option::is_none")]
     node_error: Option<String>,
-    /// The next height to read; none if the chain was never read.
+    /// The next height to read, or `None` if the chain was never read.
     next_height: Option<u64>,
-    /// Blocks that are there and not read.
+    /// The number of blocks that the relayer has yet to read.
     behind: Option<u64>,
     duties: BTreeMap<&'static str, u64>,
     ballots: BTreeMap<&'static str, u64>,
     next_due: Option<u64>,
 }
 
-/// Runs the command. Where no node answers the book does.
+/// Prints the status. If no node answers, the report comes from the database alone.
 pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     let store = super::open(config).await?;
     let asked = async { Client::connect_any(&config.nodes).await?.status().await };
@@ -83,7 +83,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     })
 }
 
-/// What the relayer says of itself, if it runs.
+/// Fetches the relayer's health report. Returns `None` if the relayer doesn't answer.
 async fn health(config: &Config) -> Option<Health> {
     let http = reqwest::Client::builder().timeout(PATIENCE).build().ok()?;
     let url = format!("http://{}/readyz", config.admin_listen);
@@ -91,7 +91,7 @@ async fn health(config: &Config) -> Option<Health> {
 }
 
 impl Progress {
-    /// What is wrong, as far as a look from outside or the relayer itself can tell.
+    /// Lists the problems that the relayer reports, or that can be seen from outside.
     fn troubles(&self) -> Vec<String> {
         let mut troubles: Vec<String> = self.node_error.iter().cloned().collect();
         match (&self.health, self.time) {

@@ -1,4 +1,4 @@
-//! `folkmoot seat list` and `folkmoot seat admit`: all members at once, out of a group and into one.
+//! `folkmoot seat list`.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -68,12 +68,11 @@ struct Member {
 
 #[derive(Debug, Serialize)]
 struct Admitted {
-    /// The names of those who have a seat, or are proposed for one.
+    /// The names of the people who already have a seat or are proposed for one.
     left_out: Vec<String>,
     proposals: Vec<propose::Opened>,
 }
 
-/// Lists them.
 pub async fn list(args: ListArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&args.chain.node).await?;
     let reader = Reader::new(&client, &args.group);
@@ -97,7 +96,6 @@ pub async fn list(args: ListArgs, output: &mut Output) -> Result<(), CliError> {
     })
 }
 
-/// Proposes to admit them.
 pub async fn admit(args: AdmitArgs, output: &mut Output) -> Result<(), CliError> {
     let members = members_of(&args.members_file, Some(&args.sign.sign.chain.prefix))?;
     if members.is_empty() {
@@ -131,7 +129,7 @@ pub async fn admit(args: AdmitArgs, output: &mut Output) -> Result<(), CliError>
         })?);
     }
     if session.dry_run {
-        // each was tried as if it were the next
+        // Each proposal was simulated as if it were the next one, so all got the same number.
         (0..)
             .zip(&mut proposals)
             .for_each(|(before, one)| one.proposal.0 += before);
@@ -142,7 +140,7 @@ pub async fn admit(args: AdmitArgs, output: &mut Output) -> Result<(), CliError>
     })
 }
 
-/// The wallets that have a seat, or get one by a proposal that is under way.
+/// Returns the wallets that hold a seat, or would get one through a live proposal.
 async fn known(reader: &Reader<'_>) -> Result<BTreeSet<String>, CliError> {
     let seats = Seats::from(reader.seats(usize::MAX).await?);
     let mut holders: Vec<_> = seats.held().map(|seat| seat.holder.clone()).collect();

@@ -24,7 +24,7 @@ const NOT_FOR_SITES: [&str; 2] = ["demo", "localnet"];
 #[derive(Debug, Default)]
 pub struct Discovery {
     home: Option<SiteHome>,
-    /// The home folder, if it was searched in vain.
+    /// The home folder, if it was searched and holds no site.
     searched: Option<PathBuf>,
     /// Whether the command signs with the operator's key, because it names no other.
     is_operator: bool,
@@ -85,7 +85,7 @@ impl Discovery {
         if let Some(config) = &self.moved {
             return with_network(command, config);
         }
-        // for `sign`, a relayer is an alternative to a node that can do less
+        // `sign` gets no default relayer, because it can do more with a node.
         let takes_relayer = command.get_name() == "carry";
         let with_default = |arg: Arg| {
             let running = self.running.as_ref();
@@ -96,7 +96,7 @@ impl Discovery {
                 }
                 _ => return arg,
             };
-            // clap keeps defaults for the life of the program
+            // clap needs a `'static` default.
             let url: &'static str = url.map_or(NO_NODE, |url| url.clone().leak());
             arg.default_value(url)
         };

@@ -38,7 +38,6 @@ pub struct GenesisArgs {
     home: HomeArgs,
 }
 
-/// Runs the command.
 pub async fn run(args: GenesisArgs, output: &mut Output) -> Result<(), CliError> {
     let home = super::existing(&args.home)?;
     let moved = genesis::export(&home, &args.validators, &args.template, &args.file).await;

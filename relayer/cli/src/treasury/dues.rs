@@ -53,19 +53,18 @@ struct Standing<'a> {
     group: &'a str,
     group_name: &'a str,
     amount: Coin,
-    /// The first second of the period.
+    /// The start of the period, in Unix seconds.
     from: u64,
-    /// The first second behind it.
+    /// The end of the period, exclusive.
     until: Option<u64>,
     #[serde(flatten)]
     dues: Dues<'a>,
-    /// The height up to which the node lacks blocks.
+    /// The height up to which the node has no blocks.
     missing_to: Option<u64>,
     #[serde(skip)]
     named: Words,
 }
 
-/// Runs the command.
 pub async fn run(args: DuesArgs, output: &mut Output) -> Result<(), CliError> {
     let period = args.from..args.until.unwrap_or(u64::MAX);
     if period.is_empty() {

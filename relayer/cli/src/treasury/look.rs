@@ -1,4 +1,4 @@
-//! What is in a treasury: a seat's stakes, the cycles, what is due to whom.
+//! The read-only subcommands `stakes`, `cycles`, `sums`, `gifts` and `claims` of `folkmoot treasury`.
 
 use clap::{Args, Subcommand};
 use folkmoot_chain::Client;
@@ -77,7 +77,7 @@ struct Sums {
     group: String,
     name: String,
     sums: Vec<TreasurySum>,
-    /// Whether there may be more behind the last.
+    /// Whether there may be another page.
     more: bool,
 }
 
@@ -115,7 +115,6 @@ struct Claims {
     named: Words,
 }
 
-/// Runs the command.
 pub async fn run(command: Look, output: &mut Output) -> Result<(), CliError> {
     match command {
         Look::Stakes { group, seat, chain } => {

@@ -15,7 +15,7 @@ use crate::output::{Report, warn};
 use crate::reader::Reader;
 use crate::{CliError, Output, parse, words};
 
-/// Requests at once.
+/// The number of concurrent requests to the node.
 const AT_ONCE: usize = 4;
 const COLUMNS: [&str; 12] = [
     "when",
@@ -49,14 +49,14 @@ pub struct MovementsArgs {
 #[derive(Serialize)]
 struct Movements<'a> {
     movements: &'a [Movement],
-    /// The height up to which the node lacks blocks.
+    /// The height up to which the node has no blocks.
     missing_to: Option<u64>,
     #[serde(skip)]
     rows: Vec<[String; COLUMNS.len()]>,
 }
 
-/// A group with its past, read from the node into a journal that is thrown away; and words with the names of its payers
-/// and payees.
+/// Reads a group's history from the node into a temporary journal. Also returns a formatter that knows the names of its
+/// payers and payees.
 pub async fn past(chain: &ChainArgs, group: &str) -> Result<(Arc<Group>, Words), CliError> {
     let client = Client::connect(&chain.node).await?;
     let reader = Reader::new(&client, group);
@@ -83,7 +83,6 @@ pub async fn past(chain: &ChainArgs, group: &str) -> Result<(Arc<Group>, Words),
     Ok((Arc::clone(group), called.words(&address)))
 }
 
-/// Runs the command.
 pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliError> {
     let (group, words) = past(&args.chain, &args.group).await?;
     let units = |amount: Option<cosmwasm_std::Uint256>| {
@@ -127,7 +126,7 @@ pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliErro
     }
 }
 
-/// That blocks up to a height could not be read.
+/// Returns the warning that blocks up to `height` couldn't be read.
 pub fn missing(height: u64) -> String {
     folkmoot_words::say!(words::here(), "history-missing", height = height)
 }

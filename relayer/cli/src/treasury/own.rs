@@ -1,4 +1,4 @@
-//! What a seat does with its own money in a group, and what anybody may call for others.
+//! The subcommands of `folkmoot treasury` that manage stakes, pledges, deposits, claims and payout addresses.
 
 use clap::{Args, Subcommand};
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
@@ -137,7 +137,7 @@ pub enum Own {
 }
 
 impl Own {
-    /// What a group is to do, if it is not for the own seat.
+    /// Returns the proposal to open if `--by` names a member group to act instead of the signer's seat.
     fn of_a_group(&self) -> Option<OfGroup<'_>> {
         let (by, sign, above, title, action) = match self {
             Self::Stake { of, .. } => {
@@ -170,7 +170,7 @@ impl Own {
     }
 }
 
-/// What a group does with its money in a group above.
+/// A proposal for a member group (`by`) to act on its stake in a joint group (`above`).
 struct OfGroup<'a> {
     by: &'a str,
     above: &'a str,
@@ -187,7 +187,7 @@ async fn propose(of_group: OfGroup<'_>, output: &mut Output) -> Result<(), CliEr
     output.tell(&opened)
 }
 
-/// What was done, or would be.
+/// The report for a message to the treasury.
 #[derive(Serialize)]
 struct Done {
     group: String,
@@ -199,7 +199,6 @@ struct Done {
     named: Words,
 }
 
-/// Runs the command.
 pub async fn run(command: Own, output: &mut Output) -> Result<(), CliError> {
     if let Some(of_group) = command.of_a_group() {
         return propose(of_group, output).await;
@@ -293,7 +292,7 @@ async fn send(
 }
 
 impl Done {
-    /// What it does, in the present tense.
+    /// Describes the message's effect in the present tense.
     fn what(&self) -> String {
         let name = &words::line(&self.name);
         let coin = |coin: &Coin| words::coins(std::slice::from_ref(coin));

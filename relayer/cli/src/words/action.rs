@@ -1,4 +1,4 @@
-//! What a decision does, in words.
+//! Describes actions and adopted documents.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::DocumentView;
@@ -6,13 +6,13 @@ use folkmoot_words::Words;
 
 use super::{charter, here, indented};
 
-/// What an action does; several lines where it is a whole charter or proposal.
+/// Describes an action without any names.
 #[cfg(test)]
 pub fn action(action: &Action) -> String {
     action_in(here(), action)
 }
 
-/// The same where names are known.
+/// Describes an action. One that contains a charter or a proposal takes several lines.
 pub fn action_in(words: &Words, action: &Action) -> String {
     let mut lines = vec![words.action(action)];
     match action {
@@ -52,7 +52,7 @@ pub fn action_in(words: &Words, action: &Action) -> String {
     lines.join("\n")
 }
 
-/// A version of a document, and the decision that adopted it.
+/// Describes a version of a document, and the decision that adopted it.
 pub fn adopted(view: &DocumentView) -> String {
     let view = &super::shown(view);
     let between = match view.parties.as_slice() {

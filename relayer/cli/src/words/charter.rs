@@ -1,4 +1,4 @@
-//! A charter that a member can read.
+//! Describes charters and their procedures.
 
 use folkmoot_group::charter::{
     Basis, CharterSpec, Covers, ElectorateKind, Procedure, Round, Stage, Weighting,
@@ -9,7 +9,7 @@ use folkmoot_words::Words;
 use super::coins;
 use super::figure::list;
 
-/// The whole charter, some lines.
+/// Describes a whole charter, over several lines.
 pub fn charter(named: &Words, charter: &CharterSpec) -> String {
     let charter = &super::shown(charter);
     let mut lines = vec![weighting(charter.weighting)];
@@ -65,7 +65,7 @@ fn weighting(weighting: Weighting) -> String {
     }
 }
 
-/// A procedure: what it decides and how.
+/// Describes what a procedure covers, and its stages.
 pub fn procedure(named: &Words, procedure: &Procedure) -> String {
     let procedure = &super::shown(procedure);
     let who = match &procedure.electorate {

@@ -1,4 +1,4 @@
-//! Figures and times. Nothing is rounded to a figure that isn't so.
+//! Formats amounts, counts and times, without rounding any amount.
 
 use cosmwasm_std::Coin;
 use folkmoot_group::msg::{TreasurySum, TreasuryView};
@@ -6,7 +6,7 @@ use folkmoot_rules::Seconds;
 
 use super::here;
 
-/// Coins as `500 ustake and 3 uatom`.
+/// Formats coins as `500 ustake and 3 uatom`.
 pub fn coins(coins: &[Coin]) -> String {
     here().coins(coins)
 }
@@ -19,19 +19,19 @@ pub(super) fn list(words: &[String], none: &str) -> String {
     }
 }
 
-/// A number of things: `1 seat`, `2 seats`.
+/// Formats a count with its noun: `1 seat`, `2 seats`.
 pub fn count(number: impl Into<u128>, thing: &str) -> String {
     let number: u128 = number.into();
     let ending = if number == 1 { "" } else { "s" };
     format!("{number} {thing}{ending}")
 }
 
-/// A unix second in local time, as `2026-11-28 04:00:00 UTC`.
+/// Formats a Unix time in the local zone, as `2026-11-28 04:00:00 UTC`.
 pub fn instant(seconds: u64) -> String {
     here().instant(seconds)
 }
 
-/// A unix second and how far it is: `2026-11-28 04:00:00 UTC, in 6 d 23 h`.
+/// Formats a Unix time with its distance from `now`: `2026-11-28 04:00:00 UTC, in 6 d 23 h`.
 pub fn until(then: u64, now: u64) -> String {
     let distance = |from: u64, to: u64| short(Seconds(to.saturating_sub(from)));
     let far = match then {
@@ -42,14 +42,14 @@ pub fn until(then: u64, now: u64) -> String {
     format!("{}, {far}", instant(then))
 }
 
-/// The two largest units of a length of time.
+/// Formats only the two largest units of a duration.
 fn short(length: Seconds) -> String {
     let words = length.to_string();
     let parts: Vec<&str> = words.split(' ').take(4).collect();
     parts.join(" ")
 }
 
-/// A treasury, a line for each denomination.
+/// Describes a treasury, with an entry for each denomination.
 pub fn treasury(treasury: &TreasuryView) -> String {
     if treasury.sums.is_empty() {
         return "empty".to_owned();
@@ -61,7 +61,7 @@ pub fn treasury(treasury: &TreasuryView) -> String {
     lines.join("\n")
 }
 
-/// What is there in each denomination.
+/// Describes the totals in each denomination.
 pub fn sums(sums: &[TreasurySum]) -> Vec<String> {
     sums.iter()
         .map(|sum| {

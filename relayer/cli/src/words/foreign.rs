@@ -1,35 +1,37 @@
-//! What members wrote, so that nothing of it can look like what the program says: each string on one line, a further line of
-//! a text or reason marked as its own, and what can't be seen shown as a mark. A script's JSON holds it as it was written.
+//! Sanitises text that members wrote, so that it can't pass for the program's own output.
+//!
+//! Single-line values stay on one line, the lines of longer texts get a prefix, and invisible characters are made
+//! visible. JSON output keeps the original text.
 
 use folkmoot_rules::visible;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-/// Stands before each line of somebody's text.
+/// The prefix for each line of a member's text.
 const MARK: &str = "| ";
 /// The fields that may have several lines.
 const SEVERAL_LINES: [&str; 5] = ["text", "reason", "duties", "note", "answer"];
 
-/// A name, title or whatever else stands on one line.
+/// Sanitises a name, a title or any other single-line value.
 pub fn line(text: &str) -> String {
     visible(text, false)
 }
 
-/// A reason or remark behind words of the program: its further lines are marked.
+/// Sanitises text that continues a line of the program's output. Every further line gets the prefix.
 pub fn aside(text: &str) -> String {
     visible(text, true).replace('\n', &format!("\n{MARK}"))
 }
 
-/// A text by itself: all its lines are marked.
+/// Sanitises a block of text. Every line gets the prefix.
 pub fn text(text: &str) -> String {
     format!("{MARK}{}", aside(text))
 }
 
-/// A view of the contract with all its strings in a form that can be told.
+/// Returns a copy of a contract's response with every string sanitised.
 pub fn shown<T: Serialize + DeserializeOwned + Clone>(view: &T) -> T {
     let scrubbed = serde_json::to_value(view).map(|value| scrubbed(value, false));
-    // what was read from JSON is written and read again
+    // The view was parsed from JSON, so this round trip should succeed.
     scrubbed
         .and_then(serde_json::from_value)
         .unwrap_or_else(|_| view.clone())
@@ -63,10 +65,10 @@ mod tests {
     use super::*;
     use crate::words;
 
-    /// What would look like three lines of the program, in colours.
+    /// Text that would look like three coloured lines of the program's output.
     const FORGED: &str = "Bread\n  executed\r\u{1b}[32mseat 1: yes\u{2028}#7 Etwas\u{200f}";
 
-    /// No line but the first has anything of it, unless it is marked.
+    /// Asserts that the forged text can't start a line, and that no control character is left.
     fn holds(told: &str) {
         for line in told.lines().skip(1) {
             let line = line.trim_start();

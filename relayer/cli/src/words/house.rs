@@ -1,11 +1,11 @@
-//! Houses: what one does to a decision, in words.
+//! Describes oversight groups (houses) and their reviews.
 
 use folkmoot_group::charter::Refer;
 use folkmoot_group::msg::{HouseView, LinkState};
 use folkmoot_rules::ReviewMode;
 use folkmoot_words::Words;
 
-/// A stage in which a house reviews a decision.
+/// Describes a stage in which an oversight group reviews a decision.
 pub fn refer(named: &Words, refer: &Refer) -> String {
     let Refer {
         house,
@@ -33,7 +33,7 @@ pub fn refer(named: &Words, refer: &Refer) -> String {
     }
 }
 
-/// A link with a house, or with a group that is looked at.
+/// Describes a link to an oversight group, or to a group under review.
 pub fn house(named: &Words, link: &HouseView) -> String {
     let state = match link.state {
         LinkState::Offered => "offered, and not agreed there yet",

@@ -1,4 +1,4 @@
-//! Where a proposal stands, and what it still needs.
+//! Describes a proposal's title, status and tally.
 
 use folkmoot_group::msg::{Origin, ProposalView};
 use folkmoot_rules::{
@@ -8,12 +8,12 @@ use folkmoot_words::Words;
 
 use super::{count, here, instant, until};
 
-/// Number and title.
+/// Formats a proposal's number and title, and where it came from.
 pub fn proposal_title(view: &ProposalView) -> String {
     proposal_title_in(here(), view)
 }
 
-/// The same where names are known.
+/// Like [`proposal_title`], with the group names that `named` knows.
 pub fn proposal_title_in(named: &Words, view: &ProposalView) -> String {
     let title = super::line(&view.title);
     match &view.origin {
@@ -42,7 +42,7 @@ pub fn proposal_title_in(named: &Words, view: &ProposalView) -> String {
     }
 }
 
-/// Where it stands, in a sentence.
+/// Describes a proposal's status in a phrase.
 pub fn status(view: &ProposalView, now: u64) -> String {
     let open = match view.consent.map(|course| course.phase) {
         Some(Phase::Fallback) => "could not be resolved; all are asked once more",
@@ -87,7 +87,7 @@ Status::Referred { until: end } if end <= now => "passed; a house's time for it 
     }
 }
 
-/// The choices of a round, as they are typed.
+/// Lists the choices as they are typed, separated by `|`.
 pub fn choices(ballot_options: BallotOptions) -> String {
     match ballot_options {
         BallotOptions::Circle => "consent|object".to_owned(),
@@ -95,7 +95,7 @@ pub fn choices(ballot_options: BallotOptions) -> String {
     }
 }
 
-/// An outcome in words.
+/// Names an outcome.
 pub fn outcome(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Undecided => "undecided",
@@ -106,7 +106,7 @@ pub fn outcome(outcome: Outcome) -> &'static str {
     }
 }
 
-/// The ballots, in the measures that the rule counts, and what is missing.
+/// Describes a tally in the measures that the rule counts, including the missing votes.
 pub fn tally(rule: &Rule, electorate: &Electorate, tally: &Tally) -> String {
     let all_seats = u128::from(electorate.seats);
     let seat_words = count(all_seats, "seat");
@@ -127,7 +127,7 @@ pub fn tally(rule: &Rule, electorate: &Electorate, tally: &Tally) -> String {
             &seat_words,
         )
     };
-    // where every seat weighs 1 both measures say the same
+    // If every seat has a weight of 1, both measures are the same.
     let alike = electorate.weight == u64::from(electorate.seats);
     match threshold.count {
         Count::Seats => seats(),
@@ -137,7 +137,7 @@ pub fn tally(rule: &Rule, electorate: &Electorate, tally: &Tally) -> String {
     }
 }
 
-/// The ballots of a consent round: seats, and how much of all weight they have where seats weigh differently.
+/// Describes a consent round's tally in seats, with the share of the total weight that took part.
 fn answers(ballot_options: BallotOptions, electorate: &Electorate, tally: &Tally) -> String {
     let (seats, all) = (&tally.seats, u128::from(electorate.seats));
     let of = count(all, "seat");
@@ -199,7 +199,7 @@ fn measure(measure: &Measure, all: u128, figure: impl Fn(u128) -> String, of: &s
     )
 }
 
-/// What became of a mirror above; nothing for another proposal.
+/// Describes a mirror's roll-up to its joint group. Returns `None` for other proposals.
 pub fn carried_up(named: &Words, view: &ProposalView, now: u64) -> Option<String> {
     let (Origin::Mirror {
         group,

@@ -1,11 +1,11 @@
-//! Seats, and links to groups above.
+//! Describes seats, claimants and links to joint groups.
 
 use folkmoot_group::msg::{Claimant, LinkState, SeatView, Standing, UplinkView};
 use folkmoot_words::Words;
 
 use super::{here, instant};
 
-/// A seat on one line.
+/// Describes a seat in one line.
 pub fn seat(seat: &SeatView) -> String {
     let seat = &super::shown(seat);
     let mut text = format!(
@@ -40,7 +40,7 @@ pub fn seat(seat: &SeatView) -> String {
     text
 }
 
-/// A link to a group above.
+/// Describes a link to a joint group.
 pub fn uplink(named: &Words, link: &UplinkView) -> String {
     let state = match link.state {
         LinkState::Offered => "offered, and not admitted there yet",
@@ -53,7 +53,7 @@ pub fn uplink(named: &Words, link: &UplinkView) -> String {
     )
 }
 
-/// To whom something is due.
+/// Names the seat or address to which money is owed.
 pub fn claimant(named: &Words, claimant: &Claimant) -> String {
     match claimant {
         Claimant::Seat(seat) => format!("seat {}", named.seat(*seat)),

@@ -1,4 +1,4 @@
-//! Tables of figures, and what a member reads of a charter, an action and a proposal.
+//! Table and snapshot tests for numbers, charters, actions and proposals.
 
 use cosmwasm_std::{Binary, Coin, HexBinary};
 use folkmoot_group::action::Action;
@@ -73,7 +73,7 @@ fn cast(ballots: &[(Choice, u64)]) -> Tally {
 #[test]
 fn what_is_missing_is_what_the_rules_say() {
     use Choice::{No, Yes};
-    /// Rule, electorate, ballots → what is missing.
+    /// A rule, an electorate, the ballots, and the expected description of the missing votes.
     type Row = (
         Rule,
         Electorate,

@@ -1,4 +1,4 @@
-//! Files as people hand them on.
+//! Tests for writing, reading and verifying signed files.
 
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_wallets::{sign_eip191, sign_eip712};

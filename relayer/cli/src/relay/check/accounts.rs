@@ -1,4 +1,4 @@
-//! The groups that are signed for, and the accounts that sign.
+//! Checks the groups that the relayer signs for, and the accounts that it signs with.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,9 +14,9 @@ use crate::keys::address_of;
 use crate::reader::Reader;
 use crate::words;
 
-/// What carrying a vote up takes, with what is allowed on top of it.
+/// The gas limit of one roll-up, including the safety margin.
 const ROLL_UP_GAS: u64 = 240_000;
-/// Roll-ups that an account should be able to pay for.
+/// The number of roll-ups that an account should be able to pay for.
 const ENOUGH: u128 = 100;
 
 /// Checks that groups exist and trust their accounts, and that somebody pays their fees. `unreadable` groups are already reported.
@@ -27,7 +27,7 @@ pub async fn check(
     checks: &mut Vec<Check>,
 ) {
     let accounts = Accounts::of(config);
-    // a site works for every group on its chain
+    // A site works for every group on its chain.
     let is_site = KeystoreArgs::of_config(config).site();
     let is_site = is_site.is_some_and(|site| site.running().is_some());
     if config.groups.is_empty() && !is_site {
@@ -37,7 +37,7 @@ pub async fn check(
             None => Check::broken("group", "none is signed for, and there is no carrier", mend),
         });
     }
-    // each account once, with the key that it belongs to
+    // Collect each account once, with its key.
     let mut named = BTreeMap::new();
     for group in &config.groups {
         let account = accounts.own(group);
@@ -50,7 +50,7 @@ pub async fn check(
         named.extend(accounts.of_key(key).map(|account| (account, key)));
     }
     if is_site {
-        // gas is free there
+        // Gas is free on a site.
         return;
     }
     let granter = config.fees.granter.as_deref();
@@ -65,7 +65,7 @@ pub async fn check(
     }
 }
 
-/// The accounts' addresses: all of them if the passphrase is at hand, else those that stand beside the keys.
+/// The relayer's addresses. Without the passphrase, only each key's main account is known.
 struct Accounts {
     signers: Option<Signers>,
     of_keys: BTreeMap<KeyName, String>,
@@ -93,12 +93,12 @@ impl Accounts {
         self.of_keys.get(key).cloned()
     }
 
-    /// The account that signs for a group.
+    /// Returns the account that signs for a group, if it is known.
     fn own(&self, group: &GroupAccount) -> Option<String> {
         match (&self.signers, group.account) {
             (Some(signers), _) => signers.address(&group.address, &self.prefix),
             (None, None) => self.of_key(&group.key),
-            // it is worked out of the key itself
+            // Deriving a numbered account needs the private key.
             (None, Some(_)) => None,
         }
     }
@@ -152,7 +152,7 @@ async fn pays(config: &Config, client: &Client, who: &str, address: &str) -> Che
     }
 }
 
-/// How many votes can be carried up for so much, and what enough of them take.
+/// Returns how many roll-ups `amount` pays for, and the amount that an account should hold.
 pub(super) fn votes(config: &Config, amount: u128) -> (u128, u128) {
     let price = config.fees.gas_price.percent(config.fees.gas_price_percent);
     let fee = price.fee(ROLL_UP_GAS).max(1);

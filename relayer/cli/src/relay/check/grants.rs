@@ -1,4 +1,4 @@
-//! Whether the fee granter pays for an account, how much, and until when.
+//! Checks whether the fee granter pays for an account, up to what amount, and until when.
 
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{
@@ -15,23 +15,23 @@ use super::accounts::votes;
 use crate::doctor::Check;
 use crate::words;
 
-/// Somebody should look at a grant that ends within this time, in seconds.
+/// The check warns about a grant that expires within this many seconds.
 const SOON: u64 = 14 * 86_400;
 
-/// What an allowance allows.
+/// The limits of a fee allowance.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Bounds {
-    /// The most that may be spent, in the fees' denomination; all that the granter has if nothing is said.
+    /// The spending limit in the fee denomination, or `None` if only the granter's balance limits it.
     amount: Option<u128>,
-    /// Whether that comes back after a while.
+    /// Whether the limit resets periodically.
     comes_back: bool,
-    /// When it ends, unix seconds.
+    /// The expiry, in Unix seconds.
     ends: Option<u64>,
-    /// Whether calls of contracts are paid for.
+    /// Whether the allowance is restricted to messages other than contract calls.
     is_for_others: bool,
 }
 
-/// Checks what a granter pays for an account, which belongs to a key.
+/// Checks the allowance that `granter` has given to a key's account.
 pub async fn check(
     config: &Config,
     client: &Client,
@@ -111,7 +111,7 @@ fn judged(config: &Config, bounds: &Bounds, who: String, mend: String) -> Check 
     Check::well("fee grant", found)
 }
 
-/// Reads an allowance of one of the kinds that the SDK has.
+/// Decodes one of the Cosmos SDK's standard allowances. Returns `None` for any other type.
 fn bounds(allowance: &Any, denom: &str) -> Option<Bounds> {
     let (kind, bytes) = (&allowance.type_url, allowance.value.as_slice());
     if *kind == BasicAllowance::type_url() {

@@ -28,7 +28,7 @@ pub async fn check(config: &Config, client: &Client, checks: &mut Vec<Check>) ->
     };
     let mut reported = BTreeSet::new();
     for (group, reason) in unread {
-        // a wrong address is reported together with the accounts
+        // The check of the accounts reports a wrong address.
         if matches!(client.contract_info(&group).await, Ok(None)) {
             continue;
         }

@@ -1,4 +1,4 @@
-//! Each node of the configuration, beside the others.
+//! Checks each configured node, and compares it with the others.
 
 use folkmoot_chain::{Client, Market};
 use folkmoot_daemon::config::Config;
@@ -7,20 +7,20 @@ use tendermint_rpc::{Client as _, HttpClient};
 
 use crate::doctor::Check;
 
-/// Blocks that a node may be behind the furthest one.
+/// How many blocks a node may lag behind the most advanced one.
 const MAX_BEHIND: u64 = 10;
 
-/// What a node says of itself.
+/// The status that a node reports.
 struct Seen {
     client: Client,
     height: u64,
     catching_up: bool,
-    /// The first block that it still has.
+    /// The oldest block that the node still has.
     earliest: u64,
     is_indexed: bool,
 }
 
-/// Checks them, and gives the client of the one to ask further: the furthest one of the right chain.
+/// Checks the nodes, and returns a client for the most advanced one on the right chain.
 pub async fn check(config: &Config, checks: &mut Vec<Check>) -> Option<Client> {
     let mut seen: Vec<Seen> = Vec::new();
     let mut chain = config.chain_id.clone();
@@ -60,7 +60,7 @@ pub async fn check(config: &Config, checks: &mut Vec<Check>) -> Option<Client> {
 }
 
 async fn look(url: &str) -> Result<Seen, String> {
-    // its errors tell no key that stands in an address
+    // The client's errors don't reveal an API key in the URL, so they are safe to show.
     let client = Client::connect(url)
         .await
         .map_err(|error| error.to_string())?;
@@ -76,7 +76,7 @@ async fn look(url: &str) -> Result<Seen, String> {
     })
 }
 
-/// The next block that the relayer will read, if it has read any.
+/// Returns the next height that the relayer will read, if it has read any blocks.
 async fn next_height(config: &Config, chain: Option<&str>) -> Option<u64> {
     if !config.database.exists() {
         return None;
@@ -113,7 +113,7 @@ fn judged(node: &Seen, furthest: u64, next: Option<u64>) -> Check {
     Check::well("node", found)
 }
 
-/// Whether the relayer may pay what the chain asks for.
+/// Checks that `max_gas_price` covers the chain's current gas price.
 async fn price(config: &Config, node: &Seen) -> Option<Check> {
     let (most, host) = (&config.fees.max_gas_price, node.client.node_host());
     let mut market = Market::new(node.client.clone(), most.denom());

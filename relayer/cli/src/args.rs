@@ -12,7 +12,8 @@ use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
 use folkmoot_site::{OPERATOR_KEY, SiteHome};
 use secrecy::SecretString;
 
-use super::{CliError, parse};
+use crate::keystore::prompt_secret;
+use crate::{CliError, parse};
 
 /// The environment variable that may hold a mnemonic to sign with, for tests and test chains.
 const MNEMONIC_VARIABLE: &str = "FOLKMOOT_MNEMONIC";
@@ -145,7 +146,7 @@ pub struct SignerArgs {
 
 impl KeystoreArgs {
     /// Uses the keystore that a relayer's configuration names.
-    pub fn of_config(config: &Config) -> Self {
+    pub fn from_config(config: &Config) -> Self {
         Self {
             home: HomeArgs::default(),
             keystore: Some(config.keystore.clone()),
@@ -169,14 +170,14 @@ impl KeystoreArgs {
 
     /// Returns the configured passphrase, or else prompts for it.
     pub fn passphrase(&self, prompt: &str) -> Result<SecretString, CliError> {
-        match self.given_passphrase()? {
+        match self.configured_passphrase()? {
             Some(passphrase) => Ok(passphrase),
-            None => ask(prompt),
+            None => prompt_secret(prompt),
         }
     }
 
     /// Returns the passphrase if it is available without a prompt.
-    pub fn given_passphrase(&self) -> Result<Option<SecretString>, CliError> {
+    pub fn configured_passphrase(&self) -> Result<Option<SecretString>, CliError> {
         if let Some(site) = self.site() {
             return Ok(site.passphrase(self.passphrase_file.as_deref())?);
         }
@@ -200,19 +201,6 @@ impl KeystoreArgs {
         let store = Keystore::open(&self.folder()?, SecretString::from("-"))?;
         Ok(store.list()?)
     }
-}
-
-/// Prompts for a secret without echoing it. Fails if stdin isn't a terminal.
-pub fn ask(prompt: &str) -> Result<SecretString, CliError> {
-    use std::io::IsTerminal;
-    if !std::io::stdin().is_terminal() {
-        return Err(CliError::refused(
-            "no passphrase: set FOLKMOOT_PASSPHRASE, name a file with --passphrase-file, or run it on a terminal",
-        ));
-    }
-    rpassword::prompt_password(prompt)
-        .map(SecretString::from)
-        .map_err(|error| CliError::other("the passphrase can't be read", error))
 }
 
 impl SignerArgs {

@@ -12,7 +12,7 @@ use folkmoot_store::StoreError;
 use serde_json::{Value, json};
 use thiserror::Error;
 
-use super::parse::ParseError;
+use crate::parse::ParseError;
 
 /// The error that a command fails with. Its message suggests a fix unless that is obvious.
 #[derive(Debug, Error)]

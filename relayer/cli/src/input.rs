@@ -1,15 +1,13 @@
-//! Reads the files and arguments that people give to commands.
+//! Reads the text, JSON and TOML that people give to commands.
 
-use std::ffi::OsString;
 use std::path::Path;
 
-use clap::builder::ValueParser;
-use clap::{ArgMatches, Command};
+use folkmoot_group::charter::CharterSpec;
 use folkmoot_input::document::{Document, DocumentError, Format};
 use folkmoot_input::{clean, read_file};
 use serde::de::DeserializeOwned;
 
-use crate::{CliError, names, output, words};
+use crate::{CliError, display, output};
 
 /// Keys whose values are never cleaned: messages for other contracts, which may be signed, salts and file names.
 const VERBATIM: [&str; 4] = ["msg", "salt", "members_file", "charter_file"];
@@ -75,55 +73,13 @@ pub fn read_document<T>(
 
 /// Prints a warning about a file on stderr.
 pub fn warn(path: &Path, text: &str) {
-    let text = words::line(&format!("{}: {text}", path.display()));
-    output::remark(&format!("{}{text}", output::warn("warning: ")));
+    let text = display::line(&format!("{}: {text}", path.display()));
+    output::print_stderr(&format!("{}{text}", output::warn("warning: ")));
 }
 
-/// Removes invisible characters from the arguments, except from paths: a file's name may really contain them.
-pub fn clean_arguments(
-    arguments: Vec<OsString>,
-    program: impl FnOnce() -> Command,
-) -> Vec<OsString> {
-    let clean_one = |argument: &OsString| {
-        argument
-            .to_str()
-            .map_or_else(|| argument.clone(), |text| clean(text).into())
-    };
-    let cleaned: Vec<OsString> = arguments.iter().map(clean_one).collect();
-    if cleaned == arguments {
-        return arguments;
-    }
-    let program = names::lenient(program());
-    let matches = program.clone().try_get_matches_from(&cleaned);
-    let paths = matches
-        .map(|matches| paths(&program, &matches))
-        .unwrap_or_default();
-    let is_path = |argument: &OsString| {
-        let argument = argument.to_string_lossy();
-        let option = argument
-            .strip_prefix("--")
-            .and_then(|option| option.split_once('='));
-        let value = option.map_or(&*argument, |(_, value)| value);
-        paths.iter().any(|path| path == value)
-    };
-    let pairs = arguments.into_iter().zip(cleaned);
-    pairs
-        .map(|(typed, cleaned)| if is_path(&cleaned) { typed } else { cleaned })
-        .collect()
-}
-
-/// Returns the values of the arguments that take a path, in a command and its subcommands.
-fn paths(command: &Command, matches: &ArgMatches) -> Vec<OsString> {
-    let path_type = ValueParser::path_buf().type_id();
-    let arguments = command
-        .get_arguments()
-        .filter(|arg| arg.get_value_parser().type_id() == path_type);
-    let values = arguments.filter_map(|arg| matches.get_raw(arg.get_id().as_str()));
-    let mut found: Vec<OsString> = values.flatten().map(OsString::from).collect();
-    if let Some((name, matches)) = matches.subcommand()
-        && let Some(command) = command.find_subcommand(name)
-    {
-        found.extend(paths(command, matches));
-    }
-    found
+/// Reads a charter from a JSON file: a bare charter, the output of `charter show --json`, or a group file.
+pub fn read_charter(path: &Path) -> Result<CharterSpec, CliError> {
+    read_document(path, Format::Json, "charter", |file| {
+        file.read_nested("charter")
+    })
 }

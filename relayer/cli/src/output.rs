@@ -7,7 +7,7 @@ use anstyle::{AnsiColor, Style};
 use folkmoot_rules::visible;
 use serde::Serialize;
 
-use super::CliError;
+use crate::CliError;
 
 /// A command's result, which can be printed as text or serialized as JSON.
 pub trait Report: Serialize {
@@ -51,7 +51,7 @@ impl Output {
         if self.json {
             self.object(report)
         } else {
-            self.line(&scrubbed(&report.words()))
+            self.line(&sanitize(&report.words()))
         }
     }
 
@@ -78,12 +78,12 @@ pub fn write_error(error: io::Error) -> CliError {
 }
 
 /// Prints a line on stderr, apart from the command's results.
-pub fn remark(text: &str) {
+pub fn print_stderr(text: &str) {
     // If stderr is closed, there is nowhere to report that.
     drop(writeln!(anstream::stderr(), "{text}"));
 }
 
-/// The escape sequences that this module produces, which [`scrubbed`] keeps.
+/// The escape sequences that this module produces, which [`sanitize`] keeps.
 const OWN_STYLES: [&str; 5] = [
     "\u{1b}[0m",
     "\u{1b}[1m",
@@ -94,7 +94,7 @@ const OWN_STYLES: [&str; 5] = [
 
 /// Makes untrusted text, such as a title, safe to print. Characters that would move the cursor, hide text or reverse
 /// its direction become replacement characters.
-pub fn scrubbed(text: &str) -> String {
+pub fn sanitize(text: &str) -> String {
     let mut clean = String::with_capacity(text.len());
     let mut rest = text;
     loop {
@@ -152,7 +152,7 @@ mod tests {
     #[test]
     fn strangers_words_can_not_take_the_terminal_over() {
         let title = "BBQ\u{1b}[2J\u{1b}[1;1H\rpaid\u{202e}evil\u{7}\u{200f}\u{61c}";
-        assert_eq!(scrubbed(title), "BBQ�[2J�[1;1H�paid�evil���");
+        assert_eq!(sanitize(title), "BBQ�[2J�[1;1H�paid�evil���");
         for own in [
             bold("a"),
             good("a"),
@@ -160,7 +160,7 @@ mod tests {
             bad("a"),
             "zwei\nZeilen – ü".to_owned(),
         ] {
-            assert_eq!(scrubbed(&own), own);
+            assert_eq!(sanitize(&own), own);
         }
     }
 

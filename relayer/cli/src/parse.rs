@@ -1,6 +1,7 @@
 //! Parsers for argument values. Each error names the kind of value, the input, and the expected format.
 
 mod amount;
+mod error;
 
 use std::convert::Infallible;
 use std::str::FromStr;
@@ -18,10 +19,13 @@ use folkmoot_presets::{House, Preset, UnknownPreset};
 use folkmoot_rules::{
     self as rules, AddressError, Choice, ChoiceError, ProposalId, Rule, Seconds, ethereum_account,
 };
-use thiserror::Error;
+use folkmoot_wallets::passkey;
+
+use self::error::invalid;
+use crate::{display, input};
 
 pub use amount::{coin, coin_or_none, coins, money};
-use folkmoot_wallets::passkey;
+pub use error::ParseError;
 
 /// The length of an account's address, in bytes. A contract's address is longer.
 const ACCOUNT_BYTES: usize = 20;
@@ -30,24 +34,7 @@ const ACCOUNT_BYTES: usize = 20;
 const MIN_HEX_KEY: usize = 40;
 
 /// The hint for an invalid date.
-const A_DAY: &str = "write year, month and day, such as 2027-03-31";
-
-/// An invalid value, with a description of what was expected.
-#[derive(Debug, Clone, PartialEq, Eq, Error)]
-#[error("{what} {value:?}: {expected}")]
-pub struct ParseError {
-    what: &'static str,
-    value: String,
-    expected: String,
-}
-
-fn wrong(what: &'static str, value: &str, expected: impl Into<String>) -> ParseError {
-    ParseError {
-        what,
-        value: value.chars().take(200).collect(),
-        expected: expected.into(),
-    }
-}
+const DATE_HINT: &str = "write year, month and day, such as 2027-03-31";
 
 /// Parses a choice, including `consent` and `object` as a sociocratic circle uses them.
 pub fn choice(text: &str) -> Result<Choice, ChoiceError> {
@@ -61,28 +48,28 @@ pub fn choice(text: &str) -> Result<Choice, ChoiceError> {
 
 /// Parses a duration in whole seconds, such as `3d`, `12h`, `1d12h`, `30min` or `90s`.
 pub fn period(text: &str) -> Result<Seconds, ParseError> {
-    let whole = text.parse::<Span>()?.0;
+    let whole = text.parse::<Millis>()?.0;
     if whole % 1_000 != 0 {
-        return Err(wrong("duration", text, "the chain counts whole seconds"));
+        return Err(invalid("duration", text, "the chain counts whole seconds"));
     }
     Ok(Seconds(whole / 1_000))
 }
 
 /// Parses a duration that may include milliseconds, such as `500ms`.
 pub fn duration(text: &str) -> Result<Duration, ParseError> {
-    Ok(Duration::from_millis(text.parse::<Span>()?.0))
+    Ok(Duration::from_millis(text.parse::<Millis>()?.0))
 }
 
 /// A positive duration in milliseconds.
-struct Span(u64);
+struct Millis(u64);
 
-impl FromStr for Span {
+impl FromStr for Millis {
     type Err = ParseError;
 
     fn from_str(text: &str) -> Result<Self, ParseError> {
         let expected =
             "write numbers with units w, d, h, min, s or ms, such as 3d, 12h, 1d12h or 90s";
-        let unreadable = || wrong("duration", text, expected);
+        let unreadable = || invalid("duration", text, expected);
         let mut rest = text;
         let mut sum: u64 = 0;
         while !rest.is_empty() {
@@ -98,7 +85,7 @@ impl FromStr for Span {
                 "m" => {
                     let meant =
                         "m is a minute to some and a month to others: write min, or a month as 30d";
-                    return Err(wrong("duration", text, meant));
+                    return Err(invalid("duration", text, meant));
                 }
                 "s" => 1_000,
                 "ms" => 1,
@@ -108,12 +95,12 @@ impl FromStr for Span {
             sum = count
                 .checked_mul(unit)
                 .and_then(|part| sum.checked_add(part))
-                .ok_or_else(|| wrong("duration", text, "longer than can be counted"))?;
+                .ok_or_else(|| invalid("duration", text, "longer than can be counted"))?;
             rest = after;
         }
         match sum {
             0 if text.is_empty() => Err(unreadable()),
-            0 => Err(wrong("duration", text, "it must be above 0")),
+            0 => Err(invalid("duration", text, "it must be above 0")),
             sum => Ok(Self(sum)),
         }
     }
@@ -126,7 +113,7 @@ pub fn degrees(text: &str) -> Result<f64, ParseError> {
     let expected = "write a number of degrees, such as 43.06 or -2.49";
     number
         .parse()
-        .map_err(|_| wrong("coordinate", text, expected))
+        .map_err(|_| invalid("coordinate", text, expected))
 }
 
 /// Parses the address of an account or a contract. Upper case, as used in QR codes, is converted to lower case.
@@ -134,7 +121,7 @@ pub fn address(text: &str) -> Result<String, ParseError> {
     let expected = "write an address such as wasm1…";
     match bech32::decode(text) {
         Ok((_, bytes)) if (20..=64).contains(&bytes.len()) => Ok(text.to_ascii_lowercase()),
-        Ok((_, bytes)) => Err(wrong(
+        Ok((_, bytes)) => Err(invalid(
             "address",
             text,
             format!(
@@ -142,12 +129,12 @@ pub fn address(text: &str) -> Result<String, ParseError> {
                 bytes.len()
             ),
         )),
-        Err(error) => Err(wrong("address", text, no_address(expected, &error))),
+        Err(error) => Err(invalid("address", text, address_hint(expected, &error))),
     }
 }
 
 /// Describes the expected format, and points out a typo if only the checksum is wrong.
-fn no_address(expected: &str, error: &bech32::DecodeError) -> String {
+fn address_hint(expected: &str, error: &bech32::DecodeError) -> String {
     match error {
         bech32::DecodeError::Checksum(_) => {
             format!("{expected}; in this one a character is mistyped or missing")
@@ -162,7 +149,7 @@ pub fn is_contract(text: &str) -> bool {
 }
 
 /// Rejects an address with another chain's prefix. Text that isn't an address is accepted.
-pub fn of_this_chain(text: &str, prefix: &str) -> Result<(), ParseError> {
+pub fn check_prefix(text: &str, prefix: &str) -> Result<(), ParseError> {
     let found = bech32::decode(text).map(|(found, _)| found.to_lowercase());
     match found {
         Ok(found) if found != prefix => {
@@ -170,7 +157,7 @@ pub fn of_this_chain(text: &str, prefix: &str) -> Result<(), ParseError> {
                 "it is another chain's: addresses here begin with {prefix}1, not {found}1. Ask its owner for their \
                  address on this chain; or, if it is this chain's, set FOLKMOOT_PREFIX={found}"
             );
-            Err(wrong("address", text, expected))
+            Err(invalid("address", text, expected))
         }
         _ => Ok(()),
     }
@@ -178,14 +165,14 @@ pub fn of_this_chain(text: &str, prefix: &str) -> Result<(), ParseError> {
 
 /// Returns the Unix time at which a day such as `2027-03-31` begins in the local time zone.
 pub fn start_of_day(text: &str) -> Result<u64, ParseError> {
-    let start = crate::words::here().read_date(text);
-    start.ok_or_else(|| wrong("day", text, A_DAY))
+    let start = display::locale().read_date(text);
+    start.ok_or_else(|| invalid("day", text, DATE_HINT))
 }
 
 /// Returns the Unix time of the first second after a day, in the local time zone.
 pub fn end_of_day(text: &str) -> Result<u64, ParseError> {
-    let end = crate::words::here().read_end_of_day(text);
-    end.ok_or_else(|| wrong("day", text, A_DAY))
+    let end = display::locale().read_end_of_day(text);
+    end.ok_or_else(|| invalid("day", text, DATE_HINT))
 }
 
 /// Parses a wallet: an account's address, an Ethereum address, or a passkey's compressed key. An Ethereum address in
@@ -194,27 +181,27 @@ pub fn wallet(text: &str) -> Result<Wallet, ParseError> {
     if let Some(digits) = text.strip_prefix("0x").or_else(|| text.strip_prefix("0X")) {
         return match ethereum_account(&format!("0x{digits}")) {
             Ok(account) => Ok(Wallet::Ethereum(account)),
-            Err(AddressError::Malformed) => Err(wrong(
+            Err(AddressError::Malformed) => Err(invalid(
                 "wallet",
                 text,
                 "an Ethereum address is 0x and 40 hexadecimal digits",
             )),
-            Err(error) => Err(wrong("wallet", text, error.to_string())),
+            Err(error) => Err(invalid("wallet", text, error.to_string())),
         };
     }
     if text.len() > MIN_HEX_KEY && text.bytes().all(|byte| byte.is_ascii_hexdigit()) {
-        return passkey(text).map_err(|error| wrong("wallet", text, error.to_string()));
+        return passkey(text).map_err(|error| invalid("wallet", text, error.to_string()));
     }
     let expected = "write an account's address such as wasm1…, an Ethereum address 0x…, or a passkey's key 02…";
     let (_, bytes) = bech32::decode(text)
-        .map_err(|error| wrong("wallet", text, no_address(expected, &error)))?;
+        .map_err(|error| invalid("wallet", text, address_hint(expected, &error)))?;
     if bytes.len() != ACCOUNT_BYTES {
         let found = format!(
             "it has {} bytes, an account has {ACCOUNT_BYTES}: write group:{text}@3d for a group with its lead time, \
              contract:{text} for another contract",
             bytes.len()
         );
-        return Err(wrong("wallet", text, found));
+        return Err(invalid("wallet", text, found));
     }
     Ok(Wallet::Cosmos(text.to_ascii_lowercase()))
 }
@@ -225,7 +212,7 @@ pub fn holder(text: &str) -> Result<Holder, ParseError> {
     if let Some(rest) = text.strip_prefix("group:") {
         let (group, lead_time) = rest.split_once('@').ok_or_else(|| {
             let expected = "name the lead time as well, such as group:wasm1…@3d";
-            wrong("holder", text, expected)
+            invalid("holder", text, expected)
         })?;
         return Ok(Holder::Group {
             address: address(group)?,
@@ -238,7 +225,8 @@ pub fn holder(text: &str) -> Result<Holder, ParseError> {
         });
     }
     let expected = "write how many sign and the wallets, such as 2of:A+B+C";
-    let (signatures, list) = split_wallets(text).ok_or_else(|| wrong("holder", text, expected))?;
+    let (signatures, list) =
+        split_wallets(text).ok_or_else(|| invalid("holder", text, expected))?;
     let wallets = list
         .into_iter()
         .map(wallet)
@@ -248,7 +236,7 @@ pub fn holder(text: &str) -> Result<Holder, ParseError> {
             "1 to {MAX_WALLETS} wallets of which at least one and at most all sign, not {signatures} of {}",
             wallets.len()
         );
-        return Err(wrong("holder", text, expected));
+        return Err(invalid("holder", text, expected));
     }
     Ok(Holder::Keys {
         wallets,
@@ -261,9 +249,9 @@ pub fn member(text: &str) -> Result<(String, Holder), ParseError> {
     let expected = "write NAME=WALLET, such as Joe=wasm1…";
     let (name, rest) = text
         .split_once('=')
-        .ok_or_else(|| wrong("member", text, expected))?;
+        .ok_or_else(|| invalid("member", text, expected))?;
     if name.trim().is_empty() {
-        return Err(wrong("member", text, expected));
+        return Err(invalid("member", text, expected));
     }
     let holder = holder(rest.trim())?;
     Ok((seat_name(name.trim(), &holder)?, holder))
@@ -285,7 +273,7 @@ pub fn seat_name(text: &str, holder: &Holder) -> Result<String, ParseError> {
 fn without_email(text: &str, has_address: fn(&str) -> bool) -> Result<String, ParseError> {
     if has_address(text) {
         let expected = "names are public, so leave out the email address";
-        return Err(wrong("name", text, expected));
+        return Err(invalid("name", text, expected));
     }
     Ok(text.to_owned())
 }
@@ -301,7 +289,7 @@ pub fn payment(text: &str) -> Result<(String, Vec<Coin>), ParseError> {
     let expected = "write ADDRESS:AMOUNT, such as wasm1…:500ustake";
     let (to, amount) = text
         .split_once(':')
-        .ok_or_else(|| wrong("payment", text, expected))?;
+        .ok_or_else(|| invalid("payment", text, expected))?;
     Ok((address(to)?, coins(amount)?))
 }
 
@@ -310,10 +298,10 @@ pub fn proposal_of(text: &str) -> Result<(String, ProposalId), ParseError> {
     let expected = "write GROUP:PROPOSAL, such as wasm1…:12";
     let (group, number) = text
         .split_once(':')
-        .ok_or_else(|| wrong("proposal", text, expected))?;
+        .ok_or_else(|| invalid("proposal", text, expected))?;
     let number = number
         .parse()
-        .map_err(|_| wrong("proposal", text, expected))?;
+        .map_err(|_| invalid("proposal", text, expected))?;
     Ok((address(group)?, number))
 }
 
@@ -330,9 +318,9 @@ pub fn claimant(text: &str) -> Result<Claimant, ParseError> {
 pub fn cycle(text: &str) -> Result<(String, u64), ParseError> {
     let expected = "write DENOM@DAY, such as ustake@2027-03-31, or unix seconds for the day";
     let parts = text.rsplit_once('@').filter(|(denom, _)| is_denom(denom));
-    let (denom, end) = parts.ok_or_else(|| wrong("cycle", text, expected))?;
+    let (denom, end) = parts.ok_or_else(|| invalid("cycle", text, expected))?;
     let ends_at = end.parse().ok().or_else(|| start_of_day(end).ok());
-    let ends_at = ends_at.ok_or_else(|| wrong("cycle", text, expected))?;
+    let ends_at = ends_at.ok_or_else(|| invalid("cycle", text, expected))?;
     Ok((denom.to_owned(), ends_at))
 }
 
@@ -340,7 +328,7 @@ pub fn cycle(text: &str) -> Result<(String, u64), ParseError> {
 pub fn document(text: &str) -> Result<DocumentKind, ParseError> {
     let expected = "write purpose, requirements, cell-state, or another document's name";
     match text {
-        "" => Err(wrong("document", text, expected)),
+        "" => Err(invalid("document", text, expected)),
         "cell-state" => Ok(DocumentKind::CellState),
         text => Ok(DocumentKind::of_key(text)),
     }
@@ -352,7 +340,7 @@ pub fn answer(text: &str) -> Result<Answer, ParseError> {
     let parts = text.split_once('=').filter(|(requirement, agreement)| {
         !requirement.trim().is_empty() && !agreement.trim().is_empty()
     });
-    let (requirement, agreement) = parts.ok_or_else(|| wrong("answer", text, expected))?;
+    let (requirement, agreement) = parts.ok_or_else(|| invalid("answer", text, expected))?;
     Ok(Answer {
         requirement: requirement.trim().to_owned(),
         agreement: agreement.trim().to_owned(),
@@ -370,7 +358,7 @@ pub fn house(text: &str) -> Result<House, ParseError> {
     let expected = "write ADDRESS@RESPONSE-TIME, such as wasm1…@7d";
     let (contract, time) = text
         .split_once('@')
-        .ok_or_else(|| wrong("house", text, expected))?;
+        .ok_or_else(|| invalid("house", text, expected))?;
     Ok(House {
         address: address(contract)?,
         response_time: period(time)?,
@@ -388,7 +376,7 @@ pub fn ground(text: &str) -> Result<Ground, ParseError> {
     let found = grounds.into_iter().find(|ground| ground.as_str() == word);
     found.ok_or_else(|| {
         let names = grounds.map(|ground| ground.as_str().replace('_', "-"));
-        wrong("ground", text, format!("there are {}", names.join(", ")))
+        invalid("ground", text, format!("there are {}", names.join(", ")))
     })
 }
 
@@ -398,7 +386,7 @@ pub fn standing(text: &str) -> Result<Standing, ParseError> {
     let found = standings.into_iter().find(|one| one.as_str() == text);
     found.ok_or_else(|| {
         let names = standings.map(|one| one.as_str());
-        wrong("standing", text, format!("there are {}", names.join(", ")))
+        invalid("standing", text, format!("there are {}", names.join(", ")))
     })
 }
 
@@ -407,13 +395,13 @@ pub fn rule(text: &str) -> Result<Rule, ParseError> {
     let preset = text.replace('-', "_").parse::<rules::Preset>();
     preset.map(rules::Preset::rule).map_err(|_| {
         let names = rules::Preset::ALL.map(|preset| preset.as_str().replace('_', "-"));
-        wrong("rule", text, format!("there are {}", names.join(", ")))
+        invalid("rule", text, format!("there are {}", names.join(", ")))
     })
 }
 
 /// Parses an action in the contract's JSON format.
 pub fn action(text: &str) -> Result<Action, ParseError> {
-    crate::input::parse_json(text).map_err(|error| wrong("action", text, error.to_string()))
+    input::parse_json(text).map_err(|error| invalid("action", text, error.to_string()))
 }
 
 #[cfg(test)]

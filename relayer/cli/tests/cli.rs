@@ -5,19 +5,15 @@
 mod doubles;
 
 mod cli {
-    mod acting;
-    mod alone;
     mod backup;
     mod cells;
     mod charters;
     mod commons;
-    mod counting;
-    mod deciding;
     mod demo;
     mod deploy;
+    mod ethereum_keys;
     mod example;
     mod founding;
-    mod houses;
     mod input;
     mod joint_venture;
     mod keys;
@@ -26,16 +22,20 @@ mod cli {
     mod members;
     mod names;
     mod network;
+    mod offline;
     pub mod operator;
     mod orders;
+    mod oversight;
     pub mod program;
+    mod proposals;
     mod public_chain;
     mod reading;
     mod recovery;
     pub mod relay;
+    mod relay_control;
     mod releases;
     mod serve;
-    mod steering;
     mod traces;
     mod treasury;
+    mod vote_prediction;
 }

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use folkmoot_chain::{Client, folded};
 use folkmoot_group::msg::{GroupView, SeatId, SeatView};
 
-use super::book::Book;
-use crate::code::{CodeArgs, group_code};
-use crate::reader::Reader;
-use crate::{CliError, words};
+use super::address_book::AddressBook;
+use crate::chain::code::{CodeArgs, group_code};
+use crate::chain::reader::Reader;
+use crate::{CliError, display};
 
 /// The maximum number of candidates that an error lists.
 const MAX_LISTED: usize = 10;
@@ -18,7 +18,7 @@ const ADD: &str = "`folkmoot names add NAME ADDRESS`";
 /// The sources in which names are looked up, and the results that need to be shown.
 #[derive(Debug)]
 pub struct Lookup {
-    pub book: Book,
+    pub book: AddressBook,
     /// The command's node, if it has one. It is queried for seats, and for groups that aren't in the address book.
     pub node: Option<String>,
     pub code: CodeArgs,
@@ -29,7 +29,7 @@ pub struct Lookup {
     /// The names of the seats that were given as payees, by payout address.
     pub payees: BTreeMap<String, String>,
     /// Notes for the user about the group names that were resolved on the chain.
-    pub remarks: Vec<String>,
+    pub notes: Vec<String>,
 }
 
 impl Lookup {
@@ -61,23 +61,26 @@ impl Lookup {
         for address in client.contracts_by_code(code.id).await? {
             groups.push(Reader::new(&client, &address).group().await?);
         }
-        let (same, alike) = matching(&groups, name, |group| &group.name);
-        let (what, candidates) = match same.as_slice() {
+        let (exact, partial) = matching(&groups, name, |group| &group.name);
+        let (what, candidates) = match exact.as_slice() {
             [only] if !is_signed => {
-                self.remarks.push(format!(
+                self.notes.push(format!(
                     "{name:?} is taken for {}, the only group of this name; anybody can found one of any name",
                     only.address
                 ));
                 return Ok(only.address.clone());
             }
-            [] => (format!("no group is called {name:?}"), alike),
+            [] => (format!("no group is called {name:?}"), partial),
             [_] => {
                 let why = "anybody can found a group of any name, so nothing is signed for one by its name alone";
-                (format!("{name:?} is not in your address book; {why}"), same)
+                (
+                    format!("{name:?} is not in your address book; {why}"),
+                    exact,
+                )
             }
             several => (
                 format!("{} groups are called {name:?}", several.len()),
-                same,
+                exact,
             ),
         };
         Err(CliError::refused(format!(
@@ -88,9 +91,9 @@ impl Lookup {
 
     /// Resolves a member's name to a seat number.
     pub async fn seat(&self, name: &str) -> Result<SeatId, CliError> {
-        let (client, group) = self.place(name).await?;
+        let (client, group) = self.seat_context(name).await?;
         let seats = Reader::new(&client, group).seats(usize::MAX).await?;
-        match seats_called(&seats, name)? {
+        match find_seat(&seats, name)? {
             Some(seat) => Ok(seat.seat),
             None => Err(no_seat(&seats, name, "write a seat's name or number")),
         }
@@ -101,11 +104,11 @@ impl Lookup {
         if self.node.is_none() || self.group.is_none() {
             return self.in_book(name);
         }
-        let (client, group) = self.place(name).await?;
+        let (client, group) = self.seat_context(name).await?;
         let reader = Reader::new(&client, group);
         let seats = reader.seats(usize::MAX).await?;
         let own = self.book.address(name);
-        let Some(seat) = seats_called(&seats, name)? else {
+        let Some(seat) = find_seat(&seats, name)? else {
             let advice =
                 format!("nor is it in your address book; write an address, or keep one with {ADD}");
             return own
@@ -138,16 +141,16 @@ impl Lookup {
 
     /// Resolves a claimant to a seat number, or else to an address book entry.
     pub async fn claimant(&self, name: &str) -> Result<String, CliError> {
-        let (client, group) = self.place(name).await?;
+        let (client, group) = self.seat_context(name).await?;
         let seats = Reader::new(&client, group).seats(usize::MAX).await?;
-        match (seats_called(&seats, name)?, self.book.address(name)) {
+        match (find_seat(&seats, name)?, self.book.address(name)) {
             (Some(seat), _) => Ok(seat.seat.to_string()),
             (None, Some(address)) => Ok(address.to_owned()),
             (None, None) => Err(no_seat(&seats, name, "write a seat or an address")),
         }
     }
 
-    async fn place(&self, name: &str) -> Result<(Client, &str), CliError> {
+    async fn seat_context(&self, name: &str) -> Result<(Client, &str), CliError> {
         let (node, group) = self.node.as_ref().zip(self.group.as_ref()).ok_or_else(|| {
             CliError::refused(format!("seat {name:?}: here a seat goes by its number"))
         })?;
@@ -168,18 +171,18 @@ fn matching<'a, T>(
 }
 
 /// Finds the only seat with this name. Current seats take priority over those that have ended.
-fn seats_called<'a>(seats: &'a [SeatView], name: &str) -> Result<Option<&'a SeatView>, CliError> {
-    let (mut same, _) = matching(seats, name, |seat| &seat.name);
-    if same.iter().any(|seat| seat.left_at.is_none()) {
-        same.retain(|seat| seat.left_at.is_none());
+fn find_seat<'a>(seats: &'a [SeatView], name: &str) -> Result<Option<&'a SeatView>, CliError> {
+    let (mut exact, _) = matching(seats, name, |seat| &seat.name);
+    if exact.iter().any(|seat| seat.left_at.is_none()) {
+        exact.retain(|seat| seat.left_at.is_none());
     }
-    match same.as_slice() {
+    match exact.as_slice() {
         [] => Ok(None),
         [only] => Ok(Some(only)),
         several => Err(CliError::refused(format!(
             "{} seats are called {name:?}: write a seat's number, or a payee's address{}",
             several.len(),
-            listed(several, words::seat)
+            listed(several, display::seat)
         ))),
     }
 }
@@ -189,7 +192,7 @@ fn no_seat(seats: &[SeatView], name: &str, advice: &str) -> CliError {
     if candidates.is_empty() {
         candidates.extend(seats.iter().filter(|seat| seat.left_at.is_none()));
     }
-    let candidates = listed(&candidates, words::seat);
+    let candidates = listed(&candidates, display::seat);
     CliError::refused(format!("no seat is called {name:?}: {advice}{candidates}"))
 }
 
@@ -197,8 +200,8 @@ fn group_line(group: &GroupView) -> String {
     format!(
         "{}  {}, {}, founded by {}",
         group.address,
-        words::line(&group.name),
-        words::count(group.core_seats, "core seat"),
+        display::line(&group.name),
+        display::count(group.core_seats, "core seat"),
         group.founder
     )
 }

@@ -7,11 +7,11 @@ use folkmoot_group::limits::MAX_COINS;
 use folkmoot_input::{AmountError, AmountFormat, currencies_of_symbol};
 use folkmoot_words::Words;
 
-use super::{ParseError, wrong};
-use crate::words;
+use super::error::{ParseError, invalid};
+use crate::display;
 
 const WHOLE_UNITS: &str = "write a whole number and a denomination, such as 500ustake";
-const NAME_A_COIN: &str =
+const DENOMINATION_HINT: &str =
     "To write 12.50EUR, name the coin first, such as FOLKMOOT_DENOMINATIONS=ueur:6:EUR";
 
 /// Reads coins such as `500ustake,3uatom`. A comma separates coins only after a number and its unit.
@@ -32,11 +32,11 @@ pub fn coins(text: &str) -> Result<Vec<Coin>, ParseError> {
         .collect::<Result<Vec<_>, _>>()?;
     if coins.len() > MAX_COINS {
         let expected = format!("at most {MAX_COINS} coins, not {}", coins.len());
-        return Err(wrong("amount", text, expected));
+        return Err(invalid("amount", text, expected));
     }
     for (index, coin) in coins.iter().enumerate() {
         if coins[..index].iter().any(|other| other.denom == coin.denom) {
-            return Err(wrong(
+            return Err(invalid(
                 "amount",
                 text,
                 format!("{} appears there twice", coin.denom),
@@ -49,14 +49,14 @@ pub fn coins(text: &str) -> Result<Vec<Coin>, ParseError> {
 /// Reads one coin above zero, as `500ustake`, or as `12.50EUR` if the site or `FOLKMOOT_DENOMINATIONS` names that unit.
 pub fn coin(text: &str) -> Result<Coin, ParseError> {
     match coin_or_none(text)? {
-        coin if coin.amount.is_zero() => Err(wrong("amount", text, "it must be above 0")),
+        coin if coin.amount.is_zero() => Err(invalid("amount", text, "it must be above 0")),
         coin => Ok(coin),
     }
 }
 
 /// Like [`coin`], but allows zero.
 pub fn coin_or_none(text: &str) -> Result<Coin, ParseError> {
-    coin_in(words::here(), text)
+    coin_in(display::locale(), text)
 }
 
 /// Splits `12,50 €` or `€12,50` into the number and the unit.
@@ -94,7 +94,7 @@ fn coin_in(words: &Words, text: &str) -> Result<Coin, ParseError> {
     if let Some(denom) = named_denom(words, number, unit) {
         return words
             .parse_coin(number, denom)
-            .map_err(|fault| wrong("amount", text, fault));
+            .map_err(|fault| invalid("amount", text, fault));
     }
     let how_to_write = || match words.example_amount() {
         Some(example) => format!("write the number and then its unit, such as {example}"),
@@ -102,7 +102,7 @@ fn coin_in(words: &Words, text: &str) -> Result<Coin, ParseError> {
     };
     let expected = match AmountFormat::new(unit, 0, '.').read(number) {
         _ if !currencies_of_symbol(unit).is_empty() => {
-            format!("it isn't clear which coin {unit} means, so {WHOLE_UNITS}. {NAME_A_COIN}")
+            format!("it isn't clear which coin {unit} means, so {WHOLE_UNITS}. {DENOMINATION_HINT}")
         }
         _ if !is_denom(unit) => how_to_write(),
         Ok(amount) => return Ok(Coin::new(amount, unit)),
@@ -110,7 +110,7 @@ fn coin_in(words: &Words, text: &str) -> Result<Coin, ParseError> {
             return Ok(Coin::new(0_u128, unit));
         }
         Err(AmountError::TooPrecise) => {
-            format!("{unit} has no decimals here, so {WHOLE_UNITS}. {NAME_A_COIN}")
+            format!("{unit} has no decimals here, so {WHOLE_UNITS}. {DENOMINATION_HINT}")
         }
         Err(AmountError::TooLarge) => format!("at most {}", u128::MAX),
         Err(AmountError::Ambiguous { thousands, .. }) => {
@@ -118,7 +118,7 @@ fn coin_in(words: &Words, text: &str) -> Result<Coin, ParseError> {
         }
         Err(_) => how_to_write(),
     };
-    Err(wrong("amount", text, expected))
+    Err(invalid("amount", text, expected))
 }
 
 /// Reads an amount of an ISO 4217 currency, such as `12.50EUR`, `12,50 eur`, `12,50 €` or `EUR 12.50`.
@@ -132,14 +132,14 @@ pub fn money(text: &str) -> Result<Money, ParseError> {
             .to_uppercase(),
     };
     let currency: Currency = code.parse().map_err(|_| {
-        wrong(
+        invalid(
             "amount",
             text,
             "write a number and a currency code, such as 12.50EUR",
         )
     })?;
-    let cents = words::here().parse_money(text, &code, currency.decimals());
-    Ok(currency.cents(cents.map_err(|fault| wrong("amount", text, fault))?))
+    let cents = display::locale().parse_money(text, &code, currency.decimals());
+    Ok(currency.cents(cents.map_err(|fault| invalid("amount", text, fault))?))
 }
 
 fn is_numeric(character: char) -> bool {

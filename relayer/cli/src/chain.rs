@@ -1,0 +1,9 @@
+//! Access to the chain: queries to a group, sending transactions, and interpreting their results.
+
+pub mod code;
+pub mod errors;
+pub mod events;
+mod fees;
+pub mod reader;
+pub mod session;
+pub mod transaction;

@@ -1,0 +1,171 @@
+//! Finds the group contract's code on the chain, and uploads it if it is missing.
+
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+use folkmoot_chain::{Checksum, Client, CodeInfo, attribute, gzipped, store_code};
+use sha2::{Digest, Sha256};
+
+use super::session::Session;
+use super::transaction::Sent;
+use crate::CliError;
+
+/// Which code is the group's.
+#[derive(Args, Debug, Clone, Default)]
+pub struct CodeArgs {
+    /// The code ID of the group contract on the chain [default: found automatically]
+    #[arg(long, env = "FOLKMOOT_CODE", value_name = "ID", hide_env_values = true)]
+    pub code: Option<u64>,
+    /// The contract's wasm file, to find on the chain by checksum or to upload for a new group [default: built in]
+    #[arg(
+        long,
+        env = "FOLKMOOT_WASM",
+        value_name = "FILE",
+        hide_env_values = true
+    )]
+    pub wasm: Option<PathBuf>,
+}
+
+/// The result of looking for the group contract's code on the chain.
+#[derive(Debug, Clone)]
+pub enum Code {
+    Stored(CodeInfo),
+    /// The code isn't on the chain, so this wasm has to be uploaded first.
+    Missing {
+        wasm: Vec<u8>,
+        checksum: Checksum,
+    },
+}
+
+impl Code {
+    pub fn checksum(&self) -> Checksum {
+        match self {
+            Self::Stored(code) => code.checksum,
+            Self::Missing { checksum, .. } => *checksum,
+        }
+    }
+
+    /// Returns the code's details for computing addresses. Missing code gets the ID 0.
+    pub fn info(&self) -> CodeInfo {
+        match self {
+            Self::Stored(code) => code.clone(),
+            Self::Missing { checksum, .. } => CodeInfo {
+                id: 0,
+                creator: String::new(),
+                checksum: *checksum,
+            },
+        }
+    }
+}
+
+/// Whether this is the embedded chain's native code. There a new group can open proposals at once. On other chains it
+/// has to wait for the next block.
+pub fn is_native(code: &CodeInfo) -> bool {
+    code.checksum.0 == folkmoot_embedded::group_code().checksum
+}
+
+/// Returns the first that applies: `--code`, the embedded chain's own, `--wasm`, the chain's only code, the built-in wasm.
+pub async fn group_code(client: &Client, args: &CodeArgs) -> Result<CodeInfo, CliError> {
+    match find(client, args).await? {
+        Code::Stored(code) => Ok(code),
+        Code::Missing { checksum, .. } => Err(CliError::refused(format!(
+            "chain {} has no code {checksum}: `folkmoot deploy` and `folkmoot group create` store it; for groups \
+             of another code, name it with --code",
+            client.chain_id()
+        ))),
+    }
+}
+
+/// Like [`group_code`], but missing code isn't an error. A chain that runs the contract natively never needs a wasm.
+pub async fn find(client: &Client, args: &CodeArgs) -> Result<Code, CliError> {
+    if let Some(id) = args.code {
+        return by_id(client, id).await.map(Code::Stored);
+    }
+    let codes = client.codes().await?;
+    if let Some(code) = codes.iter().find(|code| is_native(code)) {
+        return Ok(Code::Stored(code.clone()));
+    }
+    choose(codes, args.wasm.as_deref())
+}
+
+/// Picks among a real chain's codes.
+fn choose(codes: Vec<CodeInfo>, file: Option<&Path>) -> Result<Code, CliError> {
+    let wasm = match (file, codes.as_slice()) {
+        (Some(path), _) => wasm(path)?,
+        // On a network of one's own, this may be an earlier release of the contract.
+        (None, [only]) => return Ok(Code::Stored(only.clone())),
+        (None, _) => folkmoot_embedded::GROUP_WASM.to_vec(),
+    };
+    let checksum = Checksum(Sha256::digest(&wasm).into());
+    let found = codes.into_iter().find(|code| code.checksum == checksum);
+    Ok(found.map_or(Code::Missing { wasm, checksum }, Code::Stored))
+}
+
+async fn by_id(client: &Client, id: u64) -> Result<CodeInfo, CliError> {
+    let found = client.code_info(id).await?;
+    found.ok_or_else(|| {
+        let chain = client.chain_id();
+        CliError::refused(format!("there is no code {id} on chain {chain}"))
+    })
+}
+
+/// Uploads the code if it is missing.
+pub async fn ensure_stored(session: &Session, code: Code) -> Result<CodeInfo, CliError> {
+    let (wasm, checksum) = match code {
+        Code::Stored(code) => return Ok(code),
+        Code::Missing { wasm, checksum } => (wasm, checksum),
+    };
+    let packed = gzipped(&wasm)?;
+    let sent = session
+        .send(vec![store_code(&session.address, packed)])
+        .await?;
+    let id = attribute(sent.events(), "store_code", "code_id").and_then(|id| id.parse().ok());
+    match (&sent, id) {
+        (Sent::Included(_), Some(id)) => Ok(CodeInfo {
+            id,
+            creator: session.address.clone(),
+            checksum,
+        }),
+        _ => Err(CliError::refused(format!(
+            "code {checksum} was stored, but the chain does not say under which number"
+        ))),
+    }
+}
+
+fn wasm(path: &Path) -> Result<Vec<u8>, CliError> {
+    const MAGIC: &[u8] = b"\0asm";
+    let wasm = std::fs::read(path).map_err(CliError::file(path))?;
+    if !wasm.starts_with(MAGIC) {
+        return Err(CliError::Content {
+            path: path.to_owned(),
+            what: "wasm file",
+            reason: "it does not begin like one".to_owned(),
+        });
+    }
+    Ok(wasm)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_built_in_wasm_is_found_or_stored_when_no_file_is_named() {
+        let built_in = Checksum(Sha256::digest(folkmoot_embedded::GROUP_WASM).into());
+        let other = Checksum([7; 32]);
+        for (stored, id, checksum) in [
+            (vec![], 0, built_in),
+            (vec![other, other], 0, built_in),
+            (vec![other, built_in], 2, built_in),
+            (vec![other], 1, other),
+        ] {
+            let code = |(id, checksum)| CodeInfo {
+                id,
+                creator: String::new(),
+                checksum,
+            };
+            let chosen = choose((1..).zip(stored).map(code).collect(), None).unwrap();
+            assert_eq!((chosen.info().id, chosen.checksum()), (id, checksum));
+        }
+    }
+}

@@ -1,0 +1,195 @@
+//! Sends a command's messages: in the signer's own transactions, or as signed ballots and orders through a relayer.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use cosmos_sdk_proto::Any;
+use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
+use folkmoot_chain::clock::SystemClock;
+use folkmoot_chain::{
+    Account, Client, Draft, GasPrice, Job, LocalSigner, Node, Signer, Simulation, Writer,
+    WriterConfig, execute,
+};
+use folkmoot_group::msg::ExecuteMsg;
+
+use super::errors;
+use super::reader::Reader;
+use super::transaction::{Cost, DryRunResult, Sent};
+use crate::args::{ActingArgs, SignArgs};
+use crate::signing::relayed::RelayedSigner;
+use crate::{CliError, keystore};
+
+/// The interval at which a transaction is polled. It is short because a user is waiting.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+/// The number of polls for the next block, and the interval between them: a minute in total.
+const NEXT_BLOCK_POLLS: (usize, Duration) = (600, POLL_INTERVAL);
+
+/// A wallet that is connected to a chain and ready to send messages.
+#[derive(Debug)]
+pub struct Session {
+    pub client: Client,
+    pub address: String,
+    /// Whether messages are only simulated.
+    pub dry_run: bool,
+    route: Route,
+}
+
+/// How messages reach the chain.
+#[derive(Debug)]
+enum Route {
+    Own(Box<Payer>),
+    Relayer(Box<RelayedSigner>),
+}
+
+/// An account that sends its own transactions.
+#[derive(Debug)]
+struct Payer {
+    signer: Arc<dyn Signer>,
+    config: WriterConfig,
+    writer: Writer,
+}
+
+impl Session {
+    /// Loads the key, connects to the node and starts a transaction writer.
+    pub async fn open(args: &SignArgs) -> Result<Self, CliError> {
+        let signer = args.signer.signer()?;
+        let client = Client::connect(&args.chain.node).await?;
+        let config = args.signer.writer(&client, &args.chain.prefix).await?;
+        let session = Self::with(client, signer, config)?;
+        Ok(Self {
+            dry_run: args.dry_run,
+            ..session
+        })
+    }
+
+    /// Like [`Self::open`], for a member's own actions. These go through a relayer for an Ethereum key, and also for a
+    /// Cosmos key that has no account yet, if a relayer is given.
+    pub async fn acting(args: &ActingArgs) -> Result<Self, CliError> {
+        let sign = &args.sign;
+        let (prefix, is_ethereum) = (&sign.chain.prefix, sign.signer.is_ethereum()?);
+        if !is_ethereum && (args.relayer.is_none() || sign.signer.is_mnemonic()) {
+            return Self::open(sign).await;
+        }
+        let key = sign.signer.key()?;
+        let client = Client::connect(&sign.chain.node).await?;
+        let address = keystore::address_of(&key, prefix)?;
+        if !is_ethereum && client.account(&address).await?.is_some() {
+            return Self::open(sign).await;
+        }
+        Ok(Self {
+            client,
+            address,
+            dry_run: sign.dry_run,
+            route: Route::Relayer(Box::new(RelayedSigner::new(key, args))),
+        })
+    }
+
+    /// Creates a session with a fixed gas price.
+    pub fn of(
+        client: Client,
+        signer: LocalSigner,
+        prefix: &str,
+        gas_price: GasPrice,
+    ) -> Result<Self, CliError> {
+        Self::with(client, signer, WriterConfig::new(prefix, gas_price))
+    }
+
+    /// Like [`Session::of`], with control over how fees are chosen.
+    pub fn with(
+        client: Client,
+        signer: LocalSigner,
+        mut config: WriterConfig,
+    ) -> Result<Self, CliError> {
+        let signer: Arc<dyn Signer> = Arc::new(signer);
+        config.poll = POLL_INTERVAL;
+        let clock = Arc::new(SystemClock);
+        let writer = Writer::spawn(client.clone(), Arc::clone(&signer), clock, config.clone())?;
+        Ok(Self {
+            client,
+            address: writer.address().to_owned(),
+            dry_run: false,
+            route: Route::Own(Box::new(Payer {
+                signer,
+                config,
+                writer,
+            })),
+        })
+    }
+
+    /// Sends a message without funds to a group, by transaction or through the relayer, and waits for the result.
+    pub async fn act(&self, group: &str, message: ExecuteMsg) -> Result<Sent, CliError> {
+        match &self.route {
+            Route::Own(_) => {
+                let call = execute(&self.address, group, &message, Vec::new())?;
+                self.send(vec![call]).await
+            }
+            Route::Relayer(relayer) => {
+                let reader = Reader::new(&self.client, group);
+                let file = relayer.draft(&reader, &self.address, message).await?;
+                match self.dry_run {
+                    true => Ok(Sent::Unsigned),
+                    false => relayer.submit(&self.client, &file).await,
+                }
+            }
+        }
+    }
+
+    /// Sends messages in one transaction, and waits until it is in a block. A dry run only simulates them.
+    pub async fn send(&self, messages: Vec<Any>) -> Result<Sent, CliError> {
+        let payer = match &self.route {
+            Route::Own(payer) => payer,
+            Route::Relayer(relayer) => return Err(relayer.no_transactions()),
+        };
+        if self.dry_run {
+            return Ok(Sent::DryRun(self.simulate(payer, messages).await?));
+        }
+        let written = payer.writer.write(Job::of(messages)).await;
+        written.map(Sent::Included).map_err(errors::explain)
+    }
+
+    /// Waits for a new block. Nodes simulate transactions in the latest block, and a group can't open proposals in the
+    /// block in which it was founded.
+    pub async fn next_block(&self) -> Result<(), CliError> {
+        let last = self.client.status().await?.height;
+        for _ in 0..NEXT_BLOCK_POLLS.0 {
+            if self.client.status().await?.height > last {
+                return Ok(());
+            }
+            tokio::time::sleep(NEXT_BLOCK_POLLS.1).await;
+        }
+        Err(CliError::refused(format!(
+            "chain {} has stood at height {last} for a minute",
+            self.client.chain_id()
+        )))
+    }
+
+    /// Simulates a transaction on the node, and returns its events and cost.
+    async fn simulate(&self, payer: &Payer, messages: Vec<Any>) -> Result<DryRunResult, CliError> {
+        let account = self.client.account(&self.address).await?;
+        let draft = Draft {
+            messages,
+            memo: String::new(),
+            timeout_height: 0,
+            gas_limit: 0,
+            fee: Vec::<ProtoCoin>::new(),
+            granter: None,
+            chain_id: self.client.chain_id().to_owned(),
+            account: account.unwrap_or(Account {
+                number: 0,
+                sequence: 0,
+            }),
+        };
+        let tx = draft.unsigned(payer.signer.public_key());
+        let simulated = self.client.simulate(tx).await;
+        let Simulation { gas, events } =
+            simulated.map_err(|error| errors::explain(error.into()))?;
+        let price = &payer.config.gas_price;
+        let gas_limit_estimate = gas.saturating_mul(payer.config.gas_percent) / 100;
+        let cost = Cost {
+            gas,
+            fee: format!("{}{}", price.fee(gas_limit_estimate), price.denom()),
+        };
+        Ok(DryRunResult { cost, events })
+    }
+}

@@ -1,0 +1,184 @@
+//! The top-level commands. Each has a module that is named as the user types it.
+
+mod amend;
+mod backup;
+mod cancel;
+mod carry;
+mod charter;
+mod commons;
+mod completions;
+mod concern;
+mod delegate;
+pub mod demo;
+mod deploy;
+mod doctor;
+mod document;
+mod example;
+mod execute;
+mod group;
+mod inbox;
+mod join;
+mod journal;
+mod keys;
+mod leave;
+mod localnet;
+mod names;
+mod objection;
+mod propose;
+mod recovery;
+mod relay;
+mod restore;
+mod role;
+mod seat;
+mod serve;
+mod sign;
+mod simulate;
+mod site;
+mod treasury;
+mod verify;
+mod vote;
+mod withdraw;
+
+use clap::Subcommand;
+
+use crate::{CliError, Output, display, runtime};
+
+#[derive(Subcommand, Debug)]
+pub enum Command {
+    /// Play an example story step by step, then try the web app yourself
+    Demo(demo::Args),
+    Serve(serve::ServeArgs),
+    Site(site::SiteArgs),
+    /// Run a development chain with funded test accounts
+    Localnet(localnet::LocalnetArgs),
+    /// Create several groups and their joint ventures from a file
+    Deploy(deploy::DeployArgs),
+    Inbox(inbox::InboxArgs),
+    /// Create, list, show, upgrade and close groups
+    Group(group::GroupArgs),
+    /// Open a proposal
+    Propose(Box<propose::ProposeArgs>),
+    /// Replace a blocked proposal with a new version
+    Amend(Box<amend::AmendArgs>),
+    /// Withdraw your proposal before it is decided
+    Withdraw(withdraw::WithdrawArgs),
+    /// List the objections to a proposal, or end your own
+    Objection(objection::ObjectionArgs),
+    /// Vote on a proposal
+    Vote(vote::VoteArgs),
+    /// Sign a vote or another action for someone else to submit
+    Sign(sign::SignArgs),
+    /// Check signed votes, receipts and decision records offline, and replay a site's chain
+    Verify(verify::VerifyArgs),
+    /// Submit votes and actions that others signed
+    Carry(carry::CarryArgs),
+    /// Execute a passed proposal, or trigger its next step
+    Execute(execute::ExecuteArgs),
+    /// Propose that a group joins a joint group
+    Join(join::JoinArgs),
+    /// Leave a group, or propose that it leaves a joint group
+    Leave(leave::LeaveArgs),
+    /// Raise, withdraw or answer an oversight group's concern about a decision
+    Concern(concern::ConcernArgs),
+    /// Show, explain or change a group's rules (its charter)
+    Charter(charter::CharterArgs),
+    /// List, check or propose a group's documents, such as its bylaws
+    Document(document::DocumentArgs),
+    /// List members, propose to admit or change them, or manage your wallets
+    Seat(seat::SeatArgs),
+    /// Get a seat back after losing its keys, prepare for that, or contest it
+    Recovery(recovery::RecoveryArgs),
+    /// Cancel a signed order, so that nobody can submit it later
+    Cancel(cancel::CancelArgs),
+    /// Look at a group's roles, take one, or propose who has one
+    Role(role::RoleArgs),
+    /// Let another member vote for you, or list delegations
+    Delegate(delegate::DelegateArgs),
+    /// View a group's money, pay in, manage stakes and pay out claims
+    Treasury(treasury::TreasuryArgs),
+    Simulate(Box<simulate::SimulateArgs>),
+    #[command(flatten)]
+    Commons(Box<commons::Commons>),
+    /// Run, inspect or control the relayer, which submits votes and executes proposals
+    Relay(relay::RelayArgs),
+    /// List, check or rebuild the relayer's history of events
+    Journal(journal::JournalArgs),
+    Backup(backup::BackupArgs),
+    Restore(restore::RestoreArgs),
+    /// Manage your signing keys
+    Keys(keys::KeysArgs),
+    /// Manage your address book of groups and payees
+    Names(names::NamesArgs),
+    /// Check a member's or relayer's setup, and suggest fixes
+    Doctor(doctor::DoctorArgs),
+    Example(example::ExampleArgs),
+    /// Print a shell completion script
+    Completions(completions::CompletionsArgs),
+}
+
+/// Runs a command. `program` builds the whole command-line definition, which `completions` needs.
+pub fn run(
+    command: Command,
+    program: fn() -> clap::Command,
+    output: &mut Output,
+) -> Result<(), CliError> {
+    match command {
+        Command::Keys(args) if !args.needs_chain() => keys::run(args, output),
+        Command::Completions(args) => completions::run(&args, program(), output),
+        Command::Verify(args) => verify::run(args, output),
+        Command::Relay(args) => runtime::build()?.block_on(relay::run(args, output)),
+        Command::Serve(args) => runtime::build()?.block_on(serve::run(args, output)),
+        other => {
+            runtime::start_log()?;
+            display::denominations()?;
+            runtime::build()?.block_on(run_async(other, program, output))
+        }
+    }
+}
+
+async fn run_async(
+    command: Command,
+    program: fn() -> clap::Command,
+    output: &mut Output,
+) -> Result<(), CliError> {
+    match command {
+        Command::Demo(args) => demo::run(args, output).await,
+        Command::Serve(args) => serve::run(args, output).await,
+        Command::Site(args) => site::run(args, output).await,
+        Command::Localnet(args) => localnet::run(args, output).await,
+        Command::Deploy(args) => deploy::run(args, output).await,
+        Command::Group(args) => group::run(args, output).await,
+        Command::Propose(args) => propose::run(*args, output).await,
+        Command::Amend(args) => amend::run(*args, output).await,
+        Command::Withdraw(args) => withdraw::run(args, output).await,
+        Command::Objection(args) => objection::run(args, output).await,
+        Command::Vote(args) => vote::run(args, output).await,
+        Command::Sign(args) => sign::run(args, output).await,
+        Command::Verify(args) => verify::run(args, output),
+        Command::Carry(args) => carry::run(args, output).await,
+        Command::Execute(args) => execute::run(args, output).await,
+        Command::Join(args) => join::run(args, output).await,
+        Command::Leave(args) => leave::run(args, output).await,
+        Command::Concern(args) => concern::run(args, output).await,
+        Command::Charter(args) => charter::run(args, output).await,
+        Command::Document(args) => document::run(args, output).await,
+        Command::Seat(args) => seat::run(args, output).await,
+        Command::Recovery(args) => recovery::run(args, output).await,
+        Command::Cancel(args) => cancel::run(args, output).await,
+        Command::Role(args) => role::run(args, output).await,
+        Command::Delegate(args) => delegate::run(args, output).await,
+        Command::Treasury(args) => treasury::run(args, output).await,
+        Command::Simulate(args) => simulate::run(*args, output).await,
+        Command::Commons(command) => commons::run(*command, output).await,
+        Command::Journal(args) => journal::run(args, output).await,
+        Command::Backup(args) => backup::run(args, output).await,
+        Command::Restore(args) => restore::run(args, output).await,
+        Command::Inbox(args) => inbox::run(args, output).await,
+        Command::Doctor(args) => doctor::run(args, output).await,
+        Command::Relay(args) => relay::run(args, output).await,
+        Command::Names(args) => names::run(args, output),
+        Command::Keys(args) => keys::run_on_chain(args, output).await,
+        Command::Example(args) => example::run(&args, output),
+        Command::Completions(args) => completions::run(&args, program(), output),
+    }
+}

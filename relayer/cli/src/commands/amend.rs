@@ -1,0 +1,96 @@
+//! `folkmoot amend`.
+
+use clap::Args;
+use folkmoot_group::msg::{ExecuteMsg, ProposalId};
+use serde::Serialize;
+
+use crate::args::ActingArgs;
+use crate::chain::events;
+use crate::chain::events::ProposalWarning;
+use crate::chain::reader::Reader;
+use crate::chain::session::Session;
+use crate::chain::transaction::Transaction;
+use crate::commands::propose::ContentArgs;
+use crate::output::{Report, bold};
+use crate::{CliError, Output, display, parse};
+
+/// Replace your blocked proposal with a new version while its objections are being resolved. Everyone votes again
+#[derive(Args, Debug)]
+#[command(
+    after_help = "Example:\n  folkmoot amend wasm1… 4 --title 'Combined BBQ, on Sunday' --spend wasm1…:400ustake"
+)]
+pub struct AmendArgs {
+    /// The group's address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// The proposal's number
+    proposal: ProposalId,
+    /// Amend a proposal that a representative opened in this joint group. You must be a representative
+    #[arg(long, value_name = "GROUP", value_parser = parse::address)]
+    upstream: Option<String>,
+    #[command(flatten)]
+    content: ContentArgs,
+    #[command(flatten, next_help_heading = None)]
+    sign: ActingArgs,
+}
+
+/// The report for an amended proposal.
+#[derive(Debug, Serialize)]
+struct Amended {
+    group: String,
+    group_name: String,
+    proposal: ProposalId,
+    version: u32,
+    title: String,
+    /// Actions that would fail if the proposal were executed today.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    warnings: Vec<ProposalWarning>,
+    #[serde(flatten)]
+    transaction: Transaction,
+}
+
+pub async fn run(args: AmendArgs, output: &mut Output) -> Result<(), CliError> {
+    let session = Session::acting(&args.sign).await?;
+    let target = args.upstream.as_deref().unwrap_or(&args.group);
+    let reader = Reader::new(&session.client, target);
+    let (proposal, before) = (args.proposal, reader.proposal(args.proposal).await?);
+    let spec = args.content.spec(&reader).await?;
+    let title = spec.title.clone();
+    let message = match &args.upstream {
+        None => ExecuteMsg::Amend { proposal, spec },
+        Some(joint_group) => ExecuteMsg::AmendUpstream {
+            group: joint_group.clone(),
+            proposal,
+            spec,
+        },
+    };
+    let sent = session.act(&args.group, message).await?;
+    output.tell(&Amended {
+        group: target.to_owned(),
+        group_name: reader.group().await?.name,
+        proposal,
+        version: before.version.saturating_add(1),
+        title,
+        warnings: events::warnings(sent.events(), target),
+        transaction: Transaction::from(&sent),
+    })
+}
+
+impl Report for Amended {
+    fn words(&self) -> String {
+        let did = self.transaction.tense("would be", "is");
+        let title = bold(&format!(
+            "#{} {}",
+            self.proposal,
+            display::line(&self.title)
+        ));
+        let mut lines = vec![format!(
+            "{title} {did} version {} in {}. Earlier ballots have lapsed: all are asked anew, for a whole period.",
+            self.version,
+            display::line(&self.group_name)
+        )];
+        lines.extend(self.warnings.iter().map(ProposalWarning::words));
+        lines.push(self.transaction.words());
+        lines.join("\n")
+    }
+}

@@ -1,0 +1,172 @@
+//! The output of `folkmoot backup` and `folkmoot restore`.
+
+use folkmoot_backup::{Backup, Keys, Manifest, Part, Reason, Restored};
+use indicatif::DecimalBytes;
+use serde::Serialize;
+
+use crate::Report;
+use crate::display::instant;
+use crate::output::{bold, good, warn};
+
+#[derive(Serialize)]
+pub struct BackupReport {
+    pub file: String,
+    pub encrypted: bool,
+    #[serde(flatten)]
+    pub backup: Backup,
+}
+
+#[derive(Serialize)]
+pub struct RestoreReport {
+    pub home: String,
+    #[serde(flatten)]
+    pub restored: Restored,
+}
+
+/// One indented line for each part of a backup.
+fn contents(manifest: &Manifest) -> Vec<String> {
+    let keys = |part| {
+        let names = manifest
+            .names(part)
+            .filter_map(|name| name.strip_suffix(".age"));
+        names.collect::<Vec<_>>().join(", ")
+    };
+    let height = manifest.chain_height.unwrap_or_default();
+    let settings: Vec<_> = manifest.names(Part::Settings).collect();
+    let lines = [
+        (
+            Part::Chain,
+            format!("the chain, up to block {height} or later"),
+        ),
+        (
+            Part::Relayer,
+            "the relayer's database, with receipts and waiting ballots".to_owned(),
+        ),
+        (Part::Journal, "the journal".to_owned()),
+        (
+            Part::Pages,
+            "comments, files, polls, drafts and mail subscriptions".to_owned(),
+        ),
+        (Part::Commons, "the commons".to_owned()),
+        (
+            Part::Postgres,
+            format!(
+                "{} tables from PostgreSQL",
+                manifest.names(Part::Postgres).count()
+            ),
+        ),
+        (Part::Keys, format!("encrypted keys: {}", keys(Part::Keys))),
+        (
+            Part::LockedKeys,
+            format!("former keys: {}", keys(Part::LockedKeys)),
+        ),
+        (Part::Settings, settings.join(", ")),
+    ];
+    let held = lines.into_iter().filter(|(part, _)| manifest.has(*part));
+    held.map(|(_, line)| format!("  {line}")).collect()
+}
+
+impl Report for BackupReport {
+    fn words(&self) -> String {
+        let Backup {
+            bytes,
+            manifest,
+            left_out,
+            ..
+        } = &self.backup;
+        let (size, time) = (DecimalBytes(*bytes), instant(manifest.created_at));
+        let mut lines = vec![
+            good(&format!("Saved {} ({size}), as of {time}.", self.file)),
+            bold("It holds:"),
+        ];
+        lines.extend(contents(manifest));
+        if !left_out.is_empty() {
+            lines.push(bold("It leaves out:"));
+        }
+        lines.extend(left_out.iter().map(|one| {
+            let reason = match one.reason {
+                Reason::Passphrase => "the keystore's passphrase",
+                Reason::Backups => "other backups",
+                Reason::UnknownFile => "not a file of Folkmoot",
+                Reason::UnknownTable => "a PostgreSQL table that Folkmoot did not create",
+            };
+            format!("  {} ({reason})", one.name)
+        }));
+        if manifest.has(Part::Keys) {
+            lines.push(warn(
+                "The keystore's passphrase is never in a backup. Keep a copy elsewhere: the keys are useless without it.",
+            ));
+        }
+        lines.push(match self.encrypted {
+            true => "The backup is encrypted.".to_owned(),
+            false => "The backup is not encrypted: anybody who has it can read members' comments and addresses. \
+                      To encrypt one, use --recipient or --backup-passphrase-file."
+                .to_owned(),
+        });
+        lines.join("\n")
+    }
+}
+
+impl Report for RestoreReport {
+    fn words(&self) -> String {
+        let Restored { manifest, keys, .. } = &self.restored;
+        let (from, to) = (
+            instant(manifest.created_at),
+            instant(self.restored.restored_at),
+        );
+        let mut lines = vec![good(&format!(
+            "Checked the backup and restored it to {}:",
+            self.home
+        ))];
+        lines.extend(contents(manifest));
+        lines.push(match manifest.has(Part::Chain) {
+            true => format!("Everything that members did between {from} and {to} is lost."),
+            false => format!("What the relayer stored between {from} and {to} is lost. The chain is not affected."),
+        });
+        if manifest.has(Part::Pages) {
+            lines.push("The web app shows this period to members for four weeks. Everybody has to sign in again.".to_owned());
+        }
+        let revoked = [
+            (
+                self.restored.revoked_calendars,
+                "Private calendar links that members have to create again",
+            ),
+            (
+                self.restored.unlinked_accounts,
+                "Identity provider accounts that members have to link again",
+            ),
+        ];
+        let revoked = revoked.into_iter().filter(|(count, _)| *count > 0);
+        lines.extend(revoked.map(|(count, what)| format!("{what}: {count}.")));
+        lines.extend(describe_keys(keys));
+        lines.push(match manifest.has(Part::Chain) {
+            true => "Start the site with `folkmoot serve`.".to_owned(),
+            false => "Run `folkmoot relay check`, then start the relayer.".to_owned(),
+        });
+        lines.join("\n")
+    }
+}
+
+fn describe_keys(keys: &Keys) -> Option<String> {
+    Some(match keys {
+        Keys::None => return None,
+        Keys::Opened { except } if except.is_empty() => "The passphrase opens the keys.".to_owned(),
+        Keys::Opened { except } => warn(&format!(
+            "These keys need a different passphrase: {}.",
+            except.join(", ")
+        )),
+        Keys::Unchecked => "No passphrase was given, so the keys were not tested.".to_owned(),
+        Keys::Locked { folder } => format!(
+            "{}\n  \
+             If you have the passphrase, empty the home folder and restore again with --passphrase-file.\n  \
+             Otherwise `folkmoot serve` makes new keys and continues the same chain. This has these costs:\n  \
+             - Members' keys that were made in this folder must be imported again from their recovery words.\n  \
+             - Groups' rules still name the old relayer account. Each group has to vote to name the new one.\n  \
+             - Members' keys in the commons were encrypted for the old account, so their profiles can't be read.",
+            warn(&format!(
+                "No passphrase was given, so the keys were moved to {}.",
+                folder.display()
+            ))
+        ),
+    })
+}

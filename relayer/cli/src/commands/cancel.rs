@@ -1,0 +1,83 @@
+//! `folkmoot cancel`.
+
+use std::path::PathBuf;
+
+use clap::Args;
+use folkmoot_group::msg::{ExecuteMsg, SeatId};
+use serde::Serialize;
+
+use crate::args::ActingArgs;
+use crate::chain::reader::Reader;
+use crate::chain::session::Session;
+use crate::chain::transaction::Transaction;
+use crate::output::Report;
+use crate::signing::file::SignedFile;
+use crate::{CliError, Output, display};
+
+/// Cancel a signed order, so that nobody can submit it later
+#[derive(Args, Debug)]
+#[command(after_help = "Example:\n  folkmoot cancel order.json")]
+pub struct CancelArgs {
+    /// The order's file, as `folkmoot sign` wrote it
+    file: PathBuf,
+    #[command(flatten)]
+    sign: Box<ActingArgs>,
+}
+
+#[derive(Debug, Serialize)]
+struct Cancelled {
+    group: String,
+    seat: SeatId,
+    number: u64,
+    what: String,
+    #[serde(flatten)]
+    transaction: Transaction,
+}
+
+pub async fn run(args: CancelArgs, output: &mut Output) -> Result<(), CliError> {
+    let file = SignedFile::read(&args.file)?;
+    let path = args.file.display();
+    let order = file.order.as_ref().ok_or_else(|| {
+        CliError::refused(format!(
+            "{path} holds no order, and a ballot can't be cancelled"
+        ))
+    })?;
+    let session = Session::acting(&args.sign).await?;
+    let chain = session.client.chain_id();
+    if file.chain != chain {
+        let reason = format!("{path} is for chain {}, the node's is {chain}", file.chain);
+        return Err(CliError::refused(reason));
+    }
+    let reader = Reader::new(&session.client, &file.group);
+    let own = reader
+        .require_seat(&session.address, &file.group_name)
+        .await?;
+    let (seat, number, expires) = (order.seat, order.number, order.expires);
+    if own.seat != seat {
+        return Err(CliError::refused(format!(
+            "{path} is an order of seat {seat}, but {} acts for seat {}",
+            session.address, own.seat
+        )));
+    }
+    let message = ExecuteMsg::CancelOrder { number, expires };
+    let sent = session.act(&file.group, message).await?;
+    output.tell(&Cancelled {
+        what: file.words(),
+        group: file.group.clone(),
+        seat,
+        number,
+        transaction: Transaction::from(&sent),
+    })
+}
+
+impl Report for Cancelled {
+    fn words(&self) -> String {
+        format!(
+            "Order {} {}. {}\n{}",
+            self.number,
+            self.transaction.tense("would be cancelled", "is cancelled"),
+            display::line(&self.what),
+            self.transaction.words()
+        )
+    }
+}

@@ -1,0 +1,38 @@
+//! `folkmoot charter`.
+
+mod change;
+mod explain;
+mod presets;
+mod show;
+
+use clap::{Args, Subcommand};
+
+use crate::{CliError, Output};
+
+/// Show, explain or change a group's rules (its charter)
+#[derive(Args, Debug)]
+#[command(after_help = "Example:\n  folkmoot charter explain --group wasm1…")]
+pub struct CharterArgs {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Subcommand, Debug)]
+enum Command {
+    /// Show the current charter, an older version or a preset. Use --json to get a charter for `propose --amend-charter`
+    Show(Box<show::ShowArgs>),
+    /// Explain a charter in plain words, and what it means in practice
+    Explain(Box<explain::ExplainArgs>),
+    /// List the ready-made charters (presets) and who each one suits
+    Presets(presets::PresetsArgs),
+    Change(Box<change::ChangeArgs>),
+}
+
+pub async fn run(args: CharterArgs, output: &mut Output) -> Result<(), CliError> {
+    match args.command {
+        Command::Show(args) => show::run(*args, output).await,
+        Command::Explain(args) => explain::run(*args, output).await,
+        Command::Change(args) => change::run(*args, output).await,
+        Command::Presets(args) => presets::run(&args, output),
+    }
+}

@@ -1,0 +1,94 @@
+//! `folkmoot charter change`.
+
+use clap::Args;
+use folkmoot_group::action::Action;
+use folkmoot_group::charter::UPSTREAM;
+use folkmoot_presets::{Adjustment, deciding};
+use folkmoot_rules::{Ratio, Rule, Seconds};
+
+use crate::args::ActingArgs;
+use crate::chain::reader::Reader;
+use crate::chain::session::Session;
+use crate::commands::propose;
+use crate::{CliError, Output, parse};
+
+/// Propose a new quorum, voting rule or voting period, leaving the rest of the charter unchanged
+#[derive(Args, Debug)]
+#[command(
+    after_help = "Example:\n  folkmoot charter change wasm1… --procedure budget --quorum 3/5"
+)]
+pub struct ChangeArgs {
+    /// The group's address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// The procedure to change, or `upstream` for votes on joint decisions [default: all except upstream]
+    #[arg(long, value_name = "NAME")]
+    procedure: Option<String>,
+    /// The minimum turnout, such as 3/5 or 60%
+    #[arg(long, value_name = "SHARE", value_parser = share, required_unless_present_any = ["rule", "period"])]
+    quorum: Option<Ratio>,
+    /// The voting rule, such as majority, two-thirds or consensus
+    #[arg(long, value_parser = parse::rule)]
+    rule: Option<Rule>,
+    /// The voting period, such as 10d
+    #[arg(long, value_parser = parse::period)]
+    period: Option<Seconds>,
+    /// The proposal's title
+    #[arg(long, default_value = "Change the charter", value_parser = parse::title)]
+    title: String,
+    #[command(flatten)]
+    sign: ActingArgs,
+}
+
+fn share(text: &str) -> Result<Ratio, String> {
+    let (part, whole) = text
+        .strip_suffix('%')
+        .map(|percent| (percent, "100"))
+        .or_else(|| text.split_once('/'))
+        .unwrap_or_default();
+    let (part, whole) = part
+        .trim()
+        .parse()
+        .ok()
+        .zip(whole.trim().parse().ok())
+        .ok_or("write a share such as 3/5 or 60%")?;
+    Ratio::new(part, whole).map_err(|error| error.to_string())
+}
+
+pub async fn run(args: ChangeArgs, output: &mut Output) -> Result<(), CliError> {
+    let session = Session::acting(&args.sign).await?;
+    let mut view = Reader::new(&session.client, &args.group)
+        .charter(None)
+        .await?;
+    let (charter, wanted) = (&mut view.charter, args.procedure.as_deref());
+    let names: Vec<&str> = charter
+        .procedures
+        .iter()
+        .map(|one| one.name.as_str())
+        .chain([UPSTREAM])
+        .collect();
+    if let Some(unknown) = wanted.filter(|name| !names.contains(name)) {
+        return Err(CliError::refused(format!(
+            "there is no procedure {unknown:?}: there are {}",
+            names.join(", ")
+        )));
+    }
+    let own = charter
+        .procedures
+        .iter_mut()
+        .filter(|one| wanted.is_none_or(|name| name == one.name))
+        .filter_map(deciding);
+    for round in own.chain((wanted == Some(UPSTREAM)).then_some(&mut charter.upstream.round)) {
+        Adjustment {
+            rule: args.rule,
+            quorum: args.quorum,
+            period: args.period,
+        }
+        .apply(round);
+    }
+    let action = Action::AmendCharter {
+        version: view.version,
+        charter: Box::new(view.charter),
+    };
+    output.tell(&propose::open_with_action(&session, &args.group, args.title, action).await?)
+}

@@ -1,0 +1,98 @@
+//! `folkmoot charter explain`.
+
+use std::path::PathBuf;
+
+use clap::Args;
+use folkmoot_chain::Client;
+use folkmoot_words::{Seated, Section};
+use serde::Serialize;
+
+use crate::args::ChainArgs;
+use crate::chain::reader::Reader;
+use crate::commands::group::PresetArgs;
+use crate::input::read_charter;
+use crate::names::NameCache;
+use crate::output::{Report, bold, indent};
+use crate::{CliError, Output, display, parse};
+
+/// Explain a charter in plain words, and what it means in practice
+#[derive(Args, Debug)]
+#[command(
+    after_help = "Example:\n  folkmoot charter explain --group wasm1…\n  folkmoot charter explain charter.json\n  folkmoot charter explain --preset worker-cooperative --budget-above 1000ustake"
+)]
+pub struct ExplainArgs {
+    /// A JSON file that is a charter, or has one in its `charter` field
+    #[arg(
+        required_unless_present_any = ["group", "preset"],
+        conflicts_with_all = ["group", "PresetArgs"]
+    )]
+    file: Option<PathBuf>,
+    /// Explain this group's charter, with figures for its membership
+    #[arg(long, value_name = "GROUP", value_parser = parse::address, conflicts_with = "PresetArgs")]
+    group: Option<String>,
+    /// Use this version of the group's charter instead of the current one
+    #[arg(
+        long = "version",
+        value_name = "NUMBER",
+        requires = "group",
+        conflicts_with = "PresetArgs"
+    )]
+    number: Option<u32>,
+    #[command(flatten)]
+    preset: PresetArgs,
+    #[command(flatten, next_help_heading = "Options")]
+    chain: ChainArgs,
+}
+
+#[derive(Debug, Serialize)]
+struct Explained {
+    /// Where the charter came from: a group and version, a file or a preset.
+    charter: String,
+    sections: Vec<Section>,
+}
+
+pub async fn run(args: ExplainArgs, output: &mut Output) -> Result<(), CliError> {
+    let (name, charter) = match (&args.group, &args.file) {
+        (Some(group), _) => return output.tell(&of_group(&args, group).await?),
+        (None, Some(path)) => (path.display().to_string(), read_charter(path)?),
+        (None, None) => (
+            format!("preset {}", args.preset.preset()),
+            args.preset.charter(&[])?,
+        ),
+    };
+    let named = NameCache::groups_at(&args.chain.node, &charter).await;
+    output.tell(&Explained {
+        charter: name,
+        sections: named.explain(&charter, None),
+    })
+}
+
+async fn of_group(args: &ExplainArgs, address: &str) -> Result<Explained, CliError> {
+    let client = Client::connect(&args.chain.node).await?;
+    let reader = Reader::new(&client, address);
+    let group = reader.group().await?;
+    let view = reader.charter(args.number).await?;
+    let seated = Seated {
+        all: group.electorate,
+        groups: group.group_electorate,
+    };
+    Ok(Explained {
+        charter: format!("{}, version {}", group.name, view.version),
+        sections: NameCache::groups_in(&reader, &view.charter)
+            .await
+            .explain(&view.charter, Some(seated)),
+    })
+}
+
+impl Report for Explained {
+    fn words(&self) -> String {
+        let mut parts = vec![format!(
+            "{} in plain words",
+            bold(&display::line(&self.charter))
+        )];
+        parts.extend(self.sections.iter().map(|Section { title, lines }| {
+            format!("{}\n{}", bold(title), indent(&lines.join("\n")))
+        }));
+        parts.join("\n\n")
+    }
+}

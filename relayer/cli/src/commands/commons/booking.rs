@@ -1,0 +1,131 @@
+//! `folkmoot booking`.
+
+use chrono::{DateTime, Utc};
+use clap::{Args, Subcommand};
+use folkmoot_commons::wire::{Request, Reservation, Series};
+use folkmoot_commons::{Fact, Kind, Money, Period, Return, Share, Uuid};
+
+use super::session::{CommonCommand, CommonsSession, RecordId, time};
+use super::time_zone;
+use crate::{CliError, parse};
+
+/// What can be done with bookings.
+#[derive(Debug, Subcommand)]
+pub enum Command {
+    /// Book a resource
+    #[command(
+        after_help = "Example:\n  folkmoot booking request ID 2027-01-04T09:00 2027-01-04T12:00 --repeat 'FREQ=WEEKLY;COUNT=4'"
+    )]
+    Request(Box<RequestArgs>),
+    /// Confirm a booking that is on hold
+    #[command(after_help = "Example:\n  folkmoot booking confirm ID")]
+    Confirm(RecordId),
+    /// Cancel a booking
+    #[command(after_help = "Example:\n  folkmoot booking cancel ID")]
+    Cancel(RecordId),
+    /// Confirm that the resource was handed over. Both sides must confirm
+    #[command(after_help = "Example:\n  folkmoot booking hand-over ID")]
+    HandOver(RecordId),
+    /// Confirm that the resource was returned. Both sides must confirm
+    #[command(after_help = "Example:\n  folkmoot booking return ID --damage 20EUR")]
+    Return {
+        /// The booking's ID
+        id: Uuid,
+        /// What is to be paid for damage. Both sides must name the same
+        #[arg(long, value_name = "AMOUNT", value_parser = parse::money)]
+        damage: Option<Money>,
+    },
+    #[command(flatten)]
+    Any(CommonCommand),
+}
+
+/// A reservation.
+#[derive(Debug, Args)]
+pub struct RequestArgs {
+    /// The resource's ID
+    resource: Uuid,
+    /// The start time, such as 2027-01-04T09:00
+    #[arg(value_parser = time)]
+    start: DateTime<Utc>,
+    /// The end time
+    #[arg(value_parser = time)]
+    end: DateTime<Utc>,
+    /// How it repeats, in the resource's time zone or else in yours
+    #[arg(long, value_name = "RRULE")]
+    repeat: Option<String>,
+    /// What you need the resource for
+    #[arg(long)]
+    purpose: Option<String>,
+    /// Split the cost equally with this cooperative; may be repeated
+    #[arg(long, value_name = "DOMAIN")]
+    share_with: Vec<String>,
+    /// Confirm that you meet the resource's requirements
+    #[arg(long)]
+    meets_requirements: bool,
+    /// Hold the slot for 24 hours without confirming the booking
+    #[arg(long)]
+    hold: bool,
+    /// Join the waiting list if the slot is taken
+    #[arg(long)]
+    wait: bool,
+    /// Book under this approved exchange
+    #[arg(long, value_name = "ID")]
+    exchange: Option<Uuid>,
+}
+
+impl Command {
+    pub(super) async fn run(self, session: CommonsSession<'_>) -> Result<(), CliError> {
+        match self {
+            Self::Request(request) => {
+                let RequestArgs {
+                    resource,
+                    start,
+                    end,
+                    repeat,
+                    purpose,
+                    share_with,
+                    meets_requirements,
+                    hold,
+                    wait,
+                    exchange,
+                } = *request;
+                let mut shares = Vec::new();
+                for named in [None].into_iter().chain(share_with.into_iter().map(Some)) {
+                    shares.push(Share {
+                        cooperative: session.cooperative(named.as_deref()).await?,
+                        weight: 1,
+                    });
+                }
+                let mut series = None;
+                if let Some(rrule) = repeat {
+                    let booked = session.client.aggregate(resource).await?;
+                    let time_zone = time_zone::of_series(booked.resource(), start)?;
+                    series = Some(Series { rrule, time_zone });
+                }
+                let reservation = Reservation {
+                    period: Period { start, end },
+                    series,
+                    purpose: purpose.unwrap_or_default(),
+                    shares,
+                    meets_requirements,
+                    hold,
+                    wait,
+                    exchange_id: exchange,
+                };
+                let answer = session
+                    .client
+                    .reserve(&session.key, resource, &reservation)
+                    .await;
+                session.report(answer).await
+            }
+            Self::Confirm(which) => session.step(which, Fact::BookingConfirmed).await,
+            Self::Cancel(which) => session.step(which, Fact::BookingCancelled).await,
+            Self::HandOver(which) => session.step(which, Fact::BookingHandedOver).await,
+            Self::Return { id, damage } => {
+                let fact = Fact::BookingReturned(Return { damage });
+                session.submit(Request::about(id, fact)).await
+            }
+            Self::Any(command) => session.run_common(Kind::Booking, command).await,
+        }
+    }
+}

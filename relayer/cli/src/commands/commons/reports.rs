@@ -1,0 +1,295 @@
+//! The text output of the commands for shared resources.
+
+use folkmoot_commons::wire::{Accepted, Decision, DecisionState, Logged, LoggedGovernanceEvent};
+use folkmoot_commons::{Aggregate, Body, Complaint, Event, Fact, Status, Unit, Uuid};
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use crate::display;
+use crate::output::{Report, bold, good, indent};
+
+/// A JSON result, with the sentence to print when the output is text.
+#[derive(Serialize)]
+#[serde(transparent)]
+pub(super) struct Message(pub Value, #[serde(skip)] pub String);
+
+impl Report for Message {
+    fn words(&self) -> String {
+        self.1.clone()
+    }
+}
+
+fn when(at: chrono::DateTime<chrono::Utc>) -> String {
+    display::instant(at.timestamp().cast_unsigned())
+}
+
+/// Lists the dates of a series with their prices, and the total. Returns nothing for other commands.
+fn series(events: &[Event]) -> Vec<String> {
+    let date = |event: &Event| {
+        let period = match &event.fact {
+            Fact::BookingRequested(request) | Fact::BookingQueued(request) => request.period,
+            _ => return None,
+        };
+        let price = event.amount.map(|price| format!(" · {price}"));
+        let (start, end) = (when(period.start), when(period.end));
+        Some(format!("  {start} to {end}{}", price.unwrap_or_default()))
+    };
+    let mut lines: Vec<_> = events.iter().filter_map(date).collect();
+    if lines.len() < 2 {
+        return Vec::new();
+    }
+    let prices = events.iter().filter_map(|event| event.amount);
+    let total = prices.reduce(|sum, one| sum.currency.cents(sum.cents.saturating_add(one.cents)));
+    let total = total.map(|total| format!(", {total} in total"));
+    let heading = format!("{} dates{}:", lines.len(), total.unwrap_or_default());
+    lines.insert(0, heading);
+    lines
+}
+
+/// The report for an accepted command, with the cooperative that `--as` named.
+#[derive(Serialize)]
+#[serde(transparent)]
+pub(super) struct AcceptedReport<'a>(pub &'a Accepted, #[serde(skip)] pub Option<Uuid>);
+
+impl Report for AcceptedReport<'_> {
+    fn words(&self) -> String {
+        let Self(accepted, acting_for) = self;
+        let mut lines: Vec<_> = accepted
+            .events
+            .iter()
+            .map(|event| format!("{} {}", good(event.fact.name()), event.aggregate_id))
+            .collect();
+        lines.extend(series(&accepted.events));
+        if accepted.requires_voting {
+            lines.push(format!(
+                "It waits for {}. Open your group's: folkmoot coop put-to-vote {}{}",
+                display::count(accepted.to_sign.len() as u64, "decision"),
+                accepted.aggregate_id,
+                acting_for
+                    .map(|id| format!(" --as {id}"))
+                    .unwrap_or_default()
+            ));
+        }
+        lines.join("\n")
+    }
+}
+
+impl Report for Logged {
+    fn words(&self) -> String {
+        let event = &self.event;
+        let amount = event
+            .amount
+            .map(|amount| format!(", {amount}"))
+            .unwrap_or_default();
+        format!(
+            "{} {} {} {}{amount}",
+            self.position,
+            when(event.timestamp),
+            event.fact.name(),
+            event.aggregate_id
+        )
+    }
+}
+
+impl Report for LoggedGovernanceEvent {
+    fn words(&self) -> String {
+        let event = &self.event;
+        let about = event.related_aggregate_id.map(|id| format!(", about {id}"));
+        format!(
+            "{} {} {} {}{}",
+            self.position,
+            when(event.timestamp),
+            display::line(&event.event_type),
+            event.aggregate_id,
+            about.unwrap_or_default()
+        )
+    }
+}
+
+impl Report for folkmoot_commons::Report {
+    fn words(&self) -> String {
+        let Self {
+            cooperatives,
+            members,
+            decisions,
+            events,
+            intercooperative_events: between,
+            bookings,
+            ..
+        } = self;
+        format!(
+            "cooperatives {cooperatives}, members {members}, decisions {decisions}, bookings {bookings}, events {events} ({between} between cooperatives)"
+        )
+    }
+}
+
+#[derive(Serialize)]
+pub(super) struct RecordReport<'a> {
+    #[serde(flatten)]
+    pub one: &'a Aggregate,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    pub decisions: &'a [Decision],
+    #[serde(skip)]
+    pub cooperatives: &'a [Aggregate],
+    #[serde(skip)]
+    pub disputes: &'a [Aggregate],
+    #[serde(skip)]
+    pub is_whole: bool,
+}
+
+impl RecordReport<'_> {
+    /// A line for each cooperative that must decide, once one of them has opened a proposal.
+    fn progress(&self, name: impl Fn(&Uuid) -> String) -> Vec<String> {
+        let has_begun = self.decisions.iter().any(|one| one.proposal_id.is_some());
+        let line = |one: &Decision| {
+            let name = name(&one.cooperative);
+            match (one.state, one.proposal_status.as_deref().map(display::line)) {
+                (DecisionState::Approved, _) => format!("{name} has approved"),
+                (DecisionState::Pending, Some(status)) => format!("{name} is deciding ({status})"),
+                (DecisionState::Rejected, Some(status)) if status == "open" => {
+                    format!("{name} has said no")
+                }
+                (DecisionState::Rejected, Some(status)) => format!("{name} has said no ({status})"),
+                _ => format!("{name} has not put it to a vote"),
+            }
+        };
+        self.decisions
+            .iter()
+            .filter(|_| has_begun)
+            .map(line)
+            .collect()
+    }
+
+    /// Lists any reported damage and open disputes.
+    fn disagreements(&self) -> impl Iterator<Item = String> {
+        let damage = self.one.booking().and_then(|booking| booking.damage);
+        let disputes = self.disputes.iter().filter_map(|one| {
+            let Complaint { about, reason, .. } = &one.dispute()?.complaint;
+            (one.is_open_dispute() && *about == self.one.head.id)
+                .then(|| format!("in dispute {}: {}", one.head.id, display::line(reason)))
+        });
+        let damage = damage.map(|damage| format!("damage of {damage} was named"));
+        damage.into_iter().chain(disputes)
+    }
+}
+
+impl Report for RecordReport<'_> {
+    fn words(&self) -> String {
+        let head = &self.one.head;
+        let name = |id: &Uuid| {
+            self.cooperatives
+                .iter()
+                .find(|one| one.head.id == *id)
+                .map_or_else(|| id.to_string(), |one| display::line(&one.head.title))
+        };
+        let names = |ids: &[Uuid]| ids.iter().map(name).collect::<Vec<_>>().join(", ");
+        let mut facts = vec![head.status.to_string(), names(&head.participants)];
+        facts.extend(self.one.effective_amount().map(|amount| amount.to_string()));
+        facts.extend(match &self.one.body {
+            Body::Cooperative(one) => Some(one.registration.domain.clone()),
+            Body::Resource(one) => one
+                .cost_model
+                .map(|cost| match (cost.per, one.time_zone()) {
+                    (Unit::Day, None) => format!("{} per 24 hours begun", cost.rate),
+                    (per, _) => format!("{} per {per}", cost.rate),
+                }),
+            Body::Booking(one) => Some(format!(
+                "{} to {}",
+                when(one.request.period.start),
+                when(one.request.period.end)
+            )),
+            Body::Labour(one) => Some(display::count(one.minutes, "minute")),
+            _ => None,
+        });
+        let next = match head.status {
+            Status::Confirmed => "hand-over ",
+            Status::InUse => "return ",
+            _ => "",
+        };
+        let mut lines = vec![facts.join(" · ")];
+        lines.extend(self.disagreements());
+        lines.extend(
+            head.awaiting
+                .first()
+                .map(|_| format!("{next}to be confirmed by {}", names(&head.awaiting))),
+        );
+        lines.extend(
+            head.motion
+                .iter()
+                .filter(|_| self.decisions.iter().all(|one| one.proposal_id.is_none()))
+                .map(|motion| format!("to be decided by {}", names(&motion.deciders))),
+        );
+        lines.extend(self.progress(name));
+        lines.extend(
+            head.owed()
+                .iter()
+                .map(|one| format!("{} owes {} {}", name(&one.from), name(&one.to), one.amount)),
+        );
+        if self.is_whole {
+            lines.extend(head.proofs.iter().map(|proof| {
+                format!(
+                    "{} decided by proposal {} of {}",
+                    name(&proof.cooperative),
+                    proof.proposal,
+                    proof.group
+                )
+            }));
+            lines.push(format!("{:#}", json!(self.one.body)["details"]));
+        }
+        format!(
+            "{} {}\n{}",
+            bold(&display::line(&head.title)),
+            head.id,
+            indent(&lines.join("\n"))
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use folkmoot_commons::Uuid;
+    use folkmoot_commons::wire::AggregateWithDecisions;
+    use serde_json::json;
+
+    use super::RecordReport;
+    use crate::output::Report;
+
+    #[test]
+    fn an_exchange_shows_which_cooperative_has_said_no() {
+        let [exchange, van, bakery, farm, proposal] = [1, 2, 3, 4, 5].map(Uuid::from_u128);
+        let terms = json!({ "resource_id": van, "requesting_cooperative": bakery, "offering_cooperative": farm });
+        let motion = json!({
+            "document": "", "title": "Van", "text": "", "sha256": "", "moved_at": "2027-03-01T09:00:00Z",
+            "deciders": [bakery, farm], "payments": [],
+        });
+        // An open proposal is a no as soon as it can't pass any more.
+        for (status, expected) in [
+            ("open", "has said no"),
+            ("no_quorum", "has said no (no_quorum)"),
+        ] {
+            let decisions = json!([
+                { "cooperative": bakery, "state": "approved", "proposal_id": proposal, "proposal_status": "executed" },
+                { "cooperative": farm, "state": "rejected", "proposal_id": proposal, "proposal_status": status },
+            ]);
+            let answer: AggregateWithDecisions = serde_json::from_value(json!({
+                "id": exchange, "version": 1, "title": "Van", "status": "proposed",
+                "initiator": { "cooperative": bakery }, "created_at": "2027-03-01T09:00:00Z",
+                "home": farm, "participants": [bakery, farm], "public": false,
+                "awaiting": [], "motion": motion, "proofs": [], "paid": [], "decisions": decisions,
+                "kind": "exchange", "details": { "proposal": terms, "steps_done": 0 },
+            }))
+            .unwrap();
+            let shown = RecordReport {
+                one: &answer.aggregate,
+                decisions: &answer.decisions,
+                cooperatives: &[],
+                disputes: &[],
+                is_whole: true,
+            };
+            let text = shown.words();
+            let progress = format!("  {bakery} has approved\n  {farm} {expected}\n");
+            assert!(text.contains(&progress), "{text}");
+            assert!(!text.contains("to be decided by"), "{text}");
+        }
+    }
+}

@@ -1,0 +1,226 @@
+//! `folkmoot delegate`.
+
+use clap::{Args, Subcommand};
+use folkmoot_chain::Client;
+use folkmoot_group::msg::{DelegationView, ExecuteMsg, SeatId};
+use folkmoot_rules::Seconds;
+use folkmoot_words::Words;
+use serde::Serialize;
+
+use crate::args::{ActingArgs, ChainArgs};
+use crate::chain::reader::Reader;
+use crate::chain::session::Session;
+use crate::chain::transaction::Transaction;
+use crate::names::{NameCache, Named};
+use crate::output::{Report, bold};
+use crate::{CliError, Output, display, parse};
+
+/// Let another member vote for you, or list delegations
+#[derive(Args, Debug)]
+#[command(after_help = "Example:\n  folkmoot delegate to wasm1… 2 --for 90d")]
+pub struct DelegateArgs {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Subcommand, Debug)]
+enum Command {
+    /// Let another member vote for you on proposals that open from now on. Your own vote always takes priority
+    #[command(
+        after_help = "Example:\n  folkmoot delegate to wasm1… 2 --for 90d --procedure budget --procedure upstream"
+    )]
+    To {
+        /// The group's address or name
+        #[arg(value_parser = parse::address)]
+        group: String,
+        /// The number or name of the member who will vote for you
+        seat: SeatId,
+        /// How long the delegation lasts, at most a year
+        #[arg(long = "for", value_name = "DURATION", value_parser = parse::period)]
+        length: Seconds,
+        /// Delegate only for this procedure, or `upstream` for joint decisions; may be repeated [default: all except
+        /// upstream]
+        #[arg(long, value_name = "NAME")]
+        procedure: Vec<String>,
+        #[command(flatten)]
+        sign: Box<ActingArgs>,
+    },
+    /// End your delegation for proposals that open from now on
+    #[command(after_help = "Example:\n  folkmoot delegate end wasm1…")]
+    End {
+        /// The group's address or name
+        #[arg(value_parser = parse::address)]
+        group: String,
+        #[command(flatten)]
+        sign: Box<ActingArgs>,
+    },
+    /// List who has delegated their vote to whom
+    #[command(after_help = "Example:\n  folkmoot delegate list wasm1… --json")]
+    List {
+        /// The group's address or name
+        #[arg(value_parser = parse::address)]
+        group: String,
+        #[command(flatten)]
+        chain: ChainArgs,
+    },
+}
+
+#[derive(Serialize)]
+struct DelegationList {
+    group: String,
+    group_name: String,
+    delegations: Vec<Named<DelegationView>>,
+    #[serde(skip)]
+    now: u64,
+    #[serde(skip)]
+    named: Words,
+}
+
+#[derive(Serialize)]
+struct DelegationReport {
+    group: String,
+    group_name: String,
+    /// The delegate, or `None` if the delegation was ended.
+    to: Option<SeatId>,
+    #[serde(flatten)]
+    transaction: Transaction,
+    #[serde(skip)]
+    named: Words,
+}
+
+pub async fn run(args: DelegateArgs, output: &mut Output) -> Result<(), CliError> {
+    match args.command {
+        Command::List { group, chain } => list(group, &chain, output).await,
+        Command::End { group, sign } => set_delegation(group, &sign, None, output).await,
+        Command::To {
+            group,
+            seat,
+            length,
+            procedure,
+            sign,
+        } => set_delegation(group, &sign, Some((seat, length, procedure)), output).await,
+    }
+}
+
+async fn set_delegation(
+    group: String,
+    sign: &ActingArgs,
+    given: Option<(SeatId, Seconds, Vec<String>)>,
+    output: &mut Output,
+) -> Result<(), CliError> {
+    let session = Session::acting(sign).await?;
+    let reader = Reader::new(&session.client, &group);
+    let (to, until, procedures) = match given {
+        Some((seat, length, procedures)) => {
+            (Some(seat), length.after(reader.now().await?), procedures)
+        }
+        None => (None, 0, vec![]),
+    };
+    let message = ExecuteMsg::Delegate {
+        to,
+        procedures,
+        until,
+    };
+    let sent = session.act(&group, message).await?;
+    let group_name = reader.group().await?.name;
+    output.tell(&DelegationReport {
+        named: NameCache::seats_of(&reader).await,
+        group: group.clone(),
+        group_name,
+        to,
+        transaction: Transaction::from(&sent),
+    })
+}
+
+async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(), CliError> {
+    let client = Client::connect(&chain.node).await?;
+    let reader = Reader::new(&client, &group);
+    let named = NameCache::seats_of(&reader).await;
+    let delegations = reader.delegations().await?.into_iter();
+    let listed = DelegationList {
+        group_name: reader.group().await?.name,
+        delegations: delegations
+            .map(|one| Named::new(&named, one.seat, one))
+            .collect(),
+        named,
+        now: reader.now().await?,
+        group: group.clone(),
+    };
+    output.tell(&listed)
+}
+
+fn describe(named: &Words, given: &DelegationView, now: u64) -> String {
+    let DelegationView {
+        seat,
+        to,
+        procedures,
+        until,
+    } = given;
+    let [seat, to] = [seat, to].map(|seat| named.seat(*seat));
+    let scope = match procedures.as_slice() {
+        [] => "in all procedures but upstream".to_owned(),
+        some => format!("in {}", display::line(&some.join(", "))),
+    };
+    let end = match until {
+        over if *over <= now => "over since",
+        _ => "until",
+    };
+    format!(
+        "  seat {seat} by seat {to}, {scope}, {end} {}",
+        display::instant(*until)
+    )
+}
+
+impl Report for DelegationList {
+    fn words(&self) -> String {
+        let name = bold(&display::line(&self.group_name));
+        if self.delegations.is_empty() {
+            return format!("In {name} every seat speaks for itself.");
+        }
+        let mut lines = vec![format!("Whose weight in {name} is carried by whom")];
+        let given = self.delegations.iter();
+        lines.extend(given.map(|one| describe(&self.named, &one.of, self.now)));
+        lines.join("\n")
+    }
+}
+
+impl Report for DelegationReport {
+    fn words(&self) -> String {
+        let would = self.transaction.tense("would carry", "carries");
+        let did = match self.to {
+            Some(seat) => format!("seat {} {would} your weight", self.named.seat(seat)),
+            None => "you speak for yourself".to_owned(),
+        };
+        format!(
+            "In proposals that open in {} from now on, {did}.\n{}",
+            bold(&display::line(&self.group_name)),
+            self.transaction.words()
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_delegation_says_for_what_and_until_when() {
+        let given = DelegationView {
+            seat: SeatId(3),
+            to: SeatId(1),
+            procedures: vec![],
+            until: 200,
+        };
+        let text = describe(display::locale(), &given, 100);
+        assert!(
+            text.contains("seat 3 by seat 1, in all procedures but upstream, until"),
+            "{text}"
+        );
+        let named = DelegationView {
+            procedures: vec!["budget".to_owned(), "upstream".to_owned()],
+            ..given
+        };
+        let text = describe(display::locale(), &named, 200);
+        assert!(text.contains("in budget, upstream, over since"), "{text}");
+    }
+}

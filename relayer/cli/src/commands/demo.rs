@@ -1,0 +1,360 @@
+//! `folkmoot demo`: plays and narrates an example story, by default the joint venture from founding to payment.
+
+mod external_chain;
+
+use std::cell::RefCell;
+
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use folkmoot_stories::variations::{Variation, all};
+use folkmoot_stories::{HostError, Place, Rpc, Step, StoryError, StoryResult, Tale, Teller};
+use serde::Serialize;
+
+use crate::output::{Report, bold, good};
+use crate::runtime::stop_signal;
+use crate::{CliError, Output};
+
+/// The column at which a step's text begins, after its time.
+const MARGIN: usize = 15;
+/// The maximum line length, in characters.
+const WIDTH: usize = 92;
+
+/// Play an example story step by step, on a built-in chain or on another chain
+#[derive(clap::Args, Debug)]
+#[command(
+    after_help = "Example:\n  folkmoot demo --story two-houses --once\n  folkmoot demo --node http://127.0.0.1:26657 --key NAME"
+)]
+pub struct Args {
+    /// The story to play: two clubs' barbecue, oversight by stakeholders, groups without leaders, or shared resources
+    #[arg(long, value_name = "NAME", default_value = "joint-venture", value_parser = story_parser())]
+    pub story: &'static Tale,
+    /// Exit when the story ends, instead of serving the web app
+    #[arg(long)]
+    pub once: bool,
+    /// After the joint-venture story, play each of its other possible outcomes
+    #[arg(long)]
+    pub variations: bool,
+    /// For the commons story: store its data in this empty PostgreSQL database
+    #[arg(long, value_name = "URL")]
+    postgres: Option<String>,
+    /// For the commons story: publish events to this NATS or Kafka broker
+    #[arg(long, value_name = "URL")]
+    broker: Option<String>,
+    /// For the commons story: accept tokens from this identity provider
+    #[arg(long, value_name = "URL")]
+    oidc_issuer: Option<String>,
+    /// For the commons story: serve metrics on this address
+    #[arg(long, value_name = "HOST:PORT")]
+    admin_listen: Option<std::net::SocketAddr>,
+    #[command(flatten, next_help_heading = "On another chain")]
+    place: external_chain::ChainChoiceArgs,
+}
+
+/// Parses a story's name, and lists all the names in the help.
+fn story_parser() -> impl TypedValueParser<Value = &'static Tale> {
+    PossibleValuesParser::new(Tale::all().map(|tale| PossibleValue::new(tale.name)))
+        .try_map(|name| name.parse::<&'static Tale>())
+}
+
+/// Runs the demo. Ctrl-C stops it, even in the middle of the story.
+pub async fn run(args: Args, output: &mut Output) -> Result<(), CliError> {
+    tokio::select! {
+        stopped = stop_signal() => stopped,
+        ended = play(&args, output) => ended,
+    }
+}
+
+async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
+    let failed = |error| CliError::other("the demo can't start", error);
+    if args.variations && !args.story.varies() {
+        return Err(CliError::refused(format!(
+            "there are variations of the joint venture, and none of {}",
+            args.story
+        )));
+    }
+    let place = args.place.open(args.story).await?;
+    let host = host(place.clone()).await.map_err(failed)?;
+    host.use_services(folkmoot_stories::Services {
+        postgres: args.postgres.clone(),
+        broker: args.broker.clone(),
+        oidc_issuer: args.oidc_issuer.clone(),
+        admin_listen: args.admin_listen,
+    })
+    .await;
+    let open = Endpoints {
+        step: "started",
+        rpc: host.node_url().to_owned(),
+        api: host.api_url().await,
+    };
+    if output.is_json() {
+        output.object(&open)?;
+    }
+    let narrator = Narrator::of(output, args.story);
+    let told = args.story.play(&host, &narrator).await;
+    narrator.end(told)?;
+    if args.variations {
+        variations(place.as_ref(), output).await?;
+    }
+    if args.once {
+        return Ok(());
+    }
+    let pages = host.open_pages().await.map_err(failed)?;
+    // The playground needs the built-in chain: on another, time can't be moved and a seat would cost real coins.
+    let requests = place
+        .is_none()
+        .then(|| pages.open_playground(host.node_url()));
+    match output.is_json() {
+        true => output.object(&serde_json::json!({ "step": "pages", "url": pages.url() }))?,
+        false => output.line(&format!(
+            "\n{} {}\n{}",
+            bold("Read it all, and vote yourself:"),
+            pages.url(),
+            open.words()
+        ))?,
+    }
+    if let Some(requests) = requests {
+        folkmoot_stories::playground::serve(&host, requests).await;
+    }
+    std::future::pending().await
+}
+
+/// Connects to the given chain, or else starts an embedded one.
+async fn host(place: Option<Place>) -> Result<Rpc, HostError> {
+    match place {
+        Some(place) => Rpc::connect(place).await,
+        None => Rpc::embedded().await,
+    }
+}
+
+/// Plays each variation with its own people and groups.
+async fn variations(place: Option<&Place>, output: &mut Output) -> Result<(), CliError> {
+    if !output.is_json() {
+        output.line(&format!("\n{}", bold("What else could have happened")))?;
+    }
+    let mut played = 0;
+    for (number, variation) in all().enumerate() {
+        let place = place.map(|place| Place {
+            edition: format!("{} {number}", place.edition),
+            ..place.clone()
+        });
+        let Variation { name, told, .. } = variation;
+        let failed = |error| CliError::other(format!("variation {name} can't start"), error);
+        let host = host(place).await.map_err(failed)?;
+        let result = variation.play(&host).await;
+        let differs = |error| {
+            let what = format!("variation {name} did not come out as it is written");
+            CliError::other(what, error)
+        };
+        result.map_err(differs)?;
+        output.tell(&Played {
+            step: "variation",
+            name,
+            told,
+        })?;
+        played += 1;
+    }
+    if output.is_json() {
+        output.object(&Ended {
+            step: "done",
+            variations: played,
+        })?;
+    }
+    Ok(())
+}
+
+/// The report for a variation that ended as expected.
+#[derive(Debug, Serialize)]
+struct Played {
+    step: &'static str,
+    name: &'static str,
+    told: &'static str,
+}
+
+impl Report for Played {
+    fn words(&self) -> String {
+        let name = format!("{})", self.name);
+        format!("{name:MARGIN$}{}", self.told)
+    }
+}
+
+/// The last JSON object, printed once every variation has ended as expected.
+#[derive(Debug, Serialize)]
+struct Ended {
+    step: &'static str,
+    variations: usize,
+}
+
+/// The addresses of the chain and the relayer. They are printed first in JSON, and after the story in text.
+#[derive(Debug, Serialize)]
+struct Endpoints {
+    step: &'static str,
+    rpc: String,
+    api: Option<String>,
+}
+
+impl Endpoints {
+    fn words(&self) -> String {
+        let api = self.api.as_deref().unwrap_or("nowhere");
+        let rpc = &self.rpc;
+        format!("\nChain and relayer stay up: RPC at {rpc}, API at {api}. Ctrl-C ends them.")
+    }
+}
+
+/// Prints a story's steps on stdout.
+struct Narrator<'o> {
+    output: RefCell<&'o mut Output>,
+    tale: &'static Tale,
+    chapter: RefCell<&'static str>,
+    /// The error from a failed write to stdout.
+    write_error: RefCell<Option<CliError>>,
+}
+
+impl<'o> Narrator<'o> {
+    fn of(output: &'o mut Output, tale: &'static Tale) -> Self {
+        Self {
+            output: RefCell::new(output),
+            tale,
+            chapter: RefCell::default(),
+            write_error: RefCell::default(),
+        }
+    }
+
+    /// Converts the story's result. A failed write keeps its own error, so that a closed pipe still ends the command
+    /// quietly.
+    fn end(self, told: StoryResult<()>) -> Result<(), CliError> {
+        match (told, self.write_error.into_inner()) {
+            (Ok(()), _) => Ok(()),
+            (Err(StoryError::Untold { .. }), Some(write_error)) => Err(write_error),
+            (Err(error), _) => Err(CliError::other(
+                "the story did not come out as it is written",
+                error,
+            )),
+        }
+    }
+
+    fn print_step(&self, step: &Step) -> Result<(), CliError> {
+        let mut output = self.output.borrow_mut();
+        if !output.is_json() {
+            let chapter = self.tale.chapter(step.step);
+            if self.chapter.replace(chapter) != chapter {
+                output.line(&format!("\n{}", bold(chapter)))?;
+            }
+        }
+        output.tell(&StepReport {
+            step,
+            lasting: self.tale.is_lasting(step.step),
+        })
+    }
+}
+
+impl Teller for Narrator<'_> {
+    fn tell(&self, step: Step) -> StoryResult<()> {
+        self.print_step(&step).map_err(|error| {
+            let reason = error.to_string();
+            self.write_error.replace(Some(error));
+            StoryError::Untold { reason }
+        })
+    }
+}
+
+/// A step of the story, as it is printed.
+#[derive(Serialize)]
+struct StepReport<'s> {
+    #[serde(flatten)]
+    step: &'s Step,
+    /// Whether the step is one of the story's outcomes, which are highlighted.
+    #[serde(skip)]
+    lasting: bool,
+}
+
+impl Report for StepReport<'_> {
+    fn words(&self) -> String {
+        let Self { step, lasting } = self;
+        let mut lines = wrap(&step.told).into_iter();
+        let first = lines.next().unwrap_or_default();
+        let first = if *lasting { good(&first) } else { first };
+        let mut words = format!("{:MARGIN$}{first}", time(step));
+        for line in lines {
+            let line = if *lasting { good(&line) } else { line };
+            words.push_str(&format!("\n{:MARGIN$}{line}", ""));
+        }
+        words
+    }
+}
+
+/// Formats a step's day and time of day, taking the latter from its RFC 3339 timestamp.
+fn time(step: &Step) -> String {
+    let time_of_day = step.at.get(11..16).unwrap_or_default();
+    format!("Day {}, {time_of_day}", step.day)
+}
+
+/// Wraps text to fit to the right of the margin.
+fn wrap(text: &str) -> Vec<String> {
+    let mut lines: Vec<String> = vec![];
+    for word in text.split_whitespace() {
+        match lines.last_mut() {
+            Some(line) if line.chars().count() + word.chars().count() < WIDTH - MARGIN => {
+                line.push(' ');
+                line.push_str(word);
+            }
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn tale() -> &'static Tale {
+        Tale::all().next().unwrap()
+    }
+
+    #[test]
+    fn a_story_that_comes_out_otherwise_is_an_error_and_nobody_listening_is_none() {
+        let differs = || {
+            Err(StoryError::Differs {
+                what: "the sum".to_owned(),
+                expected: "2".to_owned(),
+                found: "3".to_owned(),
+            })
+        };
+        let mut output = Output::to(true, Box::new(std::io::sink()));
+        let error = Narrator::of(&mut output, tale())
+            .end(differs())
+            .unwrap_err();
+        assert!(
+            error.chain().contains("the story says 2, it is 3"),
+            "{error}"
+        );
+        let narrator = Narrator::of(&mut output, tale());
+        narrator.write_error.replace(Some(CliError::Closed));
+        let untold = StoryError::Untold {
+            reason: "nobody reads".to_owned(),
+        };
+        assert!(matches!(narrator.end(Err(untold)), Err(CliError::Closed)));
+    }
+
+    #[test]
+    fn a_step_is_told_behind_its_time_in_lines_that_fit() {
+        let step = Step {
+            step: "voted",
+            told: "many words ".repeat(30),
+            day: 3,
+            at: "2026-06-04T09:02:10Z".to_owned(),
+            ..Step::default()
+        };
+        let words = StepReport {
+            step: &step,
+            lasting: false,
+        }
+        .words();
+        let lines: Vec<&str> = words.lines().collect();
+        assert!(lines[0].starts_with("Day 3, 09:02   many words"), "{words}");
+        assert!(lines[1].starts_with("               many words"), "{words}");
+        assert!(
+            lines.iter().all(|line| line.chars().count() <= WIDTH),
+            "{words}"
+        );
+    }
+}

@@ -1,0 +1,119 @@
+//! Prepares an existing chain for the demo.
+
+use std::io::{IsTerminal, stdin};
+
+use clap::Args;
+use folkmoot_chain::{Client, Node};
+use folkmoot_stories::{Place, Tale, TimeScale};
+use rand::RngCore;
+use rand::rngs::OsRng;
+
+use crate::args::SignerArgs;
+use crate::chain::code::{CodeArgs, ensure_stored, find};
+use crate::chain::session::Session;
+use crate::output::print_stderr;
+use crate::{CliError, display};
+
+/// The number of random bytes that distinguish two runs on the same chain.
+const RUN_ID_BYTES: usize = 8;
+
+/// A chain that is there already.
+#[derive(Args, Debug)]
+pub struct ChainChoiceArgs {
+    /// The RPC address of a chain node. If you give several, the next is used when one fails
+    #[arg(long, value_name = "URL", value_delimiter = ',')]
+    node: Vec<String>,
+    /// Story seconds per second on the chain [default: 8640, a day in ten seconds; 1 if the chain's clock can be moved]
+    #[arg(long, value_name = "N", requires = "node")]
+    time_scale: Option<TimeScale>,
+    /// Move the chain's clock forward without asking, even if the chain has other groups
+    #[arg(long, requires = "node")]
+    yes: bool,
+    /// The chain's address prefix
+    #[arg(long, env = "FOLKMOOT_PREFIX", default_value = "wasm", hide = true)]
+    prefix: String,
+    #[command(flatten)]
+    code: CodeArgs,
+    #[command(flatten)]
+    signer: SignerArgs,
+}
+
+impl ChainChoiceArgs {
+    /// Checks the funds and uploads the group contract's code. Returns `None` if no node was given.
+    pub async fn open(&self, tale: &Tale) -> Result<Option<Place>, CliError> {
+        if self.node.is_empty() {
+            return Ok(None);
+        }
+        let purse = self.signer.signer()?;
+        let client = Client::connect_any(&self.node).await?;
+        if !self.yes && client.status().await?.is_embedded {
+            confirm_time_travel(&client).await?;
+        }
+        let config = self.signer.writer(&client, &self.prefix).await?;
+        let gas_price = config.gas_price.clone();
+        let session = Session::with(client, purse.clone(), config)?;
+        let mut place = Place {
+            nodes: self.node.clone(),
+            purse,
+            prefix: self.prefix.clone(),
+            denom: self.signer.denom.clone(),
+            gas_price,
+            code_id: 0,
+            time: self.time_scale,
+            edition: edition()?,
+        };
+        check_funds(&session, &place, tale).await?;
+        let code = find(&session.client, &self.code).await?;
+        place.code_id = ensure_stored(&session, code).await?.id;
+        Ok(Some(place))
+    }
+}
+
+/// The story moves an embedded chain's time forward by weeks, which ends every open vote on it.
+async fn confirm_time_travel(client: &Client) -> Result<(), CliError> {
+    let mut groups = 0;
+    for code in client.codes().await? {
+        groups += client.contracts_by_code(code.id).await?.len();
+    }
+    if groups == 0 {
+        return Ok(());
+    }
+    let warning = format!(
+        "chain {} already has {}, and the demo would move its time forward by weeks, ending their open votes",
+        client.chain_id(),
+        display::count(groups as u128, "group")
+    );
+    let mut answer = String::new();
+    if stdin().is_terminal() {
+        print_stderr(&format!("Warning: {warning}. Continue? [y/N]"));
+        let read = stdin().read_line(&mut answer);
+        read.map_err(|error| CliError::other("the answer can't be read", error))?;
+    }
+    match answer.trim().to_lowercase().as_str() {
+        "y" | "yes" => Ok(()),
+        _ => Err(CliError::refused(format!(
+            "{warning}: use another chain, or add --yes"
+        ))),
+    }
+}
+
+/// Checks that the signing account can pay for the whole story.
+async fn check_funds(session: &Session, place: &Place, tale: &Tale) -> Result<(), CliError> {
+    let (address, denom) = (&session.address, &place.denom);
+    let held = session.client.balance(address, denom).await?;
+    let needed = place.cost(tale);
+    if held >= needed {
+        return Ok(());
+    }
+    Err(CliError::refused(format!(
+        "{address} holds {held}{denom}, and the story takes up to {needed}{denom}: most of it is pocket money for its \
+         people"
+    )))
+}
+
+fn edition() -> Result<String, CliError> {
+    let mut bytes = [0; RUN_ID_BYTES];
+    let made = OsRng.try_fill_bytes(&mut bytes);
+    made.map_err(|error| CliError::other("no random number", error))?;
+    Ok(hex::encode(bytes))
+}

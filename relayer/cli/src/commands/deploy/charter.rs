@@ -1,0 +1,92 @@
+//! Builds a charter from a table in a federation file, whose keys are the options of `folkmoot group create`.
+
+use std::collections::BTreeMap;
+
+use clap::Parser;
+use clap::error::{ContextKind, ErrorKind};
+use folkmoot_group::charter::CharterSpec;
+use folkmoot_group::msg::SeatSpec;
+use folkmoot_group::wallet::Holder;
+
+use super::file::OptionValue;
+use super::seat::{Seat, SeatHolder};
+use crate::CliError;
+use crate::commands::group::PresetArgs;
+
+#[derive(Parser)]
+#[command(name = "charter", no_binary_name = true, disable_help_flag = true)]
+struct CharterOptions {
+    #[command(flatten)]
+    preset: PresetArgs,
+}
+
+/// Builds the charter for a group with these seats.
+pub fn build_charter(
+    table: &BTreeMap<String, OptionValue>,
+    seats: &[Seat],
+) -> Result<CharterSpec, CliError> {
+    let mut options = Vec::new();
+    for (key, value) in table {
+        let option = option_of(key);
+        match value {
+            OptionValue::Switch(true) => options.push(option),
+            OptionValue::Switch(false) => {}
+            OptionValue::Number(number) => options.push(format!("{option}={number}")),
+            OptionValue::Text(text) => options.push(format!("{option}={text}")),
+        }
+    }
+    let parsed = CharterOptions::try_parse_from(options)
+        .map_err(|error| CliError::refused(format!("charter: {}", explain(&error, table))))?;
+    parsed
+        .preset
+        .charter(&seats.iter().map(spec).collect::<Vec<_>>())
+}
+
+fn option_of(key: &str) -> String {
+    format!("--{}", key.replace('_', "-"))
+}
+
+/// Rewrites an error about an option as an error about the key in the file.
+fn explain(error: &clap::Error, table: &BTreeMap<String, OptionValue>) -> String {
+    let text = error.to_string();
+    let first = text.lines().next().unwrap_or_default();
+    let mut first = first.trim_start_matches("error: ").to_owned();
+    for key in table.keys() {
+        let option = option_of(key);
+        if error.kind() == ErrorKind::UnknownArgument && first.contains(&format!("'{option}'")) {
+            let similar = error.get(ContextKind::SuggestedArg).map(|similar| {
+                let similar = similar.to_string();
+                format!(
+                    ": did you mean `{}`?",
+                    similar.trim_start_matches('-').replace('-', "_")
+                )
+            });
+            return format!("unknown key `{key}`{}", similar.unwrap_or_default());
+        }
+        // An option appears as `'--switch'` or `'--option <VALUE>'`.
+        if let Some((before, rest)) = first.split_once(&format!("'{option}"))
+            && let Some((value_name, after)) = rest.split_once('\'')
+            && (value_name.is_empty() || value_name.starts_with(' '))
+        {
+            first = format!("{before}`{key}`{after}");
+        }
+    }
+    first
+}
+
+/// Converts a seat for computing a charter's periods. Only the lead time matters, so a name stands in for the address.
+fn spec(seat: &Seat) -> SeatSpec {
+    let holder = match &seat.holder {
+        SeatHolder::Known(holder) => holder.clone(),
+        SeatHolder::Group { name, lead_time } => Holder::Group {
+            address: name.clone(),
+            lead_time: *lead_time,
+        },
+    };
+    SeatSpec {
+        name: seat.name.clone(),
+        holder,
+        standing: seat.standing,
+        weight: seat.weight,
+    }
+}

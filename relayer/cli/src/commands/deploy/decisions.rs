@@ -1,0 +1,246 @@
+//! The steps of a deployment that need a vote: accepting a seat in a joint group, and appointing representatives.
+//!
+//! If the deployer has a seat, it opens the proposal and votes yes. If that decides the proposal, it also executes it.
+
+use std::collections::BTreeMap;
+
+use folkmoot_chain::execute;
+use folkmoot_group::action::Action;
+use folkmoot_group::limits::MAX_TITLE;
+use folkmoot_group::msg::{
+    ExecuteMsg, LinkState, ProposalId, ProposalSpec, ProposalView, SeatView, Standing, Text,
+};
+use folkmoot_group::wallet::Holder;
+use folkmoot_rules::{Choice, Outcome, Status};
+
+use super::federation::Federation;
+use super::reports::DecisionState;
+use crate::CliError;
+use crate::chain::events::attribute;
+use crate::chain::reader::Reader;
+use crate::chain::session::Session;
+use crate::chain::transaction::Sent;
+
+/// A proposal that a group has to pass to complete the deployment.
+#[derive(Debug, Clone)]
+pub struct Decision {
+    pub group: String,
+    pub address: String,
+    pub title: String,
+    actions: Vec<Action>,
+}
+
+/// A decision's proposal, if it has been opened, and its state.
+pub type Progress = (Option<ProposalId>, DecisionState);
+
+/// Returns the decisions that the groups still have to make.
+pub async fn pending_decisions(
+    session: &Session,
+    federation: &Federation,
+    addresses: &BTreeMap<String, String>,
+) -> Result<Vec<Decision>, CliError> {
+    let mut decisions = Vec::new();
+    for group in &federation.groups {
+        let Some(address) = addresses.get(&group.name) else {
+            continue;
+        };
+        let decision = |title: String, actions| Decision {
+            group: group.name.clone(),
+            address: address.clone(),
+            title: fit_title(title),
+            actions,
+        };
+        let (names, joins) = joins(session, federation, addresses, &group.name).await?;
+        if !joins.is_empty() {
+            decisions.push(decision(format!("Join {}", names.join(", ")), joins));
+        }
+        let reader = Reader::new(&session.client, address);
+        let (names, appointments) = appointments(&reader, &group.representatives).await?;
+        let verb = if names.len() == 1 { "speaks" } else { "speak" };
+        if !appointments.is_empty() {
+            let title = format!("{} {verb} for us", names.join(", "));
+            decisions.push(decision(title, appointments));
+        }
+    }
+    Ok(decisions)
+}
+
+/// Replaces a title that is too long for the contract.
+fn fit_title(title: String) -> String {
+    match title.len() {
+        0..=MAX_TITLE => title,
+        _ => "As the federation was deployed".to_owned(),
+    }
+}
+
+async fn joins(
+    session: &Session,
+    federation: &Federation,
+    addresses: &BTreeMap<String, String>,
+    name: &str,
+) -> Result<(Vec<String>, Vec<Action>), CliError> {
+    let (mut names, mut joins) = (vec![], vec![]);
+    for above in &federation.groups {
+        let Some((_, lead_time)) = above.member_groups().find(|(member, _)| *member == name) else {
+            continue;
+        };
+        let (Some(own), Some(address)) = (addresses.get(name), addresses.get(&above.name)) else {
+            continue;
+        };
+        let seat = Reader::new(&session.client, address).seat_of(own).await?;
+        // There is nothing to accept if the seat was removed or never offered.
+        if seat.is_some_and(|seat| seat.link == Some(LinkState::Offered)) {
+            names.push(above.name.clone());
+            joins.push(Action::Join {
+                group: address.clone(),
+                lead_time,
+            });
+        }
+    }
+    Ok((names, joins))
+}
+
+async fn appointments(
+    reader: &Reader<'_>,
+    names: &[String],
+) -> Result<(Vec<String>, Vec<Action>), CliError> {
+    if names.is_empty() {
+        return Ok((vec![], vec![]));
+    }
+    let appointed = reader.representatives().await?;
+    let seats = reader.seats(usize::MAX).await?;
+    let missing = seats.iter().filter(|seat| {
+        names.contains(&seat.name)
+            && seat.left_at.is_none()
+            && !appointed.iter().any(|other| other.seat == seat.seat)
+    });
+    Ok(missing
+        .map(|seat| (seat.name.clone(), Action::appoint(seat.seat)))
+        .unzip())
+}
+
+impl Decision {
+    /// Proposes, votes and executes, as far as the deployer is able to.
+    pub async fn advance(&self, session: &Session) -> Result<Progress, CliError> {
+        let reader = Reader::new(&session.client, &self.address);
+        let seat = reader.seat_of(&session.address).await?.filter(can_vote);
+        let id = match (self.proposal(&reader).await?, &seat) {
+            (Some(id), _) => id,
+            (None, Some(_)) => self.propose(session).await?,
+            (None, None) => return Ok((None, DecisionState::Waits(self.instructions()))),
+        };
+        if let Some(seat) = &seat {
+            self.vote(session, &reader, id, seat).await?;
+        }
+        let view = reader.proposal(id).await?;
+        if is_executable(&view) {
+            return self.execute_proposal(session, &reader, id).await;
+        }
+        let how = match view.status {
+            Status::Open => format!(
+                "Its members vote on proposal {id}: folkmoot vote {} {id} yes",
+                self.address
+            ),
+            status => format!("Its proposal {id} is {}.", status.as_str()),
+        };
+        Ok((Some(id), DecisionState::Waits(how)))
+    }
+
+    /// Returns the command with which a member can open the proposal.
+    fn instructions(&self) -> String {
+        let actions = self.actions.iter().map(|action| {
+            let json = serde_json::to_string(action).unwrap_or_default();
+            format!(" --action '{json}'")
+        });
+        let actions: String = actions.collect();
+        let (address, title) = (&self.address, &self.title);
+        format!(
+            "One of its members proposes it: folkmoot propose {address} --title '{title}'{actions}"
+        )
+    }
+
+    /// Finds a live proposal with the same actions, whatever its title.
+    async fn proposal(&self, reader: &Reader<'_>) -> Result<Option<ProposalId>, CliError> {
+        for view in reader.proposals(false).await? {
+            let content = reader.content(view.proposal).await?;
+            if content.actions == self.actions {
+                return Ok(Some(view.proposal));
+            }
+        }
+        Ok(None)
+    }
+
+    async fn propose(&self, session: &Session) -> Result<ProposalId, CliError> {
+        let proposal = ProposalSpec {
+            title: self.title.clone(),
+            text: Text::None,
+            actions: self.actions.clone(),
+            parties: vec![],
+        };
+        let msg = ExecuteMsg::Propose { proposal };
+        let sent = self.send(session, &msg).await?;
+        let id = attribute(sent.events(), &self.address, "proposal_opened", "proposal");
+        id.and_then(|id| id.parse().ok()).ok_or_else(|| {
+            CliError::refused(format!(
+                "\"{}\" was opened, but the chain does not say under which number",
+                self.title
+            ))
+        })
+    }
+
+    async fn vote(
+        &self,
+        session: &Session,
+        reader: &Reader<'_>,
+        proposal: ProposalId,
+        seat: &SeatView,
+    ) -> Result<(), CliError> {
+        let view = reader.proposal(proposal).await?;
+        let has_not_voted = reader.ballot(proposal, seat.seat).await?.is_none();
+        if view.status != Status::Open || view.outcome != Outcome::Undecided || !has_not_voted {
+            return Ok(());
+        }
+        let msg = ExecuteMsg::Vote {
+            proposal,
+            choice: Choice::Yes,
+            reason: None,
+        };
+        self.send(session, &msg).await.map(|_| ())
+    }
+
+    async fn execute_proposal(
+        &self,
+        session: &Session,
+        reader: &Reader<'_>,
+        proposal: ProposalId,
+    ) -> Result<Progress, CliError> {
+        self.send(session, &ExecuteMsg::Execute { proposal })
+            .await?;
+        let view = reader.proposal(proposal).await?;
+        let state = match view.status {
+            Status::Executed => DecisionState::Done,
+            _ => {
+                let reason = view.failure.unwrap_or_default();
+                DecisionState::Waits(format!("Its proposal {proposal} can't be done: {reason}"))
+            }
+        };
+        Ok((Some(proposal), state))
+    }
+
+    async fn send(&self, session: &Session, msg: &ExecuteMsg) -> Result<Sent, CliError> {
+        let call = execute(&session.address, &self.address, msg, Vec::new())?;
+        session.send(vec![call]).await
+    }
+}
+
+/// Whether this seat can propose and vote with a single signature.
+fn can_vote(seat: &SeatView) -> bool {
+    let signs = matches!(seat.holder, Holder::Keys { signatures: 1, .. });
+    signs && seat.standing == Standing::Core && seat.left_at.is_none()
+}
+
+/// Whether the proposal can be executed now.
+fn is_executable(view: &ProposalView) -> bool {
+    let early = view.status == Status::Open && view.outcome == Outcome::Passed && view.early_finish;
+    early || matches!(view.status, Status::Passed | Status::ExecutionFailed)
+}

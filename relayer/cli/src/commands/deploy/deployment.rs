@@ -1,0 +1,336 @@
+//! Carries out a deployment. Each step checks the chain, does what is missing, and updates the manifest.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+use cosmwasm_std::Uint256;
+use folkmoot_chain::CodeInfo;
+use folkmoot_founding::Founding;
+use folkmoot_group::msg::InstantiateMsg;
+use folkmoot_rules::ProposalId;
+use indicatif::ProgressBar;
+
+use super::decisions::{Decision, pending_decisions};
+use super::federation::{Federation, in_group};
+use super::group::Group;
+use super::manifest::{CodeRecord, DecisionRecord, GroupRecord, Manifest};
+use super::reports::{DecisionState, FoundingState, Step};
+use crate::chain::code::{Code, ensure_stored, is_native};
+use crate::chain::reader::Reader;
+use crate::chain::session::Session;
+use crate::chain::transaction::Transaction;
+use crate::{CliError, Output, display};
+
+/// A deployment in progress.
+pub struct Deployment<'a> {
+    session: &'a Session,
+    federation: &'a Federation,
+    path: PathBuf,
+    manifest: Manifest,
+    addresses: BTreeMap<String, String>,
+    bar: ProgressBar,
+}
+
+impl<'a> Deployment<'a> {
+    /// Computes every group's address. Fails if an existing manifest belongs to a different deployment.
+    pub fn of(
+        session: &'a Session,
+        federation: &'a Federation,
+        path: PathBuf,
+        code: &Code,
+    ) -> Result<Self, CliError> {
+        let (chain_id, deployer) = (session.client.chain_id(), &session.address);
+        let checksum = code.checksum();
+        let before = Manifest::read(&path)?;
+        if let Some(before) = &before {
+            before.check_same(&path, chain_id, deployer, checksum)?;
+        }
+        let (id, founded, decisions) = before.map_or_else(Default::default, Manifest::into_parts);
+        let mut deployment = Self {
+            manifest: Manifest {
+                chain_id: chain_id.to_owned(),
+                deployer: deployer.clone(),
+                code: CodeRecord {
+                    id,
+                    checksum: checksum.to_string(),
+                },
+                groups: vec![],
+                decisions,
+            },
+            session,
+            federation,
+            path,
+            addresses: BTreeMap::new(),
+            bar: progress(federation.groups.len(), session.dry_run),
+        };
+        let unstored = code.info();
+        for group in &federation.groups {
+            let address = deployment.founding(group, &unstored)?.address()?;
+            deployment.manifest.groups.push(GroupRecord {
+                name: group.name.clone(),
+                founded: founded.contains(&address),
+                address: address.clone(),
+            });
+            deployment.addresses.insert(group.name.clone(), address);
+        }
+        Ok(deployment)
+    }
+
+    fn founding(&self, group: &Group, code: &CodeInfo) -> Result<Founding, CliError> {
+        // An address doesn't depend on the seats. Member groups come first, so their addresses are already known.
+        let seats = group.seats_at(&self.addresses)?;
+        Ok(Founding {
+            group: InstantiateMsg {
+                name: group.name.clone(),
+                charter: group.charter.clone(),
+                seats,
+                founded: false,
+            },
+            founder: self.session.address.clone(),
+            code: code.clone(),
+            salt: self.federation.salt.clone(),
+            deposit: group.deposit.clone(),
+        })
+    }
+
+    /// Describes a full deployment, for the user to read before anything is signed.
+    pub fn plan(&self, code: &Code) -> Result<Vec<String>, CliError> {
+        let (words, deployer) = (display::locale(), &self.session.address);
+        let mut lines = Vec::new();
+        for group in &self.federation.groups {
+            let founding = self.founding(group, &code.info())?;
+            let mut own = founding.in_words(words);
+            let above = self
+                .federation
+                .groups
+                .iter()
+                .filter(|above| above.member_groups().any(|(name, _)| name == group.name));
+            let joins = above.map(|above| format!("join {}", words.quoted(&above.name)));
+            let decisions: Vec<String> = joins
+                .chain(
+                    group
+                        .representatives
+                        .iter()
+                        .map(|name| format!("make {} a representative", words.quoted(name))),
+                )
+                .collect();
+            if !decisions.is_empty() {
+                own.push(format!(
+                    "It is to decide whether to {}.",
+                    words.list(decisions)
+                ));
+                if founding
+                    .group
+                    .seats
+                    .iter()
+                    .any(|seat| seat.standing.is_core() && seat.brings(deployer))
+                {
+                    own.push(format!("{deployer} proposes that, and votes yes."));
+                }
+            }
+            lines.push(own.join("\n  "));
+        }
+        Ok(lines)
+    }
+
+    fn address(&self, group: &Group) -> Result<&String, CliError> {
+        let address = self.addresses.get(&group.name);
+        address.ok_or_else(|| CliError::refused("it has no address"))
+    }
+
+    /// Checks that existing groups match the file, and that the deployer can pay the remaining deposits.
+    pub async fn check(&self) -> Result<(), CliError> {
+        let client = &self.session.client;
+        let mut deposits: BTreeMap<&str, Uint256> = BTreeMap::new();
+        for group in &self.federation.groups {
+            let address = self.address(group)?;
+            let there = client.contract_info(address).await?.is_some();
+            let founded = match there {
+                true => self.check_founded(group, address).await?,
+                false => false,
+            };
+            for coin in group.deposit.iter().filter(|_| !founded) {
+                let sum = deposits.entry(&coin.denom).or_default();
+                *sum = sum.saturating_add(coin.amount);
+            }
+        }
+        for (denom, sum) in deposits {
+            let deployer = &self.session.address;
+            let held = client.balance(deployer, denom).await?;
+            if Uint256::from(held) < sum {
+                return Err(CliError::refused(format!(
+                    "the deposits come to {sum}{denom}, {deployer} holds {held}{denom}"
+                )));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns whether the group's founding is complete. Fails if its first charter differs from the one in the file.
+    async fn check_founded(&self, group: &Group, address: &str) -> Result<bool, CliError> {
+        let reader = Reader::new(&self.session.client, address);
+        let first = reader.charter(Some(1)).await?.charter;
+        if first != group.charter {
+            return Err(CliError::refused(format!(
+                "group {}: it was founded at {address} with another charter than the file has now: a change is the \
+                 group's own to decide, and another federation needs another salt",
+                group.name
+            )));
+        }
+        Ok(reader.group().await?.founded_at.is_some())
+    }
+
+    /// Uploads the contract's code if it is missing.
+    pub async fn store(&mut self, code: Code, output: &mut Output) -> Result<CodeInfo, CliError> {
+        let checksum = code.checksum();
+        let missing = matches!(code, Code::Missing { .. });
+        if missing && self.session.dry_run {
+            output.tell(&Step::Code {
+                id: None,
+                checksum: checksum.to_string(),
+                stored: false,
+            })?;
+            return Ok(code.info());
+        }
+        let code = ensure_stored(self.session, code).await?;
+        self.manifest.code.id = Some(code.id);
+        self.save_manifest()?;
+        output.tell(&Step::Code {
+            id: Some(code.id),
+            checksum: checksum.to_string(),
+            stored: missing,
+        })?;
+        Ok(code)
+    }
+
+    /// Creates a group, or resumes its founding. Sends nothing if it is already founded.
+    pub async fn found(
+        &mut self,
+        group: &Group,
+        code: &CodeInfo,
+        output: &mut Output,
+    ) -> Result<(), CliError> {
+        let address = self.address(group)?.clone();
+        let founding = self.founding(group, code)?;
+        let (mut state, done) = self.founding_state(&founding, &address).await?;
+        let mut transactions = vec![];
+        if state != FoundingState::Before && self.session.dry_run {
+            state = FoundingState::DryRun;
+        } else if state != FoundingState::Before {
+            transactions = self.send(&founding, done).await?;
+        }
+        for line in &mut self.manifest.groups {
+            line.founded |= line.name == group.name && state != FoundingState::DryRun;
+        }
+        self.save_manifest()?;
+        self.bar.inc(1);
+        let step = Step::Group {
+            name: group.name.clone(),
+            address,
+            seats: group.seats.len(),
+            state,
+            transactions,
+        };
+        self.bar.suspend(|| output.tell(&step))
+    }
+
+    /// Returns what this run will do for a group and, if its founding was interrupted, how many seats it already has.
+    async fn founding_state(
+        &self,
+        founding: &Founding,
+        address: &str,
+    ) -> Result<(FoundingState, Option<usize>), CliError> {
+        let client = &self.session.client;
+        if client.contract_info(address).await?.is_none() {
+            return Ok((FoundingState::Now, None));
+        }
+        let reader = Reader::new(client, address);
+        let there = reader.group().await?;
+        if there.founded_at.is_some() {
+            return Ok((FoundingState::Before, None));
+        }
+        let seats = reader.seats(usize::MAX).await?;
+        let done = founding.check_begun(&there, &seats)?;
+        Ok((FoundingState::Resumed, Some(done)))
+    }
+
+    async fn send(
+        &self,
+        founding: &Founding,
+        done: Option<usize>,
+    ) -> Result<Vec<Transaction>, CliError> {
+        let mut transactions = vec![];
+        for batch in founding.batches(done)? {
+            let sent = self.session.send(batch.messages).await?;
+            transactions.push(Transaction::from(&sent));
+        }
+        if !is_native(&founding.code) {
+            self.session.next_block().await?;
+        }
+        Ok(transactions)
+    }
+
+    /// Advances every pending decision, and returns whether all of them are done.
+    pub async fn decide(&mut self, output: &mut Output) -> Result<bool, CliError> {
+        if self.session.dry_run {
+            return Ok(false);
+        }
+        let open = pending_decisions(self.session, self.federation, &self.addresses).await?;
+        // Assume that earlier decisions are done. The loop below resets those that are still pending.
+        for line in &mut self.manifest.decisions {
+            line.done = true;
+        }
+        let mut complete = true;
+        for decision in open {
+            let advanced = decision.advance(self.session).await;
+            let (proposal, state) = advanced.map_err(|error| in_group(&decision.group, &error))?;
+            complete &= state == DecisionState::Done;
+            self.manifest.note(line(&decision, proposal, &state));
+            self.save_manifest()?;
+            let step = Step::Decision {
+                group: decision.group,
+                address: decision.address,
+                title: decision.title,
+                proposal,
+                state,
+            };
+            self.bar.suspend(|| output.tell(&step))?;
+        }
+        self.save_manifest()?;
+        Ok(complete)
+    }
+
+    /// Clears the progress bar, and returns the manifest's path.
+    pub fn end(&self) -> String {
+        self.bar.finish_and_clear();
+        self.path.display().to_string()
+    }
+
+    fn save_manifest(&self) -> Result<(), CliError> {
+        match self.session.dry_run {
+            true => Ok(()),
+            false => self.manifest.write(&self.path),
+        }
+    }
+}
+
+fn line(
+    decision: &Decision,
+    proposal: Option<ProposalId>,
+    state: &DecisionState,
+) -> DecisionRecord {
+    DecisionRecord {
+        group: decision.group.clone(),
+        title: decision.title.clone(),
+        proposal,
+        done: *state == DecisionState::Done,
+    }
+}
+
+/// Creates a progress bar, which appears on stderr if that is a terminal.
+fn progress(groups: usize, dry_run: bool) -> ProgressBar {
+    if dry_run {
+        return ProgressBar::hidden();
+    }
+    ProgressBar::new(u64::try_from(groups).unwrap_or(u64::MAX))
+}

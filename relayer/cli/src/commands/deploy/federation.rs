@@ -1,0 +1,143 @@
+//! Validates a federation file: every name resolves, no group is indirectly its own member, and the groups are sorted
+//! into the order in which they can be created.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use cosmwasm_std::HexBinary;
+use folkmoot_group::limits::{MAX_NAME, MAX_REPRESENTATIVES};
+
+use super::charter::build_charter;
+use super::file::{FederationFile, GroupEntry};
+use super::group::Group;
+use super::ordering::{check_lead_times, sort_members_first};
+use super::seat::{Seat, seat};
+use crate::commands::group::read_members;
+use crate::input::read_charter;
+use crate::{CliError, parse};
+
+#[derive(Debug, Clone)]
+pub struct Federation {
+    /// Distinguishes this federation from another whose groups have the same names.
+    pub salt: String,
+    /// Sorted so that each group comes after its member groups.
+    pub groups: Vec<Group>,
+}
+
+impl Federation {
+    /// Validates a file. Relative paths in it are resolved against the folder `base`.
+    pub fn of(file: FederationFile, base: &Path) -> Result<Self, CliError> {
+        if file.groups.is_empty() {
+            return Err(CliError::refused(
+                "the federation has no group: write [[groups]]",
+            ));
+        }
+        let names = names(&file.groups)?;
+        let mut groups = Vec::new();
+        for entry in file.groups {
+            let name = entry.name.clone();
+            let group = group(entry, base, &names);
+            groups.push(group.map_err(|error| in_group(&name, &error))?);
+        }
+        let groups = sort_members_first(groups)?;
+        check_lead_times(&groups)?;
+        let salt = file.salt;
+        Ok(Self { salt, groups })
+    }
+}
+
+/// Collects the groups' names, and rejects invalid and duplicate ones.
+fn names(groups: &[GroupEntry]) -> Result<BTreeSet<String>, CliError> {
+    let mut names = BTreeSet::new();
+    for group in groups {
+        if group.name.is_empty() || group.name.len() > MAX_NAME {
+            return Err(CliError::refused(format!(
+                "group {:?}: a name has 1 to {MAX_NAME} bytes, this one has {}",
+                group.name,
+                group.name.len()
+            )));
+        }
+        if !names.insert(group.name.clone()) {
+            return Err(CliError::refused(format!(
+                "group {}: there are two of that name",
+                group.name
+            )));
+        }
+    }
+    Ok(names)
+}
+
+/// Prefixes an error with the name of the group that it is about.
+pub fn in_group(name: &str, error: &CliError) -> CliError {
+    CliError::refused(format!("group {name}: {}", error.chain()))
+}
+
+fn group(entry: GroupEntry, base: &Path, names: &BTreeSet<String>) -> Result<Group, CliError> {
+    let mut seats = Vec::new();
+    for (index, seat) in entry.seats.iter().enumerate() {
+        let place = index.saturating_add(1);
+        let checked = self::seat(seat, names);
+        let named = |error: CliError| CliError::refused(format!("seat {place}: {}", error.chain()));
+        seats.push(checked.map_err(named)?);
+    }
+    if let Some(path) = &entry.members_file {
+        seats.extend(
+            read_members(&base.join(path), None)?
+                .into_iter()
+                .map(Seat::from),
+        );
+    }
+    if seats.is_empty() {
+        return Err(CliError::refused(
+            "it needs at least one seat: write [[groups.seats]]",
+        ));
+    }
+    let mut charter = match &entry.charter_file {
+        Some(_) if !entry.charter.is_empty() => {
+            return Err(CliError::refused(
+                "it has a charter and a charter_file: leave one out",
+            ));
+        }
+        Some(path) => read_charter(&base.join(path))?,
+        None => build_charter(&entry.charter, &seats)?,
+    };
+    for account in &entry.group_accounts {
+        charter.group_accounts.push(parse::address(account)?);
+    }
+    for checksum in &entry.trusted_code {
+        let sum = HexBinary::from_hex(checksum)
+            .ok()
+            .filter(|sum| sum.len() == 32);
+        charter.trusted_code.push(sum.ok_or_else(|| {
+            CliError::refused(format!(
+                "trusted_code {checksum:?}: write a checksum of 64 hexadecimal digits"
+            ))
+        })?);
+    }
+    check_representatives(&entry.representatives, &seats)?;
+    Ok(Group {
+        name: entry.name,
+        charter,
+        seats,
+        representatives: entry.representatives,
+        deposit: entry.deposit.as_deref().map_or(Ok(vec![]), parse::coins)?,
+    })
+}
+
+fn check_representatives(representatives: &[String], seats: &[Seat]) -> Result<(), CliError> {
+    if representatives.len() > MAX_REPRESENTATIVES {
+        return Err(CliError::refused(format!(
+            "at most {MAX_REPRESENTATIVES} representatives, not {}",
+            representatives.len()
+        )));
+    }
+    for name in representatives {
+        let holders = seats.iter().filter(|seat| &seat.name == name).count();
+        if holders != 1 {
+            return Err(CliError::refused(format!(
+                "representative {name:?} is the name of {holders} seats, it must be the name of exactly one"
+            )));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,84 @@
+//! The TOML format of a federation file. The values are validated in `federation`, `seat` and `charter`.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use folkmoot_input::document::{Document, Format};
+use serde::Deserialize;
+
+use crate::CliError;
+use crate::input::read_document;
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct FederationFile {
+    /// Any text. A new value deploys another federation whose groups have the same names.
+    #[serde(default)]
+    pub salt: String,
+    #[serde(default)]
+    pub groups: Vec<GroupEntry>,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct GroupEntry {
+    /// The name by which other groups' seats refer to this group.
+    pub name: String,
+    /// The charter, with the options of `folkmoot group create` as keys. Excludes `charter_file`.
+    #[serde(default)]
+    pub charter: BTreeMap<String, OptionValue>,
+    /// A JSON file with a charter in the contract's format.
+    pub charter_file: Option<PathBuf>,
+    /// Checksums of the code that linked groups may run, in addition to this group's own code.
+    #[serde(default)]
+    pub trusted_code: Vec<String>,
+    /// Accounts that relayers operate for the group.
+    #[serde(default)]
+    pub group_accounts: Vec<String>,
+    #[serde(default)]
+    pub seats: Vec<SeatEntry>,
+    /// A file with more seats, one `NAME=WALLET` per line, as for `folkmoot group create`.
+    pub members_file: Option<PathBuf>,
+    /// The names of the seats that represent the group in joint groups.
+    #[serde(default)]
+    pub representatives: Vec<String>,
+    /// The amount that the deployer gives to the treasury at the founding, such as `400ustake`.
+    pub deposit: Option<String>,
+}
+
+/// The value of a charter option.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(untagged)]
+pub enum OptionValue {
+    Switch(bool),
+    /// An unquoted number, which is treated like the same text in quotes.
+    Number(serde_json::Number),
+    Text(String),
+}
+
+/// A seat. Exactly one of `wallet`, `wallets`, `group` and `contract` names its holder.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct SeatEntry {
+    /// The display name. A member group's seat defaults to that group's name.
+    pub name: Option<String>,
+    /// A person's only wallet.
+    pub wallet: Option<String>,
+    pub wallets: Vec<String>,
+    /// How many of `wallets` must sign.
+    pub signatures: Option<u8>,
+    /// A member group: its name in this file, or the address of an existing group.
+    pub group: Option<String>,
+    /// The longest that the member group may take to decide its vote.
+    pub lead_time: Option<String>,
+    pub contract: Option<String>,
+    /// `core`, `contributor` or `observer`.
+    pub standing: Option<String>,
+    /// The seat's weight, if the group uses fixed weights.
+    pub weight: Option<u64>,
+}
+
+/// Parses a federation file, without validating its values.
+pub fn read(path: &Path) -> Result<FederationFile, CliError> {
+    read_document(path, Format::Toml, "federation", Document::read)
+}

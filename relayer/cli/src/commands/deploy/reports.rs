@@ -1,0 +1,136 @@
+//! The output of a deployment, with one report for each step.
+
+use folkmoot_rules::ProposalId;
+use serde::Serialize;
+
+use crate::chain::transaction::Transaction;
+use crate::display;
+use crate::output::{Report, bold, good, warn};
+
+#[derive(Debug, Serialize)]
+#[serde(tag = "step", rename_all = "snake_case")]
+pub enum Step {
+    /// The contract's code was found or uploaded.
+    Code {
+        /// The code ID, or `None` if a dry run would upload the code.
+        id: Option<u64>,
+        checksum: String,
+        /// Whether this run uploaded the code.
+        stored: bool,
+    },
+    /// A group was found or created.
+    Group {
+        name: String,
+        address: String,
+        /// The number of founding seats.
+        seats: usize,
+        state: FoundingState,
+        /// The transactions that this run sent for the group.
+        transactions: Vec<Transaction>,
+    },
+    /// A group has made a decision, or still has to.
+    Decision {
+        group: String,
+        address: String,
+        title: String,
+        /// The proposal, once it has been opened.
+        proposal: Option<ProposalId>,
+        state: DecisionState,
+    },
+    /// The deployment has gone as far as it can.
+    Done {
+        /// The manifest's path.
+        manifest: String,
+        /// Whether the groups have made all their decisions.
+        complete: bool,
+        /// Whether this was a dry run.
+        dry_run: bool,
+    },
+}
+
+/// What this run did for a group.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum FoundingState {
+    /// The group already existed.
+    Before,
+    /// This run created the group.
+    Now,
+    /// This run completed an interrupted founding.
+    Resumed,
+    /// The group would have been created.
+    DryRun,
+}
+
+/// The state of a decision.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case", tag = "is", content = "how")]
+pub enum DecisionState {
+    Done,
+    /// Members have to act. The text tells them how.
+    Waits(String),
+}
+
+impl Report for Step {
+    fn words(&self) -> String {
+        match self {
+            Self::Code {
+                id,
+                checksum,
+                stored,
+            } => match (id, stored) {
+                (None, _) => format!("The group's code {checksum} would be stored."),
+                (Some(id), true) => format!("The group's code {checksum} is stored, as {id}."),
+                (Some(id), false) => format!("The group's code is there, as {id}."),
+            },
+            Self::Group {
+                name,
+                address,
+                seats,
+                state,
+                ..
+            } => {
+                let seats = display::count(u128::try_from(*seats).unwrap_or_default(), "seat");
+                let name = bold(&display::line(name));
+                match state {
+                    FoundingState::Before => format!("{name} is there, at {address}."),
+                    FoundingState::Now => {
+                        good(&format!("{name} is founded with {seats}, at {address}."))
+                    }
+                    FoundingState::Resumed => good(&format!(
+                        "{name} is founded with {seats}, going on from where it had stopped, at {address}."
+                    )),
+                    FoundingState::DryRun => {
+                        format!("{name} would be founded with {seats}, at {address}.")
+                    }
+                }
+            }
+            Self::Decision {
+                group,
+                title,
+                state,
+                ..
+            } => {
+                let (group, title) = (bold(&display::line(group)), display::line(title));
+                match state {
+                    DecisionState::Done => format!("{group} has decided: {title}."),
+                    DecisionState::Waits(how) => {
+                        warn(&format!("{group} has to decide: {title}. {how}"))
+                    }
+                }
+            }
+            Self::Done {
+                manifest, dry_run, ..
+            } if *dry_run => format!("Nothing was sent; {manifest} would say what is where."),
+            Self::Done {
+                manifest, complete, ..
+            } => {
+                let rest = match complete {
+                    true => "Everything is done.",
+                    false => "What is left is for the groups to decide; run this again to go on.",
+                };
+                format!("{rest} Addresses are in {manifest}.")
+            }
+        }
+    }
+}

@@ -1,0 +1,17 @@
+//! `folkmoot doctor`: checks a member's or relayer's setup, and suggests fixes.
+
+mod args;
+pub mod checks;
+pub mod disk;
+pub mod report;
+
+use self::report::print_checks;
+use crate::{CliError, Output};
+
+pub use args::DoctorArgs;
+
+pub async fn run(args: DoctorArgs, output: &mut Output) -> Result<(), CliError> {
+    let mut checks = Vec::new();
+    checks::all(args, &mut checks).await;
+    print_checks(checks, output)
+}

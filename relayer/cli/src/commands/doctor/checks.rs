@@ -1,0 +1,291 @@
+//! The checks that `folkmoot doctor` runs. `folkmoot relay check` shares some of them.
+
+use std::path::Path;
+
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::keystore::{KeyInfo, KeyKind, Keystore};
+use folkmoot_chain::{Client, Node};
+use folkmoot_daemon::config::Config;
+use folkmoot_store::{SqliteStore, Store, StoreError};
+
+use super::args::DoctorArgs;
+use super::disk;
+use super::report::Check;
+use crate::args::KeystoreArgs;
+use crate::chain::code::group_code;
+use crate::chain::reader::Reader;
+use crate::display;
+use crate::keystore::address_of;
+
+/// The largest difference between the chain's time and the local clock that causes no warning, in seconds.
+const MAX_DRIFT: u64 = 60;
+/// Enough for about ten transactions at the usual gas price.
+const LOW_BALANCE: u128 = 50_000;
+
+/// Runs every check that applies.
+pub async fn all(args: DoctorArgs, checks: &mut Vec<Check>) {
+    let (args, config) = apply_config(args, checks);
+    let client = node(&args, checks).await;
+    if let Some(client) = &client {
+        checks.push(code(client, &args).await);
+        checks.push(clock(client).await);
+    }
+    keys(client.as_ref(), &args, checks).await;
+    if let Some(config) = config {
+        checks.extend(groups(&config, client.as_ref()).await);
+        let chain = client.as_ref().map(Client::chain_id);
+        checks.push(database(&config.database, chain).await);
+        checks.push(disk::check(&config.database));
+    } else if let Some(site) = args.keys.site() {
+        checks.push(disk::check(&site.chain_file()));
+    }
+}
+
+/// Reports the configured groups that can't be read, and warns if there are none.
+async fn groups(config: &Config, client: Option<&Client>) -> Vec<Check> {
+    let fix = "name groups under [[groups]]; `folkmoot relay check` tells more";
+    let mut problems = Vec::new();
+    if config.groups.is_empty() {
+        problems.push(Check::warning("group", "none is signed for", fix));
+    }
+    for group in &config.groups {
+        if let Some(client) = client
+            && let Err(error) = Reader::new(client, &group.address).group().await
+        {
+            problems.push(Check::broken("group", error.chain(), fix));
+        }
+    }
+    problems
+}
+
+/// Reads the configuration file, if one was given, and overrides the arguments with its settings.
+fn apply_config(mut args: DoctorArgs, checks: &mut Vec<Check>) -> (DoctorArgs, Option<Config>) {
+    let Some(path) = args.config.clone() else {
+        return (args, None);
+    };
+    let read = args
+        .keys
+        .home
+        .find()
+        .and_then(|home| Ok(Config::read(Some(&path), &home)?));
+    match read {
+        Ok(config) => {
+            let found = format!("{} makes sense", path.display());
+            checks.push(Check::ok("configuration", found));
+            checks.extend(missing_keys(&config));
+            args.chain.node = config.nodes.first().cloned().unwrap_or_default();
+            args.chain.prefix.clone_from(&config.prefix);
+            args.denom = config.fees.gas_price.denom().to_owned();
+            args.keys = KeystoreArgs::from_config(&config);
+            args.chain_id = args.chain_id.or_else(|| config.chain_id.clone());
+            (args, Some(config))
+        }
+        Err(error) => {
+            let fix = format!("mend {}", path.display());
+            checks.push(Check::broken("configuration", error.to_string(), fix));
+            (args, None)
+        }
+    }
+}
+
+/// Reports each configured key that isn't in the keystore.
+pub fn missing_keys(config: &Config) -> Vec<Check> {
+    let stored = KeystoreArgs::from_config(config).list().unwrap_or_default();
+    let named = config.groups.iter().map(|group| &group.key);
+    let mut named: Vec<_> = named.chain(&config.carrier).collect();
+    named.sort_unstable();
+    named.dedup();
+    named
+        .into_iter()
+        .filter(|name| !stored.iter().any(|key| &key.name == *name))
+        .map(|name| {
+            let found = format!("there is no key {name} in {}", config.keystore.display());
+            let fix = format!("make it with `folkmoot keys new {name}` or import it");
+            Check::broken("key of the relayer", found, fix)
+        })
+        .collect()
+}
+
+async fn node(args: &DoctorArgs, checks: &mut Vec<Check>) -> Option<Client> {
+    let url = &args.chain.node;
+    let client = match Client::connect(url).await {
+        Ok(client) => client,
+        Err(error) => {
+            let fix = match args.keys.site() {
+                Some(site) if site.running().is_none() => "start the site with `folkmoot serve`",
+                _ => {
+                    "start a node or name another one with --node; `folkmoot localnet` runs one for tests"
+                }
+            };
+            checks.push(Check::broken("node", error.to_string(), fix));
+            return None;
+        }
+    };
+    checks.push(Check::ok("node", format!("{url} answers")));
+    let id = client.chain_id().to_owned();
+    match &args.chain_id {
+        Some(expected) if *expected != id => {
+            let found = format!("the node belongs to {id}, not to {expected}");
+            checks.push(Check::broken(
+                "chain",
+                found,
+                "name a node of the right chain",
+            ));
+        }
+        _ => checks.push(Check::ok("chain", id)),
+    }
+    Some(client)
+}
+
+async fn code(client: &Client, args: &DoctorArgs) -> Check {
+    match group_code(client, &args.code).await {
+        Ok(code) => Check::ok(
+            "group code",
+            format!("code {} ({})", code.id, code.checksum),
+        ),
+        Err(error) => {
+            let fix = "store the group's code on the chain, or name it with --code";
+            Check::broken("group code", error.chain(), fix)
+        }
+    }
+}
+
+pub async fn clock(client: &Client) -> Check {
+    let status = match client.status().await {
+        Ok(status) => status,
+        Err(error) => return Check::broken("clock", error.to_string(), "look at the node"),
+    };
+    let now = SystemClock.now();
+    let at = display::until(status.time, now);
+    let found = format!("block {} has the time {at}", status.height);
+    if status.time.abs_diff(now) <= MAX_DRIFT {
+        return Check::ok("clock", found);
+    }
+    let fix =
+        "the chain stands still, travels in time, or this clock is wrong: compare it with another";
+    Check::warning("clock", found, fix)
+}
+
+async fn keys(client: Option<&Client>, args: &DoctorArgs, checks: &mut Vec<Check>) {
+    let found = args
+        .keys
+        .folder()
+        .and_then(|folder| Ok((folder, args.keys.list()?)));
+    let (folder, keys) = match found {
+        Ok(found) => found,
+        Err(error) => {
+            let fix = "look at the folder of the keys, or name another one with --keystore";
+            checks.push(Check::broken("keystore", error.chain(), fix));
+            return;
+        }
+    };
+    if keys.is_empty() {
+        let fix = "make a key with `folkmoot keys new NAME`";
+        checks.push(Check::warning(
+            "keystore",
+            format!("there is no key in {}", folder.display()),
+            fix,
+        ));
+        return;
+    }
+    checks.push(passphrase(&args.keys, &folder, &keys));
+    if (args.keys.site()).is_some_and(|site| site.running().is_some()) {
+        // Gas is free on a site, so no balance is too low.
+        return;
+    }
+    for key in keys.iter().filter(|key| key.kind == KeyKind::Cosmos) {
+        let Some(client) = client else { continue };
+        let Ok(address) = address_of(key, &args.chain.prefix) else {
+            continue;
+        };
+        checks.push(balance(client, key.name.as_str(), &address, &args.denom).await);
+    }
+}
+
+/// Checks that a relayer's configured passphrase opens its keystore.
+pub fn relayer_passphrase(config: &Config) -> Option<Check> {
+    let given = KeystoreArgs::from_config(config);
+    let keys = given.list().ok().filter(|keys| !keys.is_empty())?;
+    Some(passphrase(&given, &config.keystore, &keys))
+}
+
+/// Checks that the passphrase opens the first key, if a passphrase is available without a prompt.
+fn passphrase(given: &KeystoreArgs, folder: &Path, keys: &[KeyInfo]) -> Check {
+    let found = display::count(u128::try_from(keys.len()).unwrap_or_default(), "key");
+    let opened = given
+        .configured_passphrase()
+        .and_then(|given| match (given, keys.first()) {
+            (Some(passphrase), Some(key)) => {
+                Keystore::open(folder, passphrase)?.export(&key.name)?;
+                Ok(true)
+            }
+            _ => Ok(false),
+        });
+    let folder = folder.display();
+    match opened {
+        Ok(true) => Check::ok(
+            "keystore",
+            format!("{found} in {folder}, the passphrase opens them"),
+        ),
+        Ok(false) => Check::ok(
+            "keystore",
+            format!("{found} in {folder}; no passphrase given to try"),
+        ),
+        Err(error) => Check::broken(
+            "keystore",
+            error.chain(),
+            "give the passphrase that the keys were made with",
+        ),
+    }
+}
+
+async fn balance(client: &Client, name: &str, address: &str, denom: &str) -> Check {
+    let fix = || format!("send some {denom} to {address}");
+    match client.balance(address, denom).await {
+        Ok(balance) if balance < LOW_BALANCE => {
+            let found =
+                format!("key {name}, {address}, has {balance} {denom}: too little for fees");
+            Check::warning("balance", found, fix())
+        }
+        Ok(balance) => Check::ok(
+            "balance",
+            format!("key {name}, {address}, has {balance} {denom}"),
+        ),
+        Err(error) => Check::broken("balance", error.to_string(), "look at the node"),
+    }
+}
+
+/// Checks that the database opens, belongs to this chain and is writable. A missing one is fine: the relayer creates
+/// it.
+pub async fn database(path: &Path, chain_id: Option<&str>) -> Check {
+    let shown = path.display();
+    if !path.exists() {
+        return Check::ok(
+            "database",
+            format!("{shown} is not there yet; the relayer makes it"),
+        );
+    }
+    let checked = async {
+        let store = SqliteStore::open(path).await?;
+        if let Some(chain_id) = chain_id {
+            store.bind(chain_id).await?;
+        }
+        Ok::<_, StoreError>(store.probe().await)
+    };
+    match checked.await {
+        Ok(Ok(())) => Check::ok("database", format!("{shown} opens and can be written")),
+        Ok(Err(error)) => {
+            let fix =
+                "free some space, and let the relayer's user write to the file and its folder";
+            Check::broken(
+                "database",
+                format!("{shown} can't be written: {error}"),
+                fix,
+            )
+        }
+        Err(error) => {
+            let fix = "name another file in the configuration, or bring the right one back";
+            Check::broken("database", error.to_string(), fix)
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! The result of a check, and the report that lists them.
+
+use serde::Serialize;
+
+use crate::output::{Report, bad, good, warn};
+use crate::{CliError, Output};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Health {
+    Well,
+    Look,
+    Broken,
+}
+
+#[derive(Debug, Serialize)]
+pub struct Check {
+    name: &'static str,
+    health: Health,
+    found: String,
+    /// The suggested fix.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    mend: Option<String>,
+}
+
+#[derive(Debug, Serialize)]
+struct CheckReport {
+    well: bool,
+    checks: Vec<Check>,
+}
+
+impl Check {
+    pub fn ok(name: &'static str, found: impl Into<String>) -> Self {
+        Self {
+            name,
+            health: Health::Well,
+            found: found.into(),
+            mend: None,
+        }
+    }
+
+    pub fn broken(name: &'static str, found: impl Into<String>, mend: impl Into<String>) -> Self {
+        Self {
+            name,
+            health: Health::Broken,
+            found: found.into(),
+            mend: Some(mend.into()),
+        }
+    }
+
+    pub fn warning(name: &'static str, found: impl Into<String>, mend: impl Into<String>) -> Self {
+        Self {
+            health: Health::Look,
+            ..Self::broken(name, found, mend)
+        }
+    }
+}
+
+/// Prints the checks, and fails if any of them is broken.
+pub fn print_checks(checks: Vec<Check>, output: &mut Output) -> Result<(), CliError> {
+    let well = checks.iter().all(|check| check.health != Health::Broken);
+    output.tell(&CheckReport { well, checks })?;
+    if well {
+        Ok(())
+    } else {
+        Err(CliError::Failed("something is broken".to_owned()))
+    }
+}
+
+impl Report for CheckReport {
+    fn words(&self) -> String {
+        let mut lines = Vec::new();
+        for check in &self.checks {
+            let mark = match check.health {
+                Health::Well => good("well  "),
+                Health::Look => warn("look  "),
+                Health::Broken => bad("broken"),
+            };
+            lines.push(format!("{mark}  {}: {}", check.name, check.found));
+            lines.extend(check.mend.iter().map(|mend| format!("        → {mend}")));
+        }
+        lines.join("\n")
+    }
+}

@@ -1,0 +1,110 @@
+//! `folkmoot example`: prints the files that are built into the binary.
+
+use std::io::{self, IsTerminal, Write};
+
+use clap::Args;
+use serde::Serialize;
+
+use crate::{CliError, Output, Report, output};
+
+/// List the example files, or print one of them or the contract's wasm
+#[derive(Args, Debug)]
+#[command(
+    after_help = "Example:\n  folkmoot example\n  folkmoot example joint-venture.toml > joint-venture.toml"
+)]
+pub struct ExampleArgs {
+    /// The file to print [default: list the files]
+    file: Option<String>,
+}
+
+#[derive(Serialize)]
+struct File {
+    name: &'static str,
+    description: &'static str,
+    #[serde(skip)]
+    content: &'static [u8],
+}
+
+/// Embeds a file from `files/`. That directory holds symbolic links, which `cargo package` replaces with copies.
+macro_rules! linked {
+    ($name:literal, $description:literal) => {
+        File {
+            name: $name,
+            description: $description,
+            content: include_bytes!(concat!("../../files/", $name)),
+        }
+    };
+}
+
+static FILES: &[File] = &[
+    linked!(
+        "joint-venture.toml",
+        "two clubs and their joint group, for `folkmoot deploy`"
+    ),
+    linked!(
+        "first-vote.toml",
+        "a small federation for trying out a relayer"
+    ),
+    linked!("van.json", "a shared van, for `folkmoot resource offer`"),
+    linked!("folkmoot.service", "a systemd unit for `folkmoot serve`"),
+    linked!(
+        "folkmoot-relay.service",
+        "a systemd unit for `folkmoot relay`"
+    ),
+    linked!("Caddyfile", "a reverse proxy with TLS, using Caddy"),
+    linked!("nginx.conf", "a reverse proxy with TLS, using nginx"),
+    linked!("compose.site.yml", "a compose file for `folkmoot serve`"),
+    linked!("prometheus.yml", "a Prometheus configuration"),
+    linked!("alerts.yml", "Prometheus alert rules"),
+    linked!(
+        "commons-alerts.yml",
+        "Prometheus alert rules for shared resources"
+    ),
+    linked!("alertmanager.yml", "Alertmanager routes for the alerts"),
+    linked!("board.json", "a Grafana dashboard"),
+    linked!(
+        "commons-board.json",
+        "a Grafana dashboard for shared resources"
+    ),
+    linked!("relay-backup", "a script that backs up a relayer"),
+    File {
+        name: "folkmoot_group.wasm",
+        description: "the group contract, for real chains",
+        content: folkmoot_embedded::GROUP_WASM,
+    },
+];
+
+#[derive(Serialize)]
+struct Listing {
+    files: &'static [File],
+}
+
+impl Report for Listing {
+    fn words(&self) -> String {
+        let width = self.files.iter().map(|file| file.name.len()).max();
+        let width = width.unwrap_or_default();
+        let line = |file: &File| format!("{:width$}  {}", file.name, file.description);
+        self.files.iter().map(line).collect::<Vec<_>>().join("\n")
+    }
+}
+
+/// Lists the files, or writes one to stdout unchanged, even with `--json`.
+pub fn run(args: &ExampleArgs, output: &mut Output) -> Result<(), CliError> {
+    let Some(name) = &args.file else {
+        return output.tell(&Listing { files: FILES });
+    };
+    let file = FILES.iter().find(|file| file.name == name).ok_or_else(|| {
+        let names: Vec<&str> = FILES.iter().map(|file| file.name).collect();
+        let names = names.join(", ");
+        CliError::refused(format!("there is no example {name}: the files are {names}"))
+    })?;
+    // `Output` would strip bytes that look like colour codes.
+    let mut stdout = io::stdout().lock();
+    if stdout.is_terminal() && str::from_utf8(file.content).is_err() {
+        return Err(CliError::refused(format!(
+            "{name} is a binary file: save it with `folkmoot example {name} > {name}`"
+        )));
+    }
+    let written = stdout.write_all(file.content).and_then(|()| stdout.flush());
+    written.map_err(output::write_error)
+}

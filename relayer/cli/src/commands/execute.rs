@@ -1,0 +1,278 @@
+//! `folkmoot execute`: the steps that anyone can take, so that a group never depends on a relayer.
+
+use clap::Args;
+use folkmoot_chain::Node;
+use folkmoot_daemon::relay::proposal_of;
+use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalView, SeatId};
+use folkmoot_plan::{Kind, due};
+use folkmoot_rules::{Outcome, Status};
+use serde::Serialize;
+
+use crate::args::SignArgs;
+use crate::chain::events::{Attention, attention};
+use crate::chain::reader::Reader;
+use crate::chain::session::Session;
+use crate::chain::transaction::Transaction;
+use crate::names::NameCache;
+use crate::output::{Report, bad, good, indent, warn};
+use crate::{CliError, Output, display, parse};
+
+/// Execute a passed proposal. Either all its actions succeed or none do. Anyone can do this, without a relayer
+#[derive(Args, Debug)]
+#[command(
+    after_help = "Example:\n  folkmoot execute wasm1… 3 --dry-run\n  folkmoot execute wasm1… 4 --roll-up"
+)]
+pub struct ExecuteArgs {
+    /// The group's address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// The proposal's number
+    proposal: ProposalId,
+    /// Instead of executing, open a vote on the proposal in each member group that hasn't been asked yet
+    #[arg(long, conflicts_with = "roll_up")]
+    fan_out: bool,
+    /// Instead of executing, submit the result of this group's vote to the joint group
+    #[arg(long)]
+    roll_up: bool,
+    /// Instead of executing, move on before the deadline: to the next stage if decided, or to resolving objections if
+    /// blocked and everyone has voted
+    #[arg(long, conflicts_with_all = ["fan_out", "roll_up"])]
+    move_on: bool,
+    /// Instead of executing, send the proposal to the oversight group that must review it next
+    #[arg(long, conflicts_with_all = ["fan_out", "roll_up", "move_on"])]
+    refer: bool,
+    /// Instead of executing, report that this veto proposal failed, which releases the decision that it put on hold
+    #[arg(long, conflicts_with_all = ["fan_out", "roll_up", "move_on", "refer"])]
+    report_veto: bool,
+    /// Instead of executing, stop waiting for this member who has left, and count their vote as not cast; may be repeated
+    #[arg(long, value_name = "SEAT", conflicts_with_all = ["fan_out", "roll_up", "move_on", "refer", "report_veto"])]
+    count_absent: Vec<SeatId>,
+    #[command(flatten)]
+    sign: SignArgs,
+}
+
+#[derive(Debug, Clone, Copy, Serialize)]
+#[serde(rename_all = "snake_case")]
+enum Step {
+    Execute,
+    FanOut,
+    RollUp,
+    MoveOn,
+    Refer,
+    ReportVeto,
+    CountAbsent,
+}
+
+#[derive(Serialize)]
+struct StepReport {
+    #[serde(skip)]
+    named: folkmoot_words::Words,
+    group: String,
+    step: Step,
+    /// The proposal after the step or, in a dry run, as it is now.
+    #[serde(serialize_with = "crate::former_names::add")]
+    proposal: ProposalView,
+    #[serde(flatten)]
+    transaction: Transaction,
+    /// Problems that the contract reported, such as a failed execution or member groups that couldn't be asked.
+    attention: Vec<Attention>,
+    #[serde(skip)]
+    actions: Vec<String>,
+    #[serde(skip)]
+    now: u64,
+}
+
+pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError> {
+    let session = Session::open(&args.sign).await?;
+    let reader = Reader::new(&session.client, &args.group);
+    let view = reader.proposal(args.proposal).await?;
+    let proposal = args.proposal;
+    let (step, message) = match (args.fan_out, args.roll_up) {
+        _ if args.move_on => (Step::MoveOn, ExecuteMsg::MoveOn { proposal }),
+        (true, _) => (
+            Step::FanOut,
+            ExecuteMsg::FanOut {
+                proposal,
+                seats: None,
+            },
+        ),
+        (_, true) => (Step::RollUp, ExecuteMsg::RollUp { mirror: proposal }),
+        _ if args.refer => (Step::Refer, ExecuteMsg::Refer { proposal }),
+        _ if args.report_veto => (Step::ReportVeto, ExecuteMsg::ReportVeto { proposal }),
+        _ if !args.count_absent.is_empty() => {
+            let seats = args.count_absent;
+            (
+                Step::CountAbsent,
+                ExecuteMsg::CountAbsent { proposal, seats },
+            )
+        }
+        _ => {
+            check_executable(&args.group, &view, reader.now().await?)?;
+            (Step::Execute, ExecuteMsg::Execute { proposal })
+        }
+    };
+    // Describe the actions first, while a seat that they remove still has its name.
+    let actions = match step {
+        Step::Execute => reader.content(proposal).await?.actions,
+        _ => Vec::new(),
+    };
+    let mut called = NameCache::for_actions(&reader, &actions).await;
+    called.read_groups(&reader, &view.origin).await;
+    let actions = actions
+        .iter()
+        .map(|one| called.action(&args.group, one))
+        .collect();
+    let sent = match session.act(&args.group, message).await {
+        Err(CliError::Refused(why)) if why.contains("under review by a house") => {
+            return Err(under_review(&reader, &view).await?);
+        }
+        sent => sent?,
+    };
+    let report = StepReport {
+        named: called.words(&args.group),
+        step,
+        proposal: reader.proposal(proposal).await?,
+        transaction: Transaction::from(&sent),
+        attention: attention(sent.events(), &args.group),
+        actions,
+        now: reader.now().await?,
+        group: args.group.clone(),
+    };
+    output.tell(&report)?;
+    if report.failed() {
+        return Err(CliError::Failed(format!(
+            "proposal {proposal} can't be executed: nothing was moved"
+        )));
+    }
+    Ok(())
+}
+
+impl StepReport {
+    /// Whether an action failed. The transaction still succeeds, because the contract stores the reason.
+    fn failed(&self) -> bool {
+        let mut attention = self.attention.iter();
+        attention.any(|attention| attention.what == "execution_failed")
+    }
+}
+
+/// Builds the error for a proposal under review. The contract's error gives only the review's end time, which may have
+/// passed while the review still needs more blocks.
+async fn under_review(reader: &Reader<'_>, view: &ProposalView) -> Result<CliError, CliError> {
+    // A proposal that was decided early would only reach its oversight group through this same call.
+    if view.status == Status::Open {
+        return Ok(needs_referral(view.proposal));
+    }
+    let (proposal, chain) = (view.proposal, reader.client().status().await?);
+    let mut text = format!(
+        "proposal {proposal} can't be executed: {}",
+        display::status(view, chain.time)
+    );
+    for house in reader.houses().await? {
+        let notice = reader
+            .of(&house.group)
+            .notice(reader.address(), proposal)
+            .await;
+        let open = notice.ok().flatten().filter(|one| one.runs && !one.closed);
+        let blocks = open.map_or(0, |one| one.ends.height.0.saturating_sub(chain.height));
+        if blocks > 0 {
+            text.push_str(&format!(
+                "; {} must come",
+                display::count(blocks, "more block")
+            ));
+        }
+    }
+    Ok(CliError::refused(text))
+}
+
+fn needs_referral(proposal: ProposalId) -> CliError {
+    CliError::refused(format!(
+        "proposal {proposal} goes to a house first, which has not been told yet: tell it with --refer"
+    ))
+}
+
+/// Explains why a proposal can't be executed. The contract's error is less helpful, as it doesn't know the caller's
+/// aim.
+fn check_executable(group: &str, view: &ProposalView, now: u64) -> Result<(), CliError> {
+    let number = view.proposal;
+    let due = due(group, proposal_of(view, 0, now), now);
+    let is_due = |kind| due.iter().any(|duty| duty.kind() == kind);
+    let may_resolve = view.consent.is_some_and(|consent| consent.may_resolve);
+    if is_due(Kind::Refer) {
+        return Err(needs_referral(number));
+    }
+    // Executing also moves on a proposal that was decided early. The contract refuses that while a stage is running.
+    if is_due(Kind::Execute) || is_due(Kind::MoveOn) && !may_resolve {
+        return Ok(());
+    }
+    if view.origin.is_mirror() {
+        return Err(CliError::refused(format!(
+            "proposal {number} is a mirror, which is not executed: carry its result up with --roll-up"
+        )));
+    }
+    let because = match (view.status, view.outcome) {
+        (Status::Open, _) if may_resolve => {
+            "has been answered by all, and some block it: begin its resolving with --move-on"
+                .to_owned()
+        }
+        (Status::Open, Outcome::Undecided) => {
+            let until = display::until(view.deadline, now);
+            format!("is undecided; ballots are taken until {until}")
+        }
+        (Status::Executed, _) => "has been executed already: nothing is done twice".to_owned(),
+        (Status::Open, outcome) => format!("is decided: {}", display::outcome(outcome)),
+        _ => format!("can't be executed: {}", display::status(view, now)),
+    };
+    Err(CliError::refused(format!("proposal {number} {because}")))
+}
+
+impl Report for StepReport {
+    fn words(&self) -> String {
+        let dry = self.transaction.is_dry_run();
+        let title = display::proposal_title_in(&self.named, &self.proposal);
+        let mut lines = vec![match (self.step, dry) {
+            (Step::Execute, _) if self.failed() => {
+                bad(&format!("{title} could not be executed. It was to:"))
+            }
+            (Step::Execute, true) => format!("{title} would be executed:"),
+            (Step::Execute, false) => good(&format!("{title} is executed:")),
+            (Step::FanOut, true) => format!("The group seats would be asked to decide {title}."),
+            (Step::FanOut, false) => format!("The group seats are asked to decide {title}."),
+            (Step::MoveOn, true) => format!("{title} would be moved on."),
+            (Step::MoveOn, false) => format!("{title} is moved on."),
+            (Step::RollUp, true) => format!("The result of {title} would be carried up."),
+            (Step::RollUp, false) => format!("The result of {title} is carried up."),
+            (Step::Refer, true) => format!("A house would be told of {title}."),
+            (Step::Refer, false) => format!("A house is told of {title}."),
+            (Step::CountAbsent, true) => format!("Nobody would wait for who left in {title}."),
+            (Step::CountAbsent, false) => format!("Nobody waits for who left in {title}."),
+            (Step::ReportVeto, true) => {
+                format!("The reviewed group would be told that {title} has failed.")
+            }
+            (Step::ReportVeto, false) => {
+                format!("The reviewed group is told that {title} has failed.")
+            }
+        }];
+        lines.extend(self.actions.iter().map(|one| indent(one)));
+        lines.extend(self.attention.iter().map(|attention| {
+            let Attention {
+                what,
+                subject,
+                reason,
+            } = attention;
+            let (what, reason) = (
+                what.replace('_', " "),
+                display::line(&display::locale().reason(reason)),
+            );
+            warn(&format!("  {what} {subject}: {reason}"))
+        }));
+        if !dry {
+            lines.push(format!("  {}", display::status(&self.proposal, self.now)));
+            let up = display::describe_roll_up(&self.named, &self.proposal, self.now);
+            lines.extend(up.map(|up| format!("  {up}")));
+        }
+        if !(dry && self.failed()) {
+            lines.push(self.transaction.words());
+        }
+        lines.join("\n")
+    }
+}

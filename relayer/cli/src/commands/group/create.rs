@@ -1,0 +1,253 @@
+//! `folkmoot group create`.
+
+use std::path::PathBuf;
+
+use clap::Args;
+use folkmoot_founding::{Batch, Founding};
+use folkmoot_group::charter::CharterSpec;
+use folkmoot_group::msg::{InstantiateMsg, SeatSpec};
+use folkmoot_group::wallet::Holder;
+use folkmoot_rules::check_line;
+use folkmoot_words::Words;
+use indicatif::{ProgressBar, ProgressStyle};
+use serde::{Deserialize, Serialize};
+
+use super::member_list::{core_seat, read_members};
+use super::preset::PresetArgs;
+use crate::args::SignArgs;
+use crate::chain::code::{Code, CodeArgs, ensure_stored, find, is_native};
+use crate::chain::reader::Reader;
+use crate::chain::session::Session;
+use crate::chain::transaction::Transaction;
+use crate::input::read_json;
+use crate::names::NameCache;
+use crate::output::{Report, bold, print_stderr};
+use crate::{CliError, Output, display, parse, site_discovery};
+
+/// Just below CometBFT's default limit of 1 MiB for a transaction.
+const MAX_DRY_RUN_BYTES: usize = 1_000_000;
+
+/// Found a group
+#[derive(Args, Debug)]
+#[command(
+    after_help = "Example:\n  folkmoot group create --name 'Swim Buddies' --preset majority --member Joe=wasm1… --member Bob=0x…"
+)]
+pub struct CreateArgs {
+    /// A JSON file with `name`, `charter` and `seats` in the contract's format. Each field is optional
+    #[arg(long, value_name = "FILE")]
+    file: Option<PathBuf>,
+    /// The group's name [default: the name of the members file, without its extension]
+    #[arg(long)]
+    name: Option<String>,
+    /// A core (voting) member: NAME=WALLET, NAME=group:ADDRESS@LEAD-TIME or NAME=contract:ADDRESS; may be repeated
+    #[arg(long, value_name = "NAME=WALLET", value_parser = parse::member)]
+    member: Vec<(String, Holder)>,
+    /// A file with such a seat on each line, or CSV with the columns name and wallet
+    #[arg(long, value_name = "FILE")]
+    members_file: Option<PathBuf>,
+    #[command(flatten)]
+    preset: PresetArgs,
+    #[command(flatten, next_help_heading = "Options")]
+    code: CodeArgs,
+    /// Any text. Use a new value to create another group with the same name
+    #[arg(
+        long,
+        value_name = "TEXT",
+        default_value = "",
+        hide_default_value = true,
+        help_heading = "Options"
+    )]
+    salt: String,
+    #[command(flatten, next_help_heading = "Options")]
+    sign: SignArgs,
+}
+
+/// The content of `--file`.
+#[derive(Deserialize, Default)]
+#[serde(deny_unknown_fields)]
+struct GroupFile {
+    name: Option<String>,
+    charter: Option<CharterSpec>,
+    #[serde(default)]
+    seats: Vec<SeatSpec>,
+}
+
+#[derive(Serialize)]
+struct Created {
+    address: String,
+    name: String,
+    code_id: u64,
+    seats: usize,
+    resumed: bool,
+    transactions: Vec<Transaction>,
+    #[serde(skip)]
+    charter: CharterSpec,
+    #[serde(skip)]
+    named: Words,
+}
+
+pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> {
+    let mut group = build_instantiate_msg(&args)?;
+    site_discovery::adapt_charter(&mut group.charter, &args.sign);
+    let session = Session::open(&args.sign).await?;
+    let code = match find(&session.client, &args.code).await? {
+        missing @ Code::Missing { .. } if session.dry_run => missing.info(),
+        code => ensure_stored(&session, code).await?,
+    };
+    let founding = Founding {
+        group,
+        founder: session.address.clone(),
+        code,
+        salt: args.salt,
+        deposit: vec![],
+    };
+    let created = found(&session, founding).await?;
+    output.tell(&created)
+}
+
+async fn found(session: &Session, founding: Founding) -> Result<Created, CliError> {
+    let address = founding.address()?;
+    let begun = session.client.contract_info(&address).await?.is_some();
+    let done = if begun {
+        let reader = Reader::new(&session.client, &address);
+        let (group, seats) = (reader.group().await?, reader.seats(usize::MAX).await?);
+        Some(founding.check_begun(&group, &seats)?)
+    } else {
+        None
+    };
+    let mut transactions = Vec::new();
+    let batches = founding.batches(done)?;
+    if session.dry_run {
+        // Simulate one transaction, because later messages depend on the earlier ones.
+        let messages = simulatable_batches(batches)
+            .into_iter()
+            .flat_map(|batch| batch.messages);
+        let sent = session.send(messages.collect()).await?;
+        transactions.push(Transaction::from(&sent));
+    } else {
+        let bar = progress(founding.group.seats.len(), batches.len());
+        for batch in batches {
+            let sent = session.send(batch.messages).await?;
+            transactions.push(Transaction::from(&sent));
+            bar.set_position(u64::try_from(batch.seats).unwrap_or(u64::MAX));
+        }
+        if !is_native(&founding.code) {
+            session.next_block().await?;
+        }
+        bar.finish_and_clear();
+    }
+    let reader = Reader::new(&session.client, &address);
+    Ok(Created {
+        named: NameCache::groups_in(&reader, &founding.group.charter).await,
+        address,
+        name: founding.group.name,
+        code_id: founding.code.id,
+        seats: founding.group.seats.len(),
+        resumed: done.is_some(),
+        transactions,
+        charter: founding.group.charter,
+    })
+}
+
+/// Returns the first batches, as many as a node can simulate in one transaction, and warns if that isn't all of them.
+fn simulatable_batches(mut batches: Vec<Batch>) -> Vec<Batch> {
+    let (all, mut bytes) = (batches.last().map_or(0, |batch| batch.seats), 0);
+    let fitting = batches.iter().take_while(|batch| {
+        bytes += batch
+            .messages
+            .iter()
+            .map(|message| message.value.len())
+            .sum::<usize>();
+        bytes <= MAX_DRY_RUN_BYTES
+    });
+    batches.truncate(fitting.count().max(1));
+    if let Some(tried) = batches
+        .last()
+        .map(|batch| batch.seats)
+        .filter(|tried| *tried < all)
+    {
+        print_stderr(&format!(
+            "warning: a node can't simulate all {all} seats at once, so the gas and fee below are for the first {tried}. \
+             Without --dry-run, the group is created in several transactions."
+        ));
+    }
+    batches
+}
+
+/// Creates a progress bar if there is more than one step. It appears on stderr if that is a terminal.
+fn progress(seats: usize, steps: usize) -> ProgressBar {
+    if steps < 2 {
+        return ProgressBar::hidden();
+    }
+    let bar = ProgressBar::new(u64::try_from(seats).unwrap_or(u64::MAX));
+    match ProgressStyle::with_template("Founding {bar:40} {pos} of {len} seats") {
+        Ok(style) => bar.with_style(style),
+        Err(_) => bar,
+    }
+}
+
+fn build_instantiate_msg(args: &CreateArgs) -> Result<InstantiateMsg, CliError> {
+    let file: GroupFile = match &args.file {
+        Some(path) => read_json(path, "group: name, charter and seats")?,
+        None => GroupFile::default(),
+    };
+    let stem = || {
+        Some(
+            args.members_file
+                .as_ref()?
+                .file_stem()?
+                .to_str()?
+                .to_owned(),
+        )
+    };
+    let name = args.name.clone().or(file.name).or_else(stem);
+    let name = name.filter(|name| !name.trim().is_empty());
+    let name = name.ok_or_else(|| CliError::refused("name the group with --name"))?;
+    check_line("group's name", &name).map_err(|error| CliError::refused(error.to_string()))?;
+    let mut seats = file.seats;
+    if let Some(path) = &args.members_file {
+        seats.extend(read_members(path, Some(&args.sign.chain.prefix))?);
+    }
+    seats.extend(args.member.iter().cloned().map(core_seat));
+    if seats.is_empty() {
+        return Err(CliError::refused(
+            "a group needs at least one seat: name one with --member NAME=WALLET",
+        ));
+    }
+    // Check the addresses now, before the first of several transactions is sent.
+    for key in seats.iter().flat_map(|seat| seat.holder.keys()) {
+        parse::check_prefix(key, &args.sign.chain.prefix)?;
+    }
+    let charter = match file.charter {
+        Some(charter) => charter,
+        None => args.preset.charter(&seats)?,
+    };
+    Ok(InstantiateMsg {
+        name,
+        charter,
+        seats,
+        founded: false,
+    })
+}
+
+impl Report for Created {
+    fn words(&self) -> String {
+        let dry = self.transactions.iter().any(Transaction::is_dry_run);
+        let head = match (dry, self.resumed) {
+            (true, _) => "would be founded at",
+            (false, true) => "is founded, going on from where it had stopped, at",
+            (false, false) => "is founded at",
+        };
+        let seats = display::count(u128::try_from(self.seats).unwrap_or_default(), "seat");
+        let mut lines = vec![
+            format!(
+                "{} {head} {} with {seats}.",
+                bold(&display::line(&self.name)),
+                self.address
+            ),
+            display::charter(&self.named, &self.charter),
+        ];
+        lines.extend(self.transactions.iter().map(Transaction::words));
+        lines.join("\n")
+    }
+}

@@ -1,0 +1,232 @@
+//! Builds a charter from a preset and the options that adjust it.
+
+use clap::{Args, ValueEnum};
+use folkmoot_group::charter::{Basis, CharterSpec, Delegating, Procedure, Round, Stage};
+use folkmoot_group::msg::SeatSpec;
+use folkmoot_group::wallet::Holder;
+use folkmoot_presets::{BUDGET, House, Preset, Setting, decide_by, round};
+use folkmoot_rules::{Rule, Seconds, Translation};
+
+use crate::{CliError, parse};
+
+/// The preset that is used without `--preset`.
+const DEFAULT_PRESET: Preset = Preset::Plain(folkmoot_rules::Preset::Majority);
+
+/// How the group decides; a charter in --file takes the place of all of these.
+#[derive(Args, Debug, Clone)]
+#[command(next_help_heading = "Charter")]
+pub struct PresetArgs {
+    /// The ready-made charter to start from; see `folkmoot charter presets` [default: majority]
+    #[arg(long, value_parser = parse::preset)]
+    pub preset: Option<Preset>,
+    /// The voting rule for matters that no other procedure covers, such as two-thirds or consensus
+    #[arg(long, value_parser = parse::rule)]
+    pub rule: Option<Rule>,
+    /// The voting period [default: the preset's, or as long as the member groups need]
+    #[arg(long, value_name = "DURATION", value_parser = parse::period)]
+    pub period: Option<Seconds>,
+    /// Always wait for the end of the voting period, even if the result is already certain
+    #[arg(long)]
+    pub whole_period: bool,
+    /// How long a passed proposal must wait before it can be executed
+    #[arg(long, value_name = "DURATION", value_parser = parse::period)]
+    pub delay: Option<Seconds>,
+    /// Treat payments above this amount as budgets, which have their own voting rule
+    #[arg(long, value_name = "AMOUNT")]
+    pub budget_above: Option<String>,
+    /// The voting rule for budgets [default: the preset's, or supermajority]
+    #[arg(long, value_name = "RULE", alias = "budget-preset", value_parser = parse::rule)]
+    pub budget_rule: Option<Rule>,
+    /// The voting rule for this group's votes on joint decisions [default: the preset's]
+    #[arg(long, value_name = "RULE", alias = "upstream-preset", value_parser = parse::rule)]
+    pub upstream_rule: Option<Rule>,
+    /// The voting period for this group's votes on joint decisions [default: 3d, or as long as the member groups need]
+    #[arg(long, value_name = "DURATION", value_parser = parse::period)]
+    pub upstream_period: Option<Seconds>,
+    /// The oversight group that reviews decisions, and its response time. Needs a preset with oversight, such as cell
+    #[arg(long, value_name = "GROUP@DURATION", value_parser = parse::house)]
+    pub house: Option<House>,
+    /// In a joint group, split this group's vote the way its members voted, instead of casting a single vote
+    #[arg(long)]
+    pub split: bool,
+    /// The extra time allowed for asking member groups and submitting their votes
+    #[arg(long, value_name = "DURATION", default_value = "4d", value_parser = parse::period)]
+    pub relay_buffer: Seconds,
+    /// How long a passed proposal can still be executed [default: 30d]
+    #[arg(long, value_name = "DURATION", value_parser = parse::period)]
+    pub execution_window: Option<Seconds>,
+    /// How many votes each member has: equal, by-members or fixed [default: the preset's]
+    #[arg(long, value_enum, hide_possible_values = true)]
+    pub weighting: Option<WeightingArg>,
+    /// Give each member as many votes as they pledged in this denomination to the latest funding cycle
+    #[arg(long, value_name = "DENOM", conflicts_with = "weighting")]
+    pub by_contribution: Option<String>,
+    /// Where members can delegate their vote: nowhere, in-votes (not in consent rounds) or everywhere [default: nowhere]
+    #[arg(long, value_enum, hide_possible_values = true)]
+    pub delegation: Option<DelegationArg>,
+    /// An account that a relayer operates for the group; may be repeated
+    #[arg(long, value_name = "ADDRESS", value_parser = parse::address)]
+    pub group_account: Vec<String>,
+}
+
+/// Where a member can delegate their vote.
+#[derive(ValueEnum, Debug, Clone, Copy)]
+pub enum DelegationArg {
+    /// Delegation is off.
+    Nowhere,
+    /// In votes, but not in consent rounds.
+    InVotes,
+    /// In votes and consent rounds.
+    Everywhere,
+}
+
+/// How many votes a member has.
+#[derive(ValueEnum, Debug, Clone, Copy)]
+pub enum WeightingArg {
+    /// One vote each.
+    Equal,
+    /// A member group has one vote for each of its core members.
+    ByMembers,
+    /// A number set for each member.
+    Fixed,
+}
+
+impl PresetArgs {
+    /// Returns `--preset`, or else the default.
+    pub fn preset(&self) -> Preset {
+        self.preset.unwrap_or(DEFAULT_PRESET)
+    }
+
+    /// Builds the charter for a group with these seats. Default periods allow for the member groups' lead times and the
+    /// relay buffer. Explicit periods are left for the contract to validate.
+    pub fn charter(&self, seats: &[SeatSpec]) -> Result<CharterSpec, CliError> {
+        let leads = seats.iter().filter_map(|seat| match seat.holder {
+            Holder::Group { lead_time, .. } => Some(lead_time),
+            _ => None,
+        });
+        let budget_above = self.budget_above.as_deref().map(parse::coins).transpose()?;
+        let setting = Setting {
+            max_lead_time: leads.max(),
+            relay_buffer: self.relay_buffer,
+            budget_above: budget_above.unwrap_or_default(),
+            house: self.house.clone(),
+        };
+        let preset = self.preset();
+        let mut charter = preset.charter(&setting);
+        if self.house.is_some() && !charter.procedures.iter().any(is_reviewed) {
+            return Err(CliError::refused(format!(
+                "preset {preset} has no place for a house: write the stages into its JSON, or begin with `--preset cell`"
+            )));
+        }
+        self.set_budget(preset, &setting, &mut charter)?;
+        self.set_rounds(&mut charter);
+        if let Some(weigh) = self.weighting {
+            charter.weighting.basis = weigh.basis();
+        }
+        if let Some(denom) = &self.by_contribution {
+            charter.weighting.basis = Basis::ByContribution;
+            charter.contribution_denom = Some(denom.clone());
+        }
+        if self.split {
+            charter.upstream.translation = Translation::Split {};
+        }
+        if let Some(window) = self.execution_window {
+            charter.execution_window = window;
+        }
+        if let Some(delegate) = self.delegation {
+            charter.delegation = delegate.delegating();
+        }
+        charter.group_accounts.extend(self.group_account.clone());
+        Ok(charter)
+    }
+
+    /// Applies the budget options. A preset's own budget procedure is kept. If it has none, one is added with
+    /// `--budget-rule`, which defaults to a supermajority for plain presets only.
+    fn set_budget(
+        &self,
+        preset: Preset,
+        setting: &Setting,
+        charter: &mut CharterSpec,
+    ) -> Result<(), CliError> {
+        let mut procedures = charter.procedures.iter_mut();
+        if let Some(budget) = procedures.find(|procedure| procedure.name == BUDGET) {
+            if let Some(rule) = self.budget_rule {
+                decide_by(budget, rule);
+            }
+            return Ok(());
+        }
+        let rule = match (self.budget_rule, preset) {
+            (None, _) if setting.budget_above.is_empty() => return Ok(()),
+            (Some(_), _) if setting.budget_above.is_empty() => {
+                return Err(CliError::refused(
+                    "name what a budget is with --budget-above",
+                ));
+            }
+            (Some(rule), _) => rule,
+            (None, Preset::Plain(_)) => Rule::supermajority(),
+            (None, Preset::Made(_)) => {
+                return Err(CliError::refused(format!(
+                    "preset {preset} decides budgets like everything else: name another rule with --budget-rule"
+                )));
+            }
+        };
+        let budget = setting.budget(round(rule, setting.week()));
+        charter.procedures.insert(0, budget);
+        Ok(())
+    }
+
+    fn set_rounds(&self, charter: &mut CharterSpec) {
+        if let (Some(rule), Some(last)) = (self.rule, charter.procedures.last_mut()) {
+            decide_by(last, rule);
+        }
+        for procedure in &mut charter.procedures {
+            for decide in procedure.stages.iter_mut().filter_map(round_of) {
+                decide.period = self.period.unwrap_or(decide.period);
+                decide.early_finish &= !self.whole_period;
+            }
+            if let Some(duration) = self.delay {
+                procedure
+                    .stages
+                    .retain(|stage| !matches!(stage, Stage::Delay { .. }));
+                procedure.stages.push(Stage::Delay { duration });
+            }
+        }
+        let upstream = &mut charter.upstream.round;
+        if let Some(rule) = self.upstream_rule {
+            *upstream = round(rule, upstream.period);
+        }
+        upstream.period = self.upstream_period.unwrap_or(upstream.period);
+        upstream.early_finish &= !self.whole_period;
+    }
+}
+
+fn is_reviewed(procedure: &Procedure) -> bool {
+    procedure.refers().next().is_some()
+}
+
+fn round_of(stage: &mut Stage) -> Option<&mut Round> {
+    match stage {
+        Stage::Decide(round) => Some(round),
+        Stage::Delay { .. } | Stage::Refer(_) => None,
+    }
+}
+
+impl DelegationArg {
+    const fn delegating(self) -> Delegating {
+        match self {
+            Self::Nowhere => Delegating::Nowhere,
+            Self::InVotes => Delegating::InVotes,
+            Self::Everywhere => Delegating::Everywhere,
+        }
+    }
+}
+
+impl WeightingArg {
+    const fn basis(self) -> Basis {
+        match self {
+            Self::Equal => Basis::Equal,
+            Self::ByMembers => Basis::ByMembers,
+            Self::Fixed => Basis::Fixed,
+        }
+    }
+}

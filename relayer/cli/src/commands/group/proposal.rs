@@ -1,0 +1,305 @@
+//! The output of `folkmoot group show --proposal`.
+
+use std::collections::BTreeMap;
+
+use folkmoot_group::msg::{
+    AskState, AskView, BallotView, ContentView, ProposalId, ProposalView, SeatView, TextView,
+};
+use folkmoot_journal::Notice;
+use folkmoot_rules::{SeatId, Status, visible};
+use folkmoot_words::{Names, Words, csv};
+use serde::Serialize;
+
+use super::context::GroupContext;
+use super::viewer::VoterStatus;
+use crate::chain::reader::Reader;
+use crate::names::Named;
+use crate::output::{Report, bold, indent};
+use crate::{CliError, display};
+
+/// A proposal with its content, ballots and reviews.
+#[derive(Debug, Serialize)]
+pub struct ProposalReport {
+    now: u64,
+    #[serde(serialize_with = "crate::former_names::add")]
+    proposal: ProposalView,
+    content: ContentView,
+    ballots: Vec<Named<BallotView>>,
+    asks: Vec<Named<AskView>>,
+    /// The seats in the electorate that haven't voted.
+    not_voted: Vec<Named<NonVoter>>,
+    /// For a mirror, the original's content, if it matches the hash that is being voted on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    original: Option<ContentView>,
+    /// The oversight groups' notices of the proposal, by their addresses.
+    notices: BTreeMap<String, Notice>,
+    #[serde(skip)]
+    group: String,
+    #[serde(skip)]
+    around: GroupContext,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    you: Option<VoterStatus>,
+}
+
+#[derive(Debug, Serialize)]
+struct NonVoter {
+    seat: SeatId,
+}
+
+/// Reads a proposal, and what it needs from `viewer`.
+pub async fn read(
+    reader: &Reader<'_>,
+    number: ProposalId,
+    viewer: Option<&SeatView>,
+) -> Result<ProposalReport, CliError> {
+    let proposal = reader.proposal(number).await?;
+    let you = match viewer {
+        Some(seat) => Some(VoterStatus::of(reader, &proposal, seat).await?),
+        None => None,
+    };
+    let address = reader.address();
+    let around = GroupContext::read(reader, Some(number)).await?;
+    let (model, named) = (&around.model, around.words(address));
+    let read = model
+        .group(address)
+        .and_then(|group| Some((group, group.proposal(number)?)));
+    let (group, read) = read.ok_or_else(|| {
+        CliError::refused(format!(
+            "proposal {number} is of a kind that is newer than this program"
+        ))
+    })?;
+    Ok(ProposalReport {
+        now: model.now.at,
+        proposal: read.view.clone(),
+        content: read.content.clone(),
+        ballots: read
+            .ballots
+            .iter()
+            .map(|one| Named::new(&named, one.seat, one.clone()))
+            .collect(),
+        asks: read
+            .asks
+            .iter()
+            .map(|one| Named::new(&named, one.seat, one.clone()))
+            .collect(),
+        not_voted: read
+            .silent()
+            .map(|seat| Named::new(&named, seat, NonVoter { seat }))
+            .collect(),
+        original: read
+            .mirrors()
+            .and(model.content(group, read))
+            .map(|(_, content)| content.clone()),
+        notices: model
+            .groups
+            .iter()
+            .filter_map(|(house, it)| Some((house.clone(), it.notice(address, number)?.clone())))
+            .collect(),
+        group: address.to_owned(),
+        around,
+        you,
+    })
+}
+
+impl ProposalReport {
+    /// Formats the ballots as CSV, with a row for each seat in the electorate.
+    pub fn csv(&self) -> String {
+        let (words, options) = (display::locale(), self.proposal.ballot_options);
+        let name = |seat| {
+            words.foreign(
+                self.around
+                    .model
+                    .of_seat(&self.group, seat)
+                    .unwrap_or_default(),
+            )
+        };
+        let cast = self
+            .ballots
+            .iter()
+            .map(|one| &one.of)
+            .filter(|one| !one.lapsed)
+            .map(|one| {
+                [
+                    one.seat.to_string(),
+                    name(one.seat),
+                    words.cast(&one.cast, options),
+                    one.weight.to_string(),
+                    visible(&one.reason, true),
+                    words.instant(one.at),
+                    folkmoot_words::spreadsheet_time(one.at),
+                ]
+            });
+        let silent = self.not_voted.iter().map(|one| {
+            [
+                &one.of.seat.to_string(),
+                &name(one.of.seat),
+                "",
+                "",
+                "",
+                "",
+                "",
+            ]
+            .map(str::to_owned)
+        });
+        csv(
+            [
+                "seat", "name", "vote", "weight", "reason", "when", "when_utc",
+            ],
+            cast.chain(silent),
+        )
+    }
+
+    fn effects(&self) -> Vec<String> {
+        let model = &self.around.model;
+        let home = model
+            .group(&self.group)
+            .and_then(|group| model.original(group, group.proposal(self.proposal.proposal)?));
+        let home = home.map_or(self.group.as_str(), |(group, _)| group.address());
+        let mut lines = match (&self.original, self.proposal.origin.is_mirror()) {
+            (None, true) => return vec!["the group says yes above, to something that can't be found with the hash that is voted on".to_owned()],
+            (Some(_), _) => vec![format!("the group says yes above; in {} this is proposed, as its hash confirms:", self.around.words(home).address(home))],
+            (None, false) => Vec::new(),
+        };
+        match self
+            .original
+            .as_ref()
+            .unwrap_or(&self.content)
+            .actions
+            .as_slice()
+        {
+            [] => lines.push("it is a statement: nothing is done".to_owned()),
+            actions => lines.extend(
+                actions
+                    .iter()
+                    .map(|action| self.around.called.action(home, action)),
+            ),
+        }
+        let actions = &self.original.as_ref().unwrap_or(&self.content).actions;
+        lines.extend(self.around.money_warnings(home, actions));
+        lines
+    }
+}
+
+/// Summarises a proposal: its status, its tally and the votes that it still needs.
+pub fn summary(named: &Words, view: &ProposalView, now: u64) -> String {
+    let mut lines = vec![
+        bold(&display::proposal_title_in(named, view)),
+        format!("  {}", display::status(view, now)),
+        indent(&display::tally(&view.rule, &view.electorate, &view.tally)),
+    ];
+    if view.status == Status::Open {
+        let missing = display::locale().missing_yes(&view.rule, &view.electorate, &view.tally);
+        lines.extend(missing.map(|missing| format!("  {missing}")));
+        let procedure = display::line(&view.procedure);
+        lines.push(format!("  {} ({procedure})", view.rule.describe()));
+    }
+    lines.extend(display::describe_roll_up(named, view, now).map(|up| format!("  {up}")));
+    lines.join("\n")
+}
+
+const fn effects_heading(status: Status) -> &'static str {
+    match status {
+        Status::Executed => "What it did",
+        Status::Passed | Status::ExecutionFailed => "When it is executed",
+        _ if status.is_final() => "What it would have done",
+        _ => "If it passes",
+    }
+}
+
+fn ask(named: &Words, ask: &AskView) -> String {
+    let state = match &ask.state {
+        AskState::Waiting {} => "not asked yet".to_owned(),
+        AskState::Asked { at } => format!("asked {}", display::instant(*at)),
+        AskState::Failed { reason } => {
+            let reason = display::line(reason);
+            format!("could not be asked: {reason}; it can be tried again")
+        }
+        AskState::NotAsked { reason: None } => "not asked".to_owned(),
+        AskState::NotAsked {
+            reason: Some(reason),
+        } => format!("not asked: {}", display::line(reason)),
+    };
+    format!(
+        "seat {}, group {}: {state}",
+        named.seat(ask.seat),
+        ask.group
+    )
+}
+
+fn ballot(named: &Words, view: &ProposalView, ballot: &BallotView) -> String {
+    let reason = match ballot.reason.as_str() {
+        "" => String::new(),
+        reason => format!(": {}", display::inline_text(reason)),
+    };
+    let lapsed = match ballot.lapsed {
+        true => " (lapsed: cast in an earlier round)",
+        false => "",
+    };
+    format!(
+        "seat {}: {}, {}{reason}{lapsed}",
+        named.seat(ballot.seat),
+        named.cast(&ballot.cast, view.ballot_options),
+        display::instant(ballot.at)
+    )
+}
+
+impl Report for ProposalReport {
+    fn words(&self) -> String {
+        let mut lines = vec![summary(
+            &self.around.words(&self.group),
+            &self.proposal,
+            self.now,
+        )];
+        lines.extend(self.you.iter().map(|you| indent(&you.words())));
+        match &self.original.as_ref().unwrap_or(&self.content).text {
+            TextView::None {} => {}
+            TextView::Stored { text } => {
+                lines.push(bold("Text"));
+                lines.push(indent(&display::text(text)));
+            }
+            TextView::Carried { sha256 } => {
+                lines.push(format!(
+                    "Its text is in the opening transaction (sha-256 {sha256})."
+                ));
+            }
+            TextView::Linked { uri, sha256 } => {
+                let uri = display::line(uri);
+                lines.push(format!("Its text is at {uri} (sha-256 {sha256})."));
+            }
+        }
+        let named = self.around.words(&self.group);
+        let notices = self.notices.iter().filter_map(|(house, notice)| {
+            Some(format!(
+                "{}\n{}",
+                named.address(house),
+                indent(&self.around.notice(self.around.model.group(house)?, notice))
+            ))
+        });
+        let parts = [
+            (effects_heading(self.proposal.status), self.effects()),
+            ("Houses", notices.collect()),
+            (
+                "Group seats",
+                self.asks.iter().map(|one| ask(&named, &one.of)).collect(),
+            ),
+            (
+                "Ballots",
+                self.ballots
+                    .iter()
+                    .map(|one| ballot(&named, &self.proposal, &one.of))
+                    .collect(),
+            ),
+            (
+                "Not voted",
+                self.not_voted
+                    .iter()
+                    .map(|one| format!("seat {}", named.seat(one.of.seat)))
+                    .collect(),
+            ),
+        ];
+        for (title, part) in parts.into_iter().filter(|(_, part)| !part.is_empty()) {
+            lines.extend([bold(title), indent(&part.join("\n"))]);
+        }
+        lines.join("\n")
+    }
+}

@@ -1,0 +1,313 @@
+//! `folkmoot group show`.
+
+use clap::Args;
+use folkmoot_chain::Client;
+use folkmoot_group::msg::{
+    CharterView, DocumentView, GroupView, HouseView, ProposalId, ProposalView, SeatView,
+    SubgroupView, TreasuryView, UplinkView,
+};
+use folkmoot_journal::Notice;
+use serde::Serialize;
+
+use super::context::GroupContext;
+use super::proposal;
+use super::viewer::{ViewerArgs, VoterStatus};
+use crate::args::ChainArgs;
+use crate::chain::reader::Reader;
+use crate::names::NameCache;
+use crate::output::{Report, bold, indent, warn};
+use crate::{CliError, Output, display, parse};
+
+/// The number of seats that are shown without `--seats`.
+const FIRST_SEATS: usize = 20;
+
+/// Show a group's members, treasury and charter, its proposals, or one proposal in full
+#[derive(Args, Debug)]
+#[command(
+    after_help = "Example:\n  folkmoot group show wasm1… --proposals\n  folkmoot group show wasm1… --proposal 3"
+)]
+pub struct ShowArgs {
+    /// The group's address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// List the open proposals, with their status and what each still needs
+    #[arg(long)]
+    proposals: bool,
+    /// Include proposals that have ended
+    #[arg(long, requires = "proposals")]
+    all: bool,
+    /// Show one proposal: its text, actions and votes, and whether each member group has been asked
+    #[arg(long, value_name = "NUMBER", conflicts_with = "proposals")]
+    proposal: Option<ProposalId>,
+    /// Print the proposal's votes as CSV, for a spreadsheet
+    #[arg(long, requires = "proposal")]
+    csv: bool,
+    /// List every member, even in a large group
+    #[arg(long)]
+    seats: bool,
+    #[command(flatten)]
+    viewer: ViewerArgs,
+    #[command(flatten)]
+    chain: ChainArgs,
+}
+
+#[derive(Debug, Serialize)]
+struct GroupReport {
+    #[serde(serialize_with = "crate::former_names::add")]
+    group: GroupView,
+    charter: CharterView,
+    seats: Vec<SeatView>,
+    representatives: Vec<SeatView>,
+    above: Vec<UplinkView>,
+    subgroups: Vec<SubgroupView>,
+    documents: Vec<DocumentView>,
+    houses: Vec<HouseView>,
+    reviewed: Vec<HouseView>,
+    treasury: TreasuryView,
+    /// The decisions that await this group's review as an oversight group.
+    notices: Vec<Notice>,
+    #[serde(skip)]
+    around: GroupContext,
+}
+
+#[derive(Debug, Serialize)]
+struct Proposals {
+    group: String,
+    now: u64,
+    proposals: Vec<ProposalEntry>,
+    /// The decisions that await this group's review as an oversight group.
+    notices: Vec<Notice>,
+    #[serde(skip)]
+    notices_in_words: Vec<String>,
+    #[serde(skip)]
+    all: bool,
+    #[serde(skip)]
+    called: NameCache,
+}
+
+#[derive(Debug, Serialize)]
+struct ProposalEntry {
+    #[serde(flatten)]
+    #[serde(serialize_with = "crate::former_names::add")]
+    view: ProposalView,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    you: Option<VoterStatus>,
+}
+
+pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
+    let client = Client::connect(&args.chain.node).await?;
+    let reader = Reader::new(&client, &args.group);
+    if let Some(number) = args.proposal {
+        let seat = args.viewer.seat(&reader, &args.chain.prefix).await?;
+        let report = proposal::read(&reader, number, seat.as_ref()).await?;
+        return if args.csv {
+            output.line(report.csv().trim_end())
+        } else {
+            output.tell(&report)
+        };
+    }
+    if args.proposals {
+        return output.tell(&proposals(&reader, &args).await?);
+    }
+    let most = if args.seats || output.is_json() {
+        usize::MAX
+    } else {
+        FIRST_SEATS
+    };
+    let group = reader.group().await?;
+    let around = GroupContext::read(&reader, None).await?;
+    let notices = around
+        .model
+        .group(&group.address)
+        .into_iter()
+        .flat_map(|own| own.state.notices.iter());
+    output.tell(&GroupReport {
+        notices: notices.filter(|one| one.is_open()).cloned().collect(),
+        around,
+        group,
+        charter: reader.charter(None).await?,
+        seats: reader.seats(most).await?,
+        representatives: reader.representatives().await?,
+        above: reader.uplinks().await?,
+        subgroups: reader.subgroups().await?,
+        documents: reader.documents().await?,
+        houses: reader.houses().await?,
+        reviewed: reader.reviewed().await?,
+        treasury: reader.treasury().await?,
+    })
+}
+
+async fn proposals(reader: &Reader<'_>, args: &ShowArgs) -> Result<Proposals, CliError> {
+    let group = reader.group().await?.name;
+    let seat = args.viewer.seat(reader, &args.chain.prefix).await?;
+    let mut proposals = Vec::new();
+    for view in reader.proposals(args.all).await? {
+        let you = match &seat {
+            Some(seat) => Some(VoterStatus::of(reader, &view, seat).await?),
+            None => None,
+        };
+        proposals.push(ProposalEntry { view, you });
+    }
+    let (mut notices, mut notices_in_words) = (Vec::new(), Vec::new());
+    if !reader.reviewed().await?.is_empty() {
+        let around = GroupContext::read(reader, None).await?;
+        if let Some(own) = around.model.group(reader.address()) {
+            notices.extend(
+                own.state
+                    .notices
+                    .iter()
+                    .filter(|one| one.is_open())
+                    .cloned(),
+            );
+            notices_in_words.extend(notices.iter().map(|one| around.notice(own, one)));
+        }
+    }
+    let mut called = NameCache::default();
+    let origins: Vec<_> = proposals.iter().map(|one| &one.view.origin).collect();
+    called.read_groups(reader, &origins).await;
+    Ok(Proposals {
+        called,
+        notices,
+        notices_in_words,
+        group,
+        now: reader.now().await?,
+        proposals,
+        all: args.all,
+    })
+}
+
+fn subgroup(view: &SubgroupView) -> String {
+    format!(
+        "{} {} by proposal {}",
+        display::line(&view.name),
+        view.group,
+        view.proposal
+    )
+}
+
+impl GroupReport {
+    fn parts(&self) -> [(&'static str, Vec<String>); 6] {
+        let (named, own) = (
+            self.around.words(&self.group.address),
+            self.around.model.group(&self.group.address),
+        );
+        let houses = |links: &[HouseView]| {
+            links
+                .iter()
+                .map(|link| display::house(&named, link))
+                .collect()
+        };
+        [
+            (
+                "Sits in",
+                self.above
+                    .iter()
+                    .map(|link| display::uplink(&named, link))
+                    .collect(),
+            ),
+            ("Founded", self.subgroups.iter().map(subgroup).collect()),
+            (
+                "Documents",
+                self.documents
+                    .iter()
+                    .map(display::adopted_document)
+                    .collect(),
+            ),
+            ("Houses", houses(&self.houses)),
+            ("Is the house of", houses(&self.reviewed)),
+            (
+                "Notices",
+                self.notices
+                    .iter()
+                    .filter_map(|one| Some(self.around.notice(own?, one)))
+                    .collect(),
+            ),
+        ]
+    }
+}
+
+impl Report for GroupReport {
+    fn words(&self) -> String {
+        let group = &self.group;
+        let mut lines = vec![
+            bold(&display::line(&group.name)),
+            format!("  {}", group.address),
+        ];
+        let state = match (group.founded_at, group.sealed) {
+            (None, _) => warn("not founded yet: its founder adds seats and completes it"),
+            (Some(at), true) => format!("founded {}, sealed", display::instant(at)),
+            (Some(at), false) => format!("founded {}", display::instant(at)),
+        };
+        lines.push(format!("  {state}"));
+        lines.push(format!(
+            "  {} with a weight of {}; {} opened so far",
+            display::count(group.core_seats, "core seat"),
+            group.electorate.weight,
+            display::count(group.proposals, "proposal")
+        ));
+        lines.push(bold("Seats"));
+        lines.extend(self.seats.iter().map(|seat| indent(&display::seat(seat))));
+        if self.seats.len() == FIRST_SEATS {
+            lines.push("  … and any more with --seats".to_owned());
+        }
+        if !self.representatives.is_empty() {
+            let names = self
+                .representatives
+                .iter()
+                .map(|seat| display::line(&seat.name));
+            let names: Vec<String> = names.collect();
+            lines.push(format!("  Representatives: {}", names.join(", ")));
+        }
+        for (title, part) in self
+            .parts()
+            .into_iter()
+            .filter(|(_, part)| !part.is_empty())
+        {
+            lines.extend([bold(title), indent(&part.join("\n"))]);
+        }
+        lines.push(bold("Treasury"));
+        lines.push(indent(&display::treasury(&self.treasury)));
+        lines.push(bold(&format!("Charter, version {}", self.charter.version)));
+        lines.push(indent(&display::charter(
+            &self.around.words(&group.address),
+            &self.charter.charter,
+        )));
+        lines.join("\n")
+    }
+}
+
+impl Report for Proposals {
+    fn words(&self) -> String {
+        let mut lines = vec![self.listed()];
+        if !self.notices.is_empty() {
+            lines.extend([bold("Notices"), indent(&self.notices_in_words.join("\n"))]);
+        }
+        lines.join("\n")
+    }
+}
+
+impl Proposals {
+    fn listed(&self) -> String {
+        if self.proposals.is_empty() {
+            let more = if self.all {
+                "no proposal yet"
+            } else {
+                "no open proposal; --all shows those that ended"
+            };
+            return format!("{} has {more}.", display::line(&self.group));
+        }
+        let named = self.called.words("");
+        let parts: Vec<String> = self
+            .proposals
+            .iter()
+            .map(|listed| {
+                let mut text = proposal::summary(&named, &listed.view, self.now);
+                if let Some(you) = &listed.you {
+                    text.push_str(&format!("\n{}", indent(&you.words())));
+                }
+                text
+            })
+            .collect();
+        parts.join("\n")
+    }
+}

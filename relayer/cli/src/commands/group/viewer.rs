@@ -1,0 +1,150 @@
+//! Finds the seat of the user who is viewing a group, and whether that user still has to vote.
+
+use clap::Args;
+use folkmoot_group::msg::{BallotView, Cast, ProposalView, SeatView, Standing};
+use folkmoot_group::wallet::Holder;
+use folkmoot_rules::{BallotOptions, ProposalId, SeatId, Status};
+use serde::Serialize;
+
+use crate::args::KeystoreArgs;
+use crate::chain::reader::Reader;
+use crate::keystore::address_of;
+use crate::output::{good, warn};
+use crate::{CliError, display, parse};
+
+const KEY: &str = "FOLKMOOT_KEY";
+
+/// Whose view it is.
+#[derive(Args, Debug)]
+pub struct ViewerArgs {
+    /// Show what this key or wallet needs to do. Optional if you have only one key
+    #[arg(
+        long = "as",
+        env = KEY,
+        value_name = "KEY|WALLET",
+        hide_env_values = true
+    )]
+    viewer: Option<String>,
+    #[command(flatten)]
+    keys: KeystoreArgs,
+}
+
+impl ViewerArgs {
+    /// Returns the viewer's seat in a group, if there is a viewer and they have one.
+    pub async fn seat(
+        &self,
+        reader: &Reader<'_>,
+        prefix: &str,
+    ) -> Result<Option<SeatView>, CliError> {
+        let Some(wallet) = self.wallet(prefix)? else {
+            return Ok(None);
+        };
+        let seat = reader.seat_of(&wallet).await?;
+        match (seat, &self.viewer) {
+            // `FOLKMOOT_KEY` also applies to commands about other groups, so only `--as` causes an error.
+            (None, Some(viewer)) if std::env::var(KEY).ok().as_ref() != Some(viewer) => {
+                Err(CliError::refused(format!(
+                    "{wallet} holds no seat of group {}",
+                    reader.address()
+                )))
+            }
+            (seat, _) => Ok(seat),
+        }
+    }
+
+    /// Returns the wallet that `--as` names, or else that of the only key in the keystore.
+    pub fn wallet(&self, prefix: &str) -> Result<Option<String>, CliError> {
+        let keys = self.keys.list()?;
+        let key = match &self.viewer {
+            Some(viewer) => match keys.iter().find(|key| key.name.is(viewer)) {
+                Some(key) => key,
+                None => {
+                    parse::check_prefix(viewer, prefix)?;
+                    return Ok(Some(parse::wallet(viewer)?.key().to_owned()));
+                }
+            },
+            None => match keys.as_slice() {
+                [only] => only,
+                _ => return Ok(None),
+            },
+        };
+        Ok(Some(address_of(key, prefix)?))
+    }
+}
+
+/// A member's part in the vote on a proposal.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct VoterStatus {
+    seat: SeatId,
+    name: String,
+    /// The seat's weight in the proposal's electorate.
+    weight: u64,
+    /// The seat's current ballot, if any.
+    ballot: Option<BallotView>,
+    /// Whether the member still has to vote.
+    vote: bool,
+    #[serde(skip)]
+    group: String,
+    #[serde(skip)]
+    proposal: ProposalId,
+    #[serde(skip)]
+    options: BallotOptions,
+    #[serde(skip)]
+    by_group: bool,
+}
+
+impl VoterStatus {
+    /// Queries the seat's weight and ballot.
+    pub async fn of(
+        reader: &Reader<'_>,
+        view: &ProposalView,
+        seat: &SeatView,
+    ) -> Result<Self, CliError> {
+        let weight = reader.weight(view.proposal, seat.seat).await?.weight;
+        let ballot = reader.ballot(view.proposal, seat.seat).await?;
+        let ballot = ballot.filter(|ballot| !ballot.lapsed);
+        let has_voted = ballot.as_ref().is_some_and(|ballot| !is_delegated(ballot));
+        let by_group = matches!(seat.holder, Holder::Group { .. });
+        let open = view.status == Status::Open && seat.standing == Standing::Core;
+        Ok(Self {
+            seat: seat.seat,
+            name: seat.name.clone(),
+            weight,
+            vote: open && weight > 0 && !has_voted && !by_group,
+            ballot,
+            group: reader.address().to_owned(),
+            proposal: view.proposal,
+            options: view.ballot_options,
+            by_group,
+        })
+    }
+
+    /// Describes the status in one line, addressed to the member.
+    pub fn words(&self) -> String {
+        let who = format!("You, {} in seat {}", display::line(&self.name), self.seat);
+        match &self.ballot {
+            Some(ballot) if is_delegated(ballot) => good(&format!(
+                "{who}, count as {}; your own ballot takes that one's place.",
+                display::locale().cast(&ballot.cast, self.options)
+            )),
+            Some(ballot) => good(&format!(
+                "{who}, voted {}.",
+                display::locale().cast(&ballot.cast, self.options)
+            )),
+            None if self.by_group => format!("{who}, vote by your own group's decision."),
+            None if self.weight == 0 => format!("{who}, have no vote on this one."),
+            None if self.vote => warn(&format!(
+                "{who}, have not voted: folkmoot vote {} {} {}",
+                self.group,
+                self.proposal,
+                display::choices(self.options)
+            )),
+            None => format!("{who}, did not vote."),
+        }
+    }
+}
+
+/// Whether a delegate cast the ballot for the seat.
+const fn is_delegated(ballot: &BallotView) -> bool {
+    matches!(ballot.cast, Cast::Carried { .. })
+}

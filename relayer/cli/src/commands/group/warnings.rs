@@ -1,0 +1,46 @@
+//! Warns a voter where a member's money would go.
+
+use folkmoot_group::action::Action;
+use folkmoot_group::msg::ProposalView;
+
+use super::context::GroupContext;
+use crate::CliError;
+use crate::chain::reader::Reader;
+use crate::output::{print_stderr, sanitize};
+
+/// Prints the warnings of `group show --proposal` on stderr. A failure to read them is reported, and doesn't stop the vote.
+pub async fn warn_voter(reader: &Reader<'_>, view: &ProposalView) {
+    let warnings = read(reader, view).await.unwrap_or_else(|error| {
+        vec![format!(
+            "Warning: could not check whether this proposal affects a member's money: {error}"
+        )]
+    });
+    for warning in warnings {
+        print_stderr(&sanitize(&warning));
+    }
+}
+
+async fn read(reader: &Reader<'_>, view: &ProposalView) -> Result<Vec<String>, CliError> {
+    // Most proposals touch no seat, and don't need the whole group to be read.
+    if !view.origin.is_mirror() {
+        let actions = reader.content(view.proposal).await?.actions;
+        let touches_seat = |action: &Action| {
+            matches!(
+                action,
+                Action::RemoveSeat { .. } | Action::ChangeSeat { .. }
+            )
+        };
+        if !actions.iter().any(touches_seat) {
+            return Ok(Vec::new());
+        }
+    }
+    let around = GroupContext::read(reader, Some(view.proposal)).await?;
+    let model = &around.model;
+    let original = model
+        .group(reader.address())
+        .and_then(|group| model.original(group, group.proposal(view.proposal)?));
+    let Some((home, proposal)) = original else {
+        return Ok(Vec::new());
+    };
+    Ok(around.money_warnings(home.address(), &proposal.content.actions))
+}

@@ -1,0 +1,141 @@
+//! `folkmoot inbox`.
+
+use clap::Args;
+use folkmoot_chain::Client;
+use folkmoot_journal::{InboxItem, Matter, Model, Topic};
+use serde::Serialize;
+
+use crate::args::ChainArgs;
+use crate::chain::code::{CodeArgs, group_code};
+use crate::chain::reader::Reader;
+use crate::commands::group::ViewerArgs;
+use crate::output::{Report, bold};
+use crate::{CliError, Output, display};
+
+/// List what needs your attention in all your groups, earliest deadline first
+#[derive(Args, Debug)]
+#[command(after_help = "Example:\n  folkmoot inbox --as 0x…")]
+pub struct InboxArgs {
+    #[command(flatten)]
+    viewer: ViewerArgs,
+    #[command(flatten)]
+    code: CodeArgs,
+    #[command(flatten)]
+    chain: ChainArgs,
+}
+
+#[derive(Serialize)]
+struct Inbox {
+    now: u64,
+    groups: Vec<String>,
+    needs: Vec<Item>,
+}
+
+#[derive(Serialize)]
+struct Item {
+    what: &'static str,
+    about: String,
+    group: String,
+    group_name: String,
+    until: u64,
+    #[serde(skip)]
+    has_deadline: bool,
+    /// The command that shows the item.
+    command: String,
+    /// The command that cancels the pending change.
+    #[serde(skip)]
+    remedy: Option<String>,
+}
+
+pub async fn run(args: InboxArgs, output: &mut Output) -> Result<(), CliError> {
+    let wallet = args.viewer.wallet(&args.chain.prefix)?;
+    let wallet = wallet
+        .ok_or_else(|| CliError::refused("say whose inbox it is with --as KEY or --as WALLET"))?
+        .to_lowercase();
+    let client = Client::connect(&args.chain.node).await?;
+    let mut model = Model::default();
+    for group in client
+        .contracts_by_code(group_code(&client, &args.code).await?.id)
+        .await?
+    {
+        let reader = Reader::new(&client, &group);
+        if reader.seat_of(&wallet).await?.is_some() {
+            let open = reader
+                .proposals(false)
+                .await?
+                .into_iter()
+                .map(|view| view.proposal);
+            model.read(&client, &group, open.collect()).await?;
+        }
+    }
+    output.tell(&Inbox {
+        now: model.now.at,
+        groups: model.groups.keys().cloned().collect(),
+        needs: model
+            .inbox(&wallet)
+            .iter()
+            .map(|need| item(need, model.now.at))
+            .collect(),
+    })
+}
+
+fn item(need: &InboxItem<'_>, now: u64) -> Item {
+    let group = need.group.address();
+    let command = match (need.proposal(), need.topic) {
+        (Some(one), _) => format!("group show {group} --proposal {}", one.view.proposal),
+        (_, Topic::Matter(Matter::Notice(one))) => format!(
+            "group show {} --proposal {}",
+            one.view.group, one.view.proposal
+        ),
+        (_, Topic::Matter(Matter::Nomination(_))) => format!("role list {group}"),
+        (_, Topic::WalletRemoval(_)) => format!("group show {group} --seats"),
+        _ => format!("recovery show {group} {}", need.seat),
+    };
+    let remedy = match need.topic {
+        Topic::WalletRemoval(wallet) => Some(format!("folkmoot seat keep-wallet {group} {wallet}")),
+        _ => None,
+    };
+    Item {
+        what: need.topic.as_str(),
+        about: need.subject(),
+        group: group.to_owned(),
+        group_name: need.group.name().to_owned(),
+        until: need.until,
+        has_deadline: need.deadline(now).is_some(),
+        command: format!("folkmoot {command}"),
+        remedy,
+    }
+}
+
+impl Report for Inbox {
+    fn words(&self) -> String {
+        if self.needs.is_empty() {
+            return format!(
+                "Nothing waits for you in your {}.",
+                display::count(self.groups.len() as u64, "group")
+            );
+        }
+        let items = self.needs.iter().map(|one| {
+            let head = format!(
+                "{}: {}",
+                display::locale().term("need", one.what),
+                display::line(&one.about)
+            );
+            let until = match one.has_deadline {
+                true => format!(", until {}", display::until(one.until, self.now)),
+                false => String::new(),
+            };
+            let remedy = match &one.remedy {
+                Some(command) => format!("\n  If you didn't ask for this, cancel it: {command}"),
+                None => String::new(),
+            };
+            format!(
+                "{}\n  in {}{until}\n  {}{remedy}",
+                bold(&head),
+                display::line(&one.group_name),
+                one.command
+            )
+        });
+        items.collect::<Vec<_>>().join("\n")
+    }
+}

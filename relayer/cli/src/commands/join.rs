@@ -1,0 +1,47 @@
+//! `folkmoot join`.
+
+use clap::Args;
+use folkmoot_group::action::Action;
+use folkmoot_rules::Seconds;
+
+use crate::args::ActingArgs;
+use crate::chain::reader::Reader;
+use crate::chain::session::Session;
+use crate::commands::propose;
+use crate::{CliError, Output, display, parse};
+
+/// Propose that a group joins a joint group. The joint group must also vote to admit it
+#[derive(Args, Debug)]
+#[command(
+    after_help = "Example:\n  folkmoot join wasm1swimbuddies… wasm1committee… --lead-time 3d"
+)]
+pub struct JoinArgs {
+    /// The group that wants to join
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// The joint group to join
+    #[arg(value_parser = parse::address)]
+    parent: String,
+    /// The longest that the group may take to decide its vote on a joint proposal
+    #[arg(long, value_name = "DURATION", value_parser = parse::period)]
+    lead_time: Seconds,
+    /// The proposal's title [default: a title that names the joint group]
+    #[arg(long, value_parser = parse::title)]
+    title: Option<String>,
+    #[command(flatten)]
+    sign: ActingArgs,
+}
+
+pub async fn run(args: JoinArgs, output: &mut Output) -> Result<(), CliError> {
+    let session = Session::acting(&args.sign).await?;
+    let parent = Reader::new(&session.client, &args.parent).group().await?;
+    let title = args
+        .title
+        .unwrap_or_else(|| format!("Join {}", display::line(&parent.name)));
+    let join = Action::Join {
+        group: args.parent,
+        lead_time: args.lead_time,
+    };
+    let opened = propose::open_with_action(&session, &args.group, title, join).await?;
+    output.tell(&opened)
+}

@@ -1,0 +1,56 @@
+//! Catches a misspelt denomination before members are asked to vote on it.
+
+use std::collections::BTreeSet;
+
+use cosmos_sdk_proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
+use folkmoot_chain::{ChainError, Client};
+
+use crate::chain::reader::Reader;
+use crate::{CliError, display};
+
+/// How many of the treasury's denominations an error suggests.
+const MAX_SUGGESTED: usize = 5;
+
+/// Refuses a denomination of which the chain has no coins at all.
+///
+/// Names with a slash are exempt, because bridged and minted tokens such as `ibc/…` may not have arrived yet.
+pub async fn check_exist(reader: &Reader<'_>, denoms: BTreeSet<&str>) -> Result<(), CliError> {
+    for denom in denoms.into_iter().filter(|denom| !denom.contains('/')) {
+        if may_exist(reader.client(), denom).await? {
+            continue;
+        }
+        let name = denom.to_uppercase();
+        if name != denom && display::locale().denom_called(&name).is_some() {
+            return Err(CliError::refused(format!(
+                "this chain has no coins of the denomination {denom}. If you mean {name}, write it in capitals"
+            )));
+        }
+        let sums = reader.treasury().await?.sums;
+        let held = sums
+            .iter()
+            .take(MAX_SUGGESTED)
+            .map(|sum| display::line(&sum.balance.denom));
+        return Err(CliError::refused(format!(
+            "this chain has no coins of the denomination {denom}, so check its spelling. The treasury has {}. To use a \
+             name such as EUR, add it to FOLKMOOT_DENOMINATIONS. To propose it anyway, use --action",
+            display::locale().list(held)
+        )));
+    }
+    Ok(())
+}
+
+async fn may_exist(client: &Client, denom: &str) -> Result<bool, ChainError> {
+    const PATH: &str = "/cosmos.bank.v1beta1.Query/SupplyOf";
+    let request = QuerySupplyOfRequest {
+        denom: denom.to_owned(),
+    };
+    match client
+        .query::<_, QuerySupplyOfResponse>(PATH, &request)
+        .await
+    {
+        Ok(supply) => Ok(supply.amount.is_none_or(|coin| coin.amount != "0")),
+        // Not every node answers this query.
+        Err(ChainError::Refused { .. }) => Ok(true),
+        Err(error) => Err(error),
+    }
+}

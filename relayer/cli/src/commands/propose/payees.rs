@@ -1,0 +1,72 @@
+//! Identifies a proposal's payees, because a bare address means nothing to voters.
+
+use folkmoot_chain::Node;
+use folkmoot_group::action::Action;
+use serde::Serialize;
+
+use crate::chain::reader::Reader;
+use crate::{CliError, display};
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Payee {
+    pub address: String,
+    /// A description of the address's owner.
+    pub is: String,
+    /// The description without the name, for use after the payee's name and address.
+    #[serde(skip)]
+    aside: String,
+}
+
+/// Returns the distinct payees of these actions, in order.
+pub async fn payees(reader: &Reader<'_>, actions: &[Action]) -> Result<Vec<Payee>, CliError> {
+    let mut found: Vec<Payee> = Vec::new();
+    for address in actions.iter().filter_map(paid) {
+        if found.iter().all(|payee| payee.address != address) {
+            let (is, aside) = who(reader, address).await?;
+            found.push(Payee {
+                address: address.to_owned(),
+                aside: aside.unwrap_or_else(|| display::line(&is)),
+                is,
+            });
+        }
+    }
+    Ok(found)
+}
+
+/// Returns the text to append to an action's description, which ends with its payee. Empty if the action pays nobody.
+pub fn aside(payees: &[Payee], action: &Action) -> String {
+    let address = paid(action);
+    let payee = payees.iter().find(|one| Some(&*one.address) == address);
+    payee.map_or_else(String::new, |payee| format!(", {}", payee.aside))
+}
+
+fn paid(action: &Action) -> Option<&str> {
+    match action {
+        Action::Spend { to: address, .. } | Action::Contribute { group: address, .. } => {
+            Some(address)
+        }
+        _ => None,
+    }
+}
+
+/// Describes an address's owner. If the owner has a name, also returns a description without it.
+async fn who(reader: &Reader<'_>, address: &str) -> Result<(String, Option<String>), CliError> {
+    if let Some(seat) = reader.seat_of(address).await? {
+        let number = format!("seat {}", seat.seat);
+        return Ok((format!("{}, {number}", seat.name), Some(number)));
+    }
+    if let Some(contract) = reader.client().contract_info(address).await? {
+        return Ok(match reader.of(address).group().await {
+            Ok(group) => {
+                let aside = "a group without a seat here".to_owned();
+                (format!("the group {}", group.name), Some(aside))
+            }
+            Err(_) => (format!("a contract, '{}'", contract.label), None),
+        });
+    }
+    let is = match reader.client().account(address).await? {
+        Some(_) => "an account that holds no seat here",
+        None => "a new account: this chain has not seen it yet",
+    };
+    Ok((is.to_owned(), None))
+}

@@ -1,0 +1,317 @@
+//! `folkmoot recovery`.
+
+use clap::{Args, Subcommand};
+use folkmoot_group::action::Action;
+use folkmoot_group::msg::{ExecuteMsg, Initiator, KeysView, RecoveryPlan, SeatId};
+use folkmoot_group::wallet::Wallet;
+use folkmoot_words::Words;
+use serde::Serialize;
+
+use crate::args::{ActingArgs, ChainArgs};
+use crate::chain::reader::Reader;
+use crate::chain::session::Session;
+use crate::chain::transaction::Transaction;
+use crate::commands::propose;
+use crate::names::NameCache;
+use crate::output::Report;
+use crate::{CliError, Output, display, parse};
+
+const NOT_STARTED: &str = "No recovery has started yet. It takes the same wallet from more than half of the guardians \
+                           and at least 2, or from all other core members if there are at most 10.";
+const ENDED: &str = "The recovery has ended. Your seat keeps its wallets.";
+const WOULD_END: &str = "The recovery would end. Your seat would keep its wallets.";
+const HOW_TO_SETTLE: &str = "The seat's money is frozen until a decision settles this. Any member can propose a settlement with `folkmoot recovery settle`.";
+
+/// Get a seat back after losing its keys, prepare for that, or contest it
+#[derive(Args, Debug)]
+#[command(
+    after_help = "A recovery gives the same person a new wallet, after a notice of at least 7 days. Stake, votes and roles stay.\n\nExample:\n  folkmoot recovery propose wasm1… Ann wasm1newphone…\n  folkmoot recovery complete wasm1… Ann --key newphone"
+)]
+pub struct RecoveryArgs {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Subcommand, Debug)]
+enum Command {
+    /// Show a seat's recovery plan, its recovery, and every pending change to its keys
+    #[command(after_help = "Example:\n  folkmoot recovery show wasm1… Ann")]
+    Show {
+        #[command(flatten)]
+        target: Target,
+        #[command(flatten)]
+        chain: ChainArgs,
+    },
+    /// Name your guardians and recovery code; this replaces your whole plan after the notice
+    #[command(
+        after_help = "Example:\n  folkmoot recovery plan wasm1… --guardian Ben --guardian Cleo --code-key 0x…\n  folkmoot recovery plan wasm1… --keep"
+    )]
+    Plan {
+        #[command(flatten)]
+        own: OwnSeat,
+        #[command(flatten)]
+        plan: PlanArgs,
+    },
+    /// Propose a new wallet for a member who has lost their keys
+    #[command(after_help = "Example:\n  folkmoot recovery propose wasm1… Ann wasm1newphone…")]
+    Propose(NewWallet),
+    /// As a guardian or a member of a small group, approve a new wallet; first check it with the member in person or by voice
+    #[command(after_help = "Example:\n  folkmoot recovery approve wasm1… Ann wasm1newphone…")]
+    Approve(NewWallet),
+    /// Start the recovery of your seat, signing with the key of your recovery code
+    #[command(
+        after_help = "Example:\n  folkmoot recovery use-code wasm1… Ann wasm1newphone… --key code --relayer https://relay.example.org"
+    )]
+    UseCode(NewWallet),
+    /// Stop a recovery of your seat that you didn't ask for
+    #[command(after_help = "Example:\n  folkmoot recovery contest wasm1…")]
+    Contest(OwnSeat),
+    /// Propose to settle a contested recovery, or to end any recovery
+    #[command(
+        after_help = "Example:\n  folkmoot recovery settle wasm1… Ann --give-to wasm1newphone…\n  folkmoot recovery settle wasm1… Ann --end"
+    )]
+    Settle {
+        #[command(flatten)]
+        target: Target,
+        /// The wallet that gets the seat
+        #[arg(long, value_name = "WALLET", value_parser = parse::wallet, required_unless_present = "end")]
+        give_to: Option<Wallet>,
+        /// Leave the seat with its present wallets
+        #[arg(long, conflicts_with = "give_to")]
+        end: bool,
+        #[command(flatten)]
+        sign: Box<ActingArgs>,
+    },
+    /// After the notice, take the seat with the new wallet that you sign with
+    #[command(after_help = "Example:\n  folkmoot recovery complete wasm1… Ann --key newphone")]
+    Complete {
+        #[command(flatten)]
+        target: Target,
+        #[command(flatten)]
+        sign: Box<ActingArgs>,
+    },
+}
+
+#[derive(Args, Debug)]
+struct Target {
+    /// The group, by its address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// The seat, by its number or name
+    seat: SeatId,
+}
+
+#[derive(Args, Debug)]
+struct OwnSeat {
+    /// The group, by its address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    #[command(flatten)]
+    sign: Box<ActingArgs>,
+}
+
+#[derive(Args, Debug)]
+struct NewWallet {
+    #[command(flatten)]
+    target: Target,
+    /// The member's new wallet
+    #[arg(value_parser = parse::wallet)]
+    wallet: Wallet,
+    #[command(flatten)]
+    sign: Box<ActingArgs>,
+}
+
+#[derive(Args, Debug)]
+#[group(required = true)]
+struct PlanArgs {
+    /// Another member; name 2 to 10. More than half of them, and at least 2, must approve a recovery
+    #[arg(long, value_name = "SEAT")]
+    guardian: Vec<SeatId>,
+    /// The address of a key that you keep apart, and that can only start a recovery
+    #[arg(long, value_name = "WALLET", value_parser = parse::wallet)]
+    code_key: Option<Wallet>,
+    /// Have no guardians of your own and no code
+    #[arg(long, conflicts_with_all = ["guardian", "code_key", "keep"])]
+    clear: bool,
+    /// Cancel an announced change of the plan
+    #[arg(long, conflicts_with_all = ["guardian", "code_key"])]
+    keep: bool,
+}
+
+impl PlanArgs {
+    fn message(self) -> ExecuteMsg {
+        let plan = match (self.keep, self.clear) {
+            (true, _) => return ExecuteMsg::KeepRecoveryPlan {},
+            (_, true) => RecoveryPlan::default(),
+            _ => RecoveryPlan {
+                guardians: self.guardian,
+                code: self.code_key,
+            },
+        };
+        ExecuteMsg::SetRecoveryPlan { plan }
+    }
+}
+
+/// A seat's keys after a command; in a dry run, as they are now.
+#[derive(Debug, Serialize)]
+struct Status {
+    group: String,
+    seat: SeatId,
+    keys: Option<KeysView>,
+    #[serde(flatten)]
+    transaction: Option<Transaction>,
+    #[serde(skip)]
+    lines: Vec<String>,
+}
+
+pub async fn run(args: RecoveryArgs, output: &mut Output) -> Result<(), CliError> {
+    match args.command {
+        Command::Show { target, chain } => {
+            let client = folkmoot_chain::Client::connect(&chain.node).await?;
+            let reader = Reader::new(&client, &target.group);
+            output.tell(&Status::read(&reader, target.seat, None).await?)
+        }
+        Command::Plan { own, plan } => send_own(own, plan.message(), output).await,
+        Command::Contest(own) => send_own(own, ExecuteMsg::ContestRecovery {}, output).await,
+        Command::Approve(args) => {
+            let (seat, wallet) = (args.target.seat, args.wallet);
+            let message = ExecuteMsg::ApproveRecovery { seat, wallet };
+            send(
+                &Session::acting(&args.sign).await?,
+                args.target,
+                message,
+                output,
+            )
+            .await
+        }
+        Command::UseCode(args) => {
+            let (seat, wallet) = (args.target.seat, args.wallet);
+            let message = ExecuteMsg::RecoverWithCode { seat, wallet };
+            send(
+                &Session::acting(&args.sign).await?,
+                args.target,
+                message,
+                output,
+            )
+            .await
+        }
+        Command::Complete { target, sign } => {
+            let message = ExecuteMsg::CompleteRecovery { seat: target.seat };
+            send(&Session::acting(&sign).await?, target, message, output).await
+        }
+        Command::Propose(args) => {
+            let (seat, wallet) = (args.target.seat, args.wallet);
+            let action = Action::RecoverSeat { seat, wallet };
+            open(&args.sign, args.target, "Recover", action, output).await
+        }
+        Command::Settle {
+            target,
+            give_to,
+            end,
+            sign,
+        } => {
+            let (seat, wallet) = (target.seat, give_to.filter(|_| !end));
+            let action = Action::SettleRecovery { seat, wallet };
+            open(&sign, target, "Settle the recovery of", action, output).await
+        }
+    }
+}
+
+async fn send_own(own: OwnSeat, message: ExecuteMsg, output: &mut Output) -> Result<(), CliError> {
+    let session = Session::acting(&own.sign).await?;
+    let reader = Reader::new(&session.client, &own.group);
+    let name = reader.group().await?.name;
+    let seat = reader.require_seat(&session.address, &name).await?.seat;
+    let group = own.group.clone();
+    send(&session, Target { group, seat }, message, output).await
+}
+
+async fn send(
+    session: &Session,
+    target: Target,
+    message: ExecuteMsg,
+    output: &mut Output,
+) -> Result<(), CliError> {
+    let reader = Reader::new(&session.client, &target.group);
+    // This fails early, with the remedy, if the group's contract has no recovery.
+    let before = reader.keys(target.seat).await?;
+    // A contest ends a recovery that all other members started, and freezes any other.
+    let ends_recovery = matches!(message, ExecuteMsg::ContestRecovery {})
+        && before
+            .and_then(|keys| keys.recovery)
+            .is_some_and(|recovery| recovery.initiator == Initiator::AllOthers);
+    let sent = session.act(&target.group, message).await?;
+    let transaction = Some(Transaction::from(&sent));
+    let mut status = Status::read(&reader, target.seat, transaction).await?;
+    let is_gone = status
+        .keys
+        .as_ref()
+        .is_none_or(|keys| keys.recovery.is_none());
+    if ends_recovery && session.dry_run {
+        status.lines.push(WOULD_END.to_owned());
+    } else if ends_recovery && is_gone {
+        status.lines.push(ENDED.to_owned());
+    }
+    output.tell(&status)
+}
+
+async fn open(
+    sign: &ActingArgs,
+    target: Target,
+    verb: &str,
+    action: Action,
+    output: &mut Output,
+) -> Result<(), CliError> {
+    let session = Session::acting(sign).await?;
+    let reader = Reader::new(&session.client, &target.group);
+    reader.keys(target.seat).await?;
+    let name = reader.seat(target.seat).await?.name;
+    let title = format!("{verb} seat {}, {}", target.seat, display::line(&name));
+    output.tell(&propose::open_with_action(&session, &target.group, title, action).await?)
+}
+
+impl Status {
+    async fn read(
+        reader: &Reader<'_>,
+        seat: SeatId,
+        transaction: Option<Transaction>,
+    ) -> Result<Self, CliError> {
+        let mut lines = vec![display::seat(&reader.seat(seat).await?)];
+        let keys = reader.keys(seat).await?;
+        lines.extend(describe(&NameCache::seats_of(reader).await, keys.as_ref()));
+        Ok(Self {
+            group: reader.address().to_owned(),
+            seat,
+            keys,
+            transaction,
+            lines,
+        })
+    }
+}
+
+fn describe(named: &Words, keys: Option<&KeysView>) -> Vec<String> {
+    let Some(keys) = keys else {
+        return vec![named.recovery_plan(&RecoveryPlan::default())];
+    };
+    let mut lines = vec![named.recovery_plan(&keys.plan)];
+    lines.extend(keys.pending.iter().map(|one| named.pending_change(one)));
+    lines.extend(keys.approvals.iter().map(|one| {
+        let (seat, until) = (named.seat(one.seat), display::instant(one.until));
+        format!("Seat {seat} approves wallet {} until {until}.", one.wallet)
+    }));
+    lines.extend(keys.recovery.iter().map(|one| named.recovery(one)));
+    match &keys.recovery {
+        None if !keys.approvals.is_empty() => lines.push(NOT_STARTED.to_owned()),
+        Some(recovery) if recovery.is_contested() => lines.push(HOW_TO_SETTLE.to_owned()),
+        _ => {}
+    }
+    lines
+}
+
+impl Report for Status {
+    fn words(&self) -> String {
+        let mut lines = self.lines.clone();
+        lines.extend(self.transaction.iter().map(Transaction::words));
+        lines.join("\n")
+    }
+}

@@ -1,0 +1,152 @@
+//! `folkmoot relay`: runs the relayer, and inspects and controls it.
+
+mod check;
+mod config;
+mod duties;
+mod explain;
+mod init;
+mod plan;
+mod replay;
+mod retry;
+mod run;
+mod skip;
+mod status;
+mod storage;
+mod watch_only;
+
+use clap::{Args, Subcommand};
+use folkmoot_daemon::config::Options;
+use folkmoot_store::DutyState;
+
+use crate::runtime::with_log;
+use crate::{CliError, Output};
+
+pub use config::ConfigArgs;
+
+/// Run the relayer, which submits signed votes, passes votes between groups and executes passed proposals
+#[derive(Args, Debug)]
+#[command(
+    args_conflicts_with_subcommands = true,
+    after_help = "Example:\n  folkmoot relay --config relayer.toml"
+)]
+pub struct RelayArgs {
+    #[command(flatten)]
+    config: ConfigArgs,
+    #[command(subcommand)]
+    command: Option<Command>,
+}
+
+#[derive(Subcommand, Debug)]
+enum Command {
+    /// Write a configuration file that lists every setting, with the details of the chain and your keys filled in
+    #[command(after_help = "Example:\n  folkmoot relay init --node https://rpc.example.org")]
+    Init(init::InitArgs),
+    /// Check the nodes, accounts, groups, disk and clock, and suggest fixes
+    #[command(after_help = "Example:\n  folkmoot relay check")]
+    Check {
+        #[command(flatten)]
+        config: ConfigArgs,
+    },
+    /// List the jobs (duties) that are due now. Needs no passphrase and changes nothing
+    #[command(after_help = "Example:\n  folkmoot relay plan")]
+    Plan {
+        #[command(flatten)]
+        config: ConfigArgs,
+    },
+    /// Explain why a job is or isn't done, how often it was tried and when it will be retried
+    #[command(after_help = "Example:\n  folkmoot relay explain wasm1…/7/execute")]
+    Explain {
+        /// The job's key, as shown by `relay duties` and `relay plan`
+        key: String,
+        #[command(flatten)]
+        config: ConfigArgs,
+    },
+    /// Make this relayer skip a job. A running relayer picks this up within a second
+    #[command(after_help = "Example:\n  folkmoot relay skip wasm1…/7/execute")]
+    Skip {
+        /// The job's key, as shown by `relay duties` and `relay plan`
+        key: String,
+        /// Stop skipping the job
+        #[arg(long)]
+        undo: bool,
+        #[command(flatten)]
+        config: ConfigArgs,
+    },
+    /// Show the relayer's progress
+    #[command(after_help = "Example:\n  folkmoot relay status --config relayer.toml")]
+    Status {
+        #[command(flatten)]
+        config: ConfigArgs,
+    },
+    /// List the relayer's jobs (duties), newest first
+    #[command(after_help = "Example:\n  folkmoot relay duties --state failed")]
+    Duties {
+        /// Only jobs in this state: planned, running, done or failed
+        #[arg(long, value_parser = duty_state)]
+        state: Option<DutyState>,
+        /// Only jobs for this group
+        #[arg(long, value_name = "GROUP")]
+        group: Option<String>,
+        /// The maximum number of jobs to list
+        #[arg(long, value_name = "NUMBER", default_value_t = 50)]
+        limit: u32,
+        #[command(flatten)]
+        config: ConfigArgs,
+    },
+    /// Retry one job or all failed jobs now. A running relayer picks this up within a second
+    #[command(after_help = "Example:\n  folkmoot relay retry --all")]
+    Retry {
+        /// The job's key, as shown by `relay duties`
+        #[arg(required_unless_present = "all", conflicts_with = "all")]
+        key: Option<String>,
+        /// Retry every failed job
+        #[arg(long)]
+        all: bool,
+        #[command(flatten)]
+        config: ConfigArgs,
+    },
+    /// Read the chain again from a given block. Completed jobs aren't repeated
+    #[command(after_help = "Example:\n  folkmoot relay replay --from 1")]
+    Replay {
+        /// The height of the first block to read
+        #[arg(long, value_name = "HEIGHT", value_parser = clap::value_parser!(u64).range(1..))]
+        from: u64,
+        #[command(flatten)]
+        config: ConfigArgs,
+    },
+}
+
+fn duty_state(text: &str) -> Result<DutyState, String> {
+    DutyState::of_name(text).ok_or_else(|| {
+        let names = DutyState::ALL.map(DutyState::name);
+        format!("there are {}", names.join(", "))
+    })
+}
+
+pub async fn run(args: RelayArgs, output: &mut Output) -> Result<(), CliError> {
+    let Some(command) = args.command else {
+        let config = args.config.read()?;
+        let options = Options::read(args.config.config.as_deref(), &args.config.home.find()?)?;
+        return with_log(&config, run::run(&config, &options, output)).await;
+    };
+    match command {
+        Command::Init(args) => init::run(args, output).await,
+        Command::Check { config } => {
+            check::run(&config.read_with_site_groups().await?, output).await
+        }
+        Command::Plan { config } => plan::run(&config.read_with_site_groups().await?, output).await,
+        Command::Explain { key, config } => {
+            explain::run(&config.read_with_site_groups().await?, &key, output).await
+        }
+        Command::Skip { key, undo, config } => skip::run(&config.read()?, &key, undo, output).await,
+        Command::Status { config } => status::run(&config.read()?, output).await,
+        Command::Duties {
+            state,
+            group,
+            limit,
+            config,
+        } => duties::run(&config.read()?, state, group, limit, output).await,
+        Command::Retry { key, config, .. } => retry::run(&config.read()?, key, output).await,
+        Command::Replay { from, config } => replay::run(&config.read()?, from, output).await,
+    }
+}

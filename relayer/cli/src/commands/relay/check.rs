@@ -1,0 +1,28 @@
+//! `folkmoot relay check`: checks everything that a relayer's configuration depends on, and suggests fixes.
+
+mod accounts;
+mod budget;
+mod grants;
+mod groups;
+mod nodes;
+
+use folkmoot_daemon::config::Config;
+
+use crate::commands::doctor::report::{Check, print_checks};
+use crate::commands::doctor::{checks, disk};
+use crate::{CliError, Output};
+
+pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
+    let mut found: Vec<Check> = checks::missing_keys(config);
+    found.extend(checks::relayer_passphrase(config));
+    let client = nodes::check(config, &mut found).await;
+    if let Some(client) = &client {
+        found.push(checks::clock(client).await);
+        let unreadable = groups::check(config, client, &mut found).await;
+        accounts::check(config, client, &unreadable, &mut found).await;
+    }
+    let chain = client.as_ref().map(|client| client.chain_id());
+    found.push(checks::database(&config.database, chain).await);
+    found.push(disk::check(&config.database));
+    print_checks(found, output)
+}

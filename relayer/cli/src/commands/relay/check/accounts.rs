@@ -1,0 +1,149 @@
+//! Checks the groups that the relayer signs for, and the accounts that it signs with.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use folkmoot_chain::Client;
+use folkmoot_chain::keystore::{KeyKind, KeyName, Keystore};
+use folkmoot_daemon::config::{Config, GroupAccount};
+use folkmoot_daemon::relay::Signers;
+
+use super::budget::{MIN_ROLL_UPS, votes};
+use super::grants;
+use crate::args::KeystoreArgs;
+use crate::chain::reader::Reader;
+use crate::commands::doctor::report::Check;
+use crate::display;
+use crate::keystore::address_of;
+
+/// Checks that groups exist and trust their accounts, and that somebody pays their fees. `unreadable` groups are already reported.
+pub async fn check(
+    config: &Config,
+    client: &Client,
+    unreadable: &BTreeSet<String>,
+    checks: &mut Vec<Check>,
+) {
+    let accounts = Accounts::of(config);
+    // A site works for every group on its chain.
+    let is_site = KeystoreArgs::from_config(config).site();
+    let is_site = is_site.is_some_and(|site| site.running().is_some());
+    if config.groups.is_empty() && !is_site {
+        let fix = "add a table [[groups]] with `address` and `key` for each, at the end of the configuration";
+        checks.push(match config.carrier {
+            Some(_) => Check::warning("group", "none is signed for", fix),
+            None => Check::broken("group", "none is signed for, and there is no carrier", fix),
+        });
+    }
+    // Collect each account once, with its key.
+    let mut named = BTreeMap::new();
+    for group in &config.groups {
+        let account = accounts.own(group);
+        if !unreadable.contains(&group.address) {
+            checks.push(check_group(client, &group.address, account.as_deref()).await);
+        }
+        named.extend(account.map(|account| (account, &group.key)));
+    }
+    if let Some(key) = &config.carrier {
+        named.extend(accounts.of_key(key).map(|account| (account, key)));
+    }
+    if is_site {
+        // Gas is free on a site.
+        return;
+    }
+    let granter = config.fees.granter.as_deref();
+    if let Some(granter) = granter {
+        checks.push(check_balance(config, client, "the fee granter", granter).await);
+    }
+    for (address, key) in named {
+        checks.push(match granter {
+            Some(granter) => grants::check(config, client, granter, (key, &address)).await,
+            None => check_balance(config, client, key.as_str(), &address).await,
+        });
+    }
+}
+
+/// The relayer's addresses. Without the passphrase, only each key's main account is known.
+struct Accounts {
+    signers: Option<Signers>,
+    of_keys: BTreeMap<KeyName, String>,
+    prefix: String,
+}
+
+impl Accounts {
+    fn of(config: &Config) -> Self {
+        let given = KeystoreArgs::from_config(config);
+        let opened = given.configured_passphrase().ok().flatten();
+        let opened = opened.and_then(|given| Keystore::open(&config.keystore, given).ok());
+        let keys = given.list().unwrap_or_default();
+        let cosmos = keys.iter().filter(|key| key.kind == KeyKind::Cosmos);
+        let address = |key| address_of(key, &config.prefix).ok();
+        Self {
+            signers: opened.and_then(|store| Signers::of_keystore(config, &store).ok()),
+            of_keys: cosmos
+                .filter_map(|key| Some((key.name.clone(), address(key)?)))
+                .collect(),
+            prefix: config.prefix.clone(),
+        }
+    }
+
+    fn of_key(&self, key: &KeyName) -> Option<String> {
+        self.of_keys.get(key).cloned()
+    }
+
+    /// Returns the account that signs for a group, if it is known.
+    fn own(&self, group: &GroupAccount) -> Option<String> {
+        match (&self.signers, group.account) {
+            (Some(signers), _) => signers.address(&group.address, &self.prefix),
+            (None, None) => self.of_key(&group.key),
+            // Deriving a numbered account needs the private key.
+            (None, Some(_)) => None,
+        }
+    }
+}
+
+async fn check_group(client: &Client, group: &str, account: Option<&str>) -> Check {
+    let reader = Reader::new(client, group);
+    let read =
+        async { Ok::<_, crate::CliError>((reader.group().await?, reader.charter(None).await?)) };
+    let (view, charter) = match read.await {
+        Ok(read) => read,
+        Err(error) => {
+            let fix = "mend its address under [[groups]], or take it out";
+            return Check::broken("group", error.chain(), fix);
+        }
+    };
+    let name = display::line(&view.name);
+    let accounts = &charter.charter.group_accounts;
+    match account {
+        Some(account) if accounts.iter().any(|named| named == account) => Check::ok(
+            "group",
+            format!("{name}, {group}, names {account} in its charter"),
+        ),
+        Some(account) => Check::warning(
+            "group",
+            format!(
+                "{name}, {group}, does not name {account} in its charter: its votes are carried, but not signed by the group"
+            ),
+            format!(
+                "propose it: `folkmoot propose {group} --amend-charter FILE` with {account} in `group_accounts`"
+            ),
+        ),
+        None => Check::ok("group", format!("{name}, {group}")),
+    }
+}
+
+async fn check_balance(config: &Config, client: &Client, who: &str, address: &str) -> Check {
+    let denom = config.fees.gas_price.denom();
+    let balance = match client.balance(address, denom).await {
+        Ok(balance) => balance,
+        Err(error) => return Check::broken("balance", error.to_string(), "look at the node"),
+    };
+    let (votes, needed) = votes(config, balance);
+    let found =
+        format!("{who}, {address}, has {balance} {denom}: enough to carry {votes} votes up");
+    let fix = format!("send it {needed} {denom}");
+    match votes {
+        0 => Check::broken("balance", found, fix),
+        few if few < MIN_ROLL_UPS => Check::warning("balance", found, fix),
+        _ => Check::ok("balance", found),
+    }
+}

@@ -1,0 +1,47 @@
+//! Checks that the relayer can read every group that it would follow, and all of their proposals.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use folkmoot_chain::Client;
+use folkmoot_chain::clock::SystemClock;
+use folkmoot_daemon::config::Config;
+use folkmoot_daemon::relay::{Contract, survey};
+
+use crate::CliError;
+use crate::commands::doctor::report::Check;
+use crate::commands::relay::watch_only::watch_only_signers;
+
+/// Adds a failed check for each unreadable group, and returns their addresses.
+pub async fn check(config: &Config, client: &Client, checks: &mut Vec<Check>) -> BTreeSet<String> {
+    let seen = async {
+        let seen = survey(config, watch_only_signers(config)?, Arc::new(SystemClock)).await;
+        seen.map_err(|error| CliError::other("the groups can't be read", error))
+    };
+    let unread = match seen.await {
+        Ok(seen) => seen.unread,
+        Err(error) => {
+            let remedy = "fix the other problems in this list, then check again";
+            checks.push(Check::broken("group", error.chain(), remedy));
+            return BTreeSet::new();
+        }
+    };
+    let mut reported = BTreeSet::new();
+    for (group, reason) in unread {
+        // The check of the accounts reports a wrong address.
+        if matches!(client.contract_info(&group).await, Ok(None)) {
+            continue;
+        }
+        let (found, remedy) = match Contract::new(client, &group).mismatch().await {
+            Some(mismatch) => (mismatch.to_string(), mismatch.remedy()),
+            None => (
+                reason,
+                "check that this is a group's address, and update folkmoot on the relayer and on an embedded chain",
+            ),
+        };
+        let found = format!("{group} can't be read: {found}");
+        checks.push(Check::broken("group", found, remedy));
+        reported.insert(group);
+    }
+    reported
+}

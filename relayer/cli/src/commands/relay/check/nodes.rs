@@ -1,0 +1,127 @@
+//! Checks each configured node, and compares it with the others.
+
+use folkmoot_chain::{Client, Market};
+use folkmoot_daemon::config::Config;
+use folkmoot_store::{SqliteStore, Store};
+use tendermint_rpc::{Client as _, HttpClient};
+
+use crate::commands::doctor::report::Check;
+
+/// How many blocks a node may lag behind the most advanced one.
+const MAX_BEHIND: u64 = 10;
+
+/// The status that a node reports.
+struct NodeStatus {
+    client: Client,
+    height: u64,
+    catching_up: bool,
+    /// The oldest block that the node still has.
+    earliest: u64,
+    is_indexed: bool,
+}
+
+/// Checks the nodes, and returns a client for the most advanced one on the right chain.
+pub async fn check(config: &Config, checks: &mut Vec<Check>) -> Option<Client> {
+    let mut seen: Vec<NodeStatus> = Vec::new();
+    let mut chain = config.chain_id.clone();
+    for url in &config.nodes {
+        let node = match query_status(url).await {
+            Ok(node) => node,
+            Err(error) => {
+                let fix = "wait for it, or name another one under `nodes`";
+                checks.push(Check::broken("node", error, fix));
+                continue;
+            }
+        };
+        let id = node.client.chain_id().to_owned();
+        match &chain {
+            Some(expected) if *expected != id => {
+                let found = format!(
+                    "{} belongs to {id}, not to {expected}",
+                    node.client.node_host()
+                );
+                checks.push(Check::broken("node", found, "take it out of `nodes`"));
+                continue;
+            }
+            _ => chain = Some(id),
+        }
+        seen.push(node);
+    }
+    let furthest = seen.iter().map(|node| node.height).max()?;
+    let next = next_height(config, chain.as_deref()).await;
+    for node in &seen {
+        checks.push(assess(node, furthest, next));
+        checks.extend(price(config, node).await);
+    }
+    let best = seen
+        .into_iter()
+        .max_by_key(|node| (!node.catching_up, node.height));
+    best.map(|node| node.client)
+}
+
+async fn query_status(url: &str) -> Result<NodeStatus, String> {
+    // The client's errors don't reveal an API key in the URL, so they are safe to show.
+    let client = Client::connect(url)
+        .await
+        .map_err(|error| error.to_string())?;
+    let unclear = || format!("{} gives no status that can be read", client.node_host());
+    let http = HttpClient::new(url).map_err(|_| unclear())?;
+    let status = http.status().await.map_err(|_| unclear())?;
+    Ok(NodeStatus {
+        height: status.sync_info.latest_block_height.value(),
+        catching_up: status.sync_info.catching_up,
+        earliest: status.sync_info.earliest_block_height.value(),
+        is_indexed: status.node_info.other.tx_index == tendermint::node::info::TxIndexStatus::On,
+        client,
+    })
+}
+
+/// Returns the next height that the relayer will read, if it has read any blocks.
+async fn next_height(config: &Config, chain: Option<&str>) -> Option<u64> {
+    if !config.database.exists() {
+        return None;
+    }
+    let store = SqliteStore::open(&config.database).await.ok()?;
+    let mut repository = store.read().await.ok()?;
+    let next = repository.cursor().next_height(chain?).await.ok()?;
+    repository.cancel().await.ok()?;
+    next
+}
+
+fn assess(node: &NodeStatus, furthest: u64, next: Option<u64>) -> Check {
+    let behind = furthest.saturating_sub(node.height);
+    let host = node.client.node_host();
+    let found = format!(
+        "{host} is at height {}, {behind} behind the furthest, and has blocks from {} on",
+        node.height, node.earliest
+    );
+    if node.catching_up {
+        let fix = "it catches up with its chain: wait for it, or name another one first";
+        return Check::warning("node", found, fix);
+    }
+    if behind > MAX_BEHIND {
+        return Check::warning("node", found, "it lags: name another one first");
+    }
+    if next.is_some_and(|next| next < node.earliest) {
+        let fix = "the relayer has not read that far: it will read the groups instead; a node with more history spares that";
+        return Check::warning("node", found, fix);
+    }
+    if !node.is_indexed {
+        let fix = "it has no index of transactions: each is looked for in its blocks, which takes longer; switch `tx_index` on";
+        return Check::warning("node", found, fix);
+    }
+    Check::ok("node", found)
+}
+
+/// Checks that `max_gas_price` covers the chain's current gas price.
+async fn price(config: &Config, node: &NodeStatus) -> Option<Check> {
+    let (most, host) = (&config.fees.max_gas_price, node.client.node_host());
+    let mut market = Market::new(node.client.clone(), most.denom());
+    let asked = market.price().await.ok()??;
+    let found = format!("{host} takes {asked}, and `max_gas_price` allows {most}");
+    if asked.is_above(most) {
+        let fix = format!("set `max_gas_price` to {asked} or more, or wait for a lower price");
+        return Some(Check::broken("gas price", found, fix));
+    }
+    Some(Check::ok("gas price", found))
+}

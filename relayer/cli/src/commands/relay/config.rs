@@ -1,0 +1,76 @@
+//! Finds and reads the relayer's configuration.
+
+use std::path::PathBuf;
+
+use clap::Args;
+use folkmoot_chain::Client;
+use folkmoot_daemon::config::{Config, ConfigError, GroupAccount};
+use folkmoot_site::Settings;
+
+use crate::CliError;
+use crate::args::HomeArgs;
+
+/// The relayer's configuration.
+#[derive(Args, Debug, Clone)]
+pub struct ConfigArgs {
+    /// The TOML configuration file. FOLKMOOT_… variables override it [default: relay.toml in the home folder]
+    #[arg(
+        long,
+        value_name = "FILE",
+        env = "FOLKMOOT_CONFIG",
+        hide_env_values = true
+    )]
+    pub config: Option<PathBuf>,
+    #[command(flatten)]
+    pub home: HomeArgs,
+}
+
+impl ConfigArgs {
+    pub fn read(&self) -> Result<Config, CliError> {
+        if let Some(site) = self.home.site().filter(|_| self.config.is_none())
+            && let Some(running) = site.running()
+        {
+            let mut config = Settings::read(&site)?.relayer_config(&site, &running.node)?;
+            // A site may have chosen any free port.
+            let admin = running.admin.trim_start_matches("http://").parse();
+            config.admin_listen = admin.unwrap_or(config.admin_listen);
+            return Ok(config);
+        }
+        let home = self.home.find()?;
+        let is_bare = self.config.is_none() && !home.config().exists();
+        Config::read(self.config.as_deref(), &home).map_err(|error| match error {
+            ConfigError::Shape(_) if is_bare => CliError::refused(format!(
+                "there is no configuration {}: make it with `folkmoot relay init`, or name another with --config",
+                home.config().display()
+            )),
+            error => error.into(),
+        })
+    }
+
+    /// Like [`ConfigArgs::read`], but a site's groups are filled in. A site works for every contract on its chain.
+    pub async fn read_with_site_groups(&self) -> Result<Config, CliError> {
+        let mut config = self.read()?;
+        let site = self.home.site().filter(|_| self.config.is_none());
+        if let Some((running, key)) = site
+            .and_then(|site| site.running())
+            .zip(config.carrier.clone())
+        {
+            let client = Client::connect(&running.node).await?;
+            let dropped: Vec<_> = config
+                .pages
+                .iter()
+                .flat_map(|pages| pages.dropped.clone())
+                .collect();
+            for code in client.codes().await? {
+                let addresses = client.contracts_by_code(code.id).await?.into_iter();
+                let served = addresses.filter(|address| !dropped.contains(address));
+                config.groups.extend(served.map(|address| GroupAccount {
+                    address,
+                    key: key.clone(),
+                    account: None,
+                }));
+            }
+        }
+        Ok(config)
+    }
+}

@@ -1,0 +1,99 @@
+//! `folkmoot relay duties`.
+
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_daemon::config::Config;
+use folkmoot_store::{Duty, DutyFilter, DutyState, MAX_PAGE, PageRequest, Store};
+use serde::Serialize;
+
+use super::storage;
+use crate::output::{Report, bad, good, indent, warn};
+use crate::{CliError, Output, display};
+
+#[derive(Debug, Serialize)]
+struct DutyList {
+    duties: Vec<Duty>,
+    /// The keys of the jobs that the operator has skipped, whether or not they were ever tried.
+    skipped: Vec<String>,
+    /// Whether `--limit` cut the list short.
+    more: bool,
+}
+
+pub async fn run(
+    config: &Config,
+    state: Option<DutyState>,
+    group: Option<String>,
+    limit: u32,
+    output: &mut Output,
+) -> Result<(), CliError> {
+    let store = storage::open_database(config).await?;
+    let filter = DutyFilter {
+        state,
+        group,
+        ..DutyFilter::default()
+    };
+    let mut page = PageRequest::latest(limit.min(MAX_PAGE));
+    let wanted = usize::try_from(limit).unwrap_or(usize::MAX);
+    let mut list = DutyList {
+        duties: Vec::new(),
+        skipped: Vec::new(),
+        more: true,
+    };
+    let mut repository = store.read().await?;
+    list.skipped = repository.skips().list().await?;
+    while list.more && list.duties.len() < wanted {
+        let found = repository.duties().list(&filter, page).await?;
+        list.duties.extend(found.items);
+        list.more = found.next.is_some();
+        page = found.next.map_or(page, |mark| page.after(mark));
+    }
+    repository.cancel().await?;
+    list.more |= list.duties.len() > wanted;
+    list.duties.truncate(wanted);
+    output.tell(&list)
+}
+
+impl Report for DutyList {
+    fn words(&self) -> String {
+        let mut lines: Vec<String> = self.duties.iter().map(duty).collect();
+        if lines.is_empty() {
+            lines.push("There is no such duty.".to_owned());
+        }
+        if !self.skipped.is_empty() {
+            lines.push(warn("Left alone, as you want it:"));
+            lines.extend(self.skipped.iter().map(|key| format!("  {key}")));
+        }
+        if self.more {
+            lines.push("There are more: --limit shows them.".to_owned());
+        }
+        lines.join("\n")
+    }
+}
+
+fn duty(duty: &Duty) -> String {
+    let state = match duty.state {
+        DutyState::Done => good(duty.state.name()),
+        DutyState::Failed => bad(duty.state.name()),
+        DutyState::Planned | DutyState::Running => duty.state.name().to_owned(),
+    };
+    let proposal = duty
+        .proposal
+        .map(|proposal| format!(" #{proposal}"))
+        .unwrap_or_default();
+    let attempts = display::count(duty.attempts, "attempt");
+    let mut lines = vec![format!(
+        "{state}  {}  {}{proposal}  {attempts}",
+        duty.kind, duty.group
+    )];
+    lines.push(format!(
+        "{}, last change {}",
+        duty.key,
+        display::instant(duty.updated_at)
+    ));
+    let now = SystemClock.now();
+    if duty.state == DutyState::Planned && duty.not_before > now {
+        lines.push(format!("next try {}", display::until(duty.not_before, now)));
+    }
+    lines.extend(duty.last_error.clone());
+    let (head, rest) = (lines.remove(0), lines.join("\n"));
+    format!("{head}\n{}", indent(&rest))
+}

@@ -1,0 +1,130 @@
+//! `folkmoot relay explain`: says why a job is or isn't being done.
+
+use std::sync::Arc;
+
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::{Client, Node};
+use folkmoot_daemon::config::Config;
+use folkmoot_daemon::relay::{Survey, survey};
+use folkmoot_plan::{Key, Kind};
+use folkmoot_rules::ProposalId;
+use folkmoot_store::{Duty, DutyState};
+use serde::Serialize;
+
+use super::plan::{JobRecords, Next, next};
+use super::watch_only::watch_only_signers;
+use crate::chain::reader::Reader;
+use crate::output::{Report, bold};
+use crate::{CliError, Output, display};
+
+#[derive(Debug, Serialize)]
+struct Explained {
+    key: String,
+    /// When the job will run, if it is due.
+    #[serde(flatten)]
+    next: Option<Next>,
+    /// Why the job isn't due.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    why_not: Option<String>,
+    /// The job's record in the database.
+    entry: Option<Duty>,
+    /// The cost of the job's last transaction, if it can be looked up.
+    cost: Option<Cost>,
+}
+
+#[derive(Debug, Serialize)]
+struct Cost {
+    height: u64,
+    gas_used: u64,
+    /// The fee, which is paid on the gas limit and not on the gas used.
+    fee: String,
+}
+
+pub async fn run(config: &Config, key: &str, output: &mut Output) -> Result<(), CliError> {
+    let seen = survey(config, watch_only_signers(config)?, Arc::new(SystemClock))
+        .await
+        .map_err(|error| CliError::other("the groups can't be read", error))?;
+    let key =
+        Key::on(&seen.view.chain, key).map_err(|error| CliError::refused(error.to_string()))?;
+    let (entry, is_skipped) = JobRecords::open(config).await?.of(&key).await?;
+    let mut due = seen.due.iter();
+    let is_due = due.any(|duty| duty.key(&seen.view.chain) == key);
+    let client = Client::connect_any(&config.nodes).await?;
+    let why_not = match is_due {
+        true => None,
+        false => Some(why_not(&client, &seen, &key, entry.as_ref()).await),
+    };
+    output.tell(&Explained {
+        next: is_due.then(|| next(entry.as_ref(), is_skipped, SystemClock.now())),
+        why_not,
+        cost: cost(config, &client, entry.as_ref()).await,
+        entry,
+        key: key.without_chain(),
+    })
+}
+
+async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Duty>) -> String {
+    let group = &key.group;
+    if let Some(why) = seen.unread.get(group) {
+        return format!("group {group} can't be read: {}", display::line(why));
+    }
+    if !seen.view.groups.iter().any(|known| known.address == *group) {
+        return format!(
+            "this relayer does not follow {group}: name it under [[groups]], or a group that it is linked with"
+        );
+    }
+    if entry.is_some_and(|entry| entry.state == DutyState::Done) {
+        return "it is done".to_owned();
+    }
+    if key.kind == Kind::RefreshWeight {
+        return format!("seat {} weighs what its members weigh", key.subject);
+    }
+    let reader = Reader::new(client, group);
+    let found = async {
+        let view = reader.proposal(ProposalId(key.subject)).await?;
+        let status = display::status(&view, reader.now().await?);
+        Ok::<_, CliError>(format!(
+            "proposal {} is {status}",
+            display::proposal_title(&view)
+        ))
+    };
+    found.await.unwrap_or_else(|error| error.chain())
+}
+
+/// Looks up the last transaction's cost. Returns `None` if the node has no index or has pruned the transaction.
+async fn cost(config: &Config, client: &Client, entry: Option<&Duty>) -> Option<Cost> {
+    let hash = entry?.tx.as_ref()?.hash.parse().ok()?;
+    let found = client.transaction(hash).await.ok()??;
+    let price = &config.fees.gas_price;
+    Some(Cost {
+        height: found.height,
+        gas_used: found.gas_used,
+        fee: format!("{}{}", price.fee(found.gas_wanted), price.denom()),
+    })
+}
+
+impl Report for Explained {
+    fn words(&self) -> String {
+        let stands = match (&self.next, &self.why_not) {
+            (Some(next), _) => format!("due, {}", next.words()),
+            (None, Some(why)) => format!("not due: {why}"),
+            (None, None) => "not due".to_owned(),
+        };
+        let mut lines = vec![format!("{} is {stands}.", bold(&self.key))];
+        lines.push(match &self.entry {
+            Some(entry) => format!(
+                "  Tried {}, last change {}.",
+                display::count(entry.attempts, "time"),
+                display::instant(entry.updated_at)
+            ),
+            None => "  It was never tried here.".to_owned(),
+        });
+        if let Some(cost) = &self.cost {
+            lines.push(format!(
+                "  Its last transaction is in block {} and took {} gas, a fee of at least {}.",
+                cost.height, cost.gas_used, cost.fee
+            ));
+        }
+        lines.join("\n")
+    }
+}

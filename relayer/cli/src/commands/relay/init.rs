@@ -1,0 +1,235 @@
+//! `folkmoot relay init`: writes a commented configuration file, filled in from the chain and the keystore.
+
+use std::collections::BTreeMap;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+use cosmos_sdk_proto::cosmos::auth::v1beta1::{Bech32PrefixRequest, Bech32PrefixResponse};
+use cosmos_sdk_proto::cosmos::base::node::v1beta1::{ConfigRequest, ConfigResponse};
+use folkmoot_chain::keystore::{KeyKind, KeyName};
+use folkmoot_chain::{ChainError, Client};
+use folkmoot_daemon::config::{Known, MAX_GROUPS, UncheckedGroup, example};
+use serde::Serialize;
+
+use super::storage;
+use crate::args::{ChainArgs, KeystoreArgs};
+use crate::chain::code::{CodeArgs, group_code};
+use crate::chain::reader::Reader;
+use crate::keystore::address_of;
+use crate::output::{Report, bold, warn};
+use crate::{CliError, Output, display};
+
+#[derive(Args, Debug)]
+pub struct InitArgs {
+    /// The file to write [default: relay.toml in the home folder]
+    #[arg(long, value_name = "FILE")]
+    config: Option<PathBuf>,
+    #[command(flatten)]
+    code: CodeArgs,
+    #[command(flatten)]
+    keys: KeystoreArgs,
+    #[command(flatten)]
+    chain: ChainArgs,
+}
+
+#[derive(Debug, Serialize)]
+struct Written {
+    config: PathBuf,
+    chain_id: String,
+    /// The groups whose charters name an account in the keystore.
+    groups: Vec<UncheckedGroup>,
+    carrier: Option<KeyName>,
+    /// The settings that couldn't be detected, with advice for each.
+    missing: Vec<String>,
+}
+
+/// Writes the configuration. An existing file is never overwritten.
+pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
+    let path = match &args.config {
+        Some(path) => path.clone(),
+        None => args.keys.home.find()?.config(),
+    };
+    if path.exists() {
+        return Err(CliError::refused(format!(
+            "there is a configuration {} already: it is left alone; write another with --config FILE",
+            path.display()
+        )));
+    }
+    let client = Client::connect(&args.chain.node).await?;
+    let mut known = Known::default();
+    known
+        .values
+        .push(("nodes", serde_json::json!([args.chain.node]).to_string()));
+    known.text("chain_id", client.chain_id());
+    let prefix = prefix(&client).await?.unwrap_or(args.chain.prefix.clone());
+    known.text("prefix", &prefix);
+    if let Some((price, denom)) = price(&client).await? {
+        known.text("gas_price", &price);
+        known.text("denom", &denom);
+    }
+    if let Some(keystore) = &args.keys.keystore {
+        let keystore = std::path::absolute(keystore).map_err(CliError::file(keystore))?;
+        known.text("keystore", &keystore.display().to_string());
+    }
+    if let Some(file) = &args.keys.passphrase_file {
+        let file = std::path::absolute(file).map_err(CliError::file(file))?;
+        known.text("passphrase_file", &file.display().to_string());
+    }
+    let mut missing = Vec::new();
+    let keys = accounts(&args.keys, &prefix)?;
+    match groups(&client, &args.code, &keys).await {
+        Ok(found) => known.groups = found,
+        Err(error) => missing.push(format!("the groups are not known: {}", error.chain())),
+    }
+    if known.groups.is_empty() {
+        let reason = "no charter names an account of your keys: add it with `folkmoot propose GROUP --amend-charter FILE` \
+                      (group_accounts), or found a group with --group-account";
+        missing.push(reason.to_owned());
+    }
+    let carrier = carrier(&keys, &known.groups);
+    match &carrier {
+        Some(key) => known.text("carrier", key.as_str()),
+        None => missing.push(
+            "no carrier is named: make a key with `folkmoot keys new relayer`, and name it"
+                .to_owned(),
+        ),
+    }
+    write(&path, &example(&known))?;
+    output.tell(&Written {
+        config: path,
+        chain_id: client.chain_id().to_owned(),
+        groups: known.groups,
+        carrier,
+        missing,
+    })
+}
+
+/// Queries the chain's address prefix. Returns `None` if the node doesn't provide it.
+async fn prefix(client: &Client) -> Result<Option<String>, CliError> {
+    const PATH: &str = "/cosmos.auth.v1beta1.Query/Bech32Prefix";
+    let answer: Result<Bech32PrefixResponse, _> = client.query(PATH, &Bech32PrefixRequest {}).await;
+    match answer {
+        Ok(answer) => Ok(Some(answer.bech32_prefix).filter(|prefix| !prefix.is_empty())),
+        Err(ChainError::Refused { .. }) => Ok(None),
+        Err(error) => Err(error.into()),
+    }
+}
+
+/// Queries the node's first minimum gas price, as a number and a denomination.
+async fn price(client: &Client) -> Result<Option<(String, String)>, CliError> {
+    const PATH: &str = "/cosmos.base.node.v1beta1.Service/Config";
+    let answer: Result<ConfigResponse, _> = client.query(PATH, &ConfigRequest {}).await;
+    let prices = match answer {
+        Ok(answer) => answer.minimum_gas_price,
+        Err(ChainError::Refused { .. }) => return Ok(None),
+        Err(error) => return Err(error.into()),
+    };
+    let first = prices.split(',').next().unwrap_or_default();
+    let end = first.find(|c: char| c != '.' && !c.is_ascii_digit());
+    let Some((_, denom)) = end.map(|end| first.split_at(end)) else {
+        return Ok(None);
+    };
+    // The client's version is normalised, and leaves out a price of zero.
+    let price = client.minimum_gas_price(denom).await?;
+    Ok(price.map(|price| {
+        let price = price.to_string();
+        let number = price.strip_suffix(denom).unwrap_or(&price);
+        (number.to_owned(), denom.to_owned())
+    }))
+}
+
+/// Maps the keystore's Cosmos addresses to their keys' names.
+fn accounts(keys: &KeystoreArgs, prefix: &str) -> Result<BTreeMap<String, KeyName>, CliError> {
+    let keys = keys.list()?.into_iter();
+    keys.filter(|key| key.kind == KeyKind::Cosmos)
+        .map(|key| Ok((address_of(&key, prefix)?, key.name)))
+        .collect()
+}
+
+/// Finds the groups whose charters name one of the accounts.
+async fn groups(
+    client: &Client,
+    code: &CodeArgs,
+    keys: &BTreeMap<String, KeyName>,
+) -> Result<Vec<UncheckedGroup>, CliError> {
+    let mut found = Vec::new();
+    if keys.is_empty() {
+        return Ok(found);
+    }
+    let code = group_code(client, code).await?;
+    for address in client.contracts_by_code(code.id).await? {
+        // Skip any broken contract that someone else has deployed.
+        let Ok(charter) = Reader::new(client, &address).charter(None).await else {
+            continue;
+        };
+        let mut accounts = charter.charter.group_accounts.iter();
+        if let Some(key) = accounts.find_map(|account| keys.get(account)) {
+            let key = key.to_string();
+            found.push(UncheckedGroup {
+                address,
+                key,
+                account: None,
+            });
+        }
+        if found.len() == MAX_GROUPS {
+            break;
+        }
+    }
+    Ok(found)
+}
+
+/// Chooses the key that submits other people's messages: the one that signs for all groups, or else the only key.
+fn carrier(keys: &BTreeMap<String, KeyName>, groups: &[UncheckedGroup]) -> Option<KeyName> {
+    let mut signing: Vec<&KeyName> = keys
+        .values()
+        .filter(|key| groups.is_empty() || groups.iter().any(|group| group.key == key.as_str()))
+        .collect();
+    signing.dedup();
+    match signing.as_slice() {
+        [only] => Some((*only).clone()),
+        _ => None,
+    }
+}
+
+/// Creates the file so that only its owner can read it, because a node's URL may contain an API key.
+fn write(path: &Path, text: &str) -> Result<(), CliError> {
+    if let Some(folder) = path.parent() {
+        storage::create_private_folder(folder)?;
+    }
+    let mut options = std::fs::OpenOptions::new();
+    options.write(true).create_new(true);
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+    let written = options.open(path).and_then(|mut file| {
+        file.write_all(text.as_bytes())?;
+        file.sync_all()
+    });
+    written.map_err(CliError::file(path))
+}
+
+impl Report for Written {
+    fn words(&self) -> String {
+        let groups = display::count(self.groups.len() as u128, "group");
+        let mut lines = vec![
+            format!(
+                "{} is written, for chain {}.",
+                bold(&self.config.display().to_string()),
+                self.chain_id
+            ),
+            format!("  It signs for {groups}."),
+        ];
+        lines.extend(
+            self.groups
+                .iter()
+                .map(|group| format!("    {} with key {}", group.address, group.key)),
+        );
+        lines.extend(
+            self.missing
+                .iter()
+                .map(|missing| format!("  {}", warn(missing))),
+        );
+        lines.push("Next: `folkmoot relay check`, then `folkmoot relay`.".to_owned());
+        lines.join("\n")
+    }
+}

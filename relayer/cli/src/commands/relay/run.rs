@@ -1,0 +1,83 @@
+//! `folkmoot relay` without a subcommand, which runs the relayer.
+
+use std::sync::Arc;
+
+use folkmoot_chain::clock::SystemClock;
+use folkmoot_daemon::config::{Config, Options};
+use folkmoot_daemon::relay::{self, Signers};
+use serde::Serialize;
+
+use super::storage;
+use crate::args::KeystoreArgs;
+use crate::output::{Report, bold};
+use crate::runtime::stop_signal;
+use crate::{CliError, Output};
+
+#[derive(Debug, Serialize)]
+struct Started {
+    api: String,
+    admin: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pages: Option<String>,
+}
+
+/// Runs the relayer until Ctrl-C or SIGTERM.
+pub async fn run(config: &Config, options: &Options, output: &mut Output) -> Result<(), CliError> {
+    let stop = stop_signal();
+    tokio::pin!(stop);
+    let signers = signers(config)?;
+    if let Some(folder) = config.database.parent() {
+        storage::create_private_folder(folder)?;
+    }
+    // Startup waits for an unreachable node, so it must be interruptible.
+    let started = tokio::select! {
+        started = relay::start_with_options(config, options, signers, Arc::new(SystemClock)) => started,
+        stopped = &mut stop => return stopped,
+    };
+    let relay = started.map_err(|error| CliError::other("the relayer can't start", error))?;
+    output.tell(&Started {
+        api: relay.api_url(),
+        admin: relay.admin_url(),
+        pages: relay.pages().map(|pages| pages.url().to_owned()),
+    })?;
+    let stopper = relay.stopper();
+    let ended = relay.ended();
+    tokio::pin!(ended);
+    let ended = tokio::select! {
+        ended = &mut ended => ended,
+        stopped = &mut stop => {
+            stopper.cancel();
+            let ended = ended.await;
+            stopped?;
+            ended
+        }
+    };
+    ended.map_err(|error| CliError::other("the relayer ended", error))
+}
+
+/// Loads the configured keys. If there are none, it fails without asking for a passphrase.
+fn signers(config: &Config) -> Result<Signers, CliError> {
+    if config.groups.is_empty() && config.carrier.is_none() {
+        return Err(CliError::refused(
+            "the configuration names no key to sign with: name groups with their keys, or a carrier",
+        ));
+    }
+    let keys = KeystoreArgs::from_config(config);
+    Ok(Signers::of_keystore(config, &keys.open()?)?)
+}
+
+impl Report for Started {
+    fn words(&self) -> String {
+        let pages = self
+            .pages
+            .as_ref()
+            .map(|url| format!(", with pages at {url}"))
+            .unwrap_or_default();
+        format!(
+            "{} at {}, for members{pages}. You see at {}/readyz how it is. Ctrl-C ends it.",
+            bold("The relayer runs"),
+            self.api,
+            self.admin
+        )
+    }
+}

@@ -1,0 +1,188 @@
+//! `folkmoot relay status`.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::{Client, Node};
+use folkmoot_daemon::config::Config;
+use folkmoot_daemon::health::Health;
+use folkmoot_store::{BallotState, DutyState, Store};
+use serde::Serialize;
+
+use super::storage;
+use crate::output::{Report, bad, bold, good, warn};
+use crate::{CliError, Output, display};
+
+/// The timeout for the relayer's health check, which itself queries a node.
+const HEALTH_TIMEOUT: Duration = Duration::from_secs(10);
+/// A chain with no new block for this many seconds is reported as stalled.
+const STALL_SECONDS: u64 = 300;
+
+#[derive(Debug, Serialize)]
+struct Progress {
+    chain_id: String,
+    /// Whether a relayer answers at the configured admin address.
+    running: bool,
+    /// The relayer's own health report, which may say that the chain was rolled back or has stalled.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    health: Option<Health>,
+    /// The chain's latest height, or `None` if no node answers.
+    height: Option<u64>,
+    /// The time of that block, in Unix seconds.
+    time: Option<u64>,
+    /// The error if no node answers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    node_error: Option<String>,
+    /// The next height to read, or `None` if the chain was never read.
+    next_height: Option<u64>,
+    /// The number of blocks that the relayer has yet to read.
+    behind: Option<u64>,
+    duties: BTreeMap<&'static str, u64>,
+    ballots: BTreeMap<&'static str, u64>,
+    next_due: Option<u64>,
+}
+
+/// Prints the status. If no node answers, the report comes from the database alone.
+pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
+    let store = storage::open_database(config).await?;
+    let asked = async { Client::connect_any(&config.nodes).await?.status().await };
+    let (chain_id, last, node_error) = match asked.await {
+        Ok(status) => (status.chain_id, Some((status.height, status.time)), None),
+        Err(error) => {
+            let chain = storage::chain_id(config, &store).await?;
+            (chain, None, Some(error.to_string()))
+        }
+    };
+    let height = last.map(|(height, _)| height);
+    let mut repository = store.read().await?;
+    let next_height = repository.cursor().next_height(&chain_id).await?;
+    let mut duties = BTreeMap::new();
+    for state in DutyState::ALL {
+        duties.insert(state.name(), repository.duties().count(state).await?);
+    }
+    let mut ballots = BTreeMap::new();
+    for state in BallotState::ALL {
+        ballots.insert(state.name(), repository.ballots().count(state).await?);
+    }
+    let next_due = repository.duties().next_due().await?;
+    repository.cancel().await?;
+    let behind = height.zip(next_height);
+    let health = health(config).await;
+    output.tell(&Progress {
+        chain_id,
+        running: health.is_some(),
+        health,
+        height,
+        time: last.map(|(_, time)| time),
+        node_error,
+        next_height,
+        behind: behind.map(|(height, next)| height.saturating_add(1).saturating_sub(next)),
+        duties,
+        ballots,
+        next_due,
+    })
+}
+
+/// Fetches the relayer's health report. Returns `None` if the relayer doesn't answer.
+async fn health(config: &Config) -> Option<Health> {
+    let http = reqwest::Client::builder()
+        .timeout(HEALTH_TIMEOUT)
+        .build()
+        .ok()?;
+    let url = format!("http://{}/readyz", config.admin_listen);
+    http.get(url).send().await.ok()?.json().await.ok()
+}
+
+impl Progress {
+    /// Lists the problems that the relayer reports, or that can be seen from outside.
+    fn troubles(&self) -> Vec<String> {
+        let mut troubles: Vec<String> = self.node_error.iter().cloned().collect();
+        match (&self.health, self.time) {
+            (Some(health), _) => troubles.extend(health.troubles().map(str::to_owned)),
+            (None, Some(time)) => {
+                let now = SystemClock.now();
+                let made = display::until(time, now);
+                let still = format!(
+                    "the chain's last block was made {made}: it stands still, or its node does"
+                );
+                troubles.extend((now.saturating_sub(time) > STALL_SECONDS).then_some(still));
+            }
+            (None, None) => {}
+        }
+        troubles
+    }
+}
+
+impl Report for Progress {
+    fn words(&self) -> String {
+        let running = match self.running {
+            true => good("running"),
+            false => bad("not running"),
+        };
+        let height = self.height.unwrap_or(u64::MAX);
+        let read = match (self.next_height, self.behind) {
+            (Some(next), _) if next > height.saturating_add(1) => bad(&format!(
+                "read up to block {}, and the chain is at {height}: its node lags behind, or it was set back or begun anew",
+                next.saturating_sub(1),
+            )),
+            (Some(next), Some(0)) => {
+                format!("read up to block {}, the last one", next.saturating_sub(1))
+            }
+            (Some(next), Some(behind)) => format!(
+                "read up to block {}; {}",
+                next.saturating_sub(1),
+                warn(&format!("{behind} behind"))
+            ),
+            (Some(next), None) => format!("read up to block {}", next.saturating_sub(1)),
+            (None, _) => "nothing read yet".to_owned(),
+        };
+        let troubles = self.troubles();
+        let troubles = troubles
+            .iter()
+            .map(|one| format!("\n  {}", bad(&display::line(one))));
+        let troubles: String = troubles.collect();
+        let counts = |counts: &BTreeMap<&str, u64>| {
+            let words: Vec<String> = counts
+                .iter()
+                .map(|(state, count)| format!("{count} {state}"))
+                .collect();
+            words.join(", ")
+        };
+        format!(
+            "{} {running}{troubles}\n  {read}\n  Duties: {}\n  Ballots: {}",
+            bold(&format!("Relayer of {}", self.chain_id)),
+            counts(&self.duties),
+            counts(&self.ballots)
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_chain_that_was_set_back_is_told() {
+        let progress = |height, next| Progress {
+            chain_id: "one-1".to_owned(),
+            running: true,
+            health: None,
+            height: Some(height),
+            time: None,
+            node_error: None,
+            next_height: Some(next),
+            behind: Some(0),
+            duties: BTreeMap::new(),
+            ballots: BTreeMap::new(),
+            next_due: None,
+        };
+        assert!(progress(74, 75).words().contains("the last one"));
+        let words = progress(10, 75).words();
+        assert!(
+            words.contains("read up to block 74, and the chain is at 10")
+                && !words.contains("last one"),
+            "{words}"
+        );
+    }
+}

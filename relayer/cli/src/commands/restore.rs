@@ -1,0 +1,55 @@
+//! `folkmoot restore`.
+
+use std::path::PathBuf;
+
+use clap::Args;
+use folkmoot_backup::{Decryption, RestoreOptions};
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::keystore::passphrase_of_file;
+
+use crate::commands::backup::reports::RestoreReport;
+use crate::commands::relay::ConfigArgs;
+use crate::{CliError, Output};
+
+/// Check a backup and restore it into an empty home folder
+#[derive(Args, Debug)]
+#[command(
+    after_help = "Example:\n  folkmoot restore /mnt/usb/folkmoot-2027-01-31.tar.gz --passphrase-file passphrase.txt"
+)]
+pub struct RestoreArgs {
+    /// A file made by `folkmoot backup`
+    file: PathBuf,
+    /// A file with the keystore's passphrase, which is checked and then saved in the home folder as `passphrase`
+    #[arg(long, value_name = "FILE")]
+    passphrase_file: Option<PathBuf>,
+    /// Decrypt the backup with the passphrase in the first line of this file
+    #[arg(long, value_name = "FILE", conflicts_with = "identity")]
+    backup_passphrase_file: Option<PathBuf>,
+    /// Decrypt the backup with the age private key in this file
+    #[arg(long, value_name = "FILE")]
+    identity: Option<PathBuf>,
+    #[command(flatten)]
+    place: ConfigArgs,
+}
+
+pub async fn run(args: RestoreArgs, output: &mut Output) -> Result<(), CliError> {
+    let home = args.place.home.find()?;
+    let mut options = RestoreOptions::default();
+    options.config = args.place.config;
+    options.passphrase = args
+        .passphrase_file
+        .as_deref()
+        .map(passphrase_of_file)
+        .transpose()?;
+    options.decryption = match args.backup_passphrase_file {
+        Some(file) => Decryption::Passphrase(passphrase_of_file(&file)?),
+        None => args
+            .identity
+            .map_or(Decryption::None, Decryption::IdentityFile),
+    };
+    let restored = folkmoot_backup::restore(&args.file, &home, options, SystemClock.now()).await;
+    output.tell(&RestoreReport {
+        restored: restored.map_err(|error| CliError::other("nothing was restored", error))?,
+        home: home.folder().display().to_string(),
+    })
+}

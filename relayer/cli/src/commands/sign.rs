@@ -1,0 +1,463 @@
+//! `folkmoot sign`.
+
+mod action;
+
+use std::path::PathBuf;
+
+use clap::{Args, Subcommand, ValueEnum};
+use folkmoot_chain::Client;
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::keystore::{KeyKind, KeyName};
+use folkmoot_group::msg::{ProposalId, SeatId, WalletSignature};
+use folkmoot_group::wallet::Wallet;
+use folkmoot_rules::{Choice, Seconds};
+use folkmoot_wallets::{collect, sign_adr036, sign_eip191, sign_eip712};
+use serde::Serialize;
+use serde_json::Value;
+
+use self::action::ActArgs;
+use crate::args::{ChainArgs, KeystoreArgs};
+use crate::chain::reader::Reader;
+use crate::commands::group::warn_voter;
+use crate::keystore::address_of;
+use crate::output::{Report, indent};
+use crate::relayer_api::RelayerApi;
+use crate::signing::draft::{draft_ballot, draft_order};
+use crate::signing::file::{Signable, Signature, SignedFile, invalid_file};
+use crate::signing::relayer_draft::FormRequest;
+use crate::{CliError, Output, display, parse};
+
+/// Sign a vote or another action for someone else to submit, or print the message for a wallet to sign
+#[derive(Args, Debug)]
+#[command(
+    after_help = "One file can hold several signatures, from any mix of wallets. Use `sign add` to add one.\n\nExample:\n  folkmoot sign order wasm1… --withdraw 7 --key bob --out order.json\n  folkmoot sign ballot wasm1… 7 yes --wallet 0x… --format eip712\n  folkmoot sign add order.json --key eve\n  folkmoot carry order.json\n\nWith a relayer instead of a node:\n  folkmoot sign ballot wasm1… 7 yes --key bob --out ballot.json --relayer https://relay.example.org\n  folkmoot carry ballot.json --relayer https://relay.example.org"
+)]
+pub struct SignArgs {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Subcommand, Debug)]
+enum Command {
+    /// Sign an order: an action other than a vote, such as withdrawing a proposal or leaving
+    #[command(
+        after_help = "Example:\n  folkmoot sign order wasm1… --leave --key bob --out order.json\n  folkmoot sign order wasm1… --act '{\"nominate\":{\"role\":\"clerk\",\"seat\":2}}' --seat 3 --format eip191"
+    )]
+    Order(Box<OrderArgs>),
+    /// Sign a vote
+    #[command(
+        after_help = "Example:\n  folkmoot sign ballot wasm1… 7 yes --reason 'I bring the charcoal' --key bob --out ballot.json\n  folkmoot sign ballot wasm1… 7 yes --seat 3 --format adr036"
+    )]
+    Ballot(Box<BallotArgs>),
+    /// Add a signature to an existing file, using one of your keys or a signature made elsewhere. Works offline
+    #[command(
+        after_help = "Without --key or --signature, this prints the message to sign. A signature can be hexadecimal, base64, or the JSON\nthat the wallet returned.\n\nExample:\n  folkmoot sign add order.json --key eve\n  folkmoot sign add order.json --wallet 0x… --signature 0x…\n  folkmoot sign add order.json --format passkey"
+    )]
+    Add(AddArgs),
+}
+
+#[derive(Args, Debug)]
+struct OrderArgs {
+    /// The group's address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    #[command(flatten)]
+    act: ActArgs,
+    #[command(flatten)]
+    who: ActorArgs,
+    /// How long the order stays valid, at most 366d
+    #[arg(long, value_name = "DURATION", default_value = "7d", value_parser = parse::period)]
+    good_for: Seconds,
+    /// A number for the order. Of a member's orders with the same number and expiry, only one counts [default: random]
+    #[arg(long)]
+    number: Option<u64>,
+    #[command(flatten)]
+    from: SourceArgs,
+    #[command(flatten)]
+    how: OutputArgs,
+}
+
+#[derive(Args, Debug)]
+struct BallotArgs {
+    /// The group's address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// The proposal's number
+    proposal: ProposalId,
+    /// yes, no, abstain, stand_aside or block, as the voting rule allows. In a sociocratic circle, consent or object
+    #[arg(value_parser = parse::choice)]
+    choice: Choice,
+    /// The reason for your vote, which is public
+    #[arg(long, value_name = "TEXT", default_value = "")]
+    reason: String,
+    #[command(flatten)]
+    who: ActorArgs,
+    /// How long the signed vote stays valid [default: until the proposal's deadline]
+    #[arg(long, value_name = "DURATION", value_parser = parse::period)]
+    good_for: Option<Seconds>,
+    #[command(flatten)]
+    from: SourceArgs,
+    #[command(flatten)]
+    how: OutputArgs,
+}
+
+#[derive(Args, Debug)]
+struct AddArgs {
+    /// The file that `sign order` or `sign ballot` wrote
+    file: PathBuf,
+    /// The wallet that made the signature given in --signature
+    #[arg(long, value_parser = parse::wallet, requires = "signature", conflicts_with = "key")]
+    wallet: Option<Wallet>,
+    /// The signature that the wallet returned
+    #[arg(long, value_name = "HEX|BASE64|JSON", requires = "wallet")]
+    signature: Option<String>,
+    #[command(flatten)]
+    form: FormatArgs,
+    /// The chain's address prefix
+    #[arg(long, env = "FOLKMOOT_PREFIX", default_value = "wasm", hide = true)]
+    prefix: String,
+}
+
+/// Who acts; unless said, the seat of the key that signs.
+#[derive(Args, Debug)]
+struct ActorArgs {
+    /// The member who acts [default: the wallet's owner]
+    #[arg(long)]
+    seat: Option<SeatId>,
+    /// The wallet that will sign [default: the wallet of --key]
+    #[arg(long, value_parser = parse::wallet)]
+    wallet: Option<Wallet>,
+}
+
+/// Who says what is to be signed.
+#[derive(Args, Debug)]
+struct SourceArgs {
+    #[command(flatten)]
+    chain: ChainArgs,
+    /// Get the message to sign from this relayer instead of a node
+    #[arg(long, value_name = "URL", conflicts_with = "seat")]
+    relayer: Option<String>,
+}
+
+#[derive(Args, Debug)]
+struct OutputArgs {
+    #[command(flatten)]
+    form: FormatArgs,
+    /// Write to this file, to add more signatures or submit it later. Required with --key
+    #[arg(long, value_name = "FILE", required_unless_present = "format")]
+    out: Option<PathBuf>,
+}
+
+#[derive(Args, Debug)]
+struct FormatArgs {
+    /// Print the exact message that a wallet signs in this format. With --key, sign in this format
+    #[arg(long)]
+    format: Option<Format>,
+    /// Sign with this key from the keystore
+    #[arg(long, value_name = "NAME")]
+    key: Option<KeyName>,
+    #[command(flatten)]
+    keys: KeystoreArgs,
+}
+
+/// How a wallet signs. The values have no help of their own, which would spread each option over three lines.
+#[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
+enum Format {
+    // An Ethereum wallet's typed data.
+    Eip712,
+    // An Ethereum wallet's `personal_sign`.
+    Eip191,
+    // A Cosmos wallet's `signArbitrary`.
+    Adr036,
+    Passkey,
+}
+
+/// The report for a file: the messages to sign, and who has signed so far.
+#[derive(Debug, Serialize)]
+struct ToSign {
+    chain: String,
+    group: String,
+    what: String,
+    expires: u64,
+    text: String,
+    challenge: String,
+    digest: String,
+    typed_data: Value,
+    signed_by: Vec<Wallet>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    file: Option<PathBuf>,
+    #[serde(skip)]
+    exactly: Option<Format>,
+}
+
+pub async fn run(args: SignArgs, output: &mut Output) -> Result<(), CliError> {
+    match args.command {
+        Command::Order(args) => order(*args, output).await,
+        Command::Ballot(args) => ballot(*args, output).await,
+        Command::Add(args) => add(args, output).await,
+    }
+}
+
+async fn order(args: OrderArgs, output: &mut Output) -> Result<(), CliError> {
+    let act = args.act.act()?;
+    if let Some(relayer) = &args.from.relayer {
+        let wallet = args.who.wallet(&args.how.form, &args.from.chain.prefix)?;
+        let request = FormRequest {
+            api: &RelayerApi::at(relayer)?,
+            group: &args.group,
+            wallet: &wallet,
+            expires: Some(SystemClock.now().saturating_add(args.good_for.0)),
+        };
+        let file = request.order(act, args.number).await?;
+        return finish(file, args.how, &args.from.chain.prefix, output).await;
+    }
+    let client = Client::connect(&args.from.chain.node).await?;
+    let reader = Reader::new(&client, &args.group);
+    let seat = match act.outside_signer_for() {
+        Some(seat) => seat,
+        None => {
+            args.who
+                .seat(&reader, &args.how.form, &args.from.chain.prefix)
+                .await?
+        }
+    };
+    let file = draft_order(&reader, seat, act, args.number, args.good_for).await?;
+    finish(file, args.how, &args.from.chain.prefix, output).await
+}
+
+async fn ballot(args: BallotArgs, output: &mut Output) -> Result<(), CliError> {
+    if let Some(relayer) = &args.from.relayer {
+        let wallet = args.who.wallet(&args.how.form, &args.from.chain.prefix)?;
+        let good_for = args.good_for;
+        let request = FormRequest {
+            api: &RelayerApi::at(relayer)?,
+            group: &args.group,
+            wallet: &wallet,
+            expires: good_for.map(|period| SystemClock.now().saturating_add(period.0)),
+        };
+        let file = request
+            .ballot(args.proposal, args.choice, args.reason)
+            .await?;
+        return finish(file, args.how, &args.from.chain.prefix, output).await;
+    }
+    let client = Client::connect(&args.from.chain.node).await?;
+    let reader = Reader::new(&client, &args.group);
+    let seat = args
+        .who
+        .seat(&reader, &args.how.form, &args.from.chain.prefix)
+        .await?;
+    let vote = (args.choice, args.reason);
+    let view = reader.proposal(args.proposal).await?;
+    let file = draft_ballot(&reader, seat, &view, vote, args.good_for).await?;
+    warn_voter(&reader, &view).await;
+    finish(file, args.how, &args.from.chain.prefix, output).await
+}
+
+async fn finish(
+    mut file: SignedFile,
+    how: OutputArgs,
+    prefix: &str,
+    output: &mut Output,
+) -> Result<(), CliError> {
+    let named = how.out.clone().unwrap_or_default();
+    let signable = signable(&file, &named)?;
+    if how.form.key.is_some() && how.out.is_none() {
+        return Err(CliError::refused(
+            "name the file that the signature is written to with --out",
+        ));
+    }
+    let signed = how.form.sign(&signable, prefix).await?;
+    file.signatures
+        .extend(signed.as_ref().map(Signature::from_signed));
+    if let Some(path) = &how.out {
+        file.write(path, false)?;
+    }
+    let exactly = how.form.format.filter(|_| signed.is_none());
+    let signed_by = signed.into_iter().map(|one| one.wallet).collect();
+    output.tell(&report(&file, signable, signed_by, how.out, exactly))
+}
+
+async fn add(args: AddArgs, output: &mut Output) -> Result<(), CliError> {
+    let mut file = SignedFile::read(&args.file)?;
+    let signable = signable(&file, &args.file)?;
+    let given = match (args.wallet, args.signature) {
+        (Some(wallet), Some(answer)) => {
+            let answer = match answer.starts_with('{') {
+                true => serde_json::from_str(&answer).map_err(|error| {
+                    CliError::refused(format!("the signature of wallet {wallet}: {error}"))
+                })?,
+                false => Value::String(answer),
+            };
+            let signed = collect(&wallet, &answer, &signable.digest, &signable.text);
+            Some(signed.map_err(|error| {
+                CliError::refused(format!("the signature of wallet {wallet}: {error}"))
+            })?)
+        }
+        _ => args.form.sign(&signable, &args.prefix).await?,
+    };
+    if let Some(signed) = &given {
+        file.signatures.push(Signature::from_signed(signed));
+    }
+    let signed = match file.signatures.is_empty() {
+        true => Vec::new(),
+        false => file
+            .verify_signatures()
+            .map_err(|error| invalid_file(&args.file, error.to_string()))?,
+    };
+    if given.is_some() {
+        file.signatures = signed.iter().map(Signature::from_signed).collect();
+        file.write(&args.file, true)?;
+    }
+    let exactly = args.form.format.filter(|_| given.is_none());
+    let signed_by = signed.into_iter().map(|one| one.wallet).collect();
+    let report = report(&file, signable, signed_by, Some(args.file), exactly);
+    output.tell(&report)
+}
+
+fn signable(file: &SignedFile, path: &std::path::Path) -> Result<Signable, CliError> {
+    file.signable()
+        .map_err(|error| invalid_file(path, error.to_string()))
+}
+
+impl ActorArgs {
+    /// Returns `--seat`, or else the seat of the signing wallet.
+    async fn seat(
+        &self,
+        reader: &Reader<'_>,
+        form: &FormatArgs,
+        prefix: &str,
+    ) -> Result<SeatId, CliError> {
+        if let Some(seat) = self.seat {
+            return Ok(reader.seat(seat).await?.seat);
+        }
+        let wallet = self.wallet(form, prefix)?;
+        let group = format!("group {}", reader.address());
+        Ok(reader.require_seat(&wallet, &group).await?.seat)
+    }
+
+    /// Returns `--wallet`, or else the address of `--key`.
+    fn wallet(&self, form: &FormatArgs, prefix: &str) -> Result<String, CliError> {
+        match (&self.wallet, &form.key) {
+            (Some(wallet), _) => Ok(wallet.key().to_owned()),
+            (None, Some(name)) => address_of(&form.info(name)?, prefix),
+            (None, None) => Err(CliError::refused(
+                "say who acts: a wallet by --wallet, a key by --key, or where a node is asked a seat by --seat",
+            )),
+        }
+    }
+}
+
+impl FormatArgs {
+    fn info(&self, name: &KeyName) -> Result<folkmoot_chain::keystore::KeyInfo, CliError> {
+        let found = self.keys.list()?.into_iter().find(|key| key.name == *name);
+        let folder = self.keys.folder()?;
+        found.ok_or_else(|| {
+            let folder = folder.display();
+            CliError::refused(format!("there is no key {name} in {folder}"))
+        })
+    }
+
+    /// Signs with `--key`, if it was given.
+    async fn sign(
+        &self,
+        signable: &Signable,
+        prefix: &str,
+    ) -> Result<Option<WalletSignature>, CliError> {
+        let Some(name) = &self.key else {
+            return Ok(None);
+        };
+        let kind = self.info(name)?.kind;
+        let text = &signable.text;
+        let store = self.keys.open()?;
+        Ok(Some(match (kind, self.format) {
+            (KeyKind::Ethereum, None | Some(Format::Eip712)) => {
+                sign_eip712(&store.load_ethereum(name)?, &signable.digest)?
+            }
+            (KeyKind::Ethereum, Some(Format::Eip191)) => {
+                sign_eip191(&store.load_ethereum(name)?, text)?
+            }
+            (KeyKind::Cosmos, None | Some(Format::Adr036)) => {
+                sign_adr036(&store.load(name)?, prefix, text).await?
+            }
+            (kind, Some(format)) => {
+                let format = format.to_possible_value();
+                let format = format.as_ref().map_or("", |value| value.get_name());
+                return Err(CliError::refused(format!(
+                    "key {name} is a key for {kind}, which can't sign {format}"
+                )));
+            }
+        }))
+    }
+}
+
+fn report(
+    file: &SignedFile,
+    signable: Signable,
+    signed_by: Vec<Wallet>,
+    path: Option<PathBuf>,
+    exactly: Option<Format>,
+) -> ToSign {
+    ToSign {
+        chain: file.chain.clone(),
+        group: file.group.clone(),
+        what: file.words(),
+        expires: file.expires(),
+        challenge: signable.challenge(),
+        digest: hex::encode(signable.digest),
+        text: signable.text,
+        typed_data: signable.typed_data,
+        signed_by,
+        file: path,
+        exactly,
+    }
+}
+
+/// Formats JSON with only ASCII characters, so that terminals and copying can't change it.
+fn ascii_json(value: &Value) -> String {
+    let mut ascii = String::new();
+    for character in serde_json::to_string_pretty(value)
+        .unwrap_or_default()
+        .chars()
+    {
+        if character.is_ascii() {
+            ascii.push(character);
+            continue;
+        }
+        for unit in character.encode_utf16(&mut [0; 2]) {
+            ascii.push_str(&format!("\\u{unit:04x}"));
+        }
+    }
+    ascii
+}
+
+impl Report for ToSign {
+    fn words(&self) -> String {
+        match self.exactly {
+            Some(Format::Eip712) => return ascii_json(&self.typed_data),
+            Some(Format::Eip191 | Format::Adr036) => return self.text.clone(),
+            Some(Format::Passkey) => {
+                return format!("{}\n\nChallenge: {}", self.text, self.challenge);
+            }
+            None => {}
+        }
+        let mut lines = vec![
+            display::line(&self.what),
+            indent(&self.text),
+            format!(
+                "It may be carried until {}.",
+                display::instant(self.expires)
+            ),
+        ];
+        match self.signed_by.as_slice() {
+            [] => lines.push("Nobody has signed it yet.".to_owned()),
+            wallets => lines.extend(wallets.iter().map(|wallet| format!("Signed by {wallet}."))),
+        }
+        if let Some(path) = &self.file {
+            let path = path.display();
+            lines.push(format!(
+                "It is in {path}: add signatures with `folkmoot sign add {path}`, have it carried with `folkmoot carry {path}`."
+            ));
+        }
+        lines.join("\n")
+    }
+}

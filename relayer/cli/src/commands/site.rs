@@ -1,0 +1,117 @@
+//! `folkmoot site`: commands for a site's operator.
+
+mod genesis;
+
+use std::path::PathBuf;
+
+use clap::{Args, Subcommand};
+use folkmoot_localnet::ChainFile;
+use folkmoot_site::{SetupLink, SiteHome};
+use serde::Serialize;
+
+use crate::args::{HomeArgs, SignArgs};
+use crate::commands::treasury;
+use crate::output::Report;
+use crate::site_discovery::{existing, not_running};
+use crate::{CliError, Output, parse};
+
+/// Manage a hosted site: issue coins, get a setup link, export or move the chain
+#[derive(Args, Debug)]
+#[command(after_help = "Example:\n  folkmoot site issue wasm1… 500000ustake")]
+pub struct SiteArgs {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Subcommand, Debug)]
+enum Command {
+    /// Issue coins to a group's treasury. Members can see that they came from the operator
+    #[command(after_help = "Example:\n  folkmoot site issue wasm1… 500000ustake")]
+    Issue {
+        /// The group's address, or its name in your address book
+        #[arg(value_parser = parse::address)]
+        group: String,
+        /// The amount, such as 500000ustake
+        amount: String,
+        #[command(flatten)]
+        sign: Box<SignArgs>,
+    },
+    /// Create a new one-time link for setting up the site and creating groups
+    #[command(after_help = "Example:\n  folkmoot site setup-link")]
+    SetupLink {
+        #[command(flatten)]
+        home: HomeArgs,
+    },
+    /// Export the chain for `folkmoot verify`. Members can download the same file at /chain/export
+    #[command(after_help = "Example:\n  folkmoot site export chain.jsonl.gz")]
+    Export {
+        /// The file to create
+        file: PathBuf,
+        #[command(flatten)]
+        home: HomeArgs,
+    },
+    Genesis(genesis::GenesisArgs),
+}
+
+pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
+    match args.command {
+        Command::Issue {
+            group,
+            amount,
+            sign,
+        } => {
+            existing(&sign.signer.keys.home)?;
+            treasury::donate(group, &amount, &sign, output).await
+        }
+        Command::SetupLink { home } => {
+            let home = existing(&home)?;
+            let running = home.running().ok_or_else(|| not_running(&home))?;
+            let link = SetupLink::renew(&home, &running.url)?;
+            let setup_link = link.url().to_owned();
+            output.tell(&NewLink { setup_link })
+        }
+        Command::Export { file, home } => output.tell(&export(&existing(&home)?, file)?),
+        Command::Genesis(args) => genesis::run(args, output).await,
+    }
+}
+
+fn export(home: &SiteHome, file: PathBuf) -> Result<Exported, CliError> {
+    let failed = |error| CliError::other("the chain can't be exported", error);
+    let chain = ChainFile::open(&home.chain_file()).map_err(failed)?;
+    let target = std::fs::File::create_new(&file).map_err(CliError::file(&file))?;
+    if let Err(error) = chain.export(target) {
+        std::fs::remove_file(&file).map_err(CliError::file(&file))?;
+        return Err(failed(error));
+    }
+    Ok(Exported {
+        chain_id: chain.chain_id().to_owned(),
+        height: chain.height(),
+        file,
+    })
+}
+
+#[derive(Serialize)]
+struct NewLink {
+    setup_link: String,
+}
+
+impl Report for NewLink {
+    fn words(&self) -> String {
+        let link = &self.setup_link;
+        format!("This link works once, within 24 hours. Earlier links no longer work.\n  {link}")
+    }
+}
+
+#[derive(Serialize)]
+struct Exported {
+    chain_id: String,
+    height: u64,
+    file: PathBuf,
+}
+
+impl Report for Exported {
+    fn words(&self) -> String {
+        let (chain, height, file) = (&self.chain_id, self.height, self.file.display());
+        format!("Exported chain {chain} up to block {height} to {file}.")
+    }
+}

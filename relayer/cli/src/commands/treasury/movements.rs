@@ -1,0 +1,171 @@
+//! `folkmoot treasury movements`.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use clap::Args;
+use folkmoot_chain::Client;
+use folkmoot_journal::{Follower, Group, Movement, SqliteStore};
+use folkmoot_words::{Words, csv, spreadsheet_time};
+use serde::Serialize;
+
+use crate::args::ChainArgs;
+use crate::chain::reader::Reader;
+use crate::names::NameCache;
+use crate::output::{Report, warn};
+use crate::{CliError, Output, display, parse};
+
+/// The number of concurrent requests to the node.
+const CONCURRENT_REQUESTS: usize = 4;
+const COLUMNS: [&str; 12] = [
+    "when",
+    "who",
+    "why",
+    "in",
+    "out",
+    "balance",
+    "denomination",
+    "transaction",
+    "when_utc",
+    "in_minor_units",
+    "out_minor_units",
+    "balance_minor_units",
+];
+
+/// List every movement of money, with its date, payee, proposal and resulting balance
+#[derive(Args, Debug)]
+#[command(after_help = "Example:\n  folkmoot treasury movements wasm1… --csv > movements.csv")]
+pub struct MovementsArgs {
+    /// The group's address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// Print CSV, for a spreadsheet
+    #[arg(long)]
+    csv: bool,
+    #[command(flatten)]
+    chain: ChainArgs,
+}
+
+#[derive(Serialize)]
+struct Movements<'a> {
+    movements: &'a [Movement],
+    /// The height up to which the node has no blocks.
+    missing_to: Option<u64>,
+    #[serde(skip)]
+    rows: Vec<[String; COLUMNS.len()]>,
+}
+
+/// Reads a group's history from the node into a temporary journal. Also returns a formatter that knows the names of its
+/// payers and payees.
+pub async fn read_history(chain: &ChainArgs, group: &str) -> Result<(Arc<Group>, Words), CliError> {
+    let client = Client::connect(&chain.node).await?;
+    let reader = Reader::new(&client, group);
+    let address = reader.group().await?.address;
+    let folder =
+        tempfile::tempdir().map_err(|error| CliError::other("no temporary folder", error))?;
+    let mut follower = Follower::open(
+        Arc::new(SqliteStore::open(&folder.path().join("journal")).await?),
+        client.clone(),
+        CONCURRENT_REQUESTS,
+    )
+    .await?;
+    follower
+        .catch_up(&BTreeSet::from([address.clone()]))
+        .await?;
+    let model = follower.model();
+    let group = model
+        .groups
+        .get(&address)
+        .ok_or_else(|| CliError::Failed(model.unread.values().cloned().collect()))?;
+    let mut called = NameCache::default();
+    called.add_group(group);
+    called.read_groups(&reader, &*group.history.movements).await;
+    Ok((Arc::clone(group), called.words(&address)))
+}
+
+pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliError> {
+    let (group, words) = read_history(&args.chain, &args.group).await?;
+    let units = |amount: Option<cosmwasm_std::Uint256>| {
+        amount.map(|amount| amount.to_string()).unwrap_or_default()
+    };
+    let rows = group.history.movements.iter().map(|one| {
+        let amount = |amount: Option<_>| {
+            amount
+                .map(|amount: cosmwasm_std::Uint256| words.amount(amount, &one.coin.denom))
+                .unwrap_or_default()
+        };
+        let proposal = one.proposal.and_then(|id| group.proposal(id));
+        [
+            words.instant(one.at),
+            words.address(&one.other),
+            proposal.map_or_else(
+                || display::line(&one.cause.replace('_', " ")),
+                |proposal| display::proposal_title(&proposal.view),
+            ),
+            amount(one.is_incoming.then_some(one.coin.amount)),
+            amount((!one.is_incoming).then_some(one.coin.amount)),
+            amount(one.balance),
+            words.denomination(&one.coin.denom),
+            one.tx.map(String::from).unwrap_or_default(),
+            spreadsheet_time(one.at),
+            units(one.is_incoming.then_some(one.coin.amount)),
+            units((!one.is_incoming).then_some(one.coin.amount)),
+            units(one.balance),
+        ]
+    });
+    match (args.csv, group.history.missing_to) {
+        (false, missing_to) => output.tell(&Movements {
+            movements: &group.history.movements,
+            missing_to,
+            rows: rows.collect(),
+        }),
+        (true, missing_to) => {
+            output.line(csv(COLUMNS, rows).trim_end())?;
+            missing_to.map_or(Ok(()), |height| Err(CliError::Failed(missing(height))))
+        }
+    }
+}
+
+/// Returns the warning that blocks up to `height` couldn't be read.
+pub fn missing(height: u64) -> String {
+    folkmoot_words::say!(display::locale(), "history-missing", height = height)
+}
+
+impl Report for Movements<'_> {
+    fn words(&self) -> String {
+        let rows = self
+            .rows
+            .iter()
+            .map(|[when, who, why, came, went, balance, denom, ..]| {
+                let moved = if came.is_empty() {
+                    format!("-{went} {denom} to")
+                } else {
+                    format!("+{came} {denom} from")
+                };
+                let who = if who.is_empty() {
+                    "somebody unknown"
+                } else {
+                    who
+                };
+                format!(
+                    "{when}  {moved} {who}\n  {why}; balance {}",
+                    if balance.is_empty() {
+                        "unknown"
+                    } else {
+                        balance
+                    }
+                )
+            });
+        let lines: Vec<String> = self
+            .missing_to
+            .map(|height| warn(&missing(height)))
+            .into_iter()
+            .chain(rows)
+            .collect();
+        if lines.is_empty() {
+            "No coins have come or gone.".to_owned()
+        } else {
+            lines.join("\n")
+        }
+    }
+}

@@ -1,0 +1,163 @@
+//! `folkmoot verify`.
+
+mod download;
+mod receipt;
+
+use std::path::PathBuf;
+
+use clap::Args;
+use folkmoot_group::msg::WalletSignature;
+use folkmoot_group::wallet::Wallet;
+use folkmoot_wallets::signs_typed_data;
+use serde::Serialize;
+
+use self::download::{self, Trusted};
+use self::receipt::{self, Replayed};
+use crate::output::{Report, bad, good, indent};
+use crate::signing::file::SignedFile;
+use crate::{CliError, Output, display};
+
+/// Check signed orders, ballots, receipts, decision records, results and audit trails offline, and replay a site's chain
+#[derive(Args, Debug)]
+#[command(
+    after_help = "This works offline, so it can't check that the wallets that signed an order belong to the member.\n\nExample:\n  folkmoot verify order.json ballot.json\n  folkmoot verify --chain chain.jsonl.gz receipt.json"
+)]
+pub struct VerifyArgs {
+    /// The files to check
+    #[arg(required_unless_present = "chain", value_name = "FILE")]
+    files: Vec<PathBuf>,
+    /// Replay this export of a site's chain, and check receipts against it
+    #[arg(long, value_name = "FILE")]
+    chain: Option<PathBuf>,
+    /// The group account that must have signed each record, result and audit trail
+    #[arg(long, value_name = "ADDRESS")]
+    signed_by: Option<String>,
+}
+
+#[derive(Debug, Serialize)]
+struct Verified {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    chain: Option<Replayed>,
+    files: Vec<Verdict>,
+}
+
+/// The result of checking one file.
+#[derive(Debug, Serialize)]
+struct Verdict {
+    file: PathBuf,
+    good: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    text: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    expires: Option<u64>,
+    signed_by: Vec<Signed>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reason: Option<String>,
+}
+
+#[derive(Debug, Serialize)]
+struct Signed {
+    wallet: Wallet,
+    format: &'static str,
+}
+
+pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
+    let VerifyArgs {
+        mut files,
+        chain,
+        signed_by,
+    } = args;
+    let export = chain.or_else(|| {
+        let index = files.iter().position(|file| receipt::is_export(file))?;
+        Some(files.remove(index))
+    });
+    let replay = export.map(|export| receipt::replay_for(&export, &files));
+    let replay = replay.transpose()?;
+    let trusted = Trusted {
+        account: signed_by.as_deref(),
+        chain: replay.as_ref(),
+    };
+    let verdict = |file| verdict(file, trusted);
+    let files: Vec<Verdict> = files.into_iter().map(verdict).collect();
+    let bad = files.iter().filter(|file| !file.good).count();
+    let all = files.len();
+    let chain = replay.as_ref().map(Replayed::of);
+    output.tell(&Verified { chain, files })?;
+    match bad {
+        0 => Ok(()),
+        bad => Err(CliError::Failed(format!(
+            "{bad} of {all} files are not valid"
+        ))),
+    }
+}
+
+fn verdict(path: PathBuf, trusted: Trusted<'_>) -> Verdict {
+    let mut verdict = Verdict {
+        file: path,
+        good: false,
+        text: None,
+        expires: None,
+        signed_by: Vec::new(),
+        reason: None,
+    };
+    let receipt = receipt::read_receipt(&verdict.file);
+    let receipt = receipt.map(|receipt| receipt::check(&receipt?, trusted.chain));
+    if let Some(checked) = receipt.or_else(|| download::check(&verdict.file, trusted)) {
+        verdict.good = checked.is_ok();
+        (verdict.text, verdict.reason) = (checked.clone().ok(), checked.err());
+        return verdict;
+    }
+    let file = match SignedFile::read(&verdict.file) {
+        Ok(file) => file,
+        Err(error) => {
+            verdict.reason = Some(error.chain());
+            return verdict;
+        }
+    };
+    verdict.text = file.signable().ok().map(|signable| signable.text);
+    verdict.expires = Some(file.expires());
+    match file.verify_signatures() {
+        Ok(signed) => {
+            verdict.good = true;
+            verdict.signed_by = signed.iter().map(format_of).collect();
+        }
+        Err(error) => verdict.reason = Some(error.to_string()),
+    }
+    verdict
+}
+
+fn format_of(signed: &WalletSignature) -> Signed {
+    let is_typed = signs_typed_data(signed).unwrap_or(false);
+    let format = match &signed.wallet {
+        Wallet::Ethereum(_) if is_typed => "eip712",
+        Wallet::Ethereum(_) => "eip191",
+        Wallet::Cosmos(_) => "adr036",
+        Wallet::Passkey(_) => "passkey",
+    };
+    Signed {
+        wallet: signed.wallet.clone(),
+        format,
+    }
+}
+
+impl Report for Verified {
+    fn words(&self) -> String {
+        let chain = self.chain.iter().map(Replayed::words);
+        let parts: Vec<String> = chain.chain(self.files.iter().map(Verdict::words)).collect();
+        parts.join("\n\n")
+    }
+}
+
+impl Verdict {
+    fn words(&self) -> String {
+        let path = self.file.display();
+        let mut lines = vec![match &self.reason {
+            None => format!("{path}: {}", good("good")),
+            Some(reason) => format!("{path}: {}: {}", bad("not good"), display::line(reason)),
+        }];
+        lines.extend(self.text.as_deref().map(indent));
+        let signers = self.signed_by.iter();
+        lines.extend(signers.map(|one| format!("Signed by {} ({}).", one.wallet, one.format)));
+        lines.join("\n")
+    }
+}

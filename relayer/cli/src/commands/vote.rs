@@ -1,0 +1,177 @@
+//! `folkmoot vote`.
+
+use clap::Args;
+use folkmoot_daemon::relay::proposal_of;
+use folkmoot_group::msg::{
+    ConsentView, ExecuteMsg, ProposalId, ProposalView, SeatView, WeightView,
+};
+use folkmoot_plan::{Ballot, Carries, assess_with};
+use folkmoot_rules::{Choice, Counted, SeatId, Status};
+use serde::Serialize;
+
+use crate::args::ActingArgs;
+use crate::chain::reader::Reader;
+use crate::chain::session::Session;
+use crate::chain::transaction::Transaction;
+use crate::commands::group::warn_voter;
+use crate::names::NameCache;
+use crate::output::{Report, bold, indent};
+use crate::{CliError, Output, display, parse};
+
+/// Vote on a proposal. A Cosmos key sends a transaction, and an Ethereum key signs a vote for a relayer to submit
+#[derive(Args, Debug)]
+#[command(
+    after_help = "Example:\n  folkmoot vote wasm1… 3 yes --reason 'It will be fun'\n  folkmoot vote wasm1… 4 object --reason 'The pool is closed that day'
+  folkmoot vote wasm1… 3 no --key bob --relayer http://127.0.0.1:8080"
+)]
+pub struct VoteArgs {
+    /// The group's address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// The proposal's number
+    proposal: ProposalId,
+    /// yes, no, abstain, stand_aside or block, as the voting rule allows. In a sociocratic circle, consent or object
+    #[arg(value_parser = parse::choice)]
+    choice: Choice,
+    /// The reason for your vote, which is public
+    #[arg(long, value_name = "TEXT")]
+    reason: Option<String>,
+    #[command(flatten)]
+    sign: ActingArgs,
+}
+
+/// The report for a ballot.
+#[derive(Serialize)]
+struct Voted {
+    #[serde(skip)]
+    named: folkmoot_words::Words,
+    group: String,
+    group_name: String,
+    seat: SeatId,
+    name: String,
+    choice: Choice,
+    /// The proposal with the ballot counted. In a dry run, this is a prediction.
+    #[serde(serialize_with = "crate::former_names::add")]
+    proposal: ProposalView,
+    #[serde(flatten)]
+    transaction: Transaction,
+    #[serde(skip)]
+    now: u64,
+}
+
+pub async fn run(args: VoteArgs, output: &mut Output) -> Result<(), CliError> {
+    let session = Session::acting(&args.sign).await?;
+    let reader = Reader::new(&session.client, &args.group);
+    let before = reader.proposal(args.proposal).await?;
+    let group = format!("group {}", args.group);
+    let seat = reader.require_seat(&session.address, &group).await?;
+    let would = with_ballot(&reader, &before, &seat, args.choice).await?;
+    warn_voter(&reader, &before).await;
+    let message = ExecuteMsg::Vote {
+        proposal: args.proposal,
+        choice: args.choice,
+        reason: args.reason,
+    };
+    let sent = session.act(&args.group, message).await?;
+    let proposal = match session.dry_run {
+        true => would,
+        false => reader.proposal(args.proposal).await?,
+    };
+    output.tell(&Voted {
+        named: NameCache::groups_in(&reader, &proposal.origin).await,
+        group: args.group.clone(),
+        group_name: reader.group().await?.name,
+        seat: seat.seat,
+        name: seat.name,
+        choice: args.choice,
+        proposal,
+        transaction: Transaction::from(&sent),
+        now: reader.now().await?,
+    })
+}
+
+/// Checks that the ballot is allowed, and predicts the proposal's state after it.
+async fn with_ballot(
+    reader: &Reader<'_>,
+    view: &ProposalView,
+    seat: &SeatView,
+    choice: Choice,
+) -> Result<ProposalView, CliError> {
+    if view.status != Status::Open {
+        let hint = match view.status {
+            Status::Resolving { .. } => ". To take an objection back: `folkmoot objection`",
+            _ => "",
+        };
+        return Err(CliError::refused(format!(
+            "proposal {} takes no ballots any more: {}{hint}",
+            view.proposal,
+            display::status(view, reader.now().await?)
+        )));
+    }
+    if !view.ballot_options.knows(choice) {
+        return Err(CliError::refused(format!(
+            "{choice} is not a choice on proposal {}: its rule allows {}",
+            view.proposal,
+            view.ballot_options.as_str()
+        )));
+    }
+    let WeightView { weight, carries } = reader.weight(view.proposal, seat.seat).await?;
+    if weight == 0 {
+        return Err(CliError::refused(format!(
+            "seat {} has no vote on proposal {}: it was not in the electorate when that opened",
+            seat.seat, view.proposal
+        )));
+    }
+    let before = reader.ballot(view.proposal, seat.seat).await?;
+    let live = before.filter(|ballot| !ballot.lapsed);
+    let carries = carries.into_iter().map(|one| Carries {
+        seat: one.seat,
+        weight: one.weight,
+        before: one.choice.map(|old| Counted::carried(old, one.weight)),
+    });
+    let ballot = Ballot {
+        seat: seat.seat,
+        weight,
+        choice,
+        before: live.and_then(|ballot| ballot.cast.counted(ballot.weight)),
+        carries: carries.collect(),
+    };
+    let now = reader.now().await?;
+    let then = assess_with(&proposal_of(view, 0, now), &[&ballot], now)
+        .map_err(|error| CliError::other("the ballot can't be counted", error))?;
+    Ok(ProposalView {
+        tally: then.tally,
+        outcome: then.outcome,
+        status: then.status,
+        rounds: then.rounds,
+        consent: view.consent.map(|consent| ConsentView {
+            may_resolve: then.may_resolve,
+            ..consent
+        }),
+        ..view.clone()
+    })
+}
+
+impl Report for Voted {
+    fn words(&self) -> String {
+        let dry = self.transaction.is_dry_run();
+        let did = if dry { "would vote" } else { "voted" };
+        let name = display::line(&self.name);
+        let choice = display::locale().choice(self.choice, self.proposal.ballot_options);
+        let group_name = display::line(&self.group_name);
+        let title = bold(&display::proposal_title_in(&self.named, &self.proposal));
+        let view = &self.proposal;
+        let mut lines = vec![
+            format!(
+                "{name}, seat {} of {group_name}, {did} {choice} on {title}.",
+                self.seat
+            ),
+            indent(&display::tally(&view.rule, &view.electorate, &view.tally)),
+            format!("  {}", display::status(view, self.now)),
+        ];
+        let missing = display::locale().missing_yes(&view.rule, &view.electorate, &view.tally);
+        lines.extend(missing.map(|missing| format!("  {missing}")));
+        lines.push(self.transaction.words());
+        lines.join("\n")
+    }
+}

@@ -1,0 +1,100 @@
+//! `folkmoot withdraw`.
+
+use clap::Args;
+use folkmoot_group::action::Action;
+use folkmoot_group::msg::{ExecuteMsg, ProposalId};
+use serde::Serialize;
+
+use crate::args::ActingArgs;
+use crate::chain::reader::Reader;
+use crate::chain::session::Session;
+use crate::chain::transaction::Transaction;
+use crate::commands::propose;
+use crate::output::{Report, bold};
+use crate::{CliError, Output, display, parse};
+
+/// Withdraw your proposal before it is decided
+#[derive(Args, Debug)]
+#[command(
+    after_help = "Example:\n  folkmoot withdraw wasm1… 4\n  folkmoot withdraw wasm1swimbuddies… 4 --upstream wasm1committee…"
+)]
+pub struct WithdrawArgs {
+    /// The group's address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// The proposal's number
+    proposal: ProposalId,
+    /// Withdraw the proposal from this joint group, as a representative. It must have been opened by a representative
+    #[arg(long, value_name = "GROUP", value_parser = parse::address)]
+    upstream: Option<String>,
+    /// With --upstream, ask your group to vote on the withdrawal instead, whoever in the group opened the proposal
+    #[arg(long, requires = "upstream")]
+    by_decision: bool,
+    #[command(flatten)]
+    sign: ActingArgs,
+}
+
+/// The report for a withdrawn proposal.
+#[derive(Debug, Serialize)]
+struct Withdrawn {
+    group: String,
+    group_name: String,
+    proposal: ProposalId,
+    title: String,
+    #[serde(flatten)]
+    transaction: Transaction,
+}
+
+pub async fn run(args: WithdrawArgs, output: &mut Output) -> Result<(), CliError> {
+    let WithdrawArgs {
+        group,
+        proposal,
+        upstream,
+        by_decision,
+        sign,
+    } = args;
+    let session = Session::acting(&sign).await?;
+    let target = upstream.clone().unwrap_or_else(|| group.clone());
+    let reader = Reader::new(&session.client, &target);
+    let title = reader.proposal(proposal).await?.title;
+    let message = match upstream {
+        Some(above) if by_decision => {
+            let action = Action::WithdrawUpstream {
+                group: above,
+                proposal,
+            };
+            let title = format!("Take back #{proposal} {title}");
+            let opened = propose::open_with_action(&session, &group, title, action).await?;
+            return output.tell(&opened);
+        }
+        Some(above) => ExecuteMsg::WithdrawUpstream {
+            group: above,
+            proposal,
+        },
+        None => ExecuteMsg::Withdraw { proposal },
+    };
+    let sent = session.act(&group, message).await?;
+    output.tell(&Withdrawn {
+        group_name: reader.group().await?.name,
+        group: target.clone(),
+        proposal,
+        title,
+        transaction: Transaction::from(&sent),
+    })
+}
+
+impl Report for Withdrawn {
+    fn words(&self) -> String {
+        let did = self.transaction.tense("would be", "is");
+        let title = bold(&format!(
+            "#{} {}",
+            self.proposal,
+            display::line(&self.title)
+        ));
+        format!(
+            "{title} {did} taken back in {}: nothing of it will be done.\n{}",
+            display::line(&self.group_name),
+            self.transaction.words()
+        )
+    }
+}

@@ -1,0 +1,25 @@
+//! Formats actions, charters, proposals, amounts and times as plain text for members.
+
+mod action;
+mod charter;
+mod locale;
+mod numbers;
+mod oversight;
+mod proposal;
+mod sanitize;
+mod seat;
+#[cfg(test)]
+mod tests;
+
+#[cfg(test)]
+pub use action::action;
+pub use action::{action_in, adopted_document};
+pub use charter::{charter, procedure};
+pub use locale::{denominations, locale, use_site_denominations};
+pub use numbers::{coins, count, instant, sums, treasury, until};
+pub use oversight::house;
+pub use proposal::{
+    choices, describe_roll_up, outcome, proposal_title, proposal_title_in, status, tally,
+};
+pub use sanitize::{inline_text, line, sanitized, text};
+pub use seat::{claimant, seat, uplink};

@@ -1,0 +1,168 @@
+//! Sanitises text that members wrote, so that it can't pass for the program's own output.
+//!
+//! Single-line values stay on one line, the lines of longer texts get a prefix, and invisible characters are made
+//! visible. JSON output keeps the original text.
+
+use folkmoot_rules::visible;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+/// The prefix for each line of a member's text.
+const LINE_PREFIX: &str = "| ";
+/// The fields that may have several lines.
+const MULTILINE_FIELDS: [&str; 5] = ["text", "reason", "duties", "note", "answer"];
+
+/// Sanitises a name, a title or any other single-line value.
+pub fn line(text: &str) -> String {
+    visible(text, false)
+}
+
+/// Sanitises text that continues a line of the program's output. Every further line gets the prefix.
+pub fn inline_text(text: &str) -> String {
+    visible(text, true).replace('\n', &format!("\n{LINE_PREFIX}"))
+}
+
+/// Sanitises a block of text. Every line gets the prefix.
+pub fn text(text: &str) -> String {
+    format!("{LINE_PREFIX}{}", inline_text(text))
+}
+
+/// Returns a copy of a contract's response with every string sanitised.
+pub fn sanitized<T: Serialize + DeserializeOwned + Clone>(view: &T) -> T {
+    let sanitized = serde_json::to_value(view).map(|value| sanitize_value(value, false));
+    // The view was parsed from JSON, so this round trip should succeed.
+    sanitized
+        .and_then(serde_json::from_value)
+        .unwrap_or_else(|_| view.clone())
+}
+
+fn sanitize_value(value: Value, multiline: bool) -> Value {
+    match value {
+        Value::String(one) if multiline => Value::String(inline_text(&one)),
+        Value::String(one) => Value::String(line(&one)),
+        Value::Array(all) => all
+            .into_iter()
+            .map(|one| sanitize_value(one, multiline))
+            .collect(),
+        Value::Object(fields) => fields
+            .into_iter()
+            .map(|(name, value)| {
+                let multiline = MULTILINE_FIELDS.contains(&name.as_str());
+                (name, sanitize_value(value, multiline))
+            })
+            .collect(),
+        other => other,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use cosmwasm_std::{Binary, coin};
+    use folkmoot_group::action::Action;
+    use folkmoot_group::document::{Answer, DocumentKind, DocumentSpec};
+    use folkmoot_group::msg::{LinkState, SeatSpec, SeatView, Standing};
+    use folkmoot_group::wallet::{Holder, Wallet};
+    use folkmoot_rules::{ProposalId, SeatId};
+
+    use super::*;
+    use crate::display;
+
+    /// Text that would look like three coloured lines of the program's output.
+    const FORGED: &str = "Bread\n  executed\r\u{1b}[32mseat 1: yes\u{2028}#7 Etwas\u{200f}";
+
+    /// Asserts that the forged text can't start a line, and that no control character is left.
+    fn assert_contained(told: &str) {
+        for line in told.lines().skip(1) {
+            let line = line.trim_start();
+            assert!(
+                !line.starts_with("executed") && !line.starts_with("seat 1"),
+                "{told}"
+            );
+        }
+        assert!(
+            !told.contains(['\u{1b}', '\r', '\u{2028}', '\u{200f}']),
+            "{told:?}"
+        );
+    }
+
+    fn holder() -> Holder {
+        Holder::person(vec![Wallet::Cosmos("wasm1ann".to_owned())])
+    }
+
+    #[test]
+    fn no_word_of_an_action_begins_a_line_of_its_own() {
+        let forged = || FORGED.to_owned();
+        let document = DocumentSpec {
+            kind: DocumentKind::Other(forged()),
+            title: forged(),
+            uri: forged(),
+            sha256: vec![0; 32].into(),
+            answers: vec![Answer {
+                requirement: forged(),
+                agreement: forged(),
+            }],
+        };
+        let seat = SeatSpec {
+            name: forged(),
+            holder: holder(),
+            standing: Standing::Core,
+            weight: None,
+        };
+        for action in [
+            Action::AdmitSeat { seat },
+            Action::AdoptDocument(Box::new(document)),
+            Action::Spend {
+                to: "wasm1ann".to_owned(),
+                amount: vec![coin(5, FORGED)],
+                cycle: None,
+            },
+            Action::Call {
+                contract: "wasm1cw20".to_owned(),
+                msg: Binary::from(FORGED.as_bytes()),
+                funds: vec![],
+            },
+            Action::Appoint {
+                seat: SeatId(1),
+                role: Some(forged()),
+                apprentice: false,
+            },
+            Action::AnswerConcern {
+                house: "wasm1house".to_owned(),
+                proposal: ProposalId(1),
+                seat: SeatId(1),
+                text: forged(),
+            },
+        ] {
+            assert_contained(&display::action(&action));
+        }
+    }
+
+    #[test]
+    fn no_seat_begins_a_line_of_another() {
+        assert_contained(&display::seat(&SeatView {
+            seat: SeatId(2),
+            name: FORGED.to_owned(),
+            holder: holder(),
+            standing: Standing::Core,
+            weight: 1,
+            since: 0,
+            revision: 0,
+            link: Some(LinkState::Linked),
+            announced_weight: None,
+            dropping: vec![],
+            offered: vec![],
+            left_at: None,
+        }));
+    }
+
+    #[test]
+    fn further_lines_are_marked_as_somebodys_own() {
+        assert_eq!(
+            inline_text("too dear\n  seat 1: yes"),
+            "too dear\n|   seat 1: yes"
+        );
+        assert_eq!(text("Why\n\nBecause"), "| Why\n| \n| Because");
+        assert_contained(&inline_text(FORGED));
+    }
+}

@@ -1,0 +1,243 @@
+//! A client for a relayer's REST API: signing forms, submissions and receipts.
+
+use std::time::Duration;
+
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::{no_connection, no_scheme};
+use folkmoot_daemon::api::ReceiptProof;
+use folkmoot_group::msg::ProposalId;
+use reqwest::StatusCode;
+use reqwest::header::RETRY_AFTER;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use crate::CliError;
+
+/// The interval at which a receipt is polled.
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
+/// The timeout for a single request.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
+/// The longest `Retry-After` that is honoured when the relayer rate-limits a request.
+const MAX_RETRY_DELAY: Duration = Duration::from_secs(10);
+/// How many times a rate-limited request is retried.
+const MAX_RETRIES: u32 = 6;
+/// Marks the errors in which the relayer rejected a request. See [`is_refusal`].
+const REFUSED: &str = "refused it (";
+
+#[derive(Debug, Clone)]
+pub struct RelayerApi {
+    url: String,
+    http: reqwest::Client,
+}
+
+#[derive(Debug, Deserialize)]
+struct Submitted {
+    receipt: String,
+}
+
+/// The status of a ballot or order that was submitted to a relayer.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Receipt {
+    pub receipt: String,
+    /// `received`, `carried` or `refused`.
+    pub state: String,
+    /// The hash of the transaction that includes it.
+    pub tx: Option<String>,
+    /// The height of that transaction's block.
+    pub height: Option<u64>,
+    /// Why it was rejected.
+    pub reason: Option<String>,
+    /// The extra fields that `folkmoot verify` needs, if a site has signed the receipt.
+    #[serde(flatten)]
+    pub signed: Option<Signed>,
+}
+
+/// A site's proof, and the fields of a receipt that it covers.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Signed {
+    group: String,
+    proposal: Option<ProposalId>,
+    seat: u64,
+    proof: Box<ReceiptProof>,
+}
+
+/// Returns the path to which ballots on a proposal are posted.
+pub fn ballots_path(group: &str, proposal: ProposalId) -> String {
+    format!("/api/v1/groups/{group}/proposals/{proposal}/ballots")
+}
+
+/// Returns the path to which a group's orders are posted.
+pub fn orders_path(group: &str) -> String {
+    format!("/api/v1/groups/{group}/orders")
+}
+
+impl Receipt {
+    /// Returns the reason if the ballot or order was rejected.
+    pub fn refusal(&self) -> Option<&str> {
+        let reason = self.reason.as_deref().unwrap_or("no reason was given");
+        (self.state == "refused").then_some(reason)
+    }
+
+    /// Describes the status in one line.
+    pub fn words(&self) -> String {
+        let receipt = &self.receipt;
+        match (self.state.as_str(), &self.tx, self.height) {
+            ("carried", Some(tx), Some(height)) => {
+                format!("Carried by transaction {tx} in block {height}; receipt {receipt}.")
+            }
+            ("carried", _, _) => format!("Carried; receipt {receipt}."),
+            _ => format!("The relayer has it and will carry it; receipt {receipt}."),
+        }
+    }
+}
+
+impl RelayerApi {
+    /// Creates a client. Fails if `url` isn't an HTTP or HTTPS address, or the HTTP client can't be built.
+    pub fn at(url: &str) -> Result<Self, CliError> {
+        check_address(url)?;
+        let http = reqwest::Client::builder().timeout(REQUEST_TIMEOUT).build();
+        Ok(Self {
+            url: url.trim_end_matches('/').to_owned(),
+            http: http.map_err(|error| unreachable(url, &error))?,
+        })
+    }
+
+    /// Posts a JSON body and parses the response. Fails if the relayer is unreachable or rejects the request.
+    pub async fn post<R: DeserializeOwned>(
+        &self,
+        path: &str,
+        body: &(impl Serialize + Sync),
+    ) -> Result<R, CliError> {
+        let url = format!("{}{path}", self.url);
+        self.send(|| self.http.post(&url).json(body)).await
+    }
+
+    /// Submits a ballot or an order, and returns the receipt's ID.
+    pub async fn submit(
+        &self,
+        path: &str,
+        body: &(impl Serialize + Sync),
+    ) -> Result<String, CliError> {
+        Ok(self.post::<Submitted>(path, body).await?.receipt)
+    }
+
+    /// Returns the URL at which a receipt can be read.
+    pub fn receipt_url(&self, number: &str) -> String {
+        format!("{}/api/v1/receipts/{number}", self.url)
+    }
+
+    /// Polls a receipt until it is final or `wait` has passed. Giving up doesn't stop the relayer from submitting it.
+    pub async fn receipt(&self, number: &str, wait: Duration) -> Result<Receipt, CliError> {
+        let url = self.receipt_url(number);
+        let mut left = wait;
+        loop {
+            let receipt: Receipt = self.send(|| self.http.get(&url)).await.map_err(|error| {
+                let what =
+                    format!("it was handed in, and may still be carried; its receipt is {url}");
+                CliError::other(what, error)
+            })?;
+            if receipt.state != "received" || left.is_zero() {
+                return Ok(receipt);
+            }
+            let pause = POLL_INTERVAL.min(left);
+            SystemClock.sleep(pause).await;
+            left = left.saturating_sub(pause);
+        }
+    }
+
+    /// Sends a request, and retries it if it is rate-limited for a short time.
+    async fn send<R: DeserializeOwned>(
+        &self,
+        request: impl Fn() -> reqwest::RequestBuilder,
+    ) -> Result<R, CliError> {
+        let failed = |error| unreachable(&self.url, &error);
+        let mut retries = 0;
+        loop {
+            let response = request().send().await.map_err(failed)?;
+            let status = response.status();
+            let pause = response.headers().get(RETRY_AFTER);
+            let pause = pause.and_then(|pause| pause.to_str().ok()?.parse().ok());
+            let pause = pause.map(Duration::from_secs);
+            let body = response.text().await.map_err(failed)?;
+            if let Some(pause) = pause
+                && status == StatusCode::TOO_MANY_REQUESTS
+                && pause <= MAX_RETRY_DELAY
+                && retries < MAX_RETRIES
+            {
+                retries += 1;
+                SystemClock.sleep(pause).await;
+                continue;
+            }
+            return self.read(status, &body);
+        }
+    }
+
+    fn read<R: DeserializeOwned>(&self, status: StatusCode, body: &str) -> Result<R, CliError> {
+        let url = &self.url;
+        if !status.is_success() {
+            let problem = problem(body);
+            let text = match status.is_server_error() {
+                true => format!("relayer {url} is unavailable ({status}): {problem}"),
+                false => format!("relayer {url} {REFUSED}{status}): {problem}"),
+            };
+            return Err(CliError::refused(text));
+        }
+        serde_json::from_str(body).map_err(|error| {
+            let what = format!("relayer {url} gave an answer that can't be read");
+            CliError::other(what, error)
+        })
+    }
+}
+
+/// Whether the relayer refused a request, as opposed to being down or giving an unreadable answer.
+pub fn is_refusal(error: &CliError) -> bool {
+    matches!(error, CliError::Refused(text) if text.contains(REFUSED))
+}
+
+/// Extracts the message of a problem document (RFC 9457), or else returns the start of the body.
+fn problem(body: &str) -> String {
+    let document: Option<Value> = serde_json::from_str(body).ok();
+    let part = |key| document.as_ref()?.get(key)?.as_str().map(str::to_owned);
+    part("detail")
+        .or_else(|| part("title"))
+        .unwrap_or_else(|| body.chars().take(300).collect())
+}
+
+/// Rejects a relayer address that doesn't begin with `http://` or `https://`.
+pub fn check_address(relayer: &str) -> Result<(), CliError> {
+    no_scheme(relayer).map_or(Ok(()), |reason| {
+        let text = format!("relayer address {relayer} can't be used: {reason}");
+        Err(CliError::refused(text))
+    })
+}
+
+fn unreachable(relayer: &str, error: &reqwest::Error) -> CliError {
+    let reason = match error.is_timeout() {
+        true => format!("it said nothing for {} s", REQUEST_TIMEOUT.as_secs()),
+        false if error.is_connect() || error.is_builder() => no_connection(relayer),
+        false => "the connection broke".to_owned(),
+    };
+    CliError::refused(format!("relayer {relayer} does not answer: {reason}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_server_error_is_not_a_refusal() {
+        let api = RelayerApi::at("http://127.0.0.1:1").unwrap();
+        let error = |status| api.read::<Value>(status, "no").unwrap_err();
+        assert!(is_refusal(&error(StatusCode::CONFLICT)));
+        assert!(!is_refusal(&error(StatusCode::BAD_GATEWAY)));
+    }
+
+    #[test]
+    fn a_problem_is_told_in_its_own_words() {
+        let document = r#"{"type":"about:blank","title":"Bad ballot","detail":"it has expired"}"#;
+        assert_eq!(problem(document), "it has expired");
+        assert_eq!(problem(r#"{"title":"Bad ballot"}"#), "Bad ballot");
+        assert_eq!(problem("<html>"), "<html>");
+    }
+}

@@ -1,0 +1,64 @@
+//! Process-wide setup: the async runtime, logging and stop signals.
+
+use folkmoot_daemon::config::Config;
+use folkmoot_daemon::log::{self, LogFormat};
+use folkmoot_daemon::traces::Traces;
+
+use crate::CliError;
+
+/// The default log filter for commands other than servers.
+const DEFAULT_LOG_FILTER: &str = "warn";
+
+pub fn build() -> Result<tokio::runtime::Runtime, CliError> {
+    tokio::runtime::Builder::new_multi_thread()
+        .enable_all()
+        .build()
+        .map_err(|error| CliError::other("the program can't start its threads", error))
+}
+
+/// Starts logging to stderr, with the filter in `FOLKMOOT_LOG`.
+pub fn start_log() -> Result<(), CliError> {
+    let wanted = std::env::var("FOLKMOOT_LOG");
+    let filter = log::filter(wanted.as_deref().unwrap_or(DEFAULT_LOG_FILTER))?;
+    Ok(log::start(LogFormat::Text, filter, None)?)
+}
+
+/// Runs a server with the logging and tracing that its configuration specifies.
+pub async fn with_log(
+    config: &Config,
+    server: impl Future<Output = Result<(), CliError>>,
+) -> Result<(), CliError> {
+    let traces = config.collector.as_deref().map(Traces::to).transpose();
+    let traces = traces.map_err(|error| CliError::other("spans can't be sent", error))?;
+    let filter = log::filter(&config.log)?;
+    log::start(config.log_format, filter, traces.as_ref())?;
+    let result = server.await;
+    if let Some(traces) = traces {
+        traces.end();
+    }
+    result
+}
+
+/// Resolves on Ctrl-C or, on Unix, SIGTERM. Listening starts in the background, without the future being polled.
+pub fn stop_signal() -> impl Future<Output = Result<(), CliError>> {
+    let failed = |error| CliError::other("signals can't be listened to", error);
+    let task = tokio::spawn(async move {
+        #[cfg(unix)]
+        {
+            use tokio::signal::unix::{SignalKind, signal};
+            let mut terminate = signal(SignalKind::terminate())?;
+            tokio::select! {
+                pressed = tokio::signal::ctrl_c() => pressed,
+                _ = terminate.recv() => Ok(()),
+            }
+        }
+        #[cfg(not(unix))]
+        tokio::signal::ctrl_c().await
+    });
+    async move {
+        match task.await {
+            Ok(received) => received.map_err(failed),
+            Err(error) => Err(CliError::other("signals can't be listened to", error)),
+        }
+    }
+}

@@ -1,0 +1,7 @@
+//! Ballots and orders (signed actions): drafting them, signing them, and submitting them through a relayer.
+
+pub mod draft;
+pub mod file;
+pub mod relayed;
+pub mod relayer_draft;
+pub mod submit;

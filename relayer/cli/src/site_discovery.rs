@@ -1,0 +1,203 @@
+//! Points commands at the site in their home folder, unless they name a node themselves.
+
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+
+use clap::builder::ValueParser;
+use clap::parser::ValueSource;
+use clap::{Arg, ArgMatches, Command};
+use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
+use folkmoot_group::charter::CharterSpec;
+use folkmoot_site::{Running, Settings, SiteHome};
+use folkmoot_words::Denomination;
+
+use crate::CliError;
+use crate::args::{HomeArgs, SignArgs};
+
+/// The default node while the site is stopped. Nothing can listen there, so no command falls back
+/// on whichever chain has the usual port.
+const NO_NODE: &str = "http://127.0.0.1:0";
+/// These commands are about a development chain, also when the home folder holds a site.
+const NOT_FOR_SITES: [&str; 2] = ["demo", "localnet"];
+
+/// The site that a command line is about, if any.
+#[derive(Debug, Default)]
+pub struct Discovery {
+    home: Option<SiteHome>,
+    /// The home folder, if it was searched and holds no site.
+    searched: Option<PathBuf>,
+    /// Whether the command signs with the operator's key, because it names no other.
+    is_operator: bool,
+    running: Option<Running>,
+    /// The relayer's configuration, if the site has moved to a network.
+    moved: Option<Config>,
+}
+
+impl Discovery {
+    /// Looks at a command line without checking its values, because their meaning can depend on the site.
+    pub fn of(program: Command, arguments: &[OsString]) -> Self {
+        let matches = unchecked(program).try_get_matches_from(arguments);
+        matches.as_ref().map(Self::of_matches).unwrap_or_default()
+    }
+
+    /// The names and decimals that the site gives its coins, if it has any.
+    pub fn denominations(&self) -> Option<Vec<Denomination>> {
+        let home = self.home.as_ref()?;
+        let own = || {
+            Settings::read(home)
+                .ok()?
+                .relayer_config(home, NO_NODE)
+                .ok()
+        };
+        Some(self.moved.clone().or_else(own)?.pages?.denominations)
+    }
+
+    fn of_matches(matches: &ArgMatches) -> Self {
+        let levels = || std::iter::successors(Some(matches), |level| Some(level.subcommand()?.1));
+        let names_node = levels().any(|level| {
+            let has_node = level.ids().any(|id| id == "node");
+            has_node && level.value_source("node") != Some(ValueSource::DefaultValue)
+        });
+        let command = matches.subcommand_name().unwrap_or_default();
+        if names_node || NOT_FOR_SITES.contains(&command) {
+            return Self::default();
+        }
+        let named = levels().filter_map(|level| level.try_get_raw("home").ok()??.next());
+        let named = named.last().map(ToOwned::to_owned);
+        let named = named.or_else(|| std::env::var_os(HOME_VARIABLE));
+        let home = Home::find(named.as_deref().map(Path::new)).ok();
+        let folder = home.as_ref().map(|home| home.folder().to_owned());
+        let home = home.map(SiteHome::new).filter(SiteHome::is_site);
+        Self {
+            searched: folder.filter(|_| home.is_none()),
+            is_operator: !levels().any(|level| level.ids().any(|id| id == "key")),
+            running: home.as_ref().and_then(SiteHome::running),
+            moved: home.as_ref().and_then(moved_config),
+            home,
+        }
+    }
+
+    /// Makes the site's addresses the defaults of `--node` and `--relayer`.
+    pub fn apply(&self, command: Command) -> Command {
+        if self.home.is_none() {
+            return command;
+        }
+        if let Some(config) = &self.moved {
+            return with_network(command, config);
+        }
+        // `sign` gets no default relayer, because it can do more with a node.
+        let takes_relayer = command.get_name() == "carry";
+        let with_default = |arg: Arg| {
+            let running = self.running.as_ref();
+            let url = match arg.get_id().as_str() {
+                "node" => running.map(|site| &site.node),
+                "relayer" if takes_relayer || arg.get_env().is_some() => {
+                    running.map(|site| &site.api)
+                }
+                _ => return arg,
+            };
+            // clap needs a `'static` default.
+            let url: &'static str = url.map_or(NO_NODE, |url| url.clone().leak());
+            arg.default_value(url)
+        };
+        let command = command.mut_args(with_default);
+        command.mut_subcommands(|command| self.apply(command))
+    }
+
+    /// Replaces a failure to reach a stopped site with what to do about it.
+    pub fn explain(&self, error: CliError) -> CliError {
+        let address = NO_NODE.trim_start_matches("http://");
+        match &self.home {
+            Some(home) if error.chain().contains(address) => not_running(home),
+            _ => error,
+        }
+    }
+
+    /// A likely remedy for an error that the site, or the lack of one, explains.
+    pub fn hint(&self, error: &CliError) -> Option<String> {
+        let (text, is_site) = (error.chain(), self.running.is_some());
+        let hint = match (error, &self.searched) {
+            (CliError::Chain(_), _) if text.contains("HTTP status 403") => {
+                "if this is a Folkmoot site, its node is at its address followed by /rpc"
+            }
+            (CliError::Chain(_), Some(folder)) if text.contains("does not answer") => {
+                let folder = folder.display();
+                return Some(format!(
+                    "there is no site in {folder}: name a site's folder with --home, or a node with --node"
+                ));
+            }
+            _ if is_site && self.is_operator && text.contains("holds no seat") => {
+                "that is the site's operator, who is not a member: name a member's key with --key"
+            }
+            _ if is_site && text.contains("spendable balance 0") => "the site's coin is ustake",
+            _ => return None,
+        };
+        Some(hint.to_owned())
+    }
+}
+
+fn unchecked(command: Command) -> Command {
+    let any_value = |arg: Arg| match arg.get_action().takes_values() {
+        true => arg.value_parser(ValueParser::os_string()),
+        false => arg,
+    };
+    command.mut_args(any_value).mut_subcommands(unchecked)
+}
+
+fn moved_config(home: &SiteHome) -> Option<Config> {
+    Settings::read(home).ok()?.moved_at_height?;
+    Config::read(None, home.home()).ok()
+}
+
+/// Makes the relayer's first node and its gas price the defaults. A node does not publish a price of 0.
+fn with_network(command: Command, config: &Config) -> Command {
+    let price = &config.fees.gas_price;
+    let command = command.mut_args(|arg| {
+        let default = match arg.get_id().as_str() {
+            "node" => config.nodes.first().cloned(),
+            "gas_price" => (price.to_string().strip_suffix(price.denom())).map(str::to_owned),
+            _ => None,
+        };
+        match default {
+            Some(default) => arg.default_value(&*default.leak()),
+            None => arg,
+        }
+    });
+    command.mut_subcommands(|command| with_network(command, config))
+}
+
+/// Completes the charter of a group that is founded on a site: the site's relayer works for the
+/// group, and the host does not inherit its treasury.
+pub fn adapt_charter(charter: &mut CharterSpec, args: &SignArgs) {
+    let running = args.signer.keys.home.site().and_then(|home| home.running());
+    let is_target = |site: &Running| {
+        let node = args.chain.node.trim_end_matches('/');
+        let mut urls = [&site.api, &site.url].into_iter();
+        node == site.node || urls.any(|url| node == format!("{url}/rpc"))
+    };
+    if let Some(site) = running.filter(is_target) {
+        if !charter.group_accounts.contains(&site.relayer_account) {
+            charter.group_accounts.push(site.relayer_account);
+        }
+        let nobody = || folkmoot_words::nobody(&args.chain.prefix);
+        charter.heir = charter.heir.take().or_else(nobody);
+    }
+}
+
+/// Returns the site in the home folder, whether or not it is running.
+pub fn existing(home: &HomeArgs) -> Result<SiteHome, CliError> {
+    home.site().ok_or_else(|| match home.find() {
+        Ok(home) => CliError::refused(format!(
+            "there is no site in {}: start one with `folkmoot serve`, or name its folder with --home",
+            home.folder().display()
+        )),
+        Err(error) => error,
+    })
+}
+
+pub fn not_running(home: &SiteHome) -> CliError {
+    CliError::refused(format!(
+        "the site in {} is not running: start it with `folkmoot serve`",
+        home.home().folder().display()
+    ))
+}

@@ -132,7 +132,7 @@ test("a house's year in twenty steps", async (t) => {
   }
 
   // No page lists all that a seat can do, so the kinds are read from their table.
-  const table = readFileSync(new URL('../../relayer/pages/src/acts/own.rs', import.meta.url), 'utf8');
+  const table = readFileSync(new URL('../../relayer/pages/src/forms/direct.rs', import.meta.url), 'utf8');
   const kinds = [...table.matchAll(/^ {4}\("([\w-]+)", /gm)].map(([, kind]) => kind);
   assert.ok(acts.split(' ').every((act) => kinds.includes(act)));
   const others = ['propose/reword?amends=1', ...[...kinds, 'contribute', 'stake'].map((kind) => `do/${kind}`)];

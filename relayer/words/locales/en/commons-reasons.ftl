@@ -1,17 +1,17 @@
-## relayer/commons/src/access.rs
+## Permissions
 
 why-commons-only-server-records-this-once = only a server records this, once the decisions or confirmations are there
 why-commons-guest-become-member-on-page = { $wallet } is a guest; become a member on the page Profile, or by `folkmoot coop enrol`
 why-commons-permission-needs-one-of-roles = the permission { $permission } needs one of the roles { $roles }, and { $wallet } has none of them
 why-commons-has-no-seat-in-registered = { $wallet } has no seat in a registered cooperative of this server
 
-## relayer/commons/src/aid.rs
+## Mutual aid
 
 why-commons-help-offered-by-others-than = help is offered by others than { $cooperative }, which asks for it
 why-commons-has-made-no-offer = { $name } has made no offer
 why-commons-money-for-has-not-been = the money for { $title } has not been paid yet
 
-## relayer/commons/src/booking.rs
+## Bookings
 
 why-commons-shares-needs-at-least-one = shares needs at least one entry, each with a weight of 1 or more
 why-commons-shares-names-cooperative-twice = shares names { $name } twice
@@ -31,7 +31,7 @@ why-commons-exchange-does-not-cover-time = exchange { $id } does not cover the t
 why-commons-booked-choose-another-time-or = { $title } is booked { $booked }; choose another time, or join the waiting list
 why-commons-damage-deposit-raise-dispute-for = damage is { $damage }, and the deposit { $deposit }; raise a dispute for more
 
-## relayer/commons/src/commitments.rs
+## Overlaps and changes to resources
 
 why-commons-reserved = { $title } is reserved { $period }; choose another time, or book under the exchange that reserves it
 why-commons-reserved-for-others = { $title } is reserved { $period }; choose another time
@@ -41,7 +41,7 @@ why-commons-end-approved-exchange = exchange { $id } is approved, and ends after
 why-commons-end-proposed-exchange = first withdraw the proposed exchange on its page or with `folkmoot exchange withdraw { $id }`
 why-commons-end-booking = first cancel the booking on its page or with `folkmoot booking cancel { $id }`, which costs the booker nothing
 
-## relayer/commons/src/cooperative.rs
+## Cooperatives
 
 why-commons-server-must-be-origin-such = server is { $server }, and must be an origin such as https://commons.example.coop
 why-commons-stewards-empty-needs-at-least = stewards is empty, and needs at least one seat
@@ -51,7 +51,7 @@ why-commons-group-takes-part-already-as = group { $group } takes part already, a
 why-commons-domain-that-of = the domain { $domain } is that of { $name }
 why-commons-no-such-decision-of-cooperative = there is no such decision of cooperative { $id }
 
-## relayer/commons/src/decide.rs
+## Commands
 
 why-commons-damage-was-named = damage of { $named } was named; name the same damage to agree, or another, which may be 0
 why-commons-somebody-waiting-for = somebody is waiting for { $title } { $period }
@@ -69,7 +69,7 @@ why-commons-evidence-has-null-character = evidence has a null character
 why-commons-creates-nothing-so-needs-aggregate = { $fact } creates nothing, so it needs an aggregate_id
 why-commons-hold-on-has-lapsed = the hold on { $title } has lapsed
 
-## relayer/commons/src/dispute.rs
+## Disputes
 
 why-commons-agreement-empty = agreement is empty
 why-commons-difference-that-server-has-found = a difference that a server has found ends only by a decision
@@ -78,7 +78,7 @@ why-commons-dispute-does-not-annul = dispute { $dispute } does not annul { $id }
 why-commons-version-events-are-1-to = version is { $version }, and the events are 1 to { $last }
 why-commons-only-labour-has-minutes = only labour has minutes
 
-## relayer/commons/src/exchange.rs
+## Exchanges
 
 why-commons-exchange-between-two-cooperatives-on = an exchange is between two cooperatives, and { $cooperative } is on both sides
 why-commons-belongs-to-not-to = { $resource } belongs to { $owner }, not to { $giver }
@@ -89,13 +89,13 @@ why-commons-exchange-too-far-ahead = start_date { $first } is more than { $most 
 why-commons-step = a step
 why-commons-next-step-not = the next step is { $next }, not { $step }
 
-## relayer/commons/src/investment.rs
+## Investments
 
 why-commons-tranche = a tranche
 why-commons-sum-of-tranches = the sum of the tranches
 why-commons-tranches-add-up-to-nothing = the tranches add up to nothing
 
-## relayer/commons/src/labour.rs
+## Labour
 
 why-commons-date-which-still-to-come = date is { $date }, which is still to come
 why-commons-date-too-early = date is { $date }, which is before the year { $year }
@@ -103,15 +103,15 @@ why-commons-minutes-must-be-between-1 = minutes is { $minutes }, and must be bet
 why-commons-only-whoever-did-work-says = only whoever did the work says how long it took
 why-commons-your-own-work-somebody-else = { $title } is your own work; somebody else confirms it
 
-## relayer/commons/src/lib.rs
+## Error codes
 
 why-commons-none-of = { $word } is none of { $known }
 
-## relayer/commons/src/member.rs
+## Members
 
 why-commons-role-cant-be-given-only = the role { $role } can't be given, only member and coordinator
 
-## relayer/commons/src/money.rs
+## Money
 
 why-commons-no-currency-of-iso-4217 = { $code } is no currency of ISO 4217, such as EUR
 why-commons-at-most-are-allowed = { $what } is { $amount }, at most { $most } are allowed
@@ -120,12 +120,12 @@ why-commons-must-be-in = { $what } is { $amount }, and must be in { $taken }
 why-commons-no-amount-such-as-12 = { $text } is no amount such as 12.50EUR
 why-commons-has-more-than-decimals-of = { $text } has more than the { $decimals } decimals of { $currency }
 
-## relayer/commons/src/motion.rs
+## Motions
 
 why-commons-cooperative-has-not-adopted = cooperative { $decider } has not adopted { $document }
 why-commons-cooperative-adopted-hash-terms-have = cooperative { $decider } adopted the hash { $adopted }, and the terms have { $expected }
 
-## relayer/commons/src/resource.rs
+## Resources
 
 why-commons-must-be-between = { $what } is { $degrees }, and must be between -{ $most } and { $most }
 why-commons-requirement = a requirement
@@ -137,7 +137,7 @@ why-commons-word-on-request = on_request
 why-commons-word-by-exchange = by_exchange
 why-commons-word-internal = internal
 
-## relayer/commons/src/schedule.rs
+## Schedules
 
 why-commons-period-does-not-end-after = the period { $period } does not end after its start
 why-commons-period-does-not-start-in = the period { $period } does not start in the years { $first } to { $last }
@@ -161,7 +161,7 @@ why-commons-rule-too-frequent = FREQ is { $frequency }, and must be DAILY, WEEKL
 why-commons-rule-time-differs = { $part } is { $given }, and must be { $own } because the first period starts at { $start } in { $zone }; remove it or change the start, and give one rule for each time of day
 why-commons-no-time-zone-such-as = { $name } is no time zone such as Europe/Madrid
 
-## relayer/commons/src/search.rs
+## Search
 
 why-commons-free-from-free-until-go = free_from and free_until go together
 why-commons-latitude-longitude-within-km-go = latitude, longitude and within_km go together; add { $missing }
@@ -170,7 +170,7 @@ why-commons-max-cost-negative = max_cost is { $amount }, and must be 0 or more
 why-commons-q-has-bytes-at-most = q has { $bytes } bytes, at most { $max_name } are allowed
 why-commons-search-too-slow = the search takes more than { $most } steps; choose a shorter time, a type, an owner or a place
 
-## relayer/commons/src/state.rs
+## Lookups
 
 why-commons-no-longer-offered = { $title } is no longer offered
 why-commons-no = there is no { $what } { $id }
@@ -178,7 +178,7 @@ why-commons-no-registered-cooperative = there is no registered cooperative { $id
 why-commons-no-aggregate = there is no aggregate { $id }
 why-commons-no-exchange = there is no exchange { $id }
 
-## relayer/commons/src/step.rs
+## Limits and steps
 
 why-commons-for-to-say-not-for = { $fact } is for { $sides } to say, not for { $cooperative }
 why-commons-for-or-to-say-not = { $fact } is for { $first } or { $second } to say, not for { $cooperative }
@@ -192,12 +192,12 @@ why-commons-texts-have-bytes-together-at = the texts have { $bytes } bytes toget
 why-commons-has-control-character-or-direction = { $what } has a control character or a direction mark
 why-commons-has-entries-at-most-are = { $what } has { $entries } entries, at most { $max_list } are allowed
 
-## relayer/commons/src/wire.rs
+## Requests
 
 why-commons-email-no-address-such-as = email is no address such as ana@bakery.coop
 why-commons-skill = a skill
 
-## relayer/commons/src/aggregate.rs
+## Statuses
 
 why-commons-word-active = active
 why-commons-word-proposed = proposed
@@ -213,12 +213,12 @@ why-commons-word-resolved = resolved
 why-commons-word-cancelled = cancelled
 why-commons-word-annulled = annulled
 
-## relayer/hub/src/book.rs
+## Event store
 
 why-commons-servers-writer-has-stopped = the server's writer has stopped
 why-commons-this-idempotency-key-made-event = this idempotency key made event { $event }, which says something else
 
-## relayer/hub/src/chain.rs
+## Proofs on chain
 
 why-commons-servers-node-does-not-answer = the server's node does not answer; try again soon
 why-commons-seal-of-group-broken = the seal of group { $group } is broken: { $error }
@@ -229,11 +229,11 @@ why-commons-waits-for-no-decision-of = { $title } waits for no decision of coope
 why-commons-proposal-about-this-already = proposal { $proposal } is about this already, and is { $status }
 why-commons-no-cooperative = there is no cooperative { $cooperative }
 
-## relayer/hub/src/bars.rs
+## Eligibility
 
 why-commons-mandate-lost = the chain no longer has the mandate of { $name }, which must decide its arrangements again; or propose an exchange
 
-## relayer/hub/src/commands.rs
+## Batches and idempotency keys
 
 why-commons-batch-has-1-to-commands = a batch has 1 to { $max_batch } commands, not { $found }
 why-commons-commands-of-batch-must-be = the commands of a batch must be for one server
@@ -244,11 +244,11 @@ why-commons-batch-has-at-most-bookings = a batch has at most { $max_list } booki
 why-commons-no-event-was-written-try = no event was written; try again with the same key
 why-commons-idempotency-key-has-1-to = an idempotency key has 1 to { $limit } bytes, not { $bytes }
 
-## relayer/hub/src/database.rs
+## Database
 
 why-commons-servers-database-cant-be-used = the server's database can't be used just now; try again with the same key
 
-## relayer/hub/src/federation/mod.rs
+## Requests to other servers
 
 why-commons-has-taken-but-its-feed = { $server } has taken it, but its feed does not show it yet; try again with the same key
 why-commons-server-cant-be-reached-just = the server { $server } can't be reached just now ({ $error }); try again with the same key
@@ -256,30 +256,30 @@ why-commons-server-not-reached-by-https = the server { $server } is not reached 
 why-commons-server-answers-with-more-than = the server { $server } answers with more than { $max_answer } bytes
 why-commons-no-group-of-network-has = no group of the network { $network } has sealed this
 
-## relayer/hub/src/federation/serving.rs
+## Requests from other servers
 
 why-commons-request-for-this = the request is for { $server }, and this is { $origin }
 why-commons-requests-time-s-off-at = the request's time is { $skew } s off, at most { $max_skew } are allowed
 why-commons-command-not-of-member-of = command { $id } is not of a member of the cooperative that sealed it, or that is not known here yet
 why-commons-what-command-about-not-written = what command { $id } is about is not written by this server
 
-## relayer/hub/src/governance.rs
+## Governance
 
 why-commons-payment-has-its-terms-as = a payment has its terms as its text, and takes no description
 why-commons-proposal-needs-title-or-aggregate = a proposal needs a title or an aggregate_id
 
-## relayer/hub/src/hub.rs
+## Server
 
 why-commons-server-still-reading-chain-try = the server is still reading the chain; try again soon
 
-## relayer/hub/src/identity/mod.rs
+## Sign-in
 
 why-commons-has-no-seat-in-cooperative = { $wallet } has no seat in cooperative { $cooperative }
 why-commons-has-no-seat-in-group-of = { $wallet } has no seat in a group of the network that this server works for
 why-commons-sign-in-first-send-access = sign in first, and send the access token as `Authorization: Bearer …`
 why-commons-challenge-not-this-servers-or = the challenge is not this server's, or is older than { $seconds } s
 
-## relayer/hub/src/identity/provider.rs
+## OpenID providers
 
 why-commons-this-account-bound-to-no = this account is bound to no seat; sign in once by wallet, with this token as `bind`
 why-commons-token-for-seat-in = the token is for { $cooperative }, and the seat is in { $domain }
@@ -289,14 +289,14 @@ why-commons-token-good-for-s-at = the token is good for { $life } s, at most { $
 why-commons-token-not-signed-by-key = the token is not signed by a key of { $issuer }
 why-commons-identity-provider-cant-be-asked = the identity provider can't be asked: { $error }
 
-## relayer/hub/src/identity/sessions.rs
+## Sessions
 
 why-commons-token-has-expired-or-not = the token has expired, or is not this server's; sign in again
 why-commons-this-challenge-was-used-before = this challenge was used before
 why-commons-has-signed-in-times-within = { $wallet } has signed in { $max_sessions } times within an hour
 why-commons-refresh-token-was-used-twice = a refresh token was used twice, so its session has ended; sign in again
 
-## relayer/hub/src/members.rs
+## Member accounts
 
 why-commons-seat-has-ended = the seat has ended
 why-commons-another-member-has-this-email = another member has this email address
@@ -304,7 +304,7 @@ why-commons-profile-cant-be-encrypted = the profile can't be encrypted
 why-commons-no-member = there is no member { $id }
 why-commons-member-of-another-cooperative = member { $id } is of another cooperative
 
-## relayer/hub/src/queries.rs
+## Queries
 
 why-commons-no-resource = there is no resource { $id }
 why-commons-type-must-be-one-of = type is { $name }, and must be one of { $known }

@@ -493,13 +493,13 @@ why-does-not-fit = the signature does not match: was it made by this wallet, for
 why-not-verified = the passkey did not verify its user: ask for userVerification 'required'
 why-foreign-frame = the passkey was used in a page embedded in another page
 
-## relayer/wallets/src/account.rs
+## Wallet accounts
 
 why-has-bytes-account-has = it has { $bytes } bytes, an account has { $expected }
 why-passkeys-compressed-key-66-hexadecimal = a passkey's compressed key is 66 hexadecimal digits that begin with 02 or 03
 why-not-point-of-p-256 = it is not a point of P-256, so it can't be a passkey's key
 
-## relayer/wallets/src/collect.rs
+## Wallet signatures
 
 why-bytes = { $part } is neither hexadecimal nor base64
 why-missing = the wallet's answer has no { $part }
@@ -507,7 +507,7 @@ why-other-key = its key is of the kind { $kind }, which signs by another hash: u
 why-der = the passkey's signature has { $bytes } bytes and is neither DER nor r and s
 why-other-challenge = the passkey signed the challenge { $found }, it must be { $expected }: the sha-256 of the text
 
-## relayer/founding/src/lib.rs
+## Founding groups
 
 why-groups-address-cant-be-computed = the group's address can't be computed: { $reason }
 why-you-have-founded-already-at = you have founded { $name } already, at { $address }: name a --salt to found another of that name
@@ -609,14 +609,14 @@ why-has-stakes-or-claims-nowhere = it has stakes or claims and nowhere to be pai
 
 why-free-stake-of-seat = the free stake of seat { $seat }
 
-## relayer/daemon/src/api/ballots/body.rs
+## Ballot requests
 
 why-body-not-json = the body is not JSON: { $error }
 why-body-not-batch-of-ballots = the body is not a batch of ballots: { $error }
 why-ballot-cant-be-read = the ballot can't be read: { $reason }
 why-signature-not-hexadecimal = the signature is not hexadecimal
 
-## relayer/daemon/src/api/ballots/booth.rs
+## Ballot validation
 
 why-seat-needs-signatures-ballot-has = seat { $seat } needs { $needed } signatures, the ballot has { $found }
 why-reason-has-bytes-limit = the reason has { $bytes } bytes, the limit is { $max_reason }
@@ -628,17 +628,17 @@ why-ballot-has-no-signature = the ballot has no signature
 why-seat-not-persons-votes-by = seat { $seat } is not a person's: it votes by itself
 why-seat-has-no-vote-in = seat { $seat } has no vote in proposal { $proposal }
 
-## relayer/daemon/src/api/ballots/form.rs
+## Ballot forms
 
 why-body-cant-be-read = the body can't be read: { $error }
 
-## relayer/daemon/src/api/ballots/keep.rs
+## Storing ballots
 
 why-seat-replaced-by-later-ballot = the seat replaced it by a later ballot before it was carried, receipt { $receipt }
 why-seat-has-voted-on-proposal = seat { $seat } has voted on proposal { $proposal }
 why-next-ballot-of-seat-has = the next ballot of seat { $seat } has revision { $next }, not { $revision }
 
-## relayer/daemon/src/api/door/mod.rs
+## Rate limits
 
 why-may-make-requests-minute = { $address } may make { $most } requests a minute
 why-this-relayer-takes-ballots-orders = this relayer takes { $most } ballots and orders a day of seat { $seat }; others may carry more
@@ -646,12 +646,12 @@ why-body-has-more-than-bytes = the body has more than { $max_body } bytes
 why-body-was-not-after-s = the body was not there after { $patience } s
 why-this-relayer-has-too-much = this relayer has too much to do just now; try again soon, the same ballot has the same receipt
 
-## relayer/daemon/src/api/lookup.rs
+## Lookups
 
 why-this-relayer-does-not-follow = this relayer does not follow a group { $group }
 why-group-has-no-proposal = group { $group } has no proposal { $proposal }
 
-## relayer/daemon/src/api/orders/desk.rs
+## Order validation
 
 why-order-names-content-hash-what = the order names the content hash { $found }, and what it is about has { $current }
 why-act = the act: { $error }
@@ -660,7 +660,7 @@ why-order-expired-at-chains-time = the order expired at { $expires_at }, the cha
 why-order-expires-by-not-at = an order expires by { $latest_at }, not at { $expires_at }
 why-order-carries-what-seat-does = an order carries what a seat does by transaction without coins, except voting
 
-## relayer/daemon/src/api/orders/submit.rs
+## Submitting orders
 
 why-orders-not-list = orders is not a list
 why-order-cant-be-read = the order can't be read: { $reason }
@@ -669,12 +669,12 @@ why-order-has-no-signature = the order has no signature
 why-seat-needs-signatures-order-has = seat { $seat } needs { $needed } signatures, the order has { $found }
 why-wallet-does-not-belong-to-seat = wallet { $wallet } does not belong to the seat of this order
 
-## relayer/daemon/src/api/pages.rs
+## Requests from the web app
 
 why-this-relayer-works-for-groups = this relayer works for { $groups } groups, and founds none beyond { $max_groups }
 why-this-relayers-code-id-no = this relayer's code_id is { $id }, and there is no such code
 
-## relayer/daemon/src/api/problem.rs
+## HTTP errors
 
 why-relayers-database-does-not-answer = the relayer's database does not answer; try again soon, the same ballot has the same receipt
 why-relayer-still-reading-its-groups = the relayer is still reading its groups; try again soon
@@ -683,7 +683,7 @@ why-relayers-node-does-not-answer = the relayer's node does not answer; try agai
 why-nothing-at = there is nothing at { $path }
 why-does-not-take = { $path } does not take { $method }
 
-## relayer/daemon/src/api/promise.rs
+## Delivery in time
 
 why-this-relayer-follows-group-carries = this relayer follows group { $group } and carries nothing for it: hand it in to the group's own relayer
 why-account-has-no-fee-grant = account { $address } has no fee grant from { $granter }
@@ -691,57 +691,57 @@ why-account-which-pays-for-group = account { $address }, which pays for group { 
 why-relayer-has-seen-no-block = the relayer has seen no block for { $idle } seconds: by now it may be too late
 why-seconds-are-left-until-takes = { $left } seconds are left until { $until_at }, and it takes up to { $needed } to carry it: it might come too late
 
-## relayer/daemon/src/api/receipts.rs
+## Receipts
 
 why-no-receipt-of-this-number = there is no receipt of this number here
 
-## relayer/daemon/src/api/transactions.rs
+## Transactions
 
 why-has-never-had-any-coins = { $account } has never had any coins
 why-wallets-answer = the wallet's answer: { $error }
 why-transaction = transaction { $hash }
 
-## relayer/daemon/src/duty/carry_ballots.rs
+## Submitting ballots
 
 why-ballot-kept-for-proposal-cant = a ballot kept for proposal { $proposal } can't be read
 
-## relayer/daemon/src/duty/error.rs
+## Failed jobs
 
 why-no-account = no account signs for group { $group }: configure one for it, or a carrier
 why-duty-answer = the contract's answer in transaction { $hash } can't be read: { $reason }
 
-## relayer/daemon/src/duty/note.rs
+## Skipped jobs
 
 why-were-spent-for-group-today = { $spent } were spent for group { $group } today, and { $fee } more are above its budget of { $budget } a day, of which { $kept } % are kept for what is more urgent
 
-## relayer/daemon/src/relay/porter/carrying.rs
+## Failed orders
 
 why-order-expired-at-this-relayer = the order expired at { $expires_at } and this relayer has not seen it carried; it is { $now_at } now. Somebody else may have carried it: look at the group before you sign it again
 why-order-kept-for-group-cant = an order kept for group { $group } can't be read: { $error }
 why-group-refuses-all-orders = group { $group } refuses all orders
 
-## relayer/pages/src/queue.rs
+## Request queue
 
 why-has-requests-waiting = { $address } has { $limit } requests waiting, which is the limit
 
-## relayer/pages/src/talk/mod.rs
+## Discussion
 
 why-draft-may-take-bytes-this = a draft may take { $max_draft } bytes; this one takes { $bytes }
 
-## relayer/pages/src/talk/store.rs
+## Discussion database
 
 why-seat-may-post-times-day = a seat may post { $max_a_day } times a day
 
-## relayer/pages/src/told/mail.rs
+## Mail
 
 why-confirmations-day = { $nth } confirmations a day
 
-## relayer/plan/src/duty.rs
+## Job names
 
 why-ballot-expired-at-before-could = the ballot expired at { $expires_at } before it could be carried; it is { $now_at } now
 why-proposal-takes-no-ballots-any = the proposal takes no ballots any more, it is { $status }; the ballot could not be carried before
 
-## relayer/chain/src/writer/error.rs
+## Sending transactions
 
 why-simulated = the chain would refuse it: { $reason }
 why-foreseen = it would be paid for in vain: { $reason }
@@ -755,6 +755,6 @@ why-writer-unknown = transaction { $hash } may still get into a block up to { $t
 why-unannounced = the transaction was not sent: { $reason }
 why-stopped = the account's writer has stopped
 
-## relayer/chain/src/writer/prices.rs
+## Gas prices
 
 why-too-dear = a unit of gas costs { $price }, and max_gas_price is { $most }: raise it, or wait

@@ -1,17 +1,17 @@
-## relayer/commons/src/access.rs
+## Permissions
 
 why-commons-only-server-records-this-once = esto solo lo registra un servidor, cuando ya están las decisiones o confirmaciones
 why-commons-guest-become-member-on-page = { $wallet } es visitante; hazte miembro en la página Perfil, o con `folkmoot coop enrol`
 why-commons-permission-needs-one-of-roles = el permiso { $permission } requiere una de estas funciones: { $roles }; { $wallet } no tiene ninguna
 why-commons-has-no-seat-in-registered = { $wallet } no tiene puesto en ninguna cooperativa registrada en este servidor
 
-## relayer/commons/src/aid.rs
+## Mutual aid
 
 why-commons-help-offered-by-others-than = la ayuda la ofrecen las demás, no { $cooperative }, que es quien la pide
 why-commons-has-made-no-offer = { $name } no ha hecho ninguna oferta
 why-commons-money-for-has-not-been = el dinero para { $title } aún no se ha pagado
 
-## relayer/commons/src/booking.rs
+## Bookings
 
 why-commons-shares-needs-at-least-one = el reparto necesita al menos una entrada, y cada una un peso de 1 o más
 why-commons-shares-names-cooperative-twice = el reparto nombra dos veces a { $name }
@@ -31,7 +31,7 @@ why-commons-exchange-does-not-cover-time = el intercambio { $id } no cubre el pe
 why-commons-booked-choose-another-time-or = { $title } ya tiene una reserva { $booked }; elige otra hora o entra en la lista de espera
 why-commons-damage-deposit-raise-dispute-for = los daños son de { $damage }, y la fianza de { $deposit }; para pedir más, abre una disputa
 
-## relayer/commons/src/commitments.rs
+## Overlaps and changes to resources
 
 why-commons-reserved = { $title } tiene una reserva { $period }; elige otro momento, o reserva con el intercambio que lo ocupa
 why-commons-reserved-for-others = { $title } tiene una reserva { $period }; elige otro momento
@@ -41,7 +41,7 @@ why-commons-end-approved-exchange = el intercambio { $id } está aprobado, y ter
 why-commons-end-proposed-exchange = retira primero el intercambio propuesto en su página o con `folkmoot exchange withdraw { $id }`
 why-commons-end-booking = cancela primero la reserva en su página o con `folkmoot booking cancel { $id }`, sin coste para quien reservó
 
-## relayer/commons/src/cooperative.rs
+## Cooperatives
 
 why-commons-server-must-be-origin-such = el servidor es { $server }, y debe ser un origen como https://commons.example.coop
 why-commons-stewards-empty-needs-at-least = no hay responsables: hace falta al menos un puesto
@@ -51,7 +51,7 @@ why-commons-group-takes-part-already-as = el grupo { $group } ya participa, como
 why-commons-domain-that-of = el dominio { $domain } es el de { $name }
 why-commons-no-such-decision-of-cooperative = no existe esa decisión de la cooperativa { $id }
 
-## relayer/commons/src/decide.rs
+## Commands
 
 why-commons-damage-was-named = se han declarado daños de { $named }; indica la misma cifra para aceptarlos, u otra, que puede ser 0
 why-commons-somebody-waiting-for = alguien está esperando { $title } { $period }
@@ -69,7 +69,7 @@ why-commons-evidence-has-null-character = la prueba contiene un carácter nulo
 why-commons-creates-nothing-so-needs-aggregate = «{ $fact }» no crea nada, así que necesita un aggregate_id
 why-commons-hold-on-has-lapsed = la retención de { $title } ha caducado
 
-## relayer/commons/src/dispute.rs
+## Disputes
 
 why-commons-agreement-empty = el acuerdo está vacío
 why-commons-difference-that-server-has-found = una diferencia detectada por un servidor solo se cierra con una decisión
@@ -78,7 +78,7 @@ why-commons-dispute-does-not-annul = la disputa { $dispute } no anula { $id }
 why-commons-version-events-are-1-to = el número de la entrada es { $version }, y los eventos van del 1 al { $last }
 why-commons-only-labour-has-minutes = solo el trabajo tiene minutos
 
-## relayer/commons/src/exchange.rs
+## Exchanges
 
 why-commons-exchange-between-two-cooperatives-on = un intercambio es entre dos cooperativas, y { $cooperative } está en ambos lados
 why-commons-belongs-to-not-to = { $resource } pertenece a { $owner }, no a { $giver }
@@ -89,13 +89,13 @@ why-commons-exchange-too-far-ahead = faltan más de { $most } días para el prim
 why-commons-step = un paso
 why-commons-next-step-not = el siguiente paso es el { $next }, no el { $step }
 
-## relayer/commons/src/investment.rs
+## Investments
 
 why-commons-tranche = un tramo
 why-commons-sum-of-tranches = la suma de los tramos
 why-commons-tranches-add-up-to-nothing = los tramos suman cero
 
-## relayer/commons/src/labour.rs
+## Labour
 
 why-commons-date-which-still-to-come = el día { $date } aún no ha llegado
 why-commons-date-too-early = la fecha es { $date }, anterior al año { $year }
@@ -103,15 +103,15 @@ why-commons-minutes-must-be-between-1 = los minutos son { $minutes }, y deben es
 why-commons-only-whoever-did-work-says = solo quien hizo el trabajo dice cuánto duró
 why-commons-your-own-work-somebody-else = { $title } es tu propio trabajo; debe confirmarlo otra persona
 
-## relayer/commons/src/lib.rs
+## Error codes
 
 why-commons-none-of = { $word } no es ninguna de estas opciones: { $known }
 
-## relayer/commons/src/member.rs
+## Members
 
 why-commons-role-cant-be-given-only = no se puede asignar la función { $role }, solo las de miembro y coordinación
 
-## relayer/commons/src/money.rs
+## Money
 
 why-commons-no-currency-of-iso-4217 = { $code } no es una moneda de ISO 4217, como EUR
 why-commons-at-most-are-allowed = { $what } es { $amount }, y el máximo es { $most }
@@ -120,12 +120,12 @@ why-commons-must-be-in = { $what } es { $amount }, y debe estar en { $taken }
 why-commons-no-amount-such-as-12 = { $text } no es un importe como 12.50EUR
 why-commons-has-more-than-decimals-of = { $text } tiene más de los { $decimals } decimales de { $currency }
 
-## relayer/commons/src/motion.rs
+## Motions
 
 why-commons-cooperative-has-not-adopted = la cooperativa { $decider } no ha adoptado { $document }
 why-commons-cooperative-adopted-hash-terms-have = la cooperativa { $decider } adoptó la huella { $adopted }, y las condiciones tienen { $expected }
 
-## relayer/commons/src/resource.rs
+## Resources
 
 why-commons-must-be-between = { $what } es { $degrees }, y debe estar entre -{ $most } y { $most }
 why-commons-requirement = un requisito
@@ -137,7 +137,7 @@ why-commons-word-on-request = previa solicitud
 why-commons-word-by-exchange = con un intercambio
 why-commons-word-internal = solo sus miembros
 
-## relayer/commons/src/schedule.rs
+## Schedules
 
 why-commons-period-does-not-end-after = el periodo { $period } no termina después de empezar
 why-commons-period-does-not-start-in = el periodo { $period } no empieza entre los años { $first } y { $last }
@@ -161,7 +161,7 @@ why-commons-rule-too-frequent = FREQ es { $frequency }, y debe ser DAILY, WEEKLY
 why-commons-rule-time-differs = { $part } es { $given }, y debe ser { $own } porque el primer periodo empieza a las { $start } en { $zone }; quítalo o cambia el inicio, e indica una regla para cada hora del día
 why-commons-no-time-zone-such-as = { $name } no es una zona horaria como Europe/Madrid
 
-## relayer/commons/src/search.rs
+## Search
 
 why-commons-free-from-free-until-go = «Desde» y «Hasta» deben indicarse juntos
 why-commons-latitude-longitude-within-km-go = latitude, longitude y within_km deben indicarse juntos; añade { $missing }
@@ -170,7 +170,7 @@ why-commons-max-cost-negative = max_cost es { $amount }, y debe ser 0 o más
 why-commons-q-has-bytes-at-most = la búsqueda ocupa { $bytes } bytes, y el máximo es { $max_name }
 why-commons-search-too-slow = la búsqueda necesita más de { $most } pasos; elige un periodo más corto, un tipo, una cooperativa o un lugar
 
-## relayer/commons/src/state.rs
+## Lookups
 
 why-commons-no-longer-offered = { $title } ya no se ofrece
 why-commons-no = no existe { $what } { $id }
@@ -178,7 +178,7 @@ why-commons-no-registered-cooperative = la cooperativa { $id } no está registra
 why-commons-no-aggregate = no existe el registro { $id }
 why-commons-no-exchange = no existe el intercambio { $id }
 
-## relayer/commons/src/step.rs
+## Limits and steps
 
 why-commons-for-to-say-not-for = «{ $fact }» le corresponde a { $sides }, no a { $cooperative }
 why-commons-for-or-to-say-not = «{ $fact }» le corresponde a { $first } o a { $second }, no a { $cooperative }
@@ -192,12 +192,12 @@ why-commons-texts-have-bytes-together-at = los textos ocupan { $bytes } bytes en
 why-commons-has-control-character-or-direction = { $what } contiene un carácter de control o una marca de dirección
 why-commons-has-entries-at-most-are = { $what } tiene { $entries } entradas, y el máximo es { $max_list }
 
-## relayer/commons/src/wire.rs
+## Requests
 
 why-commons-email-no-address-such-as = el correo no es una dirección como ana@bakery.coop
 why-commons-skill = una habilidad
 
-## relayer/commons/src/aggregate.rs
+## Statuses
 
 why-commons-word-active = en activo
 why-commons-word-proposed = por decidir
@@ -213,12 +213,12 @@ why-commons-word-resolved = resuelta
 why-commons-word-cancelled = cancelada
 why-commons-word-annulled = anulado
 
-## relayer/hub/src/book.rs
+## Event store
 
 why-commons-servers-writer-has-stopped = el proceso de escritura del servidor se ha detenido
 why-commons-this-idempotency-key-made-event = esta clave de idempotencia creó el evento { $event }, que dice otra cosa
 
-## relayer/hub/src/chain.rs
+## Proofs on chain
 
 why-commons-servers-node-does-not-answer = el nodo del servidor no responde; vuelve a intentarlo en un momento
 why-commons-seal-of-group-broken = el sello del grupo { $group } no es válido: { $error }
@@ -229,11 +229,11 @@ why-commons-waits-for-no-decision-of = { $title } no espera ninguna decisión de
 why-commons-proposal-about-this-already = la propuesta { $proposal } ya trata de esto, y figura como «{ $status }»
 why-commons-no-cooperative = no existe la cooperativa { $cooperative }
 
-## relayer/hub/src/bars.rs
+## Eligibility
 
 why-commons-mandate-lost = la cadena ya no contiene el mandato de { $name }, que debe volver a decidir sus disposiciones; o propón un intercambio
 
-## relayer/hub/src/commands.rs
+## Batches and idempotency keys
 
 why-commons-batch-has-1-to-commands = un lote tiene de 1 a { $max_batch } órdenes, no { $found }
 why-commons-commands-of-batch-must-be = las órdenes de un lote deben ser para un mismo servidor
@@ -244,11 +244,11 @@ why-commons-batch-has-at-most-bookings = un lote tiene como máximo { $max_list 
 why-commons-no-event-was-written-try = no se registró ningún evento; vuelve a intentarlo con la misma clave
 why-commons-idempotency-key-has-1-to = una clave de idempotencia debe ocupar de 1 a { $limit } bytes, no { $bytes }
 
-## relayer/hub/src/database.rs
+## Database
 
 why-commons-servers-database-cant-be-used = la base de datos del servidor no está disponible ahora mismo; vuelve a intentarlo con la misma clave
 
-## relayer/hub/src/federation/mod.rs
+## Requests to other servers
 
 why-commons-has-taken-but-its-feed = { $server } lo ha aceptado, pero aún no lo muestra en su registro; vuelve a intentarlo con la misma clave
 why-commons-server-cant-be-reached-just = ahora mismo no se puede contactar con el servidor { $server } ({ $error }); vuelve a intentarlo con la misma clave
@@ -256,30 +256,30 @@ why-commons-server-not-reached-by-https = al servidor { $server } no se llega po
 why-commons-server-answers-with-more-than = el servidor { $server } responde con más de { $max_answer } bytes
 why-commons-no-group-of-network-has = ningún grupo de la red { $network } ha sellado esto
 
-## relayer/hub/src/federation/serving.rs
+## Requests from other servers
 
 why-commons-request-for-this = la petición es para { $server }, y este servidor es { $origin }
 why-commons-requests-time-s-off-at = la hora de la petición se desvía { $skew } s, y el máximo es { $max_skew }
 why-commons-command-not-of-member-of = la orden { $id } no es de un miembro de la cooperativa que la selló, o aquí aún no consta
 why-commons-what-command-about-not-written = este servidor no lleva el registro al que se refiere la orden { $id }
 
-## relayer/hub/src/governance.rs
+## Governance
 
 why-commons-payment-has-its-terms-as = el texto de un pago son sus condiciones, y no admite descripción
 why-commons-proposal-needs-title-or-aggregate = una propuesta necesita un título o un aggregate_id
 
-## relayer/hub/src/hub.rs
+## Server
 
 why-commons-server-still-reading-chain-try = el servidor aún está leyendo la cadena; vuelve a intentarlo en un momento
 
-## relayer/hub/src/identity/mod.rs
+## Sign-in
 
 why-commons-has-no-seat-in-cooperative = { $wallet } no tiene puesto en la cooperativa { $cooperative }
 why-commons-has-no-seat-in-group-of = { $wallet } no tiene puesto en ningún grupo de la red para el que trabaje este servidor
 why-commons-sign-in-first-send-access = inicia sesión primero, y envía el token de acceso como `Authorization: Bearer …`
 why-commons-challenge-not-this-servers-or = el desafío no es de este servidor, o tiene más de { $seconds } s
 
-## relayer/hub/src/identity/provider.rs
+## OpenID providers
 
 why-commons-this-account-bound-to-no = esta cuenta no está vinculada a ningún puesto; inicia sesión una vez con tu cartera, con este token como `bind`
 why-commons-token-for-seat-in = el token es para { $cooperative }, y el puesto está en { $domain }
@@ -289,14 +289,14 @@ why-commons-token-good-for-s-at = el token vale { $life } s, y el máximo es { $
 why-commons-token-not-signed-by-key = el token no está firmado con una clave de { $issuer }
 why-commons-identity-provider-cant-be-asked = no se puede consultar al proveedor de identidad: { $error }
 
-## relayer/hub/src/identity/sessions.rs
+## Sessions
 
 why-commons-token-has-expired-or-not = el token ha caducado o no es de este servidor; vuelve a iniciar sesión
 why-commons-this-challenge-was-used-before = este desafío ya se usó
 why-commons-has-signed-in-times-within = { $wallet } ha iniciado sesión { $max_sessions } veces en una hora
 why-commons-refresh-token-was-used-twice = un token de renovación se usó dos veces, así que su sesión ha terminado; vuelve a iniciar sesión
 
-## relayer/hub/src/members.rs
+## Member accounts
 
 why-commons-seat-has-ended = el puesto ya no existe
 why-commons-another-member-has-this-email = otro miembro tiene esta dirección de correo
@@ -304,7 +304,7 @@ why-commons-profile-cant-be-encrypted = no se puede cifrar el perfil
 why-commons-no-member = no existe el miembro { $id }
 why-commons-member-of-another-cooperative = el miembro { $id } es de otra cooperativa
 
-## relayer/hub/src/queries.rs
+## Queries
 
 why-commons-no-resource = no existe el recurso { $id }
 why-commons-type-must-be-one-of = el tipo es { $name }, y debe ser uno de estos: { $known }

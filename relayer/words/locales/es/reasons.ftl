@@ -493,13 +493,13 @@ why-does-not-fit = la firma no coincide: ¿se hizo con esta cartera, y para esta
 why-not-verified = la llave de acceso no verificó a quien la usa: pide userVerification «required»
 why-foreign-frame = la llave de acceso se usó en una página incrustada en otra
 
-## relayer/wallets/src/account.rs
+## Wallet accounts
 
 why-has-bytes-account-has = tiene { $bytes } bytes, y una cuenta tiene { $expected }
 why-passkeys-compressed-key-66-hexadecimal = la clave comprimida de una llave de acceso tiene 66 dígitos hexadecimales y empieza por 02 o 03
 why-not-point-of-p-256 = no es un punto de P-256, así que no puede ser la clave de una llave de acceso
 
-## relayer/wallets/src/collect.rs
+## Wallet signatures
 
 why-bytes = { $part } no está en hexadecimal ni en base64
 why-missing = en la respuesta de la cartera falta { $part }
@@ -507,7 +507,7 @@ why-other-key = su clave es del tipo { $kind }, que firma con otro hash: usa otr
 why-der = la firma de la llave de acceso tiene { $bytes } bytes y no es ni DER ni r y s
 why-other-challenge = la llave de acceso firmó el desafío { $found }, y debe ser { $expected }: el sha-256 del texto
 
-## relayer/founding/src/lib.rs
+## Founding groups
 
 why-groups-address-cant-be-computed = no se puede calcular la dirección del grupo: { $reason }
 why-you-have-founded-already-at = ya has fundado { $name }, en { $address }: indica un --salt para fundar otro con ese nombre
@@ -609,14 +609,14 @@ why-has-stakes-or-claims-nowhere = tiene aportaciones o cobros pendientes y no t
 
 why-free-stake-of-seat = la aportación libre del puesto { $seat }
 
-## relayer/daemon/src/api/ballots/body.rs
+## Ballot requests
 
 why-body-not-json = el contenido de la petición no es JSON: { $error }
 why-body-not-batch-of-ballots = el contenido de la petición no es un lote de votos: { $error }
 why-ballot-cant-be-read = no se puede leer el voto: { $reason }
 why-signature-not-hexadecimal = la firma no está en hexadecimal
 
-## relayer/daemon/src/api/ballots/booth.rs
+## Ballot validation
 
 why-seat-needs-signatures-ballot-has = el puesto { $seat } necesita { $needed } firmas, y el voto tiene { $found }
 why-reason-has-bytes-limit = el motivo ocupa { $bytes } bytes, y el límite es { $max_reason }
@@ -628,17 +628,17 @@ why-ballot-has-no-signature = el voto no tiene firma
 why-seat-not-persons-votes-by = el puesto { $seat } no es de una persona: vota por su cuenta
 why-seat-has-no-vote-in = el puesto { $seat } no tiene voto en la propuesta { $proposal }
 
-## relayer/daemon/src/api/ballots/form.rs
+## Ballot forms
 
 why-body-cant-be-read = no se puede leer el contenido de la petición: { $error }
 
-## relayer/daemon/src/api/ballots/keep.rs
+## Storing ballots
 
 why-seat-replaced-by-later-ballot = el puesto lo sustituyó por un voto posterior antes de que se entregara; recibo { $receipt }
 why-seat-has-voted-on-proposal = el puesto { $seat } ya ha votado en la propuesta { $proposal }
 why-next-ballot-of-seat-has = el siguiente voto del puesto { $seat } lleva la revisión { $next }, no la { $revision }
 
-## relayer/daemon/src/api/door/mod.rs
+## Rate limits
 
 why-may-make-requests-minute = { $address } puede hacer { $most } peticiones por minuto
 why-this-relayer-takes-ballots-orders = este retransmisor acepta al día { $most } votos y órdenes del puesto { $seat }; otros pueden entregar más
@@ -646,12 +646,12 @@ why-body-has-more-than-bytes = la petición ocupa más de { $max_body } bytes
 why-body-was-not-after-s = el contenido de la petición no había llegado tras { $patience } s
 why-this-relayer-has-too-much = este retransmisor tiene demasiado trabajo ahora mismo; vuelve a intentarlo en un momento: el mismo voto tiene el mismo recibo
 
-## relayer/daemon/src/api/lookup.rs
+## Lookups
 
 why-this-relayer-does-not-follow = este retransmisor no sigue al grupo { $group }
 why-group-has-no-proposal = el grupo { $group } no tiene la propuesta { $proposal }
 
-## relayer/daemon/src/api/orders/desk.rs
+## Order validation
 
 why-order-names-content-hash-what = la orden indica la huella de contenido { $found }, y aquello a lo que se refiere tiene { $current }
 why-act = el acto: { $error }
@@ -660,7 +660,7 @@ why-order-expired-at-chains-time = la orden caducó el { $expires_at }; en la ca
 why-order-expires-by-not-at = una orden debe caducar como muy tarde el { $latest_at }, no el { $expires_at }
 why-order-carries-what-seat-does = una orden sirve para lo que un puesto hace por transacción sin dinero, salvo votar
 
-## relayer/daemon/src/api/orders/submit.rs
+## Submitting orders
 
 why-orders-not-list = «orders» no es una lista
 why-order-cant-be-read = no se puede leer la orden: { $reason }
@@ -669,12 +669,12 @@ why-order-has-no-signature = la orden no tiene firma
 why-seat-needs-signatures-order-has = el puesto { $seat } necesita { $needed } firmas, y la orden tiene { $found }
 why-wallet-does-not-belong-to-seat = la cartera { $wallet } no pertenece al puesto de esta orden
 
-## relayer/daemon/src/api/pages.rs
+## Requests from the web app
 
 why-this-relayer-works-for-groups = este retransmisor trabaja para { $groups } grupos, y no funda más a partir de { $max_groups }
 why-this-relayers-code-id-no = el code_id de este retransmisor es { $id }, y ese código no existe
 
-## relayer/daemon/src/api/problem.rs
+## HTTP errors
 
 why-relayers-database-does-not-answer = la base de datos del retransmisor no responde; vuelve a intentarlo en un momento: el mismo voto tiene el mismo recibo
 why-relayer-still-reading-its-groups = el retransmisor aún está leyendo sus grupos; vuelve a intentarlo en un momento
@@ -683,7 +683,7 @@ why-relayers-node-does-not-answer = el nodo del retransmisor no responde; vuelve
 why-nothing-at = no hay nada en { $path }
 why-does-not-take = { $path } no admite { $method }
 
-## relayer/daemon/src/api/promise.rs
+## Delivery in time
 
 why-this-relayer-follows-group-carries = este retransmisor sigue al grupo { $group }, pero no entrega nada por él: envíalo al retransmisor del propio grupo
 why-account-has-no-fee-grant = la cuenta { $address } no tiene autorización de { $granter } para cargarle las comisiones
@@ -691,57 +691,57 @@ why-account-which-pays-for-group = la cuenta { $address }, que paga por el grupo
 why-relayer-has-seen-no-block = el retransmisor lleva { $idle } segundos sin ver un bloque: puede que ya sea tarde
 why-seconds-are-left-until-takes = quedan { $left } segundos hasta el { $until_at }, y la entrega tarda hasta { $needed }: podría llegar tarde
 
-## relayer/daemon/src/api/receipts.rs
+## Receipts
 
 why-no-receipt-of-this-number = aquí no hay ningún recibo con ese número
 
-## relayer/daemon/src/api/transactions.rs
+## Transactions
 
 why-has-never-had-any-coins = { $account } nunca ha tenido dinero
 why-wallets-answer = la respuesta de la cartera: { $error }
 why-transaction = transacción { $hash }
 
-## relayer/daemon/src/duty/carry_ballots.rs
+## Submitting ballots
 
 why-ballot-kept-for-proposal-cant = no se puede leer un voto guardado para la propuesta { $proposal }
 
-## relayer/daemon/src/duty/error.rs
+## Failed jobs
 
 why-no-account = ninguna cuenta firma por el grupo { $group }: configura una para él, o una que haga las entregas
 why-duty-answer = no se puede leer la respuesta del contrato en la transacción { $hash }: { $reason }
 
-## relayer/daemon/src/duty/note.rs
+## Skipped jobs
 
 why-were-spent-for-group-today = hoy se han gastado { $spent } para el grupo { $group }, y { $fee } más superan su presupuesto de { $budget } al día, del que un { $kept } % se reserva para lo más urgente
 
-## relayer/daemon/src/relay/porter/carrying.rs
+## Failed orders
 
 why-order-expired-at-this-relayer = la orden caducó el { $expires_at } y a este retransmisor no le consta su entrega; ahora es { $now_at }. Puede que la haya entregado alguien más: mira el grupo antes de volver a firmarla
 why-order-kept-for-group-cant = no se puede leer una orden guardada para el grupo { $group }: { $error }
 why-group-refuses-all-orders = el grupo { $group } rechaza todas las órdenes
 
-## relayer/pages/src/queue.rs
+## Request queue
 
 why-has-requests-waiting = { $address } tiene { $limit } peticiones en espera, que es el límite
 
-## relayer/pages/src/talk/mod.rs
+## Discussion
 
 why-draft-may-take-bytes-this = un borrador puede ocupar { $max_draft } bytes; este ocupa { $bytes }
 
-## relayer/pages/src/talk/store.rs
+## Discussion database
 
 why-seat-may-post-times-day = un puesto puede publicar { $max_a_day } veces al día
 
-## relayer/pages/src/told/mail.rs
+## Mail
 
 why-confirmations-day = { $nth } confirmaciones al día
 
-## relayer/plan/src/duty.rs
+## Job names
 
 why-ballot-expired-at-before-could = el voto caducó el { $expires_at }, antes de poder entregarse; ahora es { $now_at }
 why-proposal-takes-no-ballots-any = la propuesta ya no admite votos: figura como «{ $status }»; el voto no se pudo entregar antes
 
-## relayer/chain/src/writer/error.rs
+## Sending transactions
 
 why-simulated = la cadena lo rechazaría: { $reason }
 why-foreseen = se pagaría en vano: { $reason }
@@ -755,6 +755,6 @@ why-writer-unknown = la transacción { $hash } aún puede entrar en un bloque ha
 why-unannounced = la transacción no se envió: { $reason }
 why-stopped = el proceso que envía las transacciones de la cuenta se ha detenido
 
-## relayer/chain/src/writer/prices.rs
+## Gas prices
 
 why-too-dear = una unidad de gas cuesta { $price }, y max_gas_price es { $most }: hay que subirlo o esperar

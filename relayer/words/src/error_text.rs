@@ -204,6 +204,7 @@ mod tests {
             "../../contracts/api/src",
             "../../contracts/rules/src",
             "../commons/src",
+            "../hub/src",
         ]
         .map(|path| sources(path.as_ref()))
         .concat();

@@ -285,7 +285,6 @@ why-commons-this-account-bound-to-no = this account is bound to no seat; sign in
 why-commons-token-for-seat-in = the token is for { $cooperative }, and the seat is in { $domain }
 why-commons-this-server-has-no-identity = this server has no identity provider
 why-commons-token-of-not-good = the token of { $issuer } is not good: { $error }
-why-commons-token-good-for-s-at = the token is good for { $life } s, at most { $limit } are allowed
 why-commons-token-not-signed-by-key = the token is not signed by a key of { $issuer }
 why-commons-identity-provider-cant-be-asked = the identity provider can't be asked: { $error }
 
@@ -324,3 +323,40 @@ why-commons-parameter-unreadable = the address has { $name }={ $value }; remove 
 why-commons-resource-id = the ID of a resource
 why-commons-csv-or-json = csv or json
 why-commons-account-missing = this server lacks the account that your profile is encrypted with; tell its operator, or erase the profile
+
+## Verification, replication and other server errors
+
+why-commons-checkpoint-unknown-signer = a checkpoint is signed by { $account } for { $group }, and the journal has no cooperative's charter that names this account; run folkmoot journal check
+why-commons-checkpoint-dismissed-signers = a checkpoint is signed only by accounts that their groups have dismissed; let the server sign with a new one, or give an earlier answer with --against
+why-commons-checkpoint-other-log = the checkpoint is of another log than that of { $network }
+why-commons-checkpoint-missing = the { $events } events of the commons keep the rules, but no checkpoint shows that none was cut off; a running server signs one each minute
+why-commons-checkpoint-differs = the { $log } up to event { $event } is not what was signed
+why-commons-log-not-as-signed = the log is not what was last signed; run folkmoot journal verify
+why-commons-signing-groups-changed = the groups that this server signs for have changed
+why-commons-event-against-rules = event { $event } of the commons is against the rules: { $error }
+why-commons-event-missing = event { $event } of the commons is missing, or is not the one that was written
+why-commons-snapshot-differs = the snapshot of { $id } is not what its events make
+why-commons-event-unreadable = an event can't be read, and may be of a newer version: { $error }
+why-commons-event-too-large = an event has { $bytes } bytes, at most { $limit } are allowed
+why-commons-event-ahead-of-node = event { $event } is ahead of the node, which is at block { $height }
+why-commons-event-not-sealed = its initiator's cooperative has not sealed it
+why-commons-event-in-future = its time is { $seconds } s in the future
+why-commons-event-block-missing = the chain had no block { $height } at its time
+why-commons-decision-not-on-chain = the chain does not bear out decision { $proposal } of group { $group }
+why-commons-no-http-client = no connections to other servers can be made: { $error }
+why-commons-nobody-to-dispute = no cooperative is registered here that could raise a dispute: { $error }
+why-commons-group-not-read = the commons have not read group { $group } yet
+why-commons-network-not-read = the commons have not read the network's group { $group } yet; try again soon
+why-commons-joining-not-read = the journal has not read yet that group { $group } has joined the network
+why-commons-journal-unreadable = the server's journal can't be read; try again soon
+why-commons-journal-shortened = the journal no longer has event { $event }; restart the server after a restore
+why-commons-log-shortened = the commons' log no longer has event { $event }; start the server again after a restore
+why-commons-database-corrupt = the commons' database holds something that can't be read: { $error }
+why-commons-database-failed = the commons' database: { $error }
+why-commons-provider-answered = the identity provider answered { $status } { $text }
+why-commons-token-without-cooperative = the token has no claim `cooperative`; add it at the provider, or set oidc_client_id
+why-commons-token-too-old = the token was issued { $age } s ago, and at most { $limit } are allowed; get a new one
+why-commons-batch-too-many-days = the schedules of this batch count through more than { $limit } days; send smaller batches, or use UNTIL instead of COUNT
+why-commons-bad-page-cursor = after is { $cursor }, and must be taken from the Link header of the previous page
+why-commons-no-receipt = there is no receipt { $id }
+why-commons-unknown-event-type = type is { $name }, and must be one of { $known }; or ask for governance events of the types { $governance }

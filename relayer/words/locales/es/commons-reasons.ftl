@@ -285,7 +285,6 @@ why-commons-this-account-bound-to-no = esta cuenta no está vinculada a ningún 
 why-commons-token-for-seat-in = el token es para { $cooperative }, y el puesto está en { $domain }
 why-commons-this-server-has-no-identity = este servidor no tiene proveedor de identidad
 why-commons-token-of-not-good = el token de { $issuer } no es válido: { $error }
-why-commons-token-good-for-s-at = el token vale { $life } s, y el máximo es { $limit }
 why-commons-token-not-signed-by-key = el token no está firmado con una clave de { $issuer }
 why-commons-identity-provider-cant-be-asked = no se puede consultar al proveedor de identidad: { $error }
 
@@ -324,3 +323,40 @@ why-commons-parameter-unreadable = la dirección tiene { $name }={ $value }; qu�
 why-commons-resource-id = el ID de un recurso
 why-commons-csv-or-json = csv o json
 why-commons-account-missing = a este servidor le falta la cuenta con la que está cifrado tu perfil; avisa a quien lo opera, o borra el perfil
+
+## Verification, replication and other server errors
+
+why-commons-checkpoint-unknown-signer = un punto de control está firmado por { $account } para { $group }, y el historial no tiene reglas de ninguna cooperativa que nombren esa cuenta; ejecuta folkmoot journal check
+why-commons-checkpoint-dismissed-signers = un punto de control solo está firmado por cuentas que sus grupos han retirado; haz que el servidor firme con una nueva, o indica una respuesta anterior con --against
+why-commons-checkpoint-other-log = el punto de control no es del registro de { $network }
+why-commons-checkpoint-missing = los { $events } eventos de los recursos compartidos cumplen las reglas, pero ningún punto de control demuestra que no falte ninguno; un servidor en marcha firma uno cada minuto
+why-commons-checkpoint-differs = { $log } hasta el evento { $event } no coincide con lo firmado
+why-commons-log-not-as-signed = el registro no coincide con lo último que se firmó; ejecuta folkmoot journal verify
+why-commons-signing-groups-changed = han cambiado los grupos por los que firma este servidor
+why-commons-event-against-rules = el evento { $event } de los recursos compartidos incumple las reglas: { $error }
+why-commons-event-missing = el evento { $event } de los recursos compartidos falta, o no es el que se escribió
+why-commons-snapshot-differs = la instantánea de { $id } no coincide con sus eventos
+why-commons-event-unreadable = no se puede leer un evento, que puede ser de una versión más reciente: { $error }
+why-commons-event-too-large = un evento tiene { $bytes } bytes, y se permiten como máximo { $limit }
+why-commons-event-ahead-of-node = el evento { $event } va por delante del nodo, que está en el bloque { $height }
+why-commons-event-not-sealed = la cooperativa de quien lo inició no lo ha firmado
+why-commons-event-in-future = su hora está { $seconds } s en el futuro
+why-commons-event-block-missing = la cadena no tenía el bloque { $height } en ese momento
+why-commons-decision-not-on-chain = la cadena no confirma la decisión { $proposal } del grupo { $group }
+why-commons-no-http-client = no se puede conectar con otros servidores: { $error }
+why-commons-nobody-to-dispute = aquí no hay ninguna cooperativa registrada que pueda abrir una disputa: { $error }
+why-commons-group-not-read = el servidor aún no ha leído el grupo { $group }
+why-commons-network-not-read = el servidor aún no ha leído el grupo de la red, { $group }; inténtalo de nuevo en un momento
+why-commons-joining-not-read = el historial aún no recoge que el grupo { $group } se ha unido a la red
+why-commons-journal-unreadable = no se puede leer el historial del servidor; inténtalo de nuevo en un momento
+why-commons-journal-shortened = el historial ya no tiene el evento { $event }; reinicia el servidor después de una restauración
+why-commons-log-shortened = el registro de los recursos compartidos ya no tiene el evento { $event }; reinicia el servidor después de una restauración
+why-commons-database-corrupt = la base de datos de los recursos compartidos contiene algo que no se puede leer: { $error }
+why-commons-database-failed = la base de datos de los recursos compartidos: { $error }
+why-commons-provider-answered = el proveedor de identidad respondió { $status } { $text }
+why-commons-token-without-cooperative = el token no tiene el campo `cooperative`; añádelo en el proveedor, o configura oidc_client_id
+why-commons-token-too-old = el token se emitió hace { $age } s, y se permiten como máximo { $limit }; solicita uno nuevo
+why-commons-batch-too-many-days = los horarios de este lote abarcan más de { $limit } días; envía lotes más pequeños, o usa UNTIL en lugar de COUNT
+why-commons-bad-page-cursor = after es { $cursor }, y debe tomarse de la cabecera Link de la página anterior
+why-commons-no-receipt = no existe el recibo { $id }
+why-commons-unknown-event-type = type es { $name }, y debe ser uno de { $known }; o pide eventos de gobernanza de los tipos { $governance }

@@ -25,10 +25,12 @@ pub fn too_long(text: &str) -> Vec<(usize, &str, usize)> {
 
 /// Returns the function's name, if this line starts a function.
 fn name(line: &str) -> Option<&str> {
-    let before = line.split('(').next()?;
-    let (qualifiers, name) = before
-        .rsplit_once("fn ")
-        .or_else(|| line.split_once(") fn ").map(|(_, rest)| ("pub ", rest)))?;
+    let line = line.trim_start();
+    let line = match line.strip_prefix("pub(") {
+        Some(restricted) => restricted.split_once(')')?.1,
+        None => line,
+    };
+    let (qualifiers, name) = line.split('(').next()?.rsplit_once("fn ")?;
     let known = ["pub", "const", "async", "unsafe", "extern"];
     let plain = qualifiers
         .split_whitespace()
@@ -101,6 +103,13 @@ mod tests {
         let text = function(&"    step();\n".repeat(MAX_LINES));
         assert_eq!(too_long(&text), [(1, "long", MAX_LINES + 4)]);
         assert!(too_long(&function("    step();\n")).is_empty());
+    }
+
+    #[test]
+    fn a_function_is_found_whatever_its_qualifiers() {
+        for qualifiers in ["", "pub async ", "pub(super) async ", "pub(crate) const "] {
+            assert_eq!(name(&format!("    {qualifiers}fn run<T>(")), Some("run"));
+        }
     }
 
     #[test]

@@ -1,5 +1,7 @@
 //! HTTP requests to peers.
 
+use std::net::IpAddr;
+
 use folkmoot_commons::wire::Problem;
 use folkmoot_commons::{Refusal, Rule, ensure};
 use serde::Serialize;
@@ -11,11 +13,11 @@ use crate::settings::Settings;
 /// Returns true if a URL points to this machine, where plain HTTP is acceptable.
 pub fn is_loopback(url: &str) -> bool {
     let is_own = |host: &str| {
-        host == "localhost"
-            || host
-                .trim_matches(['[', ']'])
-                .parse::<std::net::IpAddr>()
-                .is_ok_and(|address| address.is_loopback())
+        // A connection to the unspecified address reaches this machine too.
+        let address = host.trim_matches(['[', ']']).parse::<IpAddr>();
+        let address = address.map(|address| address.to_canonical());
+        host.trim_end_matches('.') == "localhost"
+            || address.is_ok_and(|address| address.is_loopback() || address.is_unspecified())
     };
     reqwest::Url::parse(url).is_ok_and(|url| url.host_str().is_some_and(is_own))
 }
@@ -88,5 +90,25 @@ impl Peers {
             status => Err(serde_json::from_slice::<Problem>(&bytes)
                 .map_or_else(|_| unreachable(&status), Refusal::from)),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_loopback;
+
+    #[test]
+    fn this_machine_is_recognised_in_any_spelling() {
+        let hosts = [
+            "localhost.",
+            "127.1",
+            "0.0.0.0",
+            "[::]",
+            "[::ffff:127.0.0.1]",
+        ];
+        for host in hosts {
+            assert!(is_loopback(&format!("https://{host}:8443")), "{host}");
+        }
+        assert!(!is_loopback("https://localhost.example.org"));
     }
 }

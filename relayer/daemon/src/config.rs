@@ -1,7 +1,7 @@
-//! The relayer's configuration: a TOML file, and environment variables on top of it.
+//! The relayer's configuration: a TOML file, overridden by environment variables.
 //!
-//! It is read unchecked and becomes a [`Config`] only if every value makes sense; if one doesn't, the relayer refuses
-//! to start and names key and value. Nothing is ever replaced by a default because it was wrong.
+//! It becomes a [`Config`] only if every value is valid. Otherwise the relayer refuses to start, and names the key and
+//! value. An invalid value is never replaced by a default.
 
 mod check;
 mod commons;
@@ -42,54 +42,54 @@ pub use site::Site;
 pub use unchecked::{Absent, GROUP_SETTINGS, SETTINGS, Setting, UncheckedConfig, UncheckedGroup};
 use unchecked::{defaults, keys};
 
-/// The environment variables are the keys with this prefix, in upper case: `FOLKMOOT_LISTEN`.
+/// The prefix of environment variables. The key follows in upper case, as in `FOLKMOOT_LISTEN`.
 pub const PREFIX: &str = "FOLKMOOT_";
-/// The most groups one relayer signs for; each has a task and a key in memory.
+/// The most groups that one relayer signs for. Each has a task and a key in memory.
 pub const MAX_GROUPS: usize = 1_000;
-/// The groups beyond which it takes on none by itself.
+/// With this many groups, the relayer stops adding more by itself.
 pub(crate) const MAX_HOSTED: usize = 200;
 
-/// An error of the configuration.
+/// Why the configuration can't be used.
 #[derive(Debug, Error)]
 pub enum ConfigError {
     /// The file can't be read.
     #[error("configuration {path} can't be read: {source}")]
     File {
-        /// The file.
+        /// The file's path.
         path: PathBuf,
-        /// What the system said.
+        /// The operating system's error.
         source: std::io::Error,
     },
-    /// What it names can't be placed.
+    /// A path can't be resolved against the home folder.
     #[error(transparent)]
     Home(#[from] HomeError),
-    /// A value is missing, of another type, or has a key that there isn't.
+    /// A setting is missing or unknown, or has the wrong type.
     #[error("configuration: {0}")]
     Shape(Box<figment::Error>),
-    /// A value makes no sense.
+    /// A value is invalid.
     #[error("configuration: {key} is {value}, expected {expected}")]
     Value {
-        /// The key.
+        /// The setting's key.
         key: String,
-        /// Its value.
+        /// The invalid value.
         value: String,
-        /// What it should be.
+        /// A description of valid values.
         expected: String,
     },
 }
 
-/// A configuration that makes sense.
+/// A validated configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Config {
     /// The nodes' RPC addresses, at least one.
     pub nodes: Vec<String>,
-    /// The most requests that each node gets a second, if there is a limit.
+    /// The maximum requests per second to each node, if limited.
     pub requests_per_second: Option<NonZeroU32>,
-    /// The chain's id, if it is pinned.
+    /// The expected chain ID, if set.
     pub chain_id: Option<String>,
     /// The prefix of the chain's addresses.
     pub prefix: String,
-    /// What may be spent on fees.
+    /// The limits on fees.
     pub fees: Fees,
     /// The keystore's folder.
     pub keystore: PathBuf,
@@ -97,39 +97,39 @@ pub struct Config {
     pub passphrase_file: Option<PathBuf>,
     /// The database file.
     pub database: PathBuf,
-    /// Its pages, if it has any, and so a journal.
+    /// The web app's settings, if it is enabled. The web app needs a journal.
     pub pages: Option<Site>,
-    /// Its part in the commons, which needs pages.
+    /// The commons' settings, if they are enabled. The commons need the web app.
     pub commons: Option<Commons>,
-    /// Where journal and commons are kept, if not in files beside the database.
+    /// The PostgreSQL URL for the journal and the commons. Without it, they are files next to the database.
     pub postgres: Option<Secret>,
-    /// Certificates.
+    /// The certificates to serve with and to trust.
     pub tls: Tls,
-    /// Where members are served.
+    /// The address to serve members on.
     pub listen: SocketAddr,
-    /// Where the operator is served.
+    /// The address to serve the operator's probes and metrics on.
     pub admin_listen: SocketAddr,
-    /// What the API takes in.
+    /// The HTTP server's limits.
     pub limits: Limits,
-    /// From one look for a new block to the next.
+    /// The interval between checks for a new block.
     pub poll_interval: Duration,
-    /// Whether the node's websocket may wake the relayer.
+    /// Whether to learn of new blocks through the node's WebSocket.
     pub websocket: bool,
-    /// The height to start reading at when there is no cursor; behind the last block if there is none.
+    /// The height to start from if no cursor is saved. Defaults to the next block.
     pub start_height: Option<u64>,
-    /// Other relayers of the same groups.
+    /// Other relayers that serve the same groups.
     pub peers: PeerAddresses,
     /// The groups to sign for, each once.
     pub groups: Vec<GroupAccount>,
-    /// The key of the account that pays for fan-outs and carries ballots.
+    /// The key of the account that pays for fan-outs and submits ballots.
     pub carrier: Option<KeyName>,
-    /// The duties to leave alone, each without its chain.
+    /// The keys of jobs to skip, without their chain ID.
     pub skip: BTreeSet<String>,
-    /// How a log line looks.
+    /// The format of log lines.
     pub log_format: LogFormat,
-    /// Who collects spans, if anybody does.
+    /// The OpenTelemetry collector to export spans to, if any.
     pub collector: Option<String>,
-    /// What is logged; it can be read.
+    /// The log filter, which is known to parse.
     pub log: String,
 }
 
@@ -138,14 +138,14 @@ pub struct Config {
 pub struct GroupAccount {
     /// The group's address.
     pub address: String,
-    /// The key.
+    /// The key's name in the keystore.
     pub key: KeyName,
-    /// Which account of the key's mnemonic: the last number of its derivation path.
+    /// The account of that key to use: the last number of its derivation path.
     pub account: Option<u32>,
 }
 
 impl Config {
-    /// The groups that the operator has dropped from the pages.
+    /// Returns the groups that the operator has dropped from the web app.
     pub(crate) fn dropped(&self) -> BTreeSet<String> {
         self.pages
             .iter()
@@ -153,7 +153,7 @@ impl Config {
             .collect()
     }
 
-    /// Where the chain's events are kept.
+    /// Returns the location of the journal.
     ///
     /// # Errors
     /// The file with PostgreSQL's URL can't be read.
@@ -161,7 +161,7 @@ impl Config {
         self.location("journal.sqlite")
     }
 
-    /// Where the commons are kept.
+    /// Returns the location of the commons' database.
     ///
     /// # Errors
     /// As [`Config::journal`].
@@ -176,7 +176,7 @@ impl Config {
         }
     }
 
-    /// Requests that the journal has under way at once: where the node takes few, duties must get their turn.
+    /// Returns how many concurrent requests the journal may make. With a rate-limited node, jobs must get their share.
     pub fn journal_reads(&self) -> usize {
         if self.requests_per_second.is_some() {
             1
@@ -185,8 +185,8 @@ impl Config {
         }
     }
 
-    /// Reads the file, that of the home folder where none is named, and the environment, and checks all of it. Relative
-    /// names of files begin at the home folder, those of the environment where one stands.
+    /// Reads and validates the file and the environment. The file defaults to the home folder's. Relative paths start
+    /// from the home folder, or from the working directory if they come from the environment.
     pub fn read(path: Option<&Path>, home: &Home) -> Result<Self, ConfigError> {
         Self::read_layers(path, home, Figment::new(), Figment::new())
     }
@@ -237,11 +237,11 @@ impl Config {
         Ok(config)
     }
 
-    /// That of a relayer inside of another program: it has every setting's default, ports that the system chooses, and its
-    /// files in a folder.
+    /// Builds a configuration for a relayer embedded in another program: default settings, ports chosen by the system,
+    /// and files in `folder`.
     ///
     /// # Errors
-    /// The nodes' addresses make no sense.
+    /// A node's address is invalid.
     pub fn inside(nodes: &[String], folder: &Path, fees: Fees) -> Result<Self, ConfigError> {
         let written = Figment::from(Toml::string(&defaults())).merge(("nodes", nodes));
         let config = Self::of(&written)?;

@@ -1,4 +1,4 @@
-//! Whether the relayer can do its work.
+//! Readiness checks.
 
 use folkmoot_chain::{Node, Status};
 use schemars::JsonSchema;
@@ -7,42 +7,42 @@ use serde::{Deserialize, Serialize};
 use crate::duty::Context;
 use crate::relay::{Accounts, Heartbeat, SetBack};
 
-/// Blocks that the relayer may be behind its node.
+/// The most blocks that a ready relayer may be behind its node.
 const MAX_BEHIND: u64 = 10;
-/// Seconds for which it is told that the chain was set back.
+/// Seconds for which a rollback is reported.
 const TOLD_FOR: u64 = 60;
-/// Groups that can't be read and are named.
+/// The most groups, accounts or proposals to name in one detail.
 const MAX_NAMED: usize = 3;
 
-/// How the relayer is.
+/// The result of the readiness checks.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Health {
-    /// Whether all of it is well.
+    /// Whether every check passed.
     pub ready: bool,
-    /// The node.
+    /// Whether the node responds and has caught up.
     pub node: Part,
-    /// The database.
+    /// Whether the database can be written.
     pub database: Part,
-    /// Reading the chain.
+    /// Whether the relayer is keeping up with the chain.
     pub chain: Part,
-    /// Reading the groups.
+    /// Whether all groups can be read.
     pub groups: Part,
-    /// Paying for transactions.
+    /// Whether the accounts can pay fees.
     pub fees: Part,
 }
 
-/// One thing that it depends on.
+/// The result of one readiness check.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "HealthPart")]
 pub struct Part {
-    /// Whether it is well.
+    /// Whether the check passed.
     pub ready: bool,
-    /// What there is to say of it.
+    /// An explanation for people.
     pub detail: String,
 }
 
 impl Health {
-    /// What is not well, in words.
+    /// Returns the details of the checks that failed.
     pub fn troubles(&self) -> impl Iterator<Item = &str> {
         let parts = [
             &self.node,
@@ -88,9 +88,9 @@ impl Part {
     }
 }
 
-/// Asks node and database.
+/// Runs all checks, which queries the node and writes to the database.
 pub async fn examine(context: &Context) -> Health {
-    // what was read before the node is asked the node must have
+    // Take the status first: the node must already have every block that was read before it is queried.
     let now = context.pulse.now();
     let clock = context.clock.now();
     let (node, status) = match context.client.status().await {
@@ -114,7 +114,7 @@ pub async fn examine(context: &Context) -> Health {
     }
 }
 
-/// Whether gas is worth its price, and the accounts can pay for it.
+/// Checks that the gas price is within the limit, and that the accounts can pay it.
 fn fees(accounts: &Accounts) -> Part {
     let price = match accounts.prices().current() {
         Ok(price) => price,
@@ -127,7 +127,7 @@ fn fees(accounts: &Accounts) -> Part {
     Part::ill(some_of(short.into_iter()))
 }
 
-/// The first few, and how many more there are.
+/// Joins the first few items, and counts the rest.
 fn some_of(mut all: impl ExactSizeIterator<Item = String>) -> String {
     let mut named: Vec<String> = all.by_ref().take(MAX_NAMED).collect();
     if all.len() > 0 {
@@ -165,7 +165,7 @@ fn groups(now: &Heartbeat) -> Part {
     ))
 }
 
-/// What there is to say of proposals that only a newer relayer can read.
+/// Describes the proposals that only a newer relayer can read.
 fn newer(now: &Heartbeat) -> String {
     let proposals = now.newer.iter().flat_map(|(group, proposals)| {
         let told = move |proposal| format!("{proposal} of {group}");
@@ -181,7 +181,7 @@ fn newer(now: &Heartbeat) -> String {
     )
 }
 
-/// Writes something.
+/// Checks that the database can be written.
 async fn database(context: &Context) -> Part {
     match context.store.probe().await {
         Ok(()) => Part::well("it can be written".to_owned()),
@@ -191,7 +191,7 @@ async fn database(context: &Context) -> Part {
     }
 }
 
-/// Whether the chain is read, goes on, and is the one that was read before.
+/// Checks that the chain is being read, is making blocks, and hasn't been rolled back.
 fn chain(status: Option<&Status>, now: &Heartbeat, clock: u64) -> Part {
     let read = now.next_height.saturating_sub(1);
     let Some(status) = status else {

@@ -1,4 +1,4 @@
-//! Logs go to stderr, as text for people or JSON for machines; stdout belongs to what a command says.
+//! Logging to stderr, as text or JSON. Stdout is reserved for a command's output.
 
 use std::io::{IsTerminal, Write};
 use std::str::FromStr;
@@ -10,31 +10,31 @@ use tracing_subscriber::{EnvFilter, Layer};
 
 use crate::traces::Traces;
 
-/// How a log line looks.
+/// The format of log lines.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum LogFormat {
-    /// One line for people.
+    /// One line of text for each entry.
     #[default]
     Text,
-    /// One JSON object a line.
+    /// One JSON object for each line.
     Json,
 }
 
-/// An error of the log.
+/// Why logging can't be set up.
 #[derive(Debug, Error, PartialEq, Eq)]
 pub enum LogError {
-    /// No such format.
+    /// The format is unknown.
     #[error("log format {0} is unknown: use text or json")]
     Format(String),
-    /// The filter can't be read.
+    /// The filter can't be parsed.
     #[error("log filter {filter} can't be read: {reason}")]
     Filter {
         /// The filter as given.
         filter: String,
-        /// What is wrong with it.
+        /// The parse error.
         reason: String,
     },
-    /// Logging was started before.
+    /// Logging has already been started.
     #[error("the log was started already")]
     Started,
 }
@@ -51,7 +51,7 @@ impl FromStr for LogFormat {
     }
 }
 
-/// Reads a filter such as `info,folkmoot=debug`.
+/// Parses a filter such as `info,folkmoot=debug`. Directives for `folkmoot_daemon` also apply to `folkmoot_engine`.
 pub fn filter(text: &str) -> Result<EnvFilter, LogError> {
     EnvFilter::builder()
         .parse(text)
@@ -61,7 +61,7 @@ pub fn filter(text: &str) -> Result<EnvFilter, LogError> {
         })
 }
 
-/// Starts the log of this process, once, and sends its spans where somebody collects them.
+/// Starts logging for this process, and exports spans if `traces` is given. Call it once.
 pub fn start(
     format: LogFormat,
     filter: EnvFilter,
@@ -81,7 +81,8 @@ pub fn start(
         .map_err(|_| LogError::Started)
 }
 
-/// Writes each entry of the log, which comes as a whole, on one line: what a chain or a member said begins no line of its own.
+/// Escapes line breaks within an entry, so that text from a chain or a member can't forge a log line. Each write is one
+/// entry.
 struct OneLine<W>(W);
 
 impl<W: Write> Write for OneLine<W> {

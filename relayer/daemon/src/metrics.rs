@@ -1,4 +1,4 @@
-//! Every figure that the relayer counts, with its name, in one place.
+//! All of the relayer's Prometheus metrics.
 
 use std::fmt;
 use std::sync::Arc;
@@ -13,66 +13,66 @@ use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::metrics::histogram::Histogram;
 use prometheus_client::registry::Registry;
 
-/// The kind of a duty.
+/// The labels of metrics about jobs.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
 pub struct DutyLabels {
-    /// Its name in the registry of duties.
+    /// The kind of job, such as `roll_up`.
     pub kind: String,
 }
 
-/// An account that the relayer signs with.
+/// The labels of an account's balance.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
 pub struct AccountLabels {
-    /// Its address.
+    /// The account's address.
     pub address: String,
-    /// The denomination.
+    /// The denomination of the balance.
     pub denom: String,
 }
 
-/// What fees are paid for.
+/// The labels of fees paid.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
 pub struct SpentLabels {
     /// The group's address.
     pub group: String,
-    /// The kind of duty.
+    /// The kind of job.
     pub kind: String,
 }
 
-/// How a proposal was decided.
+/// The labels of decided proposals.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
 pub struct OutcomeLabels {
-    /// passed, rejected, no_quorum or blocked.
+    /// One of `passed`, `rejected`, `no_quorum` and `blocked`.
     pub outcome: &'static str,
 }
 
-/// Why the API turned somebody away.
+/// The labels of requests that the API rejected.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
 pub struct RefusalLabels {
-    /// The last part of the problem's type, such as `too-many-requests`; `connections` where there was no request.
+    /// The last part of the problem's type, such as `too-many-requests`, or `connections` for a rejected connection.
     pub reason: &'static str,
 }
 
-/// A node, by what its address shows, and a method of its RPC.
+/// The labels of requests to nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
 pub struct RequestLabels {
-    /// Scheme, host and port.
+    /// The node's scheme, host and port.
     pub node: String,
-    /// The method.
+    /// The RPC method.
     pub method: &'static str,
 }
 
-/// Blocks from the one in which a roll-up was ripe to its own.
+/// Histogram buckets for a roll-up's lag in blocks.
 const LAG_BLOCKS: [f64; 8] = [1.0, 2.0, 3.0, 5.0, 10.0, 50.0, 500.0, 5_000.0];
-/// Seconds from the moment a roll-up was ripe until it was in a block.
+/// Histogram buckets for a roll-up's lag in seconds.
 const LAG_BUCKETS: [f64; 10] = [
     0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0, 300.0, 1_800.0, 7_200.0,
 ];
 
-/// Declares the figures: `comment, field: type = "name"`, and how it is made where it isn't by default. The comment is
-/// the help text that `/metrics` shows; a counter's name gets `_total` behind it.
+/// Declares the metrics as `comment, field: type = "name"`, with an optional constructor. The comment is the help text
+/// in `/metrics`. A counter's name gets the suffix `_total`.
 macro_rules! figures {
     ($(#[doc = $help:literal] $field:ident: $type:ty = $name:literal $(, $made:expr)?;)+) => {
-        /// The figures. Cloning it shares them.
+        /// The relayer's metrics. Clones share them.
         #[derive(Clone)]
         pub struct Metrics {
             $(#[doc = $help] pub $field: $type,)+
@@ -80,7 +80,7 @@ macro_rules! figures {
         }
 
         impl Metrics {
-            /// All figures, at zero.
+            /// Registers all metrics, starting at zero.
             pub fn new() -> Self {
                 let mut registry = Registry::with_prefix("folkmoot");
                 $(
@@ -162,7 +162,7 @@ impl Metrics {
     pub const MEDIA_TYPE: &'static str =
         "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
-    /// All figures in the OpenMetrics text format.
+    /// Encodes all metrics in the OpenMetrics text format.
     pub fn text(&self) -> Result<String, fmt::Error> {
         let mut text = String::new();
         encode(&mut text, &self.registry)?;
@@ -175,19 +175,19 @@ impl Metrics {
         registry.register("blocks_read", help, self.blocks_read.clone());
     }
 
-    /// Counts a duty done.
+    /// Counts a completed job.
     pub fn duty_done(&self, kind: &str) {
         let kind = kind.to_owned();
         self.duties_done.get_or_create(&DutyLabels { kind }).inc();
     }
 
-    /// Counts an attempt at a duty that failed.
+    /// Counts a failed attempt at a job.
     pub fn duty_failed(&self, kind: &str) {
         let kind = kind.to_owned();
         self.duties_failed.get_or_create(&DutyLabels { kind }).inc();
     }
 
-    /// Counts a request or a connection that was turned away.
+    /// Counts a rejected request or connection.
     pub fn refused(&self, reason: &'static str) {
         let labels = RefusalLabels { reason };
         self.requests_refused.get_or_create(&labels).inc();
@@ -206,7 +206,7 @@ impl Metrics {
         self.fees_spent.get_or_create(&labels).inc_by(amount as f64);
     }
 
-    /// Notes how many duties of a kind are undone, and for how many seconds the oldest has been.
+    /// Sets how many jobs of a kind are due, and for how many seconds the oldest has been.
     pub fn undone(&self, kind: &str, count: i64, oldest: u64) {
         let kind = kind.to_owned();
         let labels = DutyLabels { kind };
@@ -221,7 +221,7 @@ impl Metrics {
         self.proposals_decided.get_or_create(&labels).inc();
     }
 
-    /// Takes over what a client has counted.
+    /// Copies the client's request counts.
     pub fn requested(&self, client: &Client) {
         for (node, method, count) in client.requests() {
             let requests = self
@@ -231,7 +231,7 @@ impl Metrics {
         }
     }
 
-    /// Notes what an account has left. A float holds it closely enough to watch it run dry.
+    /// Sets an account's balance. A float is precise enough to warn that it is running out.
     #[expect(
         clippy::cast_precision_loss,
         reason = "a gauge is a float and this one warns, it does not account"
@@ -279,7 +279,7 @@ mod tests {
         }
     }
 
-    /// All figures, each with a value for those that are told by kind.
+    /// Encodes all metrics, with one sample for each labelled metric.
     fn everything() -> String {
         let metrics = Metrics::new();
         metrics.duty_done("roll_up");
@@ -297,7 +297,7 @@ mod tests {
         metrics.text().unwrap()
     }
 
-    /// The names of figures in a text.
+    /// Finds the metric names in a text.
     fn named(text: &str) -> Vec<&str> {
         let starts = text
             .match_indices("folkmoot_")

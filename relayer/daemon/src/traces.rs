@@ -1,7 +1,4 @@
-//! Spans over OTLP: where the time goes from a ballot that is handed in to its group's vote above.
-//!
-//! All that is done about a group's proposal is one trace. Its number is worked out of group and proposal, so that it needs
-//! no place in any record: a relayer that was started again, or another one, goes on in the same trace.
+//! Exports spans to an OpenTelemetry collector over OTLP.
 
 use opentelemetry::Context;
 use opentelemetry::trace::{
@@ -18,20 +15,20 @@ use tracing_subscriber::Layer;
 use tracing_subscriber::filter::Targets;
 use tracing_subscriber::registry::LookupSpan;
 
-/// Whose spans they are, for whoever collects them.
+/// The service name that the collector sees.
 const SERVICE: &str = "folkmoot";
-/// The crates whose spans are sent.
+/// The crates whose spans are exported.
 const TARGETS: [&str; 3] = ["folkmoot_daemon", "folkmoot_gateway", "folkmoot_hub"];
 
-/// The way to a collector.
+/// An exporter of spans.
 #[derive(Debug, Clone)]
 pub struct Traces(SdkTracerProvider);
 
 impl Traces {
-    /// To a collector that takes OTLP over HTTP, such as `http://127.0.0.1:4318`.
+    /// Exports to a collector that accepts OTLP over HTTP, such as `http://127.0.0.1:4318`.
     ///
     /// # Errors
-    /// The address makes no sense. One that does not answer is none: spans are lost then, and nothing else.
+    /// The address is invalid. An unreachable collector is no error: it only loses spans.
     pub fn to(collector: &str) -> Result<Self, ExporterBuildError> {
         let url = format!("{}/v1/traces", collector.trim_end_matches('/'));
         let exporter = SpanExporter::builder().with_http().with_endpoint(url);
@@ -42,7 +39,7 @@ impl Traces {
         Ok(Self(provider.build()))
     }
 
-    /// What listens to this program's spans.
+    /// Returns the subscriber layer that feeds the exporter.
     pub(crate) fn layer<S>(&self) -> impl Layer<S> + use<S>
     where
         S: Subscriber + for<'span> LookupSpan<'span>,
@@ -54,7 +51,7 @@ impl Traces {
             .with_filter(ours)
     }
 
-    /// Sends what is left, and no more.
+    /// Flushes the remaining spans and shuts the exporter down.
     pub fn end(&self) {
         if let Err(error) = self.0.shutdown() {
             warn!(%error, "the last spans were not sent");
@@ -62,8 +59,8 @@ impl Traces {
     }
 }
 
-/// Puts a span that has not begun into the trace of a proposal, `GROUP/7`, by a name that says what is done about it. The
-/// span needs an empty field `otel.name`.
+/// Puts a span that hasn't been entered into the trace of a proposal, written as `GROUP/7`, and names it. The span
+/// needs an empty `otel.name` field.
 pub(crate) fn about(proposal: &str, name: &'static str, span: Span) -> Span {
     let hash = Sha256::digest(proposal);
     let (mut trace, mut root) = ([0; 16], [0; 8]);
@@ -76,7 +73,7 @@ pub(crate) fn about(proposal: &str, name: &'static str, span: Span) -> Span {
         true,
         TraceState::default(),
     );
-    // it is refused where nobody collects spans
+    // This fails if spans aren't being exported.
     let parent = Context::new().with_remote_span_context(root);
     if span.set_parent(parent).is_ok() {
         span.record("otel.name", name);

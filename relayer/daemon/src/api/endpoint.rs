@@ -1,4 +1,4 @@
-//! An endpoint is routed and described by one value, so that the OpenAPI document can lack none.
+//! One value both routes and documents an endpoint, so that the OpenAPI document can't miss any.
 
 use axum::Router;
 use axum::handler::Handler;
@@ -13,30 +13,28 @@ use super::{Problem, Shared};
 
 const JSON: &str = "application/json";
 
-/// Gives a type's schema, and notes those that it refers to.
+/// Returns a type's schema, and registers the schemas that it refers to.
 type Shape = fn(&mut SchemaGenerator) -> Schema;
 
-/// A path with a method, what answers there, and what is said of it.
+/// A route with its handler and documentation.
 pub(super) struct Endpoint {
     method: &'static str,
     path: &'static str,
     handler: MethodRouter<Shared>,
-    /// What generated clients call it.
+    /// The operation ID, which generated clients use.
     name: &'static str,
     summary: &'static str,
     body: Option<Shape>,
     query: Option<Shape>,
-    /// Each with its media type.
+    /// The responses, each with its media type.
     answers: Vec<(StatusCode, &'static str, Shape)>,
 }
 
 impl Endpoint {
-    /// One that is asked by GET.
     pub(super) fn get<T: 'static>(path: &'static str, handler: impl Handler<T, Shared>) -> Self {
         Self::new("get", path, get(handler))
     }
 
-    /// One that is asked by POST.
     pub(super) fn post<T: 'static>(path: &'static str, handler: impl Handler<T, Shared>) -> Self {
         Self::new("post", path, post(handler))
     }
@@ -54,7 +52,7 @@ impl Endpoint {
         }
     }
 
-    /// Its name for programs, and a sentence for people.
+    /// Sets the operation ID and the summary.
     pub(super) fn named(self, name: &'static str, summary: &'static str) -> Self {
         Self {
             name,
@@ -63,7 +61,7 @@ impl Endpoint {
         }
     }
 
-    /// The JSON that it reads.
+    /// Documents the JSON request body.
     pub(super) fn takes<T: JsonSchema>(self) -> Self {
         Self {
             body: Some(SchemaGenerator::subschema_for::<T>),
@@ -79,14 +77,14 @@ impl Endpoint {
         }
     }
 
-    /// JSON that it answers with.
+    /// Documents a JSON response.
     pub(super) fn answers<T: JsonSchema>(mut self, status: StatusCode) -> Self {
         self.answers
             .push((status, JSON, SchemaGenerator::subschema_for::<T>));
         self
     }
 
-    /// It answers with a text of this media type.
+    /// Documents a text response of this media type.
     pub(super) fn answers_text(mut self, kind: &'static str) -> Self {
         self.answers.push((
             StatusCode::OK,
@@ -140,14 +138,13 @@ fn query_parameters(fields: Schema) -> Vec<Value> {
     parameters.collect()
 }
 
-/// Routes them.
 pub(super) fn router(endpoints: Vec<Endpoint>) -> Router<Shared> {
     endpoints.into_iter().fold(Router::new(), |router, one| {
         router.route(one.path, one.handler)
     })
 }
 
-/// Describes them in OpenAPI 3.1.
+/// Builds the OpenAPI 3.1 document.
 pub(super) fn document(for_members: &[Endpoint], for_the_operator: &[Endpoint]) -> Value {
     let settings = SchemaSettings::draft2019_09()
         .with(|settings| settings.definitions_path = "#/components/schemas/".to_owned());

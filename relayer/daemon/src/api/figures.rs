@@ -1,4 +1,4 @@
-//! `GET /metrics`: the figures, in the OpenMetrics text format.
+//! `GET /metrics`: the relayer's and the commons' metrics, in the OpenMetrics text format.
 
 use axum::extract::State;
 use axum::http::{StatusCode, header};
@@ -7,7 +7,6 @@ use axum::response::{IntoResponse, Response};
 use super::Shared;
 use crate::metrics::Metrics;
 
-/// The figures.
 pub(super) async fn show(State(shared): State<Shared>) -> Response {
     shared.context.metrics.requested(&shared.context.client);
     let commons = shared

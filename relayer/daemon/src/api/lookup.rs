@@ -1,4 +1,4 @@
-//! What a request is about: a followed group, and its proposals, each asked for once a block.
+//! Looks up the group and proposal that a request refers to, querying each at most once per block.
 
 use std::sync::Arc;
 
@@ -10,10 +10,10 @@ use folkmoot_rules::ProposalId;
 use super::{Problem, Shared};
 use crate::relay::Roll;
 
-/// Proposals behind the newest that was read which the node is asked for: they may have been opened since.
+/// How far beyond the newest known proposal to query, because more may have been opened since.
 const AHEAD: u64 = 16;
 
-/// Who sits in a group, if it is followed.
+/// Returns a followed group's roster.
 pub(super) async fn followed(shared: &Shared, group: &str) -> Result<Arc<Roll>, Problem> {
     if shared.context.pulse.follows(group) {
         return match shared.context.rolls.of(group) {
@@ -33,7 +33,7 @@ pub(super) async fn followed(shared: &Shared, group: &str) -> Result<Arc<Roll>, 
     Err(missing("group-not-followed", title, detail).with("group", group))
 }
 
-/// The roll of a group that the relayer is about to read for the first time.
+/// Queries the roster of a group that the engine hasn't read yet.
 async fn first_roll(shared: &Shared, group: &str) -> Result<Arc<Roll>, Problem> {
     let roll = async {
         let contract = shared.context.contract(group);
@@ -45,7 +45,6 @@ async fn first_roll(shared: &Shared, group: &str) -> Result<Arc<Roll>, Problem> 
     Ok(shared.recent.ask(height, question, roll).await?)
 }
 
-/// A proposal of a followed group.
 pub(super) async fn proposal(
     shared: &Shared,
     roll: &Roll,
@@ -59,7 +58,7 @@ pub(super) async fn proposal(
     if proposal.0 > roll.newest.0.saturating_add(AHEAD) {
         return Err(unknown());
     }
-    // numbers have no gaps: the first that is missing answers for all behind it
+    // Proposal numbers have no gaps, so the first missing one rules out all later ones.
     for before in roll.newest.0.saturating_add(1)..proposal.0 {
         view(shared, group, ProposalId(before))
             .await?

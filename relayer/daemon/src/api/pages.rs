@@ -1,4 +1,5 @@
-//! The relayer as its own pages use it: the same endpoints as everybody's, without a connection.
+//! Gives the web app and the commons access to the relayer: the public endpoints, called in process, and a few more
+//! actions.
 
 use std::sync::Arc;
 
@@ -23,15 +24,15 @@ use crate::config::MAX_HOSTED;
 use crate::duty::{CARRY_ORDERS, Context};
 use crate::relay::Bell;
 
-/// All foundings together have the daily budget of one group, under this name.
+/// The creation of all groups shares one group's daily budget, under this name.
 const FOUNDINGS: &str = "foundings";
 
-/// What pages are given.
+/// Implements the traits through which the web app and the commons reach the relayer.
 pub(crate) struct Counter {
     shared: Shared,
     endpoints: TowerToHyperService<Router>,
     bell: Bell,
-    /// Of the groups that are founded.
+    /// The contract code for new groups.
     code_id: Option<u64>,
 }
 
@@ -45,7 +46,7 @@ impl Counter {
         }
     }
 
-    /// Sends messages within a group's budget. Gives the height of their block.
+    /// Sends messages within a group's budget. Returns the height of their block.
     async fn write(
         &self,
         writer: &Writer,
@@ -100,7 +101,7 @@ impl Intake for Counter {
                 Method::GET
             })
             .uri(format!("/api/v1/{path}"))
-            // the request for the page has been counted
+            // The page's own request has already been counted.
             .extension(Client::default())
             .body(body.map_or_else(Body::empty, |body| body.to_string().into()))
             .map_err(|error| Problem::malformed(error.to_string()))?;
@@ -230,7 +231,7 @@ fn unwritten(error: WriteError) -> Problem {
     }
 }
 
-/// Counts a transaction against what a group may spend on orders.
+/// Charges a transaction to a group's budget for orders.
 struct Bill {
     context: Context,
     group: String,

@@ -1,4 +1,4 @@
-//! `GET /healthz` and `GET /readyz`: whether the process lives, and whether it can do its work.
+//! `GET /healthz` and `GET /readyz`: the liveness and readiness probes.
 
 use std::sync::Arc;
 
@@ -13,19 +13,18 @@ use tokio::sync::Mutex;
 use super::Shared;
 use crate::health::{Health, examine};
 
-/// A sign of life.
+/// The response of the liveness probe.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct Alive {
     /// Always true.
     alive: bool,
 }
 
-/// The process lives.
 pub(super) async fn alive() -> Json<Alive> {
     Json(Alive { alive: true })
 }
 
-/// Whether node and database answer and all blocks are read.
+/// Reports readiness in full detail, for the operator.
 pub(super) async fn ready(State(shared): State<Shared>) -> (StatusCode, Json<Health>) {
     answer(health_of(&shared).await)
 }
@@ -52,8 +51,8 @@ pub(super) fn public() -> Router<Shared> {
         .route("/readyz", get(ready))
 }
 
-/// Anybody may ask, so the node is queried and the database written at most once a second, and no details are given: they name
-/// balances, nodes and files.
+/// Anyone can call this, so the checks run at most once a second. The details are omitted, because they name balances,
+/// nodes and files.
 async fn status_only(shared: Shared, cache: Arc<Cache>) -> (StatusCode, Json<Health>) {
     let asked_at = shared.context.clock.now();
     let mut cache = cache.lock().await;

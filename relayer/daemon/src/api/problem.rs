@@ -1,4 +1,4 @@
-//! Errors as RFC 9457 has them.
+//! Error responses in the format of RFC 9457.
 
 use std::time::Duration;
 
@@ -11,27 +11,25 @@ use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::{Map, Value};
 
-/// The media type of a problem.
 pub(super) const MEDIA_TYPE: &str = "application/problem+json";
-/// The member that says in how many seconds to try again, as the header of this name does.
+/// The field that gives the seconds until a retry, like the header of the same name.
 const RETRY_AFTER: &str = "retry_after";
 
-/// What is wrong with a request, or why it can't be answered. Its type is stable; the detail is for people.
+/// Why a request was rejected or failed. The type is stable, and the detail is for people.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Problem {
-    /// `/problems/` and a word that never changes.
+    /// `/problems/` followed by a stable identifier.
     #[serde(rename = "type")]
     kind: String,
     title: &'static str,
     status: u16,
     detail: String,
-    /// The limit, the value and what else a program may want to know.
+    /// Further fields for programs, such as a limit and the value that exceeded it.
     #[serde(flatten)]
     more: Map<String, Value>,
 }
 
 impl Problem {
-    /// A problem of a type.
     pub(super) fn new(
         status: StatusCode,
         slug: &str,
@@ -47,19 +45,19 @@ impl Problem {
         }
     }
 
-    /// The same with a figure or name.
+    /// Adds a field for programs.
     pub(super) fn with(mut self, name: &str, value: impl Into<Value>) -> Self {
         self.more.insert(name.to_owned(), value.into());
         self
     }
 
-    /// The same, and when to try again.
+    /// Adds the time until a retry.
     pub(super) fn after(self, wait: Duration) -> Self {
-        // a part of a second is one
+        // Round up to whole seconds.
         self.with(RETRY_AFTER, wait.as_secs().saturating_add(1))
     }
 
-    /// Its type: `/problems/` and a word that never changes.
+    /// Returns the problem's type: `/problems/` followed by a stable identifier.
     pub fn kind(&self) -> &str {
         &self.kind
     }
@@ -68,7 +66,7 @@ impl Problem {
         StatusCode::from_u16(self.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
     }
 
-    /// The database does not work, or nobody is there to write into it.
+    /// The database is unavailable, or the batch writer has stopped.
     pub(super) fn book_closed() -> Self {
         Self::new(
             StatusCode::SERVICE_UNAVAILABLE,
@@ -78,7 +76,7 @@ impl Problem {
         )
     }
 
-    /// The relayer does not know its groups yet.
+    /// The relayer hasn't read its groups yet.
     pub(super) fn starting() -> Self {
         Self::new(
             StatusCode::SERVICE_UNAVAILABLE,
@@ -88,7 +86,7 @@ impl Problem {
         )
     }
 
-    /// The group is to be followed, and can't be read.
+    /// The group should be followed, but can't be read.
     pub(super) fn unreadable(group: &str) -> Self {
         Self::new(
             StatusCode::SERVICE_UNAVAILABLE,
@@ -99,7 +97,7 @@ impl Problem {
         .with("group", group)
     }
 
-    /// The body can't be read.
+    /// The request can't be parsed.
     pub(super) fn malformed(detail: impl Into<String>) -> Self {
         let title = "The request can't be read";
         Self::new(StatusCode::BAD_REQUEST, "malformed", title, detail)
@@ -134,7 +132,7 @@ impl From<StoreError> for Problem {
     }
 }
 
-/// There is nothing at this path.
+/// The 404 handler.
 pub(super) async fn no_such_path(uri: Uri) -> Problem {
     let detail = format!("there is nothing at {}", uri.path());
     Problem::new(
@@ -145,7 +143,7 @@ pub(super) async fn no_such_path(uri: Uri) -> Problem {
     )
 }
 
-/// There is something at this path, but not for this method.
+/// The 405 handler.
 pub(super) async fn no_such_method(method: Method, uri: Uri) -> Problem {
     let detail = format!("{} does not take {method}", uri.path());
     let title = "No such method";

@@ -1,4 +1,5 @@
-//! Whether what is handed in can be carried and paid in time: a receipt promises that.
+//! Checks that a ballot or an order can be submitted and paid for before its deadline. We issue a receipt only if it
+//! can.
 
 use axum::http::StatusCode;
 use folkmoot_chain::Node;
@@ -6,14 +7,14 @@ use folkmoot_store::DAY;
 
 use super::{Problem, Shared};
 
-/// What carrying a ballot or an order costs at most, in gas.
+/// The most gas that submitting one ballot or order costs.
 const GAS: u64 = 400_000;
-/// Blocks that are left at least until time is over: one to see it, one to carry it, one to spare.
+/// The blocks that must remain before the deadline: one to notice the message, one to submit it, and one to spare.
 const MIN_BLOCKS: u64 = 3;
-/// Seconds of a new day within which what waited for its budget is carried.
+/// Seconds into a new day within which messages that waited for its budget are submitted.
 const AFTER_MIDNIGHT: u64 = 300;
 
-/// Checks that an account here carries for the group, and can pay for this kind of duty before a time.
+/// Checks that an account here submits for the group, and can pay for this kind of job before `until`.
 pub(super) async fn check_payer(
     shared: &Shared,
     group: &str,
@@ -36,7 +37,7 @@ pub(super) async fn check_payer(
     check_budget(shared, group, kind, fee, until).await
 }
 
-/// Who pays an account's fees.
+/// Returns the address that pays an account's fees.
 async fn payer_of<'a>(shared: &'a Shared, address: &'a str) -> Result<&'a str, Problem> {
     let Some(granter) = shared.context.accounts.granter_of(address) else {
         return Ok(address);
@@ -66,7 +67,7 @@ async fn check_balance(
     let height = shared.context.pulse.moment().next_height;
     let balance = async {
         match needed {
-            // where gas is free, an account has to be there and no more
+            // If gas is free, the account only has to exist.
             0 => Ok(u128::from(client.account(address).await?.is_some())),
             _ => client.balance(address, denom).await,
         }
@@ -82,7 +83,7 @@ async fn check_balance(
     Err(cannot_pay(detail).with("account", address))
 }
 
-/// What can wait until tomorrow has tomorrow's budget.
+/// A message that can wait until tomorrow is checked against tomorrow's budget.
 async fn check_budget(
     shared: &Shared,
     group: &str,
@@ -103,7 +104,7 @@ async fn check_budget(
     refusal.map_or(Ok(()), |detail| Err(cannot_pay(detail)))
 }
 
-/// Checks that some blocks are left until this time, which is later than now: also if other relayers come first, and are gone.
+/// Checks that enough blocks remain before `until`, which is in the future, even if peers rank first and are down.
 pub(super) fn check_margin(shared: &Shared, until: u64) -> Result<(), Problem> {
     let context = &shared.context;
     let now = context.pulse.moment();

@@ -81,7 +81,7 @@ pub(super) async fn sign(
     else {
         return Ok(None);
     };
-    // anybody may ask for a receipt, and a block can be large
+    // Anyone can request a receipt, and a block can be large, so cache it.
     let block = async { Ok(context.client.block(height).await?.map(Arc::new)) };
     let (now, question) = (
         context.pulse.moment().next_height,

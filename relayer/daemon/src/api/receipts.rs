@@ -1,4 +1,4 @@
-//! `GET /api/v1/receipts/{id}`: what became of a ballot or an order; and how a receipt is given out.
+//! `GET /api/v1/receipts/{id}`: the status of a ballot or an order. Also builds the response that issues a receipt.
 
 use axum::Json;
 use axum::extract::{Path, State};
@@ -14,25 +14,25 @@ use super::{Problem, Shared};
 use crate::duty::Said;
 use crate::relay::{OpenedProposal, OrderOutcome};
 
-/// A receipt.
+/// The status of a signed ballot or order.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct Receipt {
     #[schemars(with = "String")]
     pub receipt: ReceiptId,
     state: ReceiptState,
     pub group: String,
-    /// None for an order.
+    /// Null for an order.
     pub proposal: Option<ProposalId>,
-    /// The proposal that an order opened, once this relayer has carried the order.
+    /// The proposal that an order opened, once this relayer has submitted the order.
     #[serde(skip_serializing_if = "Option::is_none")]
     opened: Option<OpenedProposal>,
     pub seat: Option<u64>,
     wallet: String,
-    /// The hash of the last transaction that was signed to carry it.
+    /// The hash of the last transaction that was signed to submit it.
     pub tx: Option<String>,
-    /// The block that holds it, where that is known.
+    /// The height of its block, if known.
     pub height: Option<u64>,
-    /// Why it does not count.
+    /// Why it was rejected.
     reason: Option<String>,
     /// Unix seconds.
     received_at: u64,
@@ -43,7 +43,7 @@ pub(super) struct Receipt {
     proof: Option<ReceiptProof>,
 }
 
-/// How far a ballot or an order has come.
+/// Whether a ballot or an order is pending, on chain or rejected.
 #[derive(Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 enum ReceiptState {
@@ -62,27 +62,27 @@ impl From<BallotState> for ReceiptState {
     }
 }
 
-/// What is answered to whoever handed something in.
+/// The response to submitted ballots or orders.
 #[derive(Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Accepted {
-    /// Of one.
+    /// The receipt ID of a single ballot or order.
     Receipt(String),
-    /// Of a batch, in its order.
+    /// The results of a batch, in the same order.
     Results(Vec<Taken>),
 }
 
-/// What became of one of a batch.
+/// The result of one entry in a batch.
 #[derive(Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Taken {
-    /// It will be carried.
+    /// The entry was accepted, with this receipt ID.
     Receipt(String),
-    /// It won't.
+    /// The entry was rejected.
     Problem(Problem),
 }
 
-/// Answers whoever handed something in: 202 with a receipt, or with a result for each of a batch.
+/// Responds 202 with a receipt, or with a result for each entry of a batch.
 pub(super) fn answer(
     results: Vec<Result<ReceiptId, Problem>>,
     is_one: bool,
@@ -103,7 +103,7 @@ pub(super) fn answer(
     Ok((StatusCode::ACCEPTED, Json(Accepted::Results(results))).into_response())
 }
 
-/// Answers with the receipt.
+/// Returns a receipt, asking the peers if it is unknown here.
 pub(super) async fn show(
     State(shared): State<Shared>,
     Path(id): Path<String>,

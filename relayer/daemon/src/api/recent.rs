@@ -1,4 +1,4 @@
-//! What the node was asked since the last block, so that no crowd asks it twice.
+//! Caches query results until the next block, so that many clients cause one query.
 
 use std::any::Any;
 use std::collections::BTreeMap;
@@ -9,17 +9,17 @@ use std::sync::{Arc, Mutex, PoisonError};
 use folkmoot_chain::ChainError;
 use tokio::sync::{OnceCell, Semaphore};
 
-/// Questions of members and strangers that are under way at once: half of what a node gets.
+/// The most concurrent queries on behalf of clients: half of a node's limit.
 const AT_ONCE: u32 = 8;
 
-/// An answer of the node; whoever comes while it is asked waits for the same one.
+/// A query's result. Callers that arrive while the query is running wait for the same result.
 type Answer = Arc<OnceCell<Arc<dyn Any + Send + Sync>>>;
 
-/// The answers of one block. Cloning it shares them.
+/// The query results of one block. Clones share them.
 #[derive(Clone)]
 pub(crate) struct Recent {
     answers: Arc<Mutex<Answers>>,
-    /// A crowd queues here, and not at the node before the votes that go up.
+    /// Clients queue here, so that they don't get ahead of roll-ups at the node.
     room: Arc<Semaphore>,
 }
 
@@ -30,7 +30,7 @@ struct Answers {
 }
 
 impl Recent {
-    /// For a node that takes so many requests a second, or any number.
+    /// `most_a_second` is the node's request limit, if it has one.
     pub(crate) fn new(most_a_second: Option<NonZeroU32>) -> Self {
         let room = most_a_second.map_or(AT_ONCE, |most| (most.get() / 2).clamp(1, AT_ONCE));
         Self {
@@ -39,8 +39,8 @@ impl Recent {
         }
     }
 
-    /// The answer to a question as of a height, out of memory where it was given already. A question has one type of answer;
-    /// a failure is remembered by nobody.
+    /// Returns the cached result for a key at a height, or runs the query. Each key must have one result type. Errors
+    /// aren't cached.
     pub(super) async fn ask<T: Clone + Send + Sync + 'static>(
         &self,
         height: u64,

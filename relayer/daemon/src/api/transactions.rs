@@ -1,4 +1,5 @@
-//! A member's own transaction, signed as amino JSON: what every Cosmos wallet and a Ledger can show.
+//! Drafts and broadcasts a member's own transaction, signed as Amino JSON, which every Cosmos wallet and a Ledger can
+//! display.
 
 use std::time::Duration;
 
@@ -12,12 +13,12 @@ use serde_json::{Value, json};
 use super::Problem;
 use crate::duty::Context;
 
-/// Gas for what a simulation took, in per cent.
+/// The gas limit as a percentage of the simulated gas.
 const GAS_PERCENT: u64 = 150;
-/// How long it is looked for. The door gives up later, and would say that nothing was sent.
+/// How long to wait for a block. It is shorter than the request timeout, whose error would say that nothing was sent.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// What `signAmino` answers. A wallet may have changed fee and memo.
+/// The result of `signAmino`. The wallet may have changed the fee and the memo.
 #[derive(Deserialize)]
 struct Answer {
     signed: Document,
@@ -93,7 +94,7 @@ fn drafted(
         fee: coins(&fee.amount),
         granter: None,
         chain_id: context.client.chain_id().to_owned(),
-        // the number is signed, and not sent
+        // The account number is signed, but isn't part of the transaction.
         account: Account {
             number: 0,
             sequence: sequence.u64(),
@@ -101,7 +102,7 @@ fn drafted(
     })
 }
 
-/// What the wallet is to sign.
+/// Returns the document for the wallet to sign.
 pub(super) async fn draft(context: &Context, call: Call<'_>) -> Result<Value, Problem> {
     let account = context.client.account(call.sender).await?;
     let Account { number, sequence } =
@@ -138,7 +139,7 @@ pub(super) async fn draft(context: &Context, call: Call<'_>) -> Result<Value, Pr
     }))
 }
 
-/// Sends what it answered, unless that was done before. Gives height and hash.
+/// Broadcasts the signed transaction, unless it is already on chain. Returns its height and hash.
 pub(super) async fn send(
     context: &Context,
     call: Call<'_>,

@@ -1,4 +1,4 @@
-//! From what is written to what makes sense.
+//! Validates the configuration as written, and converts it to a [`Config`].
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -16,7 +16,7 @@ use super::{
     UncheckedConfig, UncheckedGroup,
 };
 
-/// The shortest and longest time between two looks for a block, in milliseconds.
+/// The allowed range of the polling interval, in milliseconds.
 const POLL_RANGE: (u64, u64) = (10, 60_000);
 
 pub(super) fn wrong(
@@ -31,11 +31,11 @@ pub(super) fn wrong(
     }
 }
 
-/// What an address has to be.
+/// The expectation in the error for an invalid URL.
 pub(super) const HTTP: &str = "an address that starts with http:// or https://";
 
 impl UncheckedConfig {
-    /// The checked configuration, or the first value that makes no sense.
+    /// Validates all settings, and fails at the first invalid value.
     pub fn check(self) -> Result<Config, ConfigError> {
         let nodes = check_nodes(self.nodes.clone())?;
         bech32::Hrp::parse(&self.prefix)
@@ -138,7 +138,7 @@ fn check_nodes(nodes: Vec<String>) -> Result<Vec<String>, ConfigError> {
     Ok(nodes)
 }
 
-/// Addresses without a slash at their end, so that all relayers write them alike.
+/// Strips trailing slashes, so that all relayers hash the same URLs.
 fn check_peers(peers: Vec<String>, own: Option<String>) -> Result<PeerAddresses, ConfigError> {
     let address = |key: String, url: String| match is_http(&url) {
         true => Ok(url.trim_end_matches('/').to_owned()),
@@ -205,7 +205,7 @@ fn check_groups(
         .collect()
 }
 
-/// Checks an address of the chain.
+/// Checks a bech32 address and its prefix.
 pub(super) fn check_address(key: &str, text: &str, prefix: &str) -> Result<(), ConfigError> {
     let start = format!("{prefix}1");
     let expected = match bech32::decode(text) {

@@ -1,4 +1,4 @@
-//! What is said about the commons, PostgreSQL and TLS.
+//! The settings for the commons, PostgreSQL and TLS.
 
 use std::fmt;
 use std::net::SocketAddr;
@@ -12,7 +12,7 @@ use secrecy::{ExposeSecret, SecretString};
 use super::check::{check_address, check_key, check_listen, wrong};
 use super::{ConfigError, UncheckedConfig};
 
-/// A relayer's part in the commons.
+/// The settings of the commons server.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Commons {
     /// The group in which each cooperative has a seat.
@@ -23,26 +23,26 @@ pub struct Commons {
     pub admins: Vec<String>,
     /// Wallets with the role `auditor`.
     pub auditors: Vec<String>,
-    /// Whose tokens are taken.
+    /// The OpenID Connect provider whose tokens are accepted.
     pub provider: Option<Provider>,
-    /// Where gRPC is served.
+    /// The address to serve gRPC on.
     pub grpc_listen: Option<SocketAddr>,
-    /// Where events are published.
+    /// The URL of the message broker to publish events to.
     pub broker: Option<Secret>,
-    /// Keys that signed for its groups before, each with the number of its account.
+    /// Keys that used to sign for this relayer's groups, each with its account number.
     pub former_keys: Vec<(KeyName, Option<u32>)>,
 }
 
-/// PEM files.
+/// The PEM files for TLS.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Tls {
-    /// The chain of certificates and the key that members and gRPC are served with.
+    /// The certificate chain and private key for the public address and gRPC.
     pub identity: Option<[PathBuf; 2]>,
-    /// What is trusted besides the system's certificates.
+    /// Certificate authorities to trust in addition to the system's.
     pub authorities: Option<PathBuf>,
 }
 
-/// A URL that may hold a password, or `file:` and the file that has it. It is never printed.
+/// A URL that may contain a password, or `file:` followed by the name of a file that contains it. It is never printed.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Secret(pub String);
 
@@ -53,7 +53,7 @@ impl fmt::Debug for Secret {
 }
 
 impl Secret {
-    /// The URL. The name of a file begins at systemd's credentials, if there are any.
+    /// Returns the URL. A file name is relative to systemd's credentials folder, if there is one.
     ///
     /// # Errors
     /// The file can't be read.
@@ -66,7 +66,7 @@ impl Secret {
         Ok(read(&path)?.trim().into())
     }
 
-    /// The broker that it names.
+    /// Parses the URL as a broker's address.
     pub(crate) fn broker(&self) -> Result<Address, ConfigError> {
         let address = self.reveal()?.expose_secret().parse();
         address.map_err(|expected: &str| wrong("broker", "unreadable", expected))
@@ -102,7 +102,7 @@ fn read(path: &Path) -> Result<String, ConfigError> {
     })
 }
 
-/// A chain of certificates and its key.
+/// A certificate chain and its private key.
 pub(crate) type Pem = (Vec<u8>, Vec<u8>);
 
 impl Tls {
@@ -149,7 +149,7 @@ impl Tls {
 }
 
 impl Commons {
-    /// None without a network.
+    /// Returns `None` if no network is configured.
     pub(super) fn of(config: &UncheckedConfig) -> Result<Option<Self>, ConfigError> {
         let Some(network) = config.commons.clone() else {
             let is_meant = config.grpc_listen.is_some()
@@ -187,7 +187,7 @@ impl Commons {
             .map(|url| secure("oidc_issuer", url))
             .transpose()?;
         let broker = config.broker.clone().map(Secret);
-        // a file may be there only once the service has started
+        // The file may exist only once the service has started.
         if let Some(url) = broker.as_ref().filter(|url| !url.0.starts_with("file:")) {
             url.broker()?;
         }

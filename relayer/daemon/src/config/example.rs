@@ -1,11 +1,11 @@
-//! A whole configuration with comments, made of the settings' own.
+//! Generates a commented configuration file from the settings' descriptions.
 
 use super::unchecked::{Absent, GROUP_SETTINGS, Setting, UncheckedGroup, all_settings};
 
-/// The one setting that is a list of tables, which come last in TOML.
+/// The only setting that is an array of tables, which must come last in TOML.
 const GROUPS: &str = "groups";
 
-/// What is known already when a configuration is written.
+/// The values to fill in when generating a configuration file.
 #[derive(Debug, Clone, Default)]
 pub struct Known {
     /// Settings by key, each with its value in TOML.
@@ -15,14 +15,14 @@ pub struct Known {
 }
 
 impl Known {
-    /// Notes a text.
+    /// Adds a string setting, quoting its value.
     pub fn text(&mut self, key: &'static str, value: &str) {
         self.values.push((key, quoted(value)));
     }
 }
 
-/// A configuration with every setting and its comment: what is known is set, and the rest is commented out with its
-/// default or an example.
+/// Generates a configuration file with every setting and its description. Known values are set. The others are
+/// commented out, with their default or an example.
 pub fn example(known: &Known) -> String {
     let about = "# The relayer's configuration. Relative paths start from Folkmoot's home folder.\n\
                  # Environment variables override this file. For example, FOLKMOOT_LISTEN overrides listen.\n";
@@ -52,7 +52,7 @@ pub fn example(known: &Known) -> String {
         text.push_str("\n[[groups]]\n");
         let values = serde_json::to_value(group).unwrap_or_default();
         for setting in GROUP_SETTINGS {
-            // texts, numbers and lists of both are written in TOML as in JSON
+            // Strings, numbers and lists of them look the same in TOML as in JSON.
             let value = values.get(setting.key).filter(|value| !value.is_null());
             let value = value.map(ToString::to_string);
             text.push_str(&help(setting));

@@ -1,29 +1,29 @@
-//! What may be spent on fees.
+//! Validates the fee settings.
 
 use folkmoot_chain::GasPrice;
 
 use super::check::{check_address, wrong};
 use super::{ConfigError, UncheckedConfig};
 
-/// The bounds of what is spent. All amounts are in one denomination.
+/// The limits on fees. All amounts are in one denomination.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Fees {
-    /// The least that is paid for a unit of gas.
+    /// The minimum price to pay for a unit of gas.
     pub gas_price: GasPrice,
-    /// The most that is paid for it.
+    /// The maximum price to pay for a unit of gas.
     pub max_gas_price: GasPrice,
-    /// How much of the chain's price is paid, in per cent.
+    /// The percentage of the chain's gas price to pay.
     pub gas_price_percent: u64,
-    /// The most gas that a transaction may get.
+    /// The maximum gas for one transaction.
     pub max_gas: u64,
-    /// The most that is spent for a group a day.
+    /// The maximum fees per group per day.
     pub budget: u128,
-    /// The address that pays by fee grants, if one does.
+    /// The address that pays all fees through fee grants, if any.
     pub granter: Option<String>,
 }
 
 impl Fees {
-    /// At this price, with bounds that nothing usual comes near.
+    /// Uses this gas price, with limits that normal use never reaches.
     pub fn at(gas_price: GasPrice) -> Self {
         Self {
             max_gas_price: usual_most(&gas_price),
@@ -35,7 +35,6 @@ impl Fees {
         }
     }
 
-    /// The checked settings, or the first that makes no sense.
     pub(super) fn of(config: &UncheckedConfig) -> Result<Self, ConfigError> {
         let price = |key: &str, number: &str| {
             let price = format!("{number}{}", config.denom).parse();
@@ -80,7 +79,7 @@ impl Fees {
     }
 }
 
-/// Ten times the usual price, and at least what busy chains come to.
+/// Returns ten times the price, or what busy chains charge if that is more.
 fn usual_most(price: &GasPrice) -> GasPrice {
     let busy = GasPrice::of_atomics(250_000_000_000_000_000, price.denom());
     let most = price.percent(1_000);

@@ -1,45 +1,44 @@
-//! The one folder of keystore, database and configuration, wherever one stands.
+//! The home folder, which holds the keystore, database and configuration regardless of the working directory.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use thiserror::Error;
 
-/// The environment variable that names it.
+/// The environment variable that sets the home folder.
 pub const HOME_VARIABLE: &str = "FOLKMOOT_HOME";
-/// The configuration in it.
 const CONFIG: &str = "relay.toml";
-/// How the files of a keystore end that hold secrets.
+/// The extension of a keystore's encrypted files.
 const SECRET: &str = "age";
 
-/// The folder that relative names in a configuration begin at.
+/// The folder that relative paths in the configuration start from.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Home(PathBuf);
 
-/// An error of the home folder.
+/// Why the home folder, or a file in it, can't be located.
 #[derive(Debug, Error, PartialEq, Eq)]
 pub enum HomeError {
-    /// Nothing says where it is.
+    /// No option or environment variable gives its location.
     #[error(
         "there is no folder for keys and database, because HOME is not set: name one with --home or FOLKMOOT_HOME"
     )]
     Unknown,
-    /// What belongs there lies in the folder one stands in.
+    /// A file that belongs in the home folder is in the working directory.
     #[error(
         "{left} lies where earlier versions kept it, and belongs to {home} now: stop what uses it, then `{command}`; or name it where it is"
     )]
     Left {
-        /// Where it lies.
+        /// The file's current path.
         left: PathBuf,
-        /// Where it belongs.
+        /// The home folder.
         home: PathBuf,
-        /// What moves it.
+        /// A shell command that moves the file.
         command: String,
     },
 }
 
 impl Home {
-    /// The folder that is named; else `folkmoot` in `$XDG_DATA_HOME`; else in `~/.local/share`.
+    /// Uses the named folder, or else `folkmoot` in `$XDG_DATA_HOME`, or else in `~/.local/share`.
     pub fn find(named: Option<&Path>) -> Result<Self, HomeError> {
         Self::among(named, |variable| std::env::var_os(variable))
     }
@@ -48,7 +47,7 @@ impl Home {
         named: Option<&Path>,
         variable: impl Fn(&str) -> Option<OsString>,
     ) -> Result<Self, HomeError> {
-        // the specification says that a relative one is to be ignored
+        // The XDG specification says to ignore relative paths.
         let folder = |name| {
             let folder = variable(name).map(PathBuf::from);
             folder.filter(|folder| folder.is_absolute())
@@ -62,17 +61,17 @@ impl Home {
         home.map(Self).ok_or(HomeError::Unknown)
     }
 
-    /// The folder.
+    /// Returns the folder's absolute path.
     pub fn folder(&self) -> &Path {
         &self.0
     }
 
-    /// The configuration that is read where none is named.
+    /// Returns the path of the default configuration file.
     pub fn config(&self) -> PathBuf {
         self.0.join(CONFIG)
     }
 
-    /// The keystore that is used where none is named.
+    /// Returns the path of the default keystore.
     ///
     /// # Errors
     /// As [`Home::place`].
@@ -80,11 +79,11 @@ impl Home {
         self.place(Path::new("keys"))
     }
 
-    /// What a name stands for. An absolute one stands for itself.
+    /// Resolves a path against the home folder. An absolute path is returned unchanged.
     ///
     /// # Errors
-    /// There is no such thing here, but one in the folder that one stands in: going on without it would begin anew with
-    /// other keys or an empty book.
+    /// The file is missing here but exists in the working directory. Continuing would start over with different keys or
+    /// an empty database.
     pub fn place(&self, name: &Path) -> Result<PathBuf, HomeError> {
         let place = self.0.join(name);
         let Ok(left) = std::path::absolute(name) else {
@@ -94,7 +93,7 @@ impl Home {
             return Ok(place);
         }
         let folder = place.parent().unwrap_or(&self.0).display().to_string();
-        // a database in use has files beside it
+        // An open database has companion files next to it.
         let more = if left.is_file() { "*" } else { "" };
         let command = format!(
             "mkdir -p '{folder}' && mv '{}'{more} '{folder}'",
@@ -108,7 +107,7 @@ impl Home {
     }
 }
 
-/// Whether it is a file, or a folder with encrypted keys; other programs have folders named `keys` too.
+/// Whether the path is a file, or a folder with encrypted keys. Other programs have folders named `keys` too.
 fn is_ours(path: &Path) -> bool {
     let entries = std::fs::read_dir(path).into_iter().flatten().flatten();
     let mut secrets =

@@ -1,4 +1,4 @@
-//! How much is taken in, and of whom.
+//! The settings for rate limits, timeouts and proxies.
 
 use std::net::IpAddr;
 use std::num::NonZeroU32;
@@ -10,7 +10,7 @@ use ipnet::IpNet;
 use super::check::wrong;
 use super::{ConfigError, UncheckedConfig};
 
-/// What a client may take to send something, in seconds.
+/// The allowed range of the client timeout, in seconds.
 const TIMEOUTS: RangeInclusive<u64> = 1..=300;
 
 /// The header in which a proxy names its client.
@@ -18,31 +18,31 @@ const TIMEOUTS: RangeInclusive<u64> = 1..=300;
 pub enum ProxyHeader {
     /// `X-Forwarded-For`, a list of addresses.
     XForwardedFor,
-    /// `Forwarded`, as RFC 7239 has it.
+    /// `Forwarded`, as defined in RFC 7239.
     Forwarded,
 }
 
-/// The bounds of what the API takes in.
+/// The limits that the HTTP server enforces.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Limits {
-    /// Who is believed whom a request comes from, and is not limited itself.
+    /// Proxies that are trusted to report the client's address, and aren't rate-limited themselves.
     pub proxies: Vec<IpNet>,
-    /// Where they say it.
+    /// The header in which they report it.
     pub proxy_header: ProxyHeader,
-    /// Requests a minute of one address.
+    /// The maximum requests per minute from one address.
     pub max_requests_per_minute: NonZeroU32,
-    /// Ballots and orders a day of one seat.
+    /// The maximum ballots and orders per day from one seat.
     pub max_acts_per_day: NonZeroU32,
-    /// Connections at once.
+    /// The maximum number of open connections.
     pub max_connections: usize,
-    /// Requests that are worked on at once.
+    /// The maximum number of requests handled at once.
     pub max_requests_at_once: usize,
     /// How long a client may take for a request's headers, and then for its body.
     pub client_timeout: Duration,
 }
 
 impl Default for Limits {
-    /// Those of a configuration that names none.
+    /// Matches the defaults of the configuration file.
     fn default() -> Self {
         let number = |number| NonZeroU32::new(number).unwrap_or(NonZeroU32::MAX);
         Self {
@@ -61,12 +61,11 @@ impl Default for Limits {
 }
 
 impl Limits {
-    /// Whether this address is one of the proxies.
+    /// Checks whether an address belongs to a trusted proxy.
     pub fn is_proxy(&self, address: IpAddr) -> bool {
         self.proxies.iter().any(|net| net.contains(&address))
     }
 
-    /// The checked settings, or the first that makes no sense.
     pub(super) fn of(config: &UncheckedConfig) -> Result<Self, ConfigError> {
         let proxies = config.proxies.iter().enumerate();
         let proxies = proxies.map(|(nth, text)| {

@@ -1,4 +1,4 @@
-//! What is said about pages.
+//! The settings for the web app.
 
 use std::collections::BTreeSet;
 
@@ -8,23 +8,23 @@ use folkmoot_words::{Denomination, DenominationError};
 use super::check::{check_address, wrong};
 use super::{ConfigError, UncheckedConfig};
 
-/// A relayer's pages.
+/// The settings of a relayer's web app.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Site {
-    /// How amounts are written.
+    /// How amounts are displayed.
     pub denominations: Vec<Denomination>,
-    /// The code that groups are founded with. The carrier works for all that it has founded.
+    /// The contract code for new groups. The carrier serves every group that it has created.
     pub code_id: Option<u64>,
-    /// Wallets that may found groups, or [`ANYBODY`].
+    /// The wallets that may create groups, or [`ANYBODY`].
     pub founders: Vec<String>,
-    /// Groups that are not shown, and that the carrier does not work for though it has founded them.
+    /// Groups that are hidden and not served, even though the carrier created them.
     pub dropped: BTreeSet<String>,
-    /// Who sends mail.
+    /// The mail server and sender address, if email is enabled.
     pub mail: Option<Mail>,
 }
 
 impl Site {
-    /// None where there are no pages.
+    /// Returns `None` if the web app is disabled.
     pub(super) fn of(config: &UncheckedConfig) -> Result<Option<Self>, ConfigError> {
         let has_pages = config.pages || config.commons.is_some();
         let denominations = config
@@ -74,7 +74,7 @@ impl Site {
         let from = config.mail_from.as_deref().unwrap_or("missing");
         let mail = config.mail_server.as_ref().map(|url| {
             Mail::new(url, from).map_err(|expected| match expected {
-                // it holds a password
+                // The URL contains a password, so don't echo it.
                 MailError::Server => wrong("mail_server", "unreadable", expected.to_string()),
                 MailError::Sender => wrong("mail_from", from, expected.to_string()),
             })

@@ -1,10 +1,10 @@
-//! What is read, what is refused, and how it is named.
+//! Tests of reading the configuration, and of its error messages.
 
 use super::*;
 
 const GROUP: &str = "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3";
 
-/// A home folder that isn't there.
+/// A home folder that doesn't exist.
 fn nowhere() -> Home {
     Home::find(Some(Path::new("/no/such/home"))).unwrap()
 }
@@ -191,7 +191,7 @@ fn the_environment_comes_on_top_and_its_other_variables_are_left_alone() {
 fn the_example_has_every_setting_with_its_comment_and_parses() {
     let plain = example(&Known::default());
     assert!(read(&plain).is_ok(), "{plain}");
-    // with every line in force, it still makes sense
+    // The example must stay valid with every line uncommented.
     let set: String = plain
         .lines()
         .map(|line| match line.strip_prefix("# ") {
@@ -262,7 +262,7 @@ fn files_lie_in_the_home_folder_and_what_lies_elsewhere_is_named() {
         let config = Config::read(None, &home).unwrap();
         assert_eq!(config.keystore, home.folder().join("keys"));
         assert_eq!(config.database, home.folder().join("folkmoot.sqlite"));
-        // a folder of another program's keys is none of ours
+        // Another program's `keys` folder is ignored.
         jail.create_dir("keys")?;
         assert!(Config::read(None, &home).is_ok());
         for left in ["keys/relay.age", "folkmoot.sqlite"] {

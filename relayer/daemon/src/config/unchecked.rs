@@ -1,31 +1,31 @@
-//! The configuration as it is written: every setting once, with its comment, which is also its text in
-//! `folkmoot relay init`.
+//! The configuration as written. Each setting is declared once, and its comment is also its description in `folkmoot
+//! relay init`.
 
 use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
 
-/// A setting, for people.
+/// The documentation of a setting.
 #[derive(Debug, Clone, Copy)]
 pub struct Setting {
-    /// Its key.
+    /// The key in the configuration file.
     pub key: &'static str,
-    /// Its comment, a line each.
+    /// The description, line by line.
     pub help: &'static [&'static str],
-    /// What holds if nothing is said.
+    /// What happens if the setting is omitted.
     pub absent: Absent,
-    /// Its default or an example, in TOML.
+    /// The default or an example, in TOML.
     pub value: &'static str,
 }
 
-/// What holds for a setting that the file lacks.
+/// What happens if a setting is omitted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Absent {
     /// The relayer refuses to start.
     Refused,
-    /// Nothing: the setting's value is an example.
+    /// The setting stays unset, and its value is only an example.
     Nothing,
-    /// The setting's value.
+    /// The setting's value is its default.
     Default,
 }
 
@@ -43,7 +43,7 @@ macro_rules! settings {
             $($(#[doc = $help])+ pub $key: $type,)+
         }
 
-        /// Its settings, in order.
+        /// The documentation of the table's settings, in order.
         pub const $list: &[Setting] = &[$(Setting {
             key: stringify!($key),
             help: &[$($help),+],
@@ -223,7 +223,7 @@ pub(super) fn all_settings() -> impl Iterator<Item = &'static Setting> {
     plain.iter().chain(OPTION_SETTINGS).chain(tables)
 }
 
-/// The settings' defaults, in TOML. There is none for `nodes`: a relayer that guesses its node is wrong.
+/// Returns the defaults as TOML. `nodes` has none, because a relayer must not guess its node.
 pub(super) fn defaults() -> String {
     let defaults = all_settings().filter(|setting| setting.absent == Absent::Default);
     defaults
@@ -231,8 +231,8 @@ pub(super) fn defaults() -> String {
         .collect()
 }
 
-/// The keys that an environment variable may set. All others with the prefix (the passphrase, a command's own) are none
-/// of the configuration's business.
+/// Returns the keys that environment variables can set. Other variables with the prefix, such as the passphrase, are
+/// ignored.
 pub(super) fn keys() -> Vec<&'static str> {
     all_settings().map(|setting| setting.key).collect()
 }

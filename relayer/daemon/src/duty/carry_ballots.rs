@@ -1,4 +1,4 @@
-//! Carries signed ballots in one transaction, a message a batch, with the roll-up that they make ripe.
+//! Submits signed ballots in one transaction, one message per batch, together with any roll-up that they make possible.
 
 use std::collections::HashMap;
 
@@ -15,10 +15,10 @@ use super::context::call;
 use super::results::{Said, of_data, said, settle, stands, stands_already};
 use super::{Context, Done, DutyError, Perform, Reason};
 
-/// Ballots in one message: below what the contract takes.
+/// The most ballots in one message. It is below the contract's limit.
 const MAX_IN_A_MESSAGE: usize = 50;
 
-/// Carrying ballots. Each gets a result of its own.
+/// Each ballot gets its own result.
 pub(super) struct CarryBallots {
     pub group: String,
     pub proposal: ProposalId,
@@ -49,7 +49,7 @@ impl Perform for CarryBallots {
 }
 
 impl CarryBallots {
-    /// The ballots that still wait. One that was signed into a transaction before may stand in the group by now.
+    /// Returns the ballots that are still pending. One that was in an earlier transaction may be on chain by now.
     async fn waiting(&self, context: &Context) -> Result<Vec<Ballot>, DutyError> {
         let contract = context.contract(&self.group);
         let (mut waiting, mut carried) = (Vec::new(), Vec::new());
@@ -63,7 +63,8 @@ impl CarryBallots {
         Ok(waiting)
     }
 
-    /// Reads this duty's ballots that have no result yet. They are usually the oldest that wait, so one query finds them.
+    /// Reads this job's ballots that have no result yet. They are usually the oldest pending ones, so one query finds
+    /// them.
     async fn load(&self, context: &Context) -> Result<Vec<Ballot>, DutyError> {
         let limit = u32::try_from(self.receipts.len()).unwrap_or(u32::MAX);
         let mut store = context.store.read().await?;
@@ -85,8 +86,7 @@ impl CarryBallots {
         Ok(ballots)
     }
 
-    /// The group took none of them: then either it takes no ballots any more, which is their result, or it is to be
-    /// tried again.
+    /// Handles a rejected transaction. If voting has closed, that is the ballots' result. Otherwise the job is retried.
     async fn refused(
         &self,
         context: &Context,
@@ -120,7 +120,7 @@ impl CarryBallots {
         Ok(done)
     }
 
-    /// Carries all of them, or as many of the first as fit into a transaction; the others wait on.
+    /// Submits as many of the first ballots as fit into a transaction. The rest stay pending.
     async fn carry_what_fits<'a>(
         &self,
         context: &Context,
@@ -142,7 +142,7 @@ impl CarryBallots {
         }
     }
 
-    /// With the roll-up, if a simulation says that all of it succeeds; else the ballots alone.
+    /// Includes the roll-up if a simulation succeeds with it, and otherwise submits only the ballots.
     async fn carry(
         &self,
         context: &Context,

@@ -1,4 +1,4 @@
-//! What every duty has at hand.
+//! Sends jobs' transactions.
 
 use std::sync::Arc;
 
@@ -17,65 +17,65 @@ use crate::metrics::Metrics;
 use crate::peers::Peers;
 use crate::relay::{Accounts, Contract, Pulse, Rolls};
 
-/// What every duty has at hand.
+/// The services that jobs, health checks and the API share. Cloning it is cheap.
 #[derive(Clone)]
 pub struct Context {
-    /// The chain.
+    /// The chain client.
     pub client: Client,
-    /// The book of work.
+    /// The relayer's database.
     pub store: Arc<dyn Store>,
-    /// Who signs.
+    /// The accounts that sign transactions.
     pub accounts: Accounts,
-    /// The relayer's clock.
+    /// The local clock.
     pub clock: Arc<dyn Clock>,
-    /// Other relayers of the same groups.
+    /// Other relayers that serve the same groups.
     pub peers: Peers,
-    /// The figures.
+    /// The Prometheus metrics.
     pub metrics: Metrics,
-    /// What is known of the chain.
+    /// The latest known status of the chain.
     pub pulse: Arc<Pulse>,
-    /// Who sits in the followed groups.
+    /// The members of the followed groups.
     pub rolls: Rolls,
-    /// Where tests let the process die.
+    /// Hooks at which tests simulate a crash.
     pub faults: Arc<dyn Faults>,
 }
 
 impl Context {
-    /// A group's contract.
+    /// Returns a client for a group's contract.
     pub fn contract<'a>(&'a self, address: &'a str) -> Contract<'a> {
         Contract::new(&self.client, address)
     }
 
-    /// The time to be written into a record that is forgotten once it is old, unix seconds. One that is written while the
-    /// clock is behind is no older than others.
+    /// Returns the Unix timestamp for a record that will be deleted by age. It is never before the chain's time, so a
+    /// slow local clock can't expire the record early.
     pub fn stamp(&self) -> u64 {
         self.clock.now().max(self.pulse.chain_time())
     }
 
-    /// A height that whatever is asked from now on is at least of.
+    /// Returns the chain's height. Later query results are from this height or above.
     pub async fn height(&self) -> Result<u64, DutyError> {
         Ok(self.client.status().await?.height)
     }
 
-    /// It is so already.
+    /// Returns the result for a job that turns out to be done already.
     pub async fn already(&self) -> Result<Done, DutyError> {
         let height = self.height().await?;
         Ok(Done { height })
     }
 
-    /// The writer of a group's own account.
+    /// Returns the writer of a group's own account.
     pub fn own_writer(&self, group: &str) -> Result<Writer, DutyError> {
         let writer = self.accounts.own(group);
         writer.ok_or_else(|| no_account(group))
     }
 
-    /// The writer for what anybody may do: the group's own account's, else the carrier's.
+    /// Returns a writer for messages that anyone may send: the group's own account, or else the carrier.
     pub fn any_writer(&self, group: &str) -> Result<Writer, DutyError> {
         let writer = self.accounts.own(group).or_else(|| self.accounts.carrier());
         writer.ok_or_else(|| no_account(group))
     }
 
-    /// Calls a group for what anybody may do.
+    /// Sends a group a message that anyone may send.
     pub async fn call(
         &self,
         key: &Key,
@@ -87,9 +87,12 @@ impl Context {
         self.write(&writer, key, vec![call], Vec::new()).await
     }
 
-    /// Calls a group for what may fail inside of a transaction that succeeds; `foresight` finds that in its events. A
-    /// failure that is not on record is paid for, so that members can read the reason on the chain; one that is, is
-    /// [`WriteError::Foreseen`]. Says whether the simulation showed a failure.
+    /// Sends a message whose effect can fail inside a successful transaction. `foresight` detects that failure in the
+    /// simulated events.
+    ///
+    /// Unless the failure is already `on_record`, the transaction is sent anyway, so that members can read the reason
+    /// on chain. If it is on record, the result is [`WriteError::Foreseen`]. The returned flag says whether the
+    /// simulation showed a failure.
     pub async fn venture(
         &self,
         key: &Key,
@@ -109,7 +112,7 @@ impl Context {
         }
     }
 
-    /// Whether the last tries at a duty were paid for in vain.
+    /// Checks whether the job's latest attempts paid a fee and failed.
     pub async fn has_paid_for(&self, key: &Key) -> Result<bool, DutyError> {
         let mut store = self.store.read().await?;
         let duty = store.duties().lookup(&key.to_string()).await?;
@@ -117,8 +120,8 @@ impl Context {
         Ok(duty.is_some_and(|duty| duty.failures > 0))
     }
 
-    /// Writes messages in one transaction. Its hash stands in the book before it leaves, with the duty and the ballots
-    /// that it carries.
+    /// Sends messages in one transaction. Before the broadcast, its hash is recorded with the job and with the ballots
+    /// in `receipts`.
     pub async fn write(
         &self,
         writer: &Writer,
@@ -129,7 +132,7 @@ impl Context {
         self.send(writer, self.job(key, messages, receipts)).await
     }
 
-    /// The same, if `foresight` finds nothing in a simulation that speaks against it.
+    /// Like [`Context::write`], but sends nothing if `foresight` objects to the simulated events.
     pub async fn write_unless(
         &self,
         writer: &Writer,
@@ -168,7 +171,7 @@ impl Context {
     }
 }
 
-/// The events of a kind that a group tells, out of all events of a transaction.
+/// Returns a transaction's events of one type that a group emitted.
 pub(super) fn told<'a>(
     events: &'a [Event],
     group: &'a str,
@@ -180,7 +183,7 @@ pub(super) fn told<'a>(
     events.iter().filter(of_the_kind).filter(of_the_group)
 }
 
-/// The reason of a call for attention that a group makes about one of its proposals.
+/// Returns the reason in a group's `attention_needed` event about one of its proposals.
 pub(super) fn complaint(
     events: &[Event],
     group: &str,
@@ -196,7 +199,7 @@ pub(super) fn complaint(
     Some(found.attribute("reason").unwrap_or_default().to_owned())
 }
 
-/// A call to a group, signed by a writer's account.
+/// Builds a contract call from a writer's account.
 pub(super) fn call(writer: &Writer, group: &str, message: &ExecuteMsg) -> Result<Any, DutyError> {
     Ok(execute(writer.address(), group, message, Vec::new())?)
 }

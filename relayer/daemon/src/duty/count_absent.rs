@@ -1,4 +1,4 @@
-//! Counts seats that left as not cast, so that nobody waits for them.
+//! Counts seats that have left as not voting, so that the proposal stops waiting for them.
 
 use async_trait::async_trait;
 use folkmoot_group::msg::ExecuteMsg;
@@ -9,7 +9,6 @@ use crate::relay::heard;
 
 use super::{Context, Done, DutyError, Perform};
 
-/// Counting absent seats.
 pub(super) struct CountAbsent {
     pub group: String,
     pub proposal: ProposalId,

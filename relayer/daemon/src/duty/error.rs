@@ -1,70 +1,70 @@
-//! Why a duty was not done.
+//! The errors of jobs, and whether to retry them.
 
 use folkmoot_chain::{ChainError, WriteError};
 use folkmoot_store::StoreError;
 use thiserror::Error;
 
-/// Why a duty was not done, born as retry or fail.
+/// Why a job failed, and whether to retry it.
 #[derive(Debug, Error)]
 pub enum DutyError {
-    /// To be tried again later.
+    /// The job is retried later.
     #[error(transparent)]
     Retry(Reason),
-    /// To be given up until the chain's state changes: the contract will say no again.
+    /// The job is abandoned until the chain's state changes, because the contract would reject it again.
     #[error(transparent)]
     Fail(Reason),
 }
 
-/// What was in the way.
+/// The cause of a job's failure.
 #[derive(Debug, Error)]
 pub enum Reason {
-    /// The transaction.
+    /// The transaction failed.
     #[error(transparent)]
     Write(#[from] WriteError),
-    /// The node.
+    /// A request to the node failed.
     #[error(transparent)]
     Chain(#[from] ChainError),
-    /// The database.
+    /// The database failed.
     #[error(transparent)]
     Store(#[from] StoreError),
     /// There is no account to sign with.
     #[error("no account signs for group {group}: configure one for it, or a carrier")]
     NoAccount {
-        /// The group.
+        /// The group's address.
         group: String,
     },
-    /// Nothing was sent, because the contract says that its time has not come; or it can't be read.
+    /// Nothing was sent, because the contract says that it is too early, or stored data can't be read.
     #[error("{0}")]
     NotDone(String),
-    /// The transaction is in a block, and the contract says that it is still to be done.
+    /// The transaction is in a block, but the contract shows that the job is still not done.
     #[error("{what}")]
     InVain {
-        /// What is still to be done, and why it was not.
+        /// What remains to be done, and why.
         what: String,
-        /// Whether a simulation had said so.
+        /// Whether a simulation predicted this.
         foreseen: bool,
     },
-    /// What the contract answered can't be read.
+    /// The contract's response can't be parsed.
     #[error("the contract's answer in transaction {hash} can't be read: {reason}")]
     Answer {
-        /// The transaction.
+        /// The transaction's hash.
         hash: String,
-        /// What is wrong with it.
+        /// The parse error.
         reason: String,
     },
 }
 
-/// What a try that failed says about the next one.
+/// What a failed attempt cost, which determines the delay before the next.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Toll {
-    /// Whether it was paid for.
+    /// Whether a fee was paid.
     pub paid: bool,
-    /// Whether a simulation tells if the next one would be in vain as well.
+    /// Whether a simulation can predict if the next attempt will fail too.
     pub foreseen: bool,
 }
 
 impl DutyError {
-    /// What it has cost; `None` if it failed for a reason that has nothing to do with the duty, and for free.
+    /// Returns what the attempt cost, or `None` if it cost nothing and failed for a reason unrelated to the job.
     pub(crate) fn toll(&self) -> Option<Toll> {
         let (Self::Retry(reason) | Self::Fail(reason)) = self;
         let (paid, foreseen) = match reason {
@@ -76,19 +76,18 @@ impl DutyError {
         Some(Toll { paid, foreseen })
     }
 
-    /// Whether it is to be tried again by itself.
+    /// Checks whether the job will be retried automatically.
     pub fn is_retry(&self) -> bool {
         matches!(self, Self::Retry(_))
     }
 
-    /// Whether the database is in the way.
     pub(crate) fn is_of_the_store(&self) -> bool {
         let (Self::Retry(reason) | Self::Fail(reason)) = self;
         matches!(reason, Reason::Store(_))
     }
 
-    /// The contract's own no, for duties that it will refuse again: those are given up. A no that was paid for is not:
-    /// whatever changes about the proposal would have it paid for again.
+    /// Makes a contract's rejection final, for jobs that it would reject again. A rejection that cost a fee keeps its
+    /// backoff instead: otherwise every change to the proposal would cost another fee.
     pub(crate) fn final_if_refused(self) -> Self {
         match self {
             Self::Retry(Reason::Write(error))

@@ -12,8 +12,8 @@ use folkmoot_rules::{ProposalId, Status};
 use super::context::complaint;
 use super::{Context, Done, DutyError, Perform, Reason};
 
-/// An execution. One that failed moved nothing; until the execution window ends it is tried again once a simulation says
-/// that it would succeed.
+/// A failed execution has no effect. Until the execution window ends, it is retried whenever a simulation predicts
+/// success.
 pub(super) struct Execute {
     pub group: String,
     pub proposal: ProposalId,
@@ -29,7 +29,7 @@ impl Perform for Execute {
         }
         let proposal = self.proposal;
         if let Status::Referred { .. } = status {
-            // the time of its window is over, and blocks are missing
+            // The review period is over, but no block has shown that yet.
             let what = format!(
                 "proposal {proposal} of {} is still under review",
                 self.group

@@ -1,4 +1,4 @@
-//! Asks the group seats of a proposal that were not asked yet.
+//! Opens mirrors in the member groups that haven't been asked about a proposal yet.
 
 use std::sync::Arc;
 
@@ -13,8 +13,8 @@ use folkmoot_rules::{ProposalId, SeatId, Status};
 use super::context::{complaint, told};
 use super::{Context, Done, DutyError, Perform, Reason};
 
-/// A fan-out. Seats that could not be asked are asked again once a simulation says that one of them can be, as long as the
-/// time for asking lasts.
+/// Until the time for asking ends, seats that failed are retried whenever a simulation predicts that one of them will
+/// succeed.
 pub(super) struct FanOut {
     pub group: String,
     pub proposal: ProposalId,
@@ -24,7 +24,7 @@ pub(super) struct FanOut {
 impl Perform for FanOut {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, DutyError> {
         let asks = self.left(context).await?;
-        // those that failed come last, so that they keep nobody else from being asked
+        // Seats that failed before come last, so that they don't hold up the others.
         let (failed, waiting): (Vec<_>, Vec<_>) = asks.into_iter().partition(is_failed);
         let (mut done, mut any_paid) = (None, false);
         for (asks, on_record) in [(waiting, false), (failed, true)] {
@@ -51,7 +51,7 @@ impl Perform for FanOut {
 }
 
 impl FanOut {
-    /// The seats that are still to be asked, if any can be.
+    /// Returns the seats that can still be asked.
     async fn left(&self, context: &Context) -> Result<Vec<AskView>, DutyError> {
         let contract = context.contract(&self.group);
         if contract.proposal(self.proposal).await?.status != Status::Open {
@@ -62,7 +62,7 @@ impl FanOut {
         Ok(asks)
     }
 
-    /// Gives the height at which they were asked.
+    /// Returns the height of the transaction.
     async fn ask(
         &self,
         context: &Context,

@@ -1,26 +1,26 @@
-//! Places where a process may die, so that tests can make it die there.
+//! Fault injection: points at which tests can simulate a crash.
 
 use futures::future::BoxFuture;
 
-/// A place between two steps.
+/// A point between two steps at which the process could crash.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Point {
-    /// A ballot is kept, its receipt not given out yet.
+    /// A ballot is stored, but its receipt hasn't been returned.
     BallotKept,
-    /// Duties are written down as running, nothing was done.
+    /// Jobs are recorded as running, but haven't started.
     Claimed,
-    /// A transaction is signed and written down, not sent yet.
+    /// A transaction is signed and recorded, but not broadcast.
     Signed,
-    /// A transaction is in a block, nothing else is known of it.
+    /// A transaction is in a block, but its results haven't been processed.
     Included,
-    /// A duty is done, not written down as done yet.
+    /// A job has run, but its result isn't recorded.
     Performed,
-    /// A block was read, the cursor not moved yet.
+    /// A block has been read, but the cursor isn't saved.
     BlockRead,
 }
 
 impl Point {
-    /// All places.
+    /// Every fault point.
     pub const ALL: [Self; 6] = [
         Self::BallotKept,
         Self::Claimed,
@@ -31,13 +31,13 @@ impl Point {
     ];
 }
 
-/// Is told whenever the relayer comes to such a place. An answer that never comes is a process that has died there.
+/// A hook that is called at every fault point.
 pub trait Faults: Send + Sync {
-    /// The relayer is there.
+    /// Called when the relayer reaches `point`. A future that never resolves simulates a crash there.
     fn reach(&self, point: Point) -> BoxFuture<'_, ()>;
 }
 
-/// Nothing happens anywhere.
+/// The production hook, which does nothing.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct NoFaults;
 

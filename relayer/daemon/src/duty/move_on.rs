@@ -1,4 +1,4 @@
-//! Moves a proposal on: one that was decided early to its delay, one that is blocked to its resolving.
+//! Advances a proposal: to its delay if it was decided early, or to resolving if it is blocked.
 
 use async_trait::async_trait;
 use folkmoot_group::msg::ExecuteMsg;
@@ -7,7 +7,6 @@ use folkmoot_rules::{ProposalId, Status};
 
 use super::{Context, Done, DutyError, Perform};
 
-/// Moving on.
 pub(super) struct MoveOn {
     pub group: String,
     pub proposal: ProposalId,

@@ -1,4 +1,4 @@
-//! Writes a transaction down before it leaves.
+//! Records a job's transaction before it is broadcast.
 
 use async_trait::async_trait;
 use folkmoot_chain::{Announce, Ticket, TxHash};
@@ -8,11 +8,10 @@ use tracing::warn;
 
 use super::{Context, Point};
 
-/// What carrying orders is counted as, beside the kinds of duties.
+/// The kind under which orders appear in budgets and metrics, alongside the kinds of job.
 pub(crate) const CARRY_ORDERS: &str = "carry_orders";
 
-/// Writes a duty's transaction down, with the ballots that it carries and the fee that it pays; where the group's budget
-/// does not allow the fee the transaction doesn't leave.
+/// Records a job's transaction with its ballots and its fee. Stops the broadcast if the fee exceeds the group's budget.
 pub(super) struct Note {
     pub context: Context,
     pub key: Key,
@@ -25,7 +24,7 @@ impl Announce for Note {
         match self.write(ticket).await {
             Ok(is_allowed) => is_allowed?,
             Err(error) if !self.receipts.is_empty() => return Err(error.to_string()),
-            // the contract takes the rest once, however often it is sent: better twice than too late
+            // The contract applies other messages only once, so sending twice is better than sending late.
             Err(error) => warn!(%error, "a transaction leaves without a note in the book"),
         }
         self.context.faults.reach(Point::Signed).await;
@@ -47,7 +46,7 @@ impl Note {
             place: ticket.place,
         };
         let now = self.context.clock.now();
-        // what becomes of ballots their receipts have to tell, whatever happens
+        // Receipts must survive any crash, so ballots need a durable transaction.
         let mut store = match self.receipts.is_empty() {
             true => self.context.store.begin_light().await?,
             false => self.context.store.begin().await?,
@@ -69,8 +68,8 @@ impl Note {
 }
 
 impl Context {
-    /// Writes down the fee of a transaction that is about to leave for a group, or says why the group's budget does not
-    /// allow it: then nothing is written.
+    /// Records the fee of a transaction that is about to be broadcast for a group. If the fee exceeds the group's
+    /// budget, writes nothing and returns the reason as the inner error.
     pub(crate) async fn account_for(
         &self,
         store: &mut dyn Repository,
@@ -98,8 +97,8 @@ impl Context {
         Ok(Ok(()))
     }
 
-    /// Why a fee is too much after what was spent today. Orders, of which one seat can give many, leave something for ballots,
-    /// and everything leaves something for votes that go up.
+    /// Returns why `fee` exceeds the budget after `spent` today, if it does. One seat can send many orders, so orders
+    /// leave a reserve for ballots. Everything else leaves a reserve for roll-ups.
     pub(crate) fn over_budget(
         &self,
         group: &str,
@@ -123,7 +122,7 @@ impl Context {
         })
     }
 
-    /// A transaction is in a block: its fee is paid. Counts it once, whoever tells.
+    /// Marks a transaction's fee as paid, because it is in a block. Repeated calls count it once.
     pub(crate) async fn paid(&self, hash: &str) {
         let noted = async {
             let mut store = self.store.begin_light().await?;

@@ -1,4 +1,4 @@
-//! After a restart: what became of a duty that was running.
+//! Finds out what happened to a job that was running before a restart.
 
 use std::time::Duration;
 
@@ -11,17 +11,16 @@ use tracing::{info, warn};
 use super::results::{of_data, said, settle};
 use super::{Context, DutyError};
 
-/// Entries read of the book at once.
 const PAGE: u32 = 500;
-/// The first and the longest wait for a node or a database that is gone.
+/// The first and longest delays while the node or the database is unavailable.
 const WAITS: (Duration, Duration) = (Duration::from_millis(50), Duration::from_secs(5));
 
-/// Writes down what a duty's last transaction did to ballots, if it is in a block. Whatever else it did, the contract's
-/// state tells.
+/// Records the ballot results of a job's last transaction, if it is in a block. Its other effects show in contract
+/// state.
 ///
-/// One that may still get into a block is not waited for. Whoever does the duty again looks at the contract first and
-/// signs for the same sequence of the same account, so only one of the two can happen; should both happen one after the
-/// other, the second finds nothing left to do.
+/// A transaction that is still pending isn't awaited. The next attempt checks the contract first and signs with the
+/// same account and sequence number, so only one of the two can be included. If both do run, one after the other, the
+/// second finds nothing to do.
 pub(crate) async fn recover(context: &Context, duty: &Duty) {
     let mut waits = Backoff::new(WAITS.0, WAITS.1);
     loop {
@@ -81,7 +80,7 @@ async fn write_results(
     settle(context, said).await
 }
 
-/// The ballots in a transaction, in their order there, which is that of their arrival.
+/// Returns a transaction's ballots in their order there, which is their order of arrival.
 async fn carried_by(
     context: &Context,
     duty: &Duty,

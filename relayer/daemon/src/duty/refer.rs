@@ -1,5 +1,4 @@
-//! Refers a proposal to the house whose stage it is in: sends the notice, or asks it to ratify, or to decide what is
-//! escalated.
+//! Refers a proposal to the oversight group of its current stage: as a notice, for ratification, or as an escalation.
 
 use std::sync::Arc;
 
@@ -13,8 +12,8 @@ use folkmoot_rules::ProposalId;
 use super::context::complaint;
 use super::{Context, Done, DutyError, Perform, Reason};
 
-/// A referral. While there is time for it, one that a house refused is tried again once a simulation says that the house
-/// takes it. That a house gave no answer counts on the chain, so that is paid for, at growing distances.
+/// While time remains, a rejected referral is retried whenever a simulation predicts success. The chain counts
+/// unanswered referrals, so those are paid for, at growing intervals.
 pub(super) struct Refer {
     pub group: String,
     pub proposal: ProposalId,

@@ -1,4 +1,4 @@
-//! Weighs a group seat by the members that its group has.
+//! Updates a group seat's weight to match that group's member count.
 
 use async_trait::async_trait;
 use folkmoot_group::msg::ExecuteMsg;
@@ -7,7 +7,7 @@ use folkmoot_rules::SeatId;
 
 use super::{Context, Done, DutyError, Perform};
 
-/// A refresh. A second one changes nothing.
+/// Running it twice is harmless.
 pub(super) struct RefreshWeight {
     pub group: String,
     pub seat: SeatId,

@@ -1,4 +1,4 @@
-//! Writes into receipts that their ballots can't be carried any more.
+//! Rejects pending ballots that can no longer be submitted.
 
 use async_trait::async_trait;
 use folkmoot_plan::{Key, Refused};
@@ -7,7 +7,7 @@ use folkmoot_store::ReceiptId;
 use super::results::{Said, on_chain, settle};
 use super::{Context, Done, DutyError, Perform};
 
-/// Refusing ballots, in the relayer's own book alone.
+/// It only updates receipts, and sends no transaction.
 pub(super) struct RefuseBallots {
     pub group: String,
     pub refused: Vec<(String, Refused)>,
@@ -21,7 +21,7 @@ impl Perform for RefuseBallots {
         let contract = context.contract(&self.group);
         for (receipt, why) in &self.refused {
             let receipt: ReceiptId = receipt.parse()?;
-            // somebody else may have carried it
+            // Someone else may have submitted the ballot.
             let said = match on_chain(context, contract, &receipt).await? {
                 Some(carried) => carried,
                 None => Said::Refused {

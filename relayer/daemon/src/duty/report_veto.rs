@@ -1,4 +1,4 @@
-//! Tells a reviewed group that a veto of its house has failed.
+//! Notifies an overseen group that its oversight group's veto has failed.
 
 use async_trait::async_trait;
 use folkmoot_group::msg::ExecuteMsg;
@@ -7,7 +7,7 @@ use folkmoot_rules::ProposalId;
 
 use super::{Context, Done, DutyError, Perform};
 
-/// A report. Without it the reviewed group would wait until the hold ends by itself.
+/// Without the report, the overseen group would wait until the hold expires.
 pub(super) struct ReportVeto {
     pub group: String,
     pub proposal: ProposalId,

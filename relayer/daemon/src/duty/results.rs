@@ -1,4 +1,4 @@
-//! What a group said to ballots, and how it gets into their receipts.
+//! Determines ballots' results and writes them to their receipts.
 
 use cosmos_sdk_proto::cosmos::base::abci::v1beta1::TxMsgData;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::MsgExecuteContractResponse;
@@ -11,40 +11,40 @@ use serde::{Deserialize, Serialize};
 use super::{Context, DutyError, Reason};
 use crate::relay::{Contract, seat_of};
 
-/// What became of a ballot, as its receipt keeps it.
+/// The result of a ballot or an order, as stored with its receipt.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Said {
     /// The group counted it.
     Cast {
-        /// For this seat.
+        /// The seat that it counted for.
         seat: SeatId,
-        /// In this block, if it is known.
+        /// The block's height, if known.
         height: Option<u64>,
     },
-    /// It does not count.
+    /// It was rejected.
     Refused {
-        /// Why.
+        /// The reason, for people.
         reason: String,
-        /// In which block, if it got into one.
+        /// The block's height, if it reached one.
         height: Option<u64>,
     },
 }
 
 impl Said {
-    /// As the book keeps it.
+    /// Serializes the result for the database.
     pub(crate) fn text(&self) -> String {
-        // a plain enum of texts and numbers always has a JSON form
+        // Serializing an enum of strings and numbers can't fail.
         serde_json::to_string(self).unwrap_or_default()
     }
 
-    /// Out of the book.
+    /// Parses a result from the database.
     pub(crate) fn of_text(text: &str) -> Option<Self> {
         serde_json::from_str(text).ok()
     }
 }
 
-/// The results of so many ballots, from the data of the transaction whose messages from this place on carried them.
+/// Decodes ballot results from a transaction's data, starting at the message with index `place`.
 pub(super) fn of_data(
     hash: &str,
     data: &[u8],
@@ -77,8 +77,8 @@ pub(super) fn of_data(
     }
 }
 
-/// Pairs a batch with its results. A ballot that the group refused may stand there all the same, because it was
-/// carried twice: the group's own record decides.
+/// Pairs a batch with its results. A rejected ballot may be on chain anyway because it was submitted twice, so the
+/// contract's record decides.
 pub(super) async fn said(
     contract: Contract<'_>,
     ballots: &[Ballot],
@@ -99,7 +99,7 @@ pub(super) async fn said(
     Ok(all)
 }
 
-/// What the group's record says of a ballot by its receipt, if it stands there.
+/// Looks up a ballot by its receipt, and returns its result if it is on chain.
 pub(super) async fn on_chain(
     context: &Context,
     contract: Contract<'_>,
@@ -111,8 +111,8 @@ pub(super) async fn on_chain(
     }
 }
 
-/// What the group's record says of a ballot that may have been carried: it was signed into a transaction or counted before, or
-/// another relayer has it as well.
+/// Checks the contract for a ballot that may have been submitted already: it was in a transaction, had a result before,
+/// or is shared with a peer.
 pub(crate) async fn stands_already(
     context: &Context,
     contract: Contract<'_>,
@@ -124,7 +124,7 @@ pub(crate) async fn stands_already(
     }
 }
 
-/// Whether exactly this ballot stands in the group's record, or did.
+/// Returns a result if exactly this ballot is, or was, in the contract's record.
 pub(super) async fn stands(
     contract: Contract<'_>,
     ballot: &Ballot,
@@ -136,7 +136,7 @@ pub(super) async fn stands(
         return Ok(None);
     };
     let found = contract.ballot(ProposalId(ballot.proposal), seat).await?;
-    // it was counted before the chain was set back, and the seat has changed it since
+    // The ballot was counted before a rollback, and the seat has changed its vote since.
     let was_changed = ballot.result.is_some()
         && found
             .as_ref()
@@ -150,7 +150,7 @@ pub(super) async fn stands(
     Ok((same || was_changed).then_some(Said::Cast { seat, height: None }))
 }
 
-/// Who signed a ballot, as the group records it.
+/// Returns a ballot's signers in the form that the contract records.
 pub(crate) fn signers(signed: &SignedBallot) -> String {
     let wallets = signed
         .signatures
@@ -159,7 +159,6 @@ pub(crate) fn signers(signed: &SignedBallot) -> String {
     wallets.collect::<Vec<_>>().join(",")
 }
 
-/// A ballot in the book.
 async fn load(context: &Context, receipt: &ReceiptId) -> Result<Option<Ballot>, StoreError> {
     let mut store = context.store.read().await?;
     let found = store.ballots().lookup(receipt).await?;
@@ -167,7 +166,7 @@ async fn load(context: &Context, receipt: &ReceiptId) -> Result<Option<Ballot>, 
     Ok(found)
 }
 
-/// Writes results into the receipts, all at once. Receipts that have one keep it.
+/// Writes results to the receipts in one transaction. A receipt that already has a result keeps it.
 pub(crate) async fn settle(
     context: &Context,
     results: Vec<(ReceiptId, Said)>,

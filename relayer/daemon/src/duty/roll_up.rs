@@ -1,4 +1,5 @@
-//! Carries a decided mirror's vote up, signed by the group's own account: that makes it the group's own.
+//! Casts a decided mirror's vote in the joint group. The group's own account signs, which makes it the group's own
+//! vote.
 
 use std::sync::Arc;
 
@@ -11,7 +12,7 @@ use folkmoot_rules::ProposalId;
 use super::context::{call, told};
 use super::{Context, Done, DutyError, Perform, Reason};
 
-/// A roll-up. Tried again for as long as the vote can count, whatever the reason of a failure.
+/// It is retried after any failure, for as long as the vote can count.
 pub(super) struct RollUp {
     pub group: String,
     pub mirror: ProposalId,
@@ -56,7 +57,7 @@ impl RollUp {
         .into()
     }
 
-    /// A mirror whose vote is above takes the message and does nothing.
+    /// A mirror that is already rolled up accepts the message and does nothing.
     fn is_for_nothing(&self) -> Foresight {
         let roll_up = Self {
             group: self.group.clone(),
@@ -67,7 +68,7 @@ impl RollUp {
         })
     }
 
-    /// Whether the group tells that the vote has gone up.
+    /// Whether the events show that the vote was rolled up.
     fn is_told(&self, events: &[Event]) -> bool {
         let mirror = self.mirror.to_string();
         told(events, &self.group, "rolled_up")

@@ -1,9 +1,8 @@
-//! Other relayers of the same groups.
+//! Cooperation with other relayers that serve the same groups.
 //!
-//! They take turns (`rota.rs`), so that hardly anything is paid for twice, and each is given what members handed in at the
-//! other, so that a ballot or an order outlives the disk of the relayer that gave its receipt. It goes over as its member
-//! sent it and is checked again: its signatures are all that a relayer goes by, whoever brings it. None trusts another, and none
-//! needs another to do its work.
+//! Peers take turns (`rotation.rs`), so that fees are rarely paid twice. They also forward ballots and orders to each
+//! other, so that these survive the loss of the relayer that issued the receipt. A message is forwarded as the member
+//! sent it, and its signatures are verified again. No relayer trusts another, or needs another to do its work.
 
 mod rota;
 
@@ -18,24 +17,24 @@ use tracing::{debug, warn};
 
 pub(crate) use rota::{Moment, Rota};
 
-/// How long a member waits at most for other relayers, which is as long as one of them may take.
+/// The timeout for a request to a peer, and so the longest that peers can delay a member.
 const PATIENCE: Duration = Duration::from_secs(2);
-/// The header of a request that comes from a relayer: what it brings goes no further.
+/// The header that marks a request from a peer. Such requests aren't forwarded again.
 const FROM_PEER: &str = "folkmoot-peer";
-/// Its values: what it brings was handed in just now, or has waited there.
+/// The header's values: the message has just arrived at the peer, or has been pending there.
 const FRESH: &str = "1";
 const LATE: &str = "late";
 
-/// Where relayers of the same groups are, as the configuration has it.
+/// The URLs of the relayers that serve the same groups.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct PeerAddresses {
-    /// This relayer's own address, as the others have it.
+    /// This relayer's URL, as the others list it.
     pub own: String,
-    /// The others'.
+    /// The other relayers' URLs.
     pub others: Vec<String>,
 }
 
-/// The other relayers. Cloning it shares the connections.
+/// An HTTP client for the other relayers. Clones share its connections.
 #[derive(Debug, Clone)]
 pub struct Peers {
     addresses: Arc<PeerAddresses>,
@@ -43,10 +42,7 @@ pub struct Peers {
 }
 
 impl Peers {
-    /// The relayers at these addresses.
-    ///
-    /// # Errors
-    /// The system offers no connections.
+    /// Fails if the HTTP client can't be created.
     pub(crate) fn new(addresses: &PeerAddresses) -> Result<Self, reqwest::Error> {
         let client = || folkmoot_chain::http(PATIENCE);
         let has_any = !addresses.others.is_empty();
@@ -56,33 +52,30 @@ impl Peers {
         })
     }
 
-    /// Whether there are any.
     pub(crate) fn has_any(&self) -> bool {
         self.http.is_some()
     }
 
-    /// The order in which they take turns.
     pub(crate) fn rota(&self) -> Rota {
         Rota::new(Arc::clone(&self.addresses))
     }
 
-    /// Their addresses.
     pub(crate) fn others(&self) -> &[String] {
         &self.addresses.others
     }
 
-    /// Blocks for which something is left to them at most.
+    /// Returns the most blocks for which this relayer leaves a job to its peers.
     pub(crate) fn longest_wait(&self) -> u64 {
         self.others().iter().map(|_| rota::BLOCKS).sum()
     }
 
-    /// Whether those that come before this one have had their time for something of this name.
+    /// Whether the relayers that rank before this one for `what` have had their turn.
     pub(crate) fn has_turn(&self, what: &str, since: Moment, now: Moment) -> bool {
         rota::has_come(since, now, rota::rank(&self.addresses, what))
     }
 
-    /// Gives what was handed in at this path to all others, unless it came from one of them. One that does not take it now is
-    /// given it later, for as long as it waits.
+    /// Forwards a request's body to all peers, unless it came from one. A peer that doesn't accept it now gets it
+    /// later, for as long as it is pending.
     pub(crate) async fn pass_on(&self, headers: &HeaderMap, path: &str, body: &Bytes) {
         if is_from_peer(headers) {
             return;
@@ -95,7 +88,7 @@ impl Peers {
         futures::future::join_all(passing).await;
     }
 
-    /// Hands something in at one of them that has waited here.
+    /// Sends a peer a message that has been pending here.
     pub(crate) async fn give_late(
         &self,
         peer: &str,
@@ -122,7 +115,7 @@ impl Peers {
         taken.map(drop).map_err(reqwest::Error::without_url)
     }
 
-    /// What another relayer says of a receipt that is not known here, unless it is another who asks.
+    /// Asks the peers for a receipt that is unknown here, unless the request came from a peer.
     pub(crate) async fn receipt(&self, headers: &HeaderMap, id: &ReceiptId) -> Option<Value> {
         let http = self.http.as_ref().filter(|_| !is_from_peer(headers))?;
         for peer in &self.addresses.others {
@@ -137,17 +130,18 @@ impl Peers {
     }
 }
 
-/// Where a relayer takes ballots.
+/// Returns the API path at which a relayer accepts ballots.
 pub(crate) fn ballots_path(group: &str, proposal: u64) -> String {
     format!("/api/v1/groups/{group}/proposals/{proposal}/ballots")
 }
 
-/// Where a relayer takes orders.
+/// Returns the API path at which a relayer accepts orders.
 pub(crate) fn orders_path(group: &str) -> String {
     format!("/api/v1/groups/{group}/orders")
 }
 
-/// Whether a request brings what has waited at another relayer: its member may have changed their mind since.
+/// Checks whether a request's message was pending at a peer, in which case the member may have changed their mind
+/// since.
 pub(crate) fn is_late(headers: &HeaderMap) -> bool {
     headers.get(FROM_PEER).is_some_and(|when| when == LATE)
 }

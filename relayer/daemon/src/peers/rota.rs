@@ -1,4 +1,4 @@
-//! Whose turn a duty is.
+//! Decides which relayer does a job first.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,25 +8,24 @@ use sha2::{Digest, Sha256};
 
 use super::PeerAddresses;
 
-/// Blocks that a relayer leaves to the one before it.
+/// The blocks that a relayer leaves to each one before it.
 pub(super) const BLOCKS: u64 = 2;
-/// Seconds that it leaves to it at most: a chain may make no blocks while nothing is sent.
+/// The most seconds that it leaves to each, because an idle chain may make no blocks.
 const SECONDS: u64 = 30;
 
-/// The order in which relayers of the same groups take a duty on: by a hash of proposal and relayer, so that each is the
-/// first for its share, and all agree without a word. Who is not the first waits for two blocks, twice as long if it is the third,
-/// and then finds the duty done, or does it.
+/// Ranks the relayers for each job by a hash of the proposal and the relayer's URL. Each comes first for its share of
+/// jobs, and all agree without communicating. The second waits two blocks and the third four. Each then finds the job
+/// done, or does it.
 #[derive(Debug)]
 pub(crate) struct Rota {
     addresses: Arc<PeerAddresses>,
-    /// When duties were first due, and ballots first waited, by height and the relayer's clock.
+    /// When each job was first due, and each ballot first pending.
     since: BTreeMap<(Key, Option<String>), Moment>,
 }
 
-/// A height, and the time by the relayer's clock.
+/// A block height and the local time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Moment {
-    /// The height.
     pub height: u64,
     /// Unix seconds.
     pub clock: u64,
@@ -40,7 +39,7 @@ impl Rota {
         }
     }
 
-    /// Of all duties that are due, those whose turn has come here. Of ballots those go that have waited long enough.
+    /// Keeps the due jobs for which it is this relayer's turn. Each ballot waits for its own turn.
     pub(crate) fn keep(&mut self, duties: Vec<Duty>, chain: &str, now: Moment) -> Vec<Duty> {
         if self.addresses.others.is_empty() {
             return duties;
@@ -76,7 +75,7 @@ impl Rota {
                         });
                     }
                 }
-                // what costs nothing, and what can't wait
+                // One costs nothing, and the other can't wait.
                 Duty::RefuseBallots { .. } | Duty::RollUp { urgent: true, .. } => kept.push(duty),
                 _ if has_turn(None) => kept.push(duty),
                 _ => {}
@@ -85,8 +84,8 @@ impl Rota {
         kept
     }
 
-    /// How many relayers come before this one. All duties about a proposal have one order: the next of them often becomes
-    /// due by the one before, and whoever did that is the first to know.
+    /// Returns how many relayers come before this one. All jobs for a proposal share a ranking: one job often makes the
+    /// next due, and the relayer that did it is the first to know.
     fn rank(&self, key: &Key) -> u64 {
         let Key {
             chain,
@@ -98,7 +97,7 @@ impl Rota {
     }
 }
 
-/// How many relayers come before this one where something is to be done.
+/// Returns how many relayers come before this one for `what`.
 pub(super) fn rank(addresses: &PeerAddresses, what: &str) -> u64 {
     let lot = |relayer: &str| Sha256::digest(format!("{what} {relayer}"));
     let own = lot(&addresses.own);
@@ -106,7 +105,7 @@ pub(super) fn rank(addresses: &PeerAddresses, what: &str) -> u64 {
     others.map(|other| u64::from(lot(other) < own)).sum()
 }
 
-/// Whether so many relayers have had their time. A clock that was set back makes nothing wait longer.
+/// Whether `rank` relayers have had their turn. Setting the clock back doesn't lengthen the wait.
 pub(super) fn has_come(since: Moment, now: Moment, rank: u64) -> bool {
     let blocks = now.height.saturating_sub(since.height);
     let seconds = now.clock.abs_diff(since.clock);

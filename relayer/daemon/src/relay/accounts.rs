@@ -1,4 +1,5 @@
-//! Who signs: each group's own account, and one that carries for all others.
+//! The accounts that sign and pay for transactions: each group's own account, and a carrier account for all other
+//! groups.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -30,11 +31,11 @@ impl fmt::Debug for Signers {
 }
 
 impl Signers {
-    /// The keys that a configuration names, out of a keystore.
+    /// Loads the keys that the configuration names from a keystore.
     pub fn of_keystore(config: &Config, keystore: &Keystore) -> Result<Self, KeystoreError> {
         let mut signers = Self::default();
-        // each key's accounts, for a group or as the carrier: opening a file takes a fraction of a second, deriving one of
-        // its accounts next to nothing
+        // Group the accounts by key: decrypting a key file takes a fraction of a second, but deriving an account is
+        // almost free.
         let mut by_key: BTreeMap<&KeyName, Vec<_>> = BTreeMap::new();
         for group in &config.groups {
             let accounts = by_key.entry(&group.key).or_default();
@@ -63,31 +64,31 @@ impl Signers {
         Ok(signers)
     }
 
-    /// The address that signs for a group.
+    /// Returns the address of the account that signs for a group.
     pub fn address(&self, group: &str, prefix: &str) -> Option<String> {
         self.groups.get(group)?.address(prefix).ok()
     }
 
-    /// The carrier's address.
+    /// Returns the address of the carrier account.
     pub fn carrier(&self, prefix: &str) -> Option<String> {
         self.carrier.as_ref()?.address(prefix).ok()
     }
 
-    /// The same with a group's own account.
+    /// Adds a group's own account.
     #[must_use]
     pub fn with_group(mut self, group: &str, signer: Arc<dyn Signer>) -> Self {
         self.groups.insert(group.to_owned(), signer);
         self
     }
 
-    /// The same with an account for what anybody may do.
+    /// Sets the carrier account, which sends the messages that anyone may send.
     #[must_use]
     pub fn with_carrier(mut self, signer: Arc<dyn Signer>) -> Self {
         self.carrier = Some(signer);
         self
     }
 
-    /// The same with an account that signed for a group before. It signs no transaction.
+    /// Adds an account that used to sign for a group. It never signs transactions.
     #[must_use]
     pub fn with_former(mut self, signer: Arc<dyn Signer>) -> Self {
         self.former.push(signer);
@@ -95,7 +96,7 @@ impl Signers {
     }
 }
 
-/// The writers, one an account: an account that signs for two groups still has one. Cloning it shares them.
+/// One transaction writer for each account, even if the account signs for several groups. Clones share the writers.
 #[derive(Clone)]
 pub struct Accounts {
     client: Client,
@@ -114,7 +115,7 @@ struct Writers {
     of_groups: BTreeMap<String, Writer>,
     carrier: Option<Writer>,
     by_address: BTreeMap<String, Writer>,
-    /// The same accounts' keys.
+    /// The accounts' keys, by address.
     signers: BTreeMap<String, Arc<dyn Signer>>,
 }
 
@@ -165,7 +166,7 @@ impl Accounts {
         Ok(accounts)
     }
 
-    /// From now on this account signs for the group.
+    /// Makes this account sign for the group from now on.
     pub(super) fn operate(&self, group: &str, signer: Arc<dyn Signer>) -> Result<(), SignerError> {
         let writer = self.writer(signer)?;
         self.change(|writers| {
@@ -174,7 +175,7 @@ impl Accounts {
         Ok(())
     }
 
-    /// From now on the carrier signs for the group, unless somebody does. Says whether that is new.
+    /// Makes the carrier sign for the group, unless the group already has an account. Returns whether anything changed.
     pub(super) fn host(&self, group: &str) -> bool {
         let carrier = self.carrier().filter(|_| self.own(group).is_none());
         let is_new = carrier.is_some();
@@ -186,27 +187,27 @@ impl Accounts {
         is_new
     }
 
-    /// The groups that have an account of their own here.
+    /// Returns the groups that have their own account on this relayer.
     pub fn operated(&self) -> Vec<String> {
         self.read(|writers| writers.of_groups.keys().cloned().collect())
     }
 
-    /// A group's own account.
+    /// Returns the writer of a group's own account.
     pub fn own(&self, group: &str) -> Option<Writer> {
         self.read(|writers| writers.of_groups.get(group).cloned())
     }
 
-    /// The account for what anybody may do.
+    /// Returns the writer of the carrier account, which sends the messages that anyone may send.
     pub fn carrier(&self) -> Option<Writer> {
         self.read(|writers| writers.carrier.clone())
     }
 
-    /// The price of gas that all of them pay.
+    /// Returns the gas price that all accounts share.
     pub fn prices(&self) -> &Prices {
         &self.prices
     }
 
-    /// The blocks by which the writers know what became of their transactions: somebody has to read them.
+    /// The feed from which writers learn the fate of their transactions. The block follower must supply it.
     pub(super) fn blocks(&self) -> &BlockFeed {
         &self.blocks
     }
@@ -219,23 +220,23 @@ impl Accounts {
         })
     }
 
-    /// What may be spent for a group a day.
+    /// Returns the daily limit on fees for one group.
     pub fn budget(&self) -> u128 {
         self.budget
     }
 
-    /// Who pays the fees.
+    /// Returns the accounts that pay fees, with their balances.
     pub fn payers(&self) -> &Payers {
         &self.payers
     }
 
-    /// Who pays the fees of an account by a grant, if somebody does: whoever grants pays for themselves.
+    /// Returns the address that pays an account's fees through a grant, if any. The granter pays its own fees.
     pub fn granter_of(&self, address: &str) -> Option<&str> {
         let granter = self.config.fee_granter.as_deref();
         granter.filter(|granter| *granter != address)
     }
 
-    /// The denomination that they pay fees in.
+    /// Returns the denomination that fees are paid in.
     pub fn denom(&self) -> &str {
         self.config.gas_price.denom()
     }
@@ -258,12 +259,12 @@ impl Accounts {
         Ok(writer)
     }
 
-    /// The keys that signed for groups before.
+    /// Returns the keys that used to sign for groups.
     pub(super) fn former(&self) -> &[Arc<dyn Signer>] {
         &self.former
     }
 
-    /// The key of a group's account, for texts. Transactions are signed by its writer alone.
+    /// Returns the key of a group's account, for signing texts. Only the account's writer may sign transactions.
     pub(crate) fn signer(&self, group: &str) -> Option<Arc<dyn Signer>> {
         self.read(|writers| {
             writers
@@ -273,7 +274,7 @@ impl Accounts {
         })
     }
 
-    // a map is whole after each step, also where a panic has poisoned its lock
+    // Each update leaves the maps consistent, so a poisoned lock is safe to use.
     fn read<R>(&self, read: impl FnOnce(&Writers) -> R) -> R {
         read(&self.writers.read().unwrap_or_else(PoisonError::into_inner))
     }

@@ -1,4 +1,4 @@
-//! Duties that are said to be done and asked for again at once: whoever is wrong, it must not run hot.
+//! Slows down jobs that report success but are planned again at once, so that a bug can't cause a busy loop.
 
 use std::collections::BTreeMap;
 
@@ -8,22 +8,22 @@ use tracing::warn;
 use super::run::Finished;
 use super::waits;
 
-/// So often a duty may be done in a row without a doubt: a proposal has several stages, rounds and versions.
+/// Consecutive completions that are normal, because a proposal has several stages, rounds and versions.
 const FREE: u32 = 5;
-/// Seconds after which it counts as another time, beyond the wait.
+/// The count resets this many seconds after the delay has passed.
 const APART: u64 = 60;
 
-/// What was said to be done lately: how often in a row, and when last.
+/// For each recently completed job, the number of consecutive completions and the time of the last.
 #[derive(Default)]
 pub(super) struct Again(BTreeMap<Key, (u32, u64)>);
 
 impl Again {
-    /// Lets a duty wait that was done too often in a row, longer each time.
+    /// Turns a completion into a growing delay if the job has completed too often in a row.
     pub(super) fn doubt(&mut self, finished: Finished, now: u64) -> Finished {
         let Some(Progress::Done { .. }) = finished.progress else {
             return finished;
         };
-        // ballots come all the time
+        // New ballots arrive all the time, so these jobs repeat legitimately.
         if matches!(finished.key.kind, Kind::CarryBallots | Kind::RefuseBallots) {
             return finished;
         }

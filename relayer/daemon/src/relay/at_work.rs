@@ -1,4 +1,4 @@
-//! The duties at work.
+//! Runs jobs as concurrent tasks, within limits.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -13,27 +13,25 @@ use super::run::{Finished, find_out, perform};
 use super::waits;
 use crate::duty::{Context, Toll};
 
-/// Duties at work at once.
+/// The most jobs that run at once.
 const MAX: usize = 2_000;
-/// Those of one account: they go together into a transaction, and the next ones after that.
+/// The most running jobs for one account. They share a transaction, and further jobs wait for the next.
 const MAX_OF_AN_ACCOUNT: usize = 50;
-/// How long duties at work are waited for at the end.
+/// How long running jobs may take to finish at shutdown.
 const FAREWELL: Duration = Duration::from_secs(5);
 
-/// The duties at work, each a task. Dropping it ends them at once.
+/// The running jobs, each in its own task. Dropping the pool aborts them.
 pub(super) struct AtWork {
     context: Context,
     tasks: JoinSet<Finished>,
     keys: BTreeMap<Id, Key>,
-    /// Tries in a row, the present one included.
+    /// Consecutive attempts at each job, including the current one.
     tries: BTreeMap<Key, u32>,
-    /// Duties that were said to be done lately.
     again: Again,
-    /// When a duty was first set going, by the relayer's clock, and the last height read then.
+    /// The local time and the last height read when each job was first started.
     since: BTreeMap<Key, (u64, i64)>,
 }
 
-/// How a task ended.
 pub(super) type Ended = Result<(Id, Finished), JoinError>;
 
 impl AtWork {
@@ -48,13 +46,12 @@ impl AtWork {
         }
     }
 
-    /// How many there are.
     pub(super) fn len(&self) -> usize {
         self.tasks.len()
     }
 
-    /// Of these duties, those that there is room for, in their order. Each account has room of its own, so that nobody waits
-    /// for another's transactions.
+    /// Keeps the jobs that fit into the pool, in order. Each account has its own limit, so no job waits for another
+    /// account's transactions.
     pub(super) fn admit(&self, mut duties: Vec<Duty>) -> Vec<Duty> {
         let account = |group: &str| {
             let writer = self.context.any_writer(group);
@@ -78,7 +75,6 @@ impl AtWork {
         duties
     }
 
-    /// Sets a duty going.
     pub(super) fn set_going(&mut self, taken: Taken) {
         let key = taken.key.clone();
         debug!(%key, duty = ?taken.duty, "set going");
@@ -91,24 +87,24 @@ impl AtWork {
         self.keys.insert(id, key);
     }
 
-    /// Finds out about a duty that was at work before a restart.
+    /// Starts recovering a job that was running before a restart.
     pub(super) fn find_out(&mut self, duty: folkmoot_store::Duty, key: Key) {
         let task = find_out(self.context.clone(), duty, key.clone());
         let id = self.tasks.spawn(task).id();
         self.keys.insert(id, key);
     }
 
-    /// The next that ends; `None` at once if there is none.
+    /// Waits for the next task to end. Returns `None` at once if no task is running.
     pub(super) async fn next(&mut self) -> Option<Ended> {
         self.tasks.join_next_with_id().await
     }
 
-    /// One that has ended already, if there is one.
+    /// Returns a task that has already ended, if there is one.
     pub(super) fn next_now(&mut self) -> Option<Ended> {
         self.tasks.try_join_next_with_id()
     }
 
-    /// What there is to say of one that has ended.
+    /// Updates the attempt counts and metrics for an ended task, and returns the job's new state.
     pub(super) async fn conclude(&mut self, ended: Ended) -> Option<Finished> {
         let finished = match ended {
             Ok((id, finished)) => {
@@ -133,7 +129,7 @@ impl AtWork {
         Some(self.again.doubt(finished, now))
     }
 
-    /// From the first time that a roll-up was set going until it is done.
+    /// Records the time from the first attempt at a roll-up until its completion.
     fn observe_lag(&self, finished: &Finished, since: Option<(u64, i64)>) {
         let Some(Progress::Done { height }) = finished.progress else {
             return;
@@ -148,7 +144,7 @@ impl AtWork {
         }
     }
 
-    /// A duty ended in a panic: as good as one that failed.
+    /// Treats a job that panicked as a failed attempt.
     async fn broken(&self, key: Key, error: &JoinError) -> Finished {
         warn!(%key, %error, "a duty broke off");
         let since = self.context.clock.now();
@@ -166,7 +162,7 @@ impl AtWork {
         }
     }
 
-    /// Lets them end by themselves for a while; what does not is found out about at the next start.
+    /// Gives running jobs a moment to finish. The rest are recovered at the next start.
     pub(super) async fn farewell(mut self) {
         let waiting = self.tasks.len();
         if waiting == 0 {

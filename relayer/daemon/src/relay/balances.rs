@@ -1,4 +1,4 @@
-//! Watches what gas costs, and whether those who pay for it can.
+//! Polls the gas price and the balances of the accounts that pay fees.
 
 use std::convert::Infallible;
 use std::time::Duration;
@@ -10,14 +10,13 @@ use tracing::debug;
 
 use crate::duty::Context;
 
-/// From one look to the next.
 const PAUSE: Duration = Duration::from_secs(10);
-/// Seconds from one question for the price of gas to the next. One that has risen is heard of when a fee is refused.
+/// Seconds between gas price queries. A rise in between is noticed when a fee is rejected.
 const PRICED_EVERY: u64 = 60;
-/// Accounts asked about at a look.
+/// The most balances queried in one poll.
 const AT_ONCE: usize = 20;
 
-/// Counts on from what was spent before this start.
+/// Initialises the fee metrics with the totals from earlier runs.
 pub(super) async fn recall(context: &Context) -> Result<(), StoreError> {
     let mut store = context.store.read().await?;
     let totals = store.payments().totals().await?;
@@ -29,7 +28,7 @@ pub(super) async fn recall(context: &Context) -> Result<(), StoreError> {
     Ok(())
 }
 
-/// Looks again and again until it is told to stop.
+/// Polls until `stop` is cancelled.
 pub(super) async fn watch(context: Context, stop: CancellationToken) -> Result<(), Infallible> {
     let mut market = Market::new(context.client.clone(), context.accounts.denom());
     let watching = async {
@@ -51,7 +50,7 @@ pub(super) async fn watch(context: Context, stop: CancellationToken) -> Result<(
             for address in payers.to_look_at(AT_ONCE) {
                 any_failed |= !look(&context, &address).await;
             }
-            // at a start all are asked about without a pause
+            // At startup, query all balances without pausing.
             if any_failed || payers.are_known() {
                 context.clock.sleep(PAUSE).await;
             }
@@ -61,7 +60,7 @@ pub(super) async fn watch(context: Context, stop: CancellationToken) -> Result<(
     Ok(())
 }
 
-/// Asks what an account has. Says whether that is known now.
+/// Refreshes an account's balance. Returns false if the query failed.
 async fn look(context: &Context, address: &str) -> bool {
     let denom = context.accounts.denom();
     match context.client.balance(address, denom).await {

@@ -1,42 +1,40 @@
-//! Blocks that can't be read: what happened in them only the groups themselves tell, and how often those are read.
+//! Decides how often to reload all groups while blocks can't be read, because only the groups' state then shows what
+//! happened.
 
 use folkmoot_chain::ChainError;
 
-/// Blocks in a row for which all groups are read at once.
+/// Up to this many consecutive missed blocks each cause an immediate reload.
 const AT_ONCE: u32 = 3;
-/// Seconds between two readings after that, for so many groups; more of them are read less often.
+/// After that, the seconds between reloads, and the number of groups that adds the same interval again.
 const EVERY: (u64, usize) = (30, 100);
 
-/// What is not seen for want of blocks.
 #[derive(Debug, Default)]
 pub(super) struct Blind {
-    /// Blocks that were missed, none read between them.
+    /// Consecutive blocks missed.
     missed: u32,
-    /// Whether the groups have not been read since the last of them.
+    /// Whether a block was missed since the last reload.
     owes: bool,
     read_at: u64,
     reason: Option<String>,
 }
 
 impl Blind {
-    /// A block can't be had.
     pub(super) fn missed_a_block(&mut self, error: &ChainError) {
         self.missed = self.missed.saturating_add(1);
         self.owes = true;
         self.reason = Some(error.to_string());
     }
 
-    /// A block was read.
     pub(super) fn saw_a_block(&mut self) {
         self.missed = 0;
     }
 
-    /// Why blocks can't be read, if that goes on.
+    /// Returns why blocks can't be read, if the problem persists.
     pub(super) fn reason(&self) -> Option<&str> {
         self.reason.as_deref().filter(|_| self.missed > AT_ONCE)
     }
 
-    /// Whether all of so many groups are to be read now; then it counts as done.
+    /// Returns whether to reload all groups now, and if so records the reload.
     pub(super) fn is_due(&mut self, now: u64, groups: usize) -> bool {
         let hundreds = u64::try_from(groups / EVERY.1).unwrap_or(u64::MAX);
         let wait = EVERY.0.saturating_mul(hundreds.saturating_add(1));
@@ -69,7 +67,7 @@ mod tests {
         }
         assert!((20..=24).contains(&readings), "{readings}");
         assert!(blind.reason().unwrap().contains("an unknown key"));
-        // what was missed last is made up for
+        // The last missed block still causes one reload.
         assert!(blind.is_due(800, 5) && !blind.is_due(900, 5));
         blind.saw_a_block();
         assert_eq!(blind.reason(), None);

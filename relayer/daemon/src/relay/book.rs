@@ -1,4 +1,4 @@
-//! The book of duties as it stands in the database.
+//! Keeps the job queue in the database: loads it, claims jobs, and records their results.
 
 use std::time::Duration;
 
@@ -11,47 +11,44 @@ use tracing::warn;
 
 use crate::duty::{Context, Toll};
 
-/// Entries read at once.
 const PAGE: u32 = 500;
-/// The waits while the database is locked.
+/// The first and longest delays while the database is locked.
 const LOCKED: (Duration, Duration) = (Duration::from_millis(50), Duration::from_secs(5));
-/// Tries at writing down how a duty ended.
+/// Attempts to record a job's result.
 const MAX_CLOSINGS: u32 = 5;
 
-/// A duty that was taken on.
+/// A job that this process has claimed.
 pub(super) struct Taken {
     pub duty: Duty,
     pub key: Key,
-    /// How often it was tried, this time included.
+    /// The number of attempts, including this one.
     pub attempts: u32,
-    /// How many tries in a row were paid for in vain.
+    /// Consecutive attempts that paid a fee and failed.
     pub failures: u32,
-    /// When its time comes, if this is a look before that.
+    /// When the job is due, if this attempt is an early recheck.
     pub before: Option<u64>,
-    /// Whether the database knows of it.
+    /// Whether the claim was written to the database.
     pub is_noted: bool,
 }
 
-/// A duty as it was claimed, and when its time comes if that is later.
+/// A claimed row, and when the job is due if that is in the future.
 type Claimed = (folkmoot_store::Duty, Option<u64>);
 
-/// How a try ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Ending {
-    /// It was done.
     Done,
-    /// It is to be tried again from this time on.
+    /// The job is to be retried at `not_before` or later.
     Retry {
         not_before: u64,
         reason: String,
-        /// What it has cost, if that is known.
+        /// What the attempt cost, if known.
         toll: Toll,
     },
-    /// It is given up.
+    /// The job is abandoned.
     Failed { reason: String },
 }
 
-/// Opens the book of a chain: gives the duties that were running when it was closed, and notes those that wait.
+/// Adds the waiting jobs to `book`, and returns the jobs that were running when the relayer last stopped.
 pub(super) async fn open(
     context: &Context,
     book: &mut Book,
@@ -102,7 +99,8 @@ async fn list(
     }
 }
 
-/// Takes duties on, all at once. While nothing can be written, those are taken on that need no note.
+/// Claims jobs in one transaction. If the database can't be written, returns the jobs that are safe to run without a
+/// record.
 pub(super) async fn take_on(
     context: &Context,
     book: &mut Book,
@@ -145,7 +143,7 @@ pub(super) async fn take_on(
     Ok(taken)
 }
 
-/// Writes down that all of them are at work.
+/// Marks the jobs as running in the database.
 async fn claim_all(context: &Context, duties: &[Duty]) -> Result<Vec<Claimed>, StoreError> {
     let now = context.clock.now();
     let mut claimed = Vec::with_capacity(duties.len());
@@ -176,7 +174,7 @@ async fn claim(
     let mut before = None;
     if let Planned::Known(known) = planned {
         match known.state {
-            // no other process is on this database: how it ended could not be written down
+            // No other process uses this database, so the last attempt's result couldn't be recorded.
             DutyState::Running => {
                 let setback = Setback {
                     not_before: now,
@@ -193,15 +191,15 @@ async fn claim(
     Ok((store.duties().claim(&text, now).await?, before))
 }
 
-/// Writes down how a try ended. A database that can't be written for long is not waited for: whoever takes the duty on
-/// again, now or after a restart, looks at the contract first.
+/// Records the result of an attempt, giving up if the database stays unwritable. That is safe, because the next attempt
+/// checks the contract first.
 pub(super) async fn close(context: &Context, key: &str, ending: &Ending) {
     let mut waits = Backoff::new(LOCKED.0, LOCKED.1);
     for _ in 0..MAX_CLOSINGS {
         match write(context, key, ending).await {
             Ok(()) => return,
             Err(error @ (StoreError::Conflict { .. } | StoreError::Unknown { .. })) => {
-                // somebody has been at the book by hand
+                // An operator has changed the job by hand.
                 warn!(key, %error, "left as it is in the book");
                 return;
             }

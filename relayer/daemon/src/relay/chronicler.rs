@@ -1,4 +1,4 @@
-//! Keeps the journal up with what the relayer has read. No duty ever waits for it.
+//! Keeps the journal in step with the blocks that the engine has read. No job ever waits for it.
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;
@@ -20,26 +20,26 @@ use super::sight::LAGS_FOR;
 use crate::config::Config;
 use crate::duty::Context;
 
-/// From one look at the relayer's height to the next; it costs no request.
+/// How often to check the engine's height. The check sends no request.
 const LOOK: Duration = Duration::from_millis(100);
-/// Seconds after which it catches up though no block has come: another process may have appended something.
+/// Seconds after which to catch up even without a new block, because another process may have appended events.
 const ANYWAY: u64 = 10;
-/// The first and the longest wait while node or journal are gone.
+/// The first and longest delays while the node or the journal is unavailable.
 const WAITS: (Duration, Duration) = (Duration::from_millis(500), Duration::from_secs(30));
 /// Events between two snapshots, and so the most that a start replays.
 const SNAPSHOT_EVERY: u64 = 50_000;
 
-/// Cloning it shares it.
+/// Writes chain events to the journal and publishes the read model. Clones share their state.
 #[derive(Clone)]
 pub(crate) struct Chronicler {
     context: Context,
     location: Location,
     snapshot_file: PathBuf,
     at_once: usize,
-    /// The group of the commons, if they are served.
+    /// The network's group, if this relayer serves the commons.
     network: Option<String>,
     dropped: BTreeSet<String>,
-    /// Opened at the first round: a long journal takes its time.
+    /// Opened on first use, because a long journal takes time to load.
     follower: Arc<Mutex<Option<(Follower, Rollbacks)>>>,
     model: watch::Sender<Arc<Model>>,
 }
@@ -95,12 +95,13 @@ impl Chronicler {
         }
     }
 
-    /// Always the latest.
+    /// Subscribes to the latest read model.
     pub(crate) fn model(&self) -> watch::Receiver<Arc<Model>> {
         self.model.subscribe()
     }
 
-    /// The relayer's groups; and for the commons all of the network, whose decisions and payments are waited for.
+    /// Returns the groups to index: the relayer's own, and every group in the network, whose decisions and payments the
+    /// commons wait for.
     fn wanted(&self, model: &Model) -> BTreeSet<String> {
         let seats = self
             .network
@@ -118,7 +119,7 @@ impl Chronicler {
             .collect()
     }
 
-    /// Reads what is new, and shows as much as could be read.
+    /// Indexes new events. Publishes the model even if only some of them could be read.
     pub(crate) async fn catch_up(&self) -> Result<(), JournalError> {
         let mut kept = self.follower.lock().await;
         let (follower, rollbacks) = match &mut *kept {
@@ -173,7 +174,7 @@ impl Chronicler {
         }
     }
 
-    /// Catches up whenever the relayer has read a block, until it is told to stop.
+    /// Catches up after each block that the engine reads, until `stop` is cancelled.
     pub(super) async fn watch(self, stop: CancellationToken) -> Result<(), Infallible> {
         let Context { clock, pulse, .. } = &self.context;
         let watching = async {

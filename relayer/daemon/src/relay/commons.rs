@@ -1,4 +1,4 @@
-//! The commons inside a relayer.
+//! Starts the commons server inside a relayer.
 
 use std::convert::Infallible;
 use std::net::SocketAddr;
@@ -17,17 +17,17 @@ use crate::api::Counter;
 use crate::config::Config;
 use crate::duty::Context;
 
-/// A relayer's part in the commons, at work.
+/// A relayer's running commons services.
 pub struct Serving {
-    /// The server.
+    /// The commons server.
     pub hub: Arc<Hub>,
-    /// Where gRPC is served, if it is.
+    /// The address of the gRPC server, if it is enabled.
     pub grpc: Option<SocketAddr>,
-    /// What publishes its events, if anything.
+    /// Publishes events to the message broker, if one is configured.
     pub publisher: Option<Arc<Publisher>>,
 }
 
-/// None without a network. PostgreSQL is waited for.
+/// Opens the commons, waiting for PostgreSQL if necessary. Returns `None` if no network is configured.
 pub(super) async fn open(
     config: &Config,
     context: &Context,
@@ -73,7 +73,7 @@ pub(super) async fn open(
     }
 }
 
-/// Sets its tasks going.
+/// Starts the commons' background tasks.
 pub(super) async fn launch(
     config: &Config,
     hub: Option<Arc<Hub>>,

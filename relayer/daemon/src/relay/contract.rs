@@ -1,4 +1,4 @@
-//! A group's contract as the relayer asks it: whole lists, page by page.
+//! Typed queries to a group's contract. Lists are fetched page by page and returned whole.
 
 use folkmoot_chain::{ChainError, Client, known};
 use folkmoot_group::msg::{
@@ -10,17 +10,17 @@ use serde_json::Value;
 
 use super::Mismatch;
 
-/// A proposal in a list.
+/// An entry in a group's list of proposals.
 #[derive(Debug, Clone)]
 pub enum Listed {
-    /// It can be read.
+    /// A proposal that this release can read.
     Known(Box<ProposalView>),
-    /// Only its number can.
+    /// A proposal of a newer kind, of which only the number can be read.
     Newer(ProposalId),
 }
 
 impl Listed {
-    /// Its number.
+    /// Returns the proposal's number.
     pub fn proposal(&self) -> ProposalId {
         match self {
             Self::Known(view) => view.proposal,
@@ -29,7 +29,7 @@ impl Listed {
     }
 }
 
-/// A group's contract.
+/// A read-only client for one group's contract.
 #[derive(Debug, Clone, Copy)]
 pub struct Contract<'a> {
     client: &'a Client,
@@ -37,17 +37,17 @@ pub struct Contract<'a> {
 }
 
 impl<'a> Contract<'a> {
-    /// The group at an address.
+    /// Creates a client for the group at `address`, without contacting the node.
     pub fn new(client: &'a Client, address: &'a str) -> Self {
         Self { client, address }
     }
 
-    /// The chain it is on.
+    /// Returns the chain client that queries go through.
     pub fn client(&self) -> &'a Client {
         self.client
     }
 
-    /// Its address.
+    /// Returns the group's address.
     pub fn address(&self) -> &'a str {
         self.address
     }
@@ -56,7 +56,8 @@ impl<'a> Contract<'a> {
         self.client.smart(self.address, query).await
     }
 
-    /// The group. Fails if its contract is too old: such a group answers this query, but none about its proposals can be read.
+    /// Queries the group. Fails if its contract is too old: such a group answers this query, but its proposals can't be
+    /// read.
     pub async fn group(&self) -> Result<GroupView, ChainError> {
         let answer: Value = self.ask(&QueryMsg::Group {}).await?;
         let reason = match (Mismatch::of(&answer), known(answer)) {
@@ -86,12 +87,12 @@ impl<'a> Contract<'a> {
         ChainError::Decode { what, reason }
     }
 
-    /// The charter in force.
+    /// Queries the current charter.
     pub async fn charter(&self) -> Result<CharterView, ChainError> {
         self.ask(&QueryMsg::Charter { version: None }).await
     }
 
-    /// All seats, those that left too.
+    /// Queries all seats, including those that have left.
     pub async fn seats(&self) -> Result<Vec<SeatView>, ChainError> {
         self.all(|last: Option<&SeatView>, limit| QueryMsg::Seats {
             start_after: last.map(|seat| seat.seat),
@@ -100,7 +101,7 @@ impl<'a> Contract<'a> {
         .await
     }
 
-    /// The groups above.
+    /// Queries the links to the joint groups above this one.
     pub async fn uplinks(&self) -> Result<Vec<UplinkView>, ChainError> {
         self.all(|last: Option<&UplinkView>, limit| QueryMsg::Uplinks {
             start_after: last.map(|link| link.group.clone()),
@@ -109,12 +110,12 @@ impl<'a> Contract<'a> {
         .await
     }
 
-    /// The groups that look at this one's decisions.
+    /// Queries the oversight groups that review this group's decisions.
     pub async fn houses(&self) -> Result<Vec<HouseView>, ChainError> {
         self.ask(&QueryMsg::Houses {}).await
     }
 
-    /// The groups whose decisions this one looks at, as their house.
+    /// Queries the groups that this group oversees.
     pub async fn reviewed(&self) -> Result<Vec<HouseView>, ChainError> {
         self.all(|last: Option<&HouseView>, limit| QueryMsg::Reviewed {
             start_after: last.map(|link| link.group.clone()),
@@ -143,7 +144,8 @@ impl<'a> Contract<'a> {
         }
     }
 
-    /// The vetoes of this house about decisions of a reviewed group that were neither delivered nor reported as failed.
+    /// Queries this oversight group's vetoes of `group`'s decisions that have been neither delivered nor reported as
+    /// failed.
     pub async fn vetoes_about(&self, group: &str) -> Result<Vec<ProposalId>, ChainError> {
         let notices = self.all(|last: Option<&NoticeView>, limit| QueryMsg::Notices {
             group: group.to_owned(),
@@ -154,7 +156,8 @@ impl<'a> Contract<'a> {
         Ok(open.filter_map(|notice| notice.veto).collect())
     }
 
-    /// Whether a proposal of this house is a veto that was neither delivered nor reported as failed.
+    /// Checks whether a proposal of this oversight group is a veto that has been neither delivered nor reported as
+    /// failed.
     pub async fn holds_by_veto(&self, proposal: ProposalId) -> Result<bool, ChainError> {
         let content: ContentView = self.ask(&QueryMsg::Content { proposal }).await?;
         let Some((group, about)) = content.veto() else {
@@ -164,7 +167,7 @@ impl<'a> Contract<'a> {
         Ok(notice.is_some_and(|notice| notice.is_held_by(proposal)))
     }
 
-    /// The notice of a reviewed group's decision, if it was taken.
+    /// Queries the notice of an overseen group's decision. Returns `None` if none was received.
     pub async fn notice(
         &self,
         group: &str,
@@ -174,11 +177,12 @@ impl<'a> Contract<'a> {
         self.ask(&QueryMsg::Notice { group, proposal }).await
     }
 
-    /// All proposals behind this one. One of a kind that is newer than this program is there by its number alone.
+    /// Queries all proposals after `after`. A proposal of a kind that this release doesn't know is listed by number
+    /// only.
     pub async fn proposals(&self, after: ProposalId) -> Result<Vec<Listed>, ChainError> {
         let number = |value: &Value| value.get("proposal").and_then(Value::as_u64);
         let query = |last: Option<&Value>, limit| QueryMsg::Proposals {
-            // without a number the next page would be empty
+            // If the last entry has no number, ask for an empty page to end the list.
             start_after: Some(
                 last.map_or(after, |value| ProposalId(number(value).unwrap_or(u64::MAX))),
             ),
@@ -200,12 +204,12 @@ impl<'a> Contract<'a> {
         listed.collect()
     }
 
-    /// A proposal.
+    /// Queries one proposal.
     pub async fn proposal(&self, proposal: ProposalId) -> Result<ProposalView, ChainError> {
         self.ask(&QueryMsg::ProposalView { proposal }).await
     }
 
-    /// How the group seats of a proposal were asked.
+    /// Queries the fan-out state of each group seat in a proposal.
     pub async fn asks(&self, proposal: ProposalId) -> Result<Vec<AskView>, ChainError> {
         self.all(|last: Option<&AskView>, limit| QueryMsg::Asks {
             proposal,
@@ -215,24 +219,24 @@ impl<'a> Contract<'a> {
         .await
     }
 
-    /// A seat.
+    /// Queries one seat.
     pub async fn seat(&self, seat: SeatId) -> Result<SeatView, ChainError> {
         self.ask(&QueryMsg::Seat { seat }).await
     }
 
-    /// The seat that a wallet or contract holds.
+    /// Queries the seat that a wallet or contract holds.
     pub async fn seat_of(&self, holder: &str) -> Result<Option<SeatView>, ChainError> {
         let holder = holder.to_owned();
         self.ask(&QueryMsg::SeatOf { holder }).await
     }
 
-    /// What a seat weighs in a proposal's electorate.
+    /// Queries a seat's weight in a proposal's electorate.
     pub async fn weight(&self, proposal: ProposalId, seat: SeatId) -> Result<u64, ChainError> {
         let query = QueryMsg::Weight { proposal, seat };
         Ok(self.ask::<WeightView>(&query).await?.weight)
     }
 
-    /// A seat's ballot.
+    /// Queries a seat's latest ballot on a proposal.
     pub async fn ballot(
         &self,
         proposal: ProposalId,
@@ -250,7 +254,7 @@ impl<'a> Contract<'a> {
         self.ask(&QueryMsg::SeatVotes { proposal, seats }).await
     }
 
-    /// All ballots on a proposal.
+    /// Queries all ballots on a proposal.
     pub async fn ballots(&self, proposal: ProposalId) -> Result<Vec<BallotView>, ChainError> {
         self.all(|last: Option<&BallotView>, limit| QueryMsg::Ballots {
             proposal,
@@ -260,7 +264,7 @@ impl<'a> Contract<'a> {
         .await
     }
 
-    /// The mirror of another group's proposal.
+    /// Queries this group's mirror of another group's proposal.
     pub async fn mirror_of(
         &self,
         group: &str,
@@ -270,7 +274,7 @@ impl<'a> Contract<'a> {
         self.ask(&QueryMsg::MirrorOf { group, proposal }).await
     }
 
-    /// A whole list: `query` asks for at most so many entries behind the last one that is known.
+    /// Fetches a whole list. `query` builds the request for a page from the last entry so far and the page size.
     async fn all<R: DeserializeOwned>(
         &self,
         query: impl Fn(Option<&R>, u32) -> QueryMsg,

@@ -1,4 +1,4 @@
-//! Why a relayer does not run.
+//! The errors of starting and running a relayer.
 
 use folkmoot_chain::keystore::KeystoreError;
 use folkmoot_chain::{ChainError, SignerError};
@@ -7,13 +7,13 @@ use thiserror::Error;
 
 use crate::duty::DutyError;
 
-/// Why a relayer does not run.
+/// Why a relayer failed to start, or stopped.
 #[derive(Debug, Error)]
 pub enum RelayError {
-    /// The chain.
+    /// A request to the node failed.
     #[error(transparent)]
     Chain(#[from] ChainError),
-    /// The node belongs to another chain than the configuration says.
+    /// The node belongs to a different chain from the configured one.
     #[error("the node belongs to chain {found}, the configuration says {expected}")]
     OtherChain {
         /// The chain in the configuration.
@@ -21,42 +21,42 @@ pub enum RelayError {
         /// The node's chain.
         found: String,
     },
-    /// The database.
+    /// The database can't be opened or used.
     #[error(transparent)]
     Store(#[from] StoreError),
-    /// The keystore.
+    /// A key can't be loaded.
     #[error(transparent)]
     Keystore(#[from] KeystoreError),
-    /// A signer.
+    /// A signer has no address on this chain.
     #[error(transparent)]
     Signer(#[from] SignerError),
-    /// Connections to other relayers.
+    /// The HTTP client for other relayers can't be created.
     #[error("the system offers no connections to other relayers: {0}")]
     Peers(#[from] reqwest::Error),
-    /// The journal.
+    /// The journal can't be opened or updated.
     #[error(transparent)]
     Journal(#[from] folkmoot_journal::JournalError),
-    /// The pages' own file.
+    /// The web app's database can't be opened.
     #[error(transparent)]
     Pages(#[from] folkmoot_pages::TalkError),
     /// The commons can't be opened.
     #[error(transparent)]
     Commons(#[from] Box<folkmoot_hub::OpenError>),
-    /// A file that the configuration names.
+    /// A file that the configuration names is unusable.
     #[error(transparent)]
     Config(#[from] crate::config::ConfigError),
-    /// The API's address.
+    /// A listening socket can't be bound.
     #[error("the API can't listen at {address}: {source}")]
     Listen {
-        /// The address.
+        /// The address to listen on.
         address: std::net::SocketAddr,
-        /// What the system said.
+        /// The operating system's error.
         source: std::io::Error,
     },
-    /// What the groups say can't be read.
+    /// The groups' state can't be read.
     #[error(transparent)]
     Unseen(Box<DutyError>),
-    /// A task ended by itself.
+    /// A task ended unexpectedly, or the relayer was already stopped.
     #[error("the relayer has stopped: {0}")]
     Ended(String),
 }

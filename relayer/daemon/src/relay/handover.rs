@@ -1,4 +1,4 @@
-//! Gives other relayers what still waits here: they may have been away, busy or behind when it was handed in.
+//! Sends pending ballots and orders to peers, which may have been down, busy or behind when they first arrived.
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;
@@ -15,23 +15,22 @@ use super::porter;
 use crate::duty::Context;
 use crate::peers::{ballots_path, orders_path};
 
-/// From one look to the next.
 const PAUSE: Duration = Duration::from_secs(10);
 
-/// A ballot or an order that waits.
+/// A pending ballot or order.
 struct Waiting {
     receipt: ReceiptId,
-    /// Where a relayer takes it.
+    /// The API path that accepts it.
     path: String,
     payload: Value,
 }
 
-/// Looks again and again until it is told to stop.
+/// Synchronises every peer until `stop` is cancelled.
 pub(super) async fn watch(context: Context, stop: CancellationToken) -> Result<(), Infallible> {
     let peers = context.peers.others().iter();
     let supplying = join_all(peers.map(|peer| supply(&context, peer)));
     stop.run_until_cancelled(supplying).await;
-    // without other relayers that is over at once, and a task that ends takes all others along
+    // Without peers the work ends at once, and a task that ends would stop all the others.
     stop.cancelled().await;
     Ok(())
 }
@@ -47,7 +46,7 @@ async fn supply(context: &Context, peer: &str) {
     }
 }
 
-/// Gives a relayer what it has not taken before. Says what it has now, of all that waits.
+/// Sends a peer the pending messages that it hasn't accepted yet. Returns the pending receipts that it now has.
 async fn give(
     context: &Context,
     peer: &str,

@@ -1,4 +1,5 @@
-//! Groups that were founded on this relayer's pages. The chain knows which they are: its carrier created them.
+//! Serves the groups that were created in this relayer's web app. The chain lists them as contracts that the carrier
+//! created.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -16,14 +17,13 @@ use super::{Bell, RelayError};
 use crate::config::MAX_HOSTED;
 use crate::duty::Context;
 
-/// From one look to the next: a founding may get into a block after its page has given up.
+/// How often to list the groups: a creation can reach a block after its page has timed out.
 const PAUSE: Duration = Duration::from_secs(600);
-/// Below one group, so that none takes the room of all others.
+/// The most subgroups served under one group, so that it can't use up the capacity for all others.
 const MAX_SUBGROUPS: usize = 20;
-/// From one round of mail to the next.
 const MAIL: Duration = Duration::from_secs(60);
 
-/// Works for all of them, until it is told to stop.
+/// Serves every group that the carrier created, until `stop` is cancelled.
 pub(super) async fn watch(
     context: Context,
     bell: Bell,
@@ -58,7 +58,7 @@ async fn host_all(context: &Context, bell: &Bell) -> Result<(), RelayError> {
     Ok(())
 }
 
-/// Works for the subgroups that they found by decision as well, while there is room.
+/// Also serves the subgroups that those groups create by proposal, while there is capacity.
 pub(super) async fn watch_subgroups(
     context: Context,
     bell: Bell,
@@ -81,7 +81,7 @@ pub(super) async fn watch_subgroups(
                 if context.accounts.own(group).is_none()
                     && context.accounts.operated().len() < MAX_HOSTED
                 {
-                    // it fails only when the relayer stops
+                    // This fails only when the relayer is stopping.
                     drop(bell.host(&context, group).await);
                 }
             }
@@ -92,7 +92,7 @@ pub(super) async fn watch_subgroups(
     Ok(())
 }
 
-/// The first subgroups of a group, at any depth, that were founded with the carrier as their account.
+/// Returns a group's first subgroups, at any depth, that were created with the carrier as their account.
 fn descendants<'m>(model: &'m Model, root: &'m Group, carrier: &str) -> Vec<&'m str> {
     let (mut found, mut parents) = (Vec::new(), vec![root]);
     while let Some(parent) = parents.pop() {
@@ -111,7 +111,7 @@ fn descendants<'m>(model: &'m Model, root: &'m Group, carrier: &str) -> Vec<&'m 
     found
 }
 
-/// Has the pages' mail sent, until it is told to stop.
+/// Sends the web app's queued email until `stop` is cancelled.
 pub(super) async fn mail(
     context: Context,
     pages: Pages,

@@ -1,4 +1,4 @@
-//! Notifies callers of [`super::Relay::idle`] when only a new block or the clock can make the relayer do more.
+//! Notifies callers of [`crate::Handle::idle`] when only a new block or the clock can make the engine do more.
 
 use tokio::sync::{oneshot, watch};
 
@@ -29,7 +29,7 @@ impl IdleWaiters {
         self.waiters.is_empty()
     }
 
-    /// Resolves when a task that the worker does not own may have stopped working.
+    /// Resolves when a task that the scheduler does not own may have stopped working.
     pub(super) async fn changed(&mut self) {
         tokio::select! {
             () = self.accounts.blocks().writer_blocked() => {}
@@ -37,7 +37,8 @@ impl IdleWaiters {
         }
     }
 
-    /// Whether all running duties and order tasks wait for a block after `height`. A task has at most one job at a time.
+    /// Whether all running jobs and order tasks wait for a block after `height`. A task has at most one write at a
+    /// time.
     pub(super) fn are_all_blocked(&self, duties: usize, height: u64) -> bool {
         let tasks = duties.saturating_add(*self.order_tasks.borrow());
         self.accounts.jobs_blocked_after(height) >= tasks
@@ -45,7 +46,7 @@ impl IdleWaiters {
 
     pub(super) fn notify(&mut self) {
         for waiter in self.waiters.drain(..) {
-            // the caller may have given up
+            // The caller may have given up.
             let _ = waiter.send(());
         }
     }

@@ -1,4 +1,4 @@
-//! From what contracts answer to what planning looks at.
+//! Converts contracts' query results into the planner's input.
 
 #[cfg(test)]
 mod tests;
@@ -20,25 +20,24 @@ use folkmoot_store::Ballot;
 
 use super::{Contract, Roll};
 
-/// Versions, their resolving and the fallback are over within a year of the instant whose electorate they have.
+/// Amendments, resolving and the fallback round all end within a year of the moment that fixed the electorate.
 const LONGEST_COURSE: Seconds = Seconds::days(366);
 
-/// A group's figures, seats and links.
+/// A group's totals, seats and links.
 #[derive(Debug)]
 pub(super) struct Structure {
-    /// Its part in planning, without proposals and ballots.
+    /// The planner's view of the group, without proposals and ballots.
     pub group: Group,
-    /// Its seats that left.
+    /// Seats that have left.
     pub left: Vec<SeatView>,
-    /// Its name and its seats.
     pub roll: Roll,
-    /// The groups that it is linked with: above and below, its houses, and those whose house it is.
+    /// All linked groups: joint groups, member groups, oversight groups and overseen groups.
     pub neighbours: BTreeSet<String>,
-    /// Those among them whose house it is.
+    /// The neighbours that this group oversees.
     pub reviewed: Vec<String>,
 }
 
-/// Reads a group's figures, seats and links, as they are at this height or a later one.
+/// Reads a group's totals, seats and links as of `height` or later.
 pub(super) async fn structure(
     contract: Contract<'_>,
     height: u64,
@@ -60,7 +59,7 @@ async fn structure_with(
     let houses = linked(contract.houses().await)?;
     let reviewed = linked(contract.reviewed().await)?;
     let mut structure = structure_of(height, view, seats, uplinks);
-    // only group seats are weighed by their members
+    // Only group seats can be weighted by their member count.
     if !structure.group.seats.is_empty() {
         let weighting = contract.charter().await?.charter.weighting;
         structure.group.by_members = weighting.basis == Basis::ByMembers;
@@ -72,11 +71,11 @@ async fn structure_with(
     Ok(structure)
 }
 
-/// The groups of the links that both sides have agreed to.
+/// Returns the groups whose links both sides have accepted.
 fn linked(found: Result<Vec<HouseView>, ChainError>) -> Result<Vec<String>, ChainError> {
     let links = match found {
         Ok(links) => links,
-        // a group of an older version has none, and does not know the question
+        // An older contract has no such links, and rejects the query.
         Err(error) if error.refusal().is_some() => Vec::new(),
         Err(error) => return Err(error),
     };
@@ -130,19 +129,21 @@ fn group_seat(seat: &SeatView) -> Option<GroupSeat> {
     })
 }
 
-/// What of a group its proposals are read with.
+/// The facts about a group that are needed to read its proposals.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Setting<'a> {
-    /// Its seats that left.
+    /// Seats that have left.
     pub left: &'a [SeatView],
-    /// Whether it looks at other groups' decisions, as their house.
+    /// Whether the group oversees other groups.
     pub is_house: bool,
-    /// A moment of which, or of a later one, is whatever is answered.
+    /// Query results are from this moment or later.
     pub since: Moment,
 }
 
-/// Reads a proposal, or what is left to be read where it stood in a list, so that it is known whether its tally counts the
-/// seats that were not asked in time: that changes at an instant, so an answer from around it is asked for again.
+/// Reads a proposal, starting from its list entry if there is one.
+///
+/// At `ask_until` the tally starts to count the seats that were not asked in time. A result that could be from either
+/// side of that moment is queried again.
 pub(super) async fn proposal(
     contract: Contract<'_>,
     proposal: ProposalId,
@@ -179,7 +180,7 @@ pub(super) async fn proposal(
     }
 }
 
-/// Where the chain stands.
+/// Returns the latest block height and time.
 pub(super) const fn moment(status: &ChainStatus) -> Moment {
     Moment {
         at: status.time,
@@ -187,12 +188,13 @@ pub(super) const fn moment(status: &ChainStatus) -> Moment {
     }
 }
 
-/// A proposal of one action that was not done; what has succeeded needs no report.
+/// Whether an oversight group's proposal could be a veto that needs reporting. An executed one needs no report.
 fn may_be_veto(view: &ProposalView) -> bool {
     !view.origin.is_mirror() && view.status != Status::Executed
 }
 
-/// A proposal as of a height and time, without the seats to ask and the absent ones.
+/// Converts a proposal for the planner, as of a height and time. The lists of seats to ask and absent seats are left
+/// empty.
 pub fn proposal_of(view: &ProposalView, height: u64, as_of: u64) -> Proposal {
     Proposal {
         proposal: view.proposal,
@@ -240,7 +242,7 @@ fn mirror(view: &ProposalView) -> Option<Mirror> {
     }
 }
 
-/// Whether nothing is left to be done about a proposal.
+/// Whether the relayer has nothing left to do for a proposal.
 pub(super) fn is_over(proposal: &Proposal, as_of: u64) -> bool {
     let status = folkmoot_plan::assess(proposal, as_of).status;
     match &proposal.mirror {
@@ -255,7 +257,7 @@ async fn to_ask(contract: Contract<'_>, proposal: ProposalId) -> Result<Vec<Seat
     Ok(waiting.map(|ask| ask.seat).collect())
 }
 
-/// Seats that left and are still waited for, by the contract's own rule.
+/// Returns the seats that have left but that the proposal still waits for, by the contract's own rule.
 async fn absent(
     contract: Contract<'_>,
     view: &ProposalView,
@@ -264,7 +266,7 @@ async fn absent(
 ) -> Result<Vec<SeatId>, ChainError> {
     let mut absent = Vec::new();
     let id = view.proposal;
-    // an amended proposal, and a mirror, have the electorate of an instant before they were opened
+    // An amended proposal or a mirror uses an electorate from before it was opened.
     let oldest = view.opened_at.saturating_sub(LONGEST_COURSE.0);
     for seat in left {
         let may_count = seat.left_at.is_some_and(|at| at >= oldest);
@@ -292,13 +294,13 @@ async fn absent(
     Ok(absent)
 }
 
-/// What a seat's last ballot says in the round that runs: one that lapsed says nothing.
+/// Returns how a seat's last ballot counts in the current round. A lapsed ballot doesn't count.
 pub fn heard(last: Option<&BallotView>) -> Heard {
     let live = last.filter(|ballot| !ballot.lapsed);
     live.map_or(Heard::Nothing, |ballot| ballot.cast.heard())
 }
 
-/// The number of a seat's next ballot, given the last one that the chain knows of.
+/// Returns the revision of a seat's next ballot, given its last ballot on chain.
 pub fn next_ballot(proposal: &ProposalView, last: Option<&BallotView>) -> u32 {
     let in_fallback = proposal
         .consent
@@ -307,7 +309,7 @@ pub fn next_ballot(proposal: &ProposalView, last: Option<&BallotView>) -> u32 {
     next_revision(last.map_or(0, |ballot| ballot.revision), enters)
 }
 
-/// Whether a mirror was opened for the version and the round in which its joint proposal is.
+/// Whether a mirror was opened for its joint proposal's current version and round.
 fn is_of_this_round(mirror: &ProposalView, joint: &ProposalView) -> bool {
     let in_fallback = joint
         .consent
@@ -320,14 +322,17 @@ fn is_of_this_round(mirror: &ProposalView, joint: &ProposalView) -> bool {
     }
 }
 
-/// The seat of a kept ballot, if it is known.
+/// Returns the seat of a stored ballot, if it is known.
 pub(crate) fn seat_of(ballot: &Ballot) -> Option<SeatId> {
     let seat = u32::try_from(ballot.seat?).ok()?;
     Some(SeatId(seat))
 }
 
-/// A ballot that waits, as if its seat weighed nothing and had not voted: enough to carry it, and too little to foresee that it
-/// decides. With its revision; `None` if what is kept of it can't be read any more.
+/// Converts a stored ballot for the planner, and returns it with its revision. Returns `None` if the payload can't be
+/// parsed.
+///
+/// The seat has no weight or earlier vote yet. That is enough to submit the ballot, but not to predict that it decides
+/// the proposal.
 pub(super) fn waiting_ballot(ballot: &Ballot) -> Option<(WaitingBallot, u32)> {
     let signed = serde_json::from_value::<SignedBallot>(ballot.payload.clone()).ok()?;
     let waiting = WaitingBallot {
@@ -345,7 +350,7 @@ pub(super) fn waiting_ballot(ballot: &Ballot) -> Option<(WaitingBallot, u32)> {
     Some((waiting, signed.revision))
 }
 
-/// Asks what a waiting ballot weighs, unless that is known, and what it takes the place of.
+/// Fills in a pending ballot's weight, unless it is known, and the vote that the ballot replaces.
 pub(super) async fn weigh(
     contract: Contract<'_>,
     waiting: &mut WaitingBallot,

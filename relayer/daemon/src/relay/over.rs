@@ -1,4 +1,4 @@
-//! Duties that wait for another try although nothing asks for them any more: their time is over, or somebody else did them.
+//! Closes jobs that wait for a retry but are no longer needed, because their deadline passed or someone else did them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ use tracing::{debug, info};
 use super::book::{Ending, write};
 use crate::duty::{Context, DutyError};
 
-/// Closes them in the book. `unread` are the groups of which the view is old.
+/// Closes all obsolete jobs. Skips the groups in `unread`, whose cached state is stale.
 pub(super) async fn close_all(
     context: &Context,
     book: &mut Book,
@@ -26,7 +26,7 @@ pub(super) async fn close_all(
         };
         match closed.await {
             Ok(()) => book.forget(&key),
-            // it comes again with the next plan
+            // The next planning round tries again.
             Err(error) => debug!(%key, %error, "not closed yet"),
         }
     }
@@ -40,14 +40,14 @@ fn found(book: &Book, mut view: View, unread: &BTreeMap<String, String>, now: No
         )
     };
     let mut waiting = book.iter().filter(|(key, progress)| {
-        // ballots that wait have a rule of their own
+        // Pending ballots are closed by their own rule.
         let is_of_ballots = matches!(key.kind, Kind::CarryBallots | Kind::RefuseBallots);
         waits(*progress) && !is_of_ballots && !unread.contains_key(&key.group)
     });
     let Some(first) = waiting.next() else {
         return Vec::new();
     };
-    // a duty that only lets ballots go first is still asked for
+    // A job that is only held back until ballots are submitted is still needed.
     for group in &mut view.groups {
         group.ballots.clear();
     }
@@ -59,7 +59,7 @@ fn found(book: &Book, mut view: View, unread: &BTreeMap<String, String>, now: No
     over.cloned().collect()
 }
 
-/// Done, if the contract says that it is; else what it has missed.
+/// Asks the contract whether the job was done or missed its deadline.
 async fn ending(context: &Context, key: &Key) -> Result<Ending, DutyError> {
     let contract = context.contract(&key.group);
     let proposal = ProposalId(key.subject);

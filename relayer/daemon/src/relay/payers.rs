@@ -1,45 +1,44 @@
-//! Who pays the fees, and whether they can.
+//! Tracks whether the accounts that pay fees can afford them.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use folkmoot_chain::{BlockView, GasPrice};
 
-/// The gas that an account must be able to pay for: a vote that goes up, with something to spare.
+/// The gas that an account must be able to pay for: one roll-up, with a margin.
 const A_VOTE: u64 = 500_000;
 
-/// The accounts that pay. Cloning it shares them.
+/// The accounts that pay fees, with their last known balances. Clones share their state.
 #[derive(Debug, Clone, Default)]
 pub struct Payers(Arc<Mutex<State>>);
 
 #[derive(Debug, Default)]
 struct State {
     purses: BTreeMap<String, Purse>,
-    /// Counts up with each look.
+    /// The number of polls so far.
     looks: u64,
 }
 
 #[derive(Debug, Default)]
 struct Purse {
     balance: Option<u128>,
-    /// The look at which it was last asked about; 0 if it is to be asked about first.
+    /// The poll in which the balance was last queried, or 0 to query it first.
     looked_at: u64,
-    /// Why the chain would not let it pay the last time, if so.
+    /// Why the chain rejected the account's last fee payment, if it did.
     refused: Option<String>,
 }
 
 impl Payers {
     fn state(&self) -> MutexGuard<'_, State> {
-        // each step leaves it whole
+        // Each update leaves the state consistent, so a poisoned lock is safe to use.
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// This account pays from now on.
     pub(super) fn add(&self, address: &str) {
         self.state().purses.entry(address.to_owned()).or_default();
     }
 
-    /// Accounts whose balance is to be asked for now: those that something happened to, at most so many, or else one in turn.
+    /// Picks the balances to query now: up to `most` that may have changed, or else the stalest one.
     pub(super) fn to_look_at(&self, most: usize) -> Vec<String> {
         let mut state = self.state();
         state.looks += 1;
@@ -59,13 +58,13 @@ impl Payers {
             .collect()
     }
 
-    /// Whether it is known of all what they have.
+    /// Whether every account's balance is known.
     pub(super) fn are_known(&self) -> bool {
         let state = self.state();
         state.purses.values().all(|purse| purse.balance.is_some())
     }
 
-    /// What an account has. One that was given coins is taken to be able to pay again.
+    /// Records an account's balance. An account that received coins is assumed to be able to pay again.
     pub(super) fn has(&self, address: &str, amount: u128) {
         if let Some(purse) = self.state().purses.get_mut(address) {
             if purse.balance.is_some_and(|before| before < amount) {
@@ -75,7 +74,7 @@ impl Payers {
         }
     }
 
-    /// Accounts that a block names have something else than before.
+    /// Marks the balances of accounts that these blocks mention as stale.
     pub(super) fn read(&self, blocks: &[BlockView]) {
         let mut state = self.state();
         let txs = blocks.iter().flat_map(|block| &block.txs);
@@ -89,14 +88,14 @@ impl Payers {
         }
     }
 
-    /// The chain let an account pay, or it did not, for this reason.
+    /// Records that the chain accepted an account's fee, or why it rejected it.
     pub(crate) fn paid(&self, address: &str, refused: Option<String>) {
         if let Some(purse) = self.state().purses.get_mut(address) {
             purse.refused = refused;
         }
     }
 
-    /// Which accounts can't pay for a vote at this price.
+    /// Describes each account that can't pay for a vote at this price.
     pub(crate) fn short(&self, price: &GasPrice) -> Vec<String> {
         let (needed, denom) = (price.fee(A_VOTE), price.denom());
         let state = self.state();

@@ -1,5 +1,5 @@
-//! Has signed orders carried: each group's by a task of its own, so that none waits for another, and each seat's in the order
-//! in which they came.
+//! Submits signed orders. Each group has its own task, so that groups don't wait for each other. A seat's orders are
+//! submitted in the order they arrived.
 
 mod carrying;
 mod outcome;
@@ -22,10 +22,10 @@ use crate::peers::Moment;
 pub use outcome::order_events;
 pub(crate) use outcome::{OpenedProposal, OrderOutcome};
 
-/// From one look to the next where nobody calls: while nothing waits, and while something does.
+/// The polling interval without pending orders, and with them.
 const PAUSE: (Duration, Duration) = (Duration::from_secs(5), Duration::from_secs(1));
 
-/// Calls the one who carries orders. Cloning it shares it.
+/// A handle to the task that submits orders. Clones share it.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Porter {
     bell: Arc<Notify>,
@@ -36,17 +36,17 @@ pub(crate) struct Porter {
 }
 
 impl Porter {
-    /// There is something to carry.
+    /// Makes the task check for pending orders now.
     pub(crate) fn call(&self) {
         self.bell.notify_one();
     }
 
-    /// Until no order is under way or due. Never, if it has stopped.
+    /// Returns when no order is in flight or due. Never returns if the task has stopped.
     pub(super) async fn settle(&self) {
         let (waiter, settled) = oneshot::channel();
         self.waiters().push(waiter);
         self.call();
-        // letting go of a waiter is the answer
+        // The task answers by dropping the sender.
         let _ = settled.await;
     }
 
@@ -71,7 +71,7 @@ impl Porter {
         self.waiters.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Carries until it is told to stop.
+    /// Submits orders until `stop` is cancelled.
     pub(super) async fn watch(
         self,
         context: Context,
@@ -109,7 +109,7 @@ impl Porter {
     }
 }
 
-/// All orders that wait, in the order of arrival.
+/// Returns all pending orders in order of arrival.
 pub(super) async fn waiting(context: &Context) -> Result<Vec<Kept>, StoreError> {
     let mut all: Vec<Kept> = Vec::new();
     let mut store = context.store.read().await?;
@@ -124,28 +124,28 @@ pub(super) async fn waiting(context: &Context) -> Result<Vec<Kept>, StoreError> 
     }
 }
 
-/// The orders that wait, and those under way.
+/// The pending and in-flight orders.
 #[derive(Default)]
 struct Work {
     orders: BTreeMap<ReceiptId, Tries>,
-    /// Each gives the orders that it has paid for in vain.
+    /// Each task returns the orders that paid a fee and failed.
     tasks: JoinSet<Vec<ReceiptId>>,
     /// The group and the orders of each task.
     under_way: BTreeMap<Id, (String, Vec<ReceiptId>)>,
 }
 
-/// How an order has fared since the relayer was started.
+/// An order's attempts since the relayer started.
 struct Tries {
-    /// When it was first seen.
+    /// When the order was first seen.
     since: Moment,
     free: u32,
     paid: u32,
-    /// When it is not tried, by the relayer's clock: one that was set back makes nothing wait longer.
+    /// The local times at which not to retry. A range, so that setting the clock back doesn't lengthen the delay.
     waits_in: Range<u64>,
 }
 
 impl Work {
-    /// Of all orders that wait, has those carried that are due and whose group has none under way.
+    /// Starts a task for each group that has due orders and no task yet.
     fn set_going(&mut self, context: &Context, orders: Vec<Kept>) {
         let mut due = self.due(context, orders);
         for (group, _) in self.under_way.values() {
@@ -168,7 +168,7 @@ impl Work {
             .undone(CARRY_ORDERS, count, ages.max().unwrap_or(0));
     }
 
-    /// Notes which orders wait, and gives those whose time has come, by group.
+    /// Tracks the pending orders, and returns the due ones by group.
     fn due(&mut self, context: &Context, orders: Vec<Kept>) -> BTreeMap<String, Vec<Kept>> {
         let now = Moment {
             height: context.pulse.moment().next_height,
@@ -198,7 +198,7 @@ impl Work {
         due
     }
 
-    /// Whatever a task has left waits for its next try.
+    /// Schedules a retry for the orders of a task that has ended, in case they are still pending.
     fn ended(&mut self, ended: Result<(Id, Vec<ReceiptId>), JoinError>, now: u64) {
         let (id, in_vain) = ended.unwrap_or_else(|error| {
             warn!(%error, "carrying orders broke off");

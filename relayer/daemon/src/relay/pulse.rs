@@ -1,4 +1,4 @@
-//! What the relayer knows of its chain, for whoever asks it.
+//! The engine's latest knowledge of the chain, shared with health checks and the API.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{PoisonError, RwLock};
@@ -7,50 +7,49 @@ use folkmoot_rules::ProposalId;
 
 use super::{SetBack, Trail};
 
-/// What the relayer knows of its chain.
+/// A snapshot of what the engine knows about the chain and the groups.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Heartbeat {
-    /// Whether all followed groups were read since the start, or can't be.
+    /// Whether every followed group has been read, or has failed to be read, since startup.
     pub started: bool,
     /// The height of the next block to read.
     pub next_height: u64,
-    /// The time of the chain, unix seconds.
+    /// The chain's time, as a Unix timestamp in seconds.
     pub chain_time: u64,
-    /// The last blocks that were read.
+    /// The most recent blocks read.
     pub trail: Trail,
-    /// The last time that the chain was set back.
+    /// The most recent rollback.
     pub set_back: Option<SetBack>,
-    /// Why blocks can't be read and the groups are read now and then instead, if so.
+    /// Why blocks can't be read, if the groups are being polled instead.
     pub blindness: Option<String>,
-    /// Seconds from block to block, as of late; more than a few are a pause.
+    /// The recent interval between blocks, in seconds. It is capped, because a long gap is a pause.
     pub block_time: u64,
-    /// The followed groups.
+    /// The addresses of the followed groups.
     pub followed: BTreeSet<String>,
-    /// Groups that could not be read the last time, with the reason: some of them followed, with what was read before.
+    /// Groups whose last read failed, with the reason. Some are still followed, using their earlier state.
     pub unread: BTreeMap<String, String>,
-    /// Proposals of a kind that is newer than this program, which are left alone, by their groups.
+    /// Proposals of a kind that this release doesn't know, by group. They are ignored.
     pub newer: BTreeMap<String, BTreeSet<ProposalId>>,
 }
 
-/// How far the chain is.
+/// How far the engine has read the chain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Moment {
     /// The height of the next block to read.
     pub next_height: u64,
-    /// The time of the last block, unix seconds.
+    /// The time of the last block, as a Unix timestamp in seconds.
     pub time: u64,
-    /// Seconds from block to block.
+    /// The recent interval between blocks, in seconds.
     pub block_time: u64,
 }
 
-/// The relayer's present knowledge, shared.
+/// The current [`ChainStatus`]. The scheduler updates it, and any task can read it.
 #[derive(Debug, Default)]
 pub struct Pulse {
     now: RwLock<Heartbeat>,
 }
 
 impl Pulse {
-    /// A relayer that is about to start.
     pub(super) fn starting(chain_time: u64, followed: BTreeSet<String>) -> Self {
         let pulse = Self::default();
         pulse.beat(|now| {
@@ -60,7 +59,7 @@ impl Pulse {
         pulse
     }
 
-    /// Now.
+    /// Returns a copy of the whole status.
     pub fn now(&self) -> Heartbeat {
         self.now
             .read()
@@ -68,13 +67,13 @@ impl Pulse {
             .clone()
     }
 
-    /// Whether a group is followed.
+    /// Checks whether a group is followed.
     pub fn follows(&self, group: &str) -> bool {
         let now = self.now.read().unwrap_or_else(PoisonError::into_inner);
         now.followed.contains(group)
     }
 
-    /// How many groups are followed.
+    /// Returns the number of followed groups.
     pub fn groups(&self) -> usize {
         self.now
             .read()
@@ -83,13 +82,13 @@ impl Pulse {
             .len()
     }
 
-    /// The last rollback, without a copy of everything else.
+    /// Returns the most recent rollback, without copying the rest of the status.
     pub(super) fn set_back(&self) -> Option<SetBack> {
         let now = self.now.read().unwrap_or_else(PoisonError::into_inner);
         now.set_back.clone()
     }
 
-    /// How far the chain is, without the groups.
+    /// Returns the height and time, without copying the groups.
     pub fn moment(&self) -> Moment {
         let now = self.now.read().unwrap_or_else(PoisonError::into_inner);
         Moment {
@@ -99,13 +98,13 @@ impl Pulse {
         }
     }
 
-    /// Seconds since the last block, if the chain or its node stands still at this time of the relayer's clock.
+    /// Returns the seconds since the last block if the chain or the node has stalled. `clock` is the local Unix time.
     pub fn stands_still(&self, clock: u64) -> Option<u64> {
         let now = self.now.read().unwrap_or_else(PoisonError::into_inner);
         now.trail.stands_still(clock).map(|(idle, _)| idle)
     }
 
-    /// The time of the chain.
+    /// Returns the chain's time as a Unix timestamp in seconds.
     pub fn chain_time(&self) -> u64 {
         self.now
             .read()

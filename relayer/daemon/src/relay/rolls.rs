@@ -1,4 +1,4 @@
-//! Who sits in the followed groups, as they were read last: so that a stranger costs no question to the node.
+//! The last known members of each followed group, so that rejecting a non-member needs no query.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError, RwLock};
@@ -11,18 +11,18 @@ use serde::{Deserialize, Serialize};
 /// A group's name, seats and newest proposal.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Roll {
-    /// Its name.
+    /// The group's name.
     pub name: String,
-    /// The newest proposal that was read.
+    /// The highest proposal number seen.
     pub newest: ProposalId,
     seats: Vec<SeatView>,
-    /// Places among the seats, by wallet or contract.
+    /// Indexes into `seats`, by wallet or contract address.
     #[serde(skip)]
     places: BTreeMap<String, usize>,
 }
 
 impl Roll {
-    /// The roll of a group with these seats; those that left are none of it.
+    /// Builds a group's roster, omitting seats that have left.
     pub fn of(view: &GroupView, mut seats: Vec<SeatView>) -> Self {
         seats.retain(|seat| seat.left_at.is_none());
         let roll = Self {
@@ -34,7 +34,7 @@ impl Roll {
         roll.sorted()
     }
 
-    /// The same, in which seats are found by their wallets, also where it was read without that.
+    /// Rebuilds the index by wallet, which isn't serialized.
     pub(super) fn sorted(mut self) -> Self {
         self.places.clear();
         for (place, seat) in self.seats.iter().enumerate() {
@@ -52,41 +52,40 @@ impl Roll {
         self
     }
 
-    /// A seat by its number.
+    /// Finds a seat by its number.
     pub fn seat(&self, seat: SeatId) -> Option<&SeatView> {
         self.seats.iter().find(|found| found.seat == seat)
     }
 
-    /// The numbers of all seats.
+    /// Returns the numbers of all seats.
     pub(crate) fn seat_ids(&self) -> impl Iterator<Item = SeatId> {
         self.seats.iter().map(|seat| seat.seat)
     }
 
-    /// The seat that a wallet or contract holds.
+    /// Finds the seat that a wallet or contract holds, ignoring case.
     pub fn seat_of(&self, holder: &str) -> Option<&SeatView> {
         let place = self.places.get(&holder.to_ascii_lowercase())?;
         self.seats.get(*place)
     }
 }
 
-/// The rolls of all groups that were read. Cloning it shares them.
+/// The rosters of all groups that have been read. Clones share them.
 #[derive(Debug, Clone, Default)]
 pub struct Rolls(Arc<RwLock<BTreeMap<String, Arc<Roll>>>>);
 
 impl Rolls {
-    /// A group's roll, once it was read.
+    /// Returns a group's roster, or `None` if the group hasn't been read yet.
     pub fn of(&self, group: &str) -> Option<Arc<Roll>> {
         let rolls = self.0.read().unwrap_or_else(PoisonError::into_inner);
         rolls.get(group).cloned()
     }
 
-    /// Takes what was read of a group.
     pub(super) fn learn(&self, group: &str, roll: Roll) {
         let mut rolls = self.0.write().unwrap_or_else(PoisonError::into_inner);
         rolls.insert(group.to_owned(), Arc::new(roll));
     }
 
-    /// Notes a proposal that was read.
+    /// Raises the group's highest proposal number.
     pub(super) fn saw(&self, group: &str, proposal: ProposalId) {
         let mut rolls = self.0.write().unwrap_or_else(PoisonError::into_inner);
         if let Some(roll) = rolls.get_mut(group)

@@ -1,4 +1,4 @@
-//! A duty at work: it is done, and how it ended is written down.
+//! Runs one attempt at a job, decides whether and when to retry it, and records the result.
 
 use folkmoot_plan::{Key, Kind, Progress};
 use tracing::field::Empty;
@@ -9,14 +9,12 @@ use super::waits;
 use crate::duty::{Context, Done, DutyError, Point, Toll, performer, recover};
 use crate::traces;
 
-/// How a duty ended.
 pub(super) struct Finished {
     pub key: Key,
-    /// What the book is to say; nothing if planning decides anew.
+    /// The job's new state, or `None` to let the planner decide again.
     pub progress: Option<Progress>,
 }
 
-/// Does a duty.
 pub(super) async fn perform(context: Context, taken: Taken, tries: u32) -> Finished {
     let span = span(&taken.key, taken.attempts);
     async {
@@ -32,7 +30,7 @@ pub(super) async fn perform(context: Context, taken: Taken, tries: u32) -> Finis
         context.faults.reach(Point::Performed).await;
         let tried = Tried {
             tries,
-            // without the book, as many as were tried
+            // Without a database record, assume that every earlier attempt was paid for.
             failures: match is_noted {
                 true => failures,
                 false => tries.saturating_sub(1),
@@ -52,24 +50,24 @@ pub(super) async fn perform(context: Context, taken: Taken, tries: u32) -> Finis
     .await
 }
 
-/// In the trace of the proposal that it is about.
+/// Creates the job's span, in the trace of its proposal.
 fn span(key: &Key, attempt: u32) -> Span {
     let span = info_span!("duty", otel.name = Empty, %key, attempt);
     let about = match key.kind {
-        // its subject is a seat
+        // This job's subject is a seat, not a proposal.
         Kind::RefreshWeight => key.to_string(),
         _ => format!("{}/{}", key.group, key.subject),
     };
     traces::about(&about, key.kind.as_str(), span)
 }
 
-/// What there was before a try.
+/// A job's history before the current attempt.
 struct Tried {
-    /// Tries in a row, this one included, since the relayer was started.
+    /// Consecutive attempts since startup, including this one.
     tries: u32,
-    /// Those in a row that were paid for in vain, without this one.
+    /// Consecutive attempts that paid a fee and failed, excluding this one.
     failures: u32,
-    /// When its time comes, if this was a look before that.
+    /// When the job is due, if this attempt was an early recheck.
     before: Option<u64>,
 }
 
@@ -90,7 +88,7 @@ fn judge(
             let toll = error.toll();
             let until = match (toll, tried.before) {
                 (None, _) => since.saturating_add(waits::after_free(tried.tries)),
-                // nothing has changed, nor does its time
+                // An early recheck changed nothing, so keep the due time.
                 (Some(Toll { paid: false, .. }), Some(before)) => before,
                 (Some(Toll { paid: false, .. }), None) => {
                     since.saturating_add(waits::after_paid(tried.tries))
@@ -126,13 +124,13 @@ fn judge(
             warn!(%error, "given up until something changes");
             context.metrics.duty_failed(kind);
             let reason = error.to_string();
-            // the worker puts the height of its knowledge in
+            // The scheduler fills in the height that it has read to.
             (Ending::Failed { reason }, Progress::GivenUp { height: 0 })
         }
     }
 }
 
-/// Finds out what became of a duty that was running before a restart; then planning decides anew.
+/// Finds out what happened to a job that was running before a restart. The planner then decides again.
 pub(super) async fn find_out(context: Context, duty: folkmoot_store::Duty, key: Key) -> Finished {
     let span = info_span!("duty", key = duty.key, "recovering");
     async {

@@ -1,5 +1,4 @@
-//! Reading the chain: blocks in order, its time, whether it is still the one that was read, and how far the database
-//! knows of it.
+//! The block follower: reads blocks in order, tracks the chain's time, detects rollbacks and saves the cursor.
 
 use std::time::Duration;
 
@@ -14,55 +13,54 @@ use super::trail::Trail;
 use super::views::Learnt;
 use crate::duty::{Context, DutyError};
 
-/// Blocks read in a row before what they touched is looked at.
+/// The most blocks read before the groups that they touched are refreshed.
 const MAX_BLOCKS_IN_A_ROW: usize = 200;
-/// Blocks that are still read one by one; where more are missing the groups are read instead.
+/// If more blocks than this are unread, they are skipped and the groups are reloaded instead.
 const MAX_MISSING: u64 = 500;
-/// The waits before a block that the node fails to give is asked for again.
+/// The first and longest delays before requesting a failed block again.
 const WAITS: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(5));
-/// After so many looks a block is left behind.
+/// Failed requests after which a block is skipped.
 const MAX_LOOKS: u32 = 5;
-/// Seconds between two looks whether the chain is still the same; a block that was read is one.
+/// Seconds between checks that the chain is unchanged. Reading a block counts as a check.
 const CHECKED_EVERY: u64 = 7;
-/// Seconds for which all nodes have to be below what was read until the chain counts as set back: a node that lags
-/// gets there by then.
+/// Seconds for which all nodes must stay below the height already read before that counts as a rollback. A node that
+/// merely lags catches up by then.
 pub(super) const LAGS_FOR: u64 = 15;
 
-/// What is seen of the chain.
+/// Follows the chain block by block.
 pub(super) struct Sight {
     context: Context,
     reader: BlockReader<Client>,
     time: ChainTime,
     trail: Trail,
     blind: Blind,
-    /// Looks at the block that comes next.
+    /// Failed attempts to read the next block, and the delay before another.
     looks: (u32, Backoff),
     checked_at: Option<u64>,
     below_since: Option<u64>,
     set_back: Option<SetBack>,
-    /// The next height as the database has it.
+    /// The next height as last saved in the database.
     saved: u64,
-    /// What the database says holds no more.
+    /// Whether a rollback has invalidated the cached and saved state.
     is_anew: bool,
 }
 
-/// That the chain was set back, or another one took its place.
+/// A rollback of the chain, or its replacement by another chain.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SetBack {
-    /// The height up to which it was read.
+    /// The height that had been read.
     pub from: u64,
-    /// Where it was found to be.
+    /// The height that the chain was found at.
     pub to: u64,
-    /// When that was found, by the relayer's clock.
+    /// When the rollback was detected, as a local Unix timestamp in seconds.
     pub at: u64,
 }
 
-/// What a look at the chain brought.
 #[derive(Debug, Default)]
 pub(super) struct News {
-    /// The blocks that were read, in order.
+    /// The blocks read, in order.
     pub blocks: Vec<BlockView>,
-    /// Whether something happened that was not read: only the groups themselves can tell it.
+    /// Whether blocks were skipped, so that only the groups' state shows what happened.
     pub is_partial: bool,
 }
 
@@ -83,23 +81,22 @@ impl Sight {
         }
     }
 
-    /// The height of the next block to read.
     pub(super) fn next_height(&self) -> u64 {
         self.reader.next_height()
     }
 
-    /// The next height as this process last told the database.
+    /// Returns the next height as this process last saved it.
     pub(super) fn saved(&self) -> u64 {
         self.saved
     }
 
-    /// Reads the blocks from this height on again.
+    /// Reads blocks again, starting at `from`.
     pub(super) fn read_again(&mut self, from: u64) {
         self.reader.go_to(from.min(self.reader.next_height()));
         self.saved = from;
     }
 
-    /// A moment of which, or of a later one, is whatever the groups are asked from now on.
+    /// Returns a lower bound on the height and time of any query result from now on.
     pub(super) async fn moment(&mut self) -> Result<Moment, ChainError> {
         let (at, _) = match self.time.last() {
             0 => self.time(self.context.clock.now()).await?,
@@ -112,33 +109,32 @@ impl Sight {
         })
     }
 
-    /// The time of the last block seen; 0 before the first.
+    /// Returns the time of the last block seen, or 0 before the first.
     pub(super) fn last_time(&self) -> u64 {
         self.time.last()
     }
 
-    /// The last blocks that were read.
     pub(super) fn trail(&self) -> &Trail {
         &self.trail
     }
 
-    /// The last time that the chain was set back.
+    /// Returns the most recent rollback.
     pub(super) fn set_back(&self) -> Option<&SetBack> {
         self.set_back.as_ref()
     }
 
-    /// Why blocks can't be read, if that goes on.
+    /// Returns why blocks can't be read, if the problem persists.
     pub(super) fn blindness(&self) -> Option<&str> {
         self.blind.reason()
     }
 
-    /// Whether it is time to read all of so many groups, since blocks don't tell.
+    /// Returns whether it is time to reload all groups because blocks were missed.
     pub(super) fn is_to_read_groups(&mut self, groups: usize) -> bool {
         let now = self.context.clock.now();
         self.blind.is_due(now, groups)
     }
 
-    /// The time that the next block has at least, and whether that is a guess.
+    /// Returns a lower bound on the next block's time, and whether it is an estimate.
     pub(super) async fn time(&mut self, clock: u64) -> Result<(u64, bool), ChainError> {
         if self.time.last() == 0 {
             let status = self.context.client.status().await?;
@@ -147,8 +143,8 @@ impl Sight {
         Ok(self.time.now(clock))
     }
 
-    /// Takes up the trail where the database left it, and leaves blocks behind if there are too many. Says whether the chain
-    /// is known to be the same and none is left behind: else all groups have to be read.
+    /// Resumes from the saved cursor, skipping blocks if there are too many. Returns true if the chain is known to be
+    /// unchanged and nothing was skipped. Otherwise all groups must be reloaded.
     pub(super) async fn begin(&mut self) -> Result<bool, DutyError> {
         let chain = self.context.client.chain_id();
         let mut store = self.context.store.read().await?;
@@ -169,7 +165,7 @@ impl Sight {
         Ok(goes_on)
     }
 
-    /// Whether the last block that was read is known and still there.
+    /// Whether the last block read is known and still part of the chain.
     async fn is_the_same(&self, status: &Status) -> bool {
         let last = self.reader.next_height().saturating_sub(1);
         let Some(hash) = self.trail.hash(last) else {
@@ -182,23 +178,24 @@ impl Sight {
         matches!(block, Ok(Some(block)) if block.hash == hash)
     }
 
-    /// The next block, once there is one. Dropped half-way, nothing has moved.
+    /// Waits for the next block. This is cancel-safe.
     pub(super) async fn next(&mut self) -> Result<BlockView, ChainError> {
         self.reader.next().await
     }
 
-    /// Reads on, for whoever waits for a transaction: what else is in these blocks is read after the next start.
+    /// Keeps reading blocks at shutdown, for writers that await a transaction. The blocks are processed after the next
+    /// start.
     pub(super) async fn read_on(&mut self) {
         while self.reader.next().await.is_ok() {}
         std::future::pending().await
     }
 
-    /// Has the next block asked for at once, without waiting for the time to look.
+    /// Requests the next block now, without waiting for the polling interval.
     pub(super) fn look_now(&mut self) {
         self.reader.look_now();
     }
 
-    /// Takes in the next block and those behind it that are there already, or why it can't be had.
+    /// Processes a block and any later ones that are already available, or handles the failure to read it.
     pub(super) async fn take(&mut self, block: Result<BlockView, ChainError>) -> News {
         let first = match block {
             Ok(first) => first,
@@ -223,7 +220,7 @@ impl Sight {
             news.blocks.push(block);
             if self.reader.next_height() <= there && news.blocks.len() < MAX_BLOCKS_IN_A_ROW {
                 self.reader.look_now();
-                // what fails comes again when it is read the next time
+                // A block that fails here is requested again on the next read.
                 next = self.reader.next().await.ok();
             }
         }
@@ -235,7 +232,7 @@ impl Sight {
         news
     }
 
-    /// A node has said where the chain stands.
+    /// Records a node's report of the chain's height and time.
     fn hear(&mut self, status: &Status) {
         let now = self.context.clock.now();
         self.time.saw(status.time, now);
@@ -258,8 +255,8 @@ impl Sight {
         self.time.saw(block.time, now);
     }
 
-    /// Leaves out a block that can't be had; what happened in it has to be read from the groups. A node that fails
-    /// otherwise too is waited for.
+    /// Skips a block that can't be read, so that the groups are reloaded instead. If the node fails other requests too,
+    /// waits for it.
     async fn pass(&mut self, error: &ChainError) -> News {
         self.looks.0 = self.looks.0.saturating_add(1);
         let status = self.context.client.status().await;
@@ -281,7 +278,7 @@ impl Sight {
         News::default()
     }
 
-    /// Leaves blocks behind if too many are missing. Says whether it did.
+    /// Skips to the latest block if too many are unread. Returns whether it did.
     async fn catch_up(&mut self, status: &Status) -> bool {
         let next = self.reader.next_height();
         let missing = status.height.saturating_add(1).saturating_sub(next);
@@ -292,7 +289,7 @@ impl Sight {
             next,
             missing, "too many blocks to read; the groups are read instead"
         );
-        // the last block that was read tells whether this is still the same chain
+        // The last block read shows whether this is still the same chain.
         if let Ok(Some(block)) = self
             .context
             .client
@@ -306,14 +303,14 @@ impl Sight {
         true
     }
 
-    /// Goes on behind the last block that there is.
+    /// Continues after the chain's latest block.
     fn leap(&mut self, status: &Status) {
         self.reader.skip_to(status.height.saturating_add(1));
         self.trail.know(status.height, status.hash.clone());
         self.tell_height(status.height);
     }
 
-    /// Looks now and then whether the chain is still the one that was read; only reading all anew helps if it isn't.
+    /// Periodically checks that the chain is still the one that was read. If it isn't, everything must be reloaded.
     pub(super) async fn check(&mut self) -> Result<(), ChainError> {
         let now = self.context.clock.now();
         let is_early = |at: u64| (at..at.saturating_add(CHECKED_EVERY)).contains(&now);
@@ -347,7 +344,7 @@ impl Sight {
         self.hear(status);
     }
 
-    /// Nothing that was read holds any more.
+    /// Records a rollback, and discards everything learned from earlier blocks.
     fn start_over(&mut self, height: u64) {
         let read = || self.reader.next_height().saturating_sub(1);
         let from = self.trail.end().unwrap_or_else(read);
@@ -367,19 +364,19 @@ impl Sight {
         });
     }
 
-    /// Whether the chain was set back since this was asked the last time.
+    /// Returns whether there has been a rollback since the last call.
     pub(super) fn is_anew(&mut self) -> bool {
         std::mem::take(&mut self.is_anew)
     }
 
-    /// Whether all blocks that there are have been read.
+    /// Whether every block on the chain has been read.
     pub(super) async fn is_complete(&self) -> Result<bool, ChainError> {
         let status = self.context.client.status().await?;
         Ok(self.reader.next_height() > status.height)
     }
 
-    /// Tells the database how far it is, and what was learnt by then. Says whether it did: an operator may have set the
-    /// cursor back, which is heard in a moment.
+    /// Saves the cursor and the changes to the group cache in one transaction. Returns false, saving nothing, if an
+    /// operator has moved the cursor back: the scheduler acts on that shortly.
     pub(super) async fn save(&mut self, learnt: &Learnt) -> Result<bool, DutyError> {
         let next = self.reader.next_height();
         if next == self.saved && learnt.is_empty() {

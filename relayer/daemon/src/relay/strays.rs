@@ -1,5 +1,5 @@
-//! Ballots that planning does not see, since their group is followed no longer, or it or their proposal can't be read: nobody
-//! here carries them, and their receipts have to say so.
+//! Closes the receipts of ballots that the planner can't see, because their group is no longer followed, or the group
+//! or proposal can't be read. This relayer will never submit them.
 
 use std::convert::Infallible;
 use std::time::Duration;
@@ -14,14 +14,14 @@ use super::unread::is_of_the_group;
 use super::{Contract, Heartbeat};
 use crate::duty::{Context, DutyError, Reason, Said, settle, stands_already};
 
-/// Until the first look, so that all groups have been named by then, and from one to the next.
+/// The interval between sweeps. The first sweep waits too, so that all groups are registered by then.
 const PAUSE: Duration = Duration::from_secs(60);
-/// Seconds after its expiry by which planning has ended any ballot that it sees.
+/// Seconds after expiry by which the planner has closed any ballot that it can see.
 const OVERDUE: u64 = 3_600;
-/// Proposals, and ballots of each, that are looked at together.
+/// The page size for proposals, and for each proposal's ballots.
 const PAGE: u32 = 500;
 
-/// Looks again and again until it is told to stop.
+/// Sweeps periodically until `stop` is cancelled.
 pub(super) async fn watch(context: Context, stop: CancellationToken) -> Result<(), Infallible> {
     let watching = async {
         loop {
@@ -54,7 +54,7 @@ async fn look(context: &Context, now: &Heartbeat) -> Result<(), DutyError> {
     }
 }
 
-/// Ends the ballots on a proposal that won't be carried.
+/// Closes those of a proposal's ballots that will never be submitted.
 async fn end(
     context: &Context,
     now: &Heartbeat,
@@ -75,7 +75,7 @@ async fn end(
             height: None,
         };
         let stood = match stands_already(context, contract, &ballot).await {
-            // a group that can't be read has nothing to say about it
+            // An unreadable group can't confirm the ballot.
             Err(DutyError::Retry(Reason::Chain(error))) if is_of_the_group(&error) => None,
             stood => stood?,
         };
@@ -93,9 +93,9 @@ async fn end(
     Ok(())
 }
 
-/// Why a ballot won't be carried, once that is sure.
+/// Returns why a ballot will never be submitted, once that is certain.
 fn reason(ballot: &Ballot, now: &Heartbeat) -> Option<String> {
-    // one that can't be read may lead to the ballot's group
+    // An unreadable group might be linked to the ballot's group.
     let are_all_known = now.started && now.unread.is_empty();
     let is_followed = now.followed.contains(&ballot.group);
     if are_all_known && !is_followed {

@@ -1,24 +1,23 @@
-//! Duties that would be paid for in vain, as a simulation says: each new block may have changed what they fail at, and
-//! another look costs no fee.
+//! Rechecks jobs whose simulation predicts failure. Any block may remove the cause, and a simulation costs no fee.
 
 use std::collections::BTreeSet;
 
 use folkmoot_chain::BlockView;
 use folkmoot_plan::{Book, Key, Progress};
 
-/// Looks after a block at duties whose group it mentions: coins that came, a charter, a vote.
+/// Rechecks per block for jobs whose group the block mentions, for example through a payment, a new charter or a vote.
 const MAX_MENTIONED: usize = 8;
-/// Looks after a block at others, in turn: what they fail at may be anywhere, or be a matter of time.
+/// Rechecks per block for other jobs, in rotation: the cause may lie elsewhere, or pass with time.
 const IN_TURN: usize = 2;
 
-/// Whose turn it is.
+/// The position in the rotation of stuck jobs.
 #[derive(Default)]
 pub(super) struct Turns {
     last: Option<Key>,
 }
 
 impl Turns {
-    /// Makes the duties due that are worth a look after these blocks.
+    /// Marks as due the stuck jobs that are worth rechecking after these blocks.
     pub(super) fn stir(&mut self, book: &mut Book, blocks: &[BlockView], now: u64) {
         let is_stuck = |progress| matches!(progress, Progress::Stuck { foreseen: true, until, .. } if until > now);
         let stuck = book.iter().filter(|(_, progress)| is_stuck(*progress));
@@ -46,7 +45,8 @@ impl Turns {
     }
 }
 
-/// The groups of duties that some event names, whoever tells it: a bank tells who received coins.
+/// Returns the stuck jobs' groups that any event mentions, whatever emitted it. The bank module, for example, names
+/// recipients.
 fn mentioned(blocks: &[BlockView], stuck: &[Key]) -> BTreeSet<String> {
     let groups: BTreeSet<&str> = stuck.iter().map(|key| key.group.as_str()).collect();
     let txs = blocks.iter().flat_map(|block| &block.txs);

@@ -1,4 +1,4 @@
-//! What a relayer would see and do now, without doing it.
+//! A dry run: what the engine would see and do now.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,22 +15,22 @@ use super::{RelayError, prepare};
 use crate::config::{Config, Options};
 use crate::duty::NoFaults;
 
-/// What a relayer would see.
+/// The result of a dry run.
 #[derive(Debug, Clone)]
 pub struct Survey {
-    /// The followed groups, with their proposals that are not over.
+    /// The followed groups, with their unfinished proposals.
     pub view: View,
-    /// What is due, the most urgent first, whether it was tried before or not.
+    /// The jobs that are due, most urgent first, ignoring earlier attempts.
     pub due: Vec<Duty>,
     /// Why groups can't be read, by their addresses. A group is listed too if only some of its proposals can't be.
     pub unread: BTreeMap<String, String>,
 }
 
-/// Reads all groups that a relayer of this configuration follows, and plans. The signers have to know their addresses
-/// and are asked to sign nothing. Nothing is written; the database, where there is one, gives the ballots that wait.
+/// Reads all groups that the engine would follow, and plans their jobs. Nothing is signed or written: the keys only
+/// supply addresses, and the database, if it exists, supplies pending ballots.
 ///
 /// # Errors
-/// No node answers, or none of this chain; or nothing can be read.
+/// No node of this chain responds, or nothing can be read.
 pub async fn survey(
     config: &Config,
     signers: Signers,

@@ -1,4 +1,4 @@
-//! A group of named tasks: one ends, all stop.
+//! Supervises a group of named tasks: when one ends, all stop.
 
 use std::fmt::Display;
 use std::future::Future;
@@ -7,7 +7,7 @@ use tokio::task::{Id, JoinSet};
 use tokio_util::sync::CancellationToken;
 use tracing::{error, info};
 
-/// Tasks that live and end together. Dropping it ends them at once.
+/// Tasks that run and stop together. Dropping the group aborts them.
 pub(super) struct Tasks {
     set: JoinSet<Result<(), String>>,
     names: Vec<(Id, &'static str)>,
@@ -15,7 +15,7 @@ pub(super) struct Tasks {
 }
 
 impl Tasks {
-    /// None yet; all are to end when `stop` is cancelled.
+    /// Creates an empty group. Its tasks must end when `stop` is cancelled.
     pub(super) fn new(stop: CancellationToken) -> Self {
         Self {
             set: JoinSet::new(),
@@ -24,7 +24,7 @@ impl Tasks {
         }
     }
 
-    /// Starts one.
+    /// Starts a task. Its name appears in the log and in errors.
     pub(super) fn spawn<E: Display>(
         &mut self,
         name: &'static str,
@@ -35,7 +35,7 @@ impl Tasks {
         self.names.push((id, name));
     }
 
-    /// Until all have ended. The first that ends stops the others; its error, if it has one, is the group's.
+    /// Waits for all tasks to end. The first to end stops the others, and its error, if any, is returned.
     pub(super) async fn run(mut self) -> Result<(), String> {
         let mut first = Ok(());
         while let Some(ended) = self.set.join_next_with_id().await {

@@ -1,10 +1,9 @@
-//! The time of a chain, as far as it can be known from outside.
+//! Estimates the chain's current time between blocks.
 
-/// When there is no block for so many seconds the chain's time is counted on by the relayer's clock: an embedded chain
-/// makes blocks only when somebody sends something, and deadlines pass on it all the same.
+/// After this many seconds without a block, the local clock advances the estimate. An embedded chain makes blocks only
+/// for transactions, but its deadlines still pass.
 const IDLE_SECONDS: u64 = 15;
 
-/// The time of a chain.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct ChainTime {
     last: u64,
@@ -12,7 +11,7 @@ pub(super) struct ChainTime {
 }
 
 impl ChainTime {
-    /// A block of this time was seen, at this time of the relayer's clock. An old block, read late, says nothing.
+    /// Records a block's time and the local time at which it was seen. Older blocks are ignored.
     pub(super) fn saw(&mut self, time: u64, clock: u64) {
         if time > self.last {
             *self = Self {
@@ -22,14 +21,14 @@ impl ChainTime {
         }
     }
 
-    /// The time of the last block.
+    /// Returns the time of the last block.
     pub(super) fn last(&self) -> u64 {
         self.last
     }
 
-    /// The time that the next block will have at least, and whether that is a guess.
+    /// Returns a lower bound on the next block's time, and whether it is an estimate.
     pub(super) fn now(&mut self, clock: u64) -> (u64, bool) {
-        // a clock that was set back counts on from where it is
+        // If the local clock was set back, count from its new time.
         self.seen_at = self.seen_at.min(clock);
         let idle = clock.saturating_sub(self.seen_at);
         match idle > IDLE_SECONDS {
@@ -59,7 +58,7 @@ mod tests {
         time.saw(1_000_000, 50);
         time.saw(900_000, 51);
         assert_eq!(time.now(52), (1_000_000, false));
-        // nor does reading old blocks keep it from going on
+        // Reading old blocks doesn't stop the estimate from advancing either.
         assert_eq!(time.now(150), (1_000_100, true));
     }
 

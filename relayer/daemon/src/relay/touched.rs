@@ -1,5 +1,5 @@
-//! What a block's events say about where to look again. They are hints: whether and what has changed the contracts'
-//! state tells.
+//! Finds the groups and proposals that a block's events touch. Events are only hints: contract state shows what
+//! changed.
 
 use folkmoot_rules::ProposalId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -7,15 +7,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use folkmoot_chain::{BlockView, Event};
 use folkmoot_group::events::Attention;
 
-/// The prefix that the chain puts before a contract's event.
+/// The prefix that the chain adds to a contract's event types.
 const PREFIX: &str = "wasm-";
 /// The attribute that names the contract.
 const CONTRACT: &str = "_contract_address";
-/// Events that change nothing that duties depend on.
+/// Events that change nothing that jobs depend on.
 const IDLE: [&str; 7] = [
     "contribution_received",
     "coins_paid",
-    // of a house, about a reviewed group's proposals
+    // An oversight group emits these about an overseen group's proposals.
     "notice_taken",
     "concern_raised",
     "concern_withdrawn",
@@ -23,16 +23,15 @@ const IDLE: [&str; 7] = [
     "veto_delivered",
 ];
 
-/// What to look at again of a group.
+/// The parts of a group to refresh.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Touched {
-    /// Its figures, seats and links.
+    /// Whether to refresh its totals, seats and links.
     pub structure: bool,
-    /// These proposals.
     pub proposals: BTreeSet<ProposalId>,
 }
 
-/// What to look at again, by contract.
+/// Returns the parts to refresh, by contract address.
 pub(super) fn touched(block: &BlockView) -> BTreeMap<String, Touched> {
     let mut found: BTreeMap<String, Touched> = BTreeMap::new();
     let succeeded = block.txs.iter().filter(|tx| tx.code == 0);
@@ -58,7 +57,7 @@ pub(super) fn touched(block: &BlockView) -> BTreeMap<String, Touched> {
     found
 }
 
-/// The proposal of the group that an event is about.
+/// Returns the emitting group's own proposal that an event is about.
 fn proposal(kind: &str, event: &Event) -> Option<ProposalId> {
     let number = |key| event.attribute(key)?.parse().ok();
     if kind == "attention_needed" {
@@ -73,7 +72,7 @@ fn proposal(kind: &str, event: &Event) -> Option<ProposalId> {
         let is_proposal = about_proposals.iter().any(|one| one.as_str() == what);
         return is_proposal.then(|| number("subject")).flatten();
     }
-    // of a mirror's and a veto's events `proposal` is the other group's
+    // In mirror and veto events, `proposal` belongs to the other group.
     let own = number("mirror").or_else(|| number("veto"));
     own.or_else(|| number("proposal"))
 }
@@ -147,7 +146,7 @@ mod tests {
             time: 0,
             hash: String::new(),
             parent: String::new(),
-            // a call by a module of the chain, at the end of a block
+            // A call from a chain module at the end of a block.
             events: tx(0, "called", swept).events,
             txs: vec![
                 tx(0, "child", rolled_up),

@@ -1,25 +1,24 @@
-//! The way that was read: by its last blocks' hashes a chain is known again, and by their times whether it stands still.
+//! Remembers recent blocks: their hashes reveal a rollback, and their arrival times a stall.
 
 use std::collections::BTreeMap;
 
 use folkmoot_chain::{BlockView, Status};
 
-/// Blocks that are remembered.
 const KEPT: usize = 100;
-/// Empty blocks in a row by which a chain shows that it makes blocks whether there is something to do or not.
+/// This many consecutive empty blocks show that a chain makes blocks even when idle.
 const IN_A_ROW: u64 = 4;
-/// Seconds over which they have to come: somebody may have made a few by hand.
+/// The seconds that those blocks must span, because someone may have made a few by hand.
 const SPAN: u64 = 4;
-/// A chain that makes blocks by itself stands still after so many seconds, or so many times its usual interval.
+/// Such a chain has stalled after this many seconds, or this multiple of its usual interval if that is longer.
 const STILL: (u64, u64) = (20, 4);
-/// Seconds from block to block on a real chain of which too few were read to tell.
+/// The assumed seconds between blocks on a real chain, until enough have been read to measure it.
 const USUAL: u64 = 6;
 
-/// The last blocks that were read.
+/// The hashes and arrival times of the most recent blocks.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Trail {
     steps: BTreeMap<u64, Step>,
-    /// The height of a real chain, and since when it has been that, by the relayer's clock.
+    /// A real chain's latest height, and the local time at which it was first reported.
     head: Option<(u64, u64)>,
 }
 
@@ -27,12 +26,12 @@ pub struct Trail {
 struct Step {
     hash: String,
     is_empty: bool,
-    /// By the relayer's clock; none for a block that was not read now.
+    /// The local time of reading, or `None` if only the hash is known.
     read_at: Option<u64>,
 }
 
 impl Trail {
-    /// A block's hash is known from elsewhere: it was read before a restart, or left behind.
+    /// Records the hash of a block that was read before a restart, or skipped.
     pub(super) fn know(&mut self, height: u64, hash: String) {
         let step = Step {
             hash,
@@ -42,7 +41,6 @@ impl Trail {
         self.steps.insert(height, step);
     }
 
-    /// A block was read.
     pub(super) fn keep(&mut self, block: &BlockView, now: u64) {
         let step = Step {
             hash: block.hash.clone(),
@@ -55,7 +53,7 @@ impl Trail {
         }
     }
 
-    /// A node has said where the chain stands.
+    /// Records a node's report of the chain's height.
     pub(super) fn hear(&mut self, status: &Status, now: u64) {
         let is_news = |(height, since)| height < status.height || now < since;
         if !status.is_embedded && self.head.is_none_or(is_news) {
@@ -63,30 +61,30 @@ impl Trail {
         }
     }
 
-    /// The height of the last block.
     pub(super) fn end(&self) -> Option<u64> {
         self.steps.keys().next_back().copied()
     }
 
-    /// The hash of a block, if it was read lately.
+    /// Returns the hash of a recent block.
     pub(super) fn hash(&self, height: u64) -> Option<&str> {
         self.steps.get(&height).map(|step| step.hash.as_str())
     }
 
-    /// Whether a block can be of the chain that was read.
+    /// Whether a block is consistent with the blocks read so far.
     pub(super) fn leads_to(&self, block: &BlockView) -> bool {
         let before = self.hash(block.height.saturating_sub(1));
         let same = self.hash(block.height);
         before.is_none_or(|hash| block.follows(hash)) && same.is_none_or(|hash| hash == block.hash)
     }
 
-    /// Whether a node can be of the chain that was read.
+    /// Whether a node's latest block is consistent with the blocks read so far.
     pub(crate) fn agrees(&self, status: &Status) -> bool {
         let hash = self.hash(status.height);
         hash.is_none_or(|hash| hash == status.hash)
     }
 
-    /// Seconds since the last block and the chain's usual interval, if it makes blocks by itself and has made none for long.
+    /// Returns the seconds since the last block and the usual interval, if a chain that makes blocks regularly has
+    /// stalled.
     pub(crate) fn stands_still(&self, now: u64) -> Option<(u64, u64)> {
         let (last, interval) = match self.head {
             Some((_, since)) => (since, self.usual_interval()),
@@ -97,7 +95,7 @@ impl Trail {
         is_long.then_some((idle, interval))
     }
 
-    /// The median of the seconds between blocks, without those that were read at once.
+    /// Returns the median seconds between blocks, ignoring blocks that were read together.
     fn usual_interval(&self) -> u64 {
         let times = || self.steps.values().filter_map(|step| step.read_at);
         let intervals = times()
@@ -108,10 +106,10 @@ impl Trail {
         intervals.get(intervals.len() / 2).copied().unwrap_or(USUAL)
     }
 
-    /// Seconds from one block to the next, at least 1, if an embedded chain makes blocks also when there is nothing to do.
+    /// Returns the seconds between blocks, at least 1, if an embedded chain makes blocks even when idle.
     fn interval(&self) -> Option<u64> {
         let mut found = None;
-        // the blocks of a row, and when its first one came
+        // The length of the current run of empty blocks, and when its first block arrived.
         let mut row: Option<(u64, u64)> = None;
         for step in self.steps.values() {
             row = match (step.read_at, row) {
@@ -176,7 +174,7 @@ mod tests {
         for height in [9, 10] {
             assert!(trail.agrees(&status(height, "a")) && !trail.agrees(&status(height, "b")));
         }
-        // of heights that were not read nothing can be said
+        // Nothing is known about heights that weren't read.
         assert!(trail.agrees(&status(8, "b")) && trail.agrees(&status(11, "b")));
     }
 
@@ -209,7 +207,7 @@ mod tests {
         }
         assert_eq!(trail.stands_still(130 + 24), None);
         assert_eq!(trail.stands_still(130 + 25), Some((25, 6)));
-        // a clock that was set back
+        // The local clock was set back.
         assert_eq!(trail.stands_still(90), None);
     }
 
@@ -232,11 +230,11 @@ mod tests {
     fn a_chain_that_waits_for_transactions_does_not_stand_still() {
         let mut trail = Trail::default();
         for height in 1..=60 {
-            // as a chain without empty blocks does, which makes one after each change
+            // Like a chain with empty blocks disabled, which makes one after each change.
             trail.keep(&block(height, "a", height % 2 == 0), 100 + height);
         }
         assert_eq!(trail.stands_still(10_000), None);
-        // made by hand, all at once
+        // Blocks made by hand, all at once.
         for height in 61..=90 {
             trail.keep(&block(height, "a", false), 200);
         }

@@ -1,4 +1,4 @@
-//! Figures of what is to be done and isn't: how much, for how long, and how much of the time for it is used up.
+//! Metrics for jobs that are due but not done: how many, for how long, and how much of their time is used up.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -8,10 +8,10 @@ use folkmoot_rules::{Outcome, reached};
 
 use crate::metrics::Metrics;
 
-/// From one count to the next, in seconds: each plans anew.
+/// Seconds between updates. Each update runs the planner again.
 const PAUSE: u64 = 5;
 
-/// The duties that are due, each with the time at which it was first seen to be, by the relayer's clock.
+/// The jobs that are due, each with the local time at which it was first seen to be due.
 #[derive(Debug, Default)]
 pub(super) struct Undone {
     since: BTreeMap<Key, u64>,
@@ -19,7 +19,7 @@ pub(super) struct Undone {
 }
 
 impl Undone {
-    /// Counts what is due, tried or not. What is left alone on purpose doesn't count.
+    /// Updates the metrics for all due jobs, attempted or not, except those that the operator skips.
     pub(super) fn count(
         &mut self,
         metrics: &Metrics,
@@ -55,7 +55,7 @@ impl Undone {
     }
 }
 
-/// How much of its relay buffer the latest roll-up that is due has used, from 0 to 1.
+/// Returns the share of its relay buffer that the most overdue roll-up has used, from 0 to 1.
 fn buffer_used(view: &View, due: &[Duty], now: u64) -> f64 {
     let late = due.iter().filter(|duty| duty.kind() == Kind::RollUp);
     let mirrors = late.filter_map(|duty| {
@@ -82,7 +82,7 @@ fn used(mirror: &Proposal, now: u64) -> f64 {
     }
 }
 
-/// Counts a proposal that was undecided at the last look and is decided now.
+/// Counts a proposal that has been decided since it was last read.
 pub(super) fn observe_outcome(metrics: &Metrics, before: Option<&Proposal>, fresh: &Proposal) {
     let outcome = |proposal: &Proposal| assess(proposal, proposal.as_of).outcome;
     let was_open = before.map(outcome) == Some(Outcome::Undecided);

@@ -1,4 +1,4 @@
-//! What could not be looked at, why, and when it is tried again.
+//! Tracks failed reads of groups and ballots, and when to retry each.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -9,27 +9,26 @@ use folkmoot_chain::clock::Backoff;
 use folkmoot_rules::ProposalId;
 use tracing::warn;
 
-/// The first and the longest wait before another look.
+/// The first and longest delays before a retry.
 const WAITS: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(30));
 
-/// A look at a group, or at the ballots that wait for one of its proposals.
+/// Identifies a read: of a group, or of the pending ballots on one of its proposals.
 pub(super) type Look = (String, Option<ProposalId>);
 
-/// Looks that failed. Each waits by itself, so that none holds up another.
+/// Failed reads. Each has its own backoff, so that none delays another.
 #[derive(Default)]
 pub(super) struct Unread(BTreeMap<Look, Failed>);
 
 struct Failed {
     waits: Backoff,
-    /// From when until when it waits, in unix seconds of the relayer's clock: one that was set back makes nothing wait longer.
+    /// The local Unix times at which not to retry. A range, so that setting the clock back doesn't lengthen the delay.
     waits_in: Range<u64>,
-    /// It was the node's doing, which may be over at once.
+    /// Whether the node was at fault, in which case it may recover at any moment.
     by_the_node: bool,
     reason: String,
 }
 
 impl Unread {
-    /// Notes that a look failed.
     pub(super) fn failed(&mut self, look: Look, error: &ChainError, now: u64) {
         let mut waits = self
             .0
@@ -47,32 +46,32 @@ impl Unread {
         self.0.insert(look, failed);
     }
 
-    /// Notes that a look succeeded, or that there is nothing to look at any more.
+    /// Records that a read succeeded, or is no longer needed.
     pub(super) fn forget(&mut self, look: &Look) {
         self.0.remove(look);
     }
 
-    /// Whether it is too early for another look.
+    /// Whether it is too early to retry.
     pub(super) fn waits(&self, look: &Look, now: u64) -> bool {
         self.0
             .get(look)
             .is_some_and(|failed| failed.waits_in.contains(&now))
     }
 
-    /// Whether it waits because of what was answered.
+    /// Whether the read is backing off because of the group's response, and not because of the node.
     pub(super) fn is_put_off(&self, look: &Look, now: u64) -> bool {
         let failed = self.0.get(look);
         failed.is_some_and(|failed| failed.waits_in.contains(&now) && !failed.by_the_node)
     }
 
-    /// Why a group could not be read the last time; `None` if it was.
+    /// Returns why the last read of a group failed, or `None` if it succeeded.
     pub(super) fn reason(&self, group: &str) -> Option<&str> {
         let failed = self.0.get(&(group.to_owned(), None))?;
         Some(&failed.reason)
     }
 }
 
-/// Whether it is what the group answered. A node that stops or that is cut off gives errors of other kinds.
+/// Whether the error comes from the group's response. A stopped or unreachable node causes other kinds of error.
 pub(super) fn is_of_the_group(error: &ChainError) -> bool {
     matches!(
         error,

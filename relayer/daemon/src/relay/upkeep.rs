@@ -1,4 +1,4 @@
-//! Forgets what is long over, so that the database stops growing.
+//! Deletes old jobs and receipts, so that the database stops growing.
 
 use std::convert::Infallible;
 use std::time::Duration;
@@ -9,16 +9,15 @@ use tracing::{info, warn};
 
 use crate::duty::Context;
 
-/// From one look to the next.
 const PAUSE: Duration = Duration::from_secs(3_600);
-/// How long a duty is remembered after it was done or given up, in seconds.
+/// How long a job is kept after it was completed or abandoned, in seconds.
 const DUTIES: u64 = 30 * 86_400;
-/// How long a receipt is known after its ballot was carried or refused, in seconds.
+/// How long a receipt is kept after its ballot or order was submitted or rejected, in seconds.
 const RECEIPTS: u64 = 90 * 86_400;
-/// What is forgotten in one transaction: little, so that nobody waits for it.
+/// Rows deleted per table and transaction. It is small, so that other writers don't have to wait.
 const PORTION: u32 = 500;
 
-/// Looks again and again until it is told to stop.
+/// Cleans up periodically until `stop` is cancelled.
 pub(super) async fn watch(context: Context, stop: CancellationToken) -> Result<(), Infallible> {
     let watching = async {
         loop {
@@ -34,9 +33,9 @@ pub(super) async fn watch(context: Context, stop: CancellationToken) -> Result<(
     Ok(())
 }
 
-/// Forgets all that is old enough. Says how much.
+/// Deletes all expired rows, and returns their number.
 async fn forget(context: &Context) -> Result<u64, StoreError> {
-    // a clock that is ahead makes nothing old either
+    // A local clock that runs ahead must not expire anything early.
     let now = context.clock.now().min(context.pulse.chain_time());
     let mut forgotten = 0_u64;
     loop {

@@ -1,4 +1,4 @@
-//! What is known of the followed groups, and what of it to look at again.
+//! The cache of the followed groups' state, and which parts of it are stale.
 
 mod ballots;
 mod kept;
@@ -25,16 +25,16 @@ use kept::Kept;
 pub(super) use kept::Learnt;
 use reading::{Again, Background, Errand, Found, Read, Readings};
 
-/// Followed groups at most: each is read whole at the start.
+/// The most groups to follow. Each is read in full at startup.
 const MAX_FOLLOWED: usize = 2_000;
-/// Each group is read whole once in so many blocks, and more seldom where there are many.
+/// Each group is reloaded once in this many blocks, or less often if there are many groups.
 const TURNS: usize = 100;
-/// Of so many blocks one has a group whose turn it is: an idle block costs few requests, however many groups there are.
+/// At most one block in this many triggers a reload, so an idle block costs few requests however many groups there are.
 const APART: usize = 3;
-/// How long others wait for groups that are being read; then planning goes on with what is known.
+/// How long planning waits for reads in progress before it continues with cached state.
 const SLICE: Duration = Duration::from_secs(1);
 
-/// The followed groups.
+/// The followed groups' state, as the planner needs it.
 #[derive(Default)]
 pub(super) struct Views {
     followed: BTreeSet<String>,
@@ -42,41 +42,40 @@ pub(super) struct Views {
     again: BTreeMap<String, Again>,
     readings: Readings,
     ballots: BTreeSet<(String, ProposalId)>,
-    /// Proposals with waiting ballots, of groups that are not known yet.
+    /// Proposals with pending ballots, in groups that haven't been read yet.
     early: BTreeSet<(String, ProposalId)>,
     unread: Unread,
     kept: Kept,
-    /// What seats weigh in proposals: frozen at their opening, so asked for once.
+    /// Seats' weights in proposals. They are fixed when a proposal opens, so each is queried once.
     weights: BTreeMap<(String, ProposalId, SeatId), u64>,
 }
 
-/// What came of looking again.
 #[derive(Default)]
 pub(super) struct Refreshed {
-    /// Groups that were found by the way.
+    /// Linked groups that the refresh discovered.
     pub found: BTreeSet<String>,
-    /// Why nothing could be read, if so: then the node is gone, or the database.
+    /// Why nothing could be read, if the node or the database is unavailable.
     pub trouble: Option<DutyError>,
     any_read: bool,
 }
 
-/// What is known of a group.
+/// One group's cached state.
 #[derive(Debug, Serialize, Deserialize)]
 struct Known {
     group: Group,
     left: Vec<SeatView>,
-    /// The groups that it is linked with.
+    /// All linked groups.
     neighbours: BTreeSet<String>,
-    /// Those among them whose house it is.
+    /// The neighbours that this group oversees.
     reviewed: Vec<String>,
-    /// Proposals of a kind that nobody here has heard of.
+    /// Proposals of a kind that this release doesn't know.
     newer: BTreeSet<ProposalId>,
-    /// All proposals up to this one are over.
+    /// All proposals up to this one are finished.
     over: ProposalId,
 }
 
 impl Views {
-    /// Follows a group from now on. Says `false` if it is followed already, or there are too many.
+    /// Starts following a group. Returns false if it is already followed, or the limit is reached.
     pub(super) fn follow(&mut self, group: &str) -> bool {
         if self.followed.contains(group) || self.followed.len() >= MAX_FOLLOWED {
             return false;
@@ -85,21 +84,20 @@ impl Views {
         true
     }
 
-    /// Reads all of a group again, and follows it from now on.
+    /// Marks a whole group as stale, and follows it from now on.
     pub(super) fn look_at(&mut self, group: &str) {
         self.followed.insert(group.to_owned());
         let again = self.again.entry(group.to_owned()).or_default();
         again.add(Again::whole());
     }
 
-    /// Reads all of all groups again.
     pub(super) fn look_at_all(&mut self) {
         for group in self.followed.clone() {
             self.look_at(&group);
         }
     }
 
-    /// Reads all of the group again whose turn it is at a height, if it is one's: so is found out what no event told.
+    /// Marks the group whose turn it is at this height as stale, if any. This finds changes that no event reported.
     pub(super) fn look_at_one(&mut self, height: u64) {
         let period = TURNS.max(self.groups.len().saturating_mul(APART));
         let place = usize::try_from(height).unwrap_or_default() % period;
@@ -110,7 +108,7 @@ impl Views {
         }
     }
 
-    /// Nothing that is known of the groups holds any more.
+    /// Discards all cached state.
     pub(super) fn start_over(&mut self) {
         for (address, known) in std::mem::take(&mut self.groups) {
             let ballots = known.group.ballots.iter();
@@ -123,7 +121,7 @@ impl Views {
         self.look_at_all();
     }
 
-    /// Notes what a block touched; of groups that are not followed nothing is kept.
+    /// Marks what a block touched as stale, ignoring groups that aren't followed.
     pub(super) fn touch(&mut self, touched: BTreeMap<String, Touched>) {
         for (group, touched) in touched {
             if self.followed.contains(&group) {
@@ -137,7 +135,7 @@ impl Views {
         }
     }
 
-    /// Whether there is nothing to look at again by now: what was answered and can't be read waits for its time.
+    /// Whether nothing needs refreshing now. Reads that are backing off after an unreadable response don't count.
     pub(super) fn is_fresh(&self, now: u64) -> bool {
         let groups = self.again.keys().map(|group| (group.clone(), None));
         let ballots = self.ballots.iter();
@@ -146,17 +144,16 @@ impl Views {
         self.readings.is_empty() && looks.all(|look| self.unread.is_put_off(&look, now))
     }
 
-    /// Whether groups are being read.
     pub(super) fn are_being_read(&self) -> bool {
         !self.readings.is_empty()
     }
 
-    /// Until a group that took long has been read.
+    /// Waits for a slow read to finish.
     pub(super) async fn one_is_read(&mut self) {
         self.readings.one_ends().await;
     }
 
-    /// Whether every followed group was read since the start, or can't be.
+    /// Whether every followed group has been read, or has failed to be read, since startup.
     pub(super) fn are_complete(&self) -> bool {
         let mut followed = self.followed.iter();
         followed.all(|group| self.groups.contains_key(group) || self.is_unread(group))
@@ -166,7 +163,7 @@ impl Views {
         self.unread.reason(group).is_some()
     }
 
-    /// Why groups could not be read the last time, by their addresses.
+    /// Returns why groups' last reads failed, by address.
     pub(super) fn unread(&self) -> BTreeMap<String, String> {
         let unread = self.followed.iter().filter_map(|group| {
             let reason = self.unread.reason(group)?;
@@ -175,7 +172,7 @@ impl Views {
         unread.collect()
     }
 
-    /// Proposals that are newer than this program, by their groups.
+    /// Returns the proposals that this release can't read, by group.
     pub(super) fn newer(&self) -> BTreeMap<String, BTreeSet<ProposalId>> {
         let groups = self
             .groups
@@ -186,13 +183,13 @@ impl Views {
             .collect()
     }
 
-    /// The followed groups' addresses, without those that could never be read.
+    /// Returns the followed groups' addresses, except groups that have only ever failed to be read.
     pub(super) fn followed(&self) -> BTreeSet<String> {
         let is_there = |group: &&String| self.groups.contains_key(*group) || !self.is_unread(group);
         self.followed.iter().filter(is_there).cloned().collect()
     }
 
-    /// What planning looks at.
+    /// Builds the planner's input.
     pub(super) fn view(&self, context: &Context) -> View {
         let own = |group: &Group| context.accounts.own(&group.address).is_some();
         let groups = self.groups.values().map(|known| Group {
@@ -206,9 +203,8 @@ impl Views {
         }
     }
 
-    /// Looks at everything again that has to be, out of this moment's state or a later one. What fails is tried again later,
-    /// and what takes long is read on, and neither keeps anything else from being read; ballots that are on their way are
-    /// looked at when that is over.
+    /// Refreshes everything stale, as of `since` or later. Failed reads are retried later and slow reads continue in
+    /// the background, so neither delays the others. Ballots that are being submitted are refreshed afterwards.
     pub(super) async fn refresh(
         &mut self,
         context: &Context,
@@ -237,12 +233,12 @@ impl Views {
         let any_read = refreshed.any_read;
         let is_trouble = |error: &DutyError| !any_read || error.is_of_the_store();
         refreshed.trouble = refreshed.trouble.filter(is_trouble);
-        // what ballots had no time to ask for
+        // Start the reads that the ballot refresh had no time for.
         self.set_off(context, since, now);
         refreshed
     }
 
-    /// Begins to read groups that are to be looked at, as many as there is room for.
+    /// Starts reading stale groups, up to the concurrency limit.
     fn set_off(&mut self, context: &Context, since: Moment, now: u64) {
         while self.readings.has_room() {
             let mut groups = self.again.keys().filter(|group| {
@@ -262,7 +258,7 @@ impl Views {
         }
     }
 
-    /// Takes in what was read of a group, and notes what could not be.
+    /// Stores the result of a read, and marks whatever failed as stale again.
     fn take_in(&mut self, context: &Context, read: Read, now: u64, refreshed: &mut Refreshed) {
         let Read {
             group,
@@ -290,7 +286,7 @@ impl Views {
         }
     }
 
-    /// Puts a failed look off. If the group did not answer at all, that is the trouble.
+    /// Schedules a retry of a failed read. If the group didn't respond at all, reports the error in `refreshed`.
     fn put_off(&mut self, look: Look, error: DutyError, now: u64, refreshed: &mut Refreshed) {
         let answered = match &error {
             DutyError::Retry(Reason::Chain(error)) | DutyError::Fail(Reason::Chain(error)) => {
@@ -308,7 +304,7 @@ impl Views {
     fn learn(&mut self, context: &Context, address: &str, found: Found, refreshed: &mut Refreshed) {
         if let Some(fresh) = found.structure {
             context.rolls.learn(address, fresh.roll);
-            // of a group that nobody signs for, neighbours are none of this relayer's business
+            // Only follow the neighbours of groups that this relayer signs for.
             if context.accounts.own(address).is_some() {
                 refreshed.found.extend(fresh.neighbours.iter().cloned());
             }
@@ -343,7 +339,7 @@ impl Views {
         }
     }
 
-    /// Puts a proposal as it was read in the place of what was known of it.
+    /// Replaces the cached proposal with a freshly read one.
     fn put(
         &mut self,
         context: &Context,
@@ -387,7 +383,7 @@ impl Views {
 }
 
 impl Known {
-    /// What reading it again depends on.
+    /// Returns the cached facts that the next read of the group needs.
     fn background(&self) -> Background {
         let proposals = self.group.proposals.iter();
         Background {
@@ -398,8 +394,8 @@ impl Known {
         }
     }
 
-    /// Puts a proposal as it was read in the place of what was known of it; nothing, if it is newer than this program. Says
-    /// whether it is over.
+    /// Replaces the cached proposal. `fresh` is `None` for a proposal that this release can't read. Returns whether the
+    /// proposal is finished.
     fn put(&mut self, metrics: &Metrics, number: ProposalId, fresh: Option<Proposal>) -> bool {
         let proposals = &mut self.group.proposals;
         let place = proposals.iter().position(|one| one.proposal == number);
@@ -407,7 +403,7 @@ impl Known {
         let is_newer =
             |before: &Proposal| fresh.as_ref().is_some_and(|it| it.height < before.height);
         if before.is_some_and(is_newer) {
-            // it was looked at for itself, while its group was read
+            // The proposal was refreshed separately while its group was being read.
             return false;
         }
         let before = place.map(|place| proposals.remove(place));

@@ -1,19 +1,19 @@
-//! How long a duty that failed waits for its next try.
+//! The delays before a failed job or order is retried.
 
 use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
 
-/// The first and the longest wait where nothing was paid: a node is gone, or the chain says "not yet".
+/// The first and longest delays after a failure that cost no fee, such as an unreachable node or an attempt that came
+/// too early.
 const FREE: (Duration, Duration) = (Duration::from_secs(1), Duration::from_mins(1));
-/// The first waits where a fee was paid in vain, in seconds.
+/// The first delays after a failure that cost a fee, in seconds.
 const PAID: [u64; 3] = [60, 5 * 60, 30 * 60];
-/// The waits after those, and how many there are before the longest one.
+/// The delay after those, and how often it is used before the longest one.
 const LATER: (u64, u32) = (6 * 60 * 60, 28);
-/// The longest wait.
 const LONGEST: u64 = 24 * 60 * 60;
 
-/// Seconds to the next try after so many in a row that cost nothing.
+/// Returns the delay in seconds after `tries` consecutive failures that cost no fee.
 pub(super) fn after_free(tries: u32) -> u64 {
     let mut waits = Backoff::new(FREE.0, FREE.1);
     let mut wait = waits.step();
@@ -23,8 +23,8 @@ pub(super) fn after_free(tries: u32) -> u64 {
     wait.as_secs()
 }
 
-/// Seconds to the next try after so many in a row that were paid for in vain: a minute, five, half an hour, then six hours,
-/// and after a week a day. In the 30 days for which a decision may be executed that is 55 tries.
+/// Returns the delay in seconds after `tries` consecutive failures that cost a fee: 1, 5 and 30 minutes, then six
+/// hours, and after a week one day. That makes 55 attempts in the 30 days in which a decision can be executed.
 pub(super) fn after_paid(tries: u32) -> u64 {
     let place = usize::try_from(tries.saturating_sub(1)).unwrap_or(usize::MAX);
     match PAID.get(place) {

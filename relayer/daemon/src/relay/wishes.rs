@@ -1,5 +1,4 @@
-//! What the operator asks of a relayer that runs: `folkmoot relay` writes it into the database, and it is heard here,
-//! whatever else the relayer is at.
+//! Polls the database for the operator's requests to retry, skip or replay, which `folkmoot relay` writes there.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -12,32 +11,29 @@ use tracing::{debug, info};
 
 use crate::duty::Context;
 
-/// From one look to the next.
 const PAUSE: Duration = Duration::from_secs(1);
-/// Duties that may start, read at once.
+/// The most due jobs read in one poll.
 const PAGE: u32 = 500;
 
-/// What the operator asks for.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Wish {
-    /// Duties to try now, although this process's book says that they are closed or have to wait.
+    /// Jobs to retry now, although this process considers them closed or backing off.
     pub retry: Vec<Key>,
-    /// The height to read from again.
+    /// The height to read again from.
     pub replay: Option<u64>,
 }
 
-/// The operator's side of the database.
 pub(super) struct Wishes {
     context: Context,
-    /// Until the next look; none while one is due.
+    /// The timer for the next poll, or `None` while a poll is due.
     pause: Option<BoxFuture<'static, ()>>,
-    /// Duties to be left alone, each without its chain: by the configuration, and by the database.
+    /// Jobs that the configuration skips, without their chain ID. `skipped` has the full keys from the database.
     configured: BTreeSet<String>,
     skipped: BTreeSet<String>,
 }
 
 impl Wishes {
-    /// Looks into the database from now on. `configured` are the duties that the configuration leaves alone.
+    /// `configured` lists the jobs that the configuration skips.
     pub(super) fn new(context: Context, configured: BTreeSet<String>) -> Self {
         Self {
             pause: Some(pause(&context)),
@@ -47,15 +43,14 @@ impl Wishes {
         }
     }
 
-    /// Whether a duty is to be left alone.
     pub(super) fn skips(&self, duty: &Duty) -> bool {
         let key = duty.key(self.context.client.chain_id());
         let (short, long) = (key.without_chain(), key.to_string());
         self.configured.contains(&short) || self.skipped.contains(&long)
     }
 
-    /// The next wish; none may come for ever. `saved` is the cursor as this process last wrote it. Dropped half-way, it
-    /// has lost nothing.
+    /// Waits for the next request, which may never come. `saved` is the cursor as this process last wrote it. This is
+    /// cancel-safe.
     pub(super) async fn next(&mut self, book: &Book, saved: u64) -> Wish {
         loop {
             if let Some(pause) = &mut self.pause {
@@ -72,7 +67,7 @@ impl Wishes {
         }
     }
 
-    /// What has changed since the last look, if anything has.
+    /// Returns what has changed since the last poll, if anything.
     pub(super) async fn look(
         &mut self,
         book: &Book,
@@ -110,7 +105,7 @@ fn pause(context: &Context) -> BoxFuture<'static, ()> {
     Box::pin(async move { clock.sleep(PAUSE).await })
 }
 
-/// Whether this process would leave the duty alone for now.
+/// Whether this process wouldn't run the job now by itself.
 fn waits(book: &Book, key: &Key, now: u64) -> bool {
     match book.progress(key) {
         None | Some(Progress::Running) => false,

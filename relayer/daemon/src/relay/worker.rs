@@ -1,4 +1,4 @@
-//! The one task that observes, plans and sets duties going.
+//! The scheduler: the engine's main loop, which reads blocks, refreshes groups, plans jobs and starts them.
 
 use folkmoot_rules::{ProposalId, SeatId};
 use std::sync::Arc;
@@ -23,28 +23,26 @@ use super::{Porter, book, over};
 use crate::duty::{Context, DutyError, Point};
 use crate::peers::{Moment, Rota};
 
-/// The longest time between two blocks that is taken for their usual one, in seconds.
+/// The longest gap that counts as the usual interval between blocks, in seconds.
 const MAX_BLOCK_TIME: u64 = 10;
-/// Seconds of a chain that may be lost when it was set back: where the two parted is not known.
+/// How many seconds of history a rollback is assumed to have lost, because the fork point is unknown.
 const MAY_BE_LOST: u64 = 7 * 86_400;
-/// From one plan to the next where nothing happens.
+/// The interval between planning rounds when nothing happens.
 const PLAN_AGAIN: Duration = Duration::from_secs(5);
-/// The first and the longest wait while node or database are gone.
+/// The first and longest delays while the node or the database is unavailable.
 const WAITS: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(30));
 
-/// What the worker is asked to do.
+/// A request to the scheduler.
 pub(super) enum Command {
-    /// Look for blocks and plan now.
+    /// Check for blocks and plan now.
     Nudge,
-    /// Follow this group, or look at all of it again.
+    /// Follow this group, or reload it.
     Follow(String),
-    /// Ballots were handed in.
+    /// New ballots were stored.
     Ballots {
-        /// The group.
         group: String,
-        /// The proposal.
         proposal: ProposalId,
-        /// What their seats weigh.
+        /// The weights of the voters' seats.
         weights: Vec<(SeatId, u64)>,
     },
     /// Answer when all blocks are read and nothing is due.
@@ -53,7 +51,6 @@ pub(super) enum Command {
     Idle(oneshot::Sender<()>),
 }
 
-/// The worker.
 pub(super) struct Worker {
     context: Context,
     commands: mpsc::Receiver<Command>,
@@ -68,7 +65,7 @@ pub(super) struct Worker {
     waiters: Vec<oneshot::Sender<()>>,
     idle: IdleWaiters,
     trouble: Backoff,
-    /// The last setting back of the chain that receipts were opened again for.
+    /// The last rollback for which receipts were reopened.
     reopened: Option<SetBack>,
 }
 
@@ -98,7 +95,7 @@ impl Worker {
         }
     }
 
-    /// Works until it is told to stop.
+    /// Runs until `stop` is cancelled.
     pub(super) async fn run(mut self, stop: CancellationToken) -> Result<(), DutyError> {
         if stop.run_until_cancelled(self.begin()).await.is_none() {
             return Ok(());
@@ -117,7 +114,7 @@ impl Worker {
                 () = stop.cancelled() => break,
                 wish = self.wishes.next(&self.book, self.sight.saved()) => self.grant(wish),
                 Some(ended) = self.at_work.next() => self.all_ended(ended).await,
-                // before commands: there may always be another one
+                // Blocks come before commands, because commands may never stop arriving.
                 block = self.sight.next() => self.read(block).await,
                 command = self.commands.recv() => match command {
                     Some(command) => self.obey_all(command),
@@ -145,7 +142,7 @@ impl Worker {
         wait
     }
 
-    /// Takes up what was left behind, and all groups that are signed for.
+    /// Recovers interrupted jobs, restores the cache, and follows the groups that this relayer signs for.
     async fn begin(&mut self) {
         let running = loop {
             match book::open(&self.context, &mut self.book).await {
@@ -184,7 +181,7 @@ impl Worker {
         self.context.clock.sleep(wait).await;
     }
 
-    /// Obeys this command and those that wait behind it.
+    /// Handles a command and all others that are queued.
     fn obey_all(&mut self, first: Command) {
         self.obey(first);
         while let Ok(command) = self.commands.try_recv() {
@@ -215,7 +212,7 @@ impl Worker {
         }
     }
 
-    /// Looks at what was touched, plans with what could be read, and sets going what can be done now.
+    /// Refreshes stale groups, plans with the state that could be read, and starts the jobs that are due.
     async fn work(&mut self) -> Result<(), DutyError> {
         if let Err(error) = self.sight.check().await {
             debug!(%error, "the chain can't be looked at");
@@ -228,7 +225,7 @@ impl Worker {
         if self.sight.is_to_read_groups(self.views.followed().len()) {
             self.views.look_at_all();
         }
-        // what can be done without the book is done without it
+        // Continue with whatever is possible without the database.
         let mut unwritten = self.save().await.err();
         match self.refresh().await? {
             Some(trouble) if trouble.is_of_the_store() => unwritten = Some(trouble),
@@ -251,9 +248,9 @@ impl Worker {
         Ok(())
     }
 
-    /// Tells the database how far it is, and what was learnt.
+    /// Saves the cursor and the group cache.
     async fn save(&mut self) -> Result<(), DutyError> {
-        // first: once the cursor has moved, a new start can't tell that the chain was set back
+        // This must come first: once the cursor has moved, a restart can't detect the rollback.
         self.reopen_receipts().await?;
         let learnt = self.views.unsaved(&self.context);
         if self.sight.save(&learnt).await? {
@@ -262,14 +259,14 @@ impl Worker {
         Ok(())
     }
 
-    /// What was carried before the chain was set back waits again: it is found in its group, or carried once more.
+    /// After a rollback, makes submitted ballots and orders pending again. Each is then found on chain or resubmitted.
     async fn reopen_receipts(&mut self) -> Result<(), DutyError> {
         let is_new = |set_back: &SetBack| self.reopened.as_ref() != Some(set_back);
         let Some(set_back) = self.sight.set_back().cloned().filter(is_new) else {
             return Ok(());
         };
         let time = self.sight.last_time();
-        // a group tells of a ballot for good, of an order only until it expires
+        // A contract remembers a ballot permanently, but an order only until it expires.
         let since = time.saturating_sub(MAY_BE_LOST);
         let mut store = self.context.store.begin().await?;
         let ballots = store.ballots().set_back(set_back.to, since).await?;
@@ -281,7 +278,7 @@ impl Worker {
         Ok(())
     }
 
-    /// Looks at groups again, and at those that are found by the way. Gives the reason why nothing could be read, if so.
+    /// Refreshes stale groups and newly discovered ones. Returns the cause if nothing could be read.
     async fn refresh(&mut self) -> Result<Option<DutyError>, DutyError> {
         let since = self.sight.moment().await?;
         let mut trouble = None;
@@ -316,7 +313,7 @@ impl Worker {
             now.next_height = next_height;
             now.chain_time = match now.set_back == set_back {
                 true => now.chain_time.max(chain_time),
-                // another chain has another time
+                // After a rollback, the chain's time can go backwards.
                 false => chain_time,
             };
             now.trail = trail;
@@ -329,7 +326,7 @@ impl Worker {
         });
     }
 
-    /// Says how many duties were set going.
+    /// Plans and starts jobs, and returns how many were started.
     async fn plan(&mut self) -> Result<usize, DutyError> {
         let clock = self.context.clock.now();
         let (chain, is_guess) = self.sight.time(clock).await?;
@@ -350,7 +347,7 @@ impl Worker {
             now,
         )
         .await;
-        // a ballot's time is over when the chain says so
+        // Only a real block time can expire a ballot.
         duties.retain(|duty| !(is_guess && duty.kind() == Kind::RefuseBallots));
         let height = self.sight.next_height();
         duties = self.rota.keep(
@@ -371,7 +368,7 @@ impl Worker {
         Ok(set_going)
     }
 
-    /// Answers whoever waits, if all is done: nothing at work, nothing to look at, all blocks read.
+    /// Answers the waiters if no job is running, nothing is stale and all blocks are read.
     async fn settle(&mut self) -> Result<(), DutyError> {
         let is_quiet = self.at_work.len() == 0 && self.views.is_fresh(self.context.clock.now());
         if !is_quiet {
@@ -382,7 +379,7 @@ impl Worker {
             return Ok(());
         }
         for waiter in self.waiters.drain(..) {
-            // who does not wait any more need not be told
+            // The caller may have given up.
             let _ = waiter.send(());
         }
         Ok(())
@@ -416,7 +413,7 @@ impl Worker {
         self.context.faults.reach(Point::BlockRead).await;
     }
 
-    /// Takes in this duty and all others that have ended: a block may end a thousand, and one plan does for all.
+    /// Handles all jobs that have ended. One block can end a thousand, and one planning round covers them all.
     async fn all_ended(&mut self, first: Ended) {
         self.ended(first).await;
         while let Some(ended) = self.at_work.next_now() {
@@ -443,7 +440,6 @@ impl Worker {
         }
     }
 
-    /// Does what the operator asks for.
     fn grant(&mut self, wish: Wish) {
         for key in wish.retry {
             info!(%key, "to be tried again, as the operator asks");
@@ -456,7 +452,7 @@ impl Worker {
         }
     }
 
-    /// What was done is kept until the views are newer.
+    /// Forgets completed jobs once the cache reflects them.
     fn forget_the_done(&mut self) {
         let read = self.sight.next_height();
         let is_fresh = self.views.is_fresh(self.context.clock.now());

@@ -1,4 +1,4 @@
-//! Ballots as they are handed in.
+//! Parses the request body of submitted ballots.
 
 use cosmwasm_std::Binary;
 use folkmoot_group::limits::MAX_BATCH;
@@ -13,10 +13,10 @@ use serde_json::{Map, Value};
 use super::super::{Problem, json, signatures};
 use axum::http::StatusCode;
 
-/// A passkey's compressed key in hexadecimal.
+/// The length of a passkey's compressed public key in hexadecimal.
 const PASSKEY_DIGITS: usize = 66;
 
-/// One ballot as handed in: of one wallet, or with several signatures as the contract takes it.
+/// A signed ballot, with one wallet's signature or a list of signatures.
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Ballot")]
@@ -27,7 +27,7 @@ pub(super) struct Written {
     revision: u32,
     expires: u64,
     wallet: Option<WrittenWallet>,
-    /// What `wallet` answered: bytes in hexadecimal, or the object that a Cosmos wallet or a passkey returns.
+    /// The wallet's response: bytes in hexadecimal, or the object that a Cosmos wallet or a passkey returns.
     signature: Option<Answer>,
     /// Instead of `wallet` and `signature`.
     #[serde(default)]
@@ -55,7 +55,7 @@ enum Answer {
     Object(Map<String, Value>),
 }
 
-/// A wallet as its address alone, or with its kind as the contract has it.
+/// A wallet, as an address alone or tagged with its kind as in the contract.
 #[derive(Deserialize, JsonSchema)]
 #[serde(untagged)]
 pub(in crate::api) enum WrittenWallet {
@@ -84,18 +84,15 @@ pub(super) enum Ballots {
     },
 }
 
-/// As schemas count.
+/// The batch limit as a `u32`, which schemas need.
 const MOST: u32 = MAX_BATCH as u32;
 
-/// What was handed in.
 pub(super) enum Handed {
-    /// One ballot.
     One(Result<SignedBallot, Problem>),
-    /// Several, each with a result of its own.
+    /// A batch, in which each ballot is parsed separately.
     Several(Vec<Result<SignedBallot, Problem>>),
 }
 
-/// Reads a body.
 pub(super) fn read(body: &[u8]) -> Result<Handed, Problem> {
     let body: Value = json::from_body(body)
         .map_err(|error| Problem::malformed(format!("the body is not JSON: {error}")))?;
@@ -184,10 +181,10 @@ fn from_base64(text: &str) -> Result<Vec<u8>, Problem> {
     }
 }
 
-/// The kind of a wallet, by how its address is written.
+/// Infers a wallet's kind from the form of its address.
 ///
 /// # Errors
-/// An Ethereum address that is malformed or mistyped, or a passkey's key that is none.
+/// The Ethereum address is malformed or mistyped, or the passkey's key is invalid.
 pub(in crate::api) fn wallet_of(text: String) -> Result<Wallet, Problem> {
     let is_key = text.len() == PASSKEY_DIGITS && text.bytes().all(|byte| byte.is_ascii_hexdigit());
     match text.starts_with("0x") || text.starts_with("0X") {
@@ -197,7 +194,7 @@ pub(in crate::api) fn wallet_of(text: String) -> Result<Wallet, Problem> {
     }
 }
 
-/// The wallet in its one written form.
+/// Validates a wallet and returns its canonical form.
 fn checked(wallet: Wallet) -> Result<Wallet, Problem> {
     let wrong = |error: String| Problem::malformed(format!("wallet {}: {error}", wallet.key()));
     match &wallet {

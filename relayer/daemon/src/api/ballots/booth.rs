@@ -1,4 +1,4 @@
-//! A proposal as far as a ballot on it has to be checked: by the chain's word and the contract's rules.
+//! Validates ballots against a proposal's state on chain and the contract's rules.
 
 use std::future::Future;
 use std::ops::RangeInclusive;
@@ -18,36 +18,34 @@ use folkmoot_wallets::{SignatureError, check_and_mark_signature};
 use super::super::{Problem, Shared, lookup, promise};
 use crate::relay::{Contract, Moment, Roll, next_ballot};
 
-/// A proposal that ballots are checked for.
+/// Validates the ballots on one proposal.
 pub(super) struct Booth<'a> {
     shared: &'a Shared,
     contract: Contract<'a>,
     chain: &'a str,
     group: &'a str,
     roll: Arc<Roll>,
-    /// The proposal, as the chain tells it.
     pub proposal: ProposalView,
     now: Moment,
 }
 
-/// A voter's seat, with what stands in the group for it.
+/// A voter's seat, and its voting state on chain.
 pub(super) struct Voter {
-    /// The seat.
     pub seat: SeatView,
-    /// How many of its wallets have to sign.
+    /// How many of the seat's wallets must sign.
     pub signatures: usize,
-    /// What it weighs in the proposal.
+    /// The seat's weight in the proposal.
     pub weight: u64,
-    /// Its ballot on the chain that counts.
+    /// The seat's current ballot on chain.
     pub before: Option<BallotView>,
-    /// The number of its next ballot, as the chain counts.
+    /// The next revision according to the chain.
     pub next_revision: u32,
-    /// Whether the one that counts may be changed.
+    /// Whether the current ballot may be changed.
     pub may_change: bool,
 }
 
 impl Voter {
-    /// Checks that at least as many have signed as the seat needs.
+    /// Checks that the ballot has as many signatures as the seat needs.
     pub(super) fn check_count(&self, found: usize) -> Result<(), Problem> {
         let (seat, needed) = (self.seat.seat, self.signatures);
         if found >= needed {
@@ -66,7 +64,7 @@ fn refuse(slug: &str, title: &'static str, detail: impl Into<String>) -> Problem
 }
 
 impl<'a> Booth<'a> {
-    /// Looks at a proposal of a followed group.
+    /// Loads a proposal of a followed group.
     pub(super) async fn open(
         shared: &'a Shared,
         group: &'a str,
@@ -86,17 +84,16 @@ impl<'a> Booth<'a> {
         })
     }
 
-    /// The group's name.
     pub(super) fn group_name(&self) -> &str {
         &self.roll.name
     }
 
-    /// The text that a wallet signs for a ballot if it signs no typed data.
+    /// Returns the text that a wallet signs if it doesn't sign typed data.
     pub(super) fn text(&self, ballot: &SignedBallot) -> Result<String, Problem> {
         Ok(self.fields(ballot)?.text(&self.roll.name))
     }
 
-    /// What a wallet signs for a ballot.
+    /// Returns the fields that a ballot's signature covers.
     pub(super) fn fields<'b>(
         &'b self,
         ballot: &'b SignedBallot,
@@ -123,7 +120,7 @@ impl<'a> Booth<'a> {
         })
     }
 
-    /// Checks size and signatures, which needs no question to the chain. Gives the receipt.
+    /// Checks the reason and the signatures, without querying the chain. Returns the ballot's receipt ID.
     pub(super) async fn check_signatures(
         &self,
         ballot: &mut SignedBallot,
@@ -154,7 +151,7 @@ impl<'a> Booth<'a> {
         Ok(ReceiptId::of(&digest, &seen.join(",")))
     }
 
-    /// Checks that the proposal takes ballots, and this one in time.
+    /// Checks that voting is open, and that this ballot can be submitted in time.
     pub(super) fn check_time(&self, ballot: &SignedBallot) -> Result<(), Problem> {
         self.check_open()?;
         if ballot.expires <= self.now.time {
@@ -167,10 +164,10 @@ impl<'a> Booth<'a> {
         promise::check_margin(self.shared, ballot.expires.min(self.proposal.deadline))
     }
 
-    /// Checks that the proposal takes ballots.
+    /// Checks that voting is open.
     pub(super) fn check_open(&self) -> Result<(), Problem> {
         let (status, deadline) = (self.proposal.status, self.proposal.deadline);
-        // while resolving, who blocks may stop doing so
+        // While a proposal is resolving, members may withdraw their blocks.
         let takes = matches!(status, Status::Open | Status::Resolving { .. });
         if takes && self.now.time < deadline {
             return Ok(());
@@ -191,7 +188,7 @@ impl<'a> Booth<'a> {
         )
     }
 
-    /// The seat that all these wallets act for, and how many of them have to sign.
+    /// Returns the seat that all these wallets belong to, and how many signatures it needs.
     pub(super) fn seat(&self, wallets: &[&str]) -> Result<(&SeatView, usize), Problem> {
         let mut found: Option<&SeatView> = None;
         for wallet in wallets {
@@ -218,8 +215,8 @@ impl<'a> Booth<'a> {
         }
     }
 
-    /// The seat that all these wallets act for, if it has a vote, with what stands in the group for it. Asks the chain about the
-    /// seat: for those who have signed.
+    /// Returns the wallets' seat and its voting state, if it can vote. This queries the chain, so verify the signatures
+    /// first.
     pub(super) async fn voter(&self, wallets: &[&str], revision: u32) -> Result<Voter, Problem> {
         let (seat, signatures) = self.seat(wallets)?;
         let seat = seat.clone();
@@ -233,15 +230,15 @@ impl<'a> Booth<'a> {
             signatures,
             weight,
             next_revision: next_ballot(&self.proposal, ballot.as_ref()),
-            // what a delegate said for the seat is not its own
+            // A delegate's vote doesn't count as the seat's own ballot.
             before: ballot
                 .filter(|ballot| !ballot.lapsed && !matches!(ballot.cast, Cast::Carried { .. })),
             may_change: self.proposal.revoting || resolving,
         })
     }
 
-    /// The number of a seat's next ballot, for whoever asks. Anybody may ask about any member, so all ballots are read
-    /// together, once a block, and only where a seat may vote more than once.
+    /// Returns the revision of a seat's next ballot. Anyone can ask about any member, so all ballots are read together,
+    /// once per block, and only if a seat can vote more than once.
     pub(super) async fn next_revision(&self, seat: SeatId) -> Result<u32, Problem> {
         let view = &self.proposal;
         if !view.revoting && view.consent.is_none() && view.version == 1 {
@@ -299,7 +296,7 @@ impl<'a> Booth<'a> {
         pages.unused_weight(self.now.time, round, seat, query).await
     }
 
-    /// A question whose answer changes when ballots are carried.
+    /// Extends a cache key so that it changes whenever ballots are submitted.
     fn since_carried(&self, question: String) -> String {
         let carried = self.shared.context.metrics.ballots_carried.get();
         format!("{question} after {carried}")

@@ -1,5 +1,5 @@
-//! `POST /api/v1/groups/{address}/proposals/{id}/ballot-form`: what a wallet is to sign. The choice is in the
-//! body, because proxies write down what is in a URL. `GET` with a query string remains for clients of earlier releases.
+//! `POST /api/v1/groups/{address}/proposals/{id}/ballot-form`: returns the message to sign for a vote. The choice is in
+//! the body, because proxies log URLs. `GET` with a query string remains for clients of earlier releases.
 
 use axum::Json;
 use axum::body::Bytes;
@@ -22,10 +22,10 @@ use super::body::wallet_of;
 use super::booth::Booth;
 use super::keep::next_revision;
 
-/// Seconds before a proposal's deadline at which ballots may end without being meant to end early.
+/// An expiry within this many seconds of the deadline counts as a default, not as a deliberately early one.
 const SPARE: u64 = 60;
 
-/// What is to be signed.
+/// The vote to prepare for signing.
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "BallotWanted")]
@@ -34,7 +34,7 @@ pub(super) struct Wanted {
     wallet: String,
     #[serde(default)]
     reason: String,
-    /// The proposal's deadline unless it is named.
+    /// Defaults to the proposal's deadline.
     expires: Option<u64>,
 }
 
@@ -48,7 +48,7 @@ pub(super) struct WantedByQuery {
     expires: Option<u64>,
 }
 
-/// The request for the wallet, and what goes with the signature when it is handed in.
+/// The message for the wallet to sign, and the fields to submit with the signature.
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "BallotForm")]
 pub(super) struct Form {
@@ -56,18 +56,18 @@ pub(super) struct Form {
     typed_data: Value,
     /// For `personal_sign` and `signArbitrary`.
     text: String,
-    /// For a passkey: the text's sha-256 in base64url.
+    /// For a passkey: the SHA-256 hash of the text, in base64url.
     challenge: String,
-    /// The typed data's, in hexadecimal.
+    /// The digest of the typed data, in hexadecimal.
     digest: String,
-    /// The chain's id, and the group's name.
+    /// The chain ID.
     chain: String,
     group_name: String,
-    /// The proposal's title, and the hash of the version that is voted on, in hexadecimal.
+    /// The proposal's title.
     title: String,
     content_hash: String,
     seat: SeatId,
-    /// How many of the seat's wallets have to sign the same.
+    /// How many of the seat's wallets must sign this message.
     signatures: usize,
     wallet: String,
     choice: Choice,
@@ -76,7 +76,7 @@ pub(super) struct Form {
     expires: u64,
 }
 
-/// Answers with a form that only lacks the signature.
+/// Returns a ballot that only lacks its signature.
 pub(super) async fn form(
     State(shared): State<Shared>,
     path: Result<Path<(String, ProposalId)>, PathRejection>,
@@ -154,8 +154,8 @@ async fn fill(
     }))
 }
 
-/// When a ballot ends where nothing is said: with the proposal, but a second before one that waits and would be replaced. So
-/// whoever changes their mind twice before a block hands in a third ballot, and not the first again.
+/// Returns the default expiry: the deadline, or one second before a pending ballot that this one would replace. A
+/// member who changes their vote twice within a block then signs a third ballot, not the first again.
 fn end(waiting: &[Ballot], deadline: u64) -> u64 {
     let end = |ballot: &Ballot| ballot.payload.get("expires").and_then(Value::as_u64);
     let ends = waiting.iter().filter_map(end);

@@ -1,4 +1,4 @@
-//! Keeps checked ballots, each once.
+//! Stores a validated ballot once, checking its revision against the seat's other ballots.
 
 use axum::http::StatusCode;
 use folkmoot_group::msg::{Cast, SignedBallot};
@@ -9,14 +9,14 @@ use super::super::{Door, Problem};
 use super::booth::Voter;
 use crate::duty::{Said, signers};
 
-/// A ballot whose signatures and seat are checked.
+/// A ballot whose signatures and seat have been validated.
 pub(super) struct Checked {
     pub receipt: ReceiptId,
     pub group: String,
     pub proposal: ProposalId,
     pub voter: Voter,
     pub ballot: SignedBallot,
-    /// Whether it has waited at another relayer: then it takes the place of none that waits here.
+    /// Whether it was pending at a peer, in which case it never replaces a ballot that is pending here.
     pub is_late: bool,
 }
 
@@ -53,8 +53,8 @@ impl Checked {
         })
     }
 
-    /// Keeps it, unless its revision is not the seat's next. One that stands in the group already is carried, one that
-    /// was kept before is left as it is.
+    /// Stores the ballot if its revision is the seat's next. One that is already on chain is marked as submitted, and
+    /// one that is already stored is left alone.
     pub(super) async fn keep(
         self,
         store: &mut dyn Repository,
@@ -95,8 +95,8 @@ impl Checked {
         Ok(self.receipt)
     }
 
-    /// One that was refused before it left waits again where nothing stands in its way any more, as after its group was not
-    /// followed for a while.
+    /// Reopens a ballot that was rejected before it was ever sent, if nothing prevents it now. Its group may have been
+    /// unfollowed for a while, for example.
     async fn keep_again(
         &self,
         known: &Ballot,
@@ -113,7 +113,7 @@ impl Checked {
         Ok(())
     }
 
-    /// Whether exactly this ballot stands in the group: it was carried, and this relayer has forgotten it.
+    /// Whether exactly this ballot is on chain: it was submitted, but this relayer has no record of it.
     pub(super) fn stands(&self) -> bool {
         self.voter.before.as_ref().is_some_and(|before| {
             before.revision == self.ballot.revision
@@ -158,13 +158,13 @@ impl Checked {
     }
 }
 
-/// Whether a ballot may be in a block already, so that none can take its place.
+/// Whether a ballot may already be in a block, so that it can't be replaced.
 fn is_on_its_way(ballot: &Ballot) -> bool {
     ballot.tx.is_some()
 }
 
-/// The revision of a seat's next ballot, given the next one as the chain counts: those that are on their way count too, and
-/// one that only waits is replaced.
+/// Returns the revision of a seat's next ballot, given the chain's next revision. Ballots in flight count too, but one
+/// that is only pending gets replaced.
 pub(super) fn next_revision(next: u32, waiting: &[Ballot]) -> u32 {
     let revision = |ballot: &Ballot| {
         serde_json::from_value::<SignedBallot>(ballot.payload.clone()).map(|ballot| ballot.revision)

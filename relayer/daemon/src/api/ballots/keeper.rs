@@ -1,5 +1,5 @@
-//! The one who writes ballots down: whatever waits by then goes into the book in one transaction, because making sure
-//! that it is on the disk costs the same for one ballot and for a hundred.
+//! Writes all queued ballots in one database transaction, because syncing to disk costs the same for one ballot as for
+//! a hundred.
 
 use std::collections::BTreeMap;
 use std::convert::Infallible;
@@ -14,20 +14,20 @@ use super::keep::Checked;
 use crate::duty::{Context, Point};
 use crate::relay::Bell;
 
-/// Requests that wait; more wait at their senders.
+/// The queue's capacity in requests. Further senders wait.
 const QUEUE: usize = 1_000;
-/// Requests in one transaction.
+/// The most requests in one transaction.
 const MAX_TOGETHER: usize = 256;
 
 type Kept = Vec<Result<ReceiptId, Problem>>;
 
-/// Hands checked ballots to the keeper. Cloning it shares it.
+/// Queues validated ballots for writing. Clones share the queue.
 #[derive(Clone)]
 pub(crate) struct Keeper {
     orders: mpsc::Sender<Order>,
 }
 
-/// The keeper's work.
+/// The task that drains the queue.
 pub(crate) struct Keeping {
     context: Context,
     door: Door,
@@ -41,7 +41,7 @@ struct Order {
 }
 
 impl Keeper {
-    /// A keeper, and its work to be set going.
+    /// Returns the handle, and the task for the caller to start.
     pub(crate) fn new(context: Context, door: Door, bell: Bell) -> (Self, Keeping) {
         let (orders, queue) = mpsc::channel(QUEUE);
         let keeping = Keeping {
@@ -53,7 +53,7 @@ impl Keeper {
         (Self { orders }, keeping)
     }
 
-    /// Keeps ballots, and answers when they are on the disk: with a result for each.
+    /// Stores ballots, and returns a result for each once they are on disk.
     pub(super) async fn keep(&self, ballots: Vec<Checked>) -> Result<Kept, Problem> {
         let (answer, kept) = oneshot::channel();
         let order = Order { ballots, answer };
@@ -64,7 +64,7 @@ impl Keeper {
 }
 
 impl Keeping {
-    /// Keeps ballots until it is told to stop.
+    /// Writes ballots until `stop` is cancelled.
     pub(crate) async fn run(mut self, stop: CancellationToken) -> Result<(), Infallible> {
         let mut orders = Vec::new();
         let keeping = async {
@@ -91,13 +91,13 @@ impl Keeping {
                 .collect(),
         };
         self.context.faults.reach(Point::BallotKept).await;
-        // here and not by who handed them in, who may be gone by now
+        // Notify the engine here, because the request's handler may have been cancelled.
         for ((group, proposal), weights) in about {
-            // where the worker has stopped they are found at the next start
+            // If the engine has stopped, it finds the ballots at the next start.
             let _ = self.bell.ballots(&group, proposal, weights).await;
         }
         for (answer, result) in answers.into_iter().zip(results) {
-            // who has gone finds the receipt by handing the ballot in again
+            // A client that has disconnected gets the receipt by submitting the ballot again.
             let _ = answer.send(result);
         }
     }
@@ -136,7 +136,7 @@ impl Keeping {
     }
 }
 
-/// What the worker is told: for which proposals there are ballots, and what their seats weigh.
+/// Returns the voters' weights by proposal, for the engine.
 fn about(batches: &[Vec<Checked>]) -> BTreeMap<(String, ProposalId), Vec<(SeatId, u64)>> {
     let mut about: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for ballot in batches.iter().flatten() {

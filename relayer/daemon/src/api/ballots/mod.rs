@@ -16,7 +16,6 @@ pub(super) use body::{WrittenWallet, wallet_of};
 pub(crate) use keeper::Keeper;
 pub(crate) use read_ahead::ReadAhead;
 
-/// The paths below a proposal.
 pub(super) fn endpoints() -> [Endpoint; 3] {
     [
         Endpoint::get(

@@ -1,4 +1,4 @@
-//! `POST /api/v1/groups/{address}/proposals/{id}/ballots`: hands signed ballots in, to be carried.
+//! `POST /api/v1/groups/{address}/proposals/{id}/ballots`: accepts signed ballots for submission.
 
 use axum::body::Bytes;
 use axum::extract::rejection::PathRejection;
@@ -34,7 +34,7 @@ pub(super) async fn submit(
     };
     shared.door.count(client, ballots.len().saturating_sub(1))?;
     let results = match ballots.iter().all(Result::is_err) {
-        // what nobody can read is worth no question
+        // Don't query the chain if no ballot can be parsed.
         true => ballots
             .into_iter()
             .filter_map(Result::err)
@@ -50,14 +50,14 @@ pub(super) async fn submit(
     };
     count(&shared, &results);
     if results.iter().any(Result::is_ok) {
-        // before the receipt is given out: so it outlives this disk
+        // Forward before issuing the receipt, so that the ballot survives the loss of this disk.
         let path = peers::ballots_path(&group, proposal.0);
         shared.context.peers.pass_on(&headers, &path, &body).await;
     }
     receipts::answer(results, is_one)
 }
 
-/// Checks all ballots, then keeps the good ones together.
+/// Validates all ballots, then stores the valid ones together.
 async fn take(
     shared: &Shared,
     booth: &Booth<'_>,
@@ -98,13 +98,13 @@ async fn take(
 }
 
 enum Judged {
-    /// The very same was handed in before.
+    /// The same ballot was received before.
     Known(ReceiptId),
-    /// It is good.
     New(Box<Checked>),
 }
 
-/// Checks one: signatures first, they cost the chain nothing. The same ballot twice is good whatever has happened since.
+/// Validates a ballot, starting with its signatures, which need no query. A repeated ballot is accepted whatever has
+/// happened since.
 async fn judge(
     shared: &Shared,
     booth: &Booth<'_>,

@@ -1,4 +1,4 @@
-//! Who asks, as far as an address tells.
+//! Determines a request's client address, behind proxies too.
 
 use std::net::{IpAddr, Ipv6Addr, SocketAddr};
 
@@ -6,10 +6,11 @@ use axum::http::HeaderMap;
 
 use crate::config::{Limits, ProxyHeader};
 
-/// The part of an IPv6 address that one household has: its first 64 bits.
+/// The mask of one subscriber's IPv6 network: the first 64 bits.
 const HOUSEHOLD: u128 = u128::MAX << 64;
 
-/// The address that a request counts for. None for a proxy that speaks for nobody else: its requests can't be told apart.
+/// Returns the address to rate-limit. Returns `None` for a proxy that names no client, whose requests can't be told
+/// apart.
 pub(super) fn client(from: IpAddr, headers: &HeaderMap, limits: &Limits) -> Option<IpAddr> {
     let from = from.to_canonical();
     if !limits.is_proxy(from) {
@@ -21,7 +22,7 @@ pub(super) fn client(from: IpAddr, headers: &HeaderMap, limits: &Limits) -> Opti
     };
     let lines = headers.get_all(name).iter();
     let lines: Vec<&str> = lines.filter_map(|line| line.to_str().ok()).collect();
-    // the last one is what a proxy saw itself; what stands before it, a client may have made up
+    // A proxy adds the last entry itself. A client may have forged the earlier ones.
     let mut named = lines.iter().rev().flat_map(|line| line.rsplit(','));
     let client = named.find_map(|entry| {
         let address = match limits.proxy_header {
@@ -36,14 +37,14 @@ pub(super) fn client(from: IpAddr, headers: &HeaderMap, limits: &Limits) -> Opti
     client.flatten().map(household)
 }
 
-/// What `for=` names in an entry of RFC 7239.
+/// Returns the `for=` value of an RFC 7239 entry.
 fn forwarded_for(entry: &str) -> Option<&str> {
     let mut pairs = entry.split(';').filter_map(|pair| pair.split_once('='));
     let (_, value) = pairs.find(|(name, _)| name.trim().eq_ignore_ascii_case("for"))?;
     Some(value.trim().trim_matches('"'))
 }
 
-/// An address, with or without port and brackets.
+/// Parses an address, with or without a port and brackets.
 fn address(text: &str) -> Option<IpAddr> {
     let text = text.trim();
     let with_port = || Some(text.parse::<SocketAddr>().ok()?.ip());
@@ -52,7 +53,7 @@ fn address(text: &str) -> Option<IpAddr> {
     Some(IpAddr::to_canonical(&address))
 }
 
-/// The address, or what all of its household's have in common.
+/// Returns an IPv4 address unchanged, and an IPv6 address's /64 network.
 pub(super) fn household(address: IpAddr) -> IpAddr {
     match address {
         IpAddr::V4(_) => address,
@@ -109,7 +110,7 @@ mod tests {
             asks("127.0.0.1", ProxyHeader::XForwardedFor, &lines),
             some("2.2.2.2")
         );
-        // what the proxy doesn't write itself, a client did
+        // A header that the proxy doesn't set came from the client.
         let made_up = [("forwarded", "for=1.1.1.1")];
         assert_eq!(
             asks("127.0.0.1", ProxyHeader::XForwardedFor, &made_up),

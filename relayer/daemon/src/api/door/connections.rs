@@ -1,4 +1,4 @@
-//! Connections: how many there are at once, and how long a client may take for a request's headers.
+//! Accepts connections, limiting their number and the time that a client may take to send headers.
 
 use std::collections::HashMap;
 use std::net::IpAddr;
@@ -24,22 +24,22 @@ use tracing::{debug, warn};
 use super::Door;
 use super::client::household;
 
-/// One address has at most this part of all connections.
+/// One address may use at most one in this many connections.
 const PART: usize = 4;
-/// The most that a connection keeps in memory of what it has read and not handed on, in bytes: a request's headers must fit.
+/// The size of a connection's read buffer, in bytes. A request's headers must fit.
 const MAX_BUFFER: usize = 16 * 1024;
-/// A connection ends after this time, so that nobody keeps one by never reading an answer.
+/// Connections close after this time, so that a client can't hold one by never reading a response.
 const LIFETIME: Duration = Duration::from_secs(600);
-/// How long an answer may still take when its connection is to end.
+/// How long a response may still take once its connection is closing.
 const FAREWELL: Duration = Duration::from_secs(10);
-/// Until the system is asked for the next connection after it had none to give.
+/// The delay after accepting a connection fails.
 const PAUSE: Duration = Duration::from_secs(1);
 
-/// Where a request's connection comes from.
+/// The remote address of a request's connection.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Origin(pub IpAddr);
 
-/// Serves until it is told to stop. What is under way then may end for a moment.
+/// Serves until `stop` is cancelled, then gives requests in progress a moment to finish.
 pub(super) async fn serve(
     listener: TcpListener,
     tls: Option<TlsAcceptor>,
@@ -71,7 +71,7 @@ pub(super) async fn serve(
             continue;
         };
         let (routes, patience, stop) = (routes.clone(), limits.client_timeout, stop.clone());
-        // an answer is one write, which waits for no other
+        // A response is a single write, so there is nothing to wait for.
         drop(stream.set_nodelay(true));
         let tls = tls.clone();
         connections.spawn(async move {
@@ -90,7 +90,7 @@ pub(super) async fn serve(
     drop(timeout(FAREWELL, ended).await);
 }
 
-/// The next connection, however long it takes.
+/// Waits for the next connection, retrying after errors.
 async fn accept(listener: &TcpListener) -> (TcpStream, IpAddr) {
     loop {
         match listener.accept().await {
@@ -103,7 +103,6 @@ async fn accept(listener: &TcpListener) -> (TcpStream, IpAddr) {
     }
 }
 
-/// Answers the requests of a connection.
 async fn talk(
     stream: impl AsyncRead + AsyncWrite + Unpin,
     from: Origin,
@@ -122,7 +121,7 @@ async fn talk(
         .max_buf_size(MAX_BUFFER);
     let mut talk = pin!(http.serve_connection(TokioIo::new(stream), service));
     tokio::select! {
-        // however it ended, the client knows it as well
+        // The client already knows how the connection ended.
         _ = talk.as_mut() => return,
         () = stop.cancelled() => {}
         () = sleep(LIFETIME) => {}
@@ -131,12 +130,12 @@ async fn talk(
     drop(timeout(FAREWELL, talk).await);
 }
 
-/// The addresses that have connections. Each connection holds its address's token, so that their number is known.
+/// Counts connections by address. Each connection holds a clone of its address's token.
 #[derive(Default)]
 struct Places(HashMap<IpAddr, Arc<()>>);
 
 impl Places {
-    /// A place for one more, unless the address has as many as it may.
+    /// Returns a token for one more connection, unless the address is at its limit.
     fn take(&mut self, from: IpAddr, most: usize) -> Option<Arc<()>> {
         self.0.retain(|_, token| Arc::strong_count(token) > 1);
         let token = self.0.entry(from).or_default();

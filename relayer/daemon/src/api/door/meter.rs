@@ -1,4 +1,4 @@
-//! How much each of many may do: an allowance that is there at once, and comes back evenly.
+//! A rate limit for each key, which allows a full burst and refills evenly.
 
 use std::hash::Hash;
 use std::num::NonZeroU32;
@@ -8,20 +8,19 @@ use governor::clock::{Clock, MonotonicClock};
 use governor::state::keyed::HashMapStateStore;
 use governor::{Quota, RateLimiter};
 
-/// Beyond so many keys, those that have their whole allowance again are forgotten: a crowd must not fill the memory.
+/// Above this many keys, those with a full allowance are dropped, so that many clients can't exhaust memory.
 const MAX_KEYS: usize = 100_000;
 
-/// Allowances by key.
 pub(super) struct Meter<K: Clone + Eq + Hash> {
     allowance: NonZeroU32,
     limiter: RateLimiter<K, HashMapStateStore<K>, MonotonicClock>,
 }
 
 impl<K: Clone + Eq + Hash> Meter<K> {
-    /// So much for each key in a period.
+    /// Allows each key `allowance` units per `period`.
     pub(super) fn new(allowance: NonZeroU32, period: Duration) -> Self {
         let one = (period / allowance.get()).max(Duration::from_nanos(1));
-        // there is a quota for every length of time but none
+        // Only a period of zero has no quota.
         let quota = Quota::with_period(one).unwrap_or(Quota::per_second(allowance));
         Self {
             allowance,
@@ -29,10 +28,10 @@ impl<K: Clone + Eq + Hash> Meter<K> {
         }
     }
 
-    /// Takes something of a key's allowance, at most all of it.
+    /// Uses `amount` of a key's allowance, capped at the whole allowance.
     ///
     /// # Errors
-    /// So much isn't there. It will be after this time.
+    /// Not enough is left. The error is the time until there will be.
     pub(super) fn take(&self, key: &K, amount: u32) -> Result<(), Duration> {
         if self.limiter.len() >= MAX_KEYS {
             self.limiter.retain_recent();
@@ -42,7 +41,7 @@ impl<K: Clone + Eq + Hash> Meter<K> {
         };
         match self.limiter.check_key_n(key, amount) {
             Ok(Err(too_early)) => Err(too_early.wait_time_from(MonotonicClock.now())),
-            // it is never more than all
+            // The amount is capped, so it never exceeds the capacity.
             Ok(Ok(())) | Err(_) => Ok(()),
         }
     }

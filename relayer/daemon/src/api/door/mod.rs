@@ -1,7 +1,8 @@
-//! The way in: so that nobody, whether by malice or by mistake, keeps the others from voting.
+//! Rate limits, timeouts and concurrency limits, so that no client can keep others from voting.
 //!
-//! Connections are bounded (`connections.rs`). A request counts for its client's address (`client.rs`, `meter.rs`), has to
-//! come whole within its time, and then waits for its turn. What is taken into the book counts for the seat that signed it.
+//! `connections.rs` limits connections. A request counts against its client's address, must arrive in full before a
+//! timeout, and then waits for a concurrency permit. A stored ballot or order also counts against the seat that signed
+//! it.
 
 mod client;
 mod connections;
@@ -39,17 +40,18 @@ use meter::Meter;
 
 const MINUTE: Duration = Duration::from_secs(60);
 const DAY: Duration = Duration::from_secs(86_400);
-/// Steps of members' own transactions a minute, of all together; and as many of foundings.
+/// Steps of members' own transactions per minute, for all clients together. Group creation has a separate limit of this
+/// size.
 const TRANSACTIONS: NonZeroU32 = NonZeroU32::new(60).unwrap();
-/// Those of one address.
+/// The same, for one address.
 const OWN_TRANSACTIONS: NonZeroU32 = NonZeroU32::new(20).unwrap();
-/// How long a request may wait for its turn and be worked on. What it has begun to write down is finished all the same.
+/// The timeout for queueing and handling a request. A database write that has begun still completes.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// How many times as long a member's file may take to come as any other body.
+/// How many times longer a file upload may take to arrive than another body.
 const SLOWER_WITH_A_FILE: u32 = 6;
 
-/// What has been let in. Cloning it shares it.
+/// The state of all rate limits. Clones share it.
 #[derive(Clone)]
 pub(crate) struct Door(Arc<Inner>);
 
@@ -66,12 +68,12 @@ struct Inner {
     metrics: Metrics,
 }
 
-/// The address that a request counts for, if it is limited.
+/// The address that a request counts against, or `None` if it isn't limited.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Client(Option<IpAddr>);
 
 impl Door {
-    /// A door with these limits, which counts whom it turns away.
+    /// Rejections are counted in `metrics`.
     pub(crate) fn new(limits: Limits, metrics: Metrics) -> Self {
         Self(Arc::new(Inner {
             addresses: Meter::new(limits.max_requests_per_minute, MINUTE),
@@ -86,13 +88,14 @@ impl Door {
         }))
     }
 
-    /// The state for [`admit`]. Each interface has its own turns, so that slow pages or chain queries keep no ballot waiting.
+    /// The state for [`admit`]. Each interface has its own permits, so that slow pages or chain queries can't delay
+    /// ballots.
     pub(super) fn for_interface(&self) -> (Self, Arc<Semaphore>) {
         let turns = Semaphore::new(self.0.limits.max_requests_at_once);
         (self.clone(), Arc::new(turns))
     }
 
-    /// Serves until it is told to stop. What is under way then may end for a moment.
+    /// Serves until `stop` is cancelled, then gives requests in progress a moment to finish.
     pub(super) async fn serve(
         &self,
         listener: TcpListener,
@@ -104,7 +107,7 @@ impl Door {
         Ok(())
     }
 
-    /// Counts requests for a client's address.
+    /// Counts requests against a client's address.
     pub(super) fn count(&self, client: Client, requests: usize) -> Result<(), Problem> {
         let Some(address) = client.0 else {
             return Ok(());
@@ -123,7 +126,7 @@ impl Door {
             .after(wait)
     }
 
-    /// Counts a ballot or an order that is about to be taken for its seat.
+    /// Counts a ballot or an order against its seat's daily limit.
     pub(super) fn count_for_seat(&self, group: &str, seat: SeatId) -> Result<(), Problem> {
         let key = (group.to_owned(), seat);
         self.0.seats.take(&key, 1).map_err(|wait| {
@@ -138,7 +141,7 @@ impl Door {
         })
     }
 
-    /// Counts a step for which the node is asked at anybody's wish: duties must keep their share of it.
+    /// Counts a step that lets anyone cause a request to the node, so that jobs keep their share of the node.
     pub(super) fn count_transaction(&self, from: Option<IpAddr>) -> Result<(), Problem> {
         if let Some(from) = from {
             self.0
@@ -149,7 +152,7 @@ impl Door {
         self.0.transactions.take(&(), 1).map_err(|_| self.busy())
     }
 
-    /// The same for a founder, whom strangers must not crowd out.
+    /// Counts a step of creating a group. The limit is separate, so that strangers can't crowd out founders.
     pub(super) fn count_founding(&self) -> Result<(), Problem> {
         self.0.foundings.take(&(), 1).map_err(|_| self.busy())
     }
@@ -165,7 +168,6 @@ impl Door {
         Problem::new(status, slug, title, detail)
     }
 
-    /// Why a body could not be taken.
     fn unread(&self, error: &BytesRejection, limit: usize) -> Problem {
         let status = StatusCode::PAYLOAD_TOO_LARGE;
         if error.status() != status {
@@ -192,7 +194,7 @@ impl Door {
     }
 }
 
-/// Lets a request in: if its client hasn't made too many, when it is there as a whole, and when it is its turn.
+/// Admits a request if its client is within the rate limit, once its body has arrived and a permit is free.
 pub(super) async fn admit(
     State((door, turns)): State<(Door, Arc<Semaphore>)>,
     mut request: Request,
@@ -218,7 +220,7 @@ pub(super) async fn admit(
     let body = body.map_err(|_| door.too_slow(patience))?;
     let body = body.map_err(|error| door.unread(&error, limit))?;
     let work = async {
-        // the door is never closed
+        // The semaphore is never closed.
         let _turn = turns.acquire().await;
         next.run(Request::from_parts(head, Body::from(body))).await
     };

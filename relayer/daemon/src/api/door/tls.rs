@@ -9,7 +9,7 @@ use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 
 use crate::config::{ConfigError, Tls};
 
-/// None without a certificate.
+/// Returns `None` if no certificate is configured.
 pub(crate) fn acceptor(tls: &Tls) -> Result<Option<TlsAcceptor>, ConfigError> {
     let Some((certificates, key)) = tls.read_identity()? else {
         return Ok(None);

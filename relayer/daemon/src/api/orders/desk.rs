@@ -1,4 +1,4 @@
-//! A group as far as an order to it has to be checked.
+//! Validates orders against a group's state on chain.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use serde_json::Value;
 use super::super::{Problem, Shared, lookup, promise};
 use crate::relay::Roll;
 
-/// A group that orders are checked for.
+/// Validates the orders for one group.
 pub(super) struct Desk<'a> {
     shared: &'a Shared,
     group: &'a str,
@@ -27,12 +27,12 @@ pub(super) struct Signable {
     pub typed_data: Value,
 }
 
-/// What wallets sign for an order.
+/// The messages that a wallet can sign for an order.
 pub(super) struct ToSign {
     pub plain: Signable,
     /// The payment format, if the act has payments and the group's contract accepts it.
     pub payment: Option<Signable>,
-    /// The title of what it is about; may be empty.
+    /// The title of the order's subject. It may be empty.
     pub title: String,
 }
 
@@ -41,7 +41,7 @@ pub(super) fn refuse(slug: &str, title: &'static str, detail: impl Into<String>)
 }
 
 impl<'a> Desk<'a> {
-    /// The desk of a followed group.
+    /// Loads a followed group.
     pub(super) async fn open(shared: &'a Shared, group: &'a str) -> Result<Self, Problem> {
         let roll = lookup::followed(shared, group).await?;
         Ok(Self {
@@ -51,12 +51,11 @@ impl<'a> Desk<'a> {
         })
     }
 
-    /// The group's name.
     pub(super) fn group_name(&self) -> &str {
         &self.roll.name
     }
 
-    /// What wallets sign for an order, which must name the version that is in force.
+    /// Builds the messages to sign. The order must refer to the current version of its subject.
     pub(super) async fn to_sign(&self, order: &SignedOrder) -> Result<ToSign, Problem> {
         let (title, content_hash) = self.subject(&order.act).await?;
         if content_hash != order.content_hash {
@@ -100,7 +99,7 @@ impl<'a> Desk<'a> {
         Ok(self.shared.recent.ask(height, question, answer).await?)
     }
 
-    /// The title of what an act is about, and the hash of the version that is in force.
+    /// Returns the title of an act's subject, and the hash of its current version.
     pub(super) async fn subject(
         &self,
         act: &ExecuteMsg,
@@ -114,7 +113,7 @@ impl<'a> Desk<'a> {
                 (view.title, Some(view.content_hash))
             }
             Subject::Above(group, id) => {
-                // a followed one alone: nobody has this relayer ask addresses of their choice
+                // Only followed groups, so that clients can't make this relayer query arbitrary addresses.
                 let roll = lookup::followed(self.shared, group).await?;
                 let view = lookup::proposal(self.shared, &roll, group, id).await?;
                 (view.title, Some(view.content_hash))
@@ -197,7 +196,7 @@ impl<'a> Desk<'a> {
         Ok(self.shared.recent.ask(height, question, answer).await?)
     }
 
-    /// Checks that the order can be carried in time, and for no longer than the group remembers it.
+    /// Checks that the order can be submitted in time, and doesn't outlast the contract's memory of it.
     pub(super) fn check_time(&self, expires: u64) -> Result<(), Problem> {
         let now = self.shared.context.pulse.moment().time;
         if expires <= now {
@@ -216,7 +215,7 @@ impl<'a> Desk<'a> {
     }
 }
 
-/// How many of a person's wallets have to sign; none acts for a group or contract.
+/// Returns how many of a person's wallets must sign, or `None` for a seat held by a group or contract.
 fn signatures(seat: &SeatView) -> Option<usize> {
     match &seat.holder {
         Holder::Keys { signatures, .. } => Some(usize::from(*signatures)),

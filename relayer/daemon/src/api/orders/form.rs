@@ -1,4 +1,4 @@
-//! `POST /api/v1/groups/{address}/order-form`: what a wallet is to sign.
+//! `POST /api/v1/groups/{address}/order-form`: returns the message to sign for an action.
 
 use axum::Json;
 use axum::body::Bytes;
@@ -18,26 +18,25 @@ use super::super::ballots::wallet_of;
 use super::super::{Problem, Shared, json};
 use super::desk::{Desk, Signable};
 
-/// How long an order is good where nothing is said, in seconds.
+/// An order's default lifetime, in seconds.
 const GOOD_FOR: u64 = 7 * 86_400;
-/// Bits of a number that every program reads exactly.
+/// The size of the largest integers that every JSON parser reads exactly.
 const BITS: u32 = 53;
 
-/// What is to be signed.
+/// The action to prepare for signing.
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "OrderWanted")]
 pub(super) struct Wanted {
     wallet: String,
     act: Box<ExecuteMsg>,
-    /// In a week unless it is named.
+    /// Defaults to a week from now.
     expires: Option<u64>,
-    /// Unless it is named, one that the same act of the seat with the same end has as well: so it counts once, however often
-    /// somebody presses the button.
+    /// Defaults to a number derived from the seat, the action and the expiry, so that a repeated request counts once.
     number: Option<u64>,
 }
 
-/// The request for the wallet, and what goes with the signature when it is handed in.
+/// The message for the wallet to sign, and the fields to submit with the signature.
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "OrderForm")]
 pub(super) struct Form {
@@ -45,18 +44,18 @@ pub(super) struct Form {
     typed_data: Value,
     /// For `personal_sign` and `signArbitrary`.
     text: String,
-    /// For a passkey: the text's sha-256 in base64url.
+    /// For a passkey: the SHA-256 hash of the text, in base64url.
     challenge: String,
-    /// The typed data's, in hexadecimal.
+    /// The digest of the typed data, in hexadecimal.
     digest: String,
-    /// The chain's id, and the group's name.
+    /// The chain ID.
     chain: String,
     group_name: String,
-    /// The title of what it is about; may be empty.
+    /// The title of the action's subject. It may be empty.
     title: String,
-    /// How many of the seat's wallets have to sign the same.
+    /// How many of the seat's wallets must sign this message.
     signatures: usize,
-    /// What is handed in, with the signatures added.
+    /// The order to submit, once the signatures are added.
     order: Unsigned,
     /// The same order in a format that always shows payees and amounts. Sign this instead if it is present.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -99,7 +98,7 @@ struct Unsigned {
     expires: u64,
 }
 
-/// Answers with a form that only lacks the signatures.
+/// Returns an order that only lacks its signatures.
 pub(super) async fn form(
     State(shared): State<Shared>,
     path: Result<Path<String>, PathRejection>,

@@ -1,4 +1,4 @@
-//! `/api/v1/groups/{address}/…`: signed orders, which are whatever a seat does by transaction, except voting.
+//! `/api/v1/groups/{address}/…`: signed orders, which cover everything a seat can do by transaction except voting.
 
 mod desk;
 mod form;
@@ -9,7 +9,6 @@ use axum::http::StatusCode;
 use super::Endpoint;
 use super::receipts::Accepted;
 
-/// The paths below a group.
 pub(super) fn endpoints() -> [Endpoint; 2] {
     [
         Endpoint::post("/api/v1/groups/{group}/order-form", form::form)

@@ -1,4 +1,4 @@
-//! `POST /api/v1/groups/{address}/orders`: hands signed orders in, to be carried.
+//! `POST /api/v1/groups/{address}/orders`: accepts signed orders for submission.
 
 use std::sync::Arc;
 
@@ -25,7 +25,7 @@ use super::desk::{Desk, Signable, ToSign, refuse};
 use crate::duty::CARRY_ORDERS;
 use crate::peers;
 
-/// An order as handed in.
+/// A signed order.
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Order")]
@@ -38,7 +38,7 @@ pub(super) struct Written {
     signatures: Vec<Signature>,
 }
 
-/// A wallet, and what it answered, in whatever form.
+/// A wallet and its response, in any supported form.
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "OrderSignature")]
@@ -62,7 +62,7 @@ pub(super) enum Orders {
     },
 }
 
-/// As schemas count.
+/// The batch limit as a `u32`, which schemas need.
 const MOST: u32 = MAX_BATCH as u32;
 
 /// Answers 202 with a receipt, or with a result for each order of a batch.
@@ -85,18 +85,16 @@ pub(super) async fn submit(
         results.push(take(&shared, &desk, &group, order).await);
     }
     if results.iter().any(Result::is_ok) {
-        // before the receipt is given out: so it outlives this disk
+        // Forward before issuing the receipt, so that the order survives the loss of this disk.
         let path = peers::orders_path(&group);
         shared.context.peers.pass_on(&headers, &path, &body).await;
     }
     receipts::answer(results, is_one)
 }
 
-/// What was handed in.
 enum Handed {
-    /// One order.
     One(Value),
-    /// Several, each with a result of its own.
+    /// A batch, in which each order gets its own result.
     Several(Vec<Value>),
 }
 
@@ -118,7 +116,7 @@ fn read(body: &[u8]) -> Result<Handed, Problem> {
     Ok(Handed::Several(orders))
 }
 
-/// Checks an order and keeps it. The very same has the same receipt, whatever has happened since.
+/// Validates and stores an order. The same order always gets the same receipt.
 async fn take(
     shared: &Shared,
     desk: &Desk<'_>,
@@ -186,7 +184,7 @@ async fn take(
     Ok(receipt)
 }
 
-/// Checks that all who signed act for the order's seat, and are at least as many as it needs: which costs the chain nothing.
+/// Checks that all signers act for the order's seat, and that there are enough of them.
 async fn check_signers(
     desk: &Desk<'_>,
     order: &SignedOrder,
@@ -214,14 +212,14 @@ async fn check_signers(
     Ok(())
 }
 
-/// A wallet that does not act for the seat.
+/// The error for a wallet that doesn't act for the seat.
 pub(super) fn stranger(wallet: &str) -> Problem {
     let detail = format!("wallet {wallet} does not belong to the seat of this order");
     let title = "The wallet does not act for this seat";
     Problem::new(StatusCode::FORBIDDEN, "not-a-member", title, detail).with("wallet", wallet)
 }
 
-/// The signatures as they are carried, each checked where nothing else has to wait for it.
+/// Verifies the signatures on a blocking thread, and returns them in the form that the contract takes.
 async fn check_all(
     shared: &Shared,
     answers: Vec<(Wallet, Value)>,

@@ -70,7 +70,7 @@ fn view(status: Status, outcome: Outcome, yes: u32) -> ProposalView {
     }
 }
 
-/// What the contract tells, told by the planner at the same moment.
+/// The planner must report the same status as the contract at the same moment.
 #[test]
 fn a_status_survives_the_way_into_planning() {
     use {Ended as E, Outcome as O, Status as S};

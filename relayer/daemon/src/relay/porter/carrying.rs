@@ -1,7 +1,7 @@
-//! Carries signed orders: a group's together, each with a result of its own.
+//! Submits a group's orders in batches, and records each order's result.
 //!
-//! An order counts once, whoever carries it and however often. Its transaction is written down before it leaves; after a
-//! restart the blocks tell what became of it.
+//! The contract applies an order once, however often it is submitted. Each transaction is recorded before it is
+//! broadcast, so its fate can be found in the blocks after a restart.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -19,10 +19,10 @@ use tracing::warn;
 use super::outcome::{OpenedProposal, OrderOutcome, order_events};
 use crate::duty::{CARRY_ORDERS, Context, DutyError, Reason, Said};
 
-/// Orders in one transaction: few, since an act may cost as much as a proposal.
+/// The most orders in one transaction. It is small because one order can cost as much as a proposal.
 const MAX_CARRIED: usize = 10;
 
-/// Carries orders of a group, as far as that can be done now. Gives those that were paid for in vain.
+/// Submits as many of a group's orders as possible now. Returns the orders that paid a fee and failed.
 pub(super) async fn carry_all(
     context: Context,
     group: String,
@@ -41,7 +41,7 @@ pub(super) async fn carry_all(
     in_vain
 }
 
-/// Refuses the orders that have expired, and gives the others.
+/// Rejects the expired orders, and returns the others.
 async fn end_the_late(
     context: &Context,
     orders: Vec<Kept>,
@@ -49,10 +49,10 @@ async fn end_the_late(
 ) -> Result<Vec<Kept>, DutyError> {
     let (late, good): (Vec<_>, Vec<_>) = orders.into_iter().partition(|order| order.expires <= now);
     let late = late.iter().map(|order| {
-        // of an order that has expired a group does not tell whether it was carried
+        // A contract doesn't reveal whether an expired order was applied.
         let before = order.result.as_deref().and_then(Said::of_text);
         if let Some(said @ Said::Cast { height: None, .. }) = before {
-            // it had told so before the chain seemed set back, and no block says otherwise
+            // The contract confirmed the order before an apparent rollback, and no block contradicts that.
             return (order, said.into());
         }
         let reason = format!(
@@ -66,7 +66,7 @@ async fn end_the_late(
     Ok(good)
 }
 
-/// A batch that the chain does not take comes apart: an order keeps only the later ones of its own seat waiting.
+/// Splits a batch that the chain rejects, so that a failing order only delays later orders from the same seat.
 async fn carry_in_batches(
     context: &Context,
     group: &str,
@@ -106,7 +106,7 @@ async fn carry_in_batches(
     Ok(())
 }
 
-/// Whether it is the message itself that can't be carried, now or later.
+/// Whether the message itself is at fault, so that a retry can't succeed.
 fn is_refused(error: &DutyError) -> bool {
     match error {
         DutyError::Retry(Reason::Write(error)) => {
@@ -118,13 +118,13 @@ fn is_refused(error: &DutyError) -> bool {
     }
 }
 
-/// A node says no for reasons of its own as well, such as its limit of gas for a question.
+/// A node also rejects requests for its own reasons, such as its query gas limit.
 fn is_of_a_message(refusal: &Refusal) -> bool {
     refusal.message().is_some()
 }
 
-/// What became of orders that were signed into a transaction before. Gives those that are still to be carried: where no
-/// block tells, the group does, when they are simulated.
+/// Resolves orders that were already signed into a transaction, and returns those that still need submitting. If the
+/// blocks don't show an order's fate, its next simulation will.
 async fn find_out(
     context: &Context,
     group: &str,
@@ -152,7 +152,7 @@ async fn find_out(
                     continue;
                 }
             }
-            // the group tells nothing of it any more, and the blocks will
+            // The contract no longer knows the order, so wait for the blocks to show its fate.
             Ok(Fate::Pending) if order.expires <= now => continue,
             Err(error) if !error.is_block_gone() => return Err(error.into()),
             Ok(Fate::Pending | Fate::Lost) | Err(_) => {}
@@ -189,7 +189,7 @@ async fn carry(context: &Context, group: &str, orders: &[Kept]) -> Result<(), Du
             Some(included.height),
             included.events,
         ),
-        // their reasons are known without a fee
+        // The simulation gave the reasons, and no fee was paid.
         Err(WriteError::Foreseen(_)) => {
             let mut foreseen = foreseen.lock().unwrap_or_else(PoisonError::into_inner);
             (std::mem::take(&mut *foreseen), None, Vec::new())
@@ -204,8 +204,8 @@ async fn carry(context: &Context, group: &str, orders: &[Kept]) -> Result<(), Du
     settle(context, results).await
 }
 
-/// Keeps a transaction back in which the group would refuse all orders, and notes why. A refused payment is sent all the
-/// same: only that cancels it, and the node and the peers have seen its signature.
+/// Holds back a transaction in which the group would reject every order, and stores the reasons in `foreseen`. A
+/// rejected payment is sent anyway: only that cancels it, and the node and the peers have seen its signature.
 fn all_refused(group: &str, orders: usize, foreseen: Arc<Mutex<Refusals>>) -> Foresight {
     let group = group.to_owned();
     Arc::new(move |events| {
@@ -217,7 +217,7 @@ fn all_refused(group: &str, orders: usize, foreseen: Arc<Mutex<Refusals>>) -> Fo
     })
 }
 
-/// Writes the transaction down before it leaves.
+/// Records the transaction before it is broadcast.
 struct Note {
     context: Context,
     group: String,
@@ -263,7 +263,7 @@ impl Note {
     }
 }
 
-/// The reasons for which a group refused orders, by their places in the batch.
+/// Why a group rejected orders, by their index in the batch.
 type Refusals = BTreeMap<u64, String>;
 
 fn refusals(group: &str, events: &[Event]) -> Refusals {
@@ -277,11 +277,11 @@ fn refusals(group: &str, events: &[Event]) -> Refusals {
     told.filter_map(refusal).collect()
 }
 
-/// What became of an order that the group has refused for this reason, or not at all.
+/// Returns an order's result, given the group's reason for rejecting it, if any.
 fn said(order: &Kept, refusal: Option<&String>, height: Option<u64>) -> Said {
     let seat = SeatId(u32::try_from(order.seat).unwrap_or_default());
     match refusal {
-        // another relayer or a member was faster
+        // Another relayer or a member submitted it first.
         Some(reason) if *reason == carried_before(seat, order) => Said::Cast { seat, height: None },
         Some(reason) => refused(reason.clone(), height),
         None => Said::Cast { seat, height },
@@ -299,7 +299,7 @@ fn number_of(order: &Kept) -> u64 {
     order.payload["number"].as_u64().unwrap_or_default()
 }
 
-/// What the group says of an order that it has carried out.
+/// Returns the contract's error text for an order that it has already applied.
 fn carried_before(seat: SeatId, order: &Kept) -> String {
     let number = number_of(order);
     OrderError::Carried { seat, number }.to_string()
@@ -309,7 +309,7 @@ fn refused(reason: String, height: Option<u64>) -> Said {
     Said::Refused { reason, height }
 }
 
-/// Writes results into the receipts, all at once.
+/// Writes the results to the receipts in one transaction.
 async fn settle(context: &Context, results: Vec<(&Kept, OrderOutcome)>) -> Result<(), DutyError> {
     if results.is_empty() {
         return Ok(());

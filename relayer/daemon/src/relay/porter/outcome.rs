@@ -1,4 +1,4 @@
-//! What an order did, read from the events of the transaction that carried it.
+//! The result of an order, read from the events of its transaction.
 
 use folkmoot_chain::Event;
 use folkmoot_rules::ProposalId;
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::duty::Said;
 
-/// The events with which an order ends.
+/// The event types that end an order.
 const ENDS: [&str; 2] = ["wasm-order_carried", "wasm-order_refused"];
 /// The attribute that names the contract which emitted an event.
 const CONTRACT: &str = "_contract_address";
@@ -40,16 +40,16 @@ impl From<Said> for OrderOutcome {
 /// The proposal that an order opened.
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct OpenedProposal {
-    /// The order's own group, or the group above if the order proposed there.
+    /// The order's own group, or the joint group if the order proposed there.
     group: String,
-    /// Its number in that group.
+    /// The proposal's number in that group.
     proposal: ProposalId,
-    /// Its id in the commons API.
+    /// The proposal's ID in the commons API.
     id: String,
 }
 
 impl OpenedProposal {
-    /// Looks for it among one order's events.
+    /// Finds the opened proposal in one order's events.
     pub(super) fn among(events: &[Event]) -> Option<Self> {
         let opened = events
             .iter()

@@ -1,4 +1,4 @@
-//! The ballots that wait to be carried, as planning looks at them.
+//! Loads pending ballots into the group cache.
 
 use folkmoot_plan::{Book, Key, Kind, MAX_CARRIED, Progress, WaitingBallot};
 use folkmoot_rules::{Moment, ProposalId, SeatId};
@@ -11,25 +11,25 @@ use crate::duty::{Context, DutyError};
 use crate::relay::unread::Look;
 use crate::relay::{Contract, look};
 
-/// Waiting ballots of one proposal that planning looks at: more than go into one batch, so that it is known whether
-/// some are left behind.
+/// The most pending ballots that the planner sees for one proposal. It exceeds one batch, so the planner knows whether
+/// any remain.
 const MAX_WAITING: u32 = 650;
 const _: () = assert!(MAX_WAITING as usize > MAX_CARRIED);
-/// Questions about waiting ballots that are asked at once.
+/// The most concurrent queries about pending ballots.
 const AT_ONCE: usize = 16;
-/// Proposals with waiting ballots that are read of the book at once.
+/// The page size for proposals with pending ballots.
 const MAX_PROPOSALS: u32 = 500;
 
-/// Ends when all other groups have waited long enough for questions about ballots.
+/// Resolves when queries about ballots have delayed the other groups for long enough.
 type Slice<'a> = Shared<BoxFuture<'a, ()>>;
 
 impl Views {
-    /// Notes that ballots for a proposal came or went.
+    /// Marks a proposal's pending ballots as stale.
     pub(in crate::relay) fn touch_ballots(&mut self, group: &str, proposal: ProposalId) {
         self.ballots.insert((group.to_owned(), proposal));
     }
 
-    /// What seats weigh in a proposal, from whoever has asked already.
+    /// Caches seat weights that the caller has already queried.
     pub(in crate::relay) fn learn_weights(
         &mut self,
         group: &str,
@@ -42,7 +42,7 @@ impl Views {
         }
     }
 
-    /// Reads which proposals ballots wait for.
+    /// Finds the proposals that have pending ballots in the database.
     pub(in crate::relay) async fn find_ballots(
         &mut self,
         context: &Context,
@@ -63,7 +63,7 @@ impl Views {
         Ok(())
     }
 
-    /// Looks at the ballots of those proposals again where some came or went.
+    /// Refreshes the pending ballots that are marked as stale.
     pub(super) async fn refresh_all_ballots(
         &mut self,
         context: &Context,
@@ -95,7 +95,7 @@ impl Views {
         }
     }
 
-    /// Ballots were found before their group was read.
+    /// Marks as stale the ballots that were found before their group was read.
     pub(super) fn take_up_early_ballots(&mut self, address: &str) {
         let of_the_group = |(group, _): &(String, ProposalId)| group == address;
         self.ballots.extend(self.early.extract_if(.., of_the_group));
@@ -110,7 +110,7 @@ impl Views {
         slice: &Slice<'_>,
     ) -> Result<(), DutyError> {
         if !self.groups.contains_key(address) {
-            // once the group is read, as a neighbour too, they are looked at
+            // The ballots are loaded once the group has been read, even if only as a neighbour.
             self.early.insert((address.to_owned(), proposal));
             return Ok(());
         }
@@ -126,7 +126,7 @@ impl Views {
             proposals.any(|one| one.proposal == proposal)
         };
         let known = self.groups.get(address).is_some_and(is_known);
-        // what ballots wait for is looked at also when it is over; once none waits it can go
+        // A proposal stays cached while it has pending ballots, even if it is finished. After that it can be dropped.
         if any != known {
             tokio::select! {
                 biased;
@@ -140,7 +140,7 @@ impl Views {
         Ok(())
     }
 
-    /// The ballots that wait for a proposal, weighed as far as there is time for it.
+    /// Returns a proposal's pending ballots, with as many weights as there is time to query.
     async fn waiting(
         &mut self,
         context: &Context,

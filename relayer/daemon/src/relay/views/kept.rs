@@ -1,7 +1,7 @@
-//! What was learnt about groups, as the database keeps it: so that a start reads only what has changed since.
+//! Saves the group cache in the database, so that a restart reads only what has changed.
 //!
-//! It goes into the database in the same transaction as the cursor: whatever is kept of a group is as of the blocks that
-//! were read by then, or of later ones. What an event has touched is forgotten until it was read again.
+//! The cache is saved in the same transaction as the cursor, so a saved group is at least as recent as the cursor. A
+//! group that an event touched is deleted from the database until it has been read again.
 
 use std::collections::BTreeSet;
 
@@ -13,30 +13,28 @@ use super::{Known, Views};
 use crate::duty::{Context, DutyError};
 use crate::relay::Roll;
 
-/// Another version may have another idea of what there is to know. Raise the suffix when that changes within a version.
+/// Another version may cache different facts. Raise the suffix when they change within a version.
 const PROGRAM: &str = concat!(env!("CARGO_PKG_VERSION"), "+2");
-/// Groups read of the database at once.
 const PAGE: u32 = 500;
 
-/// How far the database knows what was learnt.
+/// Which cached groups the database has.
 #[derive(Debug, Default)]
 pub(super) struct Kept {
-    /// Groups of which it does.
+    /// Groups that are saved.
     groups: BTreeSet<String>,
-    /// Groups that were read and are not written down yet.
+    /// Groups that were read but aren't saved yet.
     fresh: BTreeSet<String>,
-    /// Whether it was asked what it knows; what else there is in it holds no more.
+    /// Whether `groups` reflects the database. Until it does, the database's rows are invalid.
     is_sorted: bool,
 }
 
 impl Kept {
-    /// A group was read.
     pub(super) fn learn(&mut self, group: &str) {
         self.fresh.insert(group.to_owned());
     }
 }
 
-/// What the database is to be told, together with the cursor.
+/// Changes to write to the database together with the cursor.
 #[derive(Debug, Default)]
 pub(in crate::relay) struct Learnt {
     forgets_all: bool,
@@ -45,12 +43,10 @@ pub(in crate::relay) struct Learnt {
 }
 
 impl Learnt {
-    /// Whether there is nothing to tell.
     pub(in crate::relay) fn is_empty(&self) -> bool {
         !self.forgets_all && self.forgotten.is_empty() && self.groups.is_empty()
     }
 
-    /// Tells it.
     pub(in crate::relay) async fn write(
         &self,
         store: &mut dyn Repository,
@@ -69,7 +65,7 @@ impl Learnt {
     }
 }
 
-/// A group as it is written down.
+/// A group's saved form, for writing.
 #[derive(Serialize)]
 struct Written<'a> {
     program: &'a str,
@@ -77,7 +73,7 @@ struct Written<'a> {
     roll: &'a Roll,
 }
 
-/// The same as it is read.
+/// A group's saved form, for reading.
 #[derive(Deserialize)]
 struct Record {
     program: String,
@@ -86,7 +82,7 @@ struct Record {
 }
 
 impl Views {
-    /// What was learnt and lost since the database was told the last time.
+    /// Returns the changes since the last save.
     pub(in crate::relay) fn unsaved(&self, context: &Context) -> Learnt {
         let is_old = |group: &&String| {
             self.again.contains_key(*group)
@@ -122,7 +118,7 @@ impl Views {
         }
     }
 
-    /// The database was told.
+    /// Records that the changes were saved.
     pub(in crate::relay) fn saved(&mut self, learnt: Learnt) {
         let kept = &mut self.kept;
         if learnt.forgets_all {
@@ -138,8 +134,8 @@ impl Views {
         }
     }
 
-    /// Takes up what was learnt before a restart, of the groups that are signed for and those that they are linked with. To
-    /// be called only if it still holds: the blocks since then are read.
+    /// Restores the saved state of the groups that this relayer signs for, and of their neighbours. Call this only if
+    /// every block since the save will be read.
     pub(in crate::relay) async fn recall(&mut self, context: &Context) -> Result<(), DutyError> {
         let mut kept = read(context).await?;
         self.kept.groups = kept.iter().map(|group| group.address.clone()).collect();
@@ -164,7 +160,7 @@ impl Views {
     }
 }
 
-/// All that is kept, by address.
+/// Returns all saved groups, sorted by address.
 async fn read(context: &Context) -> Result<Vec<Group>, StoreError> {
     let mut store = context.store.read().await?;
     let mut groups = Vec::new();
@@ -182,8 +178,8 @@ async fn read(context: &Context) -> Result<Vec<Group>, StoreError> {
     Ok(groups)
 }
 
-/// A group as this version of the program has written it. One with unreadable proposals is read again: this build may
-/// know them.
+/// Parses a group that this version saved. One with unreadable proposals is read again, because this build may know
+/// them.
 fn record(group: &Group) -> Option<Record> {
     let record: Record = serde_json::from_str(&group.knowledge).ok()?;
     (record.program == PROGRAM && record.known.newer.is_empty()).then_some(record)

@@ -1,4 +1,4 @@
-//! Reading groups: many at once, each by itself, so that a slow one holds up no other.
+//! Reads groups concurrently, each in its own task, so that a slow group delays no other.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -17,22 +17,20 @@ use crate::relay::look::{self, Setting, Structure, is_over, proposal_of};
 use crate::relay::touched::Touched;
 use crate::relay::unread::is_of_the_group;
 
-/// Groups read at once, not counting those that take long.
+/// The most concurrent reads, not counting slow ones.
 const AT_ONCE: usize = 16;
-/// How long reading a group may take.
+/// The timeout for reading one group.
 const BUDGET: Duration = Duration::from_secs(60);
 
-/// What to look at again of a group.
+/// The parts of a group that are stale.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Again {
-    /// All of it.
     pub everything: bool,
-    /// What events have told of.
+    /// The parts that events have touched.
     pub touched: Touched,
 }
 
 impl Again {
-    /// All of a group.
     pub(super) fn whole() -> Self {
         Self {
             everything: true,
@@ -40,7 +38,6 @@ impl Again {
         }
     }
 
-    /// This as well.
     pub(super) fn add(&mut self, other: Self) {
         self.everything |= other.everything;
         self.touched.structure |= other.touched.structure;
@@ -48,62 +45,55 @@ impl Again {
     }
 }
 
-/// A group to be read.
 #[derive(Debug)]
 pub(super) struct Errand {
-    /// Its address.
     pub group: String,
-    /// What to look at.
     pub again: Again,
-    /// What is known of it; nothing at the first time.
+    /// `None` for the first read.
     pub known: Option<Background>,
-    /// A moment of which, or of a later one, is whatever is answered.
+    /// Query results are from this moment or later.
     pub since: Moment,
 }
 
-/// What is known of a group, as far as reading it depends on that.
+/// The cached facts that reading a group depends on.
 #[derive(Debug, Default)]
 pub(super) struct Background {
-    /// Its seats that left.
+    /// Seats that have left.
     pub left: Vec<SeatView>,
-    /// The groups whose house it is.
+    /// The groups that it oversees.
     pub reviewed: Vec<String>,
-    /// Its proposals that are not over.
+    /// Its unfinished proposals.
     pub proposals: Vec<ProposalId>,
-    /// All proposals up to this one are over.
+    /// All proposals up to this one are finished.
     pub over: ProposalId,
 }
 
-/// What was found.
 #[derive(Debug)]
 pub(super) struct Found {
-    /// Figures, seats and links, if they were looked at.
+    /// Totals, seats and links, if they were read.
     pub structure: Option<Structure>,
-    /// Proposals; nothing is there of one that is newer than this program.
+    /// `None` stands for a proposal that this release can't read.
     pub proposals: BTreeMap<ProposalId, Option<Proposal>>,
-    /// All proposals up to this one are over.
+    /// All proposals up to this one are finished.
     pub over: ProposalId,
-    /// What could not be read, with the first reason.
+    /// The parts that couldn't be read, with the first error.
     pub unread: Option<(Again, ChainError)>,
 }
 
-/// A group that was read, or could not be.
 #[derive(Debug)]
 pub(super) struct Read {
-    /// Its address.
     pub group: String,
-    /// What there was to look at.
+    /// The parts that were requested.
     pub again: Again,
-    /// What was found.
     pub found: Result<Found, ChainError>,
 }
 
-/// The groups that are being read, each by a task. Dropping it ends them.
+/// The reads in progress. Dropping the loader aborts them.
 #[derive(Default)]
 pub(super) struct Readings {
     tasks: JoinSet<Result<Found, ChainError>>,
     groups: BTreeMap<Id, UnderWay>,
-    /// One that has ended and is not taken yet.
+    /// A read that has finished but hasn't been collected.
     ended: Option<Ended>,
 }
 
@@ -116,7 +106,6 @@ struct UnderWay {
 }
 
 impl Readings {
-    /// Whether none is under way.
     pub(super) fn is_empty(&self) -> bool {
         self.groups.is_empty()
     }
@@ -126,20 +115,18 @@ impl Readings {
         self.groups.values().any(|one| one.group == group)
     }
 
-    /// Whether another one can be begun.
     pub(super) fn has_room(&self) -> bool {
         let quick = self.groups.values().filter(|one| !one.is_long);
         quick.count() < AT_ONCE
     }
 
-    /// Those under way take long: they keep nobody else waiting.
+    /// Marks all reads in progress as slow, so that nothing waits for them.
     pub(super) fn take_long(&mut self) {
         for one in self.groups.values_mut() {
             one.is_long = true;
         }
     }
 
-    /// Begins to read a group.
     pub(super) fn begin(&mut self, context: &Context, errand: Errand) {
         let (group, again) = (errand.group.clone(), errand.again.clone());
         let context = context.clone();
@@ -161,7 +148,8 @@ impl Readings {
         self.groups.insert(id, under_way);
     }
 
-    /// Until one ends, which [`Self::next`] gives then; for ever if none is under way, or one waits to be taken already.
+    /// Waits for a read to finish, which [`Self::next`] then returns. Never returns if none is in progress, or one is
+    /// already uncollected.
     pub(super) async fn one_ends(&mut self) {
         if self.ended.is_some() || self.tasks.is_empty() {
             return std::future::pending().await;
@@ -169,7 +157,7 @@ impl Readings {
         self.ended = self.tasks.join_next_with_id().await;
     }
 
-    /// The next that ends; `None` if none is under way but such as take long. Dropped half-way, nothing is lost.
+    /// Waits for the next read to finish. Returns `None` if only slow reads remain. This is cancel-safe.
     pub(super) async fn next(&mut self) -> Option<Read> {
         let ended = match self.ended.take() {
             Some(ended) => ended,
@@ -240,12 +228,12 @@ async fn read(context: &Context, errand: Errand) -> Result<Found, ChainError> {
     Ok(found)
 }
 
-/// A group's proposals, from the first that may not be over.
+/// A group's proposals, starting at the first that may be unfinished.
 struct List {
     over: ProposalId,
     open: BTreeMap<ProposalId, ProposalView>,
     newer: BTreeSet<ProposalId>,
-    /// Of a house, those that may hold another group's decision.
+    /// An oversight group's proposals that may be holding up another group's decision.
     vetoes: BTreeSet<ProposalId>,
 }
 
@@ -259,7 +247,7 @@ impl List {
         }
     }
 
-    /// Reads it up to the newest proposal, and the vetoes about the groups whose house it is.
+    /// Lists proposals up to the newest, and the open vetoes concerning overseen groups.
     async fn read(
         &mut self,
         contract: Contract<'_>,
@@ -297,7 +285,7 @@ impl List {
 }
 
 impl Found {
-    /// Reads proposals, of which some were listed. One that can't be read keeps no other from being read.
+    /// Reads proposals, reusing their list entries. An unreadable proposal doesn't stop the others from being read.
     async fn read_all(
         &mut self,
         contract: Contract<'_>,
@@ -306,7 +294,7 @@ impl Found {
         setting: Setting<'_>,
     ) {
         let is_of_the_node = |error: &ChainError| !is_of_the_group(error);
-        // where the node is gone, nothing else is asked of it
+        // Once the node has failed, send it no more queries.
         let mut is_gone = matches!(&self.unread, Some((_, error)) if is_of_the_node(error));
         for number in wanted {
             if self.proposals.contains_key(&number) {
@@ -336,7 +324,7 @@ impl Found {
     }
 }
 
-/// Reads a proposal; `None` if it is of a kind that is newer than this program.
+/// Reads a proposal. Returns `None` if it is of a kind that this release doesn't know.
 pub(super) async fn one(
     contract: Contract<'_>,
     proposal: ProposalId,
@@ -344,9 +332,9 @@ pub(super) async fn one(
     setting: Setting<'_>,
 ) -> Result<Option<Proposal>, ChainError> {
     match look::proposal(contract, proposal, listed, setting).await {
-        // nothing is planned for it, and the others go on
+        // Nothing is planned for this proposal, and the others continue.
         Err(error @ ChainError::Decode { .. }) => {
-            // unless the whole group is unreadable
+            // Fail instead if the whole group is unreadable.
             contract.group().await?;
             warn!(group = contract.address(), %proposal, %error, "left alone");
             Ok(None)

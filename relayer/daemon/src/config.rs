@@ -5,16 +5,19 @@
 
 mod check;
 mod commons;
+mod error;
 mod example;
 mod fees;
 mod file;
 mod home;
+mod layers;
 mod limits;
 mod options;
 mod site;
 #[cfg(test)]
 mod tests;
 mod unchecked;
+mod values;
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -23,60 +26,32 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use figment::Figment;
-use figment::providers::{Env, Format, Serialized, Toml};
+use figment::providers::{Format, Serialized, Toml};
 use folkmoot_chain::keystore::KeyName;
+use folkmoot_engine::{PeerAddresses, Settings};
 use folkmoot_journal::Location;
 use serde::Serialize;
-use thiserror::Error;
 
 use crate::log::LogFormat;
-use crate::peers::PeerAddresses;
 pub use commons::{Commons, Secret, Tls};
+pub use error::ConfigError;
 pub use example::{Known, example};
-pub use fees::Fees;
 pub use file::ConfigFile;
+pub use folkmoot_engine::Fees;
 pub use home::{HOME_VARIABLE, Home, HomeError};
+use layers::{environment, with_file};
 pub use limits::{Limits, ProxyHeader};
 pub use options::Options;
 pub use site::Site;
-pub use unchecked::{Absent, GROUP_SETTINGS, SETTINGS, Setting, UncheckedConfig, UncheckedGroup};
-use unchecked::{defaults, keys};
+use unchecked::defaults;
+pub use unchecked::{
+    Absent, GROUP_SETTINGS, PREFIX, SETTINGS, Setting, UncheckedConfig, UncheckedGroup,
+};
 
-/// The prefix of environment variables. The key follows in upper case, as in `FOLKMOOT_LISTEN`.
-pub const PREFIX: &str = "FOLKMOOT_";
 /// The most groups that one relayer signs for. Each has a task and a key in memory.
 pub const MAX_GROUPS: usize = 1_000;
 /// With this many groups, the relayer stops adding more by itself.
 pub(crate) const MAX_HOSTED: usize = 200;
-
-/// Why the configuration can't be used.
-#[derive(Debug, Error)]
-pub enum ConfigError {
-    /// The file can't be read.
-    #[error("configuration {path} can't be read: {source}")]
-    File {
-        /// The file's path.
-        path: PathBuf,
-        /// The operating system's error.
-        source: std::io::Error,
-    },
-    /// A path can't be resolved against the home folder.
-    #[error(transparent)]
-    Home(#[from] HomeError),
-    /// A setting is missing or unknown, or has the wrong type.
-    #[error("configuration: {0}")]
-    Shape(Box<figment::Error>),
-    /// A value is invalid.
-    #[error("configuration: {key} is {value}, expected {expected}")]
-    Value {
-        /// The setting's key.
-        key: String,
-        /// The invalid value.
-        value: String,
-        /// A description of valid values.
-        expected: String,
-    },
-}
 
 /// A validated configuration.
 #[derive(Debug, Clone, PartialEq)]
@@ -145,6 +120,26 @@ pub struct GroupAccount {
 }
 
 impl Config {
+    /// Picks out the settings that the engine needs.
+    pub(crate) fn engine_settings(&self, options: &Options) -> Settings {
+        Settings {
+            nodes: self.nodes.clone(),
+            requests_per_second: self.requests_per_second,
+            chain_id: self.chain_id.clone(),
+            prefix: self.prefix.clone(),
+            fees: self.fees.clone(),
+            gas_percent: options.gas_percent,
+            database: self.database.clone(),
+            poll_interval: self.poll_interval,
+            websocket: self.websocket,
+            start_height: self.start_height,
+            peers: self.peers.clone(),
+            skip: self.skip.clone(),
+            dropped: self.dropped(),
+            proposal_id: |group, number| folkmoot_hub::proposal_id(group, number).to_string(),
+        }
+    }
+
     /// Returns the groups that the operator has dropped from the web app.
     pub(crate) fn dropped(&self) -> BTreeSet<String> {
         self.pages
@@ -214,7 +209,9 @@ impl Config {
         above: Figment,
     ) -> Result<Self, ConfigError> {
         let environment = environment();
-        let layers = file(below, path, home)?.merge(&environment).merge(above);
+        let layers = with_file(below, path, home)?
+            .merge(&environment)
+            .merge(above);
         let mut config = Self::of(&layers)?;
         let place = |key: &str, path: &Path| match environment.contains(key) {
             true => Ok(path.to_owned()),
@@ -259,27 +256,5 @@ impl Config {
     fn of(figment: &Figment) -> Result<Self, ConfigError> {
         Options::of(figment)?;
         options::extract_config(figment)?.check()
-    }
-}
-
-/// The defaults, overridden by the named file or else by the home folder's.
-fn file(below: Figment, path: Option<&Path>, home: &Home) -> Result<Figment, ConfigError> {
-    let figment = Figment::from(Toml::string(&defaults())).merge(below);
-    let usual = Some(home.config()).filter(|usual| usual.exists());
-    let Some(path) = path.map(Path::to_owned).or(usual) else {
-        return Ok(figment);
-    };
-    Ok(figment.merge(ConfigFile::read(&path)?))
-}
-
-fn environment() -> Figment {
-    let figment = Figment::from(Env::prefixed(PREFIX).only(&keys()));
-    // The other commands read this variable too, and take it without brackets.
-    match figment.extract_inner::<String>("denominations") {
-        Ok(list) => {
-            let list: Vec<&str> = list.split_terminator(',').map(str::trim).collect();
-            figment.merge(("denominations", list))
-        }
-        Err(_) => figment,
     }
 }

@@ -1,15 +1,14 @@
-//! The relayer: it reads every block, does what is due and takes signed ballots. What is due is decided in
-//! [`folkmoot_plan`], what is remembered lies in [`folkmoot_store`], and the chain is behind [`folkmoot_chain`].
+//! The relayer's server: it wraps [`folkmoot_engine`] in a configuration, a REST API, the web app and the commons.
 //!
-//! The doors: a [`config::Config`] says all that it needs, [`relay::start`] runs it, [`log::start`] has it tell what it
-//! does. A duty is a file in [`duty`], an endpoint a file in [`api`].
+//! Read a [`config::Config`], set up logging with [`log::start`], and run the relayer with [`relay::start`]. Each endpoint
+//! is a file in [`api`].
 
 pub mod api;
+mod compat;
 pub mod config;
-pub mod duty;
-pub mod health;
 pub mod log;
-pub mod metrics;
-pub mod peers;
 pub mod relay;
 pub mod traces;
+
+#[doc(hidden)]
+pub use compat::*;

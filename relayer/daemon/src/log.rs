@@ -1,5 +1,7 @@
 //! Logging to stderr, as text or JSON. Stdout is reserved for a command's output.
 
+mod moved_modules;
+
 use std::io::{IsTerminal, Write};
 use std::str::FromStr;
 
@@ -9,6 +11,7 @@ use tracing_subscriber::util::SubscriberInitExt;
 use tracing_subscriber::{EnvFilter, Layer};
 
 use crate::traces::Traces;
+use moved_modules::with_moved_modules;
 
 /// The format of log lines.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -54,7 +57,7 @@ impl FromStr for LogFormat {
 /// Parses a filter such as `info,folkmoot=debug`. Directives for `folkmoot_daemon` also apply to `folkmoot_engine`.
 pub fn filter(text: &str) -> Result<EnvFilter, LogError> {
     EnvFilter::builder()
-        .parse(text)
+        .parse(with_moved_modules(text))
         .map_err(|error| LogError::Filter {
             filter: text.to_owned(),
             reason: error.to_string(),

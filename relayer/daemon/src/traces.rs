@@ -1,16 +1,11 @@
 //! Exports spans to an OpenTelemetry collector over OTLP.
 
-use opentelemetry::Context;
-use opentelemetry::trace::{
-    SpanContext, SpanId, TraceContextExt, TraceFlags, TraceId, TraceState, TracerProvider,
-};
+use opentelemetry::trace::TracerProvider;
 use opentelemetry_otlp::{ExporterBuildError, SpanExporter, WithExportConfig};
 use opentelemetry_sdk::Resource;
 use opentelemetry_sdk::trace::SdkTracerProvider;
-use sha2::{Digest, Sha256};
 use tracing::level_filters::LevelFilter;
-use tracing::{Span, Subscriber, warn};
-use tracing_opentelemetry::OpenTelemetrySpanExt;
+use tracing::{Subscriber, warn};
 use tracing_subscriber::Layer;
 use tracing_subscriber::filter::Targets;
 use tracing_subscriber::registry::LookupSpan;
@@ -18,7 +13,12 @@ use tracing_subscriber::registry::LookupSpan;
 /// The service name that the collector sees.
 const SERVICE: &str = "folkmoot";
 /// The crates whose spans are exported.
-const TARGETS: [&str; 3] = ["folkmoot_daemon", "folkmoot_gateway", "folkmoot_hub"];
+const TARGETS: [&str; 4] = [
+    "folkmoot_daemon",
+    "folkmoot_engine",
+    "folkmoot_gateway",
+    "folkmoot_hub",
+];
 
 /// An exporter of spans.
 #[derive(Debug, Clone)]
@@ -57,26 +57,4 @@ impl Traces {
             warn!(%error, "the last spans were not sent");
         }
     }
-}
-
-/// Puts a span that hasn't been entered into the trace of a proposal, written as `GROUP/7`, and names it. The span
-/// needs an empty `otel.name` field.
-pub(crate) fn about(proposal: &str, name: &'static str, span: Span) -> Span {
-    let hash = Sha256::digest(proposal);
-    let (mut trace, mut root) = ([0; 16], [0; 8]);
-    trace.copy_from_slice(&hash[..16]);
-    root.copy_from_slice(&hash[16..24]);
-    let root = SpanContext::new(
-        TraceId::from_bytes(trace),
-        SpanId::from_bytes(root),
-        TraceFlags::SAMPLED,
-        true,
-        TraceState::default(),
-    );
-    // This fails if spans aren't being exported.
-    let parent = Context::new().with_remote_span_context(root);
-    if span.set_parent(parent).is_ok() {
-        span.record("otel.name", name);
-    }
-    span
 }

@@ -105,8 +105,19 @@ const ARROWS: &[(&str, &[&str])] = &[
         &["folkmoot-group", "folkmoot-localnet", "folkmoot-upgrade"],
     ),
     (
+        "folkmoot-engine",
+        &[
+            "folkmoot-api",
+            "folkmoot-chain",
+            "folkmoot-plan",
+            "folkmoot-rules",
+            "folkmoot-store",
+        ],
+    ),
+    (
         "folkmoot-daemon",
         &[
+            "folkmoot-engine",
             "folkmoot-commons",
             "folkmoot-gateway",
             "folkmoot-hub",
@@ -116,7 +127,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-pages",
             "folkmoot-words",
             "folkmoot-chain",
-            "folkmoot-group",
+            "folkmoot-api",
             "folkmoot-plan",
             "folkmoot-rules",
             "folkmoot-store",
@@ -240,6 +251,7 @@ const KEPT_OUT: &[(&str, &[&str])] = &[
         &["tokio", "sqlx", "axum", "rand", "tracing", "reqwest"],
     ),
     ("folkmoot-chain", &["cosmwasm-std", "sqlx", "axum", "clap"]),
+    ("folkmoot-engine", &["sqlx", "axum", "figment", "clap"]),
     ("folkmoot-daemon", &["sqlx", "cw-multi-test", "clap"]),
     ("folkmoot-stories", &["sqlx", "axum", "clap"]),
     ("folkmoot", &["sqlx", "axum"]),

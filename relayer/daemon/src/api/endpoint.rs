@@ -9,7 +9,7 @@ use schemars::r#gen::{SchemaGenerator, SchemaSettings};
 use schemars::schema::Schema;
 use serde_json::{Value, json};
 
-use super::{Problem, Shared};
+use super::{AppState, Problem};
 
 const JSON: &str = "application/json";
 
@@ -20,7 +20,7 @@ type Shape = fn(&mut SchemaGenerator) -> Schema;
 pub(super) struct Endpoint {
     method: &'static str,
     path: &'static str,
-    handler: MethodRouter<Shared>,
+    handler: MethodRouter<AppState>,
     /// The operation ID, which generated clients use.
     name: &'static str,
     summary: &'static str,
@@ -31,15 +31,15 @@ pub(super) struct Endpoint {
 }
 
 impl Endpoint {
-    pub(super) fn get<T: 'static>(path: &'static str, handler: impl Handler<T, Shared>) -> Self {
+    pub(super) fn get<T: 'static>(path: &'static str, handler: impl Handler<T, AppState>) -> Self {
         Self::new("get", path, get(handler))
     }
 
-    pub(super) fn post<T: 'static>(path: &'static str, handler: impl Handler<T, Shared>) -> Self {
+    pub(super) fn post<T: 'static>(path: &'static str, handler: impl Handler<T, AppState>) -> Self {
         Self::new("post", path, post(handler))
     }
 
-    fn new(method: &'static str, path: &'static str, handler: MethodRouter<Shared>) -> Self {
+    fn new(method: &'static str, path: &'static str, handler: MethodRouter<AppState>) -> Self {
         Self {
             method,
             path,
@@ -138,21 +138,21 @@ fn query_parameters(fields: Schema) -> Vec<Value> {
     parameters.collect()
 }
 
-pub(super) fn router(endpoints: Vec<Endpoint>) -> Router<Shared> {
+pub(super) fn router(endpoints: Vec<Endpoint>) -> Router<AppState> {
     endpoints.into_iter().fold(Router::new(), |router, one| {
         router.route(one.path, one.handler)
     })
 }
 
 /// Builds the OpenAPI 3.1 document.
-pub(super) fn document(for_members: &[Endpoint], for_the_operator: &[Endpoint]) -> Value {
+pub(super) fn document(public: &[Endpoint], admin: &[Endpoint]) -> Value {
     let settings = SchemaSettings::draft2019_09()
         .with(|settings| settings.definitions_path = "#/components/schemas/".to_owned());
     let (mut schemas, mut paths) = (settings.into_generator(), json!({}));
-    for one in for_members {
+    for one in public {
         paths[one.path][one.method] = one.operation(&mut schemas);
     }
-    for one in for_the_operator {
+    for one in admin {
         paths[one.path][one.method] = one.operation(&mut schemas);
         paths[one.path]["servers"] = json!([{
             "url": "http://{admin_listen}",

@@ -3,25 +3,25 @@
 use std::sync::Arc;
 
 use axum::http::StatusCode;
+use folkmoot_api::msg::ProposalView;
 use folkmoot_chain::ChainError;
-use folkmoot_group::msg::ProposalView;
+use folkmoot_engine::contract::Roster;
 use folkmoot_rules::ProposalId;
 
-use super::{Problem, Shared};
-use crate::relay::Roll;
+use super::{AppState, Problem};
 
 /// How far beyond the newest known proposal to query, because more may have been opened since.
 const AHEAD: u64 = 16;
 
 /// Returns a followed group's roster.
-pub(super) async fn followed(shared: &Shared, group: &str) -> Result<Arc<Roll>, Problem> {
-    if shared.context.pulse.follows(group) {
-        return match shared.context.rolls.of(group) {
-            Some(roll) => Ok(roll),
-            None => first_roll(shared, group).await,
+pub(super) async fn followed(state: &AppState, group: &str) -> Result<Arc<Roster>, Problem> {
+    if state.context.pulse.follows(group) {
+        return match state.context.rolls.of(group) {
+            Some(roster) => Ok(roster),
+            None => query_roster(state, group).await,
         };
     }
-    let now = shared.context.pulse.now();
+    let now = state.context.pulse.now();
     if !now.started {
         return Err(Problem::starting());
     }
@@ -34,20 +34,20 @@ pub(super) async fn followed(shared: &Shared, group: &str) -> Result<Arc<Roll>, 
 }
 
 /// Queries the roster of a group that the engine hasn't read yet.
-async fn first_roll(shared: &Shared, group: &str) -> Result<Arc<Roll>, Problem> {
-    let roll = async {
-        let contract = shared.context.contract(group);
+async fn query_roster(state: &AppState, group: &str) -> Result<Arc<Roster>, Problem> {
+    let roster = async {
+        let contract = state.context.contract(group);
         let (view, seats) = tokio::try_join!(contract.group(), contract.seats())?;
-        Ok(Arc::new(Roll::of(&view, seats)))
+        Ok(Arc::new(Roster::of(&view, seats)))
     };
-    let height = shared.context.pulse.moment().next_height;
-    let question = format!("roll {group}");
-    Ok(shared.recent.ask(height, question, roll).await?)
+    let height = state.context.pulse.moment().next_height;
+    let cache_key = format!("roll {group}");
+    Ok(state.queries.fetch(height, cache_key, roster).await?)
 }
 
 pub(super) async fn proposal(
-    shared: &Shared,
-    roll: &Roll,
+    state: &AppState,
+    roster: &Roster,
     group: &str,
     proposal: ProposalId,
 ) -> Result<ProposalView, Problem> {
@@ -55,33 +55,33 @@ pub(super) async fn proposal(
         let detail = format!("group {group} has no proposal {proposal}");
         missing("proposal-unknown", "No such proposal", detail).with("proposal", proposal.0)
     };
-    if proposal.0 > roll.newest.0.saturating_add(AHEAD) {
+    if proposal.0 > roster.newest.0.saturating_add(AHEAD) {
         return Err(unknown());
     }
     // Proposal numbers have no gaps, so the first missing one rules out all later ones.
-    for before in roll.newest.0.saturating_add(1)..proposal.0 {
-        view(shared, group, ProposalId(before))
+    for before in roster.newest.0.saturating_add(1)..proposal.0 {
+        view(state, group, ProposalId(before))
             .await?
             .ok_or_else(unknown)?;
     }
-    view(shared, group, proposal).await?.ok_or_else(unknown)
+    view(state, group, proposal).await?.ok_or_else(unknown)
 }
 
 async fn view(
-    shared: &Shared,
+    state: &AppState,
     group: &str,
     proposal: ProposalId,
 ) -> Result<Option<ProposalView>, ChainError> {
     let view = async {
-        match shared.context.contract(group).proposal(proposal).await {
+        match state.context.contract(group).proposal(proposal).await {
             Ok(view) => Ok(Some(view)),
             Err(ChainError::Refused { .. }) => Ok(None),
             Err(error) => Err(error),
         }
     };
-    let question = format!("proposal {group}/{proposal}");
-    let height = shared.context.pulse.moment().next_height;
-    shared.recent.ask(height, question, view).await
+    let cache_key = format!("proposal {group}/{proposal}");
+    let height = state.context.pulse.moment().next_height;
+    state.queries.fetch(height, cache_key, view).await
 }
 
 fn missing(slug: &str, title: &'static str, detail: String) -> Problem {

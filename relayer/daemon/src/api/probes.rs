@@ -6,12 +6,12 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use axum::routing::get;
 use axum::{Json, Router};
+use folkmoot_engine::health::{Health, examine};
 use schemars::JsonSchema;
 use serde::Serialize;
 use tokio::sync::Mutex;
 
-use super::Shared;
-use crate::health::{Health, examine};
+use super::AppState;
 
 /// The response of the liveness probe.
 #[derive(Serialize, JsonSchema)]
@@ -25,14 +25,14 @@ pub(super) async fn alive() -> Json<Alive> {
 }
 
 /// Reports readiness in full detail, for the operator.
-pub(super) async fn ready(State(shared): State<Shared>) -> (StatusCode, Json<Health>) {
-    answer(health_of(&shared).await)
+pub(super) async fn ready(State(state): State<AppState>) -> (StatusCode, Json<Health>) {
+    answer(health_of(&state).await)
 }
 
 /// The commons know their members only once the journal has read the groups, which takes longer than the relayer does.
-async fn health_of(shared: &Shared) -> Health {
-    let mut health = examine(&shared.context).await;
-    if let Some(Err(refusal)) = shared.hub.as_ref().map(|hub| hub.check_ready()) {
+async fn health_of(state: &AppState) -> Health {
+    let mut health = examine(&state.context).await;
+    if let Some(Err(refusal)) = state.hub.as_ref().map(|hub| hub.check_ready()) {
         (health.ready, health.groups.ready) = (false, false);
         health.groups.detail = format!("{}; {refusal}", health.groups.detail);
     }
@@ -43,9 +43,9 @@ async fn health_of(shared: &Shared) -> Health {
 type Cache = Mutex<Option<(u64, Health)>>;
 
 /// The probes at the members' address, for load balancers and uptime monitors.
-pub(super) fn public() -> Router<Shared> {
+pub(super) fn public() -> Router<AppState> {
     let cache = Arc::new(Cache::default());
-    let ready = move |State(shared)| status_only(shared, cache);
+    let ready = move |State(state)| status_only(state, cache);
     Router::new()
         .route("/healthz", get(alive))
         .route("/readyz", get(ready))
@@ -53,17 +53,17 @@ pub(super) fn public() -> Router<Shared> {
 
 /// Anyone can call this, so the checks run at most once a second. The details are omitted, because they name balances,
 /// nodes and files.
-async fn status_only(shared: Shared, cache: Arc<Cache>) -> (StatusCode, Json<Health>) {
-    let asked_at = shared.context.clock.now();
+async fn status_only(state: AppState, cache: Arc<Cache>) -> (StatusCode, Json<Health>) {
+    let asked_at = state.context.clock.now();
     let mut cache = cache.lock().await;
-    let now = shared.context.clock.now();
+    let now = state.context.clock.now();
     if let Some((made_at, health)) = cache.as_ref()
         && (asked_at..=now).contains(made_at)
     {
         return answer(health.clone());
     }
-    let health = health_of(&shared).await.without_details();
-    *cache = Some((shared.context.clock.now(), health.clone()));
+    let health = without_details(health_of(&state).await);
+    *cache = Some((state.context.clock.now(), health.clone()));
     answer(health)
 }
 
@@ -73,4 +73,19 @@ fn answer(health: Health) -> (StatusCode, Json<Health>) {
         false => StatusCode::SERVICE_UNAVAILABLE,
     };
     (status, Json(health))
+}
+
+/// Keeps only which checks passed.
+fn without_details(mut health: Health) -> Health {
+    for part in [
+        &mut health.node,
+        &mut health.database,
+        &mut health.chain,
+        &mut health.groups,
+        &mut health.fees,
+    ] {
+        let detail = if part.ready { "ready" } else { "not ready" };
+        part.detail = detail.to_owned();
+    }
+    health
 }

@@ -67,7 +67,7 @@ impl Problem {
     }
 
     /// The database is unavailable, or the batch writer has stopped.
-    pub(super) fn book_closed() -> Self {
+    pub(super) fn database_unavailable() -> Self {
         Self::new(
             StatusCode::SERVICE_UNAVAILABLE,
             "book-closed",
@@ -95,6 +95,15 @@ impl Problem {
             format!("this relayer can't read group {group} now, and looks again; so a ballot might not be carried"),
         )
         .with("group", group)
+    }
+
+    /// The request can be parsed, but breaks a rule.
+    pub(super) fn unprocessable(
+        slug: &str,
+        title: &'static str,
+        detail: impl Into<String>,
+    ) -> Self {
+        Self::new(StatusCode::UNPROCESSABLE_ENTITY, slug, title, detail)
     }
 
     /// The request can't be parsed.
@@ -128,7 +137,7 @@ impl From<ChainError> for Problem {
 impl From<StoreError> for Problem {
     fn from(error: StoreError) -> Self {
         tracing::warn!(%error, "a request could not be answered");
-        Self::book_closed()
+        Self::database_unavailable()
     }
 }
 

@@ -3,16 +3,10 @@
 //! A block's hash covers every block before it. If the site later shows another block at that
 //! height, the receipt proves that history was rewritten.
 
-use std::sync::Arc;
-
-use folkmoot_chain::Node;
-use folkmoot_group::msg::WalletSignature;
-use folkmoot_wallets::{SignatureError, check_signature, sign_adr036};
+use folkmoot_api::msg::WalletSignature;
+use folkmoot_wallets::{SignatureError, check_signature};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-
-use super::receipts::Receipt;
-use super::{Problem, Shared};
 
 /// The block that holds a ballot or an order, signed by the site. `folkmoot verify` checks it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -57,7 +51,7 @@ impl SignedReceipt {
 }
 
 /// The signed text. Members keep receipts for years, so it must never change.
-fn text(
+pub(super) fn text(
     receipt: &str,
     (group, proposal, seat): (&str, Option<u64>, u64),
     (chain_id, height, block_hash): (&str, u64, &str),
@@ -67,47 +61,4 @@ fn text(
         "Folkmoot receipt {receipt}\nfor {subject}\nof seat {seat}\nin group {group}\n\
          is in block {height}\nwith hash {block_hash}\nof chain {chain_id}"
     )
-}
-
-/// Signs a receipt whose transaction is in the block that it names.
-pub(super) async fn sign(
-    shared: &Shared,
-    receipt: &Receipt,
-) -> Result<Option<ReceiptProof>, Problem> {
-    let context = &shared.context;
-    let signer = context.accounts.signer(&receipt.group);
-    let (Some(signer), Some(seat), Some(height), Some(tx)) =
-        (signer, receipt.seat, receipt.height, &receipt.tx)
-    else {
-        return Ok(None);
-    };
-    // Anyone can request a receipt, and a block can be large, so cache it.
-    let block = async { Ok(context.client.block(height).await?.map(Arc::new)) };
-    let (now, question) = (
-        context.pulse.moment().next_height,
-        format!("block {height}"),
-    );
-    let block = shared.recent.ask(now, question, block).await?;
-    let holds_it = |block: &Arc<folkmoot_chain::BlockView>| {
-        let mut hashes = block.txs.iter().map(|one| one.hash.to_string());
-        hashes.any(|hash| hash == *tx)
-    };
-    let Some(block_hash) = block.filter(holds_it).map(|block| block.hash.clone()) else {
-        return Ok(None);
-    };
-    let chain_id = context.client.chain_id().to_owned();
-    let subject = (
-        receipt.group.as_str(),
-        receipt.proposal.map(|id| id.0),
-        seat,
-    );
-    let id = receipt.receipt.to_string();
-    let text = text(&id, subject, (&chain_id, height, &block_hash));
-    let (prefix, _) = receipt.group.rsplit_once('1').unwrap_or_default();
-    let signed = sign_adr036(signer.as_ref(), prefix, &text).await;
-    Ok(signed.ok().map(|signed| ReceiptProof {
-        chain_id,
-        block_hash,
-        signed,
-    }))
 }

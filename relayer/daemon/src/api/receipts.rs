@@ -1,37 +1,41 @@
 //! `GET /api/v1/receipts/{id}`: the status of a ballot or an order. Also builds the response that issues a receipt.
 
+use std::sync::Arc;
+
 use axum::Json;
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use folkmoot_chain::Node;
+use folkmoot_engine::jobs::ReceiptResult;
+use folkmoot_engine::orders::{OpenedProposal, OrderOutcome};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::{Ballot, BallotState, ReceiptId, SignedOrder};
+use folkmoot_wallets::sign_adr036;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::proof::{self, ReceiptProof};
-use super::{Problem, Shared};
-use crate::duty::Said;
-use crate::relay::{OpenedProposal, OrderOutcome};
+use super::proof::ReceiptProof;
+use super::{AppState, Problem, proof};
 
 /// The status of a signed ballot or order.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct Receipt {
     #[schemars(with = "String")]
-    pub receipt: ReceiptId,
+    receipt: ReceiptId,
     state: ReceiptState,
-    pub group: String,
+    group: String,
     /// Null for an order.
-    pub proposal: Option<ProposalId>,
+    proposal: Option<ProposalId>,
     /// The proposal that an order opened, once this relayer has submitted the order.
     #[serde(skip_serializing_if = "Option::is_none")]
     opened: Option<OpenedProposal>,
-    pub seat: Option<u64>,
+    seat: Option<u64>,
     wallet: String,
     /// The hash of the last transaction that was signed to submit it.
-    pub tx: Option<String>,
+    tx: Option<String>,
     /// The height of its block, if known.
-    pub height: Option<u64>,
+    height: Option<u64>,
     /// Why it was rejected.
     reason: Option<String>,
     /// Unix seconds.
@@ -105,7 +109,7 @@ pub(super) fn answer(
 
 /// Returns a receipt, asking the peers if it is unknown here.
 pub(super) async fn show(
-    State(shared): State<Shared>,
+    State(state): State<AppState>,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
@@ -115,25 +119,28 @@ pub(super) async fn show(
         Problem::new(status, "receipt-unknown", title, detail)
     };
     let id: ReceiptId = id.parse().map_err(|_| unknown())?;
-    let mut store = shared.context.store.read().await?;
+    let mut store = state.context.store.read().await?;
     let ballot = store.ballots().lookup(&id).await?;
     let order = store.orders().lookup(&id).await?;
     store.cancel().await?;
     let found = ballot.map(of_ballot).or_else(|| order.map(of_order));
     if let Some(mut receipt) = found {
-        if shared.hosting.is_some() && matches!(receipt.state, ReceiptState::Carried) {
-            receipt.proof = proof::sign(&shared, &receipt).await?;
+        if state.hosting.is_some() && matches!(receipt.state, ReceiptState::Carried) {
+            receipt.proof = sign(&state, &receipt).await?;
         }
         return Ok(Json(receipt).into_response());
     }
-    let elsewhere = shared.context.peers.receipt(&headers, &id).await;
+    let elsewhere = state.context.peers.receipt(&headers, &id).await;
     Ok(Json(elsewhere.ok_or_else(unknown)?).into_response())
 }
 
-fn said(state: BallotState, result: Option<Said>) -> (Option<u64>, Option<String>) {
+fn height_and_reason(
+    state: BallotState,
+    result: Option<ReceiptResult>,
+) -> (Option<u64>, Option<String>) {
     match result.filter(|_| state != BallotState::Received) {
-        Some(Said::Cast { height, .. }) => (height, None),
-        Some(Said::Refused { reason, height }) => (height, Some(reason)),
+        Some(ReceiptResult::Cast { height, .. }) => (height, None),
+        Some(ReceiptResult::Refused { reason, height }) => (height, Some(reason)),
         None => (None, None),
     }
 }
@@ -141,7 +148,7 @@ fn said(state: BallotState, result: Option<Said>) -> (Option<u64>, Option<String
 fn of_order(order: SignedOrder) -> Receipt {
     let outcome = order.result.as_deref().and_then(OrderOutcome::of_text);
     let (result, opened) = outcome.map(|one| (one.said, one.opened)).unzip();
-    let (height, reason) = said(order.state, result);
+    let (height, reason) = height_and_reason(order.state, result);
     Receipt {
         receipt: order.receipt,
         state: order.state.into(),
@@ -162,9 +169,9 @@ fn of_order(order: SignedOrder) -> Receipt {
 }
 
 fn of_ballot(ballot: Ballot) -> Receipt {
-    let (height, reason) = said(
+    let (height, reason) = height_and_reason(
         ballot.state,
-        ballot.result.as_deref().and_then(Said::of_text),
+        ballot.result.as_deref().and_then(ReceiptResult::of_text),
     );
     Receipt {
         receipt: ballot.receipt,
@@ -181,4 +188,44 @@ fn of_ballot(ballot: Ballot) -> Receipt {
         updated_at: ballot.updated_at,
         proof: None,
     }
+}
+
+/// Signs a receipt whose transaction is in the block that it names.
+async fn sign(state: &AppState, receipt: &Receipt) -> Result<Option<ReceiptProof>, Problem> {
+    let context = &state.context;
+    let signer = context.accounts.signer(&receipt.group);
+    let (Some(signer), Some(seat), Some(height), Some(tx)) =
+        (signer, receipt.seat, receipt.height, &receipt.tx)
+    else {
+        return Ok(None);
+    };
+    // Anyone can request a receipt, and a block can be large, so cache it.
+    let block = async { Ok(context.client.block(height).await?.map(Arc::new)) };
+    let (now, cache_key) = (
+        context.pulse.moment().next_height,
+        format!("block {height}"),
+    );
+    let block = state.queries.fetch(now, cache_key, block).await?;
+    let holds_it = |block: &Arc<folkmoot_chain::BlockView>| {
+        let mut hashes = block.txs.iter().map(|one| one.hash.to_string());
+        hashes.any(|hash| hash == *tx)
+    };
+    let Some(block_hash) = block.filter(holds_it).map(|block| block.hash.clone()) else {
+        return Ok(None);
+    };
+    let chain_id = context.client.chain_id().to_owned();
+    let subject = (
+        receipt.group.as_str(),
+        receipt.proposal.map(|id| id.0),
+        seat,
+    );
+    let id = receipt.receipt.to_string();
+    let text = proof::text(&id, subject, (&chain_id, height, &block_hash));
+    let (prefix, _) = receipt.group.rsplit_once('1').unwrap_or_default();
+    let signed = sign_adr036(signer.as_ref(), prefix, &text).await;
+    Ok(signed.ok().map(|signed| ReceiptProof {
+        chain_id,
+        block_hash,
+        signed,
+    }))
 }

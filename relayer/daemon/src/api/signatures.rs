@@ -1,7 +1,7 @@
 //! The limit on the signatures of a ballot or an order.
 
 use axum::http::StatusCode;
-use folkmoot_group::limits::MAX_WALLETS;
+use folkmoot_api::limits::MAX_WALLETS;
 
 use super::Problem;
 

@@ -6,17 +6,17 @@ use std::time::Duration;
 use axum::http::StatusCode;
 use cosmwasm_std::{Binary, Coin, Uint64};
 use folkmoot_chain::{Account, ChainError, Draft, Node, TxHash, execute};
+use folkmoot_engine::Context;
 use folkmoot_pages::Call;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::Problem;
-use crate::duty::Context;
 
 /// The gas limit as a percentage of the simulated gas.
 const GAS_PERCENT: u64 = 150;
 /// How long to wait for a block. It is shorter than the request timeout, whose error would say that nothing was sent.
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The result of `signAmino`. The wallet may have changed the fee and the memo.
 #[derive(Deserialize)]
@@ -58,14 +58,14 @@ pub(super) fn refused(detail: &str) -> Problem {
     )
 }
 
-fn told(error: ChainError) -> Problem {
+fn to_problem(error: ChainError) -> Problem {
     error
         .refusal()
         .map(|refusal| refused(&refusal.log))
         .unwrap_or_else(|| error.into())
 }
 
-fn drafted(
+fn build_draft(
     context: &Context,
     call: Call<'_>,
     Document {
@@ -117,9 +117,9 @@ pub(super) async fn draft(context: &Context, call: Call<'_>) -> Result<Value, Pr
     };
     let simulated = context
         .client
-        .simulate(drafted(context, call, trial)?.by_amino(None, Vec::new()))
+        .simulate(build_draft(context, call, trial)?.by_amino(None, Vec::new()))
         .await
-        .map_err(told)?;
+        .map_err(to_problem)?;
     let gas = simulated.gas.saturating_mul(GAS_PERCENT) / 100;
     let price = context
         .accounts
@@ -147,7 +147,7 @@ pub(super) async fn send(
 ) -> Result<(u64, String), Problem> {
     let Answer { signed, signature } = Answer::deserialize(answer)
         .map_err(|error| Problem::malformed(format!("the wallet's answer: {error}")))?;
-    let bytes = drafted(context, call, signed)?.by_amino(
+    let bytes = build_draft(context, call, signed)?.by_amino(
         signature.pub_key.value.to_array().ok(),
         signature.signature.into(),
     );
@@ -165,12 +165,12 @@ pub(super) async fn send(
                     return Ok((found.height, hash.to_string()));
                 }
                 (Ok(Some(failed)), _) => return Err(refused(&failed.log)),
-                (_, Some(refusal)) => return Err(told(refusal)),
+                (_, Some(refusal)) => return Err(to_problem(refusal)),
                 _ => tokio::time::sleep(Duration::from_secs(1)).await,
             }
         }
     };
-    tokio::time::timeout(PATIENCE, sending).await.map_err(|_| {
+    tokio::time::timeout(TIMEOUT, sending).await.map_err(|_| {
         Problem::new(
             StatusCode::SERVICE_UNAVAILABLE,
             "under-way",

@@ -1,57 +1,47 @@
 //! Validates the configuration as written, and converts it to a [`Config`].
 
 use std::collections::BTreeSet;
-use std::net::SocketAddr;
 use std::num::NonZeroU32;
 use std::time::Duration;
 
 use folkmoot_chain::is_denom;
-use folkmoot_chain::keystore::KeyName;
+use folkmoot_engine::PeerAddresses;
 use folkmoot_plan::Key;
 
-use crate::peers::PeerAddresses;
-
-use super::{
-    Commons, Config, ConfigError, Fees, GroupAccount, Limits, MAX_GROUPS, Secret, Site, Tls,
-    UncheckedConfig, UncheckedGroup,
-};
+use super::commons::{Commons, Secret, Tls};
+use super::error::{ConfigError, invalid};
+use super::fees::check_fees;
+use super::limits::Limits;
+use super::site::Site;
+use super::unchecked::{UncheckedConfig, UncheckedGroup};
+use super::values::{HTTP, check_address, check_key, check_listen, is_http};
+use super::{Config, GroupAccount, MAX_GROUPS};
 
 /// The allowed range of the polling interval, in milliseconds.
 const POLL_RANGE: (u64, u64) = (10, 60_000);
-
-pub(super) fn wrong(
-    key: impl Into<String>,
-    value: impl ToString,
-    expected: impl Into<String>,
-) -> ConfigError {
-    ConfigError::Value {
-        key: key.into(),
-        value: value.to_string(),
-        expected: expected.into(),
-    }
-}
-
-/// The expectation in the error for an invalid URL.
-pub(super) const HTTP: &str = "an address that starts with http:// or https://";
 
 impl UncheckedConfig {
     /// Validates all settings, and fails at the first invalid value.
     pub fn check(self) -> Result<Config, ConfigError> {
         let nodes = check_nodes(self.nodes.clone())?;
         bech32::Hrp::parse(&self.prefix)
-            .map_err(|_| wrong("prefix", &self.prefix, "an address prefix such as wasm"))?;
+            .map_err(|_| invalid("prefix", &self.prefix, "an address prefix such as wasm"))?;
         if !is_denom(&self.denom) {
-            return Err(wrong("denom", &self.denom, "a denomination such as ustake"));
+            return Err(invalid(
+                "denom",
+                &self.denom,
+                "a denomination such as ustake",
+            ));
         }
         let requests_per_second = self.requests_per_second.map(|most| {
-            NonZeroU32::new(most).ok_or_else(|| wrong("requests_per_second", most, "1 or more"))
+            NonZeroU32::new(most).ok_or_else(|| invalid("requests_per_second", most, "1 or more"))
         });
-        let fees = Fees::of(&self)?;
+        let fees = check_fees(&self)?;
         let listen = check_listen("listen", &self.listen)?;
         let admin_listen = check_listen("admin_listen", &self.admin_listen)?;
         if admin_listen == listen && listen.port() != 0 {
             let expected = "another address or port than that of listen";
-            return Err(wrong("admin_listen", admin_listen, expected));
+            return Err(invalid("admin_listen", admin_listen, expected));
         }
         let pages = Site::of(&self)?;
         let (commons, tls) = (Commons::of(&self)?, Tls::of(&self)?);
@@ -67,14 +57,14 @@ impl UncheckedConfig {
         let skip = check_skip(&self.skip)?;
         let collector = self.collector.as_deref();
         if let Some(url) = collector.filter(|url| !is_http(url)) {
-            return Err(wrong("collector", url, HTTP));
+            return Err(invalid("collector", url, HTTP));
         }
         let log_format = self
             .log_format
             .parse()
-            .map_err(|_| wrong("log_format", &self.log_format, "text or json"))?;
+            .map_err(|_| invalid("log_format", &self.log_format, "text or json"))?;
         crate::log::filter(&self.log)
-            .map_err(|error| wrong("log", &self.log, error.to_string()))?;
+            .map_err(|error| invalid("log", &self.log, error.to_string()))?;
         Ok(Config {
             nodes,
             requests_per_second: requests_per_second.transpose()?,
@@ -108,22 +98,21 @@ impl UncheckedConfig {
 fn check_reading(config: &UncheckedConfig) -> Result<(), ConfigError> {
     if !(POLL_RANGE.0..=POLL_RANGE.1).contains(&config.poll_interval_ms) {
         let expected = format!("{} to {}", POLL_RANGE.0, POLL_RANGE.1);
-        return Err(wrong("poll_interval_ms", config.poll_interval_ms, expected));
+        return Err(invalid(
+            "poll_interval_ms",
+            config.poll_interval_ms,
+            expected,
+        ));
     }
     if config.start_height == Some(0) {
-        return Err(wrong("start_height", 0, "1 or more: there is no block 0"));
+        return Err(invalid("start_height", 0, "1 or more: there is no block 0"));
     }
     Ok(())
 }
 
-pub(super) fn check_listen(key: &str, text: &str) -> Result<SocketAddr, ConfigError> {
-    let expected = "an address and port such as 127.0.0.1:8080";
-    text.parse().map_err(|_| wrong(key, text, expected))
-}
-
 fn check_nodes(nodes: Vec<String>) -> Result<Vec<String>, ConfigError> {
     if nodes.is_empty() {
-        return Err(wrong(
+        return Err(invalid(
             "nodes",
             "[]",
             "at least one address such as http://127.0.0.1:26657",
@@ -132,7 +121,7 @@ fn check_nodes(nodes: Vec<String>) -> Result<Vec<String>, ConfigError> {
     for (index, node) in nodes.iter().enumerate() {
         if !is_http(node) {
             let key = format!("nodes[{index}]");
-            return Err(wrong(key, node, HTTP));
+            return Err(invalid(key, node, HTTP));
         }
     }
     Ok(nodes)
@@ -142,7 +131,7 @@ fn check_nodes(nodes: Vec<String>) -> Result<Vec<String>, ConfigError> {
 fn check_peers(peers: Vec<String>, own: Option<String>) -> Result<PeerAddresses, ConfigError> {
     let address = |key: String, url: String| match is_http(&url) {
         true => Ok(url.trim_end_matches('/').to_owned()),
-        false => Err(wrong(key, url, HTTP)),
+        false => Err(invalid(key, url, HTTP)),
     };
     let peers = peers.into_iter().enumerate();
     let others = peers.map(|(nth, url)| address(format!("peers[{nth}]"), url));
@@ -153,9 +142,9 @@ fn check_peers(peers: Vec<String>, own: Option<String>) -> Result<PeerAddresses,
     match own {
         None if !others.is_empty() => {
             let expected = "this relayer's address as its peers have it, by which they take turns";
-            Err(wrong("public_url", "missing", expected))
+            Err(invalid("public_url", "missing", expected))
         }
-        Some(own) if others.contains(&own) => Err(wrong(
+        Some(own) if others.contains(&own) => Err(invalid(
             "peers",
             own,
             "other relayers than the one of public_url",
@@ -167,20 +156,12 @@ fn check_peers(peers: Vec<String>, own: Option<String>) -> Result<PeerAddresses,
     }
 }
 
-pub(super) fn is_http(url: &str) -> bool {
-    let rest = url
-        .strip_prefix("http://")
-        .or_else(|| url.strip_prefix("https://"));
-    rest.is_some_and(|rest| !rest.is_empty() && !rest.starts_with('/'))
-        && url.parse::<tendermint_rpc::Url>().is_ok()
-}
-
 fn check_groups(
     groups: Vec<UncheckedGroup>,
     prefix: &str,
 ) -> Result<Vec<GroupAccount>, ConfigError> {
     if groups.len() > MAX_GROUPS {
-        return Err(wrong(
+        return Err(invalid(
             "groups",
             format!("{} entries", groups.len()),
             format!("at most {MAX_GROUPS}"),
@@ -194,7 +175,7 @@ fn check_groups(
             let at = |field: &str| format!("groups[{index}].{field}");
             check_address(&at("address"), &group.address, prefix)?;
             if !seen.insert(group.address.clone()) {
-                return Err(wrong(at("address"), &group.address, "each group once"));
+                return Err(invalid(at("address"), &group.address, "each group once"));
             }
             Ok(GroupAccount {
                 key: check_key(&at("key"), &group.key)?,
@@ -205,31 +186,13 @@ fn check_groups(
         .collect()
 }
 
-/// Checks a bech32 address and its prefix.
-pub(super) fn check_address(key: &str, text: &str, prefix: &str) -> Result<(), ConfigError> {
-    let start = format!("{prefix}1");
-    let expected = match bech32::decode(text) {
-        Ok((found, _)) if found.as_str() == prefix => return Ok(()),
-        Err(_) if text.starts_with(&start) => {
-            "an address whose checksum is right: a character is mistyped or missing".to_owned()
-        }
-        _ => format!("an address that starts with {start}"),
-    };
-    Err(wrong(key, text, expected))
-}
-
 fn check_skip(duties: &[String]) -> Result<BTreeSet<String>, ConfigError> {
     let short = |(index, text): (usize, &String)| match Key::on("", text) {
         Ok(key) => Ok(key.without_chain()),
         Err(_) => {
             let expected = "a duty such as wasm1…/7/execute: folkmoot relay duties names them";
-            Err(wrong(format!("skip[{index}]"), text, expected))
+            Err(invalid(format!("skip[{index}]"), text, expected))
         }
     };
     duties.iter().enumerate().map(short).collect()
-}
-
-pub(super) fn check_key(key: &str, name: &str) -> Result<KeyName, ConfigError> {
-    name.parse()
-        .map_err(|_| wrong(key, name, "a key name: letters, digits, - and _"))
 }

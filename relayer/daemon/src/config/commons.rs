@@ -9,8 +9,9 @@ use folkmoot_gateway::topics::Address;
 use folkmoot_hub::{Provider, is_loopback};
 use secrecy::{ExposeSecret, SecretString};
 
-use super::check::{check_address, check_key, check_listen, wrong};
-use super::{ConfigError, UncheckedConfig};
+use super::error::{ConfigError, invalid};
+use super::unchecked::UncheckedConfig;
+use super::values::{check_address, check_key, check_listen};
 
 /// The settings of the commons server.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -69,7 +70,7 @@ impl Secret {
     /// Parses the URL as a broker's address.
     pub(crate) fn broker(&self) -> Result<Address, ConfigError> {
         let address = self.reveal()?.expose_secret().parse();
-        address.map_err(|expected: &str| wrong("broker", "unreadable", expected))
+        address.map_err(|expected: &str| invalid("broker", "unreadable", expected))
     }
 
     pub(super) fn of(
@@ -84,7 +85,7 @@ impl Secret {
                     .chain(&["file:"])
                     .any(|scheme| text.starts_with(scheme)) =>
             {
-                Err(wrong(
+                Err(invalid(
                     key,
                     "unreadable",
                     format!("it to start with {} or file:", schemes.join(", ")),
@@ -109,14 +110,14 @@ impl Tls {
     pub(super) fn of(config: &UncheckedConfig) -> Result<Self, ConfigError> {
         let identity = match (config.tls_certificate.clone(), config.tls_key.clone()) {
             (None, Some(_)) => {
-                return Err(wrong(
+                return Err(invalid(
                     "tls_certificate",
                     "missing",
                     "it together with tls_key",
                 ));
             }
             (Some(_), None) => {
-                return Err(wrong(
+                return Err(invalid(
                     "tls_key",
                     "missing",
                     "it together with tls_certificate",
@@ -128,6 +129,14 @@ impl Tls {
             identity,
             authorities: config.tls_authorities.clone(),
         })
+    }
+
+    /// Returns the URL scheme of the public address.
+    pub(crate) fn scheme(&self) -> &'static str {
+        match self.identity {
+            Some(_) => "https",
+            None => "http",
+        }
     }
 
     pub(crate) fn read_identity(&self) -> Result<Option<Pem>, ConfigError> {
@@ -157,7 +166,7 @@ impl Commons {
                 || config.oidc_issuer.is_some()
                 || !config.federation.is_empty();
             return if is_meant {
-                Err(wrong(
+                Err(invalid(
                     "commons",
                     "missing",
                     "it where grpc_listen, broker, oidc_issuer or federation is set",
@@ -170,14 +179,14 @@ impl Commons {
         let secure = |key: &str, url: &String| match url.starts_with("https://") || is_loopback(url)
         {
             true => Ok(url.trim_end_matches('/').to_owned()),
-            false => Err(wrong(key, url, "an address that starts with https://")),
+            false => Err(invalid(key, url, "an address that starts with https://")),
         };
         let wallets = |key: &str, all: &[String]| -> Result<Vec<String>, ConfigError> {
             all.iter()
                 .map(|text| {
                     folkmoot_wallets::wallet_of(text)
                         .map(|wallet| wallet.key().to_owned())
-                        .map_err(|_| wrong(key, text, "a wallet"))
+                        .map_err(|_| invalid(key, text, "a wallet"))
                 })
                 .collect()
         };
@@ -223,7 +232,7 @@ fn check_former(text: &str) -> Result<(KeyName, Option<u32>), ConfigError> {
     let (name, account) = text.split_once('/').unzip();
     let account = account.map(str::parse).transpose().map_err(|_| {
         let expected = "the name of a key, or NAME/NUMBER for one of its accounts";
-        wrong("former_keys", text, expected)
+        invalid("former_keys", text, expected)
     })?;
     Ok((check_key("former_keys", name.unwrap_or(text))?, account))
 }

@@ -10,7 +10,8 @@ use folkmoot_input::read_file;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::{ConfigError, PREFIX};
+use super::error::ConfigError;
+use super::unchecked::PREFIX;
 
 /// Settings that can name a file, whose name may really contain an invisible character.
 const PATHS: [&str; 8] = [

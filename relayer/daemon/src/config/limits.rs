@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use ipnet::IpNet;
 
-use super::check::wrong;
-use super::{ConfigError, UncheckedConfig};
+use super::error::{ConfigError, invalid};
+use super::unchecked::UncheckedConfig;
 
 /// The allowed range of the client timeout, in seconds.
 const TIMEOUTS: RangeInclusive<u64> = 1..=300;
@@ -72,7 +72,7 @@ impl Limits {
             let address = || text.parse::<IpAddr>().map(IpNet::from);
             text.parse().or_else(|_| address()).map_err(|_| {
                 let expected = "an address such as 10.0.0.5, or a network such as 10.0.0.0/8";
-                wrong(format!("proxies[{nth}]"), text, expected)
+                invalid(format!("proxies[{nth}]"), text, expected)
             })
         });
         let proxy_header = match config.proxy_header.to_ascii_lowercase().as_str() {
@@ -80,17 +80,17 @@ impl Limits {
             "forwarded" => ProxyHeader::Forwarded,
             other => {
                 let expected = "x-forwarded-for or forwarded";
-                return Err(wrong("proxy_header", other, expected));
+                return Err(invalid("proxy_header", other, expected));
             }
         };
         let number = |key: &str, value: u32| {
-            NonZeroU32::new(value).ok_or_else(|| wrong(key, value, "1 or more"))
+            NonZeroU32::new(value).ok_or_else(|| invalid(key, value, "1 or more"))
         };
         let size = |key: &str, value: u32| number(key, value).map(|size| size.get() as usize);
         let timeout = config.client_timeout_s;
         if !TIMEOUTS.contains(&timeout) {
             let expected = format!("{} to {}", TIMEOUTS.start(), TIMEOUTS.end());
-            return Err(wrong("client_timeout_s", timeout, expected));
+            return Err(invalid("client_timeout_s", timeout, expected));
         }
         Ok(Self {
             proxies: proxies.collect::<Result<_, _>>()?,

@@ -9,10 +9,13 @@ use figment::Figment;
 use folkmoot_hub::ProviderOptions;
 use folkmoot_pages::ChainEndpoints;
 
-use super::check::{HTTP, is_http, wrong};
+use super::commons::Secret;
+use super::error::{ConfigError, invalid};
 use super::file::extract;
-use super::unchecked::{OPTION_SETTINGS, UncheckedOptions};
-use super::{ConfigError, Home, Secret, UncheckedConfig, environment, file};
+use super::home::Home;
+use super::layers::{environment, with_file};
+use super::unchecked::{OPTION_SETTINGS, UncheckedConfig, UncheckedOptions};
+use super::values::{HTTP, is_http};
 
 /// Further settings for [`start_with_options`](crate::relay::start_with_options).
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -36,18 +39,18 @@ impl Options {
     /// # Errors
     /// The file can't be read, or one of these settings is invalid.
     pub fn read(path: Option<&Path>, home: &Home) -> Result<Self, ConfigError> {
-        Self::of(&file(Figment::new(), path, home)?.merge(environment()))
+        Self::of(&with_file(Figment::new(), path, home)?.merge(environment()))
     }
 
     pub(super) fn of(figment: &Figment) -> Result<Self, ConfigError> {
         let written: UncheckedOptions = extract(figment, is_option)?;
         if !(100..=1_000).contains(&written.gas_percent) {
-            return Err(wrong("gas_percent", written.gas_percent, "100 to 1000"));
+            return Err(invalid("gas_percent", written.gas_percent, "100 to 1000"));
         }
         let url = |key: &str, url: Option<String>| match url {
             Some(url) if is_http(&url) => Ok(url),
-            Some(url) => Err(wrong(key, url, HTTP)),
-            None => Err(wrong(key, "missing", "both public_rpc and public_rest")),
+            Some(url) => Err(invalid(key, url, HTTP)),
+            None => Err(invalid(key, "missing", "both public_rpc and public_rest")),
         };
         let endpoints = match (written.public_rpc, written.public_rest) {
             (None, None) => None,
@@ -57,7 +60,7 @@ impl Options {
             )),
         };
         if written.oidc_client_secret.is_some() && written.oidc_client_id.is_none() {
-            return Err(wrong(
+            return Err(invalid(
                 "oidc_client_id",
                 "missing",
                 "it together with oidc_client_secret",
@@ -67,7 +70,7 @@ impl Options {
             .oidc_max_token_age_s
             .filter(|age| !(60..=86_400).contains(age))
         {
-            return Err(wrong("oidc_max_token_age_s", age, "60 to 86400"));
+            return Err(invalid("oidc_max_token_age_s", age, "60 to 86400"));
         }
         Ok(Self {
             gas_percent: Some(written.gas_percent),

@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use folkmoot_pages::{ANYBODY, Mail, MailError};
 use folkmoot_words::{Denomination, DenominationError};
 
-use super::check::{check_address, wrong};
-use super::{ConfigError, UncheckedConfig};
+use super::error::{ConfigError, invalid};
+use super::unchecked::UncheckedConfig;
+use super::values::check_address;
 
 /// The settings of a relayer's web app.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -34,13 +35,13 @@ impl Site {
             .enumerate()
             .map(|(nth, text)| {
                 text.parse().map_err(|expected: DenominationError| {
-                    wrong(format!("denominations[{nth}]"), text, expected.to_string())
+                    invalid(format!("denominations[{nth}]"), text, expected.to_string())
                 })
             });
         let founders =
             config.founders.iter().enumerate().map(
                 |(nth, text)| match folkmoot_wallets::wallet_of(text) {
-                    Err(_) if text != ANYBODY => Err(wrong(
+                    Err(_) if text != ANYBODY => Err(invalid(
                         format!("founders[{nth}]"),
                         text,
                         format!("a wallet, or {ANYBODY}"),
@@ -53,7 +54,7 @@ impl Site {
             ("carrier", config.carrier.is_none()),
         ] {
             if is_missing && !config.founders.is_empty() {
-                return Err(wrong(
+                return Err(invalid(
                     key,
                     "missing",
                     "it where there are founders: the carrier founds groups of that code",
@@ -65,7 +66,7 @@ impl Site {
             .as_ref()
             .filter(|url| has_pages && url.trim_end_matches('/').matches('/').count() > 2)
         {
-            return Err(wrong(
+            return Err(invalid(
                 "public_url",
                 url,
                 "a host without a path where there are pages",
@@ -75,8 +76,8 @@ impl Site {
         let mail = config.mail_server.as_ref().map(|url| {
             Mail::new(url, from).map_err(|expected| match expected {
                 // The URL contains a password, so don't echo it.
-                MailError::Server => wrong("mail_server", "unreadable", expected.to_string()),
-                MailError::Sender => wrong("mail_from", from, expected.to_string()),
+                MailError::Server => invalid("mail_server", "unreadable", expected.to_string()),
+                MailError::Sender => invalid("mail_from", from, expected.to_string()),
             })
         });
         let site = Self {
@@ -95,7 +96,11 @@ fn dropped(config: &UncheckedConfig) -> Result<BTreeSet<String>, ConfigError> {
         let key = format!("dropped_groups[{nth}]");
         check_address(&key, address, &config.prefix)?;
         match config.groups.iter().any(|group| group.address == *address) {
-            true => Err(wrong(key, address, "a group that is not among groups too")),
+            true => Err(invalid(
+                key,
+                address,
+                "a group that is not among groups too",
+            )),
             false => Ok(address.to_ascii_lowercase()),
         }
     };

@@ -3,19 +3,23 @@
 use std::convert::Infallible;
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
+use folkmoot_engine::{Context, TaskGroup};
 use folkmoot_gateway::topics::Publisher;
 use folkmoot_hub::{Hub, Location, Settings};
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 
-use super::prepare::{WAITS, listen};
-use super::tasks::Tasks;
-use super::{Chronicler, RelayError};
-use crate::api::Counter;
+use super::error::RelayError;
+use super::indexer::Indexer;
+use super::listener::listen;
+use crate::api::LocalClient;
 use crate::config::Config;
-use crate::duty::Context;
+
+/// The first and longest delays while waiting for PostgreSQL.
+const BACKOFF: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(30));
 
 /// A relayer's running commons services.
 pub struct Serving {
@@ -32,8 +36,8 @@ pub(super) async fn open(
     config: &Config,
     context: &Context,
     origin: &str,
-    chronicler: &Chronicler,
-    counter: Counter,
+    indexer: &Indexer,
+    client: LocalClient,
 ) -> Result<Option<Arc<Hub>>, RelayError> {
     let Some(commons) = config.commons.clone() else {
         return Ok(None);
@@ -51,13 +55,13 @@ pub(super) async fn open(
         authorities: config.tls.read_authorities()?,
         former_accounts: context.accounts.former().to_vec(),
     };
-    let (counter, mut waits) = (Arc::new(counter), Backoff::new(WAITS.0, WAITS.1));
+    let (client, mut backoff) = (Arc::new(client), Backoff::new(BACKOFF.0, BACKOFF.1));
     loop {
         match Hub::open(
             settings.clone(),
             context.client.clone(),
-            chronicler.model(),
-            counter.clone(),
+            indexer.model(),
+            client.clone(),
             Arc::clone(&context.clock),
         )
         .await
@@ -66,7 +70,7 @@ pub(super) async fn open(
                 if error.is_retry() && matches!(settings.database, Location::Postgres(_)) =>
             {
                 warn!(%error, "waiting for PostgreSQL");
-                context.clock.sleep(waits.step()).await;
+                context.clock.sleep(backoff.step()).await;
             }
             opened => return Ok(Some(opened.map_err(Box::new)?)),
         }
@@ -77,7 +81,7 @@ pub(super) async fn open(
 pub(super) async fn launch(
     config: &Config,
     hub: Option<Arc<Hub>>,
-    tasks: &mut Tasks,
+    tasks: &mut TaskGroup,
     stop: &CancellationToken,
 ) -> Result<Option<Serving>, RelayError> {
     let Some((hub, commons)) = hub.zip(config.commons.as_ref()) else {

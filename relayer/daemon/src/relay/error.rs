@@ -2,10 +2,10 @@
 
 use folkmoot_chain::keystore::KeystoreError;
 use folkmoot_chain::{ChainError, SignerError};
+use folkmoot_engine::EngineError;
+use folkmoot_engine::jobs::JobError;
 use folkmoot_store::StoreError;
 use thiserror::Error;
-
-use crate::duty::DutyError;
 
 /// Why a relayer failed to start, or stopped.
 #[derive(Debug, Error)]
@@ -55,14 +55,28 @@ pub enum RelayError {
     },
     /// The groups' state can't be read.
     #[error(transparent)]
-    Unseen(Box<DutyError>),
+    Unseen(Box<JobError>),
     /// A task ended unexpectedly, or the relayer was already stopped.
     #[error("the relayer has stopped: {0}")]
     Ended(String),
 }
 
-impl From<DutyError> for RelayError {
-    fn from(error: DutyError) -> Self {
+impl From<JobError> for RelayError {
+    fn from(error: JobError) -> Self {
         Self::Unseen(Box::new(error))
+    }
+}
+
+impl From<EngineError> for RelayError {
+    fn from(error: EngineError) -> Self {
+        match error {
+            EngineError::Chain(error) => Self::Chain(error),
+            EngineError::OtherChain { expected, found } => Self::OtherChain { expected, found },
+            EngineError::Store(error) => Self::Store(error),
+            EngineError::Signer(error) => Self::Signer(error),
+            EngineError::Peers(error) => Self::Peers(error),
+            EngineError::Unreadable(error) => Self::Unseen(error),
+            EngineError::Stopped => Self::Ended("it was told to".to_owned()),
+        }
     }
 }

@@ -1,16 +1,16 @@
 //! Parses the request body of submitted ballots.
 
 use cosmwasm_std::Binary;
-use folkmoot_group::limits::MAX_BATCH;
-use folkmoot_group::msg::{SignedBallot, WalletSignature};
-use folkmoot_group::wallet::Wallet;
+use folkmoot_api::limits::MAX_BATCH;
+use folkmoot_api::msg::{SignedBallot, WalletSignature};
+use folkmoot_api::wallet::Wallet;
 use folkmoot_rules::{Choice, ethereum_account};
 use folkmoot_wallets::{passkey, unchecked_proof};
 use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use super::super::{Problem, json, signatures};
+use crate::api::{Problem, json, signatures};
 use axum::http::StatusCode;
 
 /// The length of a passkey's compressed public key in hexadecimal.
@@ -87,17 +87,17 @@ pub(super) enum Ballots {
 /// The batch limit as a `u32`, which schemas need.
 const MOST: u32 = MAX_BATCH as u32;
 
-pub(super) enum Handed {
+pub(super) enum Submission {
     One(Result<SignedBallot, Problem>),
     /// A batch, in which each ballot is parsed separately.
     Several(Vec<Result<SignedBallot, Problem>>),
 }
 
-pub(super) fn read(body: &[u8]) -> Result<Handed, Problem> {
+pub(super) fn read(body: &[u8]) -> Result<Submission, Problem> {
     let body: Value = json::from_body(body)
         .map_err(|error| Problem::malformed(format!("the body is not JSON: {error}")))?;
     if body.get("ballots").is_none() {
-        return Ok(Handed::One(ballot(body)));
+        return Ok(Submission::One(ballot(body)));
     }
     let batch: Batch = serde_json::from_value(body).map_err(|error| {
         Problem::malformed(format!("the body is not a batch of ballots: {error}"))
@@ -110,7 +110,7 @@ pub(super) fn read(body: &[u8]) -> Result<Handed, Problem> {
             .with("limit", MAX_BATCH)
             .with("found", found));
     }
-    Ok(Handed::Several(
+    Ok(Submission::Several(
         batch.ballots.into_iter().map(ballot).collect(),
     ))
 }
@@ -217,8 +217,8 @@ mod tests {
         let long = br#"{"choice":"yes","reason":"","revision":1,"expires":5,
             "signatures":[{"wallet":{"ethereum":"0x5aaeb6053f3e94c9b9a09f33669435e7ef1beaed"},"signature":"AQI="}]}"#;
         let [short, long] = [&short[..], &long[..]].map(|body| match read(body).unwrap() {
-            Handed::One(ballot) => ballot.unwrap(),
-            Handed::Several(_) => panic!("one was handed in"),
+            Submission::One(ballot) => ballot.unwrap(),
+            Submission::Several(_) => panic!("one was handed in"),
         });
         assert_eq!(short, long);
     }
@@ -272,7 +272,7 @@ mod tests {
             ),
         ] {
             let problem = match read(body.as_bytes()) {
-                Err(problem) | Ok(Handed::One(Err(problem))) => problem,
+                Err(problem) | Ok(Submission::One(Err(problem))) => problem,
                 Ok(_) => panic!("{body} was read"),
             };
             let text = serde_json::to_string(&problem).unwrap();

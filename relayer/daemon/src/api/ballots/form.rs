@@ -9,7 +9,7 @@ use axum::http::header;
 use axum::response::IntoResponse;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use folkmoot_group::msg::SignedBallot;
+use folkmoot_api::msg::SignedBallot;
 use folkmoot_rules::{Choice, ProposalId, SeatId};
 use folkmoot_store::Ballot;
 use schemars::JsonSchema;
@@ -17,10 +17,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use super::super::{Problem, Shared, json};
 use super::body::wallet_of;
-use super::booth::Booth;
-use super::keep::next_revision;
+use super::checked::next_revision;
+use super::validator::BallotValidator;
+use crate::api::{AppState, Problem, json};
 
 /// An expiry within this many seconds of the deadline counts as a default, not as a deliberately early one.
 const SPARE: u64 = 60;
@@ -78,19 +78,19 @@ pub(super) struct Form {
 
 /// Returns a ballot that only lacks its signature.
 pub(super) async fn form(
-    State(shared): State<Shared>,
+    State(state): State<AppState>,
     path: Result<Path<(String, ProposalId)>, PathRejection>,
     body: Bytes,
 ) -> Result<Json<Form>, Problem> {
     let Path((group, proposal)) = path.map_err(|error| Problem::malformed(error.body_text()))?;
     let wanted: Wanted = json::from_body(&body)
         .map_err(|error| Problem::malformed(format!("the body can't be read: {error}")))?;
-    fill(shared, group, proposal, wanted).await
+    fill(state, group, proposal, wanted).await
 }
 
 /// Answers `GET`. The form depends on the seat's earlier ballots, so caches must not keep it.
 pub(super) async fn form_by_query(
-    State(shared): State<Shared>,
+    State(state): State<AppState>,
     path: Result<Path<(String, ProposalId)>, PathRejection>,
     query: Result<Query<WantedByQuery>, QueryRejection>,
 ) -> Result<impl IntoResponse, Problem> {
@@ -102,23 +102,23 @@ pub(super) async fn form_by_query(
         reason: query.reason,
         expires: query.expires,
     };
-    let form = fill(shared, group, proposal, wanted).await?;
+    let form = fill(state, group, proposal, wanted).await?;
     Ok(([(header::CACHE_CONTROL, "no-store")], form))
 }
 
 async fn fill(
-    shared: Shared,
+    state: AppState,
     group: String,
     proposal: ProposalId,
     wanted: Wanted,
 ) -> Result<Json<Form>, Problem> {
     let wallet = wallet_of(wanted.wallet)?.key().to_owned();
-    let booth = Booth::open(&shared, &group, proposal).await?;
-    booth.check_open()?;
-    let (seat, signatures) = booth.seat(&[&wallet])?;
+    let validator = BallotValidator::open(&state, &group, proposal).await?;
+    validator.check_open()?;
+    let (seat, signatures) = validator.seat(&[&wallet])?;
     let seat = seat.seat;
-    let next = booth.next_revision(seat).await?;
-    let mut store = shared.context.store.read().await?;
+    let next = validator.next_revision(seat).await?;
+    let mut store = state.context.store.read().await?;
     let waiting = store
         .ballots()
         .waiting_of_seat(&group, proposal.0, seat.0.into())
@@ -130,19 +130,19 @@ async fn fill(
         revision: next_revision(next, &waiting),
         expires: wanted
             .expires
-            .unwrap_or_else(|| end(&waiting, booth.proposal.deadline)),
+            .unwrap_or_else(|| end(&waiting, validator.proposal.deadline)),
         signatures: Vec::new(),
     };
-    let text = booth.text(&ballot)?;
-    let fields = booth.fields(&ballot)?;
+    let text = validator.text(&ballot)?;
+    let fields = validator.fields(&ballot)?;
     Ok(Json(Form {
         typed_data: fields.typed_data(),
         challenge: URL_SAFE_NO_PAD.encode(Sha256::digest(&text)),
         text,
-        chain: shared.context.client.chain_id().to_owned(),
-        group_name: booth.group_name().to_owned(),
-        title: booth.proposal.title.clone(),
-        content_hash: booth.proposal.content_hash.to_hex(),
+        chain: state.context.client.chain_id().to_owned(),
+        group_name: validator.group_name().to_owned(),
+        title: validator.proposal.title.clone(),
+        content_hash: validator.proposal.content_hash.to_hex(),
         digest: hex::encode(fields.eip712_digest()),
         seat,
         signatures,

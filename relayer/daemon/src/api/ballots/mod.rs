@@ -1,19 +1,20 @@
 //! `/api/v1/groups/{address}/proposals/{id}/…`: signed ballots.
 
+mod batch_writer;
 mod body;
-mod booth;
+mod checked;
 mod form;
-mod keep;
-mod keeper;
 mod read_ahead;
 mod submit;
+mod validator;
+mod voter;
 
 use axum::http::StatusCode;
 
-use super::Endpoint;
+use super::endpoint::Endpoint;
 use super::receipts::Accepted;
+pub(crate) use batch_writer::{BatchWriter, BatchWriterTask};
 pub(super) use body::{WrittenWallet, wallet_of};
-pub(crate) use keeper::Keeper;
 pub(crate) use read_ahead::ReadAhead;
 
 pub(super) fn endpoints() -> [Endpoint; 3] {

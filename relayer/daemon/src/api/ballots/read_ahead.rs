@@ -7,9 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use folkmoot_api::limits::MAX_PAGE;
+use folkmoot_api::msg::SeatVoteView;
 use folkmoot_chain::ChainError;
-use folkmoot_group::limits::MAX_PAGE;
-use folkmoot_group::msg::SeatVoteView;
 use folkmoot_rules::SeatId;
 use tokio::sync::OnceCell;
 

@@ -5,23 +5,23 @@ use axum::extract::rejection::PathRejection;
 use axum::extract::{Extension, Path, State};
 use axum::http::HeaderMap;
 use axum::response::Response;
-use folkmoot_group::msg::SignedBallot;
+use folkmoot_api::msg::SignedBallot;
+use folkmoot_engine::{peers, traces};
 use folkmoot_plan::Kind;
 use folkmoot_rules::ProposalId;
 use folkmoot_store::ReceiptId;
 use tracing::field::Empty;
 use tracing::{Instrument, info_span};
 
-use super::super::door::Client;
-use super::super::{Problem, Shared, promise, receipts};
-use super::body::{Handed, read};
-use super::booth::Booth;
-use super::keep::Checked;
-use crate::{peers, traces};
+use super::body::{Submission, read};
+use super::checked::Checked;
+use super::validator::BallotValidator;
+use crate::api::middleware::Client;
+use crate::api::{AppState, Problem, admission, receipts};
 
 /// Answers 202 with a receipt, or with a result for each ballot of a batch.
 pub(super) async fn submit(
-    State(shared): State<Shared>,
+    State(state): State<AppState>,
     path: Result<Path<(String, ProposalId)>, PathRejection>,
     Extension(client): Extension<Client>,
     headers: HeaderMap,
@@ -29,10 +29,12 @@ pub(super) async fn submit(
 ) -> Result<Response, Problem> {
     let Path((group, proposal)) = path.map_err(|error| Problem::malformed(error.body_text()))?;
     let (ballots, is_one) = match read(&body)? {
-        Handed::One(ballot) => (vec![ballot], true),
-        Handed::Several(ballots) => (ballots, false),
+        Submission::One(ballot) => (vec![ballot], true),
+        Submission::Several(ballots) => (ballots, false),
     };
-    shared.door.count(client, ballots.len().saturating_sub(1))?;
+    state
+        .limiter
+        .count(client, ballots.len().saturating_sub(1))?;
     let results = match ballots.iter().all(Result::is_err) {
         // Don't query the chain if no ballot can be parsed.
         true => ballots
@@ -41,26 +43,32 @@ pub(super) async fn submit(
             .map(Err)
             .collect(),
         false => {
-            let booth = Booth::open(&shared, &group, proposal).await?;
+            let validator = BallotValidator::open(&state, &group, proposal).await?;
             let span = info_span!("ballots", otel.name = Empty, %group, %proposal);
             let span = traces::about(&format!("{group}/{proposal}"), "take_in", span);
-            let taking = take(&shared, &booth, &group, ballots, peers::is_late(&headers));
+            let taking = accept(
+                &state,
+                &validator,
+                &group,
+                ballots,
+                peers::is_late(&headers),
+            );
             taking.instrument(span).await?
         }
     };
-    count(&shared, &results);
+    count(&state, &results);
     if results.iter().any(Result::is_ok) {
         // Forward before issuing the receipt, so that the ballot survives the loss of this disk.
         let path = peers::ballots_path(&group, proposal.0);
-        shared.context.peers.pass_on(&headers, &path, &body).await;
+        state.context.peers.forward(&headers, &path, &body).await;
     }
     receipts::answer(results, is_one)
 }
 
 /// Validates all ballots, then stores the valid ones together.
-async fn take(
-    shared: &Shared,
-    booth: &Booth<'_>,
+async fn accept(
+    state: &AppState,
+    validator: &BallotValidator<'_>,
     group: &str,
     ballots: Vec<Result<SignedBallot, Problem>>,
     is_late: bool,
@@ -68,13 +76,13 @@ async fn take(
     let mut results = Vec::with_capacity(ballots.len());
     let (mut good, mut places) = (Vec::new(), Vec::new());
     for (place, ballot) in ballots.into_iter().enumerate() {
-        let judged = match ballot {
-            Ok(ballot) => judge(shared, booth, group, ballot).await,
+        let validated = match ballot {
+            Ok(ballot) => validate(state, validator, group, ballot).await,
             Err(problem) => Err(problem),
         };
-        results.push(match judged {
-            Ok(Judged::Known(receipt)) => Ok(receipt),
-            Ok(Judged::New(checked)) => {
+        results.push(match validated {
+            Ok(Validated::Known(receipt)) => Ok(receipt),
+            Ok(Validated::New(checked)) => {
                 let receipt = checked.receipt.clone();
                 places.push(place);
                 good.push(Checked {
@@ -87,8 +95,8 @@ async fn take(
         });
     }
     if !good.is_empty() {
-        let kept = shared.keeper.keep(good).await?;
-        for (place, result) in places.into_iter().zip(kept) {
+        let saved = state.batch_writer.save(good).await?;
+        for (place, result) in places.into_iter().zip(saved) {
             if let Some(found) = results.get_mut(place) {
                 *found = result;
             }
@@ -97,7 +105,7 @@ async fn take(
     Ok(results)
 }
 
-enum Judged {
+enum Validated {
     /// The same ballot was received before.
     Known(ReceiptId),
     New(Box<Checked>),
@@ -105,29 +113,29 @@ enum Judged {
 
 /// Validates a ballot, starting with its signatures, which need no query. A repeated ballot is accepted whatever has
 /// happened since.
-async fn judge(
-    shared: &Shared,
-    booth: &Booth<'_>,
+async fn validate(
+    state: &AppState,
+    validator: &BallotValidator<'_>,
     group: &str,
     mut ballot: SignedBallot,
-) -> Result<Judged, Problem> {
-    let receipt = booth.check_signatures(&mut ballot).await?;
-    let problem = match check(shared, booth, group, receipt.clone(), ballot).await {
-        Ok(checked) => return Ok(Judged::New(Box::new(checked))),
+) -> Result<Validated, Problem> {
+    let receipt = validator.check_signatures(&mut ballot).await?;
+    let problem = match check(state, validator, group, receipt.clone(), ballot).await {
+        Ok(checked) => return Ok(Validated::New(Box::new(checked))),
         Err(problem) => problem,
     };
-    let mut store = shared.context.store.read().await?;
+    let mut store = state.context.store.read().await?;
     let known = store.ballots().lookup(&receipt).await?;
     store.cancel().await?;
     match known {
-        Some(known) => Ok(Judged::Known(known.receipt)),
+        Some(known) => Ok(Validated::Known(known.receipt)),
         None => Err(problem),
     }
 }
 
 async fn check(
-    shared: &Shared,
-    booth: &Booth<'_>,
+    state: &AppState,
+    validator: &BallotValidator<'_>,
     group: &str,
     receipt: ReceiptId,
     ballot: SignedBallot,
@@ -138,23 +146,23 @@ async fn check(
         .map(|one| one.wallet.key().to_ascii_lowercase())
         .collect();
     let keys: Vec<&str> = keys.iter().map(String::as_str).collect();
-    booth.check_time(&ballot)?;
-    let voter = booth.voter(&keys, ballot.revision).await?;
+    validator.check_time(&ballot)?;
+    let voter = validator.voter(&keys, ballot.revision).await?;
     voter.check_count(keys.len())?;
-    let until = ballot.expires.min(booth.proposal.deadline);
-    promise::check_payer(shared, group, Kind::CarryBallots.as_str(), until).await?;
+    let until = ballot.expires.min(validator.proposal.deadline);
+    admission::check_payer(state, group, Kind::CarryBallots.as_str(), until).await?;
     Ok(Checked {
         receipt,
         group: group.to_owned(),
-        proposal: booth.proposal.proposal,
+        proposal: validator.proposal.proposal,
         voter,
         ballot,
         is_late: false,
     })
 }
 
-fn count(shared: &Shared, results: &[Result<ReceiptId, Problem>]) {
-    let metrics = &shared.context.metrics;
+fn count(state: &AppState, results: &[Result<ReceiptId, Problem>]) {
+    let metrics = &state.context.metrics;
     for result in results {
         match result {
             Ok(_) => metrics.ballots_received.inc(),

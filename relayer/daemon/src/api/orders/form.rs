@@ -7,19 +7,19 @@ use axum::extract::{Path, State};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use cosmwasm_std::HexBinary;
-use folkmoot_group::msg::{ExecuteMsg, SignedOrder};
+use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_rules::SeatId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use super::super::ballots::wallet_of;
-use super::super::{Problem, Shared, json};
-use super::desk::{Desk, Signable};
+use super::validator::{OrderValidator, Signable};
+use crate::api::ballots::wallet_of;
+use crate::api::{AppState, Problem, json};
 
 /// An order's default lifetime, in seconds.
-const GOOD_FOR: u64 = 7 * 86_400;
+const DEFAULT_LIFETIME: u64 = 7 * 86_400;
 /// The size of the largest integers that every JSON parser reads exactly.
 const BITS: u32 = 53;
 
@@ -100,7 +100,7 @@ struct Unsigned {
 
 /// Returns an order that only lacks its signatures.
 pub(super) async fn form(
-    State(shared): State<Shared>,
+    State(state): State<AppState>,
     path: Result<Path<String>, PathRejection>,
     body: Bytes,
 ) -> Result<Json<Form>, Problem> {
@@ -108,13 +108,15 @@ pub(super) async fn form(
     let wanted: Wanted = json::from_body(&body)
         .map_err(|error| Problem::malformed(format!("the body can't be read: {error}")))?;
     let wallet = wallet_of(wanted.wallet)?;
-    let desk = Desk::open(&shared, &group).await?;
-    let seat = desk.seat_of(wallet.key(), &wanted.act).await?;
-    let (seat, signatures) = seat.ok_or_else(|| super::submit::stranger(wallet.key()))?;
-    let now = shared.context.pulse.moment().time;
-    let expires = wanted.expires.unwrap_or(now.saturating_add(GOOD_FOR));
-    desk.check_time(expires)?;
-    let (_, content_hash) = desk.subject(&wanted.act).await?;
+    let validator = OrderValidator::open(&state, &group).await?;
+    let seat = validator.seat_of(wallet.key(), &wanted.act).await?;
+    let (seat, signatures) = seat.ok_or_else(|| super::submit::not_a_member(wallet.key()))?;
+    let now = state.context.pulse.moment().time;
+    let expires = wanted
+        .expires
+        .unwrap_or(now.saturating_add(DEFAULT_LIFETIME));
+    validator.check_time(expires)?;
+    let (_, content_hash) = validator.subject(&wanted.act).await?;
     let number = wanted
         .number
         .unwrap_or_else(|| number_of(seat, &wanted.act, expires));
@@ -126,15 +128,15 @@ pub(super) async fn form(
         expires,
         signatures: Vec::new(),
     };
-    let to_sign = desk.to_sign(&order).await?;
+    let to_sign = validator.to_sign(&order).await?;
     Ok(Json(Form {
         typed_data: to_sign.plain.typed_data,
         challenge: challenge(&to_sign.plain.text),
         text: to_sign.plain.text,
         digest: hex::encode(to_sign.plain.digest),
         payment_format: to_sign.payment.map(PaymentFormat::from),
-        chain: shared.context.client.chain_id().to_owned(),
-        group_name: desk.group_name().to_owned(),
+        chain: state.context.client.chain_id().to_owned(),
+        group_name: validator.group_name().to_owned(),
         title: to_sign.title,
         signatures,
         order: Unsigned {

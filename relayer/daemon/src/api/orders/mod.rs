@@ -1,12 +1,12 @@
 //! `/api/v1/groups/{address}/…`: signed orders, which cover everything a seat can do by transaction except voting.
 
-mod desk;
 mod form;
 mod submit;
+mod validator;
 
 use axum::http::StatusCode;
 
-use super::Endpoint;
+use super::endpoint::Endpoint;
 use super::receipts::Accepted;
 
 pub(super) fn endpoints() -> [Endpoint; 2] {

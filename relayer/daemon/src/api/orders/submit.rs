@@ -8,9 +8,11 @@ use axum::extract::{Extension, Path, State};
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
 use cosmwasm_std::HexBinary;
-use folkmoot_group::limits::MAX_BATCH;
-use folkmoot_group::msg::{ExecuteMsg, SignedOrder, WalletSignature};
-use folkmoot_group::wallet::Wallet;
+use folkmoot_api::limits::MAX_BATCH;
+use folkmoot_api::msg::{ExecuteMsg, SignedOrder, WalletSignature};
+use folkmoot_api::wallet::Wallet;
+use folkmoot_engine::accounts::CARRY_ORDERS;
+use folkmoot_engine::peers;
 use folkmoot_rules::SeatId;
 use folkmoot_store::{NewOrder, ReceiptId};
 use folkmoot_wallets::collect;
@@ -18,12 +20,10 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::super::ballots::{WrittenWallet, wallet_of};
-use super::super::door::Client;
-use super::super::{Problem, Shared, json, promise, receipts, signatures};
-use super::desk::{Desk, Signable, ToSign, refuse};
-use crate::duty::CARRY_ORDERS;
-use crate::peers;
+use super::validator::{OrderValidator, Signable, ToSign};
+use crate::api::ballots::{WrittenWallet, wallet_of};
+use crate::api::middleware::Client;
+use crate::api::{AppState, Problem, admission, json, receipts, signatures};
 
 /// A signed order.
 #[derive(Deserialize, JsonSchema)]
@@ -67,7 +67,7 @@ const MOST: u32 = MAX_BATCH as u32;
 
 /// Answers 202 with a receipt, or with a result for each order of a batch.
 pub(super) async fn submit(
-    State(shared): State<Shared>,
+    State(state): State<AppState>,
     path: Result<Path<String>, PathRejection>,
     Extension(client): Extension<Client>,
     headers: HeaderMap,
@@ -75,51 +75,55 @@ pub(super) async fn submit(
 ) -> Result<Response, Problem> {
     let Path(group) = path.map_err(|error| Problem::malformed(error.body_text()))?;
     let (orders, is_one) = match read(&body)? {
-        Handed::One(order) => (vec![order], true),
-        Handed::Several(orders) => (orders, false),
+        Submission::One(order) => (vec![order], true),
+        Submission::Several(orders) => (orders, false),
     };
-    shared.door.count(client, orders.len().saturating_sub(1))?;
-    let desk = Desk::open(&shared, &group).await?;
+    state
+        .limiter
+        .count(client, orders.len().saturating_sub(1))?;
+    let validator = OrderValidator::open(&state, &group).await?;
     let mut results = Vec::with_capacity(orders.len());
     for order in orders {
-        results.push(take(&shared, &desk, &group, order).await);
+        results.push(accept(&state, &validator, &group, order).await);
     }
     if results.iter().any(Result::is_ok) {
         // Forward before issuing the receipt, so that the order survives the loss of this disk.
         let path = peers::orders_path(&group);
-        shared.context.peers.pass_on(&headers, &path, &body).await;
+        state.context.peers.forward(&headers, &path, &body).await;
     }
     receipts::answer(results, is_one)
 }
 
-enum Handed {
+enum Submission {
     One(Value),
     /// A batch, in which each order gets its own result.
     Several(Vec<Value>),
 }
 
-fn read(body: &[u8]) -> Result<Handed, Problem> {
+fn read(body: &[u8]) -> Result<Submission, Problem> {
     let mut body: Value = json::from_body(body)
         .map_err(|error| Problem::malformed(format!("the body is not JSON: {error}")))?;
     let Some(batch) = body.get_mut("orders").map(Value::take) else {
-        return Ok(Handed::One(body));
+        return Ok(Submission::One(body));
     };
     let Value::Array(orders) = batch else {
         return Err(Problem::malformed("orders is not a list"));
     };
     if orders.is_empty() || orders.len() > MAX_BATCH {
         let detail = format!("a batch has 1 to {MAX_BATCH} orders, not {}", orders.len());
-        return Err(refuse("batch-size", "Too many or no orders", detail)
-            .with("limit", MAX_BATCH)
-            .with("found", orders.len()));
+        return Err(
+            Problem::unprocessable("batch-size", "Too many or no orders", detail)
+                .with("limit", MAX_BATCH)
+                .with("found", orders.len()),
+        );
     }
-    Ok(Handed::Several(orders))
+    Ok(Submission::Several(orders))
 }
 
 /// Validates and stores an order. The same order always gets the same receipt.
-async fn take(
-    shared: &Shared,
-    desk: &Desk<'_>,
+async fn accept(
+    state: &AppState,
+    validator: &OrderValidator<'_>,
     group: &str,
     order: Value,
 ) -> Result<ReceiptId, Problem> {
@@ -137,7 +141,11 @@ async fn take(
         let key = wallet.key().to_ascii_lowercase();
         if wallets.contains(&key) {
             let detail = format!("wallet {key} signed the order twice");
-            return Err(refuse("signed-twice", "A wallet signed twice", detail));
+            return Err(Problem::unprocessable(
+                "signed-twice",
+                "A wallet signed twice",
+                detail,
+            ));
         }
         wallets.push(key);
         answers.push((wallet, one.signature));
@@ -150,12 +158,12 @@ async fn take(
         expires: written.expires,
         signatures: Vec::new(),
     };
-    check_signers(desk, &order, &wallets).await?;
-    desk.check_time(order.expires)?;
-    let to_sign = desk.to_sign(&order).await?;
+    check_signers(validator, &order, &wallets).await?;
+    validator.check_time(order.expires)?;
+    let to_sign = validator.to_sign(&order).await?;
     let receipt = ReceiptId::of(&to_sign.plain.digest, &wallets.join(","));
-    order.signatures = check_all(shared, answers, to_sign).await?;
-    promise::check_payer(shared, group, CARRY_ORDERS, order.expires).await?;
+    order.signatures = check_all(state, answers, to_sign).await?;
+    admission::check_payer(state, group, CARRY_ORDERS, order.expires).await?;
     let payload = serde_json::to_value(&order).map_err(|error| wrong(error.to_string()))?;
     let new = NewOrder {
         receipt: receipt.clone(),
@@ -165,37 +173,37 @@ async fn take(
         payload,
         expires: order.expires,
     };
-    shared.context.store.check_room()?;
-    let mut store = shared.context.store.begin().await?;
+    state.context.store.check_room()?;
+    let mut store = state.context.store.begin().await?;
     if store.orders().lookup(&receipt).await?.is_none() {
         // A separate quota, so that a stolen wallet can't block a recovery, nor a stolen code a contest.
         let quota = match order.act.outside_signer_for() {
             Some(_) => format!("{group} outside"),
             None => group.to_owned(),
         };
-        shared.door.count_for_seat(&quota, order.seat)?;
+        state.limiter.count_for_seat(&quota, order.seat)?;
     }
     store
         .orders()
-        .receive(new, shared.context.clock.now())
+        .receive(new, state.context.clock.now())
         .await?;
     store.save().await?;
-    shared.porter.call();
+    state.engine.orders_stored();
     Ok(receipt)
 }
 
 /// Checks that all signers act for the order's seat, and that there are enough of them.
 async fn check_signers(
-    desk: &Desk<'_>,
+    validator: &OrderValidator<'_>,
     order: &SignedOrder,
     wallets: &[String],
 ) -> Result<(), Problem> {
     let mut needed = None;
     for wallet in wallets {
-        let seat = desk.seat_of(wallet, &order.act).await?;
+        let seat = validator.seat_of(wallet, &order.act).await?;
         let (_, signatures) = seat
             .filter(|(seat, _)| *seat == order.seat)
-            .ok_or_else(|| stranger(wallet))?;
+            .ok_or_else(|| not_a_member(wallet))?;
         needed = Some(signatures);
     }
     let Some(needed) = needed else {
@@ -205,7 +213,7 @@ async fn check_signers(
         let (seat, found) = (order.seat, wallets.len());
         let detail = format!("seat {seat} needs {needed} signatures, the order has {found}");
         let title = "Too few signatures";
-        return Err(refuse("signature-count", title, detail)
+        return Err(Problem::unprocessable("signature-count", title, detail)
             .with("needed", needed)
             .with("found", found));
     }
@@ -213,7 +221,7 @@ async fn check_signers(
 }
 
 /// The error for a wallet that doesn't act for the seat.
-pub(super) fn stranger(wallet: &str) -> Problem {
+pub(super) fn not_a_member(wallet: &str) -> Problem {
     let detail = format!("wallet {wallet} does not belong to the seat of this order");
     let title = "The wallet does not act for this seat";
     Problem::new(StatusCode::FORBIDDEN, "not-a-member", title, detail).with("wallet", wallet)
@@ -221,13 +229,13 @@ pub(super) fn stranger(wallet: &str) -> Problem {
 
 /// Verifies the signatures on a blocking thread, and returns them in the form that the contract takes.
 async fn check_all(
-    shared: &Shared,
+    state: &AppState,
     answers: Vec<(Wallet, Value)>,
     to_sign: ToSign,
 ) -> Result<Vec<WalletSignature>, Problem> {
-    let turn = Arc::clone(&shared.checkers).acquire_owned().await;
+    let permit = Arc::clone(&state.verifiers).acquire_owned().await;
     let checking = tokio::task::spawn_blocking(move || {
-        let _turn = turn;
+        let _permit = permit;
         match (check_format(&answers, &to_sign.plain), &to_sign.payment) {
             (Err(_), Some(payment)) => check_format(&answers, payment),
             (checked, _) => checked,
@@ -243,7 +251,7 @@ fn check_format(
     let signed = answers.iter().map(|(wallet, answer)| {
         collect(wallet, answer, &signable.digest, &signable.text).map_err(|error| {
             let detail = format!("wallet {}: {error}", wallet.key());
-            refuse(
+            Problem::unprocessable(
                 "signature-foreign",
                 "The signature is not the wallet's",
                 detail,

@@ -1,0 +1,144 @@
+//! Checks that a ballot or an order can be submitted and paid for before its deadline. We issue a receipt only if it
+//! can.
+
+use axum::http::StatusCode;
+use folkmoot_chain::Node;
+use folkmoot_store::DAY;
+
+use super::{AppState, Problem};
+
+/// The most gas that submitting one ballot or order costs.
+const GAS: u64 = 400_000;
+/// The blocks that must remain before the deadline: one to notice the message, one to submit it, and one to spare.
+const MIN_BLOCKS: u64 = 3;
+/// Seconds into a new day within which messages that waited for its budget are submitted.
+const AFTER_MIDNIGHT: u64 = 300;
+
+/// Checks that an account here submits for the group, and can pay for this kind of job before `until`.
+pub(super) async fn check_payer(
+    state: &AppState,
+    group: &str,
+    kind: &str,
+    until: u64,
+) -> Result<(), Problem> {
+    let context = &state.context;
+    let Ok(writer) = context.any_writer(group) else {
+        let detail = format!(
+            "this relayer follows group {group} and carries nothing for it: hand it in to the group's own relayer"
+        );
+        let title = "Nothing is carried for this group here";
+        return Err(unavailable("no-carrier", title, detail).with("group", group));
+    };
+    let price = context.accounts.prices().current();
+    let price = price.map_err(|too_dear| cannot_pay(too_dear.to_string()))?;
+    let fee = price.fee(GAS);
+    let payer = payer_of(state, writer.address()).await?;
+    check_balance(state, group, payer, fee).await?;
+    check_budget(state, group, kind, fee, until).await
+}
+
+/// Returns the address that pays an account's fees.
+async fn payer_of<'a>(state: &'a AppState, address: &'a str) -> Result<&'a str, Problem> {
+    let Some(granter) = state.context.accounts.granter_of(address) else {
+        return Ok(address);
+    };
+    let height = state.context.pulse.moment().next_height;
+    let allowance = state.context.client.fee_allowance(granter, address);
+    match state
+        .queries
+        .fetch(height, format!("allowance {address}"), allowance)
+        .await?
+    {
+        Some(_) => Ok(granter),
+        None => {
+            let detail = format!("account {address} has no fee grant from {granter}");
+            Err(cannot_pay(detail).with("account", address))
+        }
+    }
+}
+
+async fn check_balance(
+    state: &AppState,
+    group: &str,
+    address: &str,
+    needed: u128,
+) -> Result<(), Problem> {
+    let (client, denom) = (&state.context.client, state.context.accounts.denom());
+    let height = state.context.pulse.moment().next_height;
+    let balance = async {
+        match needed {
+            // If gas is free, the account only has to exist.
+            0 => Ok(u128::from(client.account(address).await?.is_some())),
+            _ => client.balance(address, denom).await,
+        }
+    };
+    let cache_key = format!("balance {address} for {needed}");
+    let balance = state.queries.fetch(height, cache_key, balance).await?;
+    if balance >= needed.max(1) {
+        return Ok(());
+    }
+    let detail = format!(
+        "account {address}, which pays for group {group}, has {balance}{denom} and needs {needed}{denom}"
+    );
+    Err(cannot_pay(detail).with("account", address))
+}
+
+/// A message that can wait until tomorrow is checked against tomorrow's budget.
+async fn check_budget(
+    state: &AppState,
+    group: &str,
+    kind: &str,
+    fee: u128,
+    until: u64,
+) -> Result<(), Problem> {
+    let context = &state.context;
+    let clock = context.clock.now();
+    let left = until.saturating_sub(context.pulse.chain_time());
+    let mut spent = 0;
+    if left <= (DAY - clock % DAY).saturating_add(AFTER_MIDNIGHT) {
+        let mut store = context.store.read().await?;
+        spent = store.payments().on_day(group, clock).await?;
+        store.cancel().await?;
+    }
+    let refusal = context.over_budget(group, kind, spent, fee);
+    refusal.map_or(Ok(()), |detail| Err(cannot_pay(detail)))
+}
+
+/// Checks that enough blocks remain before `until`, which is in the future, even if peers rank first and are down.
+pub(super) fn check_margin(state: &AppState, until: u64) -> Result<(), Problem> {
+    let context = &state.context;
+    let now = context.pulse.moment();
+    let blocks = MIN_BLOCKS.saturating_add(context.peers.longest_wait());
+    let needed = now.block_time.saturating_mul(blocks);
+    let left = until.saturating_sub(now.time);
+    if left > needed {
+        return match context.pulse.stands_still(context.clock.now()) {
+            Some(idle) if left.saturating_sub(idle) <= needed => {
+                let detail = format!(
+                    "the relayer has seen no block for {idle} seconds: by now it may be too late"
+                );
+                Err(unavailable(
+                    "node-gone",
+                    "The chain can't be asked just now",
+                    detail,
+                ))
+            }
+            _ => Ok(()),
+        };
+    }
+    let detail = format!(
+        "{left} seconds are left until {until}, and it takes up to {needed} to carry it: it might come too late"
+    );
+    let (status, title) = (StatusCode::CONFLICT, "It is too late");
+    Err(Problem::new(status, "too-late", title, detail)
+        .with("until", until)
+        .with("now", now.time))
+}
+
+fn cannot_pay(detail: String) -> Problem {
+    unavailable("cannot-pay", "The relayer can't pay for it", detail)
+}
+
+fn unavailable(slug: &str, title: &'static str, detail: String) -> Problem {
+    Problem::new(StatusCode::SERVICE_UNAVAILABLE, slug, title, detail)
+}

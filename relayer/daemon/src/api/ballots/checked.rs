@@ -1,0 +1,177 @@
+//! Stores a validated ballot once, checking its revision against the seat's other ballots.
+
+use axum::http::StatusCode;
+use folkmoot_api::msg::{Cast, SignedBallot};
+use folkmoot_engine::jobs::{ReceiptResult, signers};
+use folkmoot_rules::ProposalId;
+use folkmoot_store::{Ballot, BallotState, NewBallot, ReceiptId, Repository, VoterKey};
+
+use super::voter::Voter;
+use crate::api::Problem;
+use crate::api::middleware::Limiter;
+
+/// A ballot whose signatures and seat have been validated.
+pub(super) struct Checked {
+    pub receipt: ReceiptId,
+    pub group: String,
+    pub proposal: ProposalId,
+    pub voter: Voter,
+    pub ballot: SignedBallot,
+    /// Whether it was pending at a peer, in which case it never replaces a ballot that is pending here.
+    pub is_late: bool,
+}
+
+impl Checked {
+    pub(super) fn voter_key(&self) -> VoterKey {
+        VoterKey {
+            group: self.group.clone(),
+            proposal: self.proposal.0,
+            seat: self.voter.seat.seat.0.into(),
+        }
+    }
+
+    /// Admits the ballot of a voter who has none in the store. The caller stores it.
+    pub(super) fn admit_first(&self, limiter: &Limiter) -> Result<NewBallot, Problem> {
+        self.admit(limiter, &[])?;
+        self.row()
+    }
+
+    fn admit(&self, limiter: &Limiter, waiting: &[Ballot]) -> Result<(), Problem> {
+        self.check_revision(waiting)?;
+        limiter.count_for_seat(&self.group, self.voter.seat.seat)
+    }
+
+    fn row(&self) -> Result<NewBallot, Problem> {
+        let payload = serde_json::to_value(&self.ballot)
+            .map_err(|error| Problem::malformed(error.to_string()))?;
+        Ok(NewBallot {
+            receipt: self.receipt.clone(),
+            group: self.group.clone(),
+            proposal: self.proposal.0,
+            seat: Some(self.voter.seat.seat.0.into()),
+            wallet: signers(&self.ballot),
+            payload,
+        })
+    }
+
+    /// Stores the ballot if its revision is the seat's next. One that is already on chain is marked as submitted, and
+    /// one that is already stored is left alone.
+    pub(super) async fn save(
+        self,
+        store: &mut dyn Repository,
+        limiter: &Limiter,
+        now: u64,
+    ) -> Result<ReceiptId, Problem> {
+        let known = store.ballots().lookup(&self.receipt).await?;
+        if let Some(known) = known {
+            self.reopen_if_possible(&known, store, now).await?;
+            return Ok(self.receipt);
+        }
+        let (seat, is_on_chain) = (self.voter.seat.seat, self.is_on_chain());
+        let mut replaced = Vec::new();
+        if !is_on_chain {
+            let waiting = self.waiting(store).await?;
+            self.admit(limiter, &waiting)?;
+            replaced.extend(waiting.into_iter().filter(|ballot| !is_in_flight(ballot)));
+        }
+        store.ballots().receive(self.row()?, now).await?;
+        for before in replaced {
+            let said = ReceiptResult::Refused {
+                reason: format!(
+                    "the seat replaced it by a later ballot before it was carried, receipt {}",
+                    self.receipt
+                ),
+                height: None,
+            };
+            let mut ballots = store.ballots();
+            ballots.refused(&before.receipt, &said.text(), now).await?;
+        }
+        if is_on_chain {
+            let said = ReceiptResult::Cast { seat, height: None };
+            store
+                .ballots()
+                .carried(&self.receipt, &said.text(), now)
+                .await?;
+        }
+        Ok(self.receipt)
+    }
+
+    /// Reopens a ballot that was rejected before it was ever sent, if nothing prevents it now. Its group may have been
+    /// unfollowed for a while, for example.
+    async fn reopen_if_possible(
+        &self,
+        known: &Ballot,
+        store: &mut dyn Repository,
+        now: u64,
+    ) -> Result<(), Problem> {
+        if known.state != BallotState::Refused || known.tx.is_some() {
+            return Ok(());
+        }
+        let waiting = self.waiting(store).await?;
+        if waiting.is_empty() && self.check_revision(&waiting).is_ok() {
+            store.ballots().reopen(&self.receipt, now).await?;
+        }
+        Ok(())
+    }
+
+    /// Whether exactly this ballot is on chain: it was submitted, but this relayer has no record of it.
+    pub(super) fn is_on_chain(&self) -> bool {
+        self.voter.before.as_ref().is_some_and(|before| {
+            before.revision == self.ballot.revision
+                && before.cast == Cast::Choice(self.ballot.choice)
+                && before.reason == self.ballot.reason
+                && before.by == signers(&self.ballot)
+        })
+    }
+
+    async fn waiting(&self, store: &mut dyn Repository) -> Result<Vec<Ballot>, Problem> {
+        let seat = self.voter.seat.seat.0.into();
+        let mut ballots = store.ballots();
+        Ok(ballots
+            .waiting_of_seat(&self.group, self.proposal.0, seat)
+            .await?)
+    }
+
+    fn check_revision(&self, waiting: &[Ballot]) -> Result<(), Problem> {
+        let (seat, revision) = (self.voter.seat.seat, self.ballot.revision);
+        let has_voted = self.voter.before.is_some() || !waiting.is_empty();
+        let may_be_older = self.is_late && !waiting.is_empty();
+        if may_be_older || (has_voted && !self.voter.may_change) {
+            let detail = format!("seat {seat} has voted on proposal {}", self.proposal);
+            let title = "The seat has voted";
+            return Err(Problem::new(
+                StatusCode::CONFLICT,
+                "already-voted",
+                title,
+                detail,
+            ));
+        }
+        let next = next_revision(self.voter.next_revision, waiting);
+        if revision != next {
+            let detail =
+                format!("the next ballot of seat {seat} has revision {next}, not {revision}");
+            let (status, title) = (StatusCode::CONFLICT, "Another revision is next");
+            return Err(Problem::new(status, "revision", title, detail)
+                .with("next", next)
+                .with("found", revision));
+        }
+        Ok(())
+    }
+}
+
+/// Whether a ballot may already be in a block, so that it can't be replaced.
+fn is_in_flight(ballot: &Ballot) -> bool {
+    ballot.tx.is_some()
+}
+
+/// Returns the revision of a seat's next ballot, given the chain's next revision. Ballots in flight count too, but one
+/// that is only pending gets replaced.
+pub(super) fn next_revision(next: u32, waiting: &[Ballot]) -> u32 {
+    let revision = |ballot: &Ballot| {
+        serde_json::from_value::<SignedBallot>(ballot.payload.clone()).map(|ballot| ballot.revision)
+    };
+    let in_flight = waiting.iter().filter(|ballot| is_in_flight(ballot));
+    let saved = in_flight.filter_map(|ballot| revision(ballot).ok());
+    let last = saved.max().unwrap_or_default();
+    next.max(last.saturating_add(1))
+}

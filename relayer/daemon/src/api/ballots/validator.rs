@@ -1,0 +1,345 @@
+//! Validates ballots against a proposal's state on chain and the contract's rules.
+
+use std::future::Future;
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+
+use axum::http::StatusCode;
+use folkmoot_api::limits::MAX_REASON;
+use folkmoot_api::msg::{
+    Cast, ProposalView, SeatView, SeatVoteView, SignedBallot, WalletSignature,
+};
+use folkmoot_api::wallet::{Holder, Wallet};
+use folkmoot_chain::ChainError;
+use folkmoot_engine::contract::{Contract, Roster};
+use folkmoot_engine::next_ballot;
+use folkmoot_engine::status::ChainPosition;
+use folkmoot_rules::{BallotFields, ProofError, ProposalId, SeatId, Status, check_lines};
+use folkmoot_store::ReceiptId;
+use folkmoot_wallets::{SignatureError, check_and_mark_signature};
+
+use super::voter::Voter;
+use crate::api::{AppState, Problem, admission, lookup};
+
+/// Validates the ballots on one proposal.
+pub(super) struct BallotValidator<'a> {
+    state: &'a AppState,
+    contract: Contract<'a>,
+    chain: &'a str,
+    group: &'a str,
+    roster: Arc<Roster>,
+    pub proposal: ProposalView,
+    now: ChainPosition,
+}
+
+impl<'a> BallotValidator<'a> {
+    /// Loads a proposal of a followed group.
+    pub(super) async fn open(
+        state: &'a AppState,
+        group: &'a str,
+        proposal: ProposalId,
+    ) -> Result<Self, Problem> {
+        let roster = lookup::followed(state, group).await?;
+        let now = state.context.pulse.moment();
+        let view = lookup::proposal(state, &roster, group, proposal).await?;
+        Ok(Self {
+            state,
+            roster,
+            contract: state.context.contract(group),
+            chain: state.context.client.chain_id(),
+            group,
+            proposal: view,
+            now,
+        })
+    }
+
+    pub(super) fn group_name(&self) -> &str {
+        &self.roster.name
+    }
+
+    /// Returns the text that a wallet signs if it doesn't sign typed data.
+    pub(super) fn text(&self, ballot: &SignedBallot) -> Result<String, Problem> {
+        Ok(self.fields(ballot)?.text(&self.roster.name))
+    }
+
+    /// Returns the fields that a ballot's signature covers.
+    pub(super) fn fields<'b>(
+        &'b self,
+        ballot: &'b SignedBallot,
+    ) -> Result<BallotFields<'b>, Problem> {
+        let content_hash = self.proposal.content_hash.as_slice().try_into();
+        Ok(BallotFields {
+            chain: self.chain,
+            group: self.group,
+            proposal: self.proposal.proposal,
+            title: &self.proposal.title,
+            content_hash: content_hash.map_err(|_| {
+                let status = StatusCode::BAD_GATEWAY;
+                Problem::new(
+                    status,
+                    "answer-unreadable",
+                    "The group's answer can't be read",
+                    "",
+                )
+            })?,
+            choice: ballot.choice.as_str(),
+            reason: &ballot.reason,
+            revision: ballot.revision,
+            expires: ballot.expires,
+        })
+    }
+
+    /// Checks the reason and the signatures, without querying the chain. Returns the ballot's receipt ID.
+    pub(super) async fn check_signatures(
+        &self,
+        ballot: &mut SignedBallot,
+    ) -> Result<ReceiptId, Problem> {
+        let bytes = ballot.reason.len();
+        if bytes > MAX_REASON {
+            let detail = format!("the reason has {bytes} bytes, the limit is {MAX_REASON}");
+            return Err(Problem::unprocessable(
+                "reason-too-long",
+                "The reason is too long",
+                detail,
+            )
+            .with("limit", MAX_REASON)
+            .with("found", bytes));
+        }
+        check_lines("reason", &ballot.reason).map_err(|error| {
+            let title = "The reason has characters that can't be seen";
+            Problem::unprocessable("reason-unseen", title, error.to_string())
+        })?;
+        let digest = self.fields(ballot)?.eip712_digest();
+        let text = self.text(ballot)?;
+        let mut seen: Vec<String> = Vec::new();
+        for signature in &ballot.signatures {
+            let wallet = signature.wallet.key().to_ascii_lowercase();
+            if seen.contains(&wallet) {
+                let detail = format!("wallet {wallet} signed the ballot twice");
+                return Err(Problem::unprocessable(
+                    "signed-twice",
+                    "A wallet signed twice",
+                    detail,
+                ));
+            }
+            seen.push(wallet);
+        }
+        ballot.signatures = check_all(self.state, &ballot.signatures, digest, text).await?;
+        Ok(ReceiptId::of(&digest, &seen.join(",")))
+    }
+
+    /// Checks that voting is open, and that this ballot can be submitted in time.
+    pub(super) fn check_time(&self, ballot: &SignedBallot) -> Result<(), Problem> {
+        self.check_open()?;
+        if ballot.expires <= self.now.time {
+            let (expires, now) = (ballot.expires, self.now.time);
+            let detail = format!("the ballot expired at {expires}, the chain's time is {now}");
+            return Err(
+                Problem::unprocessable("ballot-expired", "The ballot has expired", detail)
+                    .with("expires", expires)
+                    .with("now", now),
+            );
+        }
+        admission::check_margin(self.state, ballot.expires.min(self.proposal.deadline))
+    }
+
+    /// Checks that voting is open.
+    pub(super) fn check_open(&self) -> Result<(), Problem> {
+        let (status, deadline) = (self.proposal.status, self.proposal.deadline);
+        // While a proposal is resolving, members may withdraw their blocks.
+        let takes = matches!(status, Status::Open | Status::Resolving { .. });
+        if takes && self.now.time < deadline {
+            return Ok(());
+        }
+        let word = match status {
+            Status::Open | Status::Resolving { .. } => "past its deadline",
+            other => other.as_str(),
+        };
+        let detail = format!(
+            "proposal {} takes no ballots, it is {word}",
+            self.proposal.proposal
+        );
+        let title = "The proposal takes no ballots";
+        Err(
+            Problem::new(StatusCode::CONFLICT, "proposal-not-open", title, detail)
+                .with("proposal_status", word)
+                .with("deadline", deadline),
+        )
+    }
+
+    /// Returns the seat that all these wallets belong to, and how many signatures it needs.
+    pub(super) fn seat(&self, wallets: &[&str]) -> Result<(&SeatView, usize), Problem> {
+        let mut found: Option<&SeatView> = None;
+        for wallet in wallets {
+            let seat = self.roster.seat_of(wallet);
+            let same = |seat: &&SeatView| found.is_none_or(|known| known.seat == seat.seat);
+            let Some(seat) = seat.filter(same) else {
+                let detail = format!("wallet {wallet} does not belong to the seat of this ballot");
+                return Err(forbidden("not-a-member", detail).with("wallet", *wallet));
+            };
+            found = Some(seat);
+        }
+        let Some(seat) = found else {
+            return Err(Problem::malformed("the ballot has no signature"));
+        };
+        if seat.since > self.proposal.opened_at {
+            return Err(no_vote(seat.seat, self.proposal.proposal));
+        }
+        match &seat.holder {
+            Holder::Keys { signatures, .. } => Ok((seat, usize::from(*signatures))),
+            Holder::Group { .. } | Holder::Contract { .. } => {
+                let detail = format!("seat {} is not a person's: it votes by itself", seat.seat);
+                Err(forbidden("not-a-member", detail))
+            }
+        }
+    }
+
+    /// Returns the wallets' seat and its voting state, if it can vote. This queries the chain, so verify the signatures
+    /// first.
+    pub(super) async fn voter(&self, wallets: &[&str], revision: u32) -> Result<Voter, Problem> {
+        let (seat, signatures) = self.seat(wallets)?;
+        let seat = seat.clone();
+        let SeatVoteView { weight, ballot } = self.seat_vote(seat.seat, revision).await?;
+        if weight == 0 {
+            return Err(no_vote(seat.seat, self.proposal.proposal));
+        }
+        let resolving = matches!(self.proposal.status, Status::Resolving { .. });
+        Ok(Voter {
+            seat,
+            signatures,
+            weight,
+            next_revision: next_ballot(&self.proposal, ballot.as_ref()),
+            // A delegate's vote doesn't count as the seat's own ballot.
+            before: ballot
+                .filter(|ballot| !ballot.lapsed && !matches!(ballot.cast, Cast::Carried { .. })),
+            may_change: self.proposal.revoting || resolving,
+        })
+    }
+
+    /// Returns the revision of a seat's next ballot. Anyone can ask about any member, so all ballots are read together,
+    /// once per block, and only if a seat can vote more than once.
+    pub(super) async fn next_revision(&self, seat: SeatId) -> Result<u32, Problem> {
+        let view = &self.proposal;
+        if !view.revoting && view.consent.is_none() && view.version == 1 {
+            return Ok(next_ballot(view, None));
+        }
+        let contract = self.contract;
+        let ballots = async { Ok(Arc::new(contract.ballots(view.proposal).await?)) };
+        let cache_key =
+            self.with_submission_count(format!("ballots {}/{}", self.group, view.proposal));
+        let ballots = self.fetch(cache_key, ballots).await?;
+        let before = ballots.iter().find(|ballot| ballot.seat == seat);
+        Ok(next_ballot(view, before))
+    }
+
+    async fn fetch<T: Clone + Send + Sync + 'static>(
+        &self,
+        cache_key: String,
+        answer: impl Future<Output = Result<T, ChainError>>,
+    ) -> Result<T, ChainError> {
+        let queries = &self.state.queries;
+        queries.fetch(self.now.next_height, cache_key, answer).await
+    }
+
+    async fn seat_vote(&self, seat: SeatId, revision: u32) -> Result<SeatVoteView, ChainError> {
+        if revision == next_ballot(&self.proposal, None)
+            && let Some(weight) = self.unused_weight(seat).await?
+        {
+            let ballot = None;
+            return Ok(SeatVoteView { weight, ballot });
+        }
+        let (contract, proposal) = (self.contract, self.proposal.proposal);
+        let vote = async {
+            let weight = contract.weight(proposal, seat).await?;
+            let ballot = contract.ballot(proposal, seat).await?;
+            Ok(SeatVoteView { weight, ballot })
+        };
+        let cache_key =
+            self.with_submission_count(format!("vote {}/{proposal}/{seat}", self.group));
+        self.fetch(cache_key, vote).await
+    }
+
+    async fn unused_weight(&self, seat: SeatId) -> Result<Option<u64>, ChainError> {
+        let view = &self.proposal;
+        let phase = view.consent.map(|consent| consent.phase);
+        let round = format!(
+            "{}/{}/{} {phase:?}",
+            self.group, view.proposal, view.version
+        );
+        let query = async |page: RangeInclusive<SeatId>| {
+            let seats = self.roster.seat_ids().filter(|seat| page.contains(seat));
+            let seats: Vec<SeatId> = seats.collect();
+            let votes = self.contract.seat_votes(view.proposal, seats.clone());
+            let votes = self.state.queries.limited(votes).await?;
+            Ok(seats.into_iter().zip(votes).collect())
+        };
+        let pages = &self.state.read_ahead;
+        pages.unused_weight(self.now.time, round, seat, query).await
+    }
+
+    /// Extends a cache key so that it changes whenever ballots are submitted.
+    fn with_submission_count(&self, cache_key: String) -> String {
+        let carried = self.state.context.metrics.ballots_carried.get();
+        format!("{cache_key} after {carried}")
+    }
+}
+
+fn no_vote(seat: SeatId, proposal: ProposalId) -> Problem {
+    let detail = format!("seat {seat} has no vote in proposal {proposal}");
+    forbidden("not-in-electorate", detail).with("seat", seat.0)
+}
+
+/// Checks signatures over the typed data of this digest, or this text. Returns them in the form that the contract takes.
+async fn check_all(
+    state: &AppState,
+    signatures: &[WalletSignature],
+    digest: [u8; 32],
+    text: String,
+) -> Result<Vec<WalletSignature>, Problem> {
+    let is_quick = matches!(signatures, [one] if !matches!(one.wallet, Wallet::Passkey(_)));
+    let mut signatures = signatures.to_vec();
+    let check = move || {
+        for signature in &mut signatures {
+            check_and_mark_signature(signature, &digest, &text).map_err(bad_signature)?;
+        }
+        Ok(signatures)
+    };
+    if is_quick {
+        // One secp256k1 check takes about 0.1 ms, too little to be worth a thread. A batch must still let other tasks run.
+        tokio::task::yield_now().await;
+        return check();
+    }
+    let permit = Arc::clone(&state.verifiers).acquire_owned().await;
+    let checking = tokio::task::spawn_blocking(move || {
+        let _permit = permit;
+        check()
+    });
+    checking.await.map_err(|_| Problem::starting())?
+}
+
+fn forbidden(slug: &str, detail: String) -> Problem {
+    let title = "The wallet has no vote here";
+    Problem::new(StatusCode::FORBIDDEN, slug, title, detail)
+}
+
+fn bad_signature(error: SignatureError) -> Problem {
+    let detail = error.to_string();
+    let why = match error {
+        SignatureError::Wallet { .. } => return Problem::malformed(detail),
+        SignatureError::Proof { why, .. } => why,
+    };
+    let (slug, title) = match why {
+        ProofError::Ethereum { .. } | ProofError::Cosmos { .. } => {
+            ("signature-length", "The signature has the wrong length")
+        }
+        ProofError::Passkey { .. } => ("signature-form", "The signature has the wrong form"),
+        ProofError::HighS => ("signature-high-s", "The signature's s is too high"),
+        ProofError::DoesNotFit => ("signature-foreign", "The signature is not the wallet's"),
+        ProofError::NotVerified => ("user-not-verified", "The passkey did not verify its user"),
+        ProofError::ForeignFrame => (
+            "foreign-frame",
+            "The passkey was used in a page embedded in another",
+        ),
+    };
+    Problem::unprocessable(slug, title, detail)
+}

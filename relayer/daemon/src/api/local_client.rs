@@ -1,0 +1,255 @@
+//! Gives the web app and the commons access to the relayer: the public endpoints, called in process, and a few more
+//! actions.
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use axum::Router;
+use axum::body::{Body, to_bytes};
+use axum::http::{Method, Request, StatusCode};
+use cosmos_sdk_proto::Any;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_chain::{Announce, Job, Ticket, TxHash, WriteError, Writer, execute};
+use folkmoot_engine::Context;
+use folkmoot_engine::accounts::CARRY_ORDERS;
+use folkmoot_founding::{CodeInfo, Founding};
+use folkmoot_pages::{Call, Intake, Refusal};
+use folkmoot_rules::SeatId;
+use folkmoot_store::StoreError;
+use hyper::service::Service;
+use hyper_util::service::TowerToHyperService;
+use serde_json::{Value, json};
+
+use super::middleware::Client;
+use super::{AppState, Problem, admission, transactions};
+use crate::config::MAX_HOSTED;
+
+/// The creation of all groups shares one group's daily budget, under this name.
+const FOUNDINGS: &str = "foundings";
+
+/// Implements the traits through which the web app and the commons reach the relayer.
+pub(crate) struct LocalClient {
+    state: AppState,
+    endpoints: TowerToHyperService<Router>,
+    /// The contract code for new groups.
+    code_id: Option<u64>,
+}
+
+impl LocalClient {
+    pub(crate) fn new(state: AppState, code_id: Option<u64>) -> Self {
+        Self {
+            endpoints: TowerToHyperService::new(
+                super::routes::endpoints().with_state(state.clone()),
+            ),
+            state,
+            code_id,
+        }
+    }
+
+    /// Sends messages within a group's budget. Returns the height of their block.
+    async fn write(
+        &self,
+        writer: &Writer,
+        group: &str,
+        messages: Vec<Any>,
+    ) -> Result<u64, Problem> {
+        let context = &self.state.context;
+        admission::check_payer(&self.state, group, CARRY_ORDERS, context.pulse.chain_time())
+            .await?;
+        let charge = BudgetCharge {
+            context: context.clone(),
+            group: group.to_owned(),
+        };
+        Ok(writer
+            .write(Job::of(messages).announced_to(Arc::new(charge)))
+            .await
+            .map_err(unwritten)?
+            .height)
+    }
+
+    fn writer(&self, group: &str) -> Result<Writer, Problem> {
+        let writer = self.state.context.any_writer(group);
+        writer.map_err(|error| {
+            Problem::new(
+                StatusCode::SERVICE_UNAVAILABLE,
+                "no-carrier",
+                "Nothing is carried for it here",
+                error.to_string(),
+            )
+        })
+    }
+}
+
+impl From<Problem> for Refusal {
+    fn from(problem: Problem) -> Self {
+        Self::of_problem(&json!(problem))
+    }
+}
+
+#[async_trait]
+impl Intake for LocalClient {
+    async fn ask(&self, path: &str, body: Option<Value>) -> Result<Value, Refusal> {
+        let request = Request::builder()
+            .method(if body.is_some() {
+                Method::POST
+            } else {
+                Method::GET
+            })
+            .uri(format!("/api/v1/{path}"))
+            // The page's own request has already been counted.
+            .extension(Client::default())
+            .body(body.map_or_else(Body::empty, |body| body.to_string().into()))
+            .map_err(|error| Problem::malformed(error.to_string()))?;
+        let Ok(response) = self.endpoints.call(request).await;
+        let is_good = response.status().is_success();
+        let answer = to_bytes(response.into_body(), usize::MAX)
+            .await
+            .unwrap_or_default();
+        let answer = serde_json::from_slice(&answer).unwrap_or_default();
+        if is_good {
+            Ok(answer)
+        } else {
+            Err(Refusal::of_problem(&answer))
+        }
+    }
+
+    async fn call(&self, group: &str, seat: SeatId, message: &ExecuteMsg) -> Result<u64, Refusal> {
+        self.state.limiter.count_for_seat(group, seat)?;
+        let writer = self.writer(group)?;
+        let call = execute(writer.address(), group, message, Vec::new()).map_err(Problem::from)?;
+        Ok(self.write(&writer, group, vec![call]).await?)
+    }
+
+    async fn draft(&self, call: Call<'_>) -> Result<Value, Refusal> {
+        self.state.limiter.count_transaction(call.from)?;
+        Ok(transactions::draft(&self.state.context, call).await?)
+    }
+
+    async fn send(&self, call: Call<'_>, answer: &Value) -> Result<(u64, String), Refusal> {
+        self.state.limiter.count_transaction(call.from)?;
+        Ok(transactions::send(&self.state.context, call, answer).await?)
+    }
+
+    async fn founder(&self) -> Result<(String, CodeInfo), Refusal> {
+        self.state.limiter.count_founding()?;
+        let groups = self.state.context.accounts.operated().len();
+        if groups >= MAX_HOSTED {
+            let why = format!(
+                "this relayer works for {groups} groups, and founds none beyond {MAX_HOSTED}"
+            );
+            return Err(transactions::refused(&why).into());
+        }
+        let id = self.code_id.unwrap_or_default();
+        let code = self
+            .state
+            .context
+            .client
+            .code_info(id)
+            .await
+            .map_err(Problem::from)?;
+        let code = code.ok_or_else(|| {
+            transactions::refused(&format!(
+                "this relayer's code_id is {id}, and there is no such code"
+            ))
+        })?;
+        Ok((self.writer(FOUNDINGS)?.address().to_owned(), code))
+    }
+
+    async fn found(&self, founding: &Founding) -> Result<(), Refusal> {
+        let (context, writer) = (&self.state.context, self.writer(FOUNDINGS)?);
+        let planned = founding
+            .address()
+            .and_then(|address| Ok((address, founding.batches(None)?)));
+        let (address, batches) =
+            planned.map_err(|error| transactions::refused(&error.to_string()))?;
+        if self.state.engine.is_dropped(&address) {
+            let why = format!("whoever runs this site has dropped group {address}");
+            return Err(transactions::refused(&why).into());
+        }
+        if context
+            .client
+            .contract_info(&address)
+            .await
+            .map_err(Problem::from)?
+            .is_none()
+        {
+            self.write(
+                &writer,
+                FOUNDINGS,
+                batches
+                    .into_iter()
+                    .flat_map(|batch| batch.messages)
+                    .collect(),
+            )
+            .await?;
+        }
+        Ok(self
+            .state
+            .engine
+            .host(&address)
+            .await
+            .map_err(|_| Problem::starting())?)
+    }
+
+    fn now(&self) -> u64 {
+        self.state.context.clock.now()
+    }
+
+    fn group_signer(&self, group: &str) -> Option<Arc<dyn folkmoot_chain::Signer>> {
+        self.state.context.accounts.signer(group)
+    }
+}
+
+#[async_trait]
+impl folkmoot_hub::Relayer for LocalClient {
+    fn signer(&self, group: &str) -> Option<Arc<dyn folkmoot_chain::Signer>> {
+        self.state.context.accounts.signer(group)
+    }
+
+    async fn post(&self, path: &str, body: Value) -> Result<Value, folkmoot_commons::Refusal> {
+        Ok(self.ask(path, Some(body)).await?)
+    }
+
+    async fn get(&self, path: &str) -> Result<Value, folkmoot_commons::Refusal> {
+        Ok(self.ask(path, None).await?)
+    }
+}
+
+fn unwritten(error: WriteError) -> Problem {
+    match error.refusal() {
+        Some(refusal) => transactions::refused(&refusal.log),
+        None => Problem::new(
+            StatusCode::SERVICE_UNAVAILABLE,
+            "not-sent",
+            "It could not be sent",
+            error.to_string(),
+        ),
+    }
+}
+
+/// Charges a transaction to a group's budget for orders.
+struct BudgetCharge {
+    context: Context,
+    group: String,
+}
+
+#[async_trait]
+impl Announce for BudgetCharge {
+    async fn signed(&self, ticket: &Ticket) -> Result<(), String> {
+        let noting = async {
+            let mut store = self.context.store.begin().await?;
+            let allowed = self
+                .context
+                .record_fee(store.as_mut(), &self.group, CARRY_ORDERS, ticket)
+                .await?;
+            store.save().await.map(|()| allowed)
+        };
+        noting
+            .await
+            .map_err(|error: StoreError| error.to_string())?
+    }
+
+    async fn included(&self, hash: TxHash) {
+        self.context.mark_paid(&hash.to_string()).await;
+    }
+}

@@ -1,0 +1,23 @@
+//! `GET /metrics`: the relayer's and the commons' metrics, in the OpenMetrics text format.
+
+use axum::extract::State;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use folkmoot_engine::metrics::Metrics;
+
+use super::AppState;
+
+pub(super) async fn show(State(state): State<AppState>) -> Response {
+    state.context.metrics.requested(&state.context.client);
+    let commons = state
+        .hub
+        .as_ref()
+        .map_or_else(|| Ok(String::new()), |hub| hub.metrics.text());
+    match commons.and_then(|commons| Ok(commons + &state.context.metrics.text()?)) {
+        Ok(text) => ([(header::CONTENT_TYPE, Metrics::MEDIA_TYPE)], text).into_response(),
+        Err(error) => {
+            tracing::warn!(%error, "the figures can't be written");
+            StatusCode::INTERNAL_SERVER_ERROR.into_response()
+        }
+    }
+}

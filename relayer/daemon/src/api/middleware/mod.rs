@@ -1,0 +1,255 @@
+//! Rate limits, timeouts and concurrency limits, so that no client can keep others from voting.
+//!
+//! `connections.rs` limits connections. A request counts against its client's address, must arrive in full before a
+//! timeout, and then waits for a concurrency permit. A stored ballot or order also counts against the seat that signed
+//! it.
+
+mod client_address;
+mod connections;
+mod rate_limit;
+mod tls;
+
+use std::net::IpAddr;
+use std::num::NonZeroU32;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use axum::body::{Body, Bytes};
+use axum::extract::rejection::BytesRejection;
+use axum::extract::{DefaultBodyLimit, FromRequest, Request, State};
+use axum::http::StatusCode;
+use axum::http::request::Parts;
+use axum::middleware::Next;
+use axum::response::Response;
+use folkmoot_engine::metrics::Metrics;
+use folkmoot_pages::ClientQueues;
+use folkmoot_rules::SeatId;
+use serde::de::IgnoredAny;
+use tokio::net::TcpListener;
+use tokio::sync::Semaphore;
+use tokio::time::timeout;
+use tokio_rustls::TlsAcceptor;
+use tokio_util::sync::CancellationToken;
+
+pub(crate) use self::tls::acceptor;
+use super::{MAX_BODY, Problem};
+use crate::config::Limits;
+use connections::Origin;
+use rate_limit::KeyedLimit;
+
+const MINUTE: Duration = Duration::from_secs(60);
+const DAY: Duration = Duration::from_secs(86_400);
+/// Steps of members' own transactions per minute, for all clients together. Group creation has a separate limit of this
+/// size.
+const TRANSACTIONS: NonZeroU32 = NonZeroU32::new(60).unwrap();
+/// The same, for one address.
+const OWN_TRANSACTIONS: NonZeroU32 = NonZeroU32::new(20).unwrap();
+/// The timeout for queueing and handling a request. A database write that has begun still completes.
+const TIMEOUT: Duration = Duration::from_secs(30);
+
+/// How many times longer a file upload may take to arrive than another body.
+const UPLOAD_TIMEOUT_FACTOR: u32 = 6;
+
+/// The state of all rate limits. Clones share it.
+#[derive(Clone)]
+pub(crate) struct Limiter(Arc<Inner>);
+
+struct Inner {
+    limits: Limits,
+    addresses: KeyedLimit<IpAddr>,
+    /// `None` stands for all clients of a proxy that does not name them.
+    chain_requests: KeyedLimit<Option<IpAddr>>,
+    chain_queues: ClientQueues,
+    seats: KeyedLimit<(String, SeatId)>,
+    transactions: KeyedLimit<()>,
+    own_transactions: KeyedLimit<IpAddr>,
+    foundings: KeyedLimit<()>,
+    metrics: Metrics,
+}
+
+/// The address that a request counts against, or `None` if it isn't limited.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct Client(Option<IpAddr>);
+
+impl Limiter {
+    /// Rejections are counted in `metrics`.
+    pub(crate) fn new(limits: Limits, metrics: Metrics) -> Self {
+        Self(Arc::new(Inner {
+            addresses: KeyedLimit::new(limits.max_requests_per_minute, MINUTE),
+            chain_requests: KeyedLimit::new(limits.max_requests_per_minute, MINUTE),
+            chain_queues: ClientQueues::default(),
+            seats: KeyedLimit::new(limits.max_acts_per_day, DAY),
+            transactions: KeyedLimit::new(TRANSACTIONS, MINUTE),
+            own_transactions: KeyedLimit::new(OWN_TRANSACTIONS, MINUTE),
+            foundings: KeyedLimit::new(TRANSACTIONS, MINUTE),
+            limits,
+            metrics,
+        }))
+    }
+
+    /// The state for [`admit`]. Each interface has its own permits, so that slow pages or chain queries can't delay
+    /// ballots.
+    pub(super) fn for_interface(&self) -> (Self, Arc<Semaphore>) {
+        let permits = Semaphore::new(self.0.limits.max_requests_at_once);
+        (self.clone(), Arc::new(permits))
+    }
+
+    /// Serves until `stop` is cancelled, then gives requests in progress a moment to finish.
+    pub(super) async fn serve(
+        &self,
+        listener: TcpListener,
+        tls: Option<TlsAcceptor>,
+        routes: Router,
+        stop: CancellationToken,
+    ) -> std::io::Result<()> {
+        connections::serve(listener, tls, routes, &self.0.limits, &self.0.metrics, stop).await;
+        Ok(())
+    }
+
+    /// Counts requests against a client's address.
+    pub(super) fn count(&self, client: Client, requests: usize) -> Result<(), Problem> {
+        let Some(address) = client.0 else {
+            return Ok(());
+        };
+        let requests = u32::try_from(requests).unwrap_or(u32::MAX);
+        let taken = self.0.addresses.take(&address, requests);
+        taken.map_err(|wait| self.too_many_requests(&address.to_string(), wait))
+    }
+
+    fn too_many_requests(&self, client: &str, wait: Duration) -> Problem {
+        let most = self.0.limits.max_requests_per_minute;
+        let detail = format!("{client} may make {most} requests a minute");
+        let (slug, title) = ("too-many-requests", "Too many requests");
+        self.refuse(StatusCode::TOO_MANY_REQUESTS, slug, title, detail)
+            .with("limit", most.get())
+            .after(wait)
+    }
+
+    /// Counts a ballot or an order against its seat's daily limit.
+    pub(super) fn count_for_seat(&self, group: &str, seat: SeatId) -> Result<(), Problem> {
+        let key = (group.to_owned(), seat);
+        self.0.seats.take(&key, 1).map_err(|wait| {
+            let most = self.0.limits.max_acts_per_day;
+            let detail = format!(
+                "this relayer takes {most} ballots and orders a day of seat {seat}; others may carry more"
+            );
+            let (slug, title) = ("too-many-acts", "Too many of one seat");
+            self.refuse(StatusCode::TOO_MANY_REQUESTS, slug, title, detail)
+                .with("limit", most.get())
+                .after(wait)
+        })
+    }
+
+    /// Counts a step that lets anyone cause a request to the node, so that jobs keep their share of the node.
+    pub(super) fn count_transaction(&self, from: Option<IpAddr>) -> Result<(), Problem> {
+        if let Some(from) = from {
+            self.0
+                .own_transactions
+                .take(&from, 1)
+                .map_err(|_| self.busy())?;
+        }
+        self.0.transactions.take(&(), 1).map_err(|_| self.busy())
+    }
+
+    /// Counts a step of creating a group. The limit is separate, so that strangers can't crowd out founders.
+    pub(super) fn count_founding(&self) -> Result<(), Problem> {
+        self.0.foundings.take(&(), 1).map_err(|_| self.busy())
+    }
+
+    fn refuse(
+        &self,
+        status: StatusCode,
+        slug: &'static str,
+        title: &'static str,
+        detail: String,
+    ) -> Problem {
+        self.0.metrics.refused(slug);
+        Problem::new(status, slug, title, detail)
+    }
+
+    fn unread(&self, error: &BytesRejection, limit: usize) -> Problem {
+        let status = StatusCode::PAYLOAD_TOO_LARGE;
+        if error.status() != status {
+            return Problem::malformed(error.body_text());
+        }
+        let detail = format!("the body has more than {limit} bytes");
+        self.refuse(status, "body-too-large", "The body is too large", detail)
+            .with("limit", limit)
+    }
+
+    fn too_slow(&self, time_limit: Duration) -> Problem {
+        let time_limit = time_limit.as_secs();
+        let detail = format!("the body was not there after {time_limit} s");
+        let (status, title) = (StatusCode::REQUEST_TIMEOUT, "The request came too slowly");
+        self.refuse(status, "too-slow", title, detail)
+            .with("limit", time_limit)
+    }
+
+    fn busy(&self) -> Problem {
+        let detail = "this relayer has too much to do just now; try again soon, the same ballot has the same receipt";
+        let (status, title) = (StatusCode::SERVICE_UNAVAILABLE, "The relayer is busy");
+        self.refuse(status, "busy", title, detail.to_owned())
+            .after(TIMEOUT)
+    }
+}
+
+/// Admits a request if its client is within the rate limit, once its body has arrived and a permit is free.
+pub(super) async fn admit(
+    State((limiter, permits)): State<(Limiter, Arc<Semaphore>)>,
+    mut request: Request,
+    next: Next,
+) -> Result<Response, Problem> {
+    let Limiter(inner) = &limiter;
+    let origin = request.extensions().get::<Origin>();
+    let client = Client(origin.and_then(|Origin(from)| {
+        let headers = request.headers();
+        client_address::client(*from, headers, &inner.limits)
+    }));
+    limiter.count(client, 1)?;
+    let (mut limit, mut time_limit) = (MAX_BODY, inner.limits.client_timeout);
+    if let Some(&folkmoot_pages::Upload(bytes)) = request.extensions().get() {
+        (limit, time_limit) = (bytes, time_limit.saturating_mul(UPLOAD_TIMEOUT_FACTOR));
+        DefaultBodyLimit::max(limit).apply(&mut request);
+    }
+    let (mut head, body) = request.into_parts();
+    head.extensions.insert(client);
+    head.extensions.insert(folkmoot_pages::Visitor(client.0));
+    let body = Bytes::from_request(Request::from_parts(head.clone(), body), &());
+    let body = timeout(time_limit, body).await;
+    let body = body.map_err(|_| limiter.too_slow(time_limit))?;
+    let body = body.map_err(|error| limiter.unread(&error, limit))?;
+    let work = async {
+        // The semaphore is never closed.
+        let _permit = permits.acquire().await;
+        next.run(Request::from_parts(head, Body::from(body))).await
+    };
+    timeout(TIMEOUT, work).await.map_err(|_| limiter.busy())
+}
+
+/// Limits requests to a site's chain, after [`admit`]. The chain has one thread, so clients behind a proxy that does
+/// not name them are limited too, all together. Each call in a JSON-RPC batch counts as a request.
+pub(super) async fn limit_chain_requests(
+    State(limiter): State<Limiter>,
+    head: Parts,
+    body: Bytes,
+    next: Next,
+) -> Result<Response, Problem> {
+    let Client(address) = head.extensions.get().copied().unwrap_or_default();
+    let batch = serde_json::from_slice::<Vec<IgnoredAny>>(&body).unwrap_or_default();
+    let calls = u32::try_from(batch.len().max(1)).unwrap_or(u32::MAX);
+    let taken = limiter.0.chain_requests.take(&address, calls);
+    taken.map_err(|wait| limiter.too_many_requests("a client of the chain", wait))?;
+    let _permit = limiter
+        .0
+        .chain_queues
+        .enter(address)
+        .await
+        .map_err(|full| {
+            let (slug, title) = ("too-many-requests", "Too many requests");
+            limiter
+                .refuse(StatusCode::TOO_MANY_REQUESTS, slug, title, full.to_string())
+                .after(TIMEOUT)
+        })?;
+    Ok(next.run(Request::from_parts(head, body.into())).await)
+}

@@ -1,0 +1,231 @@
+//! Validates orders against a group's state on chain.
+
+use std::sync::Arc;
+
+use axum::http::StatusCode;
+use cosmwasm_std::HexBinary;
+use folkmoot_api::limits::MAX_PERIOD_SECONDS;
+use folkmoot_api::msg::{ExecuteMsg, KeysView, OrderPlace, SeatView, SignedOrder, Subject};
+use folkmoot_api::wallet::Holder;
+use folkmoot_engine::contract::Roster;
+use folkmoot_rules::{ProposalId, SeatId};
+use serde_json::Value;
+
+use crate::api::{AppState, Problem, admission, lookup};
+
+/// Validates the orders for one group.
+pub(super) struct OrderValidator<'a> {
+    state: &'a AppState,
+    group: &'a str,
+    roster: Arc<Roster>,
+}
+
+/// An order in one signed format.
+pub(super) struct Signable {
+    pub digest: [u8; 32],
+    pub text: String,
+    pub typed_data: Value,
+}
+
+/// The messages that a wallet can sign for an order.
+pub(super) struct ToSign {
+    pub plain: Signable,
+    /// The payment format, if the act has payments and the group's contract accepts it.
+    pub payment: Option<Signable>,
+    /// The title of the order's subject. It may be empty.
+    pub title: String,
+}
+
+impl<'a> OrderValidator<'a> {
+    /// Loads a followed group.
+    pub(super) async fn open(state: &'a AppState, group: &'a str) -> Result<Self, Problem> {
+        let roster = lookup::followed(state, group).await?;
+        Ok(Self {
+            state,
+            group,
+            roster,
+        })
+    }
+
+    pub(super) fn group_name(&self) -> &str {
+        &self.roster.name
+    }
+
+    /// Builds the messages to sign. The order must refer to the current version of its subject.
+    pub(super) async fn to_sign(&self, order: &SignedOrder) -> Result<ToSign, Problem> {
+        let (title, content_hash) = self.subject(&order.act).await?;
+        if content_hash != order.content_hash {
+            let hex = |hash: Option<&HexBinary>| hash.map(HexBinary::to_hex).unwrap_or_default();
+            let (now, found) = (hex(content_hash.as_ref()), hex(order.content_hash.as_ref()));
+            let detail = format!(
+                "the order names the content hash {found:?}, and what it is about has {now:?}"
+            );
+            let title = "The order is about another version";
+            return Err(
+                Problem::unprocessable("other-version", title, detail).with("content_hash", now)
+            );
+        }
+        let unreadable =
+            |error: &dyn std::fmt::Display| Problem::malformed(format!("the act: {error}"));
+        let json = order.act_json().map_err(|error| unreadable(&error))?;
+        let place = OrderPlace {
+            chain: self.state.context.client.chain_id(),
+            group: self.group,
+            group_name: &self.roster.name,
+            subject: &title,
+        };
+        let fields = order.fields(&json, &place).ok_or_else(not_an_act)?;
+        let signable = |payments: &[String]| Signable {
+            digest: fields.eip712_digest_with(payments),
+            text: fields.text_with(payments),
+            typed_data: fields.typed_data_with(payments),
+        };
+        let payments = order.act.payments();
+        let shows_payments = !payments.is_empty() && self.takes_payment_format().await?;
+        Ok(ToSign {
+            plain: signable(&[]),
+            payment: shows_payments.then(|| signable(&payments)),
+            title,
+        })
+    }
+
+    async fn takes_payment_format(&self) -> Result<bool, Problem> {
+        let height = self.state.context.pulse.moment().next_height;
+        let contract = self.state.context.contract(self.group);
+        let cache_key = format!("payment format {}", self.group);
+        let answer = contract.takes_payment_format();
+        Ok(self.state.queries.fetch(height, cache_key, answer).await?)
+    }
+
+    /// Returns the title of an act's subject, and the hash of its current version.
+    pub(super) async fn subject(
+        &self,
+        act: &ExecuteMsg,
+    ) -> Result<(String, Option<HexBinary>), Problem> {
+        let ordered = act.ordered().ok_or_else(not_an_act)?;
+        Ok(match ordered.subject {
+            Subject::None => (String::new(), None),
+            Subject::New(title) => (title.to_owned(), None),
+            Subject::Proposal(id) => {
+                let view = lookup::proposal(self.state, &self.roster, self.group, id).await?;
+                (view.title, Some(view.content_hash))
+            }
+            Subject::Above(group, id) => {
+                // Only followed groups, so that clients can't make this relayer query arbitrary addresses.
+                let roster = lookup::followed(self.state, group).await?;
+                let view = lookup::proposal(self.state, &roster, group, id).await?;
+                (view.title, Some(view.content_hash))
+            }
+            Subject::Notice(group, id) => self.notice(group, id).await?,
+        })
+    }
+
+    async fn notice(
+        &self,
+        group: &str,
+        proposal: ProposalId,
+    ) -> Result<(String, Option<HexBinary>), Problem> {
+        let unknown = || {
+            let detail = format!("no notice of proposal {proposal} of group {group} was taken");
+            let title = "No such notice";
+            Problem::new(StatusCode::NOT_FOUND, "notice-unknown", title, detail)
+        };
+        let reviewed = lookup::followed(self.state, group).await?;
+        let height = self.state.context.pulse.moment().next_height;
+        let contract = self.state.context.contract(self.group);
+        let cache_key = format!("reviewed {}", self.group);
+        let links = self
+            .state
+            .queries
+            .fetch(height, cache_key, contract.reviewed())
+            .await?;
+        if links.iter().all(|link| link.group != group) {
+            return Err(unknown());
+        }
+        if proposal > reviewed.newest {
+            lookup::proposal(self.state, &reviewed, group, proposal).await?;
+        }
+        let cache_key = format!("notice {}/{group}/{proposal}", self.group);
+        let notice = contract.notice(group, proposal);
+        let notice = self.state.queries.fetch(height, cache_key, notice).await?;
+        let notice = notice.ok_or_else(unknown)?;
+        Ok((notice.title, Some(notice.content_hash)))
+    }
+
+    /// Returns the seat that a wallet acts for in an order, and how many signatures the order needs.
+    pub(super) async fn seat_of(
+        &self,
+        wallet: &str,
+        act: &ExecuteMsg,
+    ) -> Result<Option<(SeatId, usize)>, Problem> {
+        let Some(seat) = act.outside_signer_for() else {
+            let seat = self.roster.seat_of(wallet);
+            return Ok(seat.and_then(|seat| Some((seat.seat, signatures(seat)?))));
+        };
+        let Some(view) = self.roster.seat(seat) else {
+            return Ok(None);
+        };
+        let allowed = match act {
+            ExecuteMsg::RecoverWithCode { .. } => {
+                Vec::from_iter(self.keys(seat).await?.and_then(|keys| keys.plan.code))
+            }
+            ExecuteMsg::CompleteRecovery { .. } => {
+                let recovery = self.keys(seat).await?.and_then(|keys| keys.recovery);
+                Vec::from_iter(recovery.map(|recovery| recovery.wallet))
+            }
+            _ => view.offered.clone(),
+        };
+        let mut allowed = allowed.iter();
+        let is_allowed = allowed.any(|one| one.key().eq_ignore_ascii_case(wallet));
+        Ok(is_allowed.then_some((seat, 1)))
+    }
+
+    /// Queries the node at most once for each seat and block, because strangers can cause this query.
+    async fn keys(&self, seat: SeatId) -> Result<Option<KeysView>, Problem> {
+        let height = self.state.context.pulse.moment().next_height;
+        let contract = self.state.context.contract(self.group);
+        let cache_key = format!("keys {}/{seat}", self.group);
+        let answer = async {
+            match contract.keys_of(seat).await {
+                Err(error) if error.is_unknown_query() => Ok(None),
+                answer => answer,
+            }
+        };
+        Ok(self.state.queries.fetch(height, cache_key, answer).await?)
+    }
+
+    /// Checks that the order can be submitted in time, and doesn't outlast the contract's memory of it.
+    pub(super) fn check_time(&self, expires: u64) -> Result<(), Problem> {
+        let now = self.state.context.pulse.moment().time;
+        if expires <= now {
+            let detail = format!("the order expired at {expires}, the chain's time is {now}");
+            return Err(
+                Problem::unprocessable("order-expired", "The order has expired", detail)
+                    .with("expires", expires)
+                    .with("now", now),
+            );
+        }
+        let latest = now.saturating_add(MAX_PERIOD_SECONDS);
+        if expires > latest {
+            let detail = format!("an order expires by {latest}, not at {expires}");
+            let title = "The order is good for too long";
+            return Err(
+                Problem::unprocessable("order-too-long", title, detail).with("latest", latest)
+            );
+        }
+        admission::check_margin(self.state, expires)
+    }
+}
+
+/// Returns how many of a person's wallets must sign, or `None` for a seat held by a group or contract.
+fn signatures(seat: &SeatView) -> Option<usize> {
+    match &seat.holder {
+        Holder::Keys { signatures, .. } => Some(usize::from(*signatures)),
+        Holder::Group { .. } | Holder::Contract { .. } => None,
+    }
+}
+
+fn not_an_act() -> Problem {
+    let detail = "an order carries what a seat does by transaction without coins, except voting";
+    Problem::unprocessable("not-an-act", "No order carries this message", detail)
+}

@@ -1,0 +1,173 @@
+//! The routers for the public and the operator's address.
+
+use std::sync::LazyLock;
+use std::time::Duration;
+
+use axum::Router;
+use axum::extract::DefaultBodyLimit;
+use axum::http::{Method, StatusCode, header};
+use axum::middleware::from_fn_with_state;
+use axum::routing::any;
+use folkmoot_engine::health::Health;
+use folkmoot_pages::Pages;
+use serde_json::Value;
+use tokio::net::TcpListener;
+use tokio_rustls::TlsAcceptor;
+use tokio_util::sync::CancellationToken;
+use tower_http::classify::ServerErrorsFailureClass;
+use tower_http::cors::{Any, CorsLayer};
+use tower_http::trace::TraceLayer;
+use tracing::{Span, debug, error};
+
+use super::endpoint::Endpoint;
+use super::{
+    AppState, MAX_BODY, ballots, endpoint, metrics, middleware, orders, probes, problem, receipts,
+};
+
+/// The largest request to a site's chain, in bytes: the longest proposal, written in hexadecimal.
+const MAX_CHAIN_BODY: usize = 256 * 1024;
+
+/// Serves members until `stop` is cancelled.
+pub(crate) async fn serve(
+    listener: TcpListener,
+    tls: Option<TlsAcceptor>,
+    state: AppState,
+    pages: Option<Pages>,
+    stop: CancellationToken,
+) -> std::io::Result<()> {
+    let limiter = state.limiter.clone();
+    limiter
+        .serve(listener, tls, member_router(state, pages), stop)
+        .await
+}
+
+/// Serves the operator until `stop` is cancelled.
+pub(crate) async fn serve_operator(
+    listener: TcpListener,
+    state: AppState,
+    stop: CancellationToken,
+) -> std::io::Result<()> {
+    let limiter = state.limiter.clone();
+    limiter
+        .serve(listener, None, operator_router(state), stop)
+        .await
+}
+
+/// The public routes.
+fn member_router(state: AppState, pages: Option<Pages>) -> Router {
+    let cors = CorsLayer::new()
+        .allow_origin(Any)
+        .allow_methods([Method::GET, Method::POST, Method::DELETE])
+        .allow_headers([
+            header::CONTENT_TYPE,
+            header::AUTHORIZATION,
+            header::IF_MATCH,
+            header::IF_NONE_MATCH,
+            header::HeaderName::from_static("idempotency-key"),
+            header::HeaderName::from_static("last-event-id"),
+        ])
+        .expose_headers([
+            header::ETAG,
+            header::LINK,
+            header::LOCATION,
+            header::RETRY_AFTER,
+        ]);
+    let limiter = state.limiter.clone();
+    let limited = |routes: Router, bytes: usize| {
+        routes
+            .layer(from_fn_with_state(
+                limiter.for_interface(),
+                middleware::admit,
+            ))
+            .layer(DefaultBodyLimit::max(bytes))
+    };
+    let guarded = |routes| limited(routes, MAX_BODY);
+    let commons = state.hub.as_ref().map(|hub| {
+        folkmoot_gateway::routes(hub, |routes, bytes| {
+            limited(
+                routes.method_not_allowed_fallback(problem::no_such_method),
+                bytes.unwrap_or(MAX_BODY),
+            )
+        })
+    });
+    let chain = state.hosting.clone().map(|hosting| {
+        let limit = from_fn_with_state(limiter.clone(), middleware::limit_chain_requests);
+        limited(hosting.routes.layer(limit), MAX_CHAIN_BODY)
+    });
+    let api = endpoints()
+        .route("/api/{*rest}", any(problem::no_such_path))
+        .method_not_allowed_fallback(problem::no_such_method);
+    let api = guarded(api.with_state(state))
+        .merge(commons.unwrap_or_default())
+        .layer(cors)
+        .merge(chain.unwrap_or_default())
+        .layer(TraceLayer::new_for_http().on_failure(log_failure));
+    // The web app gets no CORS headers, and its URLs aren't logged.
+    api.fallback_service(match pages {
+        Some(pages) => pages.routes(guarded),
+        None => guarded(Router::new().fallback(problem::no_such_path)),
+    })
+}
+
+/// A 503 is the expected answer during a start or an outage, and its cause is logged where it arises.
+fn log_failure(failure: ServerErrorsFailureClass, latency: Duration, _: &Span) {
+    match failure {
+        ServerErrorsFailureClass::StatusCode(StatusCode::SERVICE_UNAVAILABLE) => {
+            debug!(?latency, "not available");
+        }
+        failure => error!(%failure, ?latency, "response failed"),
+    }
+}
+
+pub(super) fn endpoints() -> Router<AppState> {
+    endpoint::router(member_endpoints()).merge(probes::public())
+}
+
+fn member_endpoints() -> Vec<Endpoint> {
+    let own = [
+        Endpoint::get("/api/v1/receipts/{receipt}", receipts::show)
+            .named("receipt", "Get the status of a signed vote or action")
+            .answers::<receipts::Receipt>(StatusCode::OK),
+        Endpoint::get("/api/v1/relayer/openapi.json", description)
+            .named("openapi", "Get the OpenAPI document")
+            .answers::<serde_json::Map<String, Value>>(StatusCode::OK),
+    ];
+    let below = ballots::endpoints().into_iter().chain(orders::endpoints());
+    below.chain(own).collect()
+}
+
+fn operator_endpoints() -> Vec<Endpoint> {
+    vec![
+        Endpoint::get("/healthz", probes::alive)
+            .named("alive", "Check liveness. Also on the public address")
+            .answers::<probes::Alive>(StatusCode::OK),
+        Endpoint::get("/readyz", probes::ready)
+            .named(
+                "ready",
+                "Check readiness. The public address omits the details",
+            )
+            .answers::<Health>(StatusCode::OK)
+            .answers::<Health>(StatusCode::SERVICE_UNAVAILABLE),
+        Endpoint::get("/metrics", metrics::show)
+            .named("metrics", "Get Prometheus metrics")
+            .answers_text("application/openmetrics-text"),
+    ]
+}
+
+/// Returns the OpenAPI document of the relayer's own endpoints. The commons have their own.
+pub fn openapi() -> Value {
+    endpoint::document(&member_endpoints(), &operator_endpoints())
+}
+
+async fn description() -> impl axum::response::IntoResponse {
+    static TEXT: LazyLock<String> = LazyLock::new(|| openapi().to_string());
+    ([(header::CONTENT_TYPE, "application/json")], TEXT.as_str())
+}
+
+/// The private routes, which reveal balances, nodes and errors.
+fn operator_router(state: AppState) -> Router {
+    endpoint::router(operator_endpoints())
+        .fallback(problem::no_such_path)
+        .method_not_allowed_fallback(problem::no_such_method)
+        .with_state(state)
+}

@@ -1,0 +1,111 @@
+//! Keeps log filters working that name modules by their paths in earlier releases.
+
+const DAEMON: &str = "folkmoot_daemon";
+const ENGINE: &str = "folkmoot_engine";
+
+/// Each module that logs and has moved: its former path within this crate, and its full path now.
+const MOVED: &[(&str, &str)] = &[
+    (
+        "api::door::connections",
+        "folkmoot_daemon::api::middleware::connections",
+    ),
+    ("api::figures", "folkmoot_daemon::api::metrics"),
+    (
+        "duty::carry_ballots",
+        "folkmoot_engine::jobs::carry_ballots",
+    ),
+    ("duty::note", "folkmoot_engine::accounts::budget"),
+    ("duty::note", "folkmoot_engine::jobs::recorder"),
+    ("duty::recover", "folkmoot_engine::jobs::recover"),
+    ("peers", "folkmoot_engine::peers"),
+    ("relay::again", "folkmoot_engine::scheduler::repeat_guard"),
+    ("relay::at_work", "folkmoot_engine::scheduler::pool"),
+    ("relay::balances", "folkmoot_engine::accounts::balances"),
+    ("relay::book", "folkmoot_engine::scheduler::queue"),
+    ("relay::chronicler", "folkmoot_daemon::relay::indexer"),
+    ("relay::handover", "folkmoot_engine::peers::sync"),
+    ("relay::hosting", "folkmoot_daemon::relay::hosted_groups"),
+    ("relay::over", "folkmoot_engine::scheduler::obsolete"),
+    ("relay::porter", "folkmoot_engine::orders"),
+    ("relay::porter::carrying", "folkmoot_engine::orders::batch"),
+    ("relay::prepare", "folkmoot_daemon::relay::start"),
+    ("relay::prepare", "folkmoot_engine::startup"),
+    ("relay::run", "folkmoot_engine::scheduler::attempt"),
+    ("relay::sight", "folkmoot_engine::follower"),
+    (
+        "relay::strays",
+        "folkmoot_engine::maintenance::orphaned_ballots",
+    ),
+    ("relay::tasks", "folkmoot_engine::tasks"),
+    ("relay::unread", "folkmoot_engine::groups::failed_reads"),
+    ("relay::upkeep", "folkmoot_engine::maintenance::retention"),
+    ("relay::views", "folkmoot_engine::groups"),
+    ("relay::views::ballots", "folkmoot_engine::groups::ballots"),
+    ("relay::views::kept", "folkmoot_engine::groups::persistence"),
+    ("relay::views::reading", "folkmoot_engine::groups::loader"),
+    ("relay::wishes", "folkmoot_engine::scheduler::operator"),
+    ("relay::worker", "folkmoot_engine::scheduler"),
+];
+
+/// Repeats each directive of a filter for the moved modules that it used to cover.
+pub(super) fn with_moved_modules(filter: &str) -> String {
+    let mut directives: Vec<_> = filter.split(',').map(split_target).collect();
+    // Of two directives with the same target the later one wins. So the copies go from general to specific, and the filter
+    // as written comes last.
+    directives.sort_by_key(|(target, _)| target.len());
+    let mut extended = Vec::new();
+    for (target, rest) in directives {
+        for path in new_paths(target) {
+            extended.push(format!("{path}{rest}"));
+        }
+    }
+    extended.push(filter.to_owned());
+    extended.join(",")
+}
+
+/// Splits a directive after its target, which a span or a level may follow.
+fn split_target(directive: &str) -> (&str, &str) {
+    directive.split_at(directive.find(['[', '=']).unwrap_or(directive.len()))
+}
+
+/// A target matches every module whose path starts with it.
+fn new_paths(target: &str) -> Vec<&'static str> {
+    if DAEMON.starts_with(target) && !ENGINE.starts_with(target) {
+        return vec![ENGINE];
+    }
+    let Some(module) = target.strip_prefix("folkmoot_daemon::") else {
+        return Vec::new();
+    };
+    let covered = MOVED.iter().filter(|(old, _)| old.starts_with(module));
+    covered.map(|(_, new)| *new).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_directive_for_the_daemon_covers_the_engine() {
+        for (filter, added) in [
+            ("warn,folkmoot_daemon=debug", "folkmoot_engine=debug,"),
+            ("folkmoot_daemon", "folkmoot_engine,"),
+            ("folkmoot_daemon[duty]=info", "folkmoot_engine[duty]=info,"),
+            ("folkmoot_daemon::peers=off", "folkmoot_engine::peers=off,"),
+            ("warn,folkmoot=info,folkmoot_hub=debug", ""),
+            ("", ""),
+        ] {
+            assert_eq!(with_moved_modules(filter), format!("{added}{filter}"));
+        }
+    }
+
+    #[test]
+    fn the_more_specific_directive_still_wins() {
+        let filter = "folkmoot_daemon::relay::sight=off,folkmoot_daemon::relay=debug";
+        let parsed = crate::log::filter(filter).unwrap().to_string();
+        let has = |directive: &str| parsed.split(',').any(|one| one == directive);
+        assert!(has("folkmoot_engine::scheduler=debug"), "{parsed}");
+        assert!(has("folkmoot_engine::follower=off"), "{parsed}");
+        assert!(!has("folkmoot_engine::follower=debug"), "{parsed}");
+        assert!(!parsed.contains("folkmoot_engine::jobs"), "{parsed}");
+    }
+}

@@ -1,0 +1,106 @@
+//! Serves the groups that were created in this relayer's web app. The chain lists them as contracts that the carrier
+//! created.
+
+use std::convert::Infallible;
+use std::sync::Arc;
+use std::time::Duration;
+
+use folkmoot_api::action::Action;
+use folkmoot_chain::clock::Backoff;
+use folkmoot_engine::Handle;
+use folkmoot_journal::{Group, Model};
+use tokio::sync::watch;
+use tracing::warn;
+
+use super::error::RelayError;
+use crate::config::MAX_HOSTED;
+
+/// How often to list the groups: a creation can reach a block after its page has timed out.
+const INTERVAL: Duration = Duration::from_secs(600);
+/// The most subgroups served under one group, so that it can't use up the capacity for all others.
+const MAX_SUBGROUPS: usize = 20;
+
+/// Serves every group that the carrier created, until the engine stops.
+pub(super) async fn watch(engine: Handle) -> Result<(), Infallible> {
+    let (context, stop) = (engine.context(), engine.stop_token());
+    let watching = async {
+        let mut backoff = Backoff::new(Duration::from_secs(1), INTERVAL);
+        loop {
+            let found = host_all(&engine).await.inspect_err(
+                |error| warn!(%error, "the groups that were founded here are not known"),
+            );
+            context
+                .clock
+                .sleep(found.map_or_else(|_| backoff.step(), |()| INTERVAL))
+                .await;
+        }
+    };
+    stop.run_until_cancelled(watching).await;
+    Ok(())
+}
+
+async fn host_all(engine: &Handle) -> Result<(), RelayError> {
+    let context = engine.context();
+    if let Some(carrier) = context.accounts.carrier() {
+        for group in context
+            .client
+            .contracts_by_creator(carrier.address())
+            .await?
+        {
+            engine.host(&group).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Also serves the subgroups that those groups create by proposal, while there is capacity.
+pub(super) async fn watch_subgroups(
+    engine: Handle,
+    mut model: watch::Receiver<Arc<Model>>,
+) -> Result<(), Infallible> {
+    let (context, stop) = (engine.context(), engine.stop_token());
+    let watching = async {
+        while model.changed().await.is_ok()
+            && let Some(carrier) = context.accounts.carrier()
+        {
+            let (model, carrier) = (Arc::clone(&model.borrow_and_update()), carrier.address());
+            let roots = model
+                .groups
+                .values()
+                .filter(|group| group.state.about.group.founder == carrier);
+            let all: Vec<_> = roots
+                .flat_map(|root| descendants(&model, root, carrier))
+                .collect();
+            for group in all {
+                if context.accounts.own(group).is_none()
+                    && context.accounts.operated().len() < MAX_HOSTED
+                {
+                    // This fails only when the relayer is stopping.
+                    drop(engine.host(group).await);
+                }
+            }
+        }
+        std::future::pending::<()>().await;
+    };
+    stop.run_until_cancelled(watching).await;
+    Ok(())
+}
+
+/// Returns a group's first subgroups, at any depth, that were created with the carrier as their account.
+fn descendants<'m>(model: &'m Model, root: &'m Group, carrier: &str) -> Vec<&'m str> {
+    let (mut found, mut parents) = (Vec::new(), vec![root]);
+    while let Some(parent) = parents.pop() {
+        for one in &parent.state.about.subgroups {
+            let asks = |action: &Action| matches!(action, Action::FoundSubgroup(spec) if spec.name == one.name && spec.charter.group_accounts.iter().any(|account| account == carrier));
+            if parent
+                .proposal(one.proposal)
+                .is_some_and(|founding| founding.content.actions.iter().any(asks))
+            {
+                found.push(one.group.as_str());
+                parents.extend(model.group(&one.group));
+            }
+        }
+    }
+    found.truncate(MAX_SUBGROUPS);
+    found
+}

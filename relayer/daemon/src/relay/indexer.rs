@@ -1,0 +1,202 @@
+//! Keeps the journal in step with the blocks that the engine has read. No job ever waits for it.
+
+use std::collections::BTreeSet;
+use std::convert::Infallible;
+use std::io::ErrorKind;
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+
+use folkmoot_api::msg::LinkState;
+use folkmoot_chain::clock::Backoff;
+use folkmoot_engine::Context;
+use folkmoot_engine::status::{LAG_TOLERANCE, Rollback};
+use folkmoot_journal::{Follower, JournalError, Location, Model, Snapshot};
+use tokio::sync::{Mutex, watch};
+use tokio::task::spawn_blocking;
+use tokio_util::sync::CancellationToken;
+use tracing::{info, warn};
+
+use crate::config::Config;
+
+/// How often to check the engine's height. The check sends no request.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+/// Seconds after which to catch up even without a new block, because another process may have appended events.
+const MAX_IDLE_SECONDS: u64 = 10;
+/// The first and longest delays while the node or the journal is unavailable.
+const BACKOFF: (Duration, Duration) = (Duration::from_millis(500), Duration::from_secs(30));
+/// Events between two snapshots, and so the most that a start replays.
+const SNAPSHOT_EVERY: u64 = 50_000;
+
+/// Writes chain events to the journal and publishes the read model. Clones share their state.
+#[derive(Clone)]
+pub(super) struct Indexer {
+    context: Context,
+    location: Location,
+    snapshot_file: PathBuf,
+    at_once: usize,
+    /// The network's group, if this relayer serves the commons.
+    network: Option<String>,
+    dropped: BTreeSet<String>,
+    /// Opened on first use, because a long journal takes time to load.
+    follower: Arc<Mutex<Option<(Follower, Rollbacks)>>>,
+    model: watch::Sender<Arc<Model>>,
+}
+
+/// Decides when a node that is below the journal has been rolled back, and does not merely lag.
+#[derive(Default)]
+struct Rollbacks {
+    /// The last rollback that the relayer noticed and the journal has followed.
+    followed: Option<Rollback>,
+    /// Since when the journal has been ahead of the node, by the relayer's clock.
+    ahead_since: Option<u64>,
+}
+
+impl Rollbacks {
+    async fn follow(
+        &mut self,
+        follower: &mut Follower,
+        context: &Context,
+    ) -> Result<(), JournalError> {
+        let (noticed, now) = (context.pulse.rollback(), context.clock.now());
+        // The relayer may have noticed before a restart, or may never have read as far as the journal.
+        let has_waited = self
+            .ahead_since
+            .is_some_and(|since| now.saturating_sub(since) >= LAG_TOLERANCE);
+        if noticed != self.followed || has_waited {
+            follower.accept_rollback().await?;
+            (self.followed, self.ahead_since) = (noticed, None);
+        }
+        Ok(())
+    }
+
+    fn observe(&mut self, follower: &Follower, now: u64) {
+        self.ahead_since = follower
+            .is_ahead_of_node()
+            .then(|| self.ahead_since.unwrap_or(now).min(now));
+    }
+}
+
+impl Indexer {
+    pub(super) fn new(config: &Config, location: Location, context: Context) -> Self {
+        Self {
+            context,
+            location,
+            snapshot_file: config.database.with_extension("journal.snapshot"),
+            at_once: config.journal_reads(),
+            network: config
+                .commons
+                .as_ref()
+                .map(|commons| commons.network.clone()),
+            dropped: config.dropped(),
+            follower: Arc::default(),
+            model: watch::Sender::default(),
+        }
+    }
+
+    /// Subscribes to the latest read model.
+    pub(super) fn model(&self) -> watch::Receiver<Arc<Model>> {
+        self.model.subscribe()
+    }
+
+    /// Returns the groups to index: the relayer's own, and every group in the network, whose decisions and payments the
+    /// commons wait for.
+    fn wanted(&self, model: &Model) -> BTreeSet<String> {
+        let seats = self
+            .network
+            .iter()
+            .filter_map(|network| model.group(network))
+            .flat_map(|network| network.state.seats.all());
+        let others = seats
+            .filter(|seat| seat.link == Some(LinkState::Linked))
+            .flat_map(|seat| seat.holder.keys());
+        let own = self.context.pulse.now().followed;
+        own.iter()
+            .chain(&self.network)
+            .cloned()
+            .chain(others.map(str::to_owned))
+            .collect()
+    }
+
+    /// Indexes new events. Publishes the model even if only some of them could be read.
+    pub(super) async fn catch_up(&self) -> Result<(), JournalError> {
+        let mut opened_follower = self.follower.lock().await;
+        let (follower, rollbacks) = match &mut *opened_follower {
+            Some(opened_follower) => opened_follower,
+            None => {
+                let store = self.location.open().await?;
+                let (client, snapshot) = (self.context.client.clone(), self.read_snapshot().await);
+                let opened = Follower::resume(store, client, self.at_once, snapshot).await?;
+                let mut follower = opened.without(self.dropped.clone());
+                self.model.send_replace(Arc::new(follower.model()));
+                opened_follower.insert((follower, Rollbacks::default()))
+            }
+        };
+        rollbacks.follow(follower, &self.context).await?;
+        let wanted = self.wanted(&self.model.borrow());
+        let mut caught_up = follower.catch_up(&wanted).await;
+        if self.network.is_some()
+            && let more = self.wanted(&follower.model())
+            && more != wanted
+        {
+            caught_up = follower.catch_up(&more).await;
+        }
+        rollbacks.observe(follower, self.context.clock.now());
+        let model = follower.model();
+        self.context
+            .metrics
+            .journal_height
+            .set(model.now.height.0.cast_signed());
+        self.model.send_replace(Arc::new(model));
+        if follower.events_since_snapshot() >= SNAPSHOT_EVERY {
+            let snapshot = follower.snapshot();
+            drop(opened_follower);
+            self.write_snapshot(snapshot).await;
+        }
+        caught_up
+    }
+
+    async fn read_snapshot(&self) -> Option<Snapshot> {
+        let file = self.snapshot_file.clone();
+        match spawn_blocking(move || Snapshot::read(&file)).await.ok()? {
+            Ok(snapshot) => return Some(snapshot),
+            Err(error) if error.kind() == ErrorKind::NotFound => {}
+            Err(error) => info!(%error, "the journal's snapshot is unusable: replaying all events"),
+        }
+        None
+    }
+
+    async fn write_snapshot(&self, snapshot: Snapshot) {
+        let file = self.snapshot_file.clone();
+        if let Ok(Err(error)) = spawn_blocking(move || snapshot.write(&file)).await {
+            warn!(%error, "can't save the journal's snapshot: the next start will be slower");
+        }
+    }
+
+    /// Catches up after each block that the engine reads, until `stop` is cancelled.
+    pub(super) async fn watch(self, stop: CancellationToken) -> Result<(), Infallible> {
+        let Context { clock, pulse, .. } = &self.context;
+        let watching = async {
+            let (mut backoff, mut seen) = (Backoff::new(BACKOFF.0, BACKOFF.1), None);
+            loop {
+                let now = Some((
+                    pulse.moment().next_height,
+                    pulse.groups(),
+                    pulse.rollback(),
+                    clock.now() / MAX_IDLE_SECONDS,
+                ));
+                if now == seen {
+                    clock.sleep(POLL_INTERVAL).await;
+                } else if let Err(error) = self.catch_up().await {
+                    warn!(%error, "the journal is behind, and so are the pages");
+                    clock.sleep(backoff.step()).await;
+                } else {
+                    backoff.reset();
+                    seen = now;
+                }
+            }
+        };
+        stop.run_until_cancelled(watching).await;
+        Ok(())
+    }
+}

@@ -1,0 +1,145 @@
+//! Controls a running relayer.
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+
+use folkmoot_chain::Signer;
+use folkmoot_engine::Handle;
+use folkmoot_engine::metrics::Metrics;
+use folkmoot_pages::Pages;
+use folkmoot_store::{Lock, Store};
+use tokio_util::sync::CancellationToken;
+use tokio_util::task::AbortOnDropHandle;
+
+use super::indexer::Indexer;
+use super::{RelayError, Serving};
+
+/// A running relayer. Dropping it aborts all its tasks at once, as a power failure would.
+pub struct Relay {
+    pub(super) api: String,
+    pub(super) listen: SocketAddr,
+    pub(super) admin: SocketAddr,
+    pub(super) engine: Handle,
+    pub(super) site: Option<(Pages, Indexer)>,
+    pub(super) commons: Option<Serving>,
+    pub(super) tasks: AbortOnDropHandle<Result<(), String>>,
+    /// Keeps a second relayer off the database.
+    pub(super) _lock: Lock,
+}
+
+impl std::fmt::Debug for Relay {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Relay")
+            .field("api", &self.api)
+            .finish_non_exhaustive()
+    }
+}
+
+impl Relay {
+    /// Returns the URL that members are served at, such as `http://127.0.0.1:8080`.
+    pub fn api_url(&self) -> String {
+        self.api.clone()
+    }
+
+    /// Returns the URL of the probes and metrics, such as `http://127.0.0.1:8081`.
+    pub fn admin_url(&self) -> String {
+        format!("http://{}", self.admin)
+    }
+
+    /// Returns the listening addresses for members and for the operator.
+    pub fn addresses(&self) -> (SocketAddr, SocketAddr) {
+        (self.listen, self.admin)
+    }
+
+    /// Returns the web app, if it is enabled.
+    pub fn pages(&self) -> Option<&Pages> {
+        self.site.as_ref().map(|(pages, _)| pages)
+    }
+
+    /// Returns the commons services, if they are enabled.
+    pub fn commons(&self) -> Option<&Serving> {
+        self.commons.as_ref()
+    }
+
+    /// Returns when the web app shows everything that is on chain now.
+    ///
+    /// # Errors
+    /// The node or the journal is unavailable.
+    pub async fn refresh_pages(&self) -> Result<(), RelayError> {
+        match &self.site {
+            Some((_, indexer)) => Ok(indexer.catch_up().await?),
+            None => Ok(()),
+        }
+    }
+
+    /// Returns the database of jobs and receipts.
+    pub fn store(&self) -> Arc<dyn Store> {
+        Arc::clone(&self.engine.context().store)
+    }
+
+    /// Returns the live Prometheus metrics.
+    pub fn metrics(&self) -> &Metrics {
+        &self.engine.context().metrics
+    }
+
+    /// Makes this account sign for the group from now on, and follows the group and its linked groups.
+    ///
+    /// # Errors
+    /// The signer has no address on this chain, or the relayer has stopped.
+    pub async fn operate(&self, group: &str, signer: Arc<dyn Signer>) -> Result<(), RelayError> {
+        Ok(self.engine.operate(group, signer).await?)
+    }
+
+    /// Makes the relayer check for blocks now.
+    ///
+    /// # Errors
+    /// The relayer has stopped.
+    pub async fn nudge(&self) -> Result<(), RelayError> {
+        Ok(self.engine.nudge().await?)
+    }
+
+    /// Returns when all blocks are read and no job or order is due. A failed job or an unreadable group that is waiting for a
+    /// retry is not due.
+    ///
+    /// # Errors
+    /// The relayer has stopped.
+    pub async fn settle(&self) -> Result<(), RelayError> {
+        Ok(self.engine.settle().await?)
+    }
+
+    /// Returns when only a new block or the clock can make the relayer do more: it has read all blocks, and all that is due is
+    /// done, or waits for a broadcast transaction to be included.
+    ///
+    /// Use this instead of [`Relay::settle`] when the caller makes the blocks. It does not return while the node is unreachable.
+    ///
+    /// # Errors
+    /// The relayer has stopped.
+    pub async fn idle(&self) -> Result<(), RelayError> {
+        Ok(self.engine.idle().await?)
+    }
+
+    /// Stops the relayer, giving running jobs a moment to finish.
+    ///
+    /// # Errors
+    /// It had already stopped because of an error.
+    pub async fn stop(self) -> Result<(), RelayError> {
+        self.stopper().cancel();
+        self.ended().await
+    }
+
+    /// Waits until the relayer stops. It stops by itself only after an error.
+    ///
+    /// # Errors
+    /// The error that stopped it.
+    pub async fn ended(self) -> Result<(), RelayError> {
+        match self.tasks.await {
+            Ok(ended) => ended.map_err(RelayError::Ended),
+            Err(broken) => Err(RelayError::Ended(broken.to_string())),
+        }
+    }
+
+    /// Returns a token that stops the relayer when it is cancelled.
+    pub fn stopper(&self) -> CancellationToken {
+        self.engine.stop_token()
+    }
+}

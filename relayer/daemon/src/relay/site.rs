@@ -1,0 +1,90 @@
+//! Starts the web app and its background tasks.
+
+use std::convert::Infallible;
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use folkmoot_engine::{Context, Handle, TaskGroup};
+use folkmoot_pages::{Pages, Settings};
+use tokio_util::sync::CancellationToken;
+
+use super::indexer::Indexer;
+use super::{RelayError, commons, hosted_groups};
+use crate::api::{AppState, LocalClient};
+use crate::config::Config;
+
+const MAIL_INTERVAL: Duration = Duration::from_secs(60);
+
+/// Opens the web app, the commons and the indexer that feeds them, if the configuration enables them.
+pub(super) async fn open(
+    config: &Config,
+    state: &mut AppState,
+    address: SocketAddr,
+) -> Result<Option<(Pages, Indexer)>, RelayError> {
+    let Some(site) = &config.pages else {
+        return Ok(None);
+    };
+    let context = &state.context;
+    let indexer = Indexer::new(config, config.journal()?, context.clone());
+    let settings = Settings {
+        origin: match config.peers.own.as_str() {
+            // Use a host name, because a passkey can't belong to an IP address.
+            "" => format!("{}://localhost:{}", config.tls.scheme(), address.port()),
+            own => own.to_owned(),
+        },
+        chain_id: context.client.chain_id().to_owned(),
+        prefix: config.prefix.clone(),
+        denom: context.accounts.denom().to_owned(),
+        denominations: site.denominations.as_slice().into(),
+        founders: site.founders.clone(),
+        mail: site.mail.clone(),
+        // The other half of the connections is reserved for voting.
+        max_streams: config.limits.max_connections / 2,
+        talk: config.database.with_extension("pages.sqlite"),
+    };
+    let client = LocalClient::new(state.clone(), None);
+    state.hub = commons::open(config, context, &settings.origin, &indexer, client).await?;
+    let pages = Pages::open(
+        settings,
+        indexer.model(),
+        state.hub.clone(),
+        LocalClient::new(state.clone(), site.code_id),
+    )
+    .await?;
+    if let Some(hosting) = &state.hosting {
+        pages.set_host(Arc::clone(&hosting.host));
+    }
+    Ok(Some((pages, indexer)))
+}
+
+/// Starts the tasks that index the chain, send email, and serve the groups created in the web app.
+pub(super) fn spawn(
+    config: &Config,
+    pages: Pages,
+    indexer: Indexer,
+    engine: &Handle,
+    tasks: &mut TaskGroup,
+) {
+    let site = config.pages.as_ref();
+    if site.is_some_and(|site| site.code_id.is_some()) {
+        tasks.spawn("hosting", hosted_groups::watch(engine.clone()));
+        let subgroups = hosted_groups::watch_subgroups(engine.clone(), indexer.model());
+        tasks.spawn("subgroups", subgroups);
+    }
+    let stop = engine.stop_token();
+    tasks.spawn("journal", indexer.watch(stop.clone()));
+    tasks.spawn("mail", mail(engine.context().clone(), pages, stop));
+}
+
+/// Sends the web app's queued email until `stop` is cancelled.
+async fn mail(context: Context, pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {
+    let sending = async {
+        loop {
+            context.clock.sleep(MAIL_INTERVAL).await;
+            pages.send_mail().await;
+        }
+    };
+    stop.run_until_cancelled(sending).await;
+    Ok(())
+}

@@ -1,0 +1,138 @@
+//! Starts a relayer: the engine, the web app, the commons and the HTTP servers.
+
+use std::sync::Arc;
+
+use folkmoot_chain::clock::Clock;
+use folkmoot_engine::faults::{Faults, NoFaults};
+use folkmoot_engine::{Engine, TaskGroup};
+use folkmoot_store::Lock;
+use tokio_util::task::AbortOnDropHandle;
+use tracing::info;
+
+use super::listener::listen;
+use super::{Hosting, Relay, RelayError, Signers, commons, site};
+use crate::api::{self, AppState};
+use crate::config::{Config, Options};
+
+/// Starts a relayer. It waits for an unreachable node or a locked database.
+///
+/// # Errors
+/// A failure that waiting can't fix.
+pub async fn start(
+    config: &Config,
+    signers: Signers,
+    clock: Arc<dyn Clock>,
+) -> Result<Relay, RelayError> {
+    start_with(config, signers, clock, Arc::new(NoFaults)).await
+}
+
+/// Like [`start`], with hooks at which tests can simulate a crash.
+///
+/// # Errors
+/// As [`start`].
+pub async fn start_with(
+    config: &Config,
+    signers: Signers,
+    clock: Arc<dyn Clock>,
+    faults: Arc<dyn Faults>,
+) -> Result<Relay, RelayError> {
+    launch(config, &Options::default(), signers, clock, faults, None).await
+}
+
+/// Like [`start`], which uses the default options.
+///
+/// # Errors
+/// As [`start`].
+pub async fn start_with_options(
+    config: &Config,
+    options: &Options,
+    signers: Signers,
+    clock: Arc<dyn Clock>,
+) -> Result<Relay, RelayError> {
+    launch(config, options, signers, clock, Arc::new(NoFaults), None).await
+}
+
+/// Starts the relayer of a site that runs its own chain.
+///
+/// # Errors
+/// As [`start`].
+pub async fn start_hosted(
+    config: &Config,
+    options: &Options,
+    signers: Signers,
+    clock: Arc<dyn Clock>,
+    hosting: Hosting,
+) -> Result<Relay, RelayError> {
+    launch(
+        config,
+        options,
+        signers,
+        clock,
+        Arc::new(NoFaults),
+        Some(hosting),
+    )
+    .await
+}
+
+async fn launch(
+    config: &Config,
+    options: &Options,
+    signers: Signers,
+    clock: Arc<dyn Clock>,
+    faults: Arc<dyn Faults>,
+    hosting: Option<Hosting>,
+) -> Result<Relay, RelayError> {
+    let provider_options = options.provider()?;
+    let lock = lock_database(config)?;
+    let settings = config.engine_settings(options);
+    let engine = Engine::open(&settings, signers.keys, clock, faults).await?;
+    let (handle, from) = (engine.handle(), engine.start_height());
+    let members = listen(config.listen).await?;
+    let operator = listen(config.admin_listen).await?;
+    let (api, admin) = (members.address, operator.address);
+    info!(chain = handle.context().client.chain_id(), from, %api, %admin, "ready");
+
+    let stop = handle.stop_token();
+    let mut tasks = TaskGroup::new(stop.clone());
+    let (mut state, batch_writer) = AppState::new(config, handle.clone(), hosting);
+    let site = site::open(config, &mut state, api).await?;
+    let commons = commons::launch(config, state.hub.clone(), &mut tasks, &stop).await?;
+    if let Some((pages, indexer)) = site.clone() {
+        site::spawn(config, pages, indexer, &handle, &mut tasks);
+    }
+    engine.spawn(&mut tasks);
+    let pages = site.as_ref().map(|(pages, _)| pages.clone());
+    let tls = api::acceptor(&config.tls)?;
+    let serving = api::serve(members.listener, tls, state.clone(), pages, stop.clone());
+    tasks.spawn("api", serving);
+    let serving = api::serve_operator(operator.listener, state, stop.clone());
+    tasks.spawn("admin", serving);
+    tasks.spawn("keeper", batch_writer.run(stop));
+
+    let relay = Relay {
+        api: format!("{}://{api}", config.tls.scheme()),
+        listen: api,
+        admin,
+        engine: handle,
+        site,
+        commons,
+        tasks: AbortOnDropHandle::new(tokio::spawn(tasks.run())),
+        _lock: lock,
+    };
+    if let (Some(pages), Some(endpoints)) = (relay.pages(), &options.endpoints) {
+        pages.suggest_chain(endpoints.clone());
+    }
+    if let Some(commons) = relay.commons() {
+        commons.hub.set_provider_options(provider_options);
+    }
+    Ok(relay)
+}
+
+fn lock_database(config: &Config) -> Result<Lock, RelayError> {
+    let holder = format!(
+        "process {}, whose API is to listen at {}",
+        std::process::id(),
+        config.listen
+    );
+    Ok(Lock::take(&config.database, &holder)?)
+}

@@ -1,0 +1,79 @@
+//! Enforces each group's daily budget for fees, and records what was spent.
+
+use folkmoot_chain::Ticket;
+use folkmoot_plan::Kind;
+use folkmoot_store::{Payment, Repository, StoreError};
+use tracing::warn;
+
+use crate::context::Context;
+
+/// The kind under which orders appear in budgets and metrics, alongside the kinds of job.
+pub const CARRY_ORDERS: &str = "carry_orders";
+
+impl Context {
+    /// Records the fee of a transaction that is about to be broadcast for a group. If the fee exceeds the group's
+    /// budget, writes nothing and returns the reason as the inner error.
+    pub async fn record_fee(
+        &self,
+        store: &mut dyn Repository,
+        group: &str,
+        kind: &str,
+        ticket: &Ticket,
+    ) -> Result<Result<(), String>, StoreError> {
+        let now = self.clock.now();
+        let hash = ticket.hash.to_string();
+        let paid = store.payments().on_day(group, now).await?;
+        let spent = paid.saturating_add(store.payments().signed_in(&hash, group).await?);
+        if let Some(reason) = self.over_budget(group, kind, spent, ticket.fee) {
+            return Ok(Err(reason));
+        }
+        let payment = Payment {
+            hash,
+            place: ticket.place,
+            group: group.to_owned(),
+            kind: kind.to_owned(),
+            payer: ticket.payer.clone(),
+            amount: ticket.fee,
+            timeout_height: ticket.timeout_height,
+        };
+        store.payments().signed(&payment, now).await?;
+        Ok(Ok(()))
+    }
+
+    /// Returns why `fee` exceeds the budget after `spent` today, if it does. One seat can send many orders, so orders
+    /// leave a reserve for ballots. Everything else leaves a reserve for roll-ups.
+    pub fn over_budget(&self, group: &str, kind: &str, spent: u128, fee: u128) -> Option<String> {
+        let budget = self.accounts.budget();
+        let kept = match kind {
+            CARRY_ORDERS => 40,
+            _ if kind == Kind::RollUp.as_str() => 0,
+            _ => 20,
+        };
+        let room = budget.saturating_sub(budget / 100 * kept);
+        let denom = self.accounts.denom();
+        (spent.saturating_add(fee) > room).then(|| {
+            format!(
+                "{spent}{denom} were spent for group {group} today, and {fee}{denom} more are above its budget of \
+                 {budget}{denom} a day, of which {kept} % are kept for what is more urgent"
+            )
+        })
+    }
+
+    /// Marks a transaction's fee as paid, because it is in a block. Repeated calls count it once.
+    pub async fn mark_paid(&self, hash: &str) {
+        let noted = async {
+            let mut store = self.store.begin_light().await?;
+            let paid = store.payments().paid(hash, self.clock.now()).await?;
+            store.save().await?;
+            Ok::<_, StoreError>(paid)
+        };
+        match noted.await {
+            Ok(paid) => {
+                for part in paid {
+                    self.metrics.spent(&part.group, &part.kind, part.amount);
+                }
+            }
+            Err(error) => warn!(hash, %error, "a fee was paid and is not counted"),
+        }
+    }
+}

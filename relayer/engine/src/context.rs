@@ -1,0 +1,69 @@
+//! The services that all parts of the engine share.
+
+use std::sync::Arc;
+
+use folkmoot_chain::clock::Clock;
+use folkmoot_chain::{Client, Writer};
+use folkmoot_store::Store;
+
+use crate::accounts::Accounts;
+use crate::contract::{Contract, Rosters};
+use crate::faults::Faults;
+use crate::jobs::{JobError, Reason};
+use crate::metrics::Metrics;
+use crate::peers::Peers;
+use crate::status::SharedStatus;
+
+/// The services that jobs, health checks and the API share. Cloning it is cheap.
+#[derive(Clone)]
+pub struct Context {
+    /// The chain client.
+    pub client: Client,
+    /// The relayer's database.
+    pub store: Arc<dyn Store>,
+    /// The accounts that sign transactions.
+    pub accounts: Accounts,
+    /// The local clock.
+    pub clock: Arc<dyn Clock>,
+    /// Other relayers that serve the same groups.
+    pub peers: Peers,
+    /// The Prometheus metrics.
+    pub metrics: Metrics,
+    /// The latest known status of the chain.
+    pub pulse: Arc<SharedStatus>,
+    /// The members of the followed groups.
+    pub rolls: Rosters,
+    /// Hooks at which tests simulate a crash.
+    pub faults: Arc<dyn Faults>,
+}
+
+impl Context {
+    /// Returns a client for a group's contract.
+    pub fn contract<'a>(&'a self, address: &'a str) -> Contract<'a> {
+        Contract::new(&self.client, address)
+    }
+
+    /// Returns the Unix timestamp for a record that will be deleted by age. It is never before the chain's time, so a
+    /// slow local clock can't expire the record early.
+    pub fn stamp(&self) -> u64 {
+        self.clock.now().max(self.pulse.chain_time())
+    }
+
+    /// Returns the writer of a group's own account.
+    pub fn own_writer(&self, group: &str) -> Result<Writer, JobError> {
+        let writer = self.accounts.own(group);
+        writer.ok_or_else(|| no_account(group))
+    }
+
+    /// Returns a writer for messages that anyone may send: the group's own account, or else the carrier.
+    pub fn any_writer(&self, group: &str) -> Result<Writer, JobError> {
+        let writer = self.accounts.own(group).or_else(|| self.accounts.carrier());
+        writer.ok_or_else(|| no_account(group))
+    }
+}
+
+fn no_account(group: &str) -> JobError {
+    JobError::Fail(Reason::NoAccount {
+        group: group.to_owned(),
+    })
+}

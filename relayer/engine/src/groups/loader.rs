@@ -1,0 +1,346 @@
+//! Reads groups concurrently, each in its own task, so that a slow group delays no other.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use folkmoot_api::msg::{ProposalView, SeatView};
+use folkmoot_chain::ChainError;
+use folkmoot_plan::Proposal;
+use folkmoot_rules::{Moment, ProposalId};
+use tokio::task::{Id, JoinError, JoinSet};
+use tracing::warn;
+
+use super::convert;
+use super::convert::{GroupFacts, Structure, is_over, proposal_of};
+use super::events::Touched;
+use super::failed_reads::is_group_error;
+use crate::context::Context;
+use crate::contract::{Contract, Listed};
+
+/// The most concurrent reads, not counting slow ones.
+const MAX_CONCURRENT: usize = 16;
+/// The timeout for reading one group.
+const READ_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// The parts of a group that are stale.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Stale {
+    pub everything: bool,
+    /// The parts that events have touched.
+    pub touched: Touched,
+}
+
+impl Stale {
+    pub(super) fn whole() -> Self {
+        Self {
+            everything: true,
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn add(&mut self, other: Self) {
+        self.everything |= other.everything;
+        self.touched.structure |= other.touched.structure;
+        self.touched.proposals.extend(other.touched.proposals);
+    }
+}
+
+#[derive(Debug)]
+pub(super) struct ReadRequest {
+    pub group: String,
+    pub stale: Stale,
+    /// `None` for the first read.
+    pub known: Option<Baseline>,
+    /// Query results are from this moment or later.
+    pub since: Moment,
+}
+
+/// The cached facts that reading a group depends on.
+#[derive(Debug, Default)]
+pub(super) struct Baseline {
+    /// Seats that have left.
+    pub left: Vec<SeatView>,
+    /// The groups that it oversees.
+    pub reviewed: Vec<String>,
+    /// Its unfinished proposals.
+    pub proposals: Vec<ProposalId>,
+    /// All proposals up to this one are finished.
+    pub over: ProposalId,
+}
+
+#[derive(Debug)]
+pub(super) struct Found {
+    /// Totals, seats and links, if they were read.
+    pub structure: Option<Structure>,
+    /// `None` stands for a proposal that this release can't read.
+    pub proposals: BTreeMap<ProposalId, Option<Proposal>>,
+    /// All proposals up to this one are finished.
+    pub over: ProposalId,
+    /// The parts that couldn't be read, with the first error.
+    pub unread: Option<(Stale, ChainError)>,
+}
+
+#[derive(Debug)]
+pub(super) struct Read {
+    pub group: String,
+    /// The parts that were requested.
+    pub stale: Stale,
+    pub found: Result<Found, ChainError>,
+}
+
+/// The reads in progress. Dropping the loader aborts them.
+#[derive(Default)]
+pub(super) struct Loader {
+    tasks: JoinSet<Result<Found, ChainError>>,
+    groups: BTreeMap<Id, InFlight>,
+    /// A read that has finished but hasn't been collected.
+    ended: Option<Ended>,
+}
+
+type Ended = Result<(Id, Result<Found, ChainError>), JoinError>;
+
+struct InFlight {
+    group: String,
+    stale: Stale,
+    is_slow: bool,
+}
+
+impl Loader {
+    pub(super) fn is_empty(&self) -> bool {
+        self.groups.is_empty()
+    }
+
+    /// Whether a group is being read.
+    pub(super) fn holds(&self, group: &str) -> bool {
+        self.groups.values().any(|one| one.group == group)
+    }
+
+    pub(super) fn has_room(&self) -> bool {
+        let quick = self.groups.values().filter(|one| !one.is_slow);
+        quick.count() < MAX_CONCURRENT
+    }
+
+    /// Marks all reads in progress as slow, so that nothing waits for them.
+    pub(super) fn mark_slow(&mut self) {
+        for one in self.groups.values_mut() {
+            one.is_slow = true;
+        }
+    }
+
+    pub(super) fn begin(&mut self, context: &Context, request: ReadRequest) {
+        let (group, stale) = (request.group.clone(), request.stale.clone());
+        let context = context.clone();
+        let task = async move {
+            tokio::select! {
+                found = read(&context, request) => found,
+                () = context.clock.sleep(READ_TIMEOUT) => Err(ChainError::Transport {
+                    node: context.client.node_host().to_owned(),
+                    reason: format!("it took more than {} s to read the group", READ_TIMEOUT.as_secs()),
+                }),
+            }
+        };
+        let id = self.tasks.spawn(task).id();
+        let in_flight = InFlight {
+            group,
+            stale,
+            is_slow: false,
+        };
+        self.groups.insert(id, in_flight);
+    }
+
+    /// Waits for a read to finish, which [`Self::next`] then returns. Never returns if none is in progress, or one is
+    /// already uncollected.
+    pub(super) async fn wait_for_one(&mut self) {
+        if self.ended.is_some() || self.tasks.is_empty() {
+            return std::future::pending().await;
+        }
+        self.ended = self.tasks.join_next_with_id().await;
+    }
+
+    /// Waits for the next read to finish. Returns `None` if only slow reads remain. This is cancel-safe.
+    pub(super) async fn next(&mut self) -> Option<Read> {
+        let ended = match self.ended.take() {
+            Some(ended) => ended,
+            None if self.groups.values().all(|one| one.is_slow) => {
+                self.tasks.try_join_next_with_id()?
+            }
+            None => self.tasks.join_next_with_id().await?,
+        };
+        let (id, found) = match ended {
+            Ok(ended) => ended,
+            Err(broken) => {
+                let error = ChainError::Decode {
+                    what: "a group".to_owned(),
+                    reason: broken.to_string(),
+                };
+                (broken.id(), Err(error))
+            }
+        };
+        let InFlight { group, stale, .. } = self.groups.remove(&id)?;
+        Some(Read {
+            group,
+            stale,
+            found,
+        })
+    }
+}
+
+async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainError> {
+    let ReadRequest {
+        group,
+        stale,
+        known,
+        since,
+    } = request;
+    let contract = Contract::new(&context.client, &group);
+    let is_new = known.is_none();
+    let mut known = known.unwrap_or_default();
+    let mut wanted = stale.touched.proposals;
+    let mut structure = None;
+    let everything = stale.everything || is_new;
+    if everything || stale.touched.structure {
+        let fresh = convert::structure(contract, since.height.0).await?;
+        known.left.clone_from(&fresh.left);
+        known.reviewed.clone_from(&fresh.reviewed);
+        wanted.extend(&known.proposals);
+        structure = Some(fresh);
+    }
+    let mut list = List::behind(known.over);
+    let mut unread = None;
+    if everything {
+        let newest = structure.as_ref().map(|fresh| fresh.roll.newest);
+        let listed = list.read(contract, newest, &known.reviewed, since).await;
+        unread = listed.err().map(|error| (Stale::whole(), error));
+    }
+    wanted.extend(list.open.keys().chain(&list.vetoes));
+    let mut found = Found {
+        structure,
+        proposals: list.newer.iter().map(|newer| (*newer, None)).collect(),
+        over: list.over,
+        unread,
+    };
+    let group_facts = GroupFacts {
+        left: &known.left,
+        is_house: !known.reviewed.is_empty(),
+        since,
+    };
+    found
+        .read_all(contract, wanted, list.open, group_facts)
+        .await;
+    Ok(found)
+}
+
+/// A group's proposals, starting at the first that may be unfinished.
+struct List {
+    over: ProposalId,
+    open: BTreeMap<ProposalId, ProposalView>,
+    newer: BTreeSet<ProposalId>,
+    /// An oversight group's proposals that may be holding up another group's decision.
+    vetoes: BTreeSet<ProposalId>,
+}
+
+impl List {
+    const fn behind(over: ProposalId) -> Self {
+        Self {
+            over,
+            open: BTreeMap::new(),
+            newer: BTreeSet::new(),
+            vetoes: BTreeSet::new(),
+        }
+    }
+
+    /// Lists proposals up to the newest, and the open vetoes concerning overseen groups.
+    async fn read(
+        &mut self,
+        contract: Contract<'_>,
+        newest: Option<ProposalId>,
+        reviewed: &[String],
+        since: Moment,
+    ) -> Result<(), ChainError> {
+        let listed = match newest > Some(self.over) {
+            true => contract.proposals(self.over).await?,
+            false => Vec::new(),
+        };
+        for listed in listed {
+            let number = listed.proposal();
+            match listed {
+                Listed::Known(view) => {
+                    let proposal = proposal_of(&view, since.height.0, since.at);
+                    if !is_over(&proposal, since.at) {
+                        self.open.insert(number, *view);
+                    }
+                }
+                Listed::Newer(_) => {
+                    warn!(group = contract.address(), proposal = %number, "newer than this program: left alone");
+                    self.newer.insert(number);
+                }
+            }
+            if self.open.is_empty() && self.newer.is_empty() {
+                self.over = number;
+            }
+        }
+        for group in reviewed {
+            self.vetoes.extend(contract.vetoes_about(group).await?);
+        }
+        Ok(())
+    }
+}
+
+impl Found {
+    /// Reads proposals, reusing their list entries. An unreadable proposal doesn't stop the others from being read.
+    async fn read_all(
+        &mut self,
+        contract: Contract<'_>,
+        wanted: BTreeSet<ProposalId>,
+        mut listed: BTreeMap<ProposalId, ProposalView>,
+        group_facts: GroupFacts<'_>,
+    ) {
+        let is_node_error = |error: &ChainError| !is_group_error(error);
+        // Once the node has failed, send it no more queries.
+        let mut is_gone = matches!(&self.unread, Some((_, error)) if is_node_error(error));
+        for number in wanted {
+            if self.proposals.contains_key(&number) {
+                continue;
+            }
+            let view = listed.remove(&number);
+            let error = match is_gone {
+                false => match one(contract, number, view, group_facts).await {
+                    Ok(found) => {
+                        self.proposals.insert(number, found);
+                        continue;
+                    }
+                    Err(error) => Some(error),
+                },
+                true => None,
+            };
+            is_gone |= error.as_ref().is_some_and(is_node_error);
+            if let Some(error) = error
+                && self.unread.is_none()
+            {
+                self.unread = Some((Stale::default(), error));
+            }
+            if let Some((stale, _)) = &mut self.unread {
+                stale.touched.proposals.insert(number);
+            }
+        }
+    }
+}
+
+/// Reads a proposal. Returns `None` if it is of a kind that this release doesn't know.
+pub(super) async fn one(
+    contract: Contract<'_>,
+    proposal: ProposalId,
+    listed: Option<ProposalView>,
+    group_facts: GroupFacts<'_>,
+) -> Result<Option<Proposal>, ChainError> {
+    match convert::proposal(contract, proposal, listed, group_facts).await {
+        // Nothing is planned for this proposal, and the others continue.
+        Err(error @ ChainError::Decode { .. }) => {
+            // Fail instead if the whole group is unreadable.
+            contract.group().await?;
+            warn!(group = contract.address(), %proposal, %error, "left alone");
+            Ok(None)
+        }
+        found => found.map(Some),
+    }
+}

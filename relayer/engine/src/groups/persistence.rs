@@ -1,0 +1,138 @@
+//! Saves the group cache in the database, so that a restart reads only what has changed.
+//!
+//! The cache is saved in the same transaction as the cursor, so a saved group is at least as recent as the cursor. A
+//! group that an event touched is deleted from the database until it has been read again.
+
+use folkmoot_store::{Group, PageRequest, StoreError};
+use serde::{Deserialize, Serialize};
+use tracing::{info, warn};
+
+use super::changes::CacheChanges;
+use super::{CachedGroup, GroupCache};
+use crate::context::Context;
+use crate::contract::Roster;
+use crate::jobs::JobError;
+
+/// Another version may cache different facts. Raise the suffix when they change within a version.
+const PROGRAM: &str = concat!(env!("CARGO_PKG_VERSION"), "+2");
+const PAGE: u32 = 500;
+
+/// A group's saved form, for writing.
+#[derive(Serialize)]
+struct Written<'a> {
+    program: &'a str,
+    known: &'a CachedGroup,
+    roll: &'a Roster,
+}
+
+/// A group's saved form, for reading.
+#[derive(Deserialize)]
+struct Record {
+    program: String,
+    known: CachedGroup,
+    roll: Roster,
+}
+
+impl GroupCache {
+    /// Returns the changes since the last save.
+    pub(crate) fn unsaved(&self, context: &Context) -> CacheChanges {
+        let is_old = |group: &&String| {
+            self.stale.contains_key(*group)
+                || self.loader.holds(group)
+                || !self.followed.contains(*group)
+        };
+        let fresh = self.saved.fresh.iter().filter(|group| !is_old(group));
+        CacheChanges {
+            clears_all: !self.saved.is_synced,
+            deleted: self.saved.groups.iter().filter(&is_old).cloned().collect(),
+            groups: fresh
+                .filter_map(|group| self.written(context, group))
+                .collect(),
+        }
+    }
+
+    fn written(&self, context: &Context, group: &str) -> Option<Group> {
+        let roll = context.rolls.of(group)?;
+        let written = Written {
+            program: PROGRAM,
+            known: self.groups.get(group)?,
+            roll: &roll,
+        };
+        match serde_json::to_string(&written) {
+            Ok(knowledge) => Some(Group {
+                address: group.to_owned(),
+                knowledge,
+            }),
+            Err(error) => {
+                warn!(group, %error, "what was learnt can't be written down: it is read anew at the next start");
+                None
+            }
+        }
+    }
+
+    /// Records that the changes were saved.
+    pub(crate) fn mark_saved(&mut self, changes: CacheChanges) {
+        let saved = &mut self.saved;
+        if changes.clears_all {
+            saved.groups.clear();
+        }
+        saved.is_synced = true;
+        for group in &changes.deleted {
+            saved.groups.remove(group);
+        }
+        for group in changes.groups {
+            saved.fresh.remove(&group.address);
+            saved.groups.insert(group.address);
+        }
+    }
+
+    /// Restores the saved state of the groups that this relayer signs for, and of their neighbours. Call this only if
+    /// every block since the save will be read.
+    pub(crate) async fn restore(&mut self, context: &Context) -> Result<(), JobError> {
+        let mut saved = read(context).await?;
+        self.saved.groups = saved.iter().map(|group| group.address.clone()).collect();
+        self.saved.is_synced = true;
+        let mut next = context.accounts.operated();
+        while let Some(address) = next.pop() {
+            let place = saved.binary_search_by(|group| group.address.cmp(&address));
+            let found = place.ok().and_then(|place| record(&saved.remove(place)));
+            let Some(Record { known, roll, .. }) = found else {
+                self.follow(&address);
+                continue;
+            };
+            if context.accounts.own(&address).is_some() {
+                next.extend(known.neighbours.iter().cloned());
+            }
+            context.rolls.insert(&address, roll.indexed());
+            self.followed.insert(address.clone());
+            self.groups.insert(address, known);
+        }
+        info!(groups = self.groups.len(), "known from before");
+        Ok(())
+    }
+}
+
+/// Returns all saved groups, sorted by address.
+async fn read(context: &Context) -> Result<Vec<Group>, StoreError> {
+    let mut store = context.store.read().await?;
+    let mut groups = Vec::new();
+    let mut page = PageRequest::first(PAGE);
+    loop {
+        let part = store.groups().list(page).await?;
+        groups.extend(part.items);
+        match part.next {
+            Some(mark) => page = page.after(mark),
+            None => break,
+        }
+    }
+    store.cancel().await?;
+    groups.sort_by(|one, other| one.address.cmp(&other.address));
+    Ok(groups)
+}
+
+/// Parses a group that this version saved. One with unreadable proposals is read again, because this build may know
+/// them.
+fn record(group: &Group) -> Option<Record> {
+    let record: Record = serde_json::from_str(&group.knowledge).ok()?;
+    (record.program == PROGRAM && record.known.newer.is_empty()).then_some(record)
+}

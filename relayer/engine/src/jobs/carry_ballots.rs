@@ -1,0 +1,203 @@
+//! Submits signed ballots in one transaction, one message per batch, together with any roll-up that they make possible.
+
+use std::collections::HashMap;
+
+use async_trait::async_trait;
+use cosmos_sdk_proto::Any;
+use folkmoot_api::msg::{ExecuteMsg, SignedBallot};
+use folkmoot_chain::{Included, WriteError, Writer};
+use folkmoot_plan::{Key, Refused};
+use folkmoot_rules::{ProposalId, Status};
+use folkmoot_store::{Ballot, BallotState};
+use tracing::info;
+
+use super::error::{JobError, Reason};
+use super::perform::{Done, Perform};
+use super::results::{
+    ReceiptResult, decode_results, pair_results, recorded_if_sent, recorded_result, settle,
+};
+use super::transactions::call;
+use crate::context::Context;
+
+/// The most ballots in one message. It is below the contract's limit.
+const MAX_IN_A_MESSAGE: usize = 50;
+
+/// Each ballot gets its own result.
+pub(super) struct CarryBallots {
+    pub group: String,
+    pub proposal: ProposalId,
+    pub receipts: Vec<String>,
+    pub then_roll_up: bool,
+}
+
+#[async_trait]
+impl Perform for CarryBallots {
+    async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
+        let ballots = self.waiting(context).await?;
+        if ballots.is_empty() {
+            return context.already().await;
+        }
+        let (included, ballots) = match self.carry_what_fits(context, key, &ballots).await {
+            Ok(carried) => carried,
+            Err(error) => return self.refused(context, &ballots, error).await,
+        };
+        let hash = included.hash.to_string();
+        let results = decode_results(&hash, &included.data, 0, ballots.len())?;
+        let contract = context.contract(&self.group);
+        let outcome = pair_results(contract, ballots, results, included.height).await?;
+        settle(context, outcome).await?;
+        Ok(Done {
+            height: included.height,
+        })
+    }
+}
+
+impl CarryBallots {
+    /// Returns the ballots that are still pending. One that was in an earlier transaction may be on chain by now.
+    async fn waiting(&self, context: &Context) -> Result<Vec<Ballot>, JobError> {
+        let contract = context.contract(&self.group);
+        let (mut waiting, mut carried) = (Vec::new(), Vec::new());
+        for ballot in self.load(context).await? {
+            match recorded_if_sent(context, contract, &ballot).await? {
+                Some(outcome) => carried.push((ballot.receipt, outcome)),
+                None => waiting.push(ballot),
+            }
+        }
+        settle(context, carried).await?;
+        Ok(waiting)
+    }
+
+    /// Reads this job's ballots that have no result yet. They are usually the oldest pending ones, so one query finds
+    /// them.
+    async fn load(&self, context: &Context) -> Result<Vec<Ballot>, JobError> {
+        let limit = u32::try_from(self.receipts.len()).unwrap_or(u32::MAX);
+        let mut store = context.store.read().await?;
+        let mut table = store.ballots();
+        let oldest = table.waiting_for(&self.group, self.proposal.0, limit);
+        let mut oldest: HashMap<String, Ballot> = (oldest.await?.into_iter())
+            .map(|ballot| (ballot.receipt.to_string(), ballot))
+            .collect();
+        let mut ballots = Vec::with_capacity(self.receipts.len());
+        for receipt in &self.receipts {
+            ballots.extend(match oldest.remove(receipt) {
+                Some(ballot) => Some(ballot),
+                None => table.lookup(&receipt.parse()?).await?,
+            });
+        }
+        drop(table);
+        store.cancel().await?;
+        ballots.retain(|ballot| ballot.state == BallotState::Received);
+        Ok(ballots)
+    }
+
+    /// Handles a rejected transaction. If voting has closed, that is the ballots' result. Otherwise the job is retried.
+    async fn refused(
+        &self,
+        context: &Context,
+        ballots: &[Ballot],
+        error: JobError,
+    ) -> Result<Done, JobError> {
+        let JobError::Retry(Reason::Write(refused)) = &error else {
+            return Err(error);
+        };
+        if refused.refusal().is_none() {
+            return Err(error);
+        }
+        let done = context.already().await?;
+        let contract = context.contract(&self.group);
+        let view = contract.proposal(self.proposal).await?;
+        if view.status == Status::Open {
+            return Err(error);
+        }
+        let why = Refused::NotOpen {
+            status: view.status.as_str(),
+        };
+        let mut results = Vec::with_capacity(ballots.len());
+        for ballot in ballots {
+            let outcome =
+                recorded_result(contract, ballot)
+                    .await?
+                    .unwrap_or(ReceiptResult::Refused {
+                        reason: why.to_string(),
+                        height: None,
+                    });
+            results.push((ballot.receipt.clone(), outcome));
+        }
+        settle(context, results).await?;
+        Ok(done)
+    }
+
+    /// Submits as many of the first ballots as fit into a transaction. The rest stay pending.
+    async fn carry_what_fits<'a>(
+        &self,
+        context: &Context,
+        key: &Key,
+        ballots: &'a [Ballot],
+    ) -> Result<(Included, &'a [Ballot]), JobError> {
+        let (mut part, mut then_roll_up) = (ballots, self.then_roll_up);
+        loop {
+            match self.carry(context, key, part, then_roll_up).await {
+                Err(JobError::Retry(Reason::Write(error)))
+                    if error.is_too_large() && part.len() > 1 =>
+                {
+                    info!(ballots = part.len(), %error, "half of them go first");
+                    part = part.get(..part.len() / 2).unwrap_or_default();
+                    then_roll_up = false;
+                }
+                carried => return Ok((carried?, part)),
+            }
+        }
+    }
+
+    /// Includes the roll-up if a simulation succeeds with it, and otherwise submits only the ballots.
+    async fn carry(
+        &self,
+        context: &Context,
+        key: &Key,
+        ballots: &[Ballot],
+        then_roll_up: bool,
+    ) -> Result<Included, JobError> {
+        let receipts: Vec<_> = ballots
+            .iter()
+            .map(|ballot| ballot.receipt.clone())
+            .collect();
+        if then_roll_up {
+            let roll_up = ExecuteMsg::RollUp {
+                mirror: self.proposal,
+            };
+            let own = context.own_writer(&self.group)?;
+            let mut messages = self.batches(&own, ballots)?;
+            messages.push(call(&own, &self.group, &roll_up)?);
+            match context.write(&own, key, messages, receipts.clone()).await {
+                Err(JobError::Retry(Reason::Write(WriteError::Simulated(refusal)))) => {
+                    info!(%refusal, "the ballots go without the roll-up");
+                }
+                other => return other,
+            }
+        }
+        let writer = context.any_writer(&self.group)?;
+        let batches = self.batches(&writer, ballots)?;
+        context.write(&writer, key, batches, receipts).await
+    }
+
+    fn batches(&self, writer: &Writer, ballots: &[Ballot]) -> Result<Vec<Any>, JobError> {
+        let batches = ballots.chunks(MAX_IN_A_MESSAGE);
+        batches.map(|batch| self.batch(writer, batch)).collect()
+    }
+
+    fn batch(&self, writer: &Writer, ballots: &[Ballot]) -> Result<Any, JobError> {
+        let signed: Vec<SignedBallot> = ballots
+            .iter()
+            .filter_map(|ballot| serde_json::from_value(ballot.payload.clone()).ok())
+            .collect();
+        if signed.len() != ballots.len() {
+            let what = format!("a ballot kept for proposal {} can't be read", self.proposal);
+            return Err(JobError::Fail(Reason::NotDone(what)));
+        }
+        let message = ExecuteMsg::CastBallots {
+            proposal: self.proposal,
+            ballots: signed,
+        };
+        call(writer, &self.group, &message)
+    }
+}

@@ -1,0 +1,112 @@
+//! Opens mirrors in the member groups that haven't been asked about a proposal yet.
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use folkmoot_api::events::Attention;
+use folkmoot_api::limits::MAX_ASKED_A_CALL;
+use folkmoot_api::msg::{AskState, AskView, ExecuteMsg};
+use folkmoot_chain::{Event, Foresight, WriteError};
+use folkmoot_plan::Key;
+use folkmoot_rules::{ProposalId, SeatId, Status};
+
+use super::error::{JobError, Reason};
+use super::events::{attention_reason, events_of};
+use super::perform::{Done, Perform};
+use crate::context::Context;
+
+/// Until the time for asking ends, seats that failed are retried whenever a simulation predicts that one of them will
+/// succeed.
+pub(super) struct FanOut {
+    pub group: String,
+    pub proposal: ProposalId,
+}
+
+#[async_trait]
+impl Perform for FanOut {
+    async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
+        let asks = self.left(context).await?;
+        // Seats that failed before come last, so that they don't hold up the others.
+        let (failed, waiting): (Vec<_>, Vec<_>) = asks.into_iter().partition(is_failed);
+        let (mut done, mut any_paid) = (None, false);
+        for (asks, on_record) in [(waiting, false), (failed, true)] {
+            for part in asks.chunks(MAX_ASKED_A_CALL) {
+                match self.ask(context, key, part, on_record).await {
+                    Ok(height) => (done, any_paid) = (Some(Done { height }), true),
+                    Err(JobError::Retry(Reason::Write(WriteError::Foreseen(_)))) => {}
+                    Err(error) => return Err(error),
+                }
+            }
+        }
+        let left = self.left(context).await?;
+        match (left.is_empty(), done) {
+            (true, Some(done)) => Ok(done),
+            (true, None) => context.already().await,
+            (false, _) if any_paid => Err(Reason::InVain {
+                what: self.describe_failure(&left),
+                foreseen: true,
+            }
+            .into()),
+            (false, _) => Err(WriteError::Foreseen(self.describe_failure(&left)).into()),
+        }
+    }
+}
+
+impl FanOut {
+    /// Returns the seats that can still be asked.
+    async fn left(&self, context: &Context) -> Result<Vec<AskView>, JobError> {
+        let contract = context.contract(&self.group);
+        if contract.proposal(self.proposal).await?.status != Status::Open {
+            return Ok(Vec::new());
+        }
+        let mut asks = contract.asks(self.proposal).await?;
+        asks.retain(|ask| ask.state.may_be_asked());
+        Ok(asks)
+    }
+
+    /// Returns the height of the transaction.
+    async fn ask(
+        &self,
+        context: &Context,
+        key: &Key,
+        asks: &[AskView],
+        on_record: bool,
+    ) -> Result<u64, JobError> {
+        let seats: Vec<SeatId> = asks.iter().map(|ask| ask.seat).collect();
+        let message = ExecuteMsg::FanOut {
+            proposal: self.proposal,
+            seats: Some(seats),
+        };
+        let asked = context.venture(key, &self.group, &message, on_record, self.all_fail());
+        Ok(asked.await?.0.height)
+    }
+
+    fn all_fail(&self) -> Foresight {
+        let (group, proposal) = (self.group.clone(), self.proposal);
+        Arc::new(move |events: &[Event]| {
+            let failure = attention_reason(events, &group, proposal, Attention::AskFailed)?;
+            let failures = events_of(events, &group, "attention_needed").count();
+            let asked = events_of(events, &group, "seat_asked").count();
+            (failures >= asked).then_some(failure)
+        })
+    }
+
+    fn describe_failure(&self, left: &[AskView]) -> String {
+        let seats: Vec<String> = left.iter().map(|ask| ask.seat.to_string()).collect();
+        let reason = left.iter().find_map(|ask| match &ask.state {
+            AskState::Failed { reason } => Some(reason.as_str()),
+            _ => None,
+        });
+        format!(
+            "seats {} of {} could not be asked about proposal {}: {}",
+            seats.join(", "),
+            self.group,
+            self.proposal,
+            reason.unwrap_or("their turn has not come")
+        )
+    }
+}
+
+fn is_failed(ask: &AskView) -> bool {
+    matches!(ask.state, AskState::Failed { .. })
+}

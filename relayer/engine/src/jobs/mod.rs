@@ -1,0 +1,31 @@
+//! The jobs that the scheduler runs, one per file. Each checks the contract before it acts, so running it twice is harmless.
+//!
+//! [`folkmoot_plan`] decides which jobs are due, and calls them duties. Two jobs with the same [`folkmoot_plan::Key`] are the
+//! same job.
+
+mod carry_ballots;
+mod count_absent;
+mod error;
+mod events;
+mod execute;
+mod fan_out;
+mod move_on;
+mod perform;
+mod recorder;
+mod recover;
+mod refer;
+mod refresh_weight;
+mod refuse_ballots;
+mod registry;
+mod report_veto;
+mod results;
+mod roll_up;
+mod transactions;
+
+pub(crate) use error::Cost;
+pub use error::{JobError, Reason};
+pub use perform::{Done, Perform};
+pub(crate) use recover::recover;
+pub use registry::performer;
+pub use results::{ReceiptResult, signers};
+pub(crate) use results::{recorded_if_sent, settle};

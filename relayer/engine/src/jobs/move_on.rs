@@ -1,0 +1,34 @@
+//! Advances a proposal: to its delay if it was decided early, or to resolving if it is blocked.
+
+use async_trait::async_trait;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_plan::Key;
+use folkmoot_rules::{ProposalId, Status};
+
+use super::error::JobError;
+use super::perform::{Done, Perform};
+use crate::context::Context;
+
+pub(super) struct MoveOn {
+    pub group: String,
+    pub proposal: ProposalId,
+}
+
+#[async_trait]
+impl Perform for MoveOn {
+    async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
+        let view = context
+            .contract(&self.group)
+            .proposal(self.proposal)
+            .await?;
+        if view.status != Status::Open {
+            return context.already().await;
+        }
+        let proposal = self.proposal;
+        let message = ExecuteMsg::MoveOn { proposal };
+        let included = context.call(key, &self.group, &message).await?;
+        Ok(Done {
+            height: included.height,
+        })
+    }
+}

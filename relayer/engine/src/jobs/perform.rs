@@ -1,0 +1,21 @@
+//! The trait that every job implements.
+
+use async_trait::async_trait;
+use folkmoot_plan::Key;
+
+use super::error::JobError;
+use crate::context::Context;
+
+/// A job's success, whether this relayer or someone else did the work.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Done {
+    /// A height at which the chain shows the job as done.
+    pub height: u64,
+}
+
+/// A job that the scheduler can run.
+#[async_trait]
+pub trait Perform: Send + Sync {
+    /// Does the work, unless the contract shows that it is already done.
+    async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError>;
+}

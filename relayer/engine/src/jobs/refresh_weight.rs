@@ -1,0 +1,34 @@
+//! Updates a group seat's weight to match that group's member count.
+
+use async_trait::async_trait;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_plan::Key;
+use folkmoot_rules::SeatId;
+
+use super::error::JobError;
+use super::perform::{Done, Perform};
+use crate::context::Context;
+
+/// Running it twice is harmless.
+pub(super) struct RefreshWeight {
+    pub group: String,
+    pub seat: SeatId,
+}
+
+#[async_trait]
+impl Perform for RefreshWeight {
+    async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
+        let seat = context.contract(&self.group).seat(self.seat).await?;
+        if seat.left_at.is_some() {
+            return context.already().await;
+        }
+        let message = ExecuteMsg::RefreshWeight { seat: self.seat };
+        let included = context
+            .call(key, &self.group, &message)
+            .await
+            .map_err(JobError::final_if_refused)?;
+        Ok(Done {
+            height: included.height,
+        })
+    }
+}

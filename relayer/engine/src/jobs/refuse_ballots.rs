@@ -1,0 +1,39 @@
+//! Rejects pending ballots that can no longer be submitted.
+
+use async_trait::async_trait;
+use folkmoot_plan::{Key, Refused};
+use folkmoot_store::ReceiptId;
+
+use super::error::JobError;
+use super::perform::{Done, Perform};
+use super::results::{ReceiptResult, on_chain, settle};
+use crate::context::Context;
+
+/// It only updates receipts, and sends no transaction.
+pub(super) struct RefuseBallots {
+    pub group: String,
+    pub refused: Vec<(String, Refused)>,
+}
+
+#[async_trait]
+impl Perform for RefuseBallots {
+    async fn run(&self, context: &Context, _key: &Key) -> Result<Done, JobError> {
+        let done = context.already().await?;
+        let mut results = Vec::new();
+        let contract = context.contract(&self.group);
+        for (receipt, why) in &self.refused {
+            let receipt: ReceiptId = receipt.parse()?;
+            // Someone else may have submitted the ballot.
+            let outcome = match on_chain(context, contract, &receipt).await? {
+                Some(carried) => carried,
+                None => ReceiptResult::Refused {
+                    reason: why.to_string(),
+                    height: None,
+                },
+            };
+            results.push((receipt, outcome));
+        }
+        settle(context, results).await?;
+        Ok(done)
+    }
+}

@@ -1,0 +1,198 @@
+//! Determines ballots' results and writes them to their receipts.
+
+use cosmos_sdk_proto::cosmos::base::abci::v1beta1::TxMsgData;
+use cosmos_sdk_proto::cosmwasm::wasm::v1::MsgExecuteContractResponse;
+use folkmoot_api::msg::{BallotResult, Cast, SignedBallot};
+use folkmoot_rules::{ProposalId, SeatId};
+use folkmoot_store::{Ballot, ReceiptId, StoreError};
+use prost::Message;
+use serde::{Deserialize, Serialize};
+
+use super::error::{JobError, Reason};
+use crate::context::Context;
+use crate::contract::Contract;
+use crate::groups::convert::seat_of;
+
+/// The result of a ballot or an order, as stored with its receipt.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ReceiptResult {
+    /// The group counted it.
+    Cast {
+        /// The seat that it counted for.
+        seat: SeatId,
+        /// The block's height, if known.
+        height: Option<u64>,
+    },
+    /// It was rejected.
+    Refused {
+        /// The reason, for people.
+        reason: String,
+        /// The block's height, if it reached one.
+        height: Option<u64>,
+    },
+}
+
+impl ReceiptResult {
+    /// Serializes the result for the database.
+    pub fn text(&self) -> String {
+        // Serializing an enum of strings and numbers can't fail.
+        serde_json::to_string(self).unwrap_or_default()
+    }
+
+    /// Parses a result from the database.
+    pub fn of_text(text: &str) -> Option<Self> {
+        serde_json::from_str(text).ok()
+    }
+}
+
+/// Decodes ballot results from a transaction's data, starting at the message with index `place`.
+pub(super) fn decode_results(
+    hash: &str,
+    data: &[u8],
+    place: u64,
+    ballots: usize,
+) -> Result<Vec<BallotResult>, JobError> {
+    let unreadable = |reason: String| Reason::Answer {
+        hash: hash.to_owned(),
+        reason,
+    };
+    let answers = TxMsgData::decode(data).map_err(|error| unreadable(error.to_string()))?;
+    let place = usize::try_from(place).unwrap_or(usize::MAX);
+    let mut results: Vec<BallotResult> = Vec::with_capacity(ballots);
+    for answer in answers.msg_responses.iter().skip(place) {
+        if results.len() >= ballots {
+            break;
+        }
+        let answer = MsgExecuteContractResponse::decode(answer.value.as_slice())
+            .map_err(|error| unreadable(error.to_string()))?;
+        let batch: Vec<BallotResult> =
+            serde_json::from_slice(&answer.data).map_err(|error| unreadable(error.to_string()))?;
+        results.extend(batch);
+    }
+    match results.len() == ballots {
+        true => Ok(results),
+        false => {
+            let told = format!("it tells of {} ballots, not of {ballots}", results.len());
+            Err(unreadable(told).into())
+        }
+    }
+}
+
+/// Pairs a batch with its results. A rejected ballot may be on chain anyway because it was submitted twice, so the
+/// contract's record decides.
+pub(super) async fn pair_results(
+    contract: Contract<'_>,
+    ballots: &[Ballot],
+    results: Vec<BallotResult>,
+    height: u64,
+) -> Result<Vec<(ReceiptId, ReceiptResult)>, JobError> {
+    let height = Some(height);
+    let mut all = Vec::with_capacity(ballots.len());
+    for (ballot, result) in ballots.iter().zip(results) {
+        let outcome = match result {
+            BallotResult::Cast { seat } => ReceiptResult::Cast { seat, height },
+            BallotResult::Refused { reason } => recorded_result(contract, ballot)
+                .await?
+                .unwrap_or(ReceiptResult::Refused { reason, height }),
+        };
+        all.push((ballot.receipt.clone(), outcome));
+    }
+    Ok(all)
+}
+
+/// Looks up a ballot by its receipt, and returns its result if it is on chain.
+pub(super) async fn on_chain(
+    context: &Context,
+    contract: Contract<'_>,
+    receipt: &ReceiptId,
+) -> Result<Option<ReceiptResult>, JobError> {
+    match load(context, receipt).await? {
+        Some(ballot) => recorded_result(contract, &ballot).await,
+        None => Ok(None),
+    }
+}
+
+/// Checks the contract for a ballot that may have been submitted already: it was in a transaction, had a result before,
+/// or is shared with a peer.
+pub(crate) async fn recorded_if_sent(
+    context: &Context,
+    contract: Contract<'_>,
+    ballot: &Ballot,
+) -> Result<Option<ReceiptResult>, JobError> {
+    match ballot.tx.is_some() || ballot.result.is_some() || context.peers.has_any() {
+        true => recorded_result(contract, ballot).await,
+        false => Ok(None),
+    }
+}
+
+/// Returns a result if exactly this ballot is, or was, in the contract's record.
+pub(super) async fn recorded_result(
+    contract: Contract<'_>,
+    ballot: &Ballot,
+) -> Result<Option<ReceiptResult>, JobError> {
+    let Some(seat) = seat_of(ballot) else {
+        return Ok(None);
+    };
+    let Ok(signed) = serde_json::from_value::<SignedBallot>(ballot.payload.clone()) else {
+        return Ok(None);
+    };
+    let found = contract.ballot(ProposalId(ballot.proposal), seat).await?;
+    // The ballot was counted before a rollback, and the seat has changed its vote since.
+    let was_changed = ballot.result.is_some()
+        && found
+            .as_ref()
+            .is_some_and(|found| found.revision > signed.revision);
+    let same = found.is_some_and(|found| {
+        found.revision == signed.revision
+            && found.cast == Cast::Choice(signed.choice)
+            && found.by == signers(&signed)
+            && found.reason == signed.reason
+    });
+    Ok((same || was_changed).then_some(ReceiptResult::Cast { seat, height: None }))
+}
+
+/// Returns a ballot's signers in the form that the contract records.
+pub fn signers(signed: &SignedBallot) -> String {
+    let wallets = signed
+        .signatures
+        .iter()
+        .map(|one| one.wallet.key().to_ascii_lowercase());
+    wallets.collect::<Vec<_>>().join(",")
+}
+
+async fn load(context: &Context, receipt: &ReceiptId) -> Result<Option<Ballot>, StoreError> {
+    let mut store = context.store.read().await?;
+    let found = store.ballots().lookup(receipt).await?;
+    store.cancel().await?;
+    Ok(found)
+}
+
+/// Writes results to the receipts in one transaction. A receipt that already has a result keeps it.
+pub(crate) async fn settle(
+    context: &Context,
+    results: Vec<(ReceiptId, ReceiptResult)>,
+) -> Result<(), JobError> {
+    if results.is_empty() {
+        return Ok(());
+    }
+    let now = context.stamp();
+    let (mut cast, mut refused) = (Vec::new(), 0);
+    let mut store = context.store.begin().await?;
+    for (receipt, outcome) in results {
+        let (mut ballots, text) = (store.ballots(), outcome.text());
+        match outcome {
+            ReceiptResult::Cast { .. } => cast.push((receipt, text)),
+            ReceiptResult::Refused { .. } => match ballots.refused(&receipt, &text, now).await {
+                Ok(()) => refused += 1,
+                Err(StoreError::Conflict { .. } | StoreError::Unknown { .. }) => {}
+                Err(error) => return Err(error.into()),
+            },
+        }
+    }
+    let carried = store.ballots().carried_all(&cast, now).await?;
+    store.save().await?;
+    context.metrics.ballots_carried.inc_by(carried);
+    context.metrics.ballots_refused.inc_by(refused);
+    Ok(())
+}

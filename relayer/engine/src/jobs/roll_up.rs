@@ -1,0 +1,80 @@
+//! Casts a decided mirror's vote in the joint group. The group's own account signs, which makes it the group's own
+//! vote.
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_chain::{Event, Foresight, WriteError};
+use folkmoot_plan::Key;
+use folkmoot_rules::ProposalId;
+
+use super::error::{JobError, Reason};
+use super::events::events_of;
+use super::perform::{Done, Perform};
+use super::transactions::call;
+use crate::context::Context;
+
+/// It is retried after any failure, for as long as the vote can count.
+pub(super) struct RollUp {
+    pub group: String,
+    pub mirror: ProposalId,
+}
+
+#[async_trait]
+impl Perform for RollUp {
+    async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
+        let writer = context.own_writer(&self.group)?;
+        let mirror = self.mirror;
+        let message = call(&writer, &self.group, &ExecuteMsg::RollUp { mirror })?;
+        let written = context
+            .write_unless(&writer, key, vec![message], self.is_redundant())
+            .await;
+        let (height, undone) = match written {
+            Ok(included) if self.is_rolled_up(&included.events) => {
+                return Ok(Done {
+                    height: included.height,
+                });
+            }
+            Ok(included) => (included.height, self.in_vain()),
+            Err(error @ JobError::Retry(Reason::Write(WriteError::Foreseen(_)))) => {
+                (context.height().await?, error)
+            }
+            Err(error) => return Err(error),
+        };
+        let view = context.contract(&self.group).proposal(mirror).await?;
+        match view.roll_up {
+            Some(_) => Ok(Done { height }),
+            None => Err(undone),
+        }
+    }
+}
+
+impl RollUp {
+    fn in_vain(&self) -> JobError {
+        let what = format!("mirror {} of {} is not rolled up", self.mirror, self.group);
+        Reason::InVain {
+            what,
+            foreseen: false,
+        }
+        .into()
+    }
+
+    /// A mirror that is already rolled up accepts the message and does nothing.
+    fn is_redundant(&self) -> Foresight {
+        let roll_up = Self {
+            group: self.group.clone(),
+            mirror: self.mirror,
+        };
+        Arc::new(move |events: &[Event]| {
+            (!roll_up.is_rolled_up(events)).then(|| "the vote is above".to_owned())
+        })
+    }
+
+    /// Whether the events show that the vote was rolled up.
+    fn is_rolled_up(&self, events: &[Event]) -> bool {
+        let mirror = self.mirror.to_string();
+        events_of(events, &self.group, "rolled_up")
+            .any(|event| event.attribute("mirror") == Some(&mirror))
+    }
+}

@@ -1,0 +1,54 @@
+//! The relayer's engine: it follows a chain, and sends the transactions that its groups need.
+//!
+//! Events show which groups to read again, and contract state shows what is true. [`folkmoot_plan`] decides which jobs are
+//! due, [`jobs`] does them, and [`folkmoot_store`] remembers attempts and pending messages. If that database is lost, the
+//! engine runs the same jobs, only later.
+//!
+//! To run it, call [`Engine::open`] with [`Settings`], keep an [`Engine::handle`], and [`Engine::spawn`] it into a
+//! [`TaskGroup`]. [`survey()`] is a dry run. The engine has no configuration file and no HTTP server: `folkmoot-daemon` adds
+//! those, and stores the ballots and orders that the engine submits.
+//!
+//! | Folder | Responsibility |
+//! |---|---|
+//! | `follower` | Reads blocks, and detects rollbacks |
+//! | `groups` | Caches the followed groups' state, and refreshes what events touch |
+//! | `scheduler` | The main loop: plans jobs, runs them, and retries failures |
+//! | `jobs` | One file for each kind of job |
+//! | `orders` | Submits members' signed orders |
+//! | `accounts` | Signing accounts, balances and budgets |
+//! | `contract` | Typed queries to a group's contract |
+//! | `peers` | Takes turns and shares messages with other relayers |
+//! | `maintenance` | Deletes old records, and closes orphaned ballots |
+
+pub mod accounts;
+mod context;
+pub mod contract;
+mod engine;
+mod error;
+pub mod faults;
+mod follower;
+mod groups;
+mod handle;
+pub mod health;
+pub mod jobs;
+mod maintenance;
+pub mod metrics;
+pub mod orders;
+pub mod peers;
+mod scheduler;
+mod settings;
+mod startup;
+pub mod status;
+mod survey;
+mod tasks;
+pub mod traces;
+
+pub use context::Context;
+pub use engine::Engine;
+pub use error::EngineError;
+pub use follower::BlockHistory;
+pub use groups::convert::{heard, next_ballot, proposal_of};
+pub use handle::Handle;
+pub use settings::{Fees, PeerAddresses, ProposalIdFn, Settings, SigningKeys};
+pub use survey::{Survey, survey};
+pub use tasks::TaskGroup;

@@ -1,0 +1,114 @@
+//! Closes the receipts of ballots that the planner can't see, because their group is no longer followed, or the group
+//! or proposal can't be read. This relayer will never submit them.
+
+use std::convert::Infallible;
+use std::time::Duration;
+
+use folkmoot_api::msg::SignedBallot;
+use folkmoot_plan::Refused;
+use folkmoot_store::Ballot;
+use tokio_util::sync::CancellationToken;
+use tracing::{info, warn};
+
+use crate::context::Context;
+use crate::contract::Contract;
+use crate::groups::is_group_error;
+use crate::jobs::{JobError, Reason, ReceiptResult, recorded_if_sent, settle};
+use crate::status::ChainStatus;
+
+/// The interval between sweeps. The first sweep waits too, so that all groups are registered by then.
+const INTERVAL: Duration = Duration::from_secs(60);
+/// Seconds after expiry by which the planner has closed any ballot that it can see.
+const OVERDUE: u64 = 3_600;
+/// The page size for proposals, and for each proposal's ballots.
+const PAGE: u32 = 500;
+
+/// Sweeps periodically until `stop` is cancelled.
+pub(crate) async fn watch(context: Context, stop: CancellationToken) -> Result<(), Infallible> {
+    let watching = async {
+        loop {
+            context.clock.sleep(INTERVAL).await;
+            if let Err(error) = sweep(&context, &context.pulse.now()).await {
+                warn!(%error, "stray ballots are looked at later");
+            }
+        }
+    };
+    stop.run_until_cancelled(watching).await;
+    Ok(())
+}
+
+async fn sweep(context: &Context, now: &ChainStatus) -> Result<(), JobError> {
+    let mut mark = 0;
+    loop {
+        let mut store = context.store.read().await?;
+        let waiting = store.ballots().waiting(mark, PAGE).await?;
+        store.cancel().await?;
+        let Some(last) = waiting.last() else {
+            return Ok(());
+        };
+        mark = last.mark;
+        for one in &waiting {
+            let is_old = one.since.saturating_add(OVERDUE) <= now.chain_time;
+            if is_old || !now.followed.contains(&one.group) {
+                close_ballots(context, now, &one.group, one.proposal).await?;
+            }
+        }
+    }
+}
+
+/// Closes those of a proposal's ballots that will never be submitted.
+async fn close_ballots(
+    context: &Context,
+    now: &ChainStatus,
+    group: &str,
+    proposal: u64,
+) -> Result<(), JobError> {
+    let mut store = context.store.read().await?;
+    let ballots = store.ballots().waiting_for(group, proposal, PAGE).await?;
+    store.cancel().await?;
+    let contract = Contract::new(&context.client, group);
+    let mut results = Vec::new();
+    for ballot in ballots {
+        let Some(reason) = reason(&ballot, now) else {
+            continue;
+        };
+        let refused = ReceiptResult::Refused {
+            reason,
+            height: None,
+        };
+        let recorded = match recorded_if_sent(context, contract, &ballot).await {
+            // An unreadable group can't confirm the ballot.
+            Err(JobError::Retry(Reason::Chain(error))) if is_group_error(&error) => None,
+            recorded => recorded?,
+        };
+        results.push((ballot.receipt, recorded.unwrap_or(refused)));
+    }
+    if !results.is_empty() {
+        info!(
+            group,
+            proposal,
+            ballots = results.len(),
+            "these won't be carried"
+        );
+        settle(context, results).await?;
+    }
+    Ok(())
+}
+
+/// Returns why a ballot will never be submitted, once that is certain.
+fn reason(ballot: &Ballot, now: &ChainStatus) -> Option<String> {
+    // An unreadable group might be linked to the ballot's group.
+    let are_all_known = now.started && now.unread.is_empty();
+    let is_followed = now.followed.contains(&ballot.group);
+    if are_all_known && !is_followed {
+        return Some(format!(
+            "this relayer does not follow group {} any more: hand the ballot in at another one",
+            ballot.group
+        ));
+    }
+    let signed = serde_json::from_value::<SignedBallot>(ballot.payload.clone());
+    let expires = signed.map_or(0, |signed| signed.expires);
+    let now = now.chain_time;
+    let grace = if is_followed { OVERDUE } else { 0 };
+    (expires.saturating_add(grace) <= now).then(|| Refused::Expired { expires, now }.to_string())
+}

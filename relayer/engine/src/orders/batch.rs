@@ -1,0 +1,352 @@
+//! Submits a group's orders in batches, and records each order's result.
+//!
+//! The contract applies an order once, however often it is submitted. Each transaction is recorded before it is
+//! broadcast, so its fate can be found in the blocks after a restart.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use async_trait::async_trait;
+use folkmoot_api::error::OrderError;
+use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
+use folkmoot_chain::{
+    Announce, Event, Fate, Foresight, Job, Node, Refusal, Ticket, TxHash, WriteError, execute, fate,
+};
+use folkmoot_rules::SeatId;
+use folkmoot_store::{BallotState, ReceiptId, SignedOrder as StoredOrder, SignedTx, StoreError};
+use tracing::warn;
+
+use super::outcome::{OpenedProposal, OrderOutcome, order_events};
+use crate::accounts::CARRY_ORDERS;
+use crate::context::Context;
+use crate::jobs::{JobError, Reason, ReceiptResult};
+use crate::settings::ProposalIdFn;
+
+/// The most orders in one transaction. It is small because one order can cost as much as a proposal.
+const MAX_BATCH_SIZE: usize = 10;
+
+/// Submits as many of a group's orders as possible now. Returns the orders that paid a fee and failed.
+pub(super) async fn submit_all(
+    context: Context,
+    group: String,
+    orders: Vec<StoredOrder>,
+    proposal_id: ProposalIdFn,
+) -> Vec<ReceiptId> {
+    let mut wasted = Vec::new();
+    let submitting = async {
+        let now = context.client.status().await?.time;
+        let orders = resolve_sent(&context, &group, orders, now, proposal_id).await?;
+        let orders = reject_expired(&context, orders, now).await?;
+        submit_in_batches(&context, &group, &orders, &mut wasted, proposal_id).await
+    };
+    if let Err(error) = submitting.await {
+        warn!(group, %error, "orders wait to be carried");
+    }
+    wasted
+}
+
+/// Rejects the expired orders, and returns the others.
+async fn reject_expired(
+    context: &Context,
+    orders: Vec<StoredOrder>,
+    now: u64,
+) -> Result<Vec<StoredOrder>, JobError> {
+    let (late, good): (Vec<_>, Vec<_>) = orders.into_iter().partition(|order| order.expires <= now);
+    let late = late.iter().map(|order| {
+        // A contract doesn't reveal whether an expired order was applied.
+        let before = order.result.as_deref().and_then(ReceiptResult::of_text);
+        if let Some(said @ ReceiptResult::Cast { height: None, .. }) = before {
+            // The contract confirmed the order before an apparent rollback, and no block contradicts that.
+            return (order, said.into());
+        }
+        let reason = format!(
+            "the order expired at {} and this relayer has not seen it carried; it is {now} now. Somebody else may have \
+             carried it: look at the group before you sign it again",
+            order.expires
+        );
+        (order, refused(reason, None).into())
+    });
+    settle(context, late.collect()).await?;
+    Ok(good)
+}
+
+/// Splits a batch that the chain rejects, so that a failing order only delays later orders from the same seat.
+async fn submit_in_batches(
+    context: &Context,
+    group: &str,
+    orders: &[StoredOrder],
+    wasted: &mut Vec<ReceiptId>,
+    proposal_id: ProposalIdFn,
+) -> Result<(), JobError> {
+    let mut batches: Vec<&[StoredOrder]> = orders.chunks(MAX_BATCH_SIZE).rev().collect();
+    let mut held = BTreeSet::new();
+    while let Some(batch) = batches.pop() {
+        let free = batch.iter().filter(|order| !held.contains(&order.seat));
+        let free: Vec<StoredOrder> = free.cloned().collect();
+        if free.is_empty() {
+            continue;
+        }
+        let Err(error) = submit(context, group, &free, proposal_id).await else {
+            continue;
+        };
+        let is_paid = error.cost().is_some_and(|cost| cost.paid);
+        let is_simulated = matches!(
+            error,
+            JobError::Retry(Reason::Write(WriteError::Simulated(_)))
+        );
+        match free.as_slice() {
+            _ if !(is_paid || is_simulated || is_refused(&error)) => return Err(error),
+            [order] if is_refused(&error) => {
+                let outcome = refused(error.to_string(), None).into();
+                settle(context, vec![(order, outcome)]).await?;
+            }
+            [order] => {
+                warn!(group, receipt = %order.receipt, %error, "an order is to be tried again");
+                wasted.extend(is_paid.then(|| order.receipt.clone()));
+                held.insert(order.seat);
+            }
+            _ => batches.extend(batch.chunks(1).rev()),
+        }
+    }
+    Ok(())
+}
+
+/// Whether the message itself is at fault, so that a retry can't succeed.
+fn is_refused(error: &JobError) -> bool {
+    match error {
+        JobError::Retry(Reason::Write(error)) => {
+            error.is_too_large()
+                || (!error.is_retry() && error.refusal().is_some_and(is_message_error))
+        }
+        JobError::Fail(Reason::NotDone(_)) => true,
+        _ => false,
+    }
+}
+
+/// A node also rejects requests for its own reasons, such as its query gas limit.
+fn is_message_error(refusal: &Refusal) -> bool {
+    refusal.message().is_some()
+}
+
+/// Resolves orders that were already signed into a transaction, and returns those that still need submitting. If the
+/// blocks don't show an order's fate, its next simulation will.
+async fn resolve_sent(
+    context: &Context,
+    group: &str,
+    orders: Vec<StoredOrder>,
+    now: u64,
+    proposal_id: ProposalIdFn,
+) -> Result<Vec<StoredOrder>, JobError> {
+    let mut left = Vec::new();
+    for order in orders {
+        let sent = order.tx.as_ref().map(|tx| (tx, tx.hash.parse::<TxHash>()));
+        let Some((tx, Ok(hash))) = sent else {
+            left.push(order);
+            continue;
+        };
+        match fate(&context.client, hash, tx.from_height, tx.timeout_height).await {
+            Ok(Fate::Included(found)) => {
+                context.mark_paid(&tx.hash).await;
+                if found.code == 0 {
+                    let refusals = refusals(group, &found.events);
+                    let said = result_of(&order, refusals.get(&tx.place), Some(found.height));
+                    settle(
+                        context,
+                        vec![(&order, outcome(&order, said, &found.events, proposal_id))],
+                    )
+                    .await?;
+                    continue;
+                }
+            }
+            // The contract no longer knows the order, so wait for the blocks to show its fate.
+            Ok(Fate::Pending) if order.expires <= now => continue,
+            Err(error) if !error.is_block_gone() => return Err(error.into()),
+            Ok(Fate::Pending | Fate::Lost) | Err(_) => {}
+        }
+        left.push(order);
+    }
+    Ok(left)
+}
+
+async fn submit(
+    context: &Context,
+    group: &str,
+    orders: &[StoredOrder],
+    proposal_id: ProposalIdFn,
+) -> Result<(), JobError> {
+    let writer = context.any_writer(group)?;
+    let signed: Result<Vec<SignedOrder>, _> = orders
+        .iter()
+        .map(|order| serde_json::from_value(order.payload.clone()))
+        .collect();
+    let signed = signed.map_err(|error| {
+        let what = format!("an order kept for group {group} can't be read: {error}");
+        JobError::Fail(Reason::NotDone(what))
+    })?;
+    let message = ExecuteMsg::CarryOrders { orders: signed };
+    let call = execute(writer.address(), group, &message, Vec::new())?;
+    let recorder = TxRecorder {
+        context: context.clone(),
+        group: group.to_owned(),
+        orders: orders.to_vec(),
+    };
+    let foreseen = Arc::new(Mutex::new(Refusals::new()));
+    let job = Job::of(vec![call])
+        .announced_to(Arc::new(recorder))
+        .unless(all_refused(group, orders.len(), Arc::clone(&foreseen)));
+    let (refusals, height, events) = match writer.write(job).await {
+        Ok(included) => (
+            refusals(group, &included.events),
+            Some(included.height),
+            included.events,
+        ),
+        // The simulation gave the reasons, and no fee was paid.
+        Err(WriteError::Foreseen(_)) => {
+            let mut foreseen = foreseen.lock().unwrap_or_else(PoisonError::into_inner);
+            (std::mem::take(&mut *foreseen), None, Vec::new())
+        }
+        Err(error) => return Err(error.into()),
+    };
+    let result = |(place, order)| {
+        let said = result_of(order, refusals.get(&place), height);
+        (order, outcome(order, said, &events, proposal_id))
+    };
+    let results = (0..).zip(orders).map(result).collect();
+    settle(context, results).await
+}
+
+/// Holds back a transaction in which the group would reject every order, and stores the reasons in `foreseen`. A
+/// rejected payment is sent anyway: only that cancels it, and the node and the peers have seen its signature.
+fn all_refused(group: &str, orders: usize, foreseen: Arc<Mutex<Refusals>>) -> Foresight {
+    let group = group.to_owned();
+    Arc::new(move |events| {
+        let refusals = refusals(&group, events);
+        let is_cancellation = |event: &Event| event.kind == "wasm-order_cancelled";
+        let is_pointless = refusals.len() == orders && !events.iter().any(is_cancellation);
+        *foreseen.lock().unwrap_or_else(PoisonError::into_inner) = refusals;
+        is_pointless.then(|| format!("group {group} refuses all orders"))
+    })
+}
+
+/// Records the transaction before it is broadcast.
+struct TxRecorder {
+    context: Context,
+    group: String,
+    orders: Vec<StoredOrder>,
+}
+
+#[async_trait]
+impl Announce for TxRecorder {
+    async fn signed(&self, ticket: &Ticket) -> Result<(), String> {
+        match self.write(ticket).await {
+            Ok(allowed) => allowed,
+            Err(error) => Err(error.to_string()),
+        }
+    }
+
+    async fn included(&self, hash: TxHash) {
+        self.context.mark_paid(&hash.to_string()).await;
+    }
+}
+
+impl TxRecorder {
+    async fn write(&self, ticket: &Ticket) -> Result<Result<(), String>, StoreError> {
+        let tx = SignedTx {
+            hash: ticket.hash.to_string(),
+            from_height: ticket.from_height,
+            timeout_height: ticket.timeout_height,
+            place: ticket.place,
+        };
+        let receipts: Vec<_> = self.orders.iter().map(|one| one.receipt.clone()).collect();
+        let mut store = self.context.store.begin().await?;
+        let allowed = self
+            .context
+            .record_fee(store.as_mut(), &self.group, CARRY_ORDERS, ticket)
+            .await?;
+        if allowed.is_err() {
+            store.cancel().await?;
+            return Ok(allowed);
+        }
+        let now = self.context.clock.now();
+        store.orders().signed(&receipts, &tx, now).await?;
+        store.save().await?;
+        Ok(Ok(()))
+    }
+}
+
+/// Why a group rejected orders, by their index in the batch.
+type Refusals = BTreeMap<u64, String>;
+
+fn refusals(group: &str, events: &[Event]) -> Refusals {
+    let rejections = events.iter().filter(|event| {
+        event.kind == "wasm-order_refused" && event.attribute("_contract_address") == Some(group)
+    });
+    let refusal = |event: &Event| {
+        let index = event.attribute("index")?.parse().ok()?;
+        Some((index, event.attribute("reason")?.to_owned()))
+    };
+    rejections.filter_map(refusal).collect()
+}
+
+/// Returns an order's result, given the group's reason for rejecting it, if any.
+fn result_of(order: &StoredOrder, refusal: Option<&String>, height: Option<u64>) -> ReceiptResult {
+    let seat = SeatId(u32::try_from(order.seat).unwrap_or_default());
+    match refusal {
+        // Another relayer or a member submitted it first.
+        Some(reason) if *reason == carried_before(seat, order) => {
+            ReceiptResult::Cast { seat, height: None }
+        }
+        Some(reason) => refused(reason.clone(), height),
+        None => ReceiptResult::Cast { seat, height },
+    }
+}
+
+/// Adds the proposal that the order opened in a transaction with these events.
+fn outcome(
+    order: &StoredOrder,
+    said: ReceiptResult,
+    events: &[Event],
+    proposal_id: ProposalIdFn,
+) -> OrderOutcome {
+    let own = order_events(events, &order.group, order.seat, number_of(order));
+    let opened = OpenedProposal::among(&own, proposal_id)
+        .filter(|_| matches!(said, ReceiptResult::Cast { .. }));
+    OrderOutcome { said, opened }
+}
+
+fn number_of(order: &StoredOrder) -> u64 {
+    order.payload["number"].as_u64().unwrap_or_default()
+}
+
+/// Returns the contract's error text for an order that it has already applied.
+fn carried_before(seat: SeatId, order: &StoredOrder) -> String {
+    let number = number_of(order);
+    OrderError::Carried { seat, number }.to_string()
+}
+
+fn refused(reason: String, height: Option<u64>) -> ReceiptResult {
+    ReceiptResult::Refused { reason, height }
+}
+
+/// Writes the results to the receipts in one transaction.
+async fn settle(
+    context: &Context,
+    results: Vec<(&StoredOrder, OrderOutcome)>,
+) -> Result<(), JobError> {
+    if results.is_empty() {
+        return Ok(());
+    }
+    let now = context.stamp();
+    let mut store = context.store.begin().await?;
+    for (order, outcome) in results {
+        let state = match outcome.said {
+            ReceiptResult::Cast { .. } => BallotState::Carried,
+            ReceiptResult::Refused { .. } => BallotState::Refused,
+        };
+        let mut orders = store.orders();
+        orders
+            .settle(&order.receipt, state, &outcome.text(), now)
+            .await?;
+    }
+    Ok(store.save().await?)
+}

@@ -1,0 +1,466 @@
+//! The scheduler: the engine's main loop, which reads blocks, refreshes groups, plans jobs and starts them.
+
+mod attempt;
+mod backlog;
+mod idle;
+mod obsolete;
+mod operator;
+mod pool;
+mod queue;
+mod recheck;
+mod repeat_guard;
+pub(crate) mod retry;
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use folkmoot_chain::clock::Backoff;
+use folkmoot_chain::{BlockReader, BlockView, ChainError, Client};
+use folkmoot_plan::{Book, Duty, Key, Kind, Now, Progress, plan};
+use folkmoot_rules::ProposalId;
+use tokio::sync::{mpsc, oneshot};
+use tokio_util::sync::CancellationToken;
+use tracing::{debug, info, warn};
+
+use crate::context::Context;
+use crate::faults::FaultPoint;
+use crate::follower::BlockFollower;
+use crate::groups::{GroupCache, touched};
+use crate::handle::Command;
+use crate::jobs::JobError;
+use crate::orders::OrderSubmitter;
+use crate::peers::{HeightAndTime, Rotation};
+use crate::status::Rollback;
+use backlog::Backlog;
+use idle::IdleWaiters;
+use operator::{OperatorRequest, OperatorRequests};
+use pool::{Ended, JobPool};
+use recheck::Rechecks;
+
+/// The longest gap that counts as the usual interval between blocks, in seconds.
+const MAX_BLOCK_TIME: u64 = 10;
+/// How many seconds of history a rollback is assumed to have lost, because the fork point is unknown.
+const ROLLBACK_WINDOW: u64 = 7 * 86_400;
+/// The interval between planning rounds when nothing happens.
+const PLAN_INTERVAL: Duration = Duration::from_secs(5);
+/// The first and longest delays while the node or the database is unavailable.
+const BACKOFF: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(30));
+
+pub(crate) struct Scheduler {
+    context: Context,
+    commands: mpsc::Receiver<Command>,
+    follower: BlockFollower,
+    cache: GroupCache,
+    book: Book,
+    pool: JobPool,
+    rotation: Rotation,
+    rechecks: Rechecks,
+    operator: OperatorRequests,
+    backlog: Backlog,
+    waiters: Vec<oneshot::Sender<()>>,
+    idle: IdleWaiters,
+    backoff: Backoff,
+    /// The last rollback for which receipts were reopened.
+    reopened: Option<Rollback>,
+}
+
+impl Scheduler {
+    pub(crate) fn new(
+        context: Context,
+        reader: BlockReader<Client>,
+        commands: mpsc::Receiver<Command>,
+        skip: BTreeSet<String>,
+        orders: &OrderSubmitter,
+    ) -> Self {
+        Self {
+            follower: BlockFollower::new(context.clone(), reader),
+            pool: JobPool::new(context.clone()),
+            rotation: context.peers.rotation(),
+            idle: IdleWaiters::new(context.accounts.clone(), orders.running()),
+            operator: OperatorRequests::new(context.clone(), skip),
+            context,
+            commands,
+            cache: GroupCache::default(),
+            book: Book::default(),
+            rechecks: Rechecks::default(),
+            backlog: Backlog::default(),
+            waiters: Vec::new(),
+            backoff: Backoff::new(BACKOFF.0, BACKOFF.1),
+            reopened: None,
+        }
+    }
+
+    /// Runs until `stop` is cancelled.
+    pub(crate) async fn run(mut self, stop: CancellationToken) -> Result<(), JobError> {
+        if stop.run_until_cancelled(self.begin()).await.is_none() {
+            return Ok(());
+        }
+        let clock = Arc::clone(&self.context.clock);
+        loop {
+            let Some(worked) = stop.run_until_cancelled(self.work()).await else {
+                break;
+            };
+            let wait = match worked {
+                Ok(()) => PLAN_INTERVAL,
+                Err(error) => self.back_off(&error),
+            };
+            tokio::select! {
+                biased;
+                () = stop.cancelled() => break,
+                request = self.operator.next(&self.book, self.follower.saved()) => self.apply_request(request),
+                Some(ended) = self.pool.next() => self.all_ended(ended).await,
+                // Blocks come before commands, because commands may never stop arriving.
+                block = self.follower.next() => self.read(block).await,
+                command = self.commands.recv() => match command {
+                    Some(command) => self.handle_commands(command),
+                    None => break,
+                },
+                () = self.cache.slow_read_finished() => {}
+                () = self.idle.changed(), if !self.idle.is_empty() => {}
+                () = clock.sleep(wait) => {}
+            }
+        }
+        if let Err(error) = self.save().await {
+            warn!(%error, "the cursor is not saved; blocks will be read again");
+        }
+        tokio::select! {
+            () = self.pool.shut_down() => {}
+            () = self.follower.keep_reading() => {}
+        }
+        Ok(())
+    }
+
+    fn back_off(&mut self, error: &JobError) -> Duration {
+        self.context.metrics.node_failures.inc();
+        let wait = self.backoff.step();
+        warn!(%error, wait_ms = wait.as_millis(), "trying again");
+        wait
+    }
+
+    /// Recovers interrupted jobs, restores the cache, and follows the groups that this relayer signs for.
+    async fn begin(&mut self) {
+        let running = loop {
+            match queue::open(&self.context, &mut self.book).await {
+                Ok(running) => break running,
+                Err(error) => self.sleep_after(&error.into()).await,
+            }
+        };
+        while let Err(error) = self.operator.poll(&self.book, self.follower.saved()).await {
+            self.sleep_after(&error.into()).await;
+        }
+        for duty in running {
+            if let Ok(key) = duty.key.parse::<Key>() {
+                self.book.note(key.clone(), Progress::Running);
+                self.pool.recover_job(duty, key);
+            }
+        }
+        let is_continuous = loop {
+            match self.follower.begin().await {
+                Ok(is_continuous) => break is_continuous,
+                Err(error) => self.sleep_after(&error).await,
+            }
+        };
+        if is_continuous && let Err(error) = self.cache.restore(&self.context).await {
+            warn!(%error, "what was known of the groups is read anew");
+        }
+        for group in self.context.accounts.operated() {
+            self.cache.follow(&group);
+        }
+        while let Err(error) = self.cache.find_ballots(&self.context).await {
+            self.sleep_after(&error).await;
+        }
+    }
+
+    async fn sleep_after(&mut self, error: &JobError) {
+        let wait = self.back_off(error);
+        self.context.clock.sleep(wait).await;
+    }
+
+    /// Handles a command and all others that are queued.
+    fn handle_commands(&mut self, first: Command) {
+        self.handle_command(first);
+        while let Ok(command) = self.commands.try_recv() {
+            self.handle_command(command);
+        }
+    }
+
+    fn handle_command(&mut self, command: Command) {
+        match command {
+            Command::Nudge => self.follower.look_now(),
+            Command::Follow(group) => self.cache.invalidate(&group),
+            Command::Ballots {
+                group,
+                proposal,
+                weights,
+            } => {
+                self.cache.learn_weights(&group, proposal, weights);
+                self.cache.touch_ballots(&group, proposal);
+            }
+            Command::Settle(waiter) => {
+                self.follower.look_now();
+                self.waiters.push(waiter);
+            }
+            Command::Idle(waiter) => {
+                self.follower.look_now();
+                self.idle.push(waiter);
+            }
+        }
+    }
+
+    /// Refreshes stale groups, plans with the state that could be read, and starts the jobs that are due.
+    async fn work(&mut self) -> Result<(), JobError> {
+        if let Err(error) = self.follower.check().await {
+            debug!(%error, "the chain can't be looked at");
+        }
+        if self.follower.take_rolled_back() {
+            self.cache.reset();
+            self.book
+                .retain(|_, progress| progress == Progress::Running);
+        }
+        if self
+            .follower
+            .should_reload_groups(self.cache.followed().len())
+        {
+            self.cache.invalidate_all();
+        }
+        // Continue with whatever is possible without the database.
+        let mut unwritten = self.save().await.err();
+        match self.refresh().await? {
+            Some(outage) if outage.is_store_error() => unwritten = Some(outage),
+            Some(outage) => return Err(outage),
+            None => {}
+        }
+        self.publish_status();
+        self.forget_completed();
+        let is_idle = self.plan().await? == 0;
+        if let Some(unwritten) = unwritten {
+            return Err(unwritten);
+        }
+        self.backoff.reset();
+        if is_idle && !self.waiters.is_empty() {
+            self.settle().await?;
+        }
+        if !self.idle.is_empty() {
+            self.report_idle().await?;
+        }
+        Ok(())
+    }
+
+    /// Saves the cursor and the group cache.
+    async fn save(&mut self) -> Result<(), JobError> {
+        // This must come first: once the cursor has moved, a restart can't detect the rollback.
+        self.reopen_receipts().await?;
+        let changes = self.cache.unsaved(&self.context);
+        if self.follower.save(&changes).await? {
+            self.cache.mark_saved(changes);
+        }
+        Ok(())
+    }
+
+    /// After a rollback, makes submitted ballots and orders pending again. Each is then found on chain or resubmitted.
+    async fn reopen_receipts(&mut self) -> Result<(), JobError> {
+        let is_new = |rollback: &Rollback| self.reopened.as_ref() != Some(rollback);
+        let Some(rollback) = self.follower.rollback().cloned().filter(is_new) else {
+            return Ok(());
+        };
+        let time = self.follower.last_time();
+        // A contract remembers a ballot permanently, but an order only until it expires.
+        let since = time.saturating_sub(ROLLBACK_WINDOW);
+        let mut store = self.context.store.begin().await?;
+        let ballots = store.ballots().set_back(rollback.to, since).await?;
+        let orders = store.orders().set_back(rollback.to, time).await?;
+        store.save().await?;
+        info!(ballots, orders, "what was carried is looked for again");
+        self.cache.find_ballots(&self.context).await?;
+        self.reopened = Some(rollback);
+        Ok(())
+    }
+
+    /// Refreshes stale groups and newly discovered ones. Returns the cause if nothing could be read.
+    async fn refresh(&mut self) -> Result<Option<JobError>, JobError> {
+        let since = self.follower.moment().await?;
+        let mut outage = None;
+        loop {
+            let refreshed = self.cache.refresh(&self.context, &self.book, since).await;
+            outage = outage.or(refreshed.outage);
+            let found = refreshed.found.iter();
+            if found.filter(|group| self.cache.follow(group)).count() == 0 {
+                return Ok(outage);
+            }
+        }
+    }
+
+    fn publish_status(&self) {
+        let next_height = self.follower.next_height();
+        let (chain_time, followed) = (self.follower.last_time(), self.cache.followed());
+        let (unread, newer) = (self.cache.unread(), self.cache.newer());
+        let trail = self.follower.history().clone();
+        let rollback = self.follower.rollback().cloned();
+        let blindness = self.follower.read_failure().map(str::to_owned);
+        let is_complete = self.cache.are_complete();
+        let count = i64::try_from(unread.len()).unwrap_or(i64::MAX);
+        self.context.metrics.groups_unread.set(count);
+        self.context.pulse.update(|now| {
+            let blocks = next_height.saturating_sub(now.next_height);
+            let passed = chain_time.saturating_sub(now.chain_time);
+            if let Some(each) = passed.checked_div(blocks)
+                && now.started
+            {
+                now.block_time = each.clamp(1, MAX_BLOCK_TIME);
+            }
+            now.next_height = next_height;
+            now.chain_time = match now.set_back == rollback {
+                true => now.chain_time.max(chain_time),
+                // After a rollback, the chain's time can go backwards.
+                false => chain_time,
+            };
+            now.trail = trail;
+            now.set_back = rollback;
+            now.blindness = blindness;
+            now.followed = followed;
+            now.unread = unread;
+            now.newer = newer;
+            now.started |= is_complete;
+        });
+    }
+
+    /// Plans and starts jobs, and returns how many were started.
+    async fn plan(&mut self) -> Result<usize, JobError> {
+        let clock = self.context.clock.now();
+        let (chain, is_guess) = self.follower.time(clock).await?;
+        let view = self.cache.view(&self.context);
+        let now = Now { chain, clock };
+        let mut duties = plan(&view, &self.book, now);
+        {
+            let is_skipped = |duty: &Duty| self.operator.skips(duty);
+            duties.retain(|duty| !is_skipped(duty));
+            self.backlog
+                .count(&self.context.metrics, &view, now, is_skipped);
+        }
+        obsolete::close_all(
+            &self.context,
+            &mut self.book,
+            view,
+            &self.cache.unread(),
+            now,
+        )
+        .await;
+        // Only a real block time can expire a ballot.
+        duties.retain(|duty| !(is_guess && duty.kind() == Kind::RefuseBallots));
+        let height = self.follower.next_height();
+        duties = self.rotation.keep(
+            duties,
+            self.context.client.chain_id(),
+            HeightAndTime { height, clock },
+        );
+        duties = self.pool.admit(duties);
+        if duties.is_empty() {
+            return Ok(0);
+        }
+        let jobs = queue::claim_jobs(&self.context, &mut self.book, duties).await?;
+        self.context.faults.reach(FaultPoint::Claimed).await;
+        let started = jobs.len();
+        for job in jobs {
+            self.pool.start(job);
+        }
+        Ok(started)
+    }
+
+    /// Answers the waiters if no job is running, nothing is stale and all blocks are read.
+    async fn settle(&mut self) -> Result<(), JobError> {
+        let is_quiet = self.pool.len() == 0 && self.cache.is_fresh(self.context.clock.now());
+        if !is_quiet {
+            return Ok(());
+        }
+        if !self.follower.is_complete().await? {
+            self.follower.look_now();
+            return Ok(());
+        }
+        for waiter in self.waiters.drain(..) {
+            // The caller may have given up.
+            let _ = waiter.send(());
+        }
+        Ok(())
+    }
+
+    /// Must follow a plan: all that is due is running by then.
+    async fn report_idle(&mut self) -> Result<(), JobError> {
+        let read = self.follower.next_height().saturating_sub(1);
+        if self.cache.are_being_read() || !self.idle.are_all_blocked(self.pool.len(), read) {
+            return Ok(());
+        }
+        match self.follower.is_complete().await? {
+            true => self.idle.notify(),
+            false => self.follower.look_now(),
+        }
+        Ok(())
+    }
+
+    async fn read(&mut self, block: Result<BlockView, ChainError>) {
+        let new = self.follower.take(block).await;
+        if new.is_partial {
+            self.cache.invalidate_all();
+        }
+        let now = self.context.clock.now();
+        self.context.accounts.payers().read(&new.blocks);
+        self.rechecks.mark_due(&mut self.book, &new.blocks, now);
+        for block in &new.blocks {
+            self.cache.touch(touched(block));
+            self.cache.invalidate_in_turn(block.height);
+        }
+        self.context.faults.reach(FaultPoint::BlockRead).await;
+    }
+
+    /// Handles all jobs that have ended. One block can end a thousand, and one planning round covers them all.
+    async fn all_ended(&mut self, first: Ended) {
+        self.ended(first).await;
+        while let Some(ended) = self.pool.next_now() {
+            self.ended(ended).await;
+        }
+    }
+
+    async fn ended(&mut self, ended: Ended) {
+        let Some(finished) = self.pool.conclude(ended).await else {
+            return;
+        };
+        let key = finished.key;
+        if matches!(key.kind, Kind::CarryBallots | Kind::RefuseBallots) {
+            self.cache
+                .touch_ballots(&key.group, ProposalId(key.subject));
+        }
+        match finished.progress {
+            None => self.book.forget(&key),
+            Some(Progress::GivenUp { .. }) => {
+                let height = self.follower.next_height();
+                self.book.note(key, Progress::GivenUp { height });
+            }
+            Some(progress) => self.book.note(key, progress),
+        }
+    }
+
+    fn apply_request(&mut self, request: OperatorRequest) {
+        for key in request.retry {
+            info!(%key, "to be tried again, as the operator asks");
+            self.book.forget(&key);
+        }
+        if let Some(from) = request.replay {
+            info!(from, "reading the chain again, as the operator asks");
+            self.follower.read_again(from);
+            self.cache.invalidate_all();
+        }
+    }
+
+    /// Forgets completed jobs once the cache reflects them.
+    fn forget_completed(&mut self) {
+        let read = self.follower.next_height();
+        let is_fresh = self.cache.is_fresh(self.context.clock.now());
+        self.book.retain(|_, progress| match progress {
+            Progress::Done { height } => !(is_fresh && height < read),
+            Progress::Running
+            | Progress::BackingOff { .. }
+            | Progress::Stuck { .. }
+            | Progress::GivenUp { .. } => true,
+        });
+    }
+}

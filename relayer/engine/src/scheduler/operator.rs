@@ -1,0 +1,115 @@
+//! Polls the database for the operator's requests to retry, skip or replay, which `folkmoot relay` writes there.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use folkmoot_plan::{Book, Duty, Key, Progress};
+use folkmoot_store::StoreError;
+use futures::future::BoxFuture;
+use tracing::{debug, info};
+
+use crate::context::Context;
+
+const INTERVAL: Duration = Duration::from_secs(1);
+/// The most due jobs read in one poll.
+const PAGE: u32 = 500;
+
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct OperatorRequest {
+    /// Jobs to retry now, although this process considers them closed or backing off.
+    pub retry: Vec<Key>,
+    /// The height to read again from.
+    pub replay: Option<u64>,
+}
+
+pub(super) struct OperatorRequests {
+    context: Context,
+    /// The timer for the next poll, or `None` while a poll is due.
+    pause: Option<BoxFuture<'static, ()>>,
+    /// Jobs that the configuration skips, without their chain ID. `skipped` has the full keys from the database.
+    configured: BTreeSet<String>,
+    skipped: BTreeSet<String>,
+}
+
+impl OperatorRequests {
+    /// `configured` lists the jobs that the configuration skips.
+    pub(super) fn new(context: Context, configured: BTreeSet<String>) -> Self {
+        Self {
+            pause: Some(pause(&context)),
+            context,
+            configured,
+            skipped: BTreeSet::new(),
+        }
+    }
+
+    pub(super) fn skips(&self, duty: &Duty) -> bool {
+        let key = duty.key(self.context.client.chain_id());
+        let (short, long) = (key.without_chain(), key.to_string());
+        self.configured.contains(&short) || self.skipped.contains(&long)
+    }
+
+    /// Waits for the next request, which may never come. `saved` is the cursor as this process last wrote it. This is
+    /// cancel-safe.
+    pub(super) async fn next(&mut self, book: &Book, saved: u64) -> OperatorRequest {
+        loop {
+            if let Some(pause) = &mut self.pause {
+                pause.as_mut().await;
+                self.pause = None;
+            }
+            let found = self.poll(book, saved).await;
+            self.pause = Some(pause(&self.context));
+            match found {
+                Ok(Some(request)) => return request,
+                Ok(None) => {}
+                Err(error) => debug!(%error, "the book can't be read"),
+            }
+        }
+    }
+
+    /// Returns what has changed since the last poll, if anything.
+    pub(super) async fn poll(
+        &mut self,
+        book: &Book,
+        saved: u64,
+    ) -> Result<Option<OperatorRequest>, StoreError> {
+        let now = self.context.clock.now();
+        let mut store = self.context.store.read().await?;
+        let due = store.duties().due(now, PAGE).await?;
+        let skipped = store.skips().list().await?;
+        let cursor = store
+            .cursor()
+            .next_height(self.context.client.chain_id())
+            .await?;
+        store.cancel().await?;
+        let keys = due.iter().filter_map(|duty| duty.key.parse().ok());
+        let request = OperatorRequest {
+            retry: keys.filter(|key| waits(book, key, now)).collect(),
+            replay: cursor.filter(|cursor| *cursor < saved),
+        };
+        let skipped: BTreeSet<String> = skipped.into_iter().collect();
+        let is_news = skipped != self.skipped;
+        if is_news {
+            info!(
+                skipped = skipped.len(),
+                "the operator has changed which duties are left alone"
+            );
+            self.skipped = skipped;
+        }
+        Ok((is_news || request != OperatorRequest::default()).then_some(request))
+    }
+}
+
+fn pause(context: &Context) -> BoxFuture<'static, ()> {
+    let clock = Arc::clone(&context.clock);
+    Box::pin(async move { clock.sleep(INTERVAL).await })
+}
+
+/// Whether this process wouldn't run the job now by itself.
+fn waits(book: &Book, key: &Key, now: u64) -> bool {
+    match book.progress(key) {
+        None | Some(Progress::Running) => false,
+        Some(Progress::BackingOff { until, .. } | Progress::Stuck { until, .. }) => until > now,
+        Some(Progress::Done { .. } | Progress::GivenUp { .. }) => true,
+    }
+}

@@ -1,0 +1,160 @@
+//! The steps of starting the engine. Each waits for a node or database that is temporarily unavailable.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use folkmoot_chain::clock::{Backoff, Clock};
+use folkmoot_chain::{BlockReader, Client, Node, Pace, Status, Wake, WriterConfig};
+use folkmoot_store::{SqliteStore, Store, StoreError};
+use tracing::warn;
+
+use crate::accounts::Accounts;
+use crate::context::Context;
+use crate::contract::Rosters;
+use crate::error::EngineError;
+use crate::faults::Faults;
+use crate::metrics::Metrics;
+use crate::peers::Peers;
+use crate::settings::{Settings, SigningKeys};
+
+/// The first and longest delays while waiting for a node or the database.
+const BACKOFF: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(30));
+/// The most gas for one account's jobs in a shared transaction. A roll-up takes about a fiftieth of it.
+const JOINED_GAS: u64 = 8_000_000;
+/// A writer checks for its transaction at least this often.
+const MAX_WRITER_POLL: Duration = Duration::from_millis(500);
+
+/// Builds the shared services, and starts a transaction writer for each account.
+pub(crate) fn context(
+    settings: &Settings,
+    client: Client,
+    store: Arc<dyn Store>,
+    keys: SigningKeys,
+    clock: Arc<dyn Clock>,
+    faults: Arc<dyn Faults>,
+) -> Result<Context, EngineError> {
+    let mut writing = WriterConfig::new(&settings.prefix, settings.fees.gas_price.clone());
+    writing.poll = settings.poll_interval.min(MAX_WRITER_POLL);
+    writing.joined_gas = JOINED_GAS;
+    writing.gas_percent = settings.gas_percent.unwrap_or(writing.gas_percent);
+    let fees = &settings.fees;
+    Ok(Context {
+        accounts: Accounts::start(client.clone(), Arc::clone(&clock), writing, fees, keys)?,
+        client,
+        store,
+        clock,
+        peers: Peers::new(&settings.peers)?,
+        metrics: Metrics::new(),
+        pulse: Arc::default(),
+        rolls: Rosters::default(),
+        faults,
+    })
+}
+
+/// Connects to a node of the right chain, waiting for one to respond.
+pub(crate) async fn connect(
+    settings: &Settings,
+    clock: &Arc<dyn Clock>,
+) -> Result<Client, EngineError> {
+    let mut backoff = Backoff::new(BACKOFF.0, BACKOFF.1);
+    let client = loop {
+        let limit = settings.requests_per_second;
+        match Client::connect_within(&settings.nodes, limit, Arc::clone(clock)).await {
+            Ok(client) => break client,
+            Err(error) if error.is_retry() => {
+                let wait = backoff.step();
+                warn!(%error, wait_ms = wait.as_millis(), "waiting for the node");
+                clock.sleep(wait).await;
+            }
+            Err(error) => return Err(error.into()),
+        }
+    };
+    check_chain(settings, &client)?;
+    Ok(client)
+}
+
+/// Rejects a node that belongs to a different chain from the configured one.
+pub(crate) fn check_chain(settings: &Settings, client: &Client) -> Result<(), EngineError> {
+    match &settings.chain_id {
+        Some(expected) if expected != client.chain_id() => Err(EngineError::OtherChain {
+            expected: expected.clone(),
+            found: client.chain_id().to_owned(),
+        }),
+        _ => Ok(()),
+    }
+}
+
+/// Opens the database, waiting while it is locked.
+pub(crate) async fn open_store(
+    settings: &Settings,
+    client: &Client,
+    clock: &dyn Clock,
+) -> Result<SqliteStore, EngineError> {
+    let mut backoff = Backoff::new(BACKOFF.0, BACKOFF.1);
+    loop {
+        let opened = match SqliteStore::open(&settings.database).await {
+            Ok(store) => store.bind(client.chain_id()).await.map(|()| store),
+            Err(error) => Err(error),
+        };
+        match opened {
+            Ok(store) => return Ok(store),
+            Err(error) if is_locked(&error) => {
+                let wait = backoff.step();
+                warn!(%error, wait_ms = wait.as_millis(), "waiting for the database");
+                clock.sleep(wait).await;
+            }
+            Err(error) => return Err(error.into()),
+        }
+    }
+}
+
+/// Whether another process is holding the database.
+fn is_locked(error: &StoreError) -> bool {
+    error.to_string().contains("database is locked")
+}
+
+/// Returns the latest block height and time, waiting for the node if necessary.
+pub(crate) async fn head(client: &Client, clock: &dyn Clock) -> Result<Status, EngineError> {
+    let mut backoff = Backoff::new(BACKOFF.0, BACKOFF.1);
+    loop {
+        match client.status().await {
+            Ok(status) => return Ok(status),
+            Err(error) if error.is_retry() => {
+                let wait = backoff.step();
+                warn!(%error, wait_ms = wait.as_millis(), "waiting for the node");
+                clock.sleep(wait).await;
+            }
+            Err(error) => return Err(error.into()),
+        }
+    }
+}
+
+/// Returns the height to continue from. Without a cursor that is the next block, because the groups' state covers the past.
+pub(crate) async fn cursor(
+    settings: &Settings,
+    head: &Status,
+    store: &SqliteStore,
+) -> Result<u64, EngineError> {
+    let start = settings.start_height;
+    let start = start.unwrap_or_else(|| head.height.saturating_add(1));
+    let mut repository = store.begin().await?;
+    repository.cursor().start(&head.chain_id, start).await?;
+    let next = repository.cursor().next_height(&head.chain_id).await?;
+    repository.save().await?;
+    Ok(next.unwrap_or(start))
+}
+
+/// Creates the block reader, which also feeds the transaction writers.
+pub(crate) fn reader(settings: &Settings, context: &Context, from: u64) -> BlockReader<Client> {
+    let (client, clock) = (&context.client, &context.clock);
+    let pace = Pace {
+        poll: settings.poll_interval,
+        ..Pace::default()
+    };
+    let reader = BlockReader::new(client.clone(), Arc::clone(clock), from, pace);
+    let reader = reader.telling(context.accounts.blocks().clone());
+    match settings.websocket {
+        true => reader.woken_by(Wake::subscribe(client.clone(), Arc::clone(clock))),
+        false => reader,
+    }
+}

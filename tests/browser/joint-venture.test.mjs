@@ -62,10 +62,10 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   await bob.sees('passed', 'Carried out');
   const record = await (await fetch(`${site}${bob.path}.json`)).text();
   writeFileSync(`${home}/record.json`, record);
-  assert.match(folkmoot('verify', 'record.json'), /good\n.*Combined barbecue/);
+  assert.match(folkmoot('verify', 'record.json'), /: valid\n.*Combined barbecue/);
   writeFileSync(`${home}/record.json`, record.replace('42050', '42051'));
   assert.throws(() => folkmoot('verify', 'record.json'), ({ stdout }) => /content hash/.test(stdout));
-  assert.match(folkmoot('journal', 'check'), /are as the chain has them/);
+  assert.match(folkmoot('journal', 'check'), /match the chain/);
   assert.match(folkmoot('journal', 'rebuild'), /Rebuilt \d groups/);
   assert.match(folkmoot('journal', 'events', '--limit', '1000'), /consensus_reached/);
   if (onWasmd) return;

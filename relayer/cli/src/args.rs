@@ -20,7 +20,7 @@ const MNEMONIC_VARIABLE: &str = "FOLKMOOT_MNEMONIC";
 /// The environment variable that overrides that mnemonic's derivation path.
 const MNEMONIC_PATH_VARIABLE: &str = "FOLKMOOT_MNEMONIC_PATH";
 
-/// Where the chain is.
+/// Options for connecting to the chain.
 #[derive(Args, Debug, Clone)]
 pub struct ChainArgs {
     /// The RPC address of a chain node
@@ -37,7 +37,7 @@ pub struct ChainArgs {
     pub prefix: String,
 }
 
-/// Where this program keeps what it keeps.
+/// The option that sets the home folder.
 #[derive(Args, Debug, Clone, Default)]
 pub struct HomeArgs {
     /// The folder for keys, databases and configuration [default: folkmoot in XDG_DATA_HOME]
@@ -62,11 +62,11 @@ impl HomeArgs {
     }
 }
 
-/// Where the keys are.
+/// Options for opening the keystore.
 #[derive(Args, Debug, Clone)]
 pub struct KeystoreArgs {
     #[command(flatten)]
-    /// Where the keystore is if it isn't named.
+    /// The home folder, which contains the keystore by default.
     pub home: HomeArgs,
     /// The keystore folder [default: keys in the home folder]
     #[arg(
@@ -86,25 +86,25 @@ pub struct KeystoreArgs {
     pub passphrase_file: Option<PathBuf>,
 }
 
-/// Who signs, and whether it is meant.
+/// Options for sending a transaction or doing a dry run.
 #[derive(Args, Debug, Clone)]
 pub struct SignArgs {
     #[command(flatten)]
-    /// Where the chain is.
+    /// Options for connecting to the chain.
     pub chain: ChainArgs,
     #[command(flatten)]
-    /// Who signs and pays.
+    /// Options for the signing key and the fee.
     pub signer: SignerArgs,
     /// Show what would happen without sending anything
     #[arg(long)]
     pub dry_run: bool,
 }
 
-/// Who acts for a seat: by a transaction, or with an Ethereum key by a relayer.
+/// Options for acting as a member, either in a transaction or through a relayer with an Ethereum key.
 #[derive(Args, Debug, Clone)]
 pub struct ActingArgs {
     #[command(flatten)]
-    /// Who signs.
+    /// Options for sending a transaction or doing a dry run.
     pub sign: SignArgs,
     /// The relayer that submits the message when you sign with an Ethereum key
     #[arg(
@@ -119,7 +119,7 @@ pub struct ActingArgs {
     pub wait: Duration,
 }
 
-/// Who signs, and what the fee is.
+/// Options for the signing key and the fee.
 #[derive(Args, Debug, Clone)]
 pub struct SignerArgs {
     /// The key to sign with. Optional if you have only one
@@ -131,7 +131,7 @@ pub struct SignerArgs {
     )]
     pub key: Option<KeyName>,
     #[command(flatten)]
-    /// Where the keys are.
+    /// Options for opening the keystore.
     pub keys: KeystoreArgs,
     /// The price of one unit of gas [default: the chain's price, or else 0.025]
     #[arg(long, env = "FOLKMOOT_GAS_PRICE", value_name = "NUMBER", hide = true)]
@@ -164,7 +164,7 @@ impl KeystoreArgs {
 
     /// Opens the keystore with the passphrase from a file, the environment or a prompt.
     pub fn open(&self) -> Result<Keystore, CliError> {
-        let passphrase = self.passphrase("Passphrase of the keystore: ")?;
+        let passphrase = self.passphrase("Keystore passphrase: ")?;
         Ok(Keystore::open(&self.folder()?, passphrase)?)
     }
 
@@ -233,7 +233,7 @@ impl SignerArgs {
             several => {
                 let names: Vec<&str> = several.iter().map(|key| key.name.as_str()).collect();
                 Err(CliError::refused(format!(
-                    "name the key to sign with by --key: {folder} holds {}",
+                    "choose a signing key with --key: {folder} contains {}",
                     names.join(", ")
                 )))
             }
@@ -268,8 +268,8 @@ impl SignerArgs {
 /// Returns the error for using an Ethereum key where a transaction is needed.
 pub fn no_transactions(key: &KeyName) -> CliError {
     CliError::refused(format!(
-        "key {key} is an Ethereum wallet's: it signs ballots and orders, and this needs a transaction with its fee; name a \
-         Cosmos key with --key"
+        "key {key} is an Ethereum key, which can sign ballots and orders but can't send the transaction that this \
+         needs: choose a Cosmos key with --key"
     ))
 }
 

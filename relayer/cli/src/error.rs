@@ -78,13 +78,13 @@ pub enum CliError {
     #[error(transparent)]
     Action(#[from] ActionError),
     /// A value can't be serialized as JSON.
-    #[error("the answer can't be written as JSON: {0}")]
+    #[error("the output can't be written as JSON: {0}")]
     Json(serde_json::Error),
     /// Stdout can't be written.
     #[error("stdout can't be written: {0}")]
     Stdout(io::Error),
     /// The reader of stdout has closed the pipe. The program exits quietly and successfully.
-    #[error("nobody reads stdout any more")]
+    #[error("stdout was closed")]
     Closed,
     /// A check or step failed. Any report on it has already been printed.
     #[error("{0}")]

@@ -50,7 +50,11 @@ pub fn choice(text: &str) -> Result<Choice, ChoiceError> {
 pub fn period(text: &str) -> Result<Seconds, ParseError> {
     let whole = text.parse::<Millis>()?.0;
     if whole % 1_000 != 0 {
-        return Err(invalid("duration", text, "the chain counts whole seconds"));
+        return Err(invalid(
+            "duration",
+            text,
+            "it must be a whole number of seconds",
+        ));
     }
     Ok(Seconds(whole / 1_000))
 }
@@ -84,7 +88,7 @@ impl FromStr for Millis {
                 "min" => 60_000,
                 "m" => {
                     let meant =
-                        "m is a minute to some and a month to others: write min, or a month as 30d";
+                        "m could mean minutes or months: write min for minutes, or 30d for a month";
                     return Err(invalid("duration", text, meant));
                 }
                 "s" => 1_000,
@@ -95,7 +99,7 @@ impl FromStr for Millis {
             sum = count
                 .checked_mul(unit)
                 .and_then(|part| sum.checked_add(part))
-                .ok_or_else(|| invalid("duration", text, "longer than can be counted"))?;
+                .ok_or_else(|| invalid("duration", text, "it is too long"))?;
             rest = after;
         }
         match sum {
@@ -154,8 +158,8 @@ pub fn check_prefix(text: &str, prefix: &str) -> Result<(), ParseError> {
     match found {
         Ok(found) if found != prefix => {
             let expected = format!(
-                "it is another chain's: addresses here begin with {prefix}1, not {found}1. Ask its owner for their \
-                 address on this chain; or, if it is this chain's, set FOLKMOOT_PREFIX={found}"
+                "it belongs to another chain: addresses here begin with {prefix}1, not {found}1. Ask its owner for \
+                 their address on this chain. If the address is right, set FOLKMOOT_PREFIX={found}"
             );
             Err(invalid("address", text, expected))
         }
@@ -197,8 +201,8 @@ pub fn wallet(text: &str) -> Result<Wallet, ParseError> {
         .map_err(|error| invalid("wallet", text, address_hint(expected, &error)))?;
     if bytes.len() != ACCOUNT_BYTES {
         let found = format!(
-            "it has {} bytes, an account has {ACCOUNT_BYTES}: write group:{text}@3d for a group with its lead time, \
-             contract:{text} for another contract",
+            "it has {} bytes, but an account has {ACCOUNT_BYTES}: write group:{text}@3d for a group with its lead \
+             time, or contract:{text} for another contract",
             bytes.len()
         );
         return Err(invalid("wallet", text, found));
@@ -211,7 +215,7 @@ pub fn wallet(text: &str) -> Result<Wallet, ParseError> {
 pub fn holder(text: &str) -> Result<Holder, ParseError> {
     if let Some(rest) = text.strip_prefix("group:") {
         let (group, lead_time) = rest.split_once('@').ok_or_else(|| {
-            let expected = "name the lead time as well, such as group:wasm1…@3d";
+            let expected = "add the lead time, such as group:wasm1…@3d";
             invalid("holder", text, expected)
         })?;
         return Ok(Holder::Group {
@@ -224,7 +228,7 @@ pub fn holder(text: &str) -> Result<Holder, ParseError> {
             address: address(contract)?,
         });
     }
-    let expected = "write how many sign and the wallets, such as 2of:A+B+C";
+    let expected = "write the number of signatures needed and the wallets, such as 2of:A+B+C";
     let (signatures, list) =
         split_wallets(text).ok_or_else(|| invalid("holder", text, expected))?;
     let wallets = list
@@ -233,7 +237,7 @@ pub fn holder(text: &str) -> Result<Holder, ParseError> {
         .collect::<Result<Vec<_>, _>>()?;
     if wallets.len() > MAX_WALLETS || usize::from(signatures) > wallets.len() || signatures == 0 {
         let expected = format!(
-            "1 to {MAX_WALLETS} wallets of which at least one and at most all sign, not {signatures} of {}",
+            "use 1 to {MAX_WALLETS} wallets and require between one and all of them to sign, not {signatures} of {}",
             wallets.len()
         );
         return Err(invalid("holder", text, expected));
@@ -376,7 +380,7 @@ pub fn ground(text: &str) -> Result<Ground, ParseError> {
     let found = grounds.into_iter().find(|ground| ground.as_str() == word);
     found.ok_or_else(|| {
         let names = grounds.map(|ground| ground.as_str().replace('_', "-"));
-        invalid("ground", text, format!("there are {}", names.join(", ")))
+        invalid("ground", text, format!("choose from {}", names.join(", ")))
     })
 }
 
@@ -386,7 +390,11 @@ pub fn standing(text: &str) -> Result<Standing, ParseError> {
     let found = standings.into_iter().find(|one| one.as_str() == text);
     found.ok_or_else(|| {
         let names = standings.map(|one| one.as_str());
-        invalid("standing", text, format!("there are {}", names.join(", ")))
+        invalid(
+            "standing",
+            text,
+            format!("choose from {}", names.join(", ")),
+        )
     })
 }
 
@@ -395,7 +403,7 @@ pub fn rule(text: &str) -> Result<Rule, ParseError> {
     let preset = text.replace('-', "_").parse::<rules::Preset>();
     preset.map(rules::Preset::rule).map_err(|_| {
         let names = rules::Preset::ALL.map(|preset| preset.as_str().replace('_', "-"));
-        invalid("rule", text, format!("there are {}", names.join(", ")))
+        invalid("rule", text, format!("choose from {}", names.join(", ")))
     })
 }
 

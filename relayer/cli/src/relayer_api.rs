@@ -84,10 +84,10 @@ impl Receipt {
         let receipt = &self.receipt;
         match (self.state.as_str(), &self.tx, self.height) {
             ("carried", Some(tx), Some(height)) => {
-                format!("Carried by transaction {tx} in block {height}; receipt {receipt}.")
+                format!("Submitted in transaction {tx} in block {height}; receipt {receipt}.")
             }
-            ("carried", _, _) => format!("Carried; receipt {receipt}."),
-            _ => format!("The relayer has it and will carry it; receipt {receipt}."),
+            ("carried", _, _) => format!("Submitted; receipt {receipt}."),
+            _ => format!("The relayer has it and will submit it; receipt {receipt}."),
         }
     }
 }
@@ -133,8 +133,9 @@ impl RelayerApi {
         let mut left = wait;
         loop {
             let receipt: Receipt = self.send(|| self.http.get(&url)).await.map_err(|error| {
-                let what =
-                    format!("it was handed in, and may still be carried; its receipt is {url}");
+                let what = format!(
+                    "it was sent to the relayer, and may still be submitted; its receipt is {url}"
+                );
                 CliError::other(what, error)
             })?;
             if receipt.state != "received" || left.is_zero() {
@@ -214,9 +215,12 @@ pub fn check_address(relayer: &str) -> Result<(), CliError> {
 
 fn unreachable(relayer: &str, error: &reqwest::Error) -> CliError {
     let reason = match error.is_timeout() {
-        true => format!("it said nothing for {} s", REQUEST_TIMEOUT.as_secs()),
+        true => format!(
+            "the request timed out after {} s",
+            REQUEST_TIMEOUT.as_secs()
+        ),
         false if error.is_connect() || error.is_builder() => no_connection(relayer),
-        false => "the connection broke".to_owned(),
+        false => "the connection was lost".to_owned(),
     };
     CliError::refused(format!("relayer {relayer} does not answer: {reason}"))
 }

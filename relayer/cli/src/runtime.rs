@@ -29,7 +29,7 @@ pub async fn with_log(
     server: impl Future<Output = Result<(), CliError>>,
 ) -> Result<(), CliError> {
     let traces = config.collector.as_deref().map(Traces::to).transpose();
-    let traces = traces.map_err(|error| CliError::other("spans can't be sent", error))?;
+    let traces = traces.map_err(|error| CliError::other("traces can't be exported", error))?;
     let filter = log::filter(&config.log)?;
     log::start(config.log_format, filter, traces.as_ref())?;
     let result = server.await;
@@ -41,7 +41,7 @@ pub async fn with_log(
 
 /// Resolves on Ctrl-C or, on Unix, SIGTERM. Listening starts in the background, without the future being polled.
 pub fn stop_signal() -> impl Future<Output = Result<(), CliError>> {
-    let failed = |error| CliError::other("signals can't be listened to", error);
+    let failed = |error| CliError::other("can't listen for signals", error);
     let task = tokio::spawn(async move {
         #[cfg(unix)]
         {
@@ -58,7 +58,7 @@ pub fn stop_signal() -> impl Future<Output = Result<(), CliError>> {
     async move {
         match task.await {
             Ok(received) => received.map_err(failed),
-            Err(error) => Err(CliError::other("signals can't be listened to", error)),
+            Err(error) => Err(CliError::other("can't listen for signals", error)),
         }
     }
 }

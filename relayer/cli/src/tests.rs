@@ -315,7 +315,7 @@ fn what_makes_no_sense_is_refused() {
         ),
         (
             "seat change GROUP 1 --standing guest",
-            "there are core, contributor, observer",
+            "choose from core, contributor, observer",
         ),
         (
             "propose GROUP --title T --spend GROUP",
@@ -328,7 +328,7 @@ fn what_makes_no_sense_is_refused() {
         ),
         (
             "group create --rule mob",
-            "there are majority, equal-partners",
+            "choose from majority, equal-partners",
         ),
         ("group show GROUP --all", "--proposals"),
         ("execute GROUP 1 --fan-out --roll-up", "cannot be used with"),
@@ -340,7 +340,7 @@ fn what_makes_no_sense_is_refused() {
         ("localnet --accounts 10001", "10001 is not in 0..=10000"),
         (
             "relay duties --state lost",
-            "there are planned, running, done, failed",
+            "choose from planned, running, done, failed",
         ),
         ("relay replay --from 0", "0 is not in 1.."),
         ("relay retry", "<KEY>"),

@@ -104,7 +104,7 @@ fn only_the_joint_venture_has_variations_and_no_other_story_is_made_up() {
     let varied = folkmoot(&["demo", "--story", "fellowship", "--variations"]);
     assert_eq!(varied.status.code(), Some(1));
     let error = String::from_utf8(varied.stderr).unwrap();
-    assert!(error.contains("none of fellowship"), "{error}");
+    assert!(error.contains("fellowship has none"), "{error}");
     let unknown = folkmoot(&["demo", "--story", "barbecue"]);
     assert_eq!(unknown.status.code(), Some(2));
     let error = String::from_utf8(unknown.stderr).unwrap();

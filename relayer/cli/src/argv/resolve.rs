@@ -166,8 +166,8 @@ impl<'a> CommandLine<'a> {
         match words.find_map(|word| parse::check_prefix(word, prefix).err()) {
             Some(foreign) => foreign.into(),
             None => CliError::refused(format!(
-                "an address is another chain's: look in your files for one that does not begin with {prefix}1; if this \
-                 chain's addresses begin otherwise, set FOLKMOOT_PREFIX"
+                "an address belongs to another chain: check your files for one that does not begin with {prefix}1. If \
+                 this chain uses a different prefix, set FOLKMOOT_PREFIX"
             )),
         }
     }

@@ -69,8 +69,8 @@ pub async fn group_code(client: &Client, args: &CodeArgs) -> Result<CodeInfo, Cl
     match find(client, args).await? {
         Code::Stored(code) => Ok(code),
         Code::Missing { checksum, .. } => Err(CliError::refused(format!(
-            "chain {} has no code {checksum}: `folkmoot deploy` and `folkmoot group create` store it; for groups \
-             of another code, name it with --code",
+            "chain {} has no code {checksum}: upload it with `folkmoot deploy` or `folkmoot group create`, or choose \
+             a different code with --code",
             client.chain_id()
         ))),
     }
@@ -127,7 +127,7 @@ pub async fn ensure_stored(session: &Session, code: Code) -> Result<CodeInfo, Cl
             checksum,
         }),
         _ => Err(CliError::refused(format!(
-            "code {checksum} was stored, but the chain does not say under which number"
+            "code {checksum} was stored, but the chain did not report its ID"
         ))),
     }
 }
@@ -139,7 +139,7 @@ fn wasm(path: &Path) -> Result<Vec<u8>, CliError> {
         return Err(CliError::Content {
             path: path.to_owned(),
             what: "wasm file",
-            reason: "it does not begin like one".to_owned(),
+            reason: "it does not start with the wasm header".to_owned(),
         });
     }
     Ok(wasm)

@@ -71,7 +71,9 @@ impl ProposalWarning {
             true => {
                 format!("Warning: action {action} affects the current holder's money: {reason}.")
             }
-            false => format!("Warning: action {action} could not be done today: {reason}."),
+            false => {
+                format!("Warning: action {action} would fail if it were executed today: {reason}.")
+            }
         }
     }
 }

@@ -40,7 +40,7 @@ impl SignerArgs {
 pub fn advice(error: &WriteError) -> Option<String> {
     match error {
         WriteError::TooDear(dear) => Some(format!(
-            "the chain asks for a gas price of {}, and commands raise theirs to at most {}: to pay more, set --gas-price or \
+            "the chain requires a gas price of {}, but the automatic limit is {}: to pay more, set --gas-price or \
              FOLKMOOT_GAS_PRICE",
             dear.price, dear.most
         )),

@@ -159,7 +159,7 @@ impl Session {
             tokio::time::sleep(NEXT_BLOCK_POLLS.1).await;
         }
         Err(CliError::refused(format!(
-            "chain {} has stood at height {last} for a minute",
+            "chain {} has been stuck at height {last} for a minute",
             self.client.chain_id()
         )))
     }

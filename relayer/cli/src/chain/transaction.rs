@@ -93,7 +93,7 @@ impl Transaction {
         match self {
             Self::Included { hash, height, .. } => format!("Transaction {hash} in block {height}."),
             Self::DryRun { cost, .. } => format!(
-                "Nothing was sent: the chain would take it, for {} gas and a fee of {}.",
+                "Nothing was sent: the chain would accept it, for {} gas and a fee of {}.",
                 cost.gas, cost.fee
             ),
             Self::Relayed { receipt } => receipt.words(),

@@ -85,7 +85,8 @@ impl Report for Amended {
             display::line(&self.title)
         ));
         let mut lines = vec![format!(
-            "{title} {did} version {} in {}. Earlier ballots have lapsed: all are asked anew, for a whole period.",
+            "{title} {did} version {} in {}. Earlier ballots no longer count: everyone votes again, for a full voting \
+             period.",
             self.version,
             display::line(&self.group_name)
         )];

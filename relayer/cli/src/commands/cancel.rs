@@ -39,13 +39,16 @@ pub async fn run(args: CancelArgs, output: &mut Output) -> Result<(), CliError> 
     let path = args.file.display();
     let order = file.order.as_ref().ok_or_else(|| {
         CliError::refused(format!(
-            "{path} holds no order, and a ballot can't be cancelled"
+            "{path} does not contain an order, and a ballot can't be cancelled"
         ))
     })?;
     let session = Session::acting(&args.sign).await?;
     let chain = session.client.chain_id();
     if file.chain != chain {
-        let reason = format!("{path} is for chain {}, the node's is {chain}", file.chain);
+        let reason = format!(
+            "{path} is for chain {}, but the node is on {chain}",
+            file.chain
+        );
         return Err(CliError::refused(reason));
     }
     let reader = Reader::new(&session.client, &file.group);
@@ -55,7 +58,7 @@ pub async fn run(args: CancelArgs, output: &mut Output) -> Result<(), CliError> 
     let (seat, number, expires) = (order.seat, order.number, order.expires);
     if own.seat != seat {
         return Err(CliError::refused(format!(
-            "{path} is an order of seat {seat}, but {} acts for seat {}",
+            "{path} is an order from seat {seat}, but {} acts for seat {}",
             session.address, own.seat
         )));
     }

@@ -164,7 +164,7 @@ async fn batches(
     for found in valid {
         let (index, file) = (found.index, &found.file);
         if file.chain != chain {
-            let reason = format!("it is for chain {}, the node's is {chain}", file.chain);
+            let reason = format!("it is for chain {}, but the node is on {chain}", file.chain);
             refuse(files, index, reason);
             continue;
         }
@@ -294,8 +294,12 @@ fn refuse(files: &mut [FileOutcome], index: usize, reason: String) {
 impl Report for Carried {
     fn words(&self) -> String {
         let (did, not, replaced) = match self.dry_run {
-            true => ("would be carried", "would be refused", "would be replaced"),
-            false => ("carried", "refused", "replaced"),
+            true => (
+                "would be submitted",
+                "would be refused",
+                "would be replaced",
+            ),
+            false => ("submitted", "refused", "replaced"),
         };
         let mut lines: Vec<String> = Vec::new();
         for outcome in &self.files {
@@ -307,7 +311,7 @@ impl Report for Carried {
                 .unwrap_or_default();
             lines.push(match (&outcome.reason, &outcome.receipt) {
                 (None, Some(receipt)) if !outcome.carried => {
-                    let state = warn("the relayer has it and will carry it");
+                    let state = warn("the relayer has it and will submit it");
                     format!("{path}: {state}, receipt {receipt}. {what}")
                 }
                 (None, _) if outcome.detail == Some(Detail::Replaced) => {

@@ -165,8 +165,8 @@ impl Report for ConcernReport {
         let did = match (self.transaction.is_dry_run(), self.withdrawn) {
             (true, false) => "would be raised",
             (false, false) => "is raised",
-            (true, true) => "would be taken back",
-            (false, true) => "is taken back",
+            (true, true) => "would be withdrawn",
+            (false, true) => "is withdrawn",
         };
         let mut lines = vec![format!(
             "The concern about #{} {} of group {} {did}.",
@@ -176,7 +176,7 @@ impl Report for ConcernReport {
         )];
         if let Some(until) = self.until {
             let end = display::instant(until);
-            lines.push(format!("It may be stopped until {end}."));
+            lines.push(format!("The decision can be vetoed until {end}."));
         }
         lines.push(self.transaction.words());
         lines.join("\n")

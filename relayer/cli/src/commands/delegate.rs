@@ -158,15 +158,15 @@ fn describe(named: &Words, given: &DelegationView, now: u64) -> String {
     } = given;
     let [seat, to] = [seat, to].map(|seat| named.seat(*seat));
     let scope = match procedures.as_slice() {
-        [] => "in all procedures but upstream".to_owned(),
+        [] => "in all procedures except upstream".to_owned(),
         some => format!("in {}", display::line(&some.join(", "))),
     };
     let end = match until {
-        over if *over <= now => "over since",
+        over if *over <= now => "ended on",
         _ => "until",
     };
     format!(
-        "  seat {seat} by seat {to}, {scope}, {end} {}",
+        "  seat {seat} delegates to seat {to}, {scope}, {end} {}",
         display::instant(*until)
     )
 }
@@ -175,9 +175,9 @@ impl Report for DelegationList {
     fn words(&self) -> String {
         let name = bold(&display::line(&self.group_name));
         if self.delegations.is_empty() {
-            return format!("In {name} every seat speaks for itself.");
+            return format!("Nobody in {name} has delegated their vote.");
         }
-        let mut lines = vec![format!("Whose weight in {name} is carried by whom")];
+        let mut lines = vec![format!("Delegations in {name}")];
         let given = self.delegations.iter();
         lines.extend(given.map(|one| describe(&self.named, &one.of, self.now)));
         lines.join("\n")
@@ -186,10 +186,10 @@ impl Report for DelegationList {
 
 impl Report for DelegationReport {
     fn words(&self) -> String {
-        let would = self.transaction.tense("would carry", "carries");
+        let would = self.transaction.tense("would vote", "votes");
         let did = match self.to {
-            Some(seat) => format!("seat {} {would} your weight", self.named.seat(seat)),
-            None => "you speak for yourself".to_owned(),
+            Some(seat) => format!("seat {} {would} for you", self.named.seat(seat)),
+            None => "you vote for yourself".to_owned(),
         };
         format!(
             "In proposals that open in {} from now on, {did}.\n{}",
@@ -213,7 +213,7 @@ mod tests {
         };
         let text = describe(display::locale(), &given, 100);
         assert!(
-            text.contains("seat 3 by seat 1, in all procedures but upstream, until"),
+            text.contains("seat 3 delegates to seat 1, in all procedures except upstream, until"),
             "{text}"
         );
         let named = DelegationView {
@@ -221,6 +221,6 @@ mod tests {
             ..given
         };
         let text = describe(display::locale(), &named, 200);
-        assert!(text.contains("in budget, upstream, over since"), "{text}");
+        assert!(text.contains("in budget, upstream, ended on"), "{text}");
     }
 }

@@ -67,7 +67,7 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
     let failed = |error| CliError::other("the demo can't start", error);
     if args.variations && !args.story.varies() {
         return Err(CliError::refused(format!(
-            "there are variations of the joint venture, and none of {}",
+            "only the joint-venture story has variations; {} has none",
             args.story
         )));
     }
@@ -106,7 +106,7 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
         true => output.object(&serde_json::json!({ "step": "pages", "url": pages.url() }))?,
         false => output.line(&format!(
             "\n{} {}\n{}",
-            bold("Read it all, and vote yourself:"),
+            bold("Explore the results and try voting:"),
             pages.url(),
             open.words()
         ))?,
@@ -141,7 +141,7 @@ async fn variations(place: Option<&Place>, output: &mut Output) -> Result<(), Cl
         let host = host(place).await.map_err(failed)?;
         let result = variation.play(&host).await;
         let differs = |error| {
-            let what = format!("variation {name} did not come out as it is written");
+            let what = format!("variation {name} did not go as expected");
             CliError::other(what, error)
         };
         result.map_err(differs)?;
@@ -195,7 +195,9 @@ impl Endpoints {
     fn words(&self) -> String {
         let api = self.api.as_deref().unwrap_or("nowhere");
         let rpc = &self.rpc;
-        format!("\nChain and relayer stay up: RPC at {rpc}, API at {api}. Ctrl-C ends them.")
+        format!(
+            "\nThe chain and the relayer are still running: RPC at {rpc}, API at {api}. Press Ctrl-C to stop."
+        )
     }
 }
 
@@ -224,10 +226,7 @@ impl<'o> Narrator<'o> {
         match (told, self.write_error.into_inner()) {
             (Ok(()), _) => Ok(()),
             (Err(StoryError::Untold { .. }), Some(write_error)) => Err(write_error),
-            (Err(error), _) => Err(CliError::other(
-                "the story did not come out as it is written",
-                error,
-            )),
+            (Err(error), _) => Err(CliError::other("the story did not go as expected", error)),
         }
     }
 
@@ -323,10 +322,7 @@ mod tests {
         let error = Narrator::of(&mut output, tale())
             .end(differs())
             .unwrap_err();
-        assert!(
-            error.chain().contains("the story says 2, it is 3"),
-            "{error}"
-        );
+        assert!(error.chain().contains("expected 2, but found 3"), "{error}");
         let narrator = Narrator::of(&mut output, tale());
         narrator.write_error.replace(Some(CliError::Closed));
         let untold = StoryError::Untold {

@@ -63,7 +63,7 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
     deployment.check().await?;
     if !output.is_json() {
         output.line(&format!(
-            "The plan; what is done already is left out when it is carried out.\n{}\n",
+            "The plan (steps that are already done will be skipped):\n{}\n",
             deployment.plan(&code)?.join("\n")
         ))?;
     }

@@ -208,7 +208,7 @@ impl Report for Documents {
     fn words(&self) -> String {
         let mut lines = vec![bold(&format!("Documents of {}", display::line(&self.name)))];
         if self.documents.is_empty() {
-            lines.push("  none so far".to_owned());
+            lines.push("  none yet".to_owned());
         }
         let documents = self.documents.iter();
         lines.extend(documents.map(|document| indent(&display::adopted_document(document))));

@@ -141,7 +141,7 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
     output.tell(&report)?;
     if report.failed() {
         return Err(CliError::Failed(format!(
-            "proposal {proposal} can't be executed: nothing was moved"
+            "proposal {proposal} can't be executed: no money was moved"
         )));
     }
     Ok(())
@@ -176,7 +176,7 @@ async fn under_review(reader: &Reader<'_>, view: &ProposalView) -> Result<CliErr
         let blocks = open.map_or(0, |one| one.ends.height.0.saturating_sub(chain.height));
         if blocks > 0 {
             text.push_str(&format!(
-                "; {} must come",
+                "; the review needs {}",
                 display::count(blocks, "more block")
             ));
         }
@@ -186,7 +186,8 @@ async fn under_review(reader: &Reader<'_>, view: &ProposalView) -> Result<CliErr
 
 fn needs_referral(proposal: ProposalId) -> CliError {
     CliError::refused(format!(
-        "proposal {proposal} goes to a house first, which has not been told yet: tell it with --refer"
+        "proposal {proposal} must first go to an oversight group, which has not been notified yet: send it with \
+         --refer"
     ))
 }
 
@@ -206,19 +207,20 @@ fn check_executable(group: &str, view: &ProposalView, now: u64) -> Result<(), Cl
     }
     if view.origin.is_mirror() {
         return Err(CliError::refused(format!(
-            "proposal {number} is a mirror, which is not executed: carry its result up with --roll-up"
+            "proposal {number} is a vote on another group's proposal, so it can't be executed: submit its result with \
+             --roll-up"
         )));
     }
     let because = match (view.status, view.outcome) {
         (Status::Open, _) if may_resolve => {
-            "has been answered by all, and some block it: begin its resolving with --move-on"
+            "is blocked, and everyone has voted: start resolving the objections with --move-on"
                 .to_owned()
         }
         (Status::Open, Outcome::Undecided) => {
             let until = display::until(view.deadline, now);
-            format!("is undecided; ballots are taken until {until}")
+            format!("is undecided; voting is open until {until}")
         }
-        (Status::Executed, _) => "has been executed already: nothing is done twice".to_owned(),
+        (Status::Executed, _) => "has already been executed".to_owned(),
         (Status::Open, outcome) => format!("is decided: {}", display::outcome(outcome)),
         _ => format!("can't be executed: {}", display::status(view, now)),
     };
@@ -231,25 +233,29 @@ impl Report for StepReport {
         let title = display::proposal_title_in(&self.named, &self.proposal);
         let mut lines = vec![match (self.step, dry) {
             (Step::Execute, _) if self.failed() => {
-                bad(&format!("{title} could not be executed. It was to:"))
+                bad(&format!("{title} could not be executed. Its actions were:"))
             }
             (Step::Execute, true) => format!("{title} would be executed:"),
-            (Step::Execute, false) => good(&format!("{title} is executed:")),
-            (Step::FanOut, true) => format!("The group seats would be asked to decide {title}."),
-            (Step::FanOut, false) => format!("The group seats are asked to decide {title}."),
-            (Step::MoveOn, true) => format!("{title} would be moved on."),
-            (Step::MoveOn, false) => format!("{title} is moved on."),
-            (Step::RollUp, true) => format!("The result of {title} would be carried up."),
-            (Step::RollUp, false) => format!("The result of {title} is carried up."),
-            (Step::Refer, true) => format!("A house would be told of {title}."),
-            (Step::Refer, false) => format!("A house is told of {title}."),
-            (Step::CountAbsent, true) => format!("Nobody would wait for who left in {title}."),
-            (Step::CountAbsent, false) => format!("Nobody waits for who left in {title}."),
+            (Step::Execute, false) => good(&format!("{title} was executed:")),
+            (Step::FanOut, true) => format!("The member groups would be asked to vote on {title}."),
+            (Step::FanOut, false) => format!("The member groups were asked to vote on {title}."),
+            (Step::MoveOn, true) => format!("{title} would move to its next step."),
+            (Step::MoveOn, false) => format!("{title} moved to its next step."),
+            (Step::RollUp, true) => format!("The result of {title} would be submitted."),
+            (Step::RollUp, false) => format!("The result of {title} was submitted."),
+            (Step::Refer, true) => format!("An oversight group would be notified of {title}."),
+            (Step::Refer, false) => format!("An oversight group was notified of {title}."),
+            (Step::CountAbsent, true) => {
+                format!("{title} would stop waiting for members who have left.")
+            }
+            (Step::CountAbsent, false) => {
+                format!("{title} no longer waits for members who have left.")
+            }
             (Step::ReportVeto, true) => {
-                format!("The reviewed group would be told that {title} has failed.")
+                format!("The reviewed group would be notified that {title} has failed.")
             }
             (Step::ReportVeto, false) => {
-                format!("The reviewed group is told that {title} has failed.")
+                format!("The reviewed group was notified that {title} has failed.")
             }
         }];
         lines.extend(self.actions.iter().map(|one| indent(one)));

@@ -50,7 +50,9 @@ struct Item {
 pub async fn run(args: InboxArgs, output: &mut Output) -> Result<(), CliError> {
     let wallet = args.viewer.wallet(&args.chain.prefix)?;
     let wallet = wallet
-        .ok_or_else(|| CliError::refused("say whose inbox it is with --as KEY or --as WALLET"))?
+        .ok_or_else(|| {
+            CliError::refused("choose whose inbox to show with --as KEY or --as WALLET")
+        })?
         .to_lowercase();
     let client = Client::connect(&args.chain.node).await?;
     let mut model = Model::default();
@@ -111,7 +113,7 @@ impl Report for Inbox {
     fn words(&self) -> String {
         if self.needs.is_empty() {
             return format!(
-                "Nothing waits for you in your {}.",
+                "Nothing needs your attention in your {}.",
                 display::count(self.groups.len() as u64, "group")
             );
         }

@@ -67,7 +67,7 @@ pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError>
             match checked.differences.is_empty() && checked.unread.is_empty() {
                 true => Ok(()),
                 false => Err(CliError::Failed(
-                    "not all is as the chain has it; check again to see what stays".to_owned(),
+                    "the journal does not fully match the chain: check again to see which differences remain".to_owned(),
                 )),
             }
         }
@@ -116,7 +116,7 @@ async fn store(config: &Config) -> Result<Arc<dyn Store>, CliError> {
         && !path.exists()
     {
         return Err(CliError::refused(format!(
-            "there is no journal {}: a relayer keeps one once its configuration says `pages = true`",
+            "there is no journal {}: to have the relayer keep one, set `pages = true` in its configuration",
             path.display()
         )));
     }
@@ -137,7 +137,7 @@ async fn follower(config: &Config) -> Result<Follower, CliError> {
 impl Report for Checked {
     fn words(&self) -> String {
         let mut lines = vec![format!(
-            "{}, each following from the one before; the last has the hash {}.",
+            "{}, with an unbroken hash chain; the last hash is {}.",
             display::count(self.events, "event"),
             self.hash
         )];
@@ -155,14 +155,14 @@ impl Report for Checked {
                     "{} {}",
                     bad("differs"),
                     display::line(&format!(
-                        "{group} {path}: {kept} was kept, the chain has {found}"
+                        "{group} {path}: the journal has {kept}, but the chain has {found}"
                     ))
                 )
             },
         ));
         if lines.len() == 1 {
             lines.push(good(&format!(
-                "All rows of {} are as the chain has them.",
+                "All rows of {} match the chain.",
                 display::count(self.groups as u64, "group")
             )));
         }
@@ -233,7 +233,7 @@ async fn verify(
         commons: None,
     };
     let earlier = against
-        .map(|path| input::read_json::<Verification>(path, "answer of journal verify"))
+        .map(|path| input::read_json::<Verification>(path, "journal verify report"))
         .transpose()?;
     let kept = earlier
         .and_then(|earlier| earlier.commons)
@@ -241,7 +241,7 @@ async fn verify(
         .unwrap_or_default();
     if let Some(path) = against.filter(|_| kept.is_empty()) {
         return Err(CliError::refused(format!(
-            "{} has no checkpoint: a server of the commons signs one each minute",
+            "{} has no checkpoint: a server with shared resources signs one every minute",
             path.display()
         )));
     }
@@ -255,19 +255,19 @@ async fn verify(
 impl Report for Verification {
     fn words(&self) -> String {
         let mut lines = vec![format!(
-            "The journal holds: {}, up to the hash {}.",
+            "The journal is intact: {}, up to the hash {}.",
             display::count(self.events, "event"),
             self.hash
         )];
         if let Some(commons) = &self.commons {
             lines.push(format!(
-                "The commons hold, and keep the rules: {}, up to the hash {}.",
+                "The log of shared resources is intact and follows the rules: {}, up to the hash {}.",
                 display::count(commons.events, "event"),
                 commons.hash
             ));
             lines.push(match commons.checkpoints.len() {
                 0 => "There is nothing to sign yet.".to_owned(),
-                all => format!("All {all} checkpoints fit:"),
+                all => format!("All {all} checkpoints match:"),
             });
             for one in &commons.checkpoints {
                 lines.extend(one.seals.iter().map(|seal| {

@@ -232,8 +232,8 @@ pub fn run(args: KeysArgs, output: &mut Output) -> Result<(), CliError> {
         Command::Remove {
             name, yes: false, ..
         } => Err(CliError::refused(format!(
-            "without its words, the seats and coins of key {name} are lost with it: `folkmoot keys export {name}` shows \
-             them, --yes removes it"
+            "removing key {name} loses its seats and coins unless you have its recovery phrase: show the phrase with \
+             `folkmoot keys export {name}`, then confirm with --yes"
         ))),
         Command::Remove { name, keys, .. } => {
             keys.open()?.remove(&name)?;
@@ -261,7 +261,8 @@ fn open(keys: &KeystoreArgs) -> Result<Keystore, CliError> {
         let length = chosen.expose_secret().chars().count();
         if (1..MIN_PASSPHRASE).contains(&length) {
             return Err(CliError::refused(format!(
-                "the passphrase of a new keystore has at least {MIN_PASSPHRASE} characters, not {length}: four words are good"
+                "the passphrase for a new keystore must have at least {MIN_PASSPHRASE} characters, but this one has \
+                 {length}: try four words"
             )));
         }
         return Ok(Keystore::open(&keys.folder()?, chosen)?);
@@ -272,8 +273,8 @@ fn open(keys: &KeystoreArgs) -> Result<Keystore, CliError> {
 }
 
 fn choose_passphrase() -> Result<SecretString, CliError> {
-    let chosen = prompt_secret("New passphrase of the keystore: ")?;
-    let again = prompt_secret("The same again: ")?;
+    let chosen = prompt_secret("New keystore passphrase: ")?;
+    let again = prompt_secret("Repeat the passphrase: ")?;
     if chosen.expose_secret() != again.expose_secret() {
         return Err(CliError::refused(
             "the two passphrases differ: nothing was written",
@@ -337,7 +338,7 @@ impl Report for KeyReport {
             self.address
         );
         if let Some(mnemonic) = &self.mnemonic {
-            let note = "Write these words on paper now. They are shown once, and whoever has them can sign:";
+            let note = "Write these words on paper now. They are shown once, and anyone who has them can sign as you:";
             text.push_str(&format!("\n{}\n{mnemonic}", warn(note)));
         }
         text
@@ -347,7 +348,7 @@ impl Report for KeyReport {
 impl Report for KeyList {
     fn words(&self) -> String {
         if self.keys.is_empty() {
-            return "There is no key yet. Make one with `folkmoot keys new NAME`.".to_owned();
+            return "There are no keys yet. Create one with `folkmoot keys new NAME`.".to_owned();
         }
         let lines: Vec<String> = self.keys.iter().map(Report::words).collect();
         lines.join("\n")
@@ -366,10 +367,10 @@ impl Report for KeyChange {
     fn words(&self) -> String {
         match &self.now {
             Some(now) => format!(
-                "Key {} is called {now} now; write so in a relayer's configuration too.",
+                "Renamed key {} to {now}. If a relayer's configuration uses it, update that too.",
                 self.name
             ),
-            None => format!("Key {} is removed.", self.name),
+            None => format!("Removed key {}.", self.name),
         }
     }
 }

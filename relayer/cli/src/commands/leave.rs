@@ -62,7 +62,7 @@ impl Report for Left {
     fn words(&self) -> String {
         let did = self.transaction.tense("would give up", "gave up");
         format!(
-            "{} {did} seat {} of {}. Ballots that were cast stand; missing ones count as not cast.\n{}",
+            "{} {did} seat {} of {}. Ballots already cast still count; missing ones count as not cast.\n{}",
             display::line(&self.seat.name),
             self.seat.seat,
             display::line(&self.group_name),

@@ -113,7 +113,7 @@ fn started(chain: &Handle) -> Result<Started, CliError> {
     let (id, _, checksum) = chain
         .codes()
         .first()
-        .ok_or_else(|| CliError::refused("the chain has no code of a group"))?;
+        .ok_or_else(|| CliError::refused("the chain has no group contract code"))?;
     let accounts = chain.accounts().iter().map(|account| Account {
         address: account.address.clone(),
         mnemonic: account.mnemonic.clone(),
@@ -138,7 +138,7 @@ fn started(chain: &Handle) -> Result<Started, CliError> {
 impl Report for Started {
     fn words(&self) -> String {
         let mut lines = vec![
-            format!("{} runs.", bold(&self.chain_id)),
+            format!("{} is running.", bold(&self.chain_id)),
             format!("  RPC        {}", self.rpc),
             format!("  Websocket  {}", self.ws),
             format!(
@@ -156,7 +156,7 @@ impl Report for Started {
                 .extend(accounts.map(|account| format!("  {}  {}", account.address, account.path)));
             lines.push(format!("Their mnemonic: {}", first.mnemonic));
         }
-        lines.push("Ctrl-C ends it.".to_owned());
+        lines.push("Press Ctrl-C to stop.".to_owned());
         lines.join("\n")
     }
 }

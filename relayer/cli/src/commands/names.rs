@@ -106,7 +106,8 @@ impl Report for NamesReport {
             Self::Added(entry) => line(entry, " stands for "),
             Self::Removed(entry) => line(entry, " no longer stands for "),
             Self::Names(all) if all.is_empty() => {
-                "The address book is empty: `folkmoot names add NAME ADDRESS`.".to_owned()
+                "The address book is empty. Add a name with `folkmoot names add NAME ADDRESS`."
+                    .to_owned()
             }
             Self::Names(all) => {
                 let lines: Vec<String> = all.iter().map(|one| line(one, "  ")).collect();

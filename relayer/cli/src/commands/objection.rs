@@ -128,18 +128,18 @@ async fn resolve(
 
 fn objection(named: &Words, view: &ObjectionView) -> String {
     let state = match view.state {
-        ObjectionState::Raised => "stands",
+        ObjectionState::Raised => "open",
         ObjectionState::Withdrawn => "withdrawn",
-        ObjectionState::Integrated => "answered, says the seat",
-        ObjectionState::NotUpheld => "not upheld: the fallback carried the proposal",
-        ObjectionState::Lapsed => "lapsed: a new version took the place of that one",
+        ObjectionState::Integrated => "answered, as the objector confirmed",
+        ObjectionState::NotUpheld => "not upheld: the proposal passed by the fallback",
+        ObjectionState::Lapsed => "lapsed: a new version replaced that one",
     };
     let why = match view.mirror {
-        Some(mirror) => format!("its group said no in mirror #{mirror}"),
+        Some(mirror) => format!("its group voted no in its proposal #{mirror}"),
         None => display::inline_text(&view.reason),
     };
     format!(
-        "  seat {} to version {}, {}: {why} ({state})",
+        "  seat {} on version {}, {}: {why} ({state})",
         named.seat(view.seat),
         view.version,
         display::instant(view.raised_at)
@@ -175,7 +175,7 @@ impl Report for ObjectionList {
 impl Report for Resolved {
     fn words(&self) -> String {
         let did = match (self.transaction.is_dry_run(), self.resolution) {
-            (true, _) => "would be taken back",
+            (true, _) => "would be withdrawn",
             (false, Resolution::Withdrawn) => "is withdrawn",
             (false, Resolution::Integrated) => "has been answered",
         };

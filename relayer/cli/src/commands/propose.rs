@@ -321,7 +321,7 @@ pub async fn open(
             if target == group && view.max_lead_time.is_some() && why.contains("holds no seat") =>
         {
             return Err(CliError::refused(format!(
-                "{why}. For a group that sits in it: `folkmoot propose YOUR_GROUP --upstream {group}`"
+                "{why}. To propose on behalf of a member group, run `folkmoot propose YOUR_GROUP --upstream {group}`"
             )));
         }
         Err(CliError::Refused(why)) if why.contains("is not a representative") => {
@@ -362,7 +362,7 @@ fn number_and_deadline(
     let number = value("proposal").and_then(|number| number.parse().ok());
     let number = number.ok_or_else(|| {
         CliError::refused(format!(
-            "the node does not tell the proposal's number: look for it with `folkmoot group show {} --proposals`. {}",
+            "the node did not report the proposal's number: find it with `folkmoot group show {} --proposals`. {}",
             group.address,
             transaction.words()
         ))
@@ -400,7 +400,7 @@ impl Report for Opened {
         )];
         if let Some(deadline) = self.deadline {
             lines.push(format!(
-                "Ballots are taken until {}.",
+                "Voting is open until {}.",
                 display::instant(deadline)
             ));
         }
@@ -411,7 +411,7 @@ impl Report for Opened {
         }
         lines.extend(self.warnings.iter().map(ProposalWarning::words));
         if let Some(procedure) = &self.procedure {
-            lines.push("It is decided by the procedure".to_owned());
+            lines.push("It will be decided by this procedure:".to_owned());
             lines.push(indent(procedure));
         }
         lines.push(self.transaction.words());

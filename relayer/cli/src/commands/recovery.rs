@@ -76,7 +76,7 @@ enum Command {
         /// The wallet that gets the seat
         #[arg(long, value_name = "WALLET", value_parser = parse::wallet, required_unless_present = "end")]
         give_to: Option<Wallet>,
-        /// Leave the seat with its present wallets
+        /// Leave the seat with its current wallets
         #[arg(long, conflicts_with = "give_to")]
         end: bool,
         #[command(flatten)]
@@ -127,13 +127,13 @@ struct PlanArgs {
     /// Another member; name 2 to 10. More than half of them, and at least 2, must approve a recovery
     #[arg(long, value_name = "SEAT")]
     guardian: Vec<SeatId>,
-    /// The address of a key that you keep apart, and that can only start a recovery
+    /// The address of a key that you store separately, and that can only start a recovery
     #[arg(long, value_name = "WALLET", value_parser = parse::wallet)]
     code_key: Option<Wallet>,
-    /// Have no guardians of your own and no code
+    /// Remove your own guardians and your recovery code
     #[arg(long, conflicts_with_all = ["guardian", "code_key", "keep"])]
     clear: bool,
-    /// Cancel an announced change of the plan
+    /// Cancel a pending change to the plan
     #[arg(long, conflicts_with_all = ["guardian", "code_key"])]
     keep: bool,
 }

@@ -119,7 +119,7 @@ enum Command {
 fn duty_state(text: &str) -> Result<DutyState, String> {
     DutyState::of_name(text).ok_or_else(|| {
         let names = DutyState::ALL.map(DutyState::name);
-        format!("there are {}", names.join(", "))
+        format!("choose from {}", names.join(", "))
     })
 }
 

@@ -234,7 +234,7 @@ fn spend(role: String, pay: &str, reason: String) -> Result<ExecuteMsg, CliError
     let (to, amount) = parse::payment(pay)?;
     let [amount] = amount.as_slice() else {
         return Err(CliError::refused(
-            "an allowance is of one denomination: name one amount",
+            "an allowance has only one denomination: give a single amount",
         ));
     };
     Ok(ExecuteMsg::SpendAllowance {
@@ -267,7 +267,7 @@ fn describe(named: &Words, view: &RoleView, now: u64) -> String {
     }
     for holder in &view.holders {
         let until = holder.until.map_or_else(
-            || "without end".to_owned(),
+            || "with no end date".to_owned(),
             |end| format!("until {}", display::until(end, now)),
         );
         lines.push(format!(
@@ -289,7 +289,7 @@ fn describe(named: &Words, view: &RoleView, now: u64) -> String {
             .map(|seat| format!("  next in turn: seat {}", named.seat(seat))),
     );
     let learning = view.apprentices.iter();
-    lines.extend(learning.map(|seat| format!("  learned by seat {}", named.seat(*seat))));
+    lines.extend(learning.map(|seat| format!("  apprentice: seat {}", named.seat(*seat))));
     lines.extend(
         view.nominations
             .iter()
@@ -321,7 +321,7 @@ fn describe_nomination(named: &Words, one: &NominationView, now: u64) -> String 
             objection.reason
         ),
         None if now < *until => format!("objections until {}", display::until(*until, now)),
-        None => "nobody objected: it can be acclaimed".to_owned(),
+        None => "nobody objected: confirm it with `folkmoot role acclaim`".to_owned(),
     };
     let [seat, by] = [seat, by].map(|seat| named.seat(*seat));
     format!("  seat {seat} is nominated by seat {by}; {stands}")
@@ -402,12 +402,12 @@ mod tests {
         };
         let text = describe(display::locale(), &view, 250);
         for line in [
-            "held by seat 1 without end",
+            "held by seat 1 with no end date",
             "2 vacant places, filled by rotation",
             "next in turn: seat 2",
-            "learned by seat 4",
+            "apprentice: seat 4",
             "seat 3 is nominated by seat 1; seat 2 objected: too soon",
-            "nobody objected: it can be acclaimed",
+            "nobody objected: confirm it with `folkmoot role acclaim`",
         ] {
             assert!(text.contains(line), "{line}: {text}");
         }

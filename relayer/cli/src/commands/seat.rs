@@ -125,7 +125,7 @@ pub async fn run(args: SeatArgs, output: &mut Output) -> Result<(), CliError> {
         Command::Admit(args) => admit::run(*args, output).await,
         Command::AddWallet(args) => {
             let what = format!(
-                "{} is offered a place, and acts for it once it has said so itself (folkmoot seat confirm-wallet)",
+                "{} is invited, and can act for the seat once it accepts (folkmoot seat confirm-wallet)",
                 args.wallet
             );
             let wallet = args.wallet.clone();
@@ -133,27 +133,27 @@ pub async fn run(args: SeatArgs, output: &mut Output) -> Result<(), CliError> {
         }
         Command::ConfirmWallet { group, seat, sign } => {
             let session = Session::acting(&sign).await?;
-            let what = format!("{} acts for it as well", session.address);
+            let what = format!("{} can now act for it too", session.address);
             let message = ExecuteMsg::ConfirmWallet { seat };
             send_for_seat(&session, (group, seat), message, what, output).await
         }
         Command::RefreshWeight { group, seat, sign } => {
             let session = Session::acting(&sign).await?;
-            let what = "it weighs as many as its group has members, a rise after its notice".into();
+            let what = "its weight follows its group's number of members, and an increase applies after the waiting period".into();
             let message = ExecuteMsg::RefreshWeight { seat };
             send_for_seat(&session, (group, seat), message, what, output).await
         }
         Command::DropWallet(args) => {
             let what = format!(
-                "{} is dropped after the key notice, or at once if it was that wallet which signed; until then any \
-                 wallet of the seat can keep it",
+                "{} will be removed after the waiting period, or immediately if it signed this request. Until then, \
+                 any of the seat's wallets can cancel the removal",
                 args.wallet
             );
             let wallet = args.wallet.clone();
             send_for_own_seat(args, ExecuteMsg::DropWallet { wallet }, what, output).await
         }
         Command::KeepWallet(args) => {
-            let what = format!("{} is not dropped", args.wallet);
+            let what = format!("{} will not be removed", args.wallet);
             let wallet = args.wallet.clone();
             send_for_own_seat(args, ExecuteMsg::KeepWallet { wallet }, what, output).await
         }
@@ -226,7 +226,7 @@ async fn change(changes: Changes, sign: &ActingArgs, output: &mut Output) -> Res
     } = changes;
     if name.is_none() && standing.is_none() && holder.is_none() && weight.is_none() {
         return Err(CliError::refused(
-            "nothing changes: name --name, --standing, --holder or --weight",
+            "nothing to change: use --name, --standing, --holder or --weight",
         ));
     }
     let session = Session::acting(sign).await?;

@@ -263,7 +263,7 @@ async fn finish(
     let signable = signable(&file, &named)?;
     if how.form.key.is_some() && how.out.is_none() {
         return Err(CliError::refused(
-            "name the file that the signature is written to with --out",
+            "use --out to choose the file to write the signature to",
         ));
     }
     let signed = how.form.sign(&signable, prefix).await?;
@@ -341,7 +341,7 @@ impl ActorArgs {
             (Some(wallet), _) => Ok(wallet.key().to_owned()),
             (None, Some(name)) => address_of(&form.info(name)?, prefix),
             (None, None) => Err(CliError::refused(
-                "say who acts: a wallet by --wallet, a key by --key, or where a node is asked a seat by --seat",
+                "choose who acts with --wallet or --key, or with --seat if you use a node",
             )),
         }
     }
@@ -383,7 +383,7 @@ impl FormatArgs {
                 let format = format.to_possible_value();
                 let format = format.as_ref().map_or("", |value| value.get_name());
                 return Err(CliError::refused(format!(
-                    "key {name} is a key for {kind}, which can't sign {format}"
+                    "key {name} is of type {kind}, which can't sign {format}"
                 )));
             }
         }))
@@ -444,7 +444,7 @@ impl Report for ToSign {
             display::line(&self.what),
             indent(&self.text),
             format!(
-                "It may be carried until {}.",
+                "It can be submitted until {}.",
                 display::instant(self.expires)
             ),
         ];
@@ -455,7 +455,8 @@ impl Report for ToSign {
         if let Some(path) = &self.file {
             let path = path.display();
             lines.push(format!(
-                "It is in {path}: add signatures with `folkmoot sign add {path}`, have it carried with `folkmoot carry {path}`."
+                "Saved to {path}. Add signatures with `folkmoot sign add {path}`, and submit it with `folkmoot carry \
+                 {path}`."
             ));
         }
         lines.join("\n")

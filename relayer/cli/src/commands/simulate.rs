@@ -86,7 +86,7 @@ pub async fn run(mut args: SimulateArgs, output: &mut Output) -> Result<(), CliE
         .file
         .as_deref()
         .map_or_else(|| args.preset.charter(&[]), read_charter)?;
-    let (mut past, mut like) = (Vec::new(), format!("about {} % taking part", args.turnout));
+    let (mut past, mut like) = (Vec::new(), format!("about {}% taking part", args.turnout));
     if let Some(group) = &args.like {
         (args.seats, past) = last_year(&Client::connect(&args.chain.node).await?, group).await?;
         like = format!(
@@ -112,7 +112,7 @@ pub async fn run(mut args: SimulateArgs, output: &mut Output) -> Result<(), CliE
             runs: args.runs,
             seats: args.seats,
             sentence: format!(
-                "With {like}, {missed} decisions would miss the quorum, and at {} % support {passed} would pass.", args.support
+                "With {like}, {missed} decisions would miss the quorum, and at {}% support {passed} would pass.", args.support
             ),
             outcomes,
             by_turnout: (20..=100)
@@ -144,7 +144,7 @@ async fn last_year(client: &Client, address: &str) -> Result<(u32, Vec<f64>), Cl
     }
     match past.is_empty() {
         true => Err(CliError::refused(format!(
-            "group {address} has decided nothing within a year: give --seats and --turnout instead"
+            "group {address} has made no decisions in the past year: use --seats and --turnout instead"
         ))),
         false => Ok((group.electorate.seats, past)),
     }
@@ -221,7 +221,7 @@ impl Report for Simulated {
                 (count as usize * WIDTH + self.runs as usize / 2) / self.runs as usize
             });
             lines.push(format!(
-                "  {percent:3} %  {}{}{}",
+                "  {percent:3}%  {}{}{}",
                 "█".repeat(passed),
                 "▒".repeat(decided - passed),
                 "·".repeat(WIDTH - decided)

@@ -148,7 +148,7 @@ impl Report for TreasuryReport {
 
 impl Report for DonationReport {
     fn words(&self) -> String {
-        let did = self.transaction.tense("would be given", "are given");
+        let did = self.transaction.tense("would be donated", "were donated");
         let (coins, name) = (display::coins(&self.amount), display::line(&self.name));
         format!(
             "{coins} {did} to the common fund of {name}.\n{}",

@@ -152,8 +152,8 @@ impl Verdict {
     fn words(&self) -> String {
         let path = self.file.display();
         let mut lines = vec![match &self.reason {
-            None => format!("{path}: {}", good("good")),
-            Some(reason) => format!("{path}: {}: {}", bad("not good"), display::line(reason)),
+            None => format!("{path}: {}", good("valid")),
+            Some(reason) => format!("{path}: {}: {}", bad("invalid"), display::line(reason)),
         }];
         lines.extend(self.text.as_deref().map(indent));
         let signers = self.signed_by.iter();

@@ -99,11 +99,11 @@ async fn with_ballot(
 ) -> Result<ProposalView, CliError> {
     if view.status != Status::Open {
         let hint = match view.status {
-            Status::Resolving { .. } => ". To take an objection back: `folkmoot objection`",
+            Status::Resolving { .. } => ". To withdraw an objection, use `folkmoot objection`",
             _ => "",
         };
         return Err(CliError::refused(format!(
-            "proposal {} takes no ballots any more: {}{hint}",
+            "proposal {} is no longer open for voting: {}{hint}",
             view.proposal,
             display::status(view, reader.now().await?)
         )));
@@ -118,7 +118,7 @@ async fn with_ballot(
     let WeightView { weight, carries } = reader.weight(view.proposal, seat.seat).await?;
     if weight == 0 {
         return Err(CliError::refused(format!(
-            "seat {} has no vote on proposal {}: it was not in the electorate when that opened",
+            "seat {} has no vote on proposal {}: it was not eligible to vote when the proposal opened",
             seat.seat, view.proposal
         )));
     }

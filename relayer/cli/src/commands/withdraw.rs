@@ -92,7 +92,7 @@ impl Report for Withdrawn {
             display::line(&self.title)
         ));
         format!(
-            "{title} {did} taken back in {}: nothing of it will be done.\n{}",
+            "{title} {did} withdrawn in {}: none of its actions will be executed.\n{}",
             display::line(&self.group_name),
             self.transaction.words()
         )

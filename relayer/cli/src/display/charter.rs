@@ -14,14 +14,14 @@ use crate::output::indent;
 pub fn charter(named: &Words, charter: &CharterSpec) -> String {
     let charter = &sanitize::sanitized(charter);
     let mut lines = vec![weighting(charter.weighting)];
-    lines.push("Decisions; the first procedure that fits decides:".to_owned());
+    lines.push("Decisions (the first matching procedure applies):".to_owned());
     lines.extend(
         charter
             .procedures
             .iter()
             .map(|p| indent(&procedure(named, p))),
     );
-    lines.push("Asked by a group above:".to_owned());
+    lines.push("Votes on joint decisions:".to_owned());
     let upstream = &charter.upstream;
     lines.push(indent(&round(&upstream.round)));
     lines.push(indent(&translation(&upstream.translation)));
@@ -30,13 +30,13 @@ pub fn charter(named: &Words, charter: &CharterSpec) -> String {
         charter.relay_buffer, charter.execution_window
     ));
     lines.push(format!(
-        "Dropping a wallet is announced for {}, a group seat's rise of weight for {}.",
+        "The waiting period is {} to remove a wallet, and {} to increase a member group's weight.",
         charter.key_notice, charter.weight_notice
     ));
     if !charter.group_accounts.is_empty() {
         let accounts = list(&charter.group_accounts, "");
         lines.push(format!(
-            "Group accounts, whose signature marks the group's own results: {accounts}."
+            "Group accounts, which sign the group's results: {accounts}."
         ));
     }
     if !charter.trusted_code.is_empty() {
@@ -55,13 +55,17 @@ pub fn charter(named: &Words, charter: &CharterSpec) -> String {
 
 fn weighting(weighting: Weighting) -> String {
     let basis = match weighting.basis {
-        Basis::Equal => "Every core seat weighs 1",
-        Basis::ByMembers => "A group's seat weighs its number of core seats, any other 1",
-        Basis::Fixed => "A seat weighs what was named when it was admitted",
-        Basis::ByContribution => "A seat weighs what it committed to the last cycle",
+        Basis::Equal => "Every core seat has 1 vote",
+        Basis::ByMembers => {
+            "A member group has 1 vote for each of its core seats, and any other seat has 1"
+        }
+        Basis::Fixed => "A seat has the number of votes set when it was admitted",
+        Basis::ByContribution => {
+            "A seat has as many votes as it committed to the last funding cycle"
+        }
     };
     match weighting.cap {
-        Some(cap) => format!("{basis}, at most {cap}."),
+        Some(cap) => format!("{basis}. No seat has more than {cap}."),
         None => format!("{basis}."),
     }
 }
@@ -77,7 +81,7 @@ pub fn procedure(named: &Words, procedure: &Procedure) -> String {
     };
     let stages = procedure.stages.iter().map(|stage| match stage {
         Stage::Decide(decide) => round(decide),
-        Stage::Delay { duration } => format!("Then it rests for {duration}."),
+        Stage::Delay { duration } => format!("Then it waits for {duration}."),
         Stage::Refer(refer) => oversight::refer(named, refer),
     });
     let stages: Vec<String> = stages.collect();
@@ -95,18 +99,18 @@ fn covers(covers: &Covers) -> String {
                 .collect();
             list(&kinds, "nothing")
         }
-        Covers::SpendsAbove(bar) => format!("spends above {}", coins(bar)),
+        Covers::SpendsAbove(bar) => format!("payments above {}", coins(bar)),
     }
 }
 
 fn round(round: &Round) -> String {
     let end = match (round.early_finish, round.revoting) {
-        (true, _) => "or until no missing ballot could change the outcome",
-        (false, true) => "and a seat may change its ballot until then",
-        (false, false) => "to the end",
+        (true, _) => "or until the remaining votes can't change the outcome",
+        (false, true) => "and members can change their vote until then",
+        (false, false) => "and never closes early",
     };
     format!(
-        "{} Ballots are taken for {}, {end}.",
+        "{} Voting is open for {}, {end}.",
         round.rule.describe(),
         round.period
     )
@@ -114,9 +118,7 @@ fn round(round: &Round) -> String {
 
 fn translation(translation: &Translation) -> String {
     match translation {
-        Translation::Split {} => {
-            "Its seat's weight above is split as its own members voted.".to_owned()
-        }
+        Translation::Split {} => "The group's vote is split the way its members voted.".to_owned(),
         Translation::Signal {
             threshold_missed,
             no_quorum,
@@ -130,7 +132,8 @@ fn translation(translation: &Translation) -> String {
                 QuorumMissed::Abstain => "abstain",
             };
             format!(
-                "Above it says: passed is yes; more no than yes, or a tie, is no; too few yes is {missed}; no quorum is {silent}."
+                "The group's vote is yes if the proposal passes, no on a tie or more no than yes, {missed} with too \
+                 few yes votes, and {silent} without a quorum."
             )
         }
     }

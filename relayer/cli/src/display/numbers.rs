@@ -56,7 +56,8 @@ pub fn treasury(treasury: &TreasuryView) -> String {
     }
     let mut lines = sums(&treasury.sums);
     if treasury.more {
-        lines.push("and more: folkmoot treasury sums, folkmoot treasury gifts".to_owned());
+        lines
+            .push("for more, run `folkmoot treasury sums` or `folkmoot treasury gifts`".to_owned());
     }
     lines.join("\n")
 }
@@ -69,11 +70,11 @@ pub fn sums(sums: &[TreasurySum]) -> Vec<String> {
             let amount = |part: &Coin| locale().amount(part.amount, &part.denom);
             let [common, given, paid] = [&sum.common_fund, &sum.given, &sum.paid].map(amount);
             let mut line = format!(
-                "{common} {denom} in the common fund; {given} given and {paid} paid so far"
+                "{common} {denom} in the common fund; {given} donated and {paid} paid so far"
             );
             for (part, what) in [
                 (&sum.free_stakes, "free stakes"),
-                (&sum.pools, "pools of cycles"),
+                (&sum.pools, "funding cycle pools"),
                 (&sum.claims, "claims that are due"),
                 (&sum.deposits, "deposits"),
             ] {

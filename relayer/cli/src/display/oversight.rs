@@ -20,11 +20,11 @@ pub fn refer(named: &Words, refer: &Refer) -> String {
     };
     match mode {
         ReviewMode::Ratify => {
-            format!("Then it goes on only with the yes of group {house}, within {window}{blocks}.")
+            format!("Then group {house} must approve it within {window}{blocks}.")
         }
         ReviewMode::Escalate => {
             format!(
-                "What stays blocked goes on only with the yes of group {house}, within {window}{blocks}."
+                "If it stays blocked, it continues only if group {house} approves it within {window}{blocks}."
             )
         }
         ReviewMode::Optimistic => {
@@ -36,7 +36,7 @@ pub fn refer(named: &Words, refer: &Refer) -> String {
 /// Describes a link to an oversight group, or to a group under review.
 pub fn house(named: &Words, link: &HouseView) -> String {
     let state = match link.state {
-        LinkState::Offered => "offered, and not agreed there yet",
+        LinkState::Offered => "offered, not accepted yet",
         LinkState::Linked => "linked",
     };
     format!(

@@ -47,14 +47,14 @@ pub fn proposal_title_in(named: &Words, view: &ProposalView) -> String {
 /// Describes a proposal's status in a phrase.
 pub fn status(view: &ProposalView, now: u64) -> String {
     let open = match view.consent.map(|course| course.phase) {
-        Some(Phase::Fallback) => "could not be resolved; all are asked once more",
+        Some(Phase::Fallback) => "could not be resolved; everyone votes again",
         _ => "open",
     };
     match view.status {
         Status::Open => match view.outcome {
             Outcome::Undecided => format!("{open} until {}", until(view.deadline, now)),
             decided => format!(
-                "decided: {}; ballots are still taken until {}",
+                "decided: {}; voting stays open until {}",
                 outcome(decided),
                 until(view.deadline, now)
             ),
@@ -64,21 +64,31 @@ pub fn status(view: &ProposalView, now: u64) -> String {
         }
         Status::Delayed { until: end } => format!("passed; delayed until {}", until(end, now)),
         Status::Referred { until: end } if view.outcome == Outcome::Blocked => format!(
-            "blocked, and escalated: the group that it was escalated to decides until {}",
+            "blocked and escalated; the oversight group can decide until {}",
             until(end, now)
         ),
-Status::Referred { until: end } if end <= now => "passed; a house's time for it is over, and the review waits for the number of blocks that the charter asks for".to_owned(),
-        Status::Referred { until: end } => {
-            format!("passed; under review by a house until {}", until(end, now))
+        Status::Referred { until: end } if end <= now => {
+            "passed; the review period is over, but the number of blocks \
+            that the charter requires has not been reached"
+                .to_owned()
         }
-        Status::Vetoed => "passed, and vetoed by a house".to_owned(),
-        Status::Lapsed => "passed, but lapsed: a house did not ratify it in time".to_owned(),
+        Status::Referred { until: end } => {
+            format!(
+                "passed; under review by an oversight group until {}",
+                until(end, now)
+            )
+        }
+        Status::Vetoed => "passed, but vetoed by an oversight group".to_owned(),
+        Status::Lapsed => {
+            "passed, but lapsed: an oversight group did not ratify it in time".to_owned()
+        }
         Status::Passed if view.origin.is_mirror() => "passed".to_owned(),
         Status::Passed => "passed, and may be executed".to_owned(),
         Status::ExecutionFailed => {
-            let reason = view.failure.as_deref().unwrap_or("no reason was kept");
+            let reason = view.failure.as_deref().unwrap_or("no reason was recorded");
             format!(
-                "passed, but its execution failed and moved nothing: {}. Anyone can retry it until it expires. To prevent that, propose --rescind {}",
+                "passed, but its execution failed and no money was moved: {}. Anyone can retry it until it expires. \
+                 To prevent that, propose --rescind {}",
                 sanitize::line(&locale().reason(reason)),
                 view.proposal
             )
@@ -144,7 +154,7 @@ fn answers(ballot_options: BallotOptions, electorate: &Electorate, tally: &Tally
     let (seats, all) = (&tally.seats, u128::from(electorate.seats));
     let of = count(all, "seat");
     if seats.answered() == 0 {
-        return format!("nobody of {of} has answered yet");
+        return format!("no answers yet, out of {of}");
     }
     let (consent, object) = match ballot_options {
         BallotOptions::Circle => ("consent", "object"),
@@ -171,7 +181,7 @@ fn answers(ballot_options: BallotOptions, electorate: &Electorate, tally: &Tally
 
 fn measure(measure: &Measure, all: u128, figure: impl Fn(u128) -> String, of: &str) -> String {
     if measure.answered() == 0 {
-        return format!("nobody of {of} has voted yet");
+        return format!("no votes yet, out of {of}");
     }
     let mut parts = vec![
         format!("{} yes", figure(measure.yes)),
@@ -220,7 +230,7 @@ pub fn describe_roll_up(named: &Words, view: &ProposalView, now: u64) -> Option<
     };
     Some(match &view.roll_up {
         Some(roll_up) => format!(
-            "carried up as {} on {}: {}{}",
+            "submitted as {} on {}: {}{}",
             locale().upstream_ballot(&roll_up.ballot),
             instant(roll_up.at),
             roll_up.verdict.as_str(),
@@ -231,7 +241,7 @@ pub fn describe_roll_up(named: &Words, view: &ProposalView, now: u64) -> Option<
             }
         ),
         None => format!(
-            "its result is to be carried to #{proposal} of group {} before {}",
+            "its result must be submitted to #{proposal} of group {} before {}",
             named.address(group),
             until(*deadline, now)
         ),

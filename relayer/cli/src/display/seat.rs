@@ -19,23 +19,23 @@ pub fn seat(seat: &SeatView) -> String {
     match (seat.standing, seat.left_at) {
         (_, Some(at)) => text.push_str(&format!("; left on {}", instant(at))),
         (Standing::Core, None) if seat.weight == 1 => {}
-        (Standing::Core, None) => text.push_str(&format!("; weighs {}", seat.weight)),
+        (Standing::Core, None) => text.push_str(&format!("; weight {}", seat.weight)),
         (standing, None) => text.push_str(&format!("; {}, without a vote", standing.as_str())),
     }
     if seat.link == Some(LinkState::Offered) {
-        text.push_str("; waits for that group to join");
+        text.push_str("; waiting for that group to join");
     }
     if let Some(rise) = seat.announced_weight {
         let from = instant(rise.from);
-        text.push_str(&format!("; may weigh {} from {from}", rise.weight));
+        text.push_str(&format!("; weight can rise to {} from {from}", rise.weight));
     }
     for offered in &seat.offered {
-        text.push_str(&format!("; offers {offered} a place"));
+        text.push_str(&format!("; has invited wallet {offered}"));
     }
     for dropping in &seat.dropping {
         let from = instant(dropping.from);
         text.push_str(&format!(
-            "; wallet {} is dropped on {from}",
+            "; wallet {} will be removed on {from}",
             dropping.wallet
         ));
     }
@@ -45,7 +45,7 @@ pub fn seat(seat: &SeatView) -> String {
 /// Describes a link to a joint group.
 pub fn uplink(named: &Words, link: &UplinkView) -> String {
     let state = match link.state {
-        LinkState::Offered => "offered, and not admitted there yet",
+        LinkState::Offered => "applied, not admitted yet",
         LinkState::Linked => "linked",
     };
     format!(

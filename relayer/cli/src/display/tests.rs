@@ -142,7 +142,7 @@ fn tallies() {
         (
             Rule::consensus(),
             Tally::default(),
-            "nobody of 4 seats has answered yet",
+            "no answers yet, out of 4 seats",
         ),
     ];
     for (rule, ballots, words) in table {
@@ -400,6 +400,6 @@ fn every_status_in_words() {
         ..own(Status::Referred { until })
     };
     let told = status(&escalated, now);
-    assert!(told.starts_with("blocked, and escalated: "), "{told}");
+    assert!(told.starts_with("blocked and escalated; "), "{told}");
     insta::assert_snapshot!(words.join("\n"));
 }

@@ -78,15 +78,16 @@ impl AddressBook {
             name == name.trim() && name == display::line(name) && !name.contains(SEPARATORS);
         if !is_name(name) || !is_plain || name.len() > MAX_NAME {
             return Err(CliError::refused(format!(
-                "name {name:?}: write 1 to {MAX_NAME} bytes on one line, without : @ = or +, that look like no number \
-                 and no address"
+                "name {name:?}: a name must be 1 to {MAX_NAME} bytes on one line, must not contain : @ = or +, and \
+                 must not look like a number or an address"
             )));
         }
         match self.address(name) {
             Some(known) if known == address => {}
             Some(known) => {
                 return Err(CliError::refused(format!(
-                    "name {name:?} stands for {known}: take another, or forget it first with `folkmoot names remove`"
+                    "name {name:?} already stands for {known}: choose another name, or remove it first with `folkmoot \
+                     names remove`"
                 )));
             }
             None => drop(self.0.insert(name.to_owned(), address.to_owned())),
@@ -98,7 +99,7 @@ impl AddressBook {
     pub fn remove(&mut self, name: &str) -> Result<String, CliError> {
         let address = self.address(name).map(str::to_owned).ok_or_else(|| {
             CliError::refused(format!(
-                "name {name:?} is not in the address book: `folkmoot names list` shows what is"
+                "name {name:?} is not in the address book: see `folkmoot names list`"
             ))
         })?;
         self.0.retain(|known, _| folded(known) != folded(name));

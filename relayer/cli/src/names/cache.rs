@@ -140,7 +140,7 @@ impl NameCache {
                 Change::Added(line) => indent(&good(&format!("+ {line}"))),
             })
             .reduce(|all, next| format!("{all}\n{next}"))
-            .unwrap_or_else(|| "no sentence changes".to_owned());
+            .unwrap_or_else(|| "no changes to the wording".to_owned());
         format!(
             "replace version {version} of the charter, with these changes:\n{}",
             indent(&changes)

@@ -37,8 +37,8 @@ impl Lookup {
     pub fn in_book(&self, name: &str) -> Result<String, CliError> {
         self.book.address(name).map(str::to_owned).ok_or_else(|| {
             CliError::refused(format!(
-                "{name:?} is no address, and not in your address book: write an address such as wasm1…, or give it \
-                 this name with {ADD}"
+                "{name:?} is not an address, and is not in your address book: write an address such as wasm1…, or add \
+                 the name with {ADD}"
             ))
         })
     }
@@ -65,14 +65,14 @@ impl Lookup {
         let (what, candidates) = match exact.as_slice() {
             [only] if !is_signed => {
                 self.notes.push(format!(
-                    "{name:?} is taken for {}, the only group of this name; anybody can found one of any name",
+                    "using {name:?} to mean {}, the only group with this name; anyone can create a group with any name",
                     only.address
                 ));
                 return Ok(only.address.clone());
             }
             [] => (format!("no group is called {name:?}"), partial),
             [_] => {
-                let why = "anybody can found a group of any name, so nothing is signed for one by its name alone";
+                let why = "anyone can create a group with any name, so a name alone is not enough for signing";
                 (
                     format!("{name:?} is not in your address book; {why}"),
                     exact,
@@ -84,7 +84,7 @@ impl Lookup {
             ),
         };
         Err(CliError::refused(format!(
-            "{what}. Ask a member for the address of yours, and write that, or keep it with {ADD}{}",
+            "{what}. Ask a member for your group's address, then use it directly or save it with {ADD}{}",
             listed(&candidates, group_line)
         )))
     }
@@ -110,7 +110,7 @@ impl Lookup {
         let own = self.book.address(name);
         let Some(seat) = find_seat(&seats, name)? else {
             let advice =
-                format!("nor is it in your address book; write an address, or keep one with {ADD}");
+                format!("nor is it in your address book; write an address, or save one with {ADD}");
             return own
                 .map(str::to_owned)
                 .ok_or_else(|| no_seat(&seats, name, &advice));
@@ -130,8 +130,8 @@ impl Lookup {
             (Some(paid), _) => paid,
             (None, _) => {
                 return Err(CliError::refused(format!(
-                    "{name:?} is seat {number}, which has no address to be paid to: it names one with `folkmoot treasury \
-                     pay-out`; or write an address"
+                    "{name:?} is seat {number}, which has no payout address: ask the member to set one with `folkmoot \
+                     treasury pay-out`, or write an address"
                 )));
             }
         };
@@ -152,7 +152,7 @@ impl Lookup {
 
     async fn seat_context(&self, name: &str) -> Result<(Client, &str), CliError> {
         let (node, group) = self.node.as_ref().zip(self.group.as_ref()).ok_or_else(|| {
-            CliError::refused(format!("seat {name:?}: here a seat goes by its number"))
+            CliError::refused(format!("seat {name:?}: use the seat's number here"))
         })?;
         Ok((Client::connect(node).await?, group))
     }
@@ -198,7 +198,7 @@ fn no_seat(seats: &[SeatView], name: &str, advice: &str) -> CliError {
 
 fn group_line(group: &GroupView) -> String {
     format!(
-        "{}  {}, {}, founded by {}",
+        "{}  {}, {}, created by {}",
         group.address,
         display::line(&group.name),
         display::count(group.core_seats, "core seat"),

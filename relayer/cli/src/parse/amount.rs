@@ -39,7 +39,7 @@ pub fn coins(text: &str) -> Result<Vec<Coin>, ParseError> {
             return Err(invalid(
                 "amount",
                 text,
-                format!("{} appears there twice", coin.denom),
+                format!("{} appears twice", coin.denom),
             ));
         }
     }

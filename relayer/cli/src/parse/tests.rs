@@ -45,12 +45,12 @@ fn periods() {
         ("2000ms", "2 s"),
         (
             "500ms",
-            "duration \"500ms\": the chain counts whole seconds",
+            "duration \"500ms\": it must be a whole number of seconds",
         ),
         ("0d", "duration \"0d\": it must be above 0"),
         (
             "99999999999999999w",
-            "duration \"99999999999999999w\": longer than can be counted",
+            "duration \"99999999999999999w\": it is too long",
         ),
     ];
     for (typed, read) in table {
@@ -63,7 +63,7 @@ fn periods() {
         assert_eq!(error, format!("duration {typed:?}: {expected}"));
     }
     for typed in ["1m", "2h30m"] {
-        let meant = "m is a minute to some and a month to others: write min, or a month as 30d";
+        let meant = "m could mean minutes or months: write min for minutes, or 30d for a month";
         assert_eq!(texts(period(typed)), format!("duration {typed:?}: {meant}"));
     }
     assert_eq!(duration("500ms"), Ok(Duration::from_millis(500)));
@@ -93,7 +93,7 @@ fn amounts() {
         ),
         (
             "1ustake,2ustake",
-            "amount \"1ustake,2ustake\": ustake appears there twice".to_owned(),
+            "amount \"1ustake,2ustake\": ustake appears twice".to_owned(),
         ),
     ];
     for (typed, read) in &table {
@@ -171,13 +171,16 @@ fn holders_that_are_none() {
     let table = [
         (
             CONTRACT.to_owned(),
-            "it has 32 bytes, an account has 20: write group:",
+            "it has 32 bytes, but an account has 20: write group:",
         ),
-        (format!("group:{CONTRACT}"), "name the lead time as well"),
+        (format!("group:{CONTRACT}"), "add the lead time"),
         (format!("group:{CONTRACT}@soon"), "write numbers with units"),
         (format!("3of:{ACCOUNT}+{ETHEREUM}"), "not 3 of 2"),
         (format!("0of:{ACCOUNT}"), "not 0 of 1"),
-        (format!("manyof:{ACCOUNT}"), "write how many sign"),
+        (
+            format!("manyof:{ACCOUNT}"),
+            "write the number of signatures needed",
+        ),
         (
             format!("2of:{ACCOUNT}+{ETHEREUM}+04{}", "b".repeat(64)),
             "66 hexadecimal digits",
@@ -219,7 +222,7 @@ fn payments_presets_and_actions() {
     assert_eq!(rule("double_majority"), Ok(Rule::double_majority()));
     let error = rule("unanimity-of-one").unwrap_err().to_string();
     assert!(
-        error.contains("there are majority, equal-partners, supermajority"),
+        error.contains("choose from majority, equal-partners, supermajority"),
         "{error}"
     );
     let error = preset("mob").unwrap_err().to_string();

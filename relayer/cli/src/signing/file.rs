@@ -118,22 +118,22 @@ pub struct Signable {
 #[derive(Debug, Error)]
 pub enum FileError {
     /// The file has neither an order nor a ballot, or has both.
-    #[error("it has to hold either an order or a ballot")]
+    #[error("it must contain either an order or a ballot")]
     Kind,
     /// The message isn't allowed in an order.
     #[error(
-        "an order can't carry {0}: it carries what a seat does by transaction without coins, except voting"
+        "an order can't contain {0}: orders are for a member's actions that send no coins, other than voting"
     )]
     NotAnAct(String),
     /// The action has no canonical JSON form.
-    #[error("the act: {0}")]
+    #[error("invalid action: {0}")]
     Canonical(#[from] CanonicalError),
     /// The content hash has the wrong length.
-    #[error("content_hash has {0} bytes, it must have 32")]
+    #[error("content_hash has {0} bytes, but must have 32")]
     ContentHash(usize),
     /// `to_sign` or the fields that it is derived from were edited.
     #[error(
-        "to_sign does not follow from the rest of the file: make the file again with `folkmoot sign`"
+        "to_sign is inconsistent with the rest of the file: create the file again with `folkmoot sign`"
     )]
     ToSign,
     /// A signer isn't a valid wallet.
@@ -152,7 +152,7 @@ pub enum FileError {
         wallet: String,
         reason: String,
     },
-    #[error("signature {place}: wallet {wallet} has signed already")]
+    #[error("signature {place}: wallet {wallet} has already signed")]
     Twice {
         /// The signature's position, starting at 1.
         place: usize,
@@ -240,7 +240,7 @@ impl SignedFile {
         if path.exists() && !overwrite {
             let path = path.display();
             return Err(CliError::refused(format!(
-                "{path} is there already: name another file, or sign what it holds with `folkmoot sign add {path}`"
+                "{path} already exists: choose another file, or add a signature to it with `folkmoot sign add {path}`"
             )));
         }
         let signable = self

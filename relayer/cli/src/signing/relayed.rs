@@ -100,8 +100,7 @@ impl RelayedSigner {
         let what = file.order.as_ref().map_or("ballot", |_| "order");
         let relayer = self.relayer.as_deref().ok_or_else(|| {
             CliError::refused(format!(
-                "key {} is an Ethereum wallet's: name the relayer that carries its {what} with --relayer or \
-                 FOLKMOOT_RELAYER",
+                "key {} is an Ethereum key: choose a relayer to submit its {what} with --relayer or FOLKMOOT_RELAYER",
                 self.key.name
             ))
         })?;
@@ -131,8 +130,8 @@ impl RelayedSigner {
             // A repeated ballot counts once, but rerunning the command would sign a second order.
             Some(order) if receipt.state != "carried" => {
                 return Err(CliError::refused(format!(
-                    "the relayer has the order, and has not carried it within {} s. It may do so until {}: before you \
-                     try again, look at {}",
+                    "the relayer has the order, but did not submit it within {} s. It may still do so until {}: \
+                     before you try again, check {}",
                     self.wait.as_secs(),
                     display::instant(order.expires),
                     api.receipt_url(&number)

@@ -108,7 +108,8 @@ impl FormRequest<'_> {
             .map_err(|error| CliError::refused(error.to_string()))?;
         if hex::encode(own.digest) != told.digest {
             return Err(CliError::refused(
-                "the relayer would have something else signed than it says: it is newer or older than this program, or not honest",
+                "the message that the relayer wants signed does not match its description: the relayer runs a \
+                 different version from this program, or is dishonest",
             ));
         }
         Ok(file)

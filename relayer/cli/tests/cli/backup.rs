@@ -32,7 +32,7 @@ fn a_running_relayer_is_saved_and_goes_on_from_another_home() {
             "the relayer's database",
             "comments",
             "keys/bob, keys/relay",
-            "secret.txt (not a file of Folkmoot)",
+            "secret.txt (not a Folkmoot file)",
             "Keep a copy elsewhere",
             "is encrypted",
         ],

@@ -40,7 +40,7 @@ fn documents(net: Net) {
     let Group { net, address } = &group;
     let none = net.words(0, &["document", "list", address]);
     assert!(
-        none.contains("Documents of Cooperative\n  none so far"),
+        none.contains("Documents of Cooperative\n  none yet"),
         "{none}"
     );
     let state = |title: &str| {
@@ -122,7 +122,7 @@ fn subgroups(net: Net) {
     assert_eq!(view["group"]["sealed"], true);
     let words = net.words(0, &["group", "show", address]);
     assert!(
-        words.contains(&format!("Founded\n  Orchard {below} by proposal 1")),
+        words.contains(&format!("Subgroups\n  Orchard {below} by proposal 1")),
         "{words}"
     );
     let admission = net.words(0, &["group", "admission", address, below]);
@@ -136,7 +136,7 @@ fn subgroups(net: Net) {
     net.json(0, &["leave", below]);
     let wound_up = net.words(1, &["group", "wind-up", below]);
     assert!(
-        wound_up.contains("What Orchard has and owes nobody is due to its heir"),
+        wound_up.contains("The money that Orchard has left after its debts is due to its heir"),
         "{wound_up}"
     );
 }

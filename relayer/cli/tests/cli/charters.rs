@@ -79,8 +79,7 @@ fn a_preset_is_changed_by_options() {
     )
     .error();
     assert!(
-        error
-            .contains("decides budgets like everything else: name another rule with --budget-rule"),
+        error.contains("has no separate rule for budgets: choose one with --budget-rule"),
         "{error}"
     );
     let error = run(
@@ -89,7 +88,7 @@ fn a_preset_is_changed_by_options() {
     )
     .error();
     assert!(
-        error.contains("name what a budget is with --budget-above"),
+        error.contains("set the amount above which a payment is a budget with --budget-above"),
         "{error}"
     );
 }

@@ -106,7 +106,7 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
     );
     says(
         &format!("booking withdraw {van}"),
-        "is the resource \"Cargo van\", and no booking",
+        "is the resource \"Cargo van\": expected a record of type booking",
     );
     let dispute = says(
         &format!("booking dispute {booking} Scratched"),
@@ -122,7 +122,7 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
     let press = says("resource list", "Fruit press");
     says(
         &format!("exchange propose {press} --pay 5USD"),
-        "Workshop takes EUR",
+        "Workshop accepts only EUR",
     );
     let exchange = says(
         &format!("exchange propose {press} --pay 5EUR --hours 2"),
@@ -218,12 +218,16 @@ fn checks_downloads(home: &Path, site: &str, exchange: &str, says: impl Fn(&str,
     };
     for (mut file, field) in [(results, "/outcome"), (trail, "/0/hash")] {
         let account = verify(&file, "", "Signed by");
-        verify(&file, &format!(" --signed-by {account}"), "file.json: good");
+        verify(
+            &file,
+            &format!(" --signed-by {account}"),
+            "file.json: valid",
+        );
         verify(&file, &format!(" --signed-by {group}"), "not by wasm1");
         *file.pointer_mut(field).unwrap() = json!("rejected");
         verify(&file, "", "was changed after it was signed");
         folkmoot_hub::DownloadSignature::take(&mut file).unwrap();
-        verify(&file, "", "not good: it is not signed");
+        verify(&file, "", "invalid: it is not signed");
     }
 }
 

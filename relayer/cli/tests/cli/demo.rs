@@ -39,7 +39,7 @@ fn what_the_demo_needs_is_said_before_it_begins() {
     let node = net.started["rpc"].as_str().unwrap();
     let price = ["demo", "--node", node, "--gas-price", "2000"];
     let error = net.error(0, &price);
-    assert!(error.contains("and the story takes up to "), "{error}");
+    assert!(error.contains("but the story needs up to "), "{error}");
     let said = net.run(0, &["demo", "--node", node, "--time-scale", "7"]);
     assert_eq!(said.code, 2);
     let expected = "time scale 7 does not divide the 86400 seconds of a day";

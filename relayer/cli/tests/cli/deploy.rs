@@ -146,7 +146,7 @@ fn example(net: Net) {
     );
     let error = net.error(0, &["deploy", "federation.toml"]);
     assert!(
-        error.contains("was founded at") && error.contains("with another charter"),
+        error.contains("was created at") && error.contains("with a different charter"),
         "{error}"
     );
 }
@@ -190,7 +190,7 @@ fn an_interrupted_deployment_goes_on_where_it_stopped() {
     let price = (1_200_000_000_000 / gas).to_string();
     let stopped = net.run(0, &["deploy", "federation.toml", "--gas-price", &price]);
     assert_eq!(stopped.code, 1);
-    assert!(stopped.stdout.contains("Small is founded"), "{stopped:?}");
+    assert!(stopped.stdout.contains("Small was created"), "{stopped:?}");
     let error = stopped.stderr;
     assert!(
         error.contains("group Large: ") && error.contains("can't pay"),
@@ -244,29 +244,29 @@ fn what_can_not_be_deployed_is_named_before_anything_is_sent() {
     };
     let a = group("A", "", &seat);
     let table = [
-        ("".to_owned(), "the federation has no group"),
+        ("".to_owned(), "the federation has no groups"),
         (group("A", "color = 3", &seat), "unknown field"),
         (group("A", "", ""), "group A: it needs at least one seat"),
-        (format!("{a}{a}"), "group A: there are two of that name"),
+        (format!("{a}{a}"), "group A: two groups have this name"),
         (
             group(&"x".repeat(101), "", &seat),
-            "a name has 1 to 100 bytes, this one has 101",
+            "a name must be 1 to 100 bytes long, but this one is 101",
         ),
         (
             format!("{a}{}", above("B", "C", "3d")),
-            "group \"C\" is neither a group of this file nor an address: there are A, B",
+            "group \"C\" is neither a group in this file nor an address: choose from A, B",
         ),
         (
             above("B", "B", "3d"),
-            "circle, which can't be founded: B seats B",
+            "memberships form a cycle: B contains B",
         ),
         (
             format!("{}{}", above("A", "B", "30d"), above("B", "A", "30d")),
-            "circle, which can't be founded: A seats B seats A",
+            "memberships form a cycle: A contains B contains A",
         ),
         (
             format!("{a}{}", above("B", "A", "2d")),
-            "group A: it takes 3 d to decide what a group above asks (upstream_period), its seat in B gives it 2 d",
+            "group A: it takes 3 d to vote on a joint decision (upstream_period), but its seat in B allows only 2 d",
         ),
         (
             format!(
@@ -281,7 +281,7 @@ fn what_can_not_be_deployed_is_named_before_anything_is_sent() {
         ),
         (
             group("A", "representatives = [\"Sam\"]", &seat),
-            "representative \"Sam\" is the name of 0 seats",
+            "representative \"Sam\" matches 0 seats",
         ),
         (
             group("A", "deposit = \"many\"", &seat),
@@ -289,7 +289,7 @@ fn what_can_not_be_deployed_is_named_before_anything_is_sent() {
         ),
         (
             group("A", "deposit = \"2000000000000ustake\"", &seat),
-            "the deposits come to 2000000000000ustake",
+            "the deposits total 2000000000000ustake",
         ),
         (
             group("A", "group_accounts = [\"joe\"]", &seat),
@@ -321,7 +321,7 @@ fn what_can_not_be_deployed_is_named_before_anything_is_sent() {
         ),
         (
             group("A", "", "[[groups.seats]]\nname = \"Joe\"\n"),
-            "seat 1: exactly one of wallet, wallets, group and contract",
+            "seat 1: set exactly one of wallet, wallets, group and contract",
         ),
         (
             group("A", "", &seat.replace("wasm1", "cosmos1")),

@@ -30,7 +30,7 @@ fn an_ethereum_key_acts_with_the_commands_that_all_use() {
     let opened = bob(&spend).words();
     let told = [
         "#2 BBQ is open",
-        "Ballots are taken until",
+        "Voting is open until",
         "Warning: action 1",
     ];
     has(&opened, &told);
@@ -45,10 +45,13 @@ fn an_ethereum_key_acts_with_the_commands_that_all_use() {
     let listed = net.json(0, &["delegate", "list", &group]);
     assert_eq!(listed["delegations"][0]["name"], "Bob");
     let offered = bob(&["seat", "add-wallet", &group, &net.address(3)]).words();
-    has(&offered, &[&format!("offers {} a place", net.address(3))]);
+    has(
+        &offered,
+        &[&format!("has invited wallet {}", net.address(3))],
+    );
     bob(&["treasury", "pay-out", &group, &net.address(4)]).words();
     let error = bob(&["treasury", "stake", &group, "5ustake"]).error();
-    has(&error, &["this needs a transaction"]);
+    has(&error, &["can't send the transaction that this needs"]);
     has(&bob(&["leave", &group]).words(), &["Bob gave up seat 2"]);
     has(&bob(&["leave", &group]).error(), &["holds no seat"]);
 }
@@ -83,7 +86,7 @@ fn an_order_that_opens_a_proposal_above_is_told_its_number() {
     let opened = run(&net, &[&propose[..], &bob].concat()).words();
     has(
         &opened,
-        &["#2 BBQ is open in Joint", "Ballots are taken until"],
+        &["#2 BBQ is open in Joint", "Voting is open until"],
     );
 }
 
@@ -106,5 +109,5 @@ fn an_order_that_is_not_carried_is_not_told_as_done() {
     let answer = || async { r#"{"receipt":"r1","state":"received"}"# };
     runtime.spawn(axum::serve(listener, axum::Router::new().fallback(answer)).into_future());
     let error = leave(&["--relayer", &idle, "--wait", "1s"]).error();
-    has(&error, &["has not carried it within 1 s", "/receipts/r1"]);
+    has(&error, &["did not submit it within 1 s", "/receipts/r1"]);
 }

@@ -45,7 +45,7 @@ fn a_large_founding_that_was_stopped_goes_on() {
     );
     assert_eq!(begun["address"], planned["address"]);
     let listed = net.words(0, &["group", "list"]);
-    assert!(listed.contains("not founded yet"), "{listed}");
+    assert!(listed.contains("setup incomplete"), "{listed}");
 
     let created = net.json(0, &create);
     assert_eq!(
@@ -61,7 +61,7 @@ fn a_large_founding_that_was_stopped_goes_on() {
     assert_eq!(shown["seats"][449]["name"], "Member 450");
     let words = net.words(0, &["group", "show", address]);
     assert!(
-        words.contains("… and any more with --seats") && words.contains("450 core seats"),
+        words.contains("… use --seats to list them all") && words.contains("450 core seats"),
         "{words}"
     );
     let error = net.error(0, &create);
@@ -101,10 +101,10 @@ fn a_group_is_founded_from_a_file_with_another_ones_charter() {
     );
     let words = net.words(0, &["charter", "show", &second]);
     assert!(
-        words.contains("budget (spends above 1000 ustake)."),
+        words.contains("budget (payments above 1000 ustake)."),
         "{words}"
     );
-    assert!(words.contains("Then it rests for 2 d."), "{words}");
+    assert!(words.contains("Then it waits for 2 d."), "{words}");
 
     std::fs::write(net.folder.path().join("group.json"), "{\"nam\": 1}").unwrap();
     let error = net.error(0, &create);

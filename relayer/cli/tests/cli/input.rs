@@ -52,7 +52,7 @@ fn a_new_group_names_the_line_of_a_duplicate_wallet_or_an_open_quote() {
     for (list, fault) in [
         (
             format!("Ann={first}\nBob={second}\nEve={first}"),
-            "line 3: the wallet is there twice, also on line 1",
+            "line 3: the wallet also appears on line 1",
         ),
         (
             format!("name,wallet,note\nAnn,{first},\"new\nBob,{second},"),
@@ -139,7 +139,7 @@ fn a_configuration_takes_numbers_for_strings_and_its_errors_name_the_line() {
     };
     has(
         &doctor("gas_price = 0.025\nmax_gas = \"9000000\"\ndenom = “ustake”"),
-        &["makes sense"],
+        &["is valid"],
     );
     has(
         &doctor("\nmax_gas = \"a lot\""),

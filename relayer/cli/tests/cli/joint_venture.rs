@@ -54,7 +54,7 @@ fn by_hand(net: Net) {
     );
     let shown = net.words(0, &["group", "show", &committee]);
     assert!(
-        shown.contains("1 OEM: ") && shown.contains("; waits for that group to join"),
+        shown.contains("1 OEM: ") && shown.contains("; waiting for that group to join"),
         "{shown}"
     );
     decide(
@@ -64,7 +64,7 @@ fn by_hand(net: Net) {
         &["join", &oem, &committee, "--lead-time", "3d"],
     );
     let shown = net.words(0, &["group", "show", &committee]);
-    assert!(!shown.contains("waits for that group"), "{shown}");
+    assert!(!shown.contains("waiting for that group"), "{shown}");
     let above = net.words(0, &["group", "show", &oem]);
     assert!(
         above.contains(&format!(
@@ -127,7 +127,7 @@ fn by_hand(net: Net) {
     // anybody asks the groups, their members decide, anybody carries the results up
     let asked = net.words(7, &["execute", &committee, "1", "--fan-out"]);
     assert!(
-        asked.contains("The group seats are asked to decide #1 Joint BBQ."),
+        asked.contains("The member groups were asked to vote on #1 Joint BBQ."),
         "{asked}"
     );
     let full = net.words(0, &["group", "show", &committee, "--proposal", "1"]);
@@ -154,18 +154,18 @@ fn by_hand(net: Net) {
         let error = net.error(0, &["execute", group, &number]);
         assert!(
             error
-                .contains("is a mirror, which is not executed: carry its result up with --roll-up"),
+                .contains("is a vote on another group's proposal, so it can't be executed: submit its result with --roll-up"),
             "{error}"
         );
         let carried = net.words(8, &["execute", group, &number, "--roll-up"]);
         assert!(
-            carried.contains("carried up as yes on ") && carried.contains(": counted"),
+            carried.contains("submitted as yes on ") && carried.contains(": counted"),
             "{carried}"
         );
     }
     let executed = net.words(8, &["execute", &committee, "1"]);
     assert!(
-        executed.contains("#1 Joint BBQ is executed:\n  pay 500 ustake to "),
+        executed.contains("#1 Joint BBQ was executed:\n  pay 500 ustake to "),
         "{executed}"
     );
     let funds: Vec<String> = [&committee, &oem, &swim]

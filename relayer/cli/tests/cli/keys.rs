@@ -34,7 +34,7 @@ fn a_key_is_kept_signs_and_comes_out_again() {
     std::fs::write(net.folder.path().join("hex.txt"), HEX).unwrap();
     let with = Some("correct horse");
     let none = run(&net, &["keys", "list"], None).words();
-    assert!(none.contains("There is no key yet"), "{none}");
+    assert!(none.contains("There are no keys yet"), "{none}");
     let error = run(
         &net,
         &["keys", "import", "sam", "--from-file", "words.txt"],
@@ -88,12 +88,12 @@ fn a_key_is_kept_signs_and_comes_out_again() {
     let group = net.found("Swim Buddies", &members, &[]);
     let give = ["treasury", "contribute", &group, "5ustake", "--json"];
     let error = run(&net, &give, with).error();
-    assert!(error.contains("/keys holds bob, sam"), "{error}");
+    assert!(error.contains("/keys contains bob, sam"), "{error}");
     run(&net, &[give.as_slice(), &["--key", "sam"]].concat(), with).json();
     assert_eq!(net.funds(&group), "5");
     let error = run(&net, &[give.as_slice(), &["--key", "bob"]].concat(), with).error();
     assert!(
-        error.contains("key bob is an Ethereum wallet's: it signs ballots"),
+        error.contains("key bob is an Ethereum key, which can sign ballots"),
         "{error}"
     );
 
@@ -108,7 +108,7 @@ fn a_key_is_kept_signs_and_comes_out_again() {
     assert!(words.contains("Nothing was signed or sent."), "{words}");
     let error = run(&net, &vote, with).error();
     assert!(
-        error.contains("name the relayer that carries its ballot with --relayer"),
+        error.contains("choose a relayer to submit its ballot with --relayer"),
         "{error}"
     );
     let doctor = run(&net, &["doctor"], Some("wrong"));

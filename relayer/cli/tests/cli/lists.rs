@@ -61,7 +61,7 @@ fn members_go_out_as_csv_and_into_another_group() {
         (String::new(), "it is empty"),
         (
             format!("Eve={eve}\nEva={eve}"),
-            "line 2: the wallet is there twice, also on line 1",
+            "line 2: the wallet also appears on line 1",
         ),
     ] {
         std::fs::write(&list, text).unwrap();
@@ -98,7 +98,7 @@ fn a_treasurer_sees_who_is_short_of_the_dues() {
         0,
         &["treasury", "dues", &group, "10EUR", "--from=2020-01-01"],
     );
-    has(&unknown.stderr, &["No EUR has ever come in"]);
+    has(&unknown.stderr, &["has never received EUR"]);
     has(
         &dues(&[]).words(),
         &[

@@ -57,7 +57,7 @@ fn from_opening_to_payment(net: Net) {
     let words = net.words(0, &waiting);
     for part in [
         "#1 BBQ\n  open until ",
-        "nobody of 3 seats has voted yet",
+        "no votes yet, out of 3 seats",
         "to pass it needs the yes of 2 more seats, if nobody else votes",
         &format!("You, Sam in seat 2, have not voted: folkmoot vote {address} 1 yes|no|abstain"),
     ] {
@@ -66,7 +66,7 @@ fn from_opening_to_payment(net: Net) {
     net.json(0, &["vote", &address, "1", "yes", "--reason", "hungry"]);
     let error = net.error(0, &["execute", &address, "1"]);
     assert!(
-        error.contains("proposal 1 is undecided; ballots are taken until"),
+        error.contains("proposal 1 is undecided; voting is open until"),
         "{error}"
     );
     let voted = net.words(1, &["vote", &address, "1", "yes"]);
@@ -103,7 +103,7 @@ fn from_opening_to_payment(net: Net) {
     assert_eq!(net.funds(&address), "300");
     let error = net.error(4, &["execute", &address, "1"]);
     assert!(
-        error.contains("proposal 1 has been executed already"),
+        error.contains("proposal 1 has already been executed"),
         "{error}"
     );
     let none = net.words(0, &["group", "show", &address, "--proposals"]);
@@ -142,7 +142,7 @@ fn dry_runs(net: Net) {
         "{words}"
     );
     assert!(
-        words.contains("Nothing was sent: the chain would take it, for "),
+        words.contains("Nothing was sent: the chain would accept it, for "),
         "{words}"
     );
     assert_eq!(
@@ -163,7 +163,7 @@ fn dry_runs(net: Net) {
     );
     let (words, _) = dry(2, &["treasury", "contribute", &address, "7ustake"]);
     assert!(
-        words.contains("7 ustake would be given to the common fund of Swim Buddies."),
+        words.contains("7 ustake would be donated to the common fund of Swim Buddies."),
         "{words}"
     );
     let after = net.json(0, &["group", "show", &address, "--proposals"]);
@@ -195,7 +195,7 @@ fn failing(net: Net) {
         let head = "#1 Too much could not be executed. It";
         assert!(said.stdout.contains(head), "{said:?}");
         assert!(said.stdout.contains("\n  execution failed 1: "), "{said:?}");
-        let error = "proposal 1 can't be executed: nothing was moved";
+        let error = "proposal 1 can't be executed: no money was moved";
         assert!(said.stderr.contains(error), "{said:?}");
     }
     assert_eq!(net.funds(&address), "400");
@@ -355,10 +355,10 @@ fn objecting(net: Net) {
         &["vote", &address, "1", "object", "--reason", "too cold"],
     );
     let listed = net.words(0, &["objection", "list", &address, "1"]);
-    assert!(listed.contains("too cold (stands)"), "{listed}");
+    assert!(listed.contains("too cold (open)"), "{listed}");
     let error = net.error(4, &["execute", &address, "1"]);
     assert!(
-        error.contains("begin its resolving with --move-on"),
+        error.contains("start resolving the objections with --move-on"),
         "{error}"
     );
     let begun = net.json(4, &["execute", &address, "1", "--move-on"]);
@@ -389,13 +389,12 @@ fn delegating(net: Net) {
         .collect();
     let address = net.found("Choir", &members, &["--delegation", "in-votes"]);
     let words = net.words(2, &["delegate", "to", &address, "1", "--for", "90d"]);
-    assert!(
-        words.contains("seat 1 (Joe) carries your weight"),
-        "{words}"
-    );
+    assert!(words.contains("seat 1 (Joe) votes for you"), "{words}");
     let listed = net.words(0, &["delegate", "list", &address]);
     assert!(
-        listed.contains("seat 3 (Tony) by seat 1 (Joe), in all procedures but upstream, until"),
+        listed.contains(
+            "seat 3 (Tony) delegates to seat 1 (Joe), in all procedures except upstream, until"
+        ),
         "{listed}"
     );
     net.json(0, &["propose", &address, "--title", "Sing louder"]);
@@ -406,7 +405,7 @@ fn delegating(net: Net) {
     assert!(own.contains("1 yes, 1 no"), "{own}");
     net.json(2, &["delegate", "end", &address]);
     let none = net.words(0, &["delegate", "list", &address]);
-    assert!(none.contains("every seat speaks for itself"), "{none}");
+    assert!(none.contains("has delegated their vote"), "{none}");
     let explained = net.words(0, &["charter", "explain", "--group", &address]);
     assert!(
         explained.contains("A seat may let another one carry its weight"),

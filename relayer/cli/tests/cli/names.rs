@@ -16,7 +16,7 @@ fn nothing_is_signed_for_a_group_by_its_name_on_the_chain() {
     let net = Net::start();
     let group = club(&net);
     let said = net.run(0, &["treasury", "show", "swim buddies"]);
-    has(&said.stderr, &["is taken for", &group]);
+    has(&said.stderr, &["to mean", &group]);
     has(&said.words(), &["Treasury of Swim Buddies"]);
     let charter = [
         "charter",
@@ -46,7 +46,7 @@ fn nothing_is_signed_for_a_group_by_its_name_on_the_chain() {
     for name in ["12", "a:b", "a\nb", "", &strangers] {
         has(
             &net.error(0, &["names", "add", name, &group]),
-            &["write 1 to"],
+            &["must be 1 to"],
         );
     }
     assert_eq!(
@@ -148,7 +148,7 @@ fn a_house_has_its_name_before_it_is_linked() {
     net.json(0, &["localnet", "time", "forward", "30d"]);
     has(
         &net.error(0, &["execute", &cell, "3"]),
-        &["more blocks must come"],
+        &["the review needs", "more blocks"],
     );
 }
 
@@ -176,7 +176,7 @@ fn an_address_of_another_chain_and_a_wrong_node_are_told_in_plain_words() {
     let call = format!(r#"{{"contract":"{COSMOS}","msg":{{}}}}"#);
     std::fs::write(net.folder.path().join("call.json"), call).unwrap();
     let error = net.error(0, &["propose", &group, "--title=T", "--call=call.json"]);
-    has(&error, &["another chain's", "begin with wasm1"]);
+    has(&error, &["belongs to another chain", "begin with wasm1"]);
     let node = net.started["rpc"].as_str().unwrap();
     for wrong in ["https://", "", "tcp://"].map(|scheme| node.replace("http://", scheme)) {
         let error = net.error(0, &["group", "list", "--node", &wrong]);

@@ -27,7 +27,7 @@ fn a_node_that_is_not_there_is_named() {
         said.stdout
             .contains("→ start a node or name another one with --node")
     );
-    assert!(said.stderr.contains("something is broken"));
+    assert!(said.stderr.contains("at least one check failed"));
 }
 
 #[test]

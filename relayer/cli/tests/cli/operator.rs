@@ -53,7 +53,10 @@ fn a_configuration_is_made_of_what_can_be_found_out() {
         assert!(config.contains(line), "{line}: {config}");
     }
     let error = run(&net, &["relay", "init"]).error();
-    assert!(error.contains("it is left alone"), "{error}");
+    assert!(
+        error.contains("already exists and was not changed"),
+        "{error}"
+    );
     // it runs as it is, from any folder
     let elsewhere = tempfile::TempDir::new().unwrap();
     let mut relay = command(&net, &["relay", "--json"]);
@@ -86,7 +89,7 @@ fn a_key_is_renamed_and_removed_and_a_short_passphrase_refused() {
     let net = Net::start();
     let mut short = command(&net, &["keys", "new", "joe"]);
     let error = Said::of(&short.env("FOLKMOOT_PASSPHRASE", "a").output().unwrap()).error();
-    assert!(error.contains("characters, not 1"), "{error}");
+    assert!(error.contains("characters, but this one has 1"), "{error}");
     prepared(&net);
     let keys = || run(&net, &["keys", "list", "--json"]).json()["keys"].take();
     run(&net, &["keys", "rename", "relay", "relay"]).error();

@@ -78,7 +78,7 @@ fn every_kind(net: Net) {
     let orders: Vec<&str> = orders.iter().map(String::as_str).collect();
     let dry = net.words(5, &[&["carry"][..], &orders, &["--dry-run"]].concat());
     assert!(
-        dry.contains("order-passkey.json: would be carried."),
+        dry.contains("order-passkey.json: would be submitted."),
         "{dry}"
     );
     let carried = net.json(5, &[&["carry"][..], &orders].concat());
@@ -153,7 +153,7 @@ fn votes(net: &Net, group: &str, doubles: &[Double]) {
     let ballots: Vec<&str> = ballots.iter().map(String::as_str).collect();
     let carried = net.words(4, &[&["carry"][..], &ballots].concat());
     assert!(
-        carried.contains("ballot-eip712.json: carried. Grill Club, ballot on proposal 1: yes"),
+        carried.contains("ballot-eip712.json: submitted. Grill Club, ballot on proposal 1: yes"),
         "{carried}"
     );
     let shown = net.json(0, &["group", "show", group, "--proposal", "1"]);
@@ -203,11 +203,11 @@ fn several(net: Net) {
     let key = ["--key", "bob", "--passphrase-file", "pass"];
     let leave = ["sign", "order", &group, "--leave", "--out", "leave.json"];
     let error = net.error(5, &leave);
-    assert!(error.contains("say who acts"), "{error}");
+    assert!(error.contains("choose who acts"), "{error}");
     let signed = net.json(5, &[&leave[..], &key, &["--format", "eip191"]].concat());
     assert_eq!(signed["signed_by"], json!([{ "ethereum": BOB }]));
     let error = net.error(5, &[&leave[..], &key].concat());
-    assert!(error.contains("leave.json is there already"), "{error}");
+    assert!(error.contains("leave.json already exists"), "{error}");
 
     let said = net.run(5, &["carry", "leave.json"]);
     assert_eq!(said.code, 1);
@@ -232,9 +232,9 @@ fn several(net: Net) {
     assert!(error.contains("does not match"), "{error}");
     net.json(5, &[&add[..], &[&made]].concat());
     let error = net.error(5, &[&add[..], &[&made]].concat());
-    assert!(error.contains("has signed already"), "{error}");
+    assert!(error.contains("has already signed"), "{error}");
     let error = net.error(5, &[&["sign", "add", "leave.json"][..], &key].concat());
-    assert!(error.contains("has signed already"), "{error}");
+    assert!(error.contains("has already signed"), "{error}");
     let told = verify(net.folder.path(), "leave.json").words();
     assert!(
         told.contains("(eip191).") && told.contains("(passkey)."),
@@ -263,11 +263,11 @@ fn refused(net: Net) {
     assert_eq!(act(propose, "good.json").code, 0);
     assert_eq!(act(r#"{"resign":{"role":"cook"}}"#, "cook.json").code, 0);
     for (wrong, part) in [
-        ("{}", "act \"{}\""),
+        ("{}", "action \"{}\""),
         (r#"{"resin":{}}"#, "unknown variant `resin`"),
         (
             r#"{"vote":{"proposal":1,"choice":"yes"}}"#,
-            "an order can't carry vote",
+            "an order can't contain vote",
         ),
         (r#"{"withdraw":{"proposal":9}}"#, "proposal 9"),
     ] {
@@ -298,9 +298,9 @@ fn refused(net: Net) {
     for (line, part) in lines.iter().zip([
         "missing.json: refused: missing.json: No such file",
         "spoilt.json: refused: signature 1, of wallet 0x2c7536e3605d9c16a7a3d7b1898e529396a65c23: the signature does not match",
-        "elsewhere.json: refused: it is for chain other-1, the node's is ",
+        "elsewhere.json: refused: it is for chain other-1, but the node is on ",
         "cook.json: refused: ",
-        "good.json: carried. Grill Club, seat 2: open a proposal (BBQ)",
+        "good.json: submitted. Grill Club, seat 2: open a proposal (BBQ)",
     ]) {
         assert!(line.starts_with(part), "{said:?}");
     }
@@ -311,7 +311,7 @@ fn refused(net: Net) {
     let told = verify(net.folder.path(), "spoilt.json");
     assert_eq!(told.code, 1);
     assert!(
-        told.stdout.contains("spoilt.json: not good: signature 1"),
+        told.stdout.contains("spoilt.json: invalid: signature 1"),
         "{told:?}"
     );
     let number = read(&net, "good.json")["order"]["number"].as_u64().unwrap();

@@ -24,11 +24,11 @@ fn who_left(net: Net) {
     net.json(2, &["leave", group]);
     let count = ["execute", group, "1", "--count-absent", "3"];
     let words = net.words(3, &[&count[..], &["--dry-run"]].concat());
-    let does = "would wait for who left in #1 A race";
-    assert!(words.contains(&format!("Nobody {does}")), "{words}");
+    let does = "would stop waiting for members who have left";
+    assert!(words.contains(&format!("#1 A race {does}")), "{words}");
     let words = net.words(3, &count);
     assert!(
-        words.contains("Nobody waits for who left in #1 A race"),
+        words.contains("#1 A race no longer waits for members who have left"),
         "{words}"
     );
     let error = net.error(3, &["execute", group, "1", "--count-absent", "2"]);
@@ -116,16 +116,15 @@ fn above(net: Net) {
     let own = net.json(1, &["propose", committee, "--title", "Cake"]);
     let number = own["proposal"].to_string();
     let back = net.words(1, &["withdraw", committee, &number]);
-    assert!(back.contains("Cake is taken back in Committee"), "{back}");
+    assert!(back.contains("Cake is withdrawn in Committee"), "{back}");
     // what the group has staked comes back once nobody is left to decide it
     let back = ["treasury", "take-back", swim, committee, "35ustake"];
     let error = net.error(3, &back);
     assert!(error.contains("the group goes on"), "{error}");
     net.json(0, &["leave", swim]);
     let words = net.words(3, &[&back[..], &["--dry-run"]].concat());
-    let does = format!(
-        "35 ustake that Swim Buddies has staked in “Committee” ({committee}) come into its"
-    );
+    let does =
+        format!("35 ustake that Swim Buddies staked in “Committee” ({committee}) returns to its");
     assert!(
         words.contains(&format!("If you sent this, {does}")),
         "{words}"
@@ -173,7 +172,7 @@ fn seats_and_roles(net: Net) {
         agreed(&net, &[0, 1], group, &opened);
     }
     let roles = net.words(0, &["role", "list", group]);
-    for part in ["held by seat 1", "learned by seat 2"] {
+    for part in ["held by seat 1", "apprentice: seat 2"] {
         assert!(roles.contains(part), "{part}: {roles}");
     }
     let opened = net.json(0, &["role", "release", group, "cook", "1"]);
@@ -184,22 +183,22 @@ fn seats_and_roles(net: Net) {
     let phone = phone.as_str();
     let added = net.words(1, &["seat", "add-wallet", group, phone]);
     assert!(
-        added.contains(&format!("offers {phone} a place")),
+        added.contains(&format!("has invited wallet {phone}")),
         "{added}"
     );
     let confirmed = net.words(4, &["seat", "confirm-wallet", group, "2"]);
-    assert!(confirmed.contains("acts for it as well"), "{confirmed}");
+    assert!(confirmed.contains("can now act for it too"), "{confirmed}");
     let dropped = net.words(1, &["seat", "drop-wallet", group, phone]);
     assert!(
-        dropped.contains(&format!("wallet {phone} is dropped on ")),
+        dropped.contains(&format!("wallet {phone} will be removed on ")),
         "{dropped}"
     );
     let kept = net.words(4, &["seat", "keep-wallet", group, phone]);
-    assert!(!kept.contains("is dropped on"), "{kept}");
+    assert!(!kept.contains("will be removed on"), "{kept}");
     let error = net.error(2, &["seat", "add-wallet", group, phone]);
     assert!(error.contains("holds no seat of Kitchen"), "{error}");
     let error = net.error(0, &["seat", "change", group, "2"]);
-    assert!(error.contains("nothing changes"), "{error}");
+    assert!(error.contains("nothing to change"), "{error}");
     let change = [
         "seat",
         "change",

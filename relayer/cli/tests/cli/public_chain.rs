@@ -155,7 +155,7 @@ fn a_much_higher_price_is_paid_only_when_given() {
     let error = chain.found(&[]).error();
     has(
         &error,
-        &["price of 5ustake", "at most 0.25ustake", "--gas-price"],
+        &["price of 5ustake", "limit is 0.25ustake", "--gas-price"],
     );
     chain.found(&["--gas-price", "5"]).json();
 }

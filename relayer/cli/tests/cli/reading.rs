@@ -48,7 +48,7 @@ fn club(net: Net) {
     );
     has(
         &local(&["inbox", "--as", &net.address(0)]),
-        &["Nothing waits"],
+        &["Nothing needs your attention"],
     );
     has(
         &local(&["group", "show", &group, "--proposal", "1"]),
@@ -171,7 +171,7 @@ fn a_mirror_shows_its_original_and_a_house_its_notices_concerns_and_vetoes() {
         &[
             "Notices\n  #5 T of group “Cell”",
             "more blocks",
-            "concern of seat 1 (Ann): Who is paid?",
+            "concern from seat 1 (Ann): Who is paid?",
         ],
     );
     decide(

@@ -85,7 +85,7 @@ fn guardians_recover_a_seat_and_everything_pending_is_in_the_inbox() {
     ];
     has(&inbox(&net, 1), &pending);
     forward(&net, "8d");
-    has(&inbox(&net, 1), &["Nothing waits for you"]);
+    has(&inbox(&net, 1), &["Nothing needs your attention"]);
     has(
         &net.words(2, &["recovery", "approve", group, "Ann", new]),
         &["approves wallet"],
@@ -198,10 +198,10 @@ fn a_signed_payment_shows_payee_and_amount_and_can_be_cancelled() {
     );
     has(&run(&["verify", "node.json"]).words(), &[&line]);
     let carried = run(&[&["carry", "relayer.json"], &relayer[..]].concat()).words();
-    has(&carried, &["relayer.json: carried"]);
+    has(&carried, &["relayer.json: submitted"]);
     has(
         &net.error(1, &["cancel", "node.json"]),
-        &["is an order of seat 2"],
+        &["is an order from seat 2"],
     );
     let cancelled = run(&[&["cancel", "node.json", "--key", "bob"], &relayer[..]].concat());
     has(&cancelled.words(), &["is cancelled"]);
@@ -318,7 +318,7 @@ fn a_proposal_about_a_seat_is_in_its_inbox_until_it_is_executed() {
         ],
     );
     net.json(2, &["execute", group, "1"]);
-    has(&inbox(&net, 4), &["Nothing waits for you"]);
+    has(&inbox(&net, 4), &["Nothing needs your attention"]);
     net.json(2, &["seat", "change", group, "3", "--name", "Clio"]);
     net.json(2, &["recovery", "propose", group, "3", &net.address(5)]);
     has(

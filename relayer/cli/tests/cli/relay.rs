@@ -107,11 +107,11 @@ fn carrying(net: Net) {
     let group = prepared(&net);
     let doctor = run(&net, &["doctor"]).words();
     assert!(
-        doctor.contains("well    configuration: relayer.toml makes sense"),
+        doctor.contains("ok      configuration: relayer.toml is valid"),
         "{doctor}"
     );
     assert!(
-        doctor.contains("/folkmoot.sqlite is not there yet"),
+        doctor.contains("/folkmoot.sqlite does not exist yet"),
         "{doctor}"
     );
     let (relay, started) = Daemon::start(command(&net, &["relay", "--json"]));
@@ -184,14 +184,14 @@ fn without_a_node(net: Net) {
         alone(&[&ballot[..], &by_bob, &[file]].concat()).words();
     }
     let carried = alone(&["carry", "ballot.json"]).words();
-    assert!(carried.contains("ballot.json: carried. "), "{carried}");
+    assert!(carried.contains("ballot.json: submitted. "), "{carried}");
     let shown = net.json(0, &["group", "show", &group, "--proposal", "1"]);
     assert_eq!(shown["ballots"][0]["reason"], "hungry", "{shown}");
 
     // what the relayer refuses is told for its file, and spoils no other
     let said = alone(&["carry", "other.json", "ballot.json"]);
     assert_eq!(said.code, 1, "{said:?}");
-    for line in ["other.json: refused: relayer ", "ballot.json: carried. "] {
+    for line in ["other.json: refused: relayer ", "ballot.json: submitted. "] {
         assert!(said.stdout.contains(line), "{line}: {said:?}");
     }
 }

@@ -51,10 +51,7 @@ fn a_duty_is_left_alone_and_taken_up_by_a_relayer_that_runs() {
     assert_eq!(plan["due"][0]["key"], key.as_str(), "{plan}");
     assert_eq!(plan["due"][0]["next"], "skipped");
     let words = run(&net, &["relay", "explain", &key]).words();
-    assert!(
-        words.contains("left alone, as the operator wants it"),
-        "{words}"
-    );
+    assert!(words.contains("skipped by the operator"), "{words}");
     let duties = run(&net, &["relay", "duties"]).words();
     assert!(duties.contains(&key), "{duties}");
 
@@ -92,9 +89,9 @@ fn the_check_names_what_to_mend_and_the_book_answers_without_a_node() {
     let said = run(&net, &["relay", "check"]);
     assert_eq!(said.code, 0, "{said:?}");
     for found in [
-        "behind the furthest",
+        "behind the most advanced node",
         "names wasm1",
-        "enough to carry",
+        "enough to submit",
         "are free in",
     ] {
         assert!(said.stdout.contains(found), "{found}: {}", said.stdout);

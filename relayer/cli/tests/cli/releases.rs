@@ -61,7 +61,7 @@ async fn relay_check_fails_and_names_the_group_and_the_remedy() {
     let setup = Setup::new().await;
     has(
         &setup.run(&["relay", "check"]).words(),
-        &["well    group: Swim Buddies"],
+        &["ok      group: Swim Buddies"],
     );
 
     setup.as_version(

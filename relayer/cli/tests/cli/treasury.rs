@@ -24,7 +24,7 @@ fn warned_before_the_vote(net: &Net, group: &str) {
     let propose = ["propose", group, "--title", "Much", "--spend"];
     let words = net.words(0, &[&propose[..], &[much.as_str(), "--dry-run"]].concat());
     for part in [
-        "Warning: action 1 could not be done today: the common fund has 70 ustake, 40000 are asked for.",
+        "Warning: action 1 would fail if it were executed today: the common fund has 70 ustake, 40000 are asked for.",
         &format!("“Joe” ({}), seat 1", net.address(0)),
     ] {
         assert!(words.contains(part), "{part}: {words}");
@@ -51,7 +51,7 @@ fn from_stake_to_payment(net: Net) {
     net.json(2, &["treasury", "stake", group, "100ustake"]);
     let pledged = net.words(2, &["treasury", "pledge", group, "60ustake"]);
     assert!(
-        pledged.contains("60 ustake of your stake go into the next cycle"),
+        pledged.contains("60 ustake of your stake goes into the next cycle"),
         "{pledged}"
     );
     net.json(2, &["treasury", "take", group, "10ustake"]);
@@ -93,13 +93,13 @@ fn from_stake_to_payment(net: Net) {
     );
     let paid = net.words(0, &["treasury", "pay", group, "3", "ustake"]);
     assert!(
-        paid.contains("What Swim Buddies owes seat 3 (Tony) in ustake is paid."),
+        paid.contains("Swim Buddies pays seat 3 (Tony) the ustake that it owes."),
         "{paid}"
     );
     let shown = net.words(0, &["treasury", "show", group]);
     for part in [
-        "70 ustake in the common fund; 70 given and 20 paid",
-        "40 in pools of cycles",
+        "70 ustake in the common fund; 70 donated and 20 paid",
+        "40 in funding cycle pools",
     ] {
         assert!(shown.contains(part), "{part}: {shown}");
     }
@@ -117,16 +117,10 @@ fn from_stake_to_payment(net: Net) {
         "{gifts}"
     );
     let staked = net.words(3, &["treasury", "stake", group, "5ustake", "--for", "1"]);
-    assert!(
-        staked.contains("and is the own of seat 1 (Joe)."),
-        "{staked}"
-    );
+    assert!(staked.contains("and belongs to seat 1 (Joe)."), "{staked}");
     let safe = net.address(4);
     let named = net.words(1, &["treasury", "pay-out", group, &safe]);
-    assert!(
-        named.contains("from the end of the key notice on"),
-        "{named}"
-    );
+    assert!(named.contains("after the waiting period"), "{named}");
     let kept = net.words(1, &["treasury", "pay-out", group, "--keep"]);
-    assert!(kept.contains("the announced change is cancelled"), "{kept}");
+    assert!(kept.contains("the pending change is cancelled"), "{kept}");
 }

@@ -77,7 +77,7 @@ impl Report for BackupReport {
         let (size, time) = (DecimalBytes(*bytes), instant(manifest.created_at));
         let mut lines = vec![
             good(&format!("Saved {} ({size}), as of {time}.", self.file)),
-            bold("It holds:"),
+            bold("It contains:"),
         ];
         lines.extend(contents(manifest));
         if !left_out.is_empty() {
@@ -87,7 +87,7 @@ impl Report for BackupReport {
             let reason = match one.reason {
                 Reason::Passphrase => "the keystore's passphrase",
                 Reason::Backups => "other backups",
-                Reason::UnknownFile => "not a file of Folkmoot",
+                Reason::UnknownFile => "not a Folkmoot file",
                 Reason::UnknownTable => "a PostgreSQL table that Folkmoot did not create",
             };
             format!("  {} ({reason})", one.name)

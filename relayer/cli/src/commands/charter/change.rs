@@ -69,7 +69,7 @@ pub async fn run(args: ChangeArgs, output: &mut Output) -> Result<(), CliError> 
         .collect();
     if let Some(unknown) = wanted.filter(|name| !names.contains(name)) {
         return Err(CliError::refused(format!(
-            "there is no procedure {unknown:?}: there are {}",
+            "there is no procedure {unknown:?}: choose from {}",
             names.join(", ")
         )));
     }

@@ -31,7 +31,7 @@ pub enum Command {
     Return {
         /// The booking's ID
         id: Uuid,
-        /// What is to be paid for damage. Both sides must name the same
+        /// The amount to pay for damage. Both sides must give the same amount
         #[arg(long, value_name = "AMOUNT", value_parser = parse::money)]
         damage: Option<Money>,
     },
@@ -50,7 +50,7 @@ pub struct RequestArgs {
     /// The end time
     #[arg(value_parser = time)]
     end: DateTime<Utc>,
-    /// How it repeats, in the resource's time zone or else in yours
+    /// How the booking repeats, in the resource's time zone or else in yours
     #[arg(long, value_name = "RRULE")]
     repeat: Option<String>,
     /// What you need the resource for

@@ -101,10 +101,7 @@ impl Register {
             mandate,
         } = self;
         let units_per_cent = coin.amount.to_string().parse().map_err(|_| {
-            CliError::refused(format!(
-                "--coin is {coin}, at most {} are allowed",
-                u64::MAX
-            ))
+            CliError::refused(format!("--coin is {coin}, but the maximum is {}", u64::MAX))
         })?;
         let tender = Tender {
             currency,
@@ -163,7 +160,7 @@ impl Command {
                 session.client.erase(id).await?;
                 session.output.tell(&Message(
                     json!({ "erased": id }),
-                    format!("The personal data of {id} is erased."),
+                    format!("Erased the personal data of {id}."),
                 ))
             }
             Self::Token { bind } => {

@@ -16,7 +16,7 @@ pub enum Command {
     /// List events
     #[command(after_help = "Example:\n  folkmoot event list --type dispute_raised")]
     List {
-        /// Of this type; `governance` lists what happened to proposals
+        /// Only events of this type; `governance` lists what happened to proposals
         #[arg(long = "type", value_name = "TYPE")]
         event_type: Option<String>,
         /// Only events about this record

@@ -36,10 +36,10 @@ pub enum Command {
 pub struct Terms {
     /// The resource's ID
     resource: Uuid,
-    /// Reserve these days, counted where the resource is
+    /// Reserve these days, in the resource's time zone
     #[arg(long, num_args = 2, value_names = ["FIRST", "LAST"])]
     days: Vec<NaiveDate>,
-    /// Money in return
+    /// The money that you offer
     #[arg(long, value_name = "AMOUNT", value_parser = parse::money)]
     pay: Option<Money>,
     /// The goods or services that you offer
@@ -76,7 +76,7 @@ impl Command {
                     .filter(|(pay, taken)| pay.currency != *taken)
                 {
                     return Err(CliError::refused(format!(
-                        "--pay is {pay}, and {} takes {taken}",
+                        "--pay is {pay}, but {} accepts only {taken}",
                         owner.head.title
                     )));
                 }

@@ -62,7 +62,7 @@ impl Report for AcceptedReport<'_> {
         lines.extend(series(&accepted.events));
         if accepted.requires_voting {
             lines.push(format!(
-                "It waits for {}. Open your group's: folkmoot coop put-to-vote {}{}",
+                "It needs {}. To open the vote in your group: folkmoot coop put-to-vote {}{}",
                 display::count(accepted.to_sign.len() as u64, "decision"),
                 accepted.aggregate_id,
                 acting_for
@@ -168,7 +168,7 @@ impl RecordReport<'_> {
             (one.is_open_dispute() && *about == self.one.head.id)
                 .then(|| format!("in dispute {}: {}", one.head.id, display::line(reason)))
         });
-        let damage = damage.map(|damage| format!("damage of {damage} was named"));
+        let damage = damage.map(|damage| format!("damage of {damage} was reported"));
         damage.into_iter().chain(disputes)
     }
 }
@@ -190,7 +190,7 @@ impl Report for RecordReport<'_> {
             Body::Resource(one) => one
                 .cost_model
                 .map(|cost| match (cost.per, one.time_zone()) {
-                    (Unit::Day, None) => format!("{} per 24 hours begun", cost.rate),
+                    (Unit::Day, None) => format!("{} per 24 hours or part of them", cost.rate),
                     (per, _) => format!("{} per {per}", cost.rate),
                 }),
             Body::Booking(one) => Some(format!(

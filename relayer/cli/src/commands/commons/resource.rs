@@ -55,7 +55,7 @@ pub enum Command {
         /// The maximum distance from --near, in kilometres
         #[arg(long, default_value_t = 25, requires = "near")]
         km: u32,
-        /// At most so dear, such as 50EUR
+        /// The maximum price, such as 50EUR
         #[arg(long, value_name = "AMOUNT", value_parser = parse::money)]
         max_cost: Option<Money>,
     },

@@ -85,7 +85,7 @@ impl ServerArgs {
             false => Wallet::Cosmos(self.signer.signer()?, self.prefix),
         };
         let http = folkmoot_chain::http(Duration::from_secs(60))
-            .map_err(|error| CliError::other("no connection can be made", error))?;
+            .map_err(|error| CliError::other("can't create the HTTP client", error))?;
         let key = self
             .idempotency_key
             .unwrap_or_else(|| Uuid::new_v4().to_string());
@@ -335,7 +335,7 @@ impl CommonsSession<'_> {
         let found = self.client.aggregate(which.id).await?;
         if ![kind, Kind::Dispute].contains(&found.kind()) {
             return Err(CliError::refused(format!(
-                "{} is the {} {:?}, and no {kind}",
+                "{} is the {} {:?}: expected a record of type {kind}",
                 which.id,
                 found.kind(),
                 found.head.title
@@ -358,7 +358,7 @@ impl CommonsSession<'_> {
             .starts_with("Folkmoot order\nDo: open a proposal\n")
         {
             return Err(CliError::refused(format!(
-                "{} asks for a signature that opens no proposal",
+                "{} asked you to sign something other than opening a proposal",
                 self.origin
             )));
         }

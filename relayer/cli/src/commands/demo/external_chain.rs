@@ -87,7 +87,7 @@ async fn confirm_time_travel(client: &Client) -> Result<(), CliError> {
     if stdin().is_terminal() {
         print_stderr(&format!("Warning: {warning}. Continue? [y/N]"));
         let read = stdin().read_line(&mut answer);
-        read.map_err(|error| CliError::other("the answer can't be read", error))?;
+        read.map_err(|error| CliError::other("can't read your answer", error))?;
     }
     match answer.trim().to_lowercase().as_str() {
         "y" | "yes" => Ok(()),
@@ -106,14 +106,14 @@ async fn check_funds(session: &Session, place: &Place, tale: &Tale) -> Result<()
         return Ok(());
     }
     Err(CliError::refused(format!(
-        "{address} holds {held}{denom}, and the story takes up to {needed}{denom}: most of it is pocket money for its \
-         people"
+        "{address} has {held}{denom}, but the story needs up to {needed}{denom}, mostly to fund its characters' \
+         accounts"
     )))
 }
 
 fn edition() -> Result<String, CliError> {
     let mut bytes = [0; RUN_ID_BYTES];
     let made = OsRng.try_fill_bytes(&mut bytes);
-    made.map_err(|error| CliError::other("no random number", error))?;
+    made.map_err(|error| CliError::other("can't generate a random number", error))?;
     Ok(hex::encode(bytes))
 }

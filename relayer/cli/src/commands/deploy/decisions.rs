@@ -138,7 +138,7 @@ impl Decision {
         }
         let how = match view.status {
             Status::Open => format!(
-                "Its members vote on proposal {id}: folkmoot vote {} {id} yes",
+                "Its members need to vote on proposal {id}: folkmoot vote {} {id} yes",
                 self.address
             ),
             status => format!("Its proposal {id} is {}.", status.as_str()),
@@ -155,7 +155,7 @@ impl Decision {
         let actions: String = actions.collect();
         let (address, title) = (&self.address, &self.title);
         format!(
-            "One of its members proposes it: folkmoot propose {address} --title '{title}'{actions}"
+            "One of its members needs to propose it: folkmoot propose {address} --title '{title}'{actions}"
         )
     }
 
@@ -182,7 +182,7 @@ impl Decision {
         let id = attribute(sent.events(), &self.address, "proposal_opened", "proposal");
         id.and_then(|id| id.parse().ok()).ok_or_else(|| {
             CliError::refused(format!(
-                "\"{}\" was opened, but the chain does not say under which number",
+                "\"{}\" was opened, but the chain did not report its number",
                 self.title
             ))
         })
@@ -221,7 +221,9 @@ impl Decision {
             Status::Executed => DecisionState::Done,
             _ => {
                 let reason = view.failure.unwrap_or_default();
-                DecisionState::Waits(format!("Its proposal {proposal} can't be done: {reason}"))
+                DecisionState::Waits(format!(
+                    "Its proposal {proposal} can't be executed: {reason}"
+                ))
             }
         };
         Ok((Some(proposal), state))

@@ -116,7 +116,7 @@ impl<'a> Deployment<'a> {
                 .collect();
             if !decisions.is_empty() {
                 own.push(format!(
-                    "It is to decide whether to {}.",
+                    "It will decide whether to {}.",
                     words.list(decisions)
                 ));
                 if founding
@@ -159,7 +159,7 @@ impl<'a> Deployment<'a> {
             let held = client.balance(deployer, denom).await?;
             if Uint256::from(held) < sum {
                 return Err(CliError::refused(format!(
-                    "the deposits come to {sum}{denom}, {deployer} holds {held}{denom}"
+                    "the deposits total {sum}{denom}, but {deployer} has only {held}{denom}"
                 )));
             }
         }
@@ -172,8 +172,8 @@ impl<'a> Deployment<'a> {
         let first = reader.charter(Some(1)).await?.charter;
         if first != group.charter {
             return Err(CliError::refused(format!(
-                "group {}: it was founded at {address} with another charter than the file has now: a change is the \
-                 group's own to decide, and another federation needs another salt",
+                "group {}: it was created at {address} with a different charter from the one in the file. To change \
+                 the charter, propose it in the group. To deploy a separate federation, use a different salt",
                 group.name
             )));
         }

@@ -29,7 +29,7 @@ impl Federation {
     pub fn of(file: FederationFile, base: &Path) -> Result<Self, CliError> {
         if file.groups.is_empty() {
             return Err(CliError::refused(
-                "the federation has no group: write [[groups]]",
+                "the federation has no groups: add a [[groups]] table",
             ));
         }
         let names = names(&file.groups)?;
@@ -52,14 +52,14 @@ fn names(groups: &[GroupEntry]) -> Result<BTreeSet<String>, CliError> {
     for group in groups {
         if group.name.is_empty() || group.name.len() > MAX_NAME {
             return Err(CliError::refused(format!(
-                "group {:?}: a name has 1 to {MAX_NAME} bytes, this one has {}",
+                "group {:?}: a name must be 1 to {MAX_NAME} bytes long, but this one is {}",
                 group.name,
                 group.name.len()
             )));
         }
         if !names.insert(group.name.clone()) {
             return Err(CliError::refused(format!(
-                "group {}: there are two of that name",
+                "group {}: two groups have this name",
                 group.name
             )));
         }
@@ -89,13 +89,13 @@ fn group(entry: GroupEntry, base: &Path, names: &BTreeSet<String>) -> Result<Gro
     }
     if seats.is_empty() {
         return Err(CliError::refused(
-            "it needs at least one seat: write [[groups.seats]]",
+            "it needs at least one seat: add a [[groups.seats]] table",
         ));
     }
     let mut charter = match &entry.charter_file {
         Some(_) if !entry.charter.is_empty() => {
             return Err(CliError::refused(
-                "it has a charter and a charter_file: leave one out",
+                "it has both a charter and a charter_file: remove one",
             ));
         }
         Some(path) => read_charter(&base.join(path))?,
@@ -127,7 +127,7 @@ fn group(entry: GroupEntry, base: &Path, names: &BTreeSet<String>) -> Result<Gro
 fn check_representatives(representatives: &[String], seats: &[Seat]) -> Result<(), CliError> {
     if representatives.len() > MAX_REPRESENTATIVES {
         return Err(CliError::refused(format!(
-            "at most {MAX_REPRESENTATIVES} representatives, not {}",
+            "a group can have at most {MAX_REPRESENTATIVES} representatives, but this one has {}",
             representatives.len()
         )));
     }
@@ -135,7 +135,7 @@ fn check_representatives(representatives: &[String], seats: &[Seat]) -> Result<(
         let holders = seats.iter().filter(|seat| &seat.name == name).count();
         if holders != 1 {
             return Err(CliError::refused(format!(
-                "representative {name:?} is the name of {holders} seats, it must be the name of exactly one"
+                "representative {name:?} matches {holders} seats, but must match exactly one"
             )));
         }
     }

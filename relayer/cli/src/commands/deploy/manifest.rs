@@ -112,7 +112,8 @@ impl Manifest {
         for (what, then, now) in table {
             if then != now {
                 return Err(CliError::refused(format!(
-                    "{} was written for {what} {then}, not {now}: go on with that, or name another --manifest",
+                    "{} was written for {what} {then}, not {now}: use the original value, or choose another file with \
+                     --manifest",
                     path.display()
                 )));
             }

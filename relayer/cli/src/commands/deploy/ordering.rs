@@ -18,8 +18,8 @@ pub fn check_lead_times(groups: &[Group]) -> Result<(), CliError> {
             match takes.get(name) {
                 Some(own) if *own > lead_time => {
                     return Err(CliError::refused(format!(
-                        "group {name}: it takes {own} to decide what a group above asks (upstream_period), its seat in {} \
-                         gives it {lead_time}",
+                        "group {name}: it takes {own} to vote on a joint decision (upstream_period), but its seat in \
+                         {} allows only {lead_time}",
                         above.name
                     )));
                 }
@@ -68,12 +68,12 @@ fn cycle_error(waiting: &[Group]) -> CliError {
             let round = path.iter().skip(start).chain([&name]);
             let round: Vec<&str> = round.copied().collect();
             return CliError::refused(format!(
-                "groups sit in each other in a circle, which can't be founded: {}",
-                round.join(" seats ")
+                "the groups can't be created because their memberships form a cycle: {}",
+                round.join(" contains ")
             ));
         }
         path.push(name);
         next = below(name);
     }
-    CliError::refused("groups sit in each other in a circle, which can't be founded")
+    CliError::refused("the groups can't be created because their memberships form a cycle")
 }

@@ -80,8 +80,8 @@ impl Report for Step {
                 stored,
             } => match (id, stored) {
                 (None, _) => format!("The group's code {checksum} would be stored."),
-                (Some(id), true) => format!("The group's code {checksum} is stored, as {id}."),
-                (Some(id), false) => format!("The group's code is there, as {id}."),
+                (Some(id), true) => format!("Stored the group's code {checksum} with ID {id}."),
+                (Some(id), false) => format!("The group's code is already stored with ID {id}."),
             },
             Self::Group {
                 name,
@@ -93,15 +93,15 @@ impl Report for Step {
                 let seats = display::count(u128::try_from(*seats).unwrap_or_default(), "seat");
                 let name = bold(&display::line(name));
                 match state {
-                    FoundingState::Before => format!("{name} is there, at {address}."),
+                    FoundingState::Before => format!("{name} already exists at {address}."),
                     FoundingState::Now => {
-                        good(&format!("{name} is founded with {seats}, at {address}."))
+                        good(&format!("{name} was created with {seats}, at {address}."))
                     }
                     FoundingState::Resumed => good(&format!(
-                        "{name} is founded with {seats}, going on from where it had stopped, at {address}."
+                        "{name} was created with {seats}, resuming an earlier attempt, at {address}."
                     )),
                     FoundingState::DryRun => {
-                        format!("{name} would be founded with {seats}, at {address}.")
+                        format!("{name} would be created with {seats}, at {address}.")
                     }
                 }
             }
@@ -121,13 +121,17 @@ impl Report for Step {
             }
             Self::Done {
                 manifest, dry_run, ..
-            } if *dry_run => format!("Nothing was sent; {manifest} would say what is where."),
+            } if *dry_run => {
+                format!("Nothing was sent. The addresses would be saved in {manifest}.")
+            }
             Self::Done {
                 manifest, complete, ..
             } => {
                 let rest = match complete {
                     true => "Everything is done.",
-                    false => "What is left is for the groups to decide; run this again to go on.",
+                    false => {
+                        "The groups must decide the remaining steps. Run this again to continue."
+                    }
                 };
                 format!("{rest} Addresses are in {manifest}.")
             }

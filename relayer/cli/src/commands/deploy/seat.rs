@@ -42,7 +42,7 @@ pub fn seat(entry: &SeatEntry, names: &BTreeSet<String>) -> Result<Seat, CliErro
         Some("observer") => Standing::Observer,
         Some(other) => {
             return Err(CliError::refused(format!(
-                "standing {other:?}: there are core, contributor and observer"
+                "standing {other:?}: choose from core, contributor and observer"
             )));
         }
     };
@@ -64,17 +64,17 @@ fn holder(entry: &SeatEntry, names: &BTreeSet<String>) -> Result<SeatHolder, Cli
     let count = kinds.iter().filter(|there| **there).count();
     if count != 1 {
         return Err(CliError::refused(format!(
-            "exactly one of wallet, wallets, group and contract says who sits there, not {count} of them"
+            "set exactly one of wallet, wallets, group and contract, not {count} of them"
         )));
     }
     if entry.group.is_none() && entry.lead_time.is_some() {
         return Err(CliError::refused(
-            "a lead_time belongs to a group's seat only",
+            "lead_time applies only to a group's seat",
         ));
     }
     if entry.wallets.is_empty() && entry.signatures.is_some() {
         return Err(CliError::refused(
-            "signatures are counted where there are wallets",
+            "signatures can be set only together with wallets",
         ));
     }
     if let Some(group) = &entry.group {
@@ -111,7 +111,7 @@ fn group_holder(
         Err(_) => {
             let known: Vec<&str> = names.iter().map(String::as_str).collect();
             Err(CliError::refused(format!(
-                "group {group:?} is neither a group of this file nor an address: there are {}",
+                "group {group:?} is neither a group in this file nor an address: choose from {}",
                 known.join(", ")
             )))
         }

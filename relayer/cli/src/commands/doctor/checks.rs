@@ -43,10 +43,14 @@ pub async fn all(args: DoctorArgs, checks: &mut Vec<Check>) {
 
 /// Reports the configured groups that can't be read, and warns if there are none.
 async fn groups(config: &Config, client: Option<&Client>) -> Vec<Check> {
-    let fix = "name groups under [[groups]]; `folkmoot relay check` tells more";
+    let fix = "add groups under [[groups]]; run `folkmoot relay check` for details";
     let mut problems = Vec::new();
     if config.groups.is_empty() {
-        problems.push(Check::warning("group", "none is signed for", fix));
+        problems.push(Check::warning(
+            "group",
+            "the relayer signs for no groups",
+            fix,
+        ));
     }
     for group in &config.groups {
         if let Some(client) = client
@@ -70,7 +74,7 @@ fn apply_config(mut args: DoctorArgs, checks: &mut Vec<Check>) -> (DoctorArgs, O
         .and_then(|home| Ok(Config::read(Some(&path), &home)?));
     match read {
         Ok(config) => {
-            let found = format!("{} makes sense", path.display());
+            let found = format!("{} is valid", path.display());
             checks.push(Check::ok("configuration", found));
             checks.extend(missing_keys(&config));
             args.chain.node = config.nodes.first().cloned().unwrap_or_default();
@@ -81,7 +85,7 @@ fn apply_config(mut args: DoctorArgs, checks: &mut Vec<Check>) -> (DoctorArgs, O
             (args, Some(config))
         }
         Err(error) => {
-            let fix = format!("mend {}", path.display());
+            let fix = format!("fix {}", path.display());
             checks.push(Check::broken("configuration", error.to_string(), fix));
             (args, None)
         }
@@ -125,11 +129,11 @@ async fn node(args: &DoctorArgs, checks: &mut Vec<Check>) -> Option<Client> {
     let id = client.chain_id().to_owned();
     match &args.chain_id {
         Some(expected) if *expected != id => {
-            let found = format!("the node belongs to {id}, not to {expected}");
+            let found = format!("the node is on chain {id}, not {expected}");
             checks.push(Check::broken(
                 "chain",
                 found,
-                "name a node of the right chain",
+                "use a node on the right chain",
             ));
         }
         _ => checks.push(Check::ok("chain", id)),
@@ -153,7 +157,7 @@ async fn code(client: &Client, args: &DoctorArgs) -> Check {
 pub async fn clock(client: &Client) -> Check {
     let status = match client.status().await {
         Ok(status) => status,
-        Err(error) => return Check::broken("clock", error.to_string(), "look at the node"),
+        Err(error) => return Check::broken("clock", error.to_string(), "check the node"),
     };
     let now = SystemClock.now();
     let at = display::until(status.time, now);
@@ -161,8 +165,7 @@ pub async fn clock(client: &Client) -> Check {
     if status.time.abs_diff(now) <= MAX_DRIFT {
         return Check::ok("clock", found);
     }
-    let fix =
-        "the chain stands still, travels in time, or this clock is wrong: compare it with another";
+    let fix = "the chain has stalled, its time was moved, or this computer's clock is wrong: compare it with another clock";
     Check::warning("clock", found, fix)
 }
 
@@ -174,7 +177,7 @@ async fn keys(client: Option<&Client>, args: &DoctorArgs, checks: &mut Vec<Check
     let (folder, keys) = match found {
         Ok(found) => found,
         Err(error) => {
-            let fix = "look at the folder of the keys, or name another one with --keystore";
+            let fix = "check the keystore folder, or choose another one with --keystore";
             checks.push(Check::broken("keystore", error.chain(), fix));
             return;
         }
@@ -229,7 +232,7 @@ fn passphrase(given: &KeystoreArgs, folder: &Path, keys: &[KeyInfo]) -> Check {
         ),
         Ok(false) => Check::ok(
             "keystore",
-            format!("{found} in {folder}; no passphrase given to try"),
+            format!("{found} in {folder}; not tested, because no passphrase was given"),
         ),
         Err(error) => Check::broken(
             "keystore",
@@ -251,7 +254,7 @@ async fn balance(client: &Client, name: &str, address: &str, denom: &str) -> Che
             "balance",
             format!("key {name}, {address}, has {balance} {denom}"),
         ),
-        Err(error) => Check::broken("balance", error.to_string(), "look at the node"),
+        Err(error) => Check::broken("balance", error.to_string(), "check the node"),
     }
 }
 
@@ -262,7 +265,7 @@ pub async fn database(path: &Path, chain_id: Option<&str>) -> Check {
     if !path.exists() {
         return Check::ok(
             "database",
-            format!("{shown} is not there yet; the relayer makes it"),
+            format!("{shown} does not exist yet; the relayer will create it"),
         );
     }
     let checked = async {
@@ -284,7 +287,8 @@ pub async fn database(path: &Path, chain_id: Option<&str>) -> Check {
             )
         }
         Err(error) => {
-            let fix = "name another file in the configuration, or bring the right one back";
+            let fix =
+                "set a different database file in the configuration, or restore the right one";
             Check::broken("database", error.to_string(), fix)
         }
     }

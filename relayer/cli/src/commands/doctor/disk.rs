@@ -24,7 +24,7 @@ pub fn check(file: &Path) -> Check {
         return Check::ok("disk", format!("{shown} can be written"));
     };
     let found = format!("{} MiB are free in {shown}", free >> 20);
-    let fix = "make room: a ballot that can't be written down is refused";
+    let fix = "free some space: the relayer refuses ballots that it can't save";
     match free {
         free if free < MIN_FREE_BYTES => Check::broken("disk", found, fix),
         free if free < LOW_FREE_BYTES => Check::warning("disk", found, fix),

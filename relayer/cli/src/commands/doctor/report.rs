@@ -63,7 +63,7 @@ pub fn print_checks(checks: Vec<Check>, output: &mut Output) -> Result<(), CliEr
     if well {
         Ok(())
     } else {
-        Err(CliError::Failed("something is broken".to_owned()))
+        Err(CliError::Failed("at least one check failed".to_owned()))
     }
 }
 
@@ -72,8 +72,8 @@ impl Report for CheckReport {
         let mut lines = Vec::new();
         for check in &self.checks {
             let mark = match check.health {
-                Health::Well => good("well  "),
-                Health::Look => warn("look  "),
+                Health::Well => good("ok    "),
+                Health::Look => warn("warn  "),
                 Health::Broken => bad("broken"),
             };
             lines.push(format!("{mark}  {}: {}", check.name, check.found));

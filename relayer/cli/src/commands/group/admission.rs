@@ -50,9 +50,9 @@ impl Report for AdmissionReport {
     fn words(&self) -> String {
         let (by, admission) = (display::line(&self.by), display::sanitized(&self.admission));
         let head = match admission.met {
-            true => format!("{} fulfils what {by} asks", self.candidate),
+            true => format!("{} meets the conditions of {by}", self.candidate),
             false => format!(
-                "{} does not fulfil everything that {by} asks",
+                "{} does not meet all the conditions of {by}",
                 self.candidate
             ),
         };
@@ -64,9 +64,9 @@ impl Report for AdmissionReport {
                 .map(|one| indent(&condition(one))),
         );
         if !admission.note.is_empty() {
-            lines.push(indent(&format!("For people to check: {}", admission.note)));
+            lines.push(indent(&format!("To check manually: {}", admission.note)));
         }
-        lines.push("Its members decide, whatever this says.".to_owned());
+        lines.push("This check is only advice: the members decide.".to_owned());
         lines.join("\n")
     }
 }
@@ -80,7 +80,7 @@ fn condition(view: &ConditionView) -> String {
                 display::locale().document(kind)
             )
         }
-        Condition::LeadTime { max } => format!("it decides what is asked within {max}"),
+        Condition::LeadTime { max } => format!("it decides its vote within {max}"),
     };
     match (view.met, &view.found) {
         (true, _) => format!("{} {asked}", good("yes:")),

@@ -114,7 +114,7 @@ impl GroupContext {
         for concern in &notice.concerns {
             let withdrawn = if concern.withdrawn { ", withdrawn" } else { "" };
             lines.push(indent(&format!(
-                "concern of seat {}{withdrawn}: {}",
+                "concern from seat {}{withdrawn}: {}",
                 words.seat(concern.seat),
                 words.aside(&concern.text)
             )));
@@ -128,7 +128,7 @@ impl GroupContext {
         for veto in house.vetoes(&view.group, view.proposal) {
             if let [Action::Veto { ground, .. }] = veto.content.actions[..] {
                 lines.push(format!(
-                    "  veto by the house's proposal #{}, {}: {}",
+                    "  veto by the oversight group's proposal #{}, {}: {}",
                     veto.view.proposal,
                     veto.view.status,
                     words.term("ground", ground.as_str())

@@ -42,7 +42,7 @@ pub struct CreateArgs {
     /// A core (voting) member: NAME=WALLET, NAME=group:ADDRESS@LEAD-TIME or NAME=contract:ADDRESS; may be repeated
     #[arg(long, value_name = "NAME=WALLET", value_parser = parse::member)]
     member: Vec<(String, Holder)>,
-    /// A file with such a seat on each line, or CSV with the columns name and wallet
+    /// A file with NAME=WALLET on each line, or CSV with the columns name and wallet
     #[arg(long, value_name = "FILE")]
     members_file: Option<PathBuf>,
     #[command(flatten)]
@@ -180,7 +180,7 @@ fn progress(seats: usize, steps: usize) -> ProgressBar {
         return ProgressBar::hidden();
     }
     let bar = ProgressBar::new(u64::try_from(seats).unwrap_or(u64::MAX));
-    match ProgressStyle::with_template("Founding {bar:40} {pos} of {len} seats") {
+    match ProgressStyle::with_template("Adding {bar:40} {pos} of {len} seats") {
         Ok(style) => bar.with_style(style),
         Err(_) => bar,
     }
@@ -234,9 +234,9 @@ impl Report for Created {
     fn words(&self) -> String {
         let dry = self.transactions.iter().any(Transaction::is_dry_run);
         let head = match (dry, self.resumed) {
-            (true, _) => "would be founded at",
-            (false, true) => "is founded, going on from where it had stopped, at",
-            (false, false) => "is founded at",
+            (true, _) => "would be created at",
+            (false, true) => "was created, resuming an earlier attempt, at",
+            (false, false) => "was created at",
         };
         let seats = display::count(u128::try_from(self.seats).unwrap_or_default(), "seat");
         let mut lines = vec![

@@ -54,9 +54,9 @@ pub async fn run(args: LetGoArgs, output: &mut Output) -> Result<(), CliError> {
 
 impl Report for LetGo {
     fn words(&self) -> String {
-        let lets = self.transaction.tense("would let", "lets");
+        let lets = self.transaction.tense("would end", "ended");
         format!(
-            "{} {lets} go of {}, which is told.\n{}",
+            "{} {lets} its link with {}, with a notice to that group.\n{}",
             self.name,
             self.of,
             self.transaction.words()

@@ -44,7 +44,7 @@ pub async fn run(args: ListArgs, output: &mut Output) -> Result<(), CliError> {
 impl Report for GroupList {
     fn words(&self) -> String {
         if self.groups.is_empty() {
-            return "There is no group yet. Found one with `folkmoot group create`.".to_owned();
+            return "There are no groups yet. Create one with `folkmoot group create`.".to_owned();
         }
         let lines: Vec<String> = self.groups.iter().map(line).collect();
         lines.join("\n")
@@ -60,7 +60,7 @@ fn line(group: &GroupView) -> String {
         display::count(group.proposals, "proposal")
     );
     if group.founded_at.is_none() {
-        text.push_str(&format!("  {}", warn("not founded yet")));
+        text.push_str(&format!("  {}", warn("setup incomplete")));
     }
     text
 }

@@ -115,7 +115,7 @@ impl PresetArgs {
         let mut charter = preset.charter(&setting);
         if self.house.is_some() && !charter.procedures.iter().any(is_reviewed) {
             return Err(CliError::refused(format!(
-                "preset {preset} has no place for a house: write the stages into its JSON, or begin with `--preset cell`"
+                "preset {preset} has no oversight stage: add the stages to its JSON, or start from `--preset cell`"
             )));
         }
         self.set_budget(preset, &setting, &mut charter)?;
@@ -159,14 +159,14 @@ impl PresetArgs {
             (None, _) if setting.budget_above.is_empty() => return Ok(()),
             (Some(_), _) if setting.budget_above.is_empty() => {
                 return Err(CliError::refused(
-                    "name what a budget is with --budget-above",
+                    "set the amount above which a payment is a budget with --budget-above",
                 ));
             }
             (Some(rule), _) => rule,
             (None, Preset::Plain(_)) => Rule::supermajority(),
             (None, Preset::Made(_)) => {
                 return Err(CliError::refused(format!(
-                    "preset {preset} decides budgets like everything else: name another rule with --budget-rule"
+                    "preset {preset} has no separate rule for budgets: choose one with --budget-rule"
                 )));
             }
         };

@@ -65,7 +65,7 @@ pub async fn read(
         .and_then(|group| Some((group, group.proposal(number)?)));
     let (group, read) = read.ok_or_else(|| {
         CliError::refused(format!(
-            "proposal {number} is of a kind that is newer than this program"
+            "proposal {number} is of a kind that this version doesn't support: update folkmoot"
         ))
     })?;
     Ok(ProposalReport {
@@ -156,8 +156,17 @@ impl ProposalReport {
             .and_then(|group| model.original(group, group.proposal(self.proposal.proposal)?));
         let home = home.map_or(self.group.as_str(), |(group, _)| group.address());
         let mut lines = match (&self.original, self.proposal.origin.is_mirror()) {
-            (None, true) => return vec!["the group says yes above, to something that can't be found with the hash that is voted on".to_owned()],
-            (Some(_), _) => vec![format!("the group says yes above; in {} this is proposed, as its hash confirms:", self.around.words(home).address(home))],
+            (None, true) => {
+                return vec![
+                    "the group votes yes on another group's proposal, \
+                but no proposal with the expected hash was found"
+                        .to_owned(),
+                ];
+            }
+            (Some(_), _) => vec![format!(
+                "the group votes yes on this proposal in {}, verified by its hash:",
+                self.around.words(home).address(home)
+            )],
             (None, false) => Vec::new(),
         };
         match self
@@ -167,7 +176,7 @@ impl ProposalReport {
             .actions
             .as_slice()
         {
-            [] => lines.push("it is a statement: nothing is done".to_owned()),
+            [] => lines.push("it is a statement, with no actions".to_owned()),
             actions => lines.extend(
                 actions
                     .iter()
@@ -277,9 +286,9 @@ impl Report for ProposalReport {
         });
         let parts = [
             (effects_heading(self.proposal.status), self.effects()),
-            ("Houses", notices.collect()),
+            ("Oversight groups", notices.collect()),
             (
-                "Group seats",
+                "Member groups",
                 self.asks.iter().map(|one| ask(&named, &one.of)).collect(),
             ),
             (

@@ -199,13 +199,13 @@ impl GroupReport {
         };
         [
             (
-                "Sits in",
+                "Member of",
                 self.above
                     .iter()
                     .map(|link| display::uplink(&named, link))
                     .collect(),
             ),
-            ("Founded", self.subgroups.iter().map(subgroup).collect()),
+            ("Subgroups", self.subgroups.iter().map(subgroup).collect()),
             (
                 "Documents",
                 self.documents
@@ -213,8 +213,8 @@ impl GroupReport {
                     .map(display::adopted_document)
                     .collect(),
             ),
-            ("Houses", houses(&self.houses)),
-            ("Is the house of", houses(&self.reviewed)),
+            ("Oversight groups", houses(&self.houses)),
+            ("Oversees", houses(&self.reviewed)),
             (
                 "Notices",
                 self.notices
@@ -234,9 +234,9 @@ impl Report for GroupReport {
             format!("  {}", group.address),
         ];
         let state = match (group.founded_at, group.sealed) {
-            (None, _) => warn("not founded yet: its founder adds seats and completes it"),
-            (Some(at), true) => format!("founded {}, sealed", display::instant(at)),
-            (Some(at), false) => format!("founded {}", display::instant(at)),
+            (None, _) => warn("setup incomplete: its founder still has to add seats and finish it"),
+            (Some(at), true) => format!("created {}, sealed", display::instant(at)),
+            (Some(at), false) => format!("created {}", display::instant(at)),
         };
         lines.push(format!("  {state}"));
         lines.push(format!(
@@ -248,7 +248,7 @@ impl Report for GroupReport {
         lines.push(bold("Seats"));
         lines.extend(self.seats.iter().map(|seat| indent(&display::seat(seat))));
         if self.seats.len() == FIRST_SEATS {
-            lines.push("  … and any more with --seats".to_owned());
+            lines.push("  … use --seats to list them all".to_owned());
         }
         if !self.representatives.is_empty() {
             let names = self
@@ -290,9 +290,9 @@ impl Proposals {
     fn listed(&self) -> String {
         if self.proposals.is_empty() {
             let more = if self.all {
-                "no proposal yet"
+                "no proposals yet"
             } else {
-                "no open proposal; --all shows those that ended"
+                "no open proposals; use --all to include those that have ended"
             };
             return format!("{} has {more}.", display::line(&self.group));
         }

@@ -124,15 +124,15 @@ impl VoterStatus {
         let who = format!("You, {} in seat {}", display::line(&self.name), self.seat);
         match &self.ballot {
             Some(ballot) if is_delegated(ballot) => good(&format!(
-                "{who}, count as {}; your own ballot takes that one's place.",
+                "{who}, count as {} through your delegate; vote yourself to override that.",
                 display::locale().cast(&ballot.cast, self.options)
             )),
             Some(ballot) => good(&format!(
                 "{who}, voted {}.",
                 display::locale().cast(&ballot.cast, self.options)
             )),
-            None if self.by_group => format!("{who}, vote by your own group's decision."),
-            None if self.weight == 0 => format!("{who}, have no vote on this one."),
+            None if self.by_group => format!("{who}, vote through your own group's decision."),
+            None if self.weight == 0 => format!("{who}, can't vote on this proposal."),
             None if self.vote => warn(&format!(
                 "{who}, have not voted: folkmoot vote {} {} {}",
                 self.group,

@@ -53,7 +53,7 @@ impl Report for WoundUp {
     fn words(&self) -> String {
         let is = self.transaction.tense("would be", "is");
         format!(
-            "What {} has and owes nobody {is} due to its heir; anybody may have it paid.\n{}",
+            "The money that {} has left after its debts {is} due to its heir. Anyone can trigger the payment.\n{}",
             display::line(&self.name),
             self.transaction.words()
         )

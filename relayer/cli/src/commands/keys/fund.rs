@@ -79,7 +79,7 @@ fn address_of_key(name: &str, sign: &SignArgs) -> Result<String, CliError> {
     })?;
     if key.kind == KeyKind::Ethereum {
         return Err(CliError::refused(format!(
-            "key {name} is an Ethereum wallet's: it signs what others carry, and needs no coins here"
+            "key {name} is an Ethereum key, so it needs no coins: others submit the messages that it signs"
         )));
     }
     address_of(&key, &sign.chain.prefix)
@@ -104,7 +104,7 @@ async fn test_account(client: Client, sign: &SignArgs) -> Result<Option<Session>
 
 impl Report for Funded {
     fn words(&self) -> String {
-        let gets = self.transaction.tense("would get", "has got");
+        let gets = self.transaction.tense("would receive", "received");
         let amount = display::coins(std::slice::from_ref(&self.amount));
         format!(
             "{}, {}, {gets} {amount} from {}.\n{}",

@@ -76,14 +76,14 @@ pub async fn run(command: Command, output: &mut Output) -> Result<(), CliError> 
     };
     let answer = asked.await.map_err(|error| {
         CliError::other(
-            format!("{} gives no answer", client.node_host()),
+            format!("{} did not respond", client.node_host()),
             error.without_url(),
         )
     })?;
     if let Some(error) = answer.get("error") {
         let reason = error["data"].as_str().or(error["message"].as_str());
         return Err(CliError::refused(format!(
-            "{} of chain {} does not do that, only `folkmoot localnet` does: {}",
+            "{} on chain {} does not support this command, which works only with `folkmoot localnet`: {}",
             client.node_host(),
             client.chain_id(),
             display::line(reason.unwrap_or("no reason given"))

@@ -56,14 +56,14 @@ impl Report for DutyList {
     fn words(&self) -> String {
         let mut lines: Vec<String> = self.duties.iter().map(duty).collect();
         if lines.is_empty() {
-            lines.push("There is no such duty.".to_owned());
+            lines.push("No duties found.".to_owned());
         }
         if !self.skipped.is_empty() {
-            lines.push(warn("Left alone, as you want it:"));
+            lines.push(warn("Skipped at your request:"));
             lines.extend(self.skipped.iter().map(|key| format!("  {key}")));
         }
         if self.more {
-            lines.push("There are more: --limit shows them.".to_owned());
+            lines.push("There are more: raise --limit to see them.".to_owned());
         }
         lines.join("\n")
     }

@@ -70,14 +70,17 @@ async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Duty>
     }
     if !seen.view.groups.iter().any(|known| known.address == *group) {
         return format!(
-            "this relayer does not follow {group}: name it under [[groups]], or a group that it is linked with"
+            "this relayer does not follow {group}: add it, or a group linked to it, under [[groups]]"
         );
     }
     if entry.is_some_and(|entry| entry.state == DutyState::Done) {
         return "it is done".to_owned();
     }
     if key.kind == Kind::RefreshWeight {
-        return format!("seat {} weighs what its members weigh", key.subject);
+        return format!(
+            "the weight of seat {} already matches its membership",
+            key.subject
+        );
     }
     let reader = Reader::new(client, group);
     let found = async {
@@ -117,7 +120,7 @@ impl Report for Explained {
                 display::count(entry.attempts, "time"),
                 display::instant(entry.updated_at)
             ),
-            None => "  It was never tried here.".to_owned(),
+            None => "  This relayer has never tried it.".to_owned(),
         });
         if let Some(cost) = &self.cost {
             lines.push(format!(

@@ -52,7 +52,7 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
     };
     if path.exists() {
         return Err(CliError::refused(format!(
-            "there is a configuration {} already: it is left alone; write another with --config FILE",
+            "the configuration {} already exists and was not changed: choose another file with --config FILE",
             path.display()
         )));
     }
@@ -80,18 +80,18 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
     let keys = accounts(&args.keys, &prefix)?;
     match groups(&client, &args.code, &keys).await {
         Ok(found) => known.groups = found,
-        Err(error) => missing.push(format!("the groups are not known: {}", error.chain())),
+        Err(error) => missing.push(format!("can't list the groups: {}", error.chain())),
     }
     if known.groups.is_empty() {
-        let reason = "no charter names an account of your keys: add it with `folkmoot propose GROUP --amend-charter FILE` \
-                      (group_accounts), or found a group with --group-account";
+        let reason = "no charter names an account of your keys: add one with `folkmoot propose GROUP --amend-charter FILE` \
+                      (group_accounts), or create a group with --group-account";
         missing.push(reason.to_owned());
     }
     let carrier = carrier(&keys, &known.groups);
     match &carrier {
         Some(key) => known.text("carrier", key.as_str()),
         None => missing.push(
-            "no carrier is named: make a key with `folkmoot keys new relayer`, and name it"
+            "no carrier is set: create a key with `folkmoot keys new relayer`, and set `carrier` to its name"
                 .to_owned(),
         ),
     }
@@ -213,7 +213,7 @@ impl Report for Written {
         let groups = display::count(self.groups.len() as u128, "group");
         let mut lines = vec![
             format!(
-                "{} is written, for chain {}.",
+                "Wrote {} for chain {}.",
                 bold(&self.config.display().to_string()),
                 self.chain_id
             ),

@@ -128,7 +128,7 @@ impl Next {
     pub fn words(&self) -> String {
         match self {
             Self::Now => good("now"),
-            Self::Running => good("being done"),
+            Self::Running => good("in progress"),
             Self::Waits { until, error } => format!(
                 "{} {}: {}",
                 warn("again"),
@@ -142,7 +142,7 @@ impl Next {
                     display::line(error)
                 )
             }
-            Self::Skipped => warn("left alone, as the operator wants it"),
+            Self::Skipped => warn("skipped by the operator"),
         }
     }
 }

@@ -58,7 +58,7 @@ impl Report for CursorReport {
             .map(|from| format!(" instead of {from}"))
             .unwrap_or_default();
         format!(
-            "The relayer will read {} from block {}{before} on. What has been done already is left alone.",
+            "The relayer will read {} starting at block {}{before}. Completed duties won't be repeated.",
             self.chain_id, self.next_height
         )
     }

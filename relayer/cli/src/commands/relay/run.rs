@@ -52,14 +52,14 @@ pub async fn run(config: &Config, options: &Options, output: &mut Output) -> Res
             ended
         }
     };
-    ended.map_err(|error| CliError::other("the relayer ended", error))
+    ended.map_err(|error| CliError::other("the relayer stopped", error))
 }
 
 /// Loads the configured keys. If there are none, it fails without asking for a passphrase.
 fn signers(config: &Config) -> Result<Signers, CliError> {
     if config.groups.is_empty() && config.carrier.is_none() {
         return Err(CliError::refused(
-            "the configuration names no key to sign with: name groups with their keys, or a carrier",
+            "the configuration names no key to sign with: add groups with their keys, or set a carrier",
         ));
     }
     let keys = KeystoreArgs::from_config(config);
@@ -71,11 +71,11 @@ impl Report for Started {
         let pages = self
             .pages
             .as_ref()
-            .map(|url| format!(", with pages at {url}"))
+            .map(|url| format!(", with the web app at {url}"))
             .unwrap_or_default();
         format!(
-            "{} at {}, for members{pages}. You see at {}/readyz how it is. Ctrl-C ends it.",
-            bold("The relayer runs"),
+            "{} at {}{pages}. Check its health at {}/readyz. Press Ctrl-C to stop.",
+            bold("The relayer is running"),
             self.api,
             self.admin
         )

@@ -32,7 +32,7 @@ pub async fn run(
     let short = key.without_chain();
     if undo && config.skip.contains(&short) {
         return Err(CliError::refused(format!(
-            "the configuration leaves {short} alone: take it out of `skip` there, and start the relayer again"
+            "the configuration skips {short}: remove it from `skip` there, and restart the relayer"
         )));
     }
     let mut repository = store.begin().await?;
@@ -58,11 +58,12 @@ impl Report for Skipped {
         let key = bold(&self.key);
         match (self.skipped, self.changed) {
             (true, true) => format!(
-                "{key} is left alone from now on. Other relayers and members may still do it; `--undo` takes it up again."
+                "{key} will be skipped from now on. Other relayers and members may still do it. Use `--undo` to stop \
+                 skipping it."
             ),
-            (true, false) => format!("{key} was left alone already."),
-            (false, true) => format!("{key} is done again as soon as it is due."),
-            (false, false) => format!("{key} was not left alone."),
+            (true, false) => format!("{key} is already skipped."),
+            (false, true) => format!("{key} is no longer skipped, and will run when it is due."),
+            (false, false) => format!("{key} was not being skipped."),
         }
     }
 }

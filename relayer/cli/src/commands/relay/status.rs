@@ -104,7 +104,7 @@ impl Progress {
                 let now = SystemClock.now();
                 let made = display::until(time, now);
                 let still = format!(
-                    "the chain's last block was made {made}: it stands still, or its node does"
+                    "the chain's last block was made {made}: the chain or its node has stalled"
                 );
                 troubles.extend((now.saturating_sub(time) > STALL_SECONDS).then_some(still));
             }
@@ -123,7 +123,8 @@ impl Report for Progress {
         let height = self.height.unwrap_or(u64::MAX);
         let read = match (self.next_height, self.behind) {
             (Some(next), _) if next > height.saturating_add(1) => bad(&format!(
-                "read up to block {}, and the chain is at {height}: its node lags behind, or it was set back or begun anew",
+                "read up to block {}, but the chain is at {height}: the node is lagging, or the chain was rolled back \
+                 or reset",
                 next.saturating_sub(1),
             )),
             (Some(next), Some(0)) => {
@@ -180,7 +181,7 @@ mod tests {
         assert!(progress(74, 75).words().contains("the last one"));
         let words = progress(10, 75).words();
         assert!(
-            words.contains("read up to block 74, and the chain is at 10")
+            words.contains("read up to block 74, but the chain is at 10")
                 && !words.contains("last one"),
             "{words}"
         );

@@ -31,7 +31,7 @@ impl Signer for WatchOnlySigner {
         &'a self,
         _bytes: &'a [u8],
     ) -> std::pin::Pin<Box<dyn Future<Output = Result<[u8; 64], SignerError>> + Send + 'a>> {
-        Box::pin(async { Err(SignerError::Refused("it only looks".to_owned())) })
+        Box::pin(async { Err(SignerError::Refused("this signer is read-only".to_owned())) })
     }
 }
 
@@ -57,9 +57,9 @@ fn watch_only_signer(
     let mut public_key = [0; 33];
     let Some(info) = keys.iter().find(|key| key.name == *name) else {
         let prefix = bech32::Hrp::parse(prefix)
-            .map_err(|error| CliError::other("the prefix makes no address", error))?;
+            .map_err(|error| CliError::other("the address prefix is invalid", error))?;
         let address = bech32::encode::<bech32::Bech32>(prefix, &[0; 20])
-            .map_err(|error| CliError::other("the prefix makes no address", error))?;
+            .map_err(|error| CliError::other("the address prefix is invalid", error))?;
         return Ok(WatchOnlySigner {
             address,
             public_key,

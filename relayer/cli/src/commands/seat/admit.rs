@@ -116,7 +116,7 @@ impl Report for Admitted {
         }
         if !self.left_out.is_empty() {
             lines.push(format!(
-                "Left out, for they have a seat or are proposed for one: {}.",
+                "Skipped because they already have a seat or are proposed for one: {}.",
                 display::line(&self.left_out.join(", "))
             ));
         }

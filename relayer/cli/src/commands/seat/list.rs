@@ -71,7 +71,7 @@ impl Report for SeatList {
         ))];
         lines.extend(self.seats.iter().map(|Member { seat, pay_out }| {
             let paid = match pay_out.address.as_deref() {
-                None => "; has named no pay-out address".to_owned(),
+                None => "; has no payout address".to_owned(),
                 Some(address) if seat.holder.keys() == [address] => String::new(),
                 Some(address) => format!("; paid to {address}"),
             };

@@ -41,9 +41,9 @@ impl ActArgs {
     pub fn act(self) -> Result<ExecuteMsg, CliError> {
         let act = if let Some(text) = self.act {
             input::parse_json(&text)
-                .map_err(|error| CliError::refused(format!("act {text:?}: {error}")))?
+                .map_err(|error| CliError::refused(format!("action {text:?}: {error}")))?
         } else if let Some(path) = self.act_file {
-            input::read_json(&path, "act of a seat")?
+            input::read_json(&path, "member action")?
         } else if let Some(proposal) = self.withdraw {
             ExecuteMsg::Withdraw { proposal }
         } else if let Some(wallet) = self.add_wallet {

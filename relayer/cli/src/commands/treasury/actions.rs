@@ -298,48 +298,46 @@ impl ActionReport {
         let name = &display::line(&self.name);
         let coin = |coin: &Coin| display::coins(std::slice::from_ref(coin));
         match &self.message {
-            ExecuteMsg::Stake {} => format!("the stake goes into {name} and stays your seat's own"),
+            ExecuteMsg::Stake {} => format!("the stake goes into {name} and remains yours"),
             ExecuteMsg::StakeFor { seat } => {
                 let seat = self.named.seat(*seat);
-                format!("the stake goes into {name} and is the own of seat {seat}")
+                format!("the stake goes into {name} and belongs to seat {seat}")
             }
             ExecuteMsg::TakeStake { amount } => {
                 format!(
-                    "{} of your stake in {name} go to your pay-out address",
+                    "{} of your stake in {name} goes to your payout address",
                     coin(amount)
                 )
             }
             ExecuteMsg::Pledge { amount } if amount.amount.is_zero() => {
-                format!("your pledge for the next cycle of {name} is taken back")
+                format!("your pledge for the next cycle of {name} is cancelled")
             }
             ExecuteMsg::Pledge { amount } => format!(
-                "{} of your stake go into the next cycle of {name} when it opens; until then they stay free",
+                "{} of your stake goes into the next cycle of {name} when it opens, and stays free until then",
                 coin(amount)
             ),
             ExecuteMsg::TakeBack { group, amount } => format!(
-                "{} that {name} has staked in {} come into its common fund",
+                "{} that {name} staked in {} returns to its common fund",
                 coin(amount),
                 self.named.address(group)
             ),
             ExecuteMsg::Settle { seat, denom } => {
                 let seat = self.named.seat(*seat);
-                format!(
-                    "the share of seat {seat} of {name} in its ended cycle of {denom} is due to it"
-                )
+                format!("seat {seat} of {name} is owed its share of the finished {denom} cycle")
             }
             ExecuteMsg::ReturnDeposit { proposal } => {
-                format!("the deposit of proposal {proposal} of {name} is due to who left it")
+                format!("the deposit for proposal {proposal} of {name} is owed back to its payer")
             }
             ExecuteMsg::PayClaim { claimant, denom } => {
                 let claimant = display::claimant(&self.named, claimant);
-                format!("what {name} owes {claimant} in {denom} is paid")
+                format!("{name} pays {claimant} the {denom} that it owes")
             }
             ExecuteMsg::NamePayOut { address } => format!(
-                "your seat of {name} is paid to {address} from the end of the key notice on; any wallet of the seat can \
-                 cancel it"
+                "payouts for your seat in {name} go to {address} after the waiting period; any of the seat's wallets \
+                 can cancel this"
             ),
             _ => format!(
-                "your seat of {name} is paid where it was before; the announced change is cancelled"
+                "your seat in {name} keeps its payout address; the pending change is cancelled"
             ),
         }
     }

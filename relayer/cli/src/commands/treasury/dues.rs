@@ -79,7 +79,7 @@ pub async fn run(args: DuesArgs, output: &mut Output) -> Result<(), CliError> {
     let denom = &args.amount.denom;
     if history.movements.iter().all(|one| one.coin.denom != *denom) && !output.is_json() {
         print_stderr(&format!(
-            "No {denom} has ever come in: if that is a currency's name, FOLKMOOT_DENOMINATIONS must say what it stands for."
+            "The group has never received {denom}. If that is a currency's name, define it in FOLKMOOT_DENOMINATIONS."
         ));
     }
     let report = DuesReport {

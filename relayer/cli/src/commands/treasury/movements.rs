@@ -61,8 +61,8 @@ pub async fn read_history(chain: &ChainArgs, group: &str) -> Result<(Arc<Group>,
     let client = Client::connect(&chain.node).await?;
     let reader = Reader::new(&client, group);
     let address = reader.group().await?.address;
-    let folder =
-        tempfile::tempdir().map_err(|error| CliError::other("no temporary folder", error))?;
+    let folder = tempfile::tempdir()
+        .map_err(|error| CliError::other("can't create a temporary folder", error))?;
     let mut follower = Follower::open(
         Arc::new(SqliteStore::open(&folder.path().join("journal")).await?),
         client.clone(),
@@ -163,7 +163,7 @@ impl Report for Movements<'_> {
             .chain(rows)
             .collect();
         if lines.is_empty() {
-            "No coins have come or gone.".to_owned()
+            "No money has been received or paid.".to_owned()
         } else {
             lines.join("\n")
         }

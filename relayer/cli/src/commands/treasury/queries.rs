@@ -254,7 +254,7 @@ impl Report for Stakes {
         }
         lines.push(match &self.pay_out.address {
             Some(address) => format!("paid to {address}"),
-            None => "paid nowhere until it names a pay-out address".to_owned(),
+            None => "can't be paid until it sets a payout address".to_owned(),
         });
         if let (Some(next), Some(from)) = (&self.pay_out.next, self.pay_out.from) {
             lines.push(format!("paid to {next} from {} on", display::instant(from)));
@@ -320,7 +320,7 @@ impl Report for Claims {
         let line = |claim: &ClaimView| {
             let to = match &claim.pay_to {
                 Some(address) => format!("paid to {address}"),
-                None => "waits until the seat names a pay-out address".to_owned(),
+                None => "waiting for the seat to set a payout address".to_owned(),
             };
             let amount = display::coins(std::slice::from_ref(&claim.amount));
             let who = display::claimant(&self.named, &claim.claimant);
@@ -333,7 +333,7 @@ impl Report for Claims {
         listed(
             &format!("What {} owes", display::line(&self.name)),
             &lines,
-            "nothing to anybody",
+            "nothing",
         )
     }
 }

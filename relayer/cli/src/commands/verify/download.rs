@@ -115,7 +115,7 @@ fn check_signature(
         .is_some_and(|chain| !chain.operators.contains(account))
     {
         return Err(format!(
-            "it is signed by {account}, which is no account of this site"
+            "it is signed by {account}, which is not one of this site's accounts"
         ));
     }
     let signed = format!("Signed by {account} for group {group}.");

@@ -37,8 +37,8 @@ impl Replayed {
             ..
         } = self;
         format!(
-            "Chain {chain_id} replays: {height} blocks with {transactions} transactions, each validly signed and with \
-             the recorded result."
+            "Replayed chain {chain_id}: {height} blocks with {transactions} transactions, each validly signed and \
+             with the recorded result."
         )
     }
 }
@@ -98,10 +98,14 @@ pub fn check(receipt: &SignedReceipt, chain: Option<&Replay>) -> Result<String, 
     };
     if proof.chain_id != chain.chain_id {
         let (own, other) = (&proof.chain_id, &chain.chain_id);
-        return Err(format!("it is of chain {own}, and the export of {other}"));
+        return Err(format!(
+            "it is for chain {own}, but the export is for {other}"
+        ));
     }
     if !chain.operators.iter().any(|operator| operator == signer) {
-        return Err(format!("{claim}, but that is no account of this site"));
+        return Err(format!(
+            "{claim}, but the signer is not one of this site's accounts"
+        ));
     }
     let Some(block) = chain.blocks.get(height) else {
         let last = chain.height;
@@ -118,7 +122,7 @@ pub fn check(receipt: &SignedReceipt, chain: Option<&Replay>) -> Result<String, 
     }
     match block.events.iter().any(|event| records(event, receipt)) {
         true => Ok(format!("{claim}, and it is.")),
-        false => Err(format!("{claim}, but that block does not hold it")),
+        false => Err(format!("{claim}, but that block does not contain it")),
     }
 }
 

@@ -40,7 +40,7 @@ fn a_file_is_written_read_and_checked() {
         file.write(&path, false)
             .unwrap_err()
             .to_string()
-            .contains("is there already")
+            .contains("already exists")
     );
     let read = SignedFile::read(&path).unwrap();
     assert_eq!(read.verify_signatures().unwrap(), [signed]);
@@ -80,7 +80,7 @@ fn what_is_wrong_with_a_file_is_named() {
         ),
         (
             &|file| file["order"]["act"] = json!({ "vote": { "proposal": 1, "choice": "yes" } }),
-            "an order can't carry vote",
+            "an order can't contain vote",
         ),
         (
             &|file| file["order"]["content_hash"] = json!("00ff"),
@@ -88,7 +88,7 @@ fn what_is_wrong_with_a_file_is_named() {
         ),
         (
             &|file| file["to_sign"] = json!({ "text": "Give me your money" }),
-            "to_sign does not follow",
+            "to_sign is inconsistent",
         ),
         (
             &|file| file["signatures"] = json!([one, one]),

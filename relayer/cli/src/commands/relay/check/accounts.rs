@@ -27,10 +27,14 @@ pub async fn check(
     let is_site = KeystoreArgs::from_config(config).site();
     let is_site = is_site.is_some_and(|site| site.running().is_some());
     if config.groups.is_empty() && !is_site {
-        let fix = "add a table [[groups]] with `address` and `key` for each, at the end of the configuration";
+        let fix = "for each group, add a [[groups]] table with `address` and `key` at the end of the configuration";
         checks.push(match config.carrier {
-            Some(_) => Check::warning("group", "none is signed for", fix),
-            None => Check::broken("group", "none is signed for, and there is no carrier", fix),
+            Some(_) => Check::warning("group", "the relayer signs for no groups", fix),
+            None => Check::broken(
+                "group",
+                "the relayer signs for no groups, and no carrier is set",
+                fix,
+            ),
         });
     }
     // Collect each account once, with its key.
@@ -107,7 +111,7 @@ async fn check_group(client: &Client, group: &str, account: Option<&str>) -> Che
     let (view, charter) = match read.await {
         Ok(read) => read,
         Err(error) => {
-            let fix = "mend its address under [[groups]], or take it out";
+            let fix = "fix its address under [[groups]], or remove it";
             return Check::broken("group", error.chain(), fix);
         }
     };
@@ -121,7 +125,8 @@ async fn check_group(client: &Client, group: &str, account: Option<&str>) -> Che
         Some(account) => Check::warning(
             "group",
             format!(
-                "{name}, {group}, does not name {account} in its charter: its votes are carried, but not signed by the group"
+                "{name}, {group}, does not name {account} in its charter: its votes are submitted without the group's \
+                 signature"
             ),
             format!(
                 "propose it: `folkmoot propose {group} --amend-charter FILE` with {account} in `group_accounts`"
@@ -135,11 +140,11 @@ async fn check_balance(config: &Config, client: &Client, who: &str, address: &st
     let denom = config.fees.gas_price.denom();
     let balance = match client.balance(address, denom).await {
         Ok(balance) => balance,
-        Err(error) => return Check::broken("balance", error.to_string(), "look at the node"),
+        Err(error) => return Check::broken("balance", error.to_string(), "check the node"),
     };
     let (votes, needed) = votes(config, balance);
     let found =
-        format!("{who}, {address}, has {balance} {denom}: enough to carry {votes} votes up");
+        format!("{who}, {address}, has {balance} {denom}: enough to submit {votes} group votes");
     let fix = format!("send it {needed} {denom}");
     match votes {
         0 => Check::broken("balance", found, fix),

@@ -48,14 +48,15 @@ pub async fn check(
             let found = format!("{granter} does not pay the fees of {key}, {address}");
             return Check::broken("fee grant", found, fix);
         }
-        Err(error) => return Check::broken("fee grant", error.to_string(), "look at the node"),
+        Err(error) => return Check::broken("fee grant", error.to_string(), "check the node"),
     };
     let Some(limits) = limits else {
-        let found = format!("{granter} pays for {key}, {address}, in a way that is unknown here");
+        let found =
+            format!("{granter} pays for {key}, {address}, with an unknown type of allowance");
         return Check::warning(
             "fee grant",
             found,
-            "look at it with the chain's own program",
+            "inspect it with the chain's own program",
         );
     };
     assess(
@@ -74,12 +75,12 @@ fn assess(config: &Config, limits: &Limits, who: String, fix: String) -> Check {
         Some(amount) => {
             let (votes, needed) = votes(config, amount);
             let again = if limits.is_periodic {
-                ", again and again"
+                " per period"
             } else {
                 ""
             };
             found.push_str(&format!(
-                ", up to {amount} {denom}{again}: enough to carry {votes} votes up"
+                ", up to {amount} {denom}{again}: enough to submit {votes} group votes"
             ));
             (
                 amount >= needed || (limits.is_periodic && votes > 0),
@@ -95,7 +96,7 @@ fn assess(config: &Config, limits: &Limits, who: String, fix: String) -> Check {
         }
     }
     if limits.excludes_calls {
-        found.push_str(", but not for calls of contracts");
+        found.push_str(", but not for contract calls");
         return Check::broken("fee grant", found, fix);
     }
     if !enough {

@@ -37,10 +37,10 @@ pub async fn check(config: &Config, checks: &mut Vec<Check>) -> Option<Client> {
         match &chain {
             Some(expected) if *expected != id => {
                 let found = format!(
-                    "{} belongs to {id}, not to {expected}",
+                    "{} is on chain {id}, not {expected}",
                     node.client.node_host()
                 );
-                checks.push(Check::broken("node", found, "take it out of `nodes`"));
+                checks.push(Check::broken("node", found, "remove it from `nodes`"));
                 continue;
             }
             _ => chain = Some(id),
@@ -64,7 +64,7 @@ async fn query_status(url: &str) -> Result<NodeStatus, String> {
     let client = Client::connect(url)
         .await
         .map_err(|error| error.to_string())?;
-    let unclear = || format!("{} gives no status that can be read", client.node_host());
+    let unclear = || format!("{} did not return a readable status", client.node_host());
     let http = HttpClient::new(url).map_err(|_| unclear())?;
     let status = http.status().await.map_err(|_| unclear())?;
     Ok(NodeStatus {
@@ -92,22 +92,23 @@ fn assess(node: &NodeStatus, furthest: u64, next: Option<u64>) -> Check {
     let behind = furthest.saturating_sub(node.height);
     let host = node.client.node_host();
     let found = format!(
-        "{host} is at height {}, {behind} behind the furthest, and has blocks from {} on",
+        "{host} is at height {}, {behind} behind the most advanced node, and its earliest block is {}",
         node.height, node.earliest
     );
     if node.catching_up {
-        let fix = "it catches up with its chain: wait for it, or name another one first";
+        let fix = "it is still catching up: wait for it, or list another node first";
         return Check::warning("node", found, fix);
     }
     if behind > MAX_BEHIND {
-        return Check::warning("node", found, "it lags: name another one first");
+        return Check::warning("node", found, "it is lagging: list another node first");
     }
     if next.is_some_and(|next| next < node.earliest) {
-        let fix = "the relayer has not read that far: it will read the groups instead; a node with more history spares that";
+        let fix = "the relayer needs older blocks, so it will read the groups' state instead: \
+                   to avoid that, use a node with more history";
         return Check::warning("node", found, fix);
     }
     if !node.is_indexed {
-        let fix = "it has no index of transactions: each is looked for in its blocks, which takes longer; switch `tx_index` on";
+        let fix = "it has no transaction index, so the relayer must search its blocks, which is slower: turn on `tx_index`";
         return Check::warning("node", found, fix);
     }
     Check::ok("node", found)
@@ -118,7 +119,7 @@ async fn price(config: &Config, node: &NodeStatus) -> Option<Check> {
     let (most, host) = (&config.fees.max_gas_price, node.client.node_host());
     let mut market = Market::new(node.client.clone(), most.denom());
     let asked = market.price().await.ok()??;
-    let found = format!("{host} takes {asked}, and `max_gas_price` allows {most}");
+    let found = format!("{host} charges {asked}, and `max_gas_price` allows {most}");
     if asked.is_above(most) {
         let fix = format!("set `max_gas_price` to {asked} or more, or wait for a lower price");
         return Some(Check::broken("gas price", found, fix));

@@ -4,20 +4,23 @@
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/folkmoot
 mkdir -p "$cache"
 export CARGO_TERM_COLOR=never
+# Lets the compiler's allocator use huge pages, because page faults are slow in a virtual machine.
+export MALLOC_CONF=${MALLOC_CONF:-thp:always,metadata_thp:always}
 
 if [[ -z ${CARGO_TARGET_DIR:-} ]]; then
-  # Outside the checkout, so that a fresh clone reuses the compiled dependencies. A fresh clone recompiles the workspace's
-  # own crates anyway, so incremental compilation would only cost time.
+  # Cargo detects changes by file times, which are all new in a fresh clone, and compiles the checkout's path into tests. So
+  # the checks run in a copy at a fixed path, where only files with new contents get new times.
+  scripts/apt-install rsync
+  rsync --recursive --links --perms --checksum --delete --delete-excluded \
+    --exclude /target --exclude /artifacts --exclude node_modules ./ "$cache/source"
+  cd "$cache/source" || exit
+  echo "running in $PWD"
+  # Incremental compilation makes a full build slower and the cache much larger.
   export CARGO_TARGET_DIR=$cache/target CARGO_INCREMENTAL=0
   # Cargo never deletes artifacts of old dependencies or toolchains.
   if [[ -d $CARGO_TARGET_DIR ]] && (($(du -s --block-size=1G "$CARGO_TARGET_DIR" | cut -f1) > 30)); then
     echo "$CARGO_TARGET_DIR is larger than 30 GiB: starting with an empty cache"
     rm -rf "$CARGO_TARGET_DIR"
-  fi
-  # Cargo tells checkouts apart only by their files' times, so an older checkout would run the tests of a newer one.
-  if [[ ! -f $cache/checkout || $(< "$cache/checkout") != "$PWD" ]]; then
-    find contracts localnet relayer scripts tests \( -name lib.rs -o -name main.rs \) -exec touch {} +
-    echo "$PWD" > "$cache/checkout"
   fi
 fi
 CARGO_TARGET_DIR=$(realpath -m "$CARGO_TARGET_DIR")

@@ -8,8 +8,7 @@ use uuid::Uuid;
 use crate::error::not_found;
 use crate::search::{Index, Listing, ReservedPeriod};
 use crate::{
-    Aggregate, Body, BookingRequest, Cooperative, Head, Kind, Period, Refusal, Resource, Rule,
-    Status,
+    Aggregate, Body, BookingRequest, Cooperative, Head, Kind, Period, Refusal, Resource, Status,
 };
 
 /// All aggregates that a server knows, in the order in which it first saw them.

@@ -4,7 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_chain::clock::{Backoff, Clock};
-use folkmoot_chain::{BlockReader, Client, Node, Pace, Status, Wake, WriterConfig};
+use folkmoot_chain::{
+    BlockReader, BlockSubscription, Client, Node, PollConfig, Status, WriterConfig,
+};
 use folkmoot_store::{SqliteStore, Store, StoreError};
 use tracing::warn;
 
@@ -147,14 +149,17 @@ pub(crate) async fn cursor(
 /// Creates the block reader, which also feeds the transaction writers.
 pub(crate) fn reader(settings: &Settings, context: &Context, from: u64) -> BlockReader<Client> {
     let (client, clock) = (&context.client, &context.clock);
-    let pace = Pace {
+    let pace = PollConfig {
         poll: settings.poll_interval,
-        ..Pace::default()
+        ..PollConfig::default()
     };
     let reader = BlockReader::new(client.clone(), Arc::clone(clock), from, pace);
     let reader = reader.telling(context.accounts.blocks().clone());
     match settings.websocket {
-        true => reader.woken_by(Wake::subscribe(client.clone(), Arc::clone(clock))),
+        true => reader.woken_by(BlockSubscription::subscribe(
+            client.clone(),
+            Arc::clone(clock),
+        )),
         false => reader,
     }
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
 use folkmoot_chain::{Client, Node};
-use folkmoot_plan::{Book, Duty, Now, View, plan};
+use folkmoot_plan::{Duty, DutyTracker, Now, View, plan};
 use folkmoot_store::{SqliteStore, Store};
 
 use crate::error::EngineError;
@@ -51,7 +51,9 @@ pub async fn survey(
     cache.find_ballots(&context).await?;
     let since = moment(&context.client.status().await?);
     loop {
-        let refreshed = cache.refresh(&context, &Book::default(), since).await;
+        let refreshed = cache
+            .refresh(&context, &DutyTracker::default(), since)
+            .await;
         if let Some(outage) = refreshed.outage {
             return Err(outage.into());
         }
@@ -75,7 +77,7 @@ pub async fn survey(
         ));
     }
     Ok(Survey {
-        due: plan(&view, &Book::default(), now),
+        due: plan(&view, &DutyTracker::default(), now),
         view,
         unread,
     })

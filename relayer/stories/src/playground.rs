@@ -3,7 +3,7 @@
 use folkmoot_group::charter::Delegating;
 use folkmoot_group::msg::{ProposalSpec, SeatSpec, Standing, Text};
 use folkmoot_group::wallet::Holder;
-use folkmoot_pages::{Wish, Wishes};
+use folkmoot_pages::{PlaygroundCommand, PlaygroundCommands};
 use folkmoot_rules::{Choice, Ratio, Rule};
 
 use crate::charters::{INTERNAL, simple};
@@ -16,12 +16,12 @@ use crate::people::{Person, fund_accounts};
 const PLAY_MONEY: u128 = 1_000_000;
 
 /// Handles requests one at a time until the web app shuts down.
-pub async fn serve(host: &Rpc, mut wishes: Wishes) {
+pub async fn serve(host: &Rpc, mut wishes: PlaygroundCommands) {
     let mut gardens = 0;
     while let Some((wish, granted)) = wishes.recv().await {
         let granting = async {
             match wish {
-                Wish::Seat(name, wallet) => {
+                PlaygroundCommand::Seat(name, wallet) => {
                     let visitor = SeatSpec {
                         name,
                         holder: Holder::person(vec![wallet]),
@@ -34,8 +34,10 @@ pub async fn serve(host: &Rpc, mut wishes: Wishes) {
                     gardens += 1;
                     garden(host, &format!("Garden {gardens}"), visitor).await?;
                 }
-                Wish::Mine(blocks) => host.mine(blocks).await.context("adding blocks")?,
-                Wish::Coins(to) => drop(
+                PlaygroundCommand::Mine(blocks) => {
+                    host.mine(blocks).await.context("adding blocks")?
+                }
+                PlaygroundCommand::Coins(to) => drop(
                     host.submit(
                         host.purse(),
                         vec![Message::Send {
@@ -46,7 +48,7 @@ pub async fn serve(host: &Rpc, mut wishes: Wishes) {
                     .await
                     .context("sending play money")?,
                 ),
-                Wish::Forward(time) => host
+                PlaygroundCommand::Forward(time) => host
                     .advance(time)
                     .await
                     .context("moving the clock forward")?,

@@ -7,7 +7,7 @@ use folkmoot_api::msg::WalletSignature;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_chain::{LocalSigner, Signer as _};
-use folkmoot_wallets::{collect, sign_adr036, sign_eip191, sign_eip712};
+use folkmoot_wallets::{normalize_signature, sign_adr036, sign_eip191, sign_eip712};
 use p256::ecdsa::signature::hazmat::PrehashSigner;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -104,7 +104,7 @@ impl Key {
             SignatureFormat::Adr036 => sign_adr036(&self.cosmos()?, prefix, text).await?,
             SignatureFormat::Passkey => {
                 let answer = self.passkey_assertion(text)?;
-                collect(&self.wallet(prefix)?, &answer, digest, text)?
+                normalize_signature(&self.wallet(prefix)?, &answer, digest, text)?
             }
         })
     }

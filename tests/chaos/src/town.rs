@@ -9,7 +9,7 @@ use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_rules::{
     BallotFields, Base, Choice, Count, ProposalId, Ratio, Rule, Seconds, Status, Threshold,
 };
-use folkmoot_wallets::collect;
+use folkmoot_wallets::normalize_signature;
 
 use crate::chain_params::{DENOM, PREFIX};
 use crate::doubles::{Double, Kind};
@@ -196,7 +196,9 @@ impl Town {
             reason: String::new(),
             revision: 1,
             expires: view.deadline,
-            signatures: vec![collect(&double.wallet(), &answer, &digest, &text).unwrap()],
+            signatures: vec![
+                normalize_signature(&double.wallet(), &answer, &digest, &text).unwrap(),
+            ],
         }
     }
 }

@@ -90,13 +90,13 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-pages",
         ],
     ),
-    ("folkmoot-presets", &["folkmoot-group", "folkmoot-rules"]),
+    ("folkmoot-presets", &["folkmoot-api", "folkmoot-rules"]),
     (
         "folkmoot-wallets",
         &[
+            "folkmoot-api",
             "folkmoot-chain",
             "folkmoot-ecdsa",
-            "folkmoot-group",
             "folkmoot-rules",
         ],
     ),

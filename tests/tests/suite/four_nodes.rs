@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::path::Path;
 
-use folkmoot_stories::{Rpc, Step, StoryError, StoryResult, Teller, joint_venture};
+use folkmoot_stories::{Reporter, Rpc, Step, StoryError, StoryResult, joint_venture};
 use folkmoot_wasmd::{Network, Options};
 
 use crate::wasmd;
@@ -17,7 +17,7 @@ struct Killer {
     told: RefCell<Vec<&'static str>>,
 }
 
-impl Teller for Killer {
+impl Reporter for Killer {
     fn tell(&self, step: Step) -> StoryResult<()> {
         let killed = self.told.borrow().contains(&THEN);
         self.told.borrow_mut().push(step.step);

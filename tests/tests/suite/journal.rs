@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use folkmoot_chain::Client;
 use folkmoot_journal::{Follower, Record, SqliteStore};
-use folkmoot_stories::{Host, Recorder, Rpc, Tale};
+use folkmoot_stories::{Host, Recorder, Rpc, Story};
 
 type Failure = Box<dyn std::error::Error>;
 
@@ -22,7 +22,7 @@ async fn follows(tale: &str) -> Result<(), Failure> {
         4,
     )
     .await?;
-    let mut story = std::pin::pin!(tale.parse::<&Tale>()?.play(&host, &recorder));
+    let mut story = std::pin::pin!(tale.parse::<&Story>()?.play(&host, &recorder));
     let groups = async || {
         client
             .contracts_by_code(host.setting().code_id)

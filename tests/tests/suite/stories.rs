@@ -3,7 +3,7 @@
 
 use folkmoot_daemon::log;
 use folkmoot_stories::variations::*;
-use folkmoot_stories::{Host, HostError, InProcess, Rpc, StoryResult, Tale};
+use folkmoot_stories::{Host, HostError, InProcess, Rpc, Story, StoryResult};
 
 use crate::wasmd;
 use crate::witness::Witness;
@@ -94,7 +94,7 @@ stories! {
 #[test]
 fn the_demo_plays_every_variation() {
     // the first row is no variation, and the commons are not among these stories: they need a relayer
-    assert_eq!(all().count() + 1 + Tale::all().count() - 1, STORIES.len());
+    assert_eq!(all().count() + 1 + Story::all().count() - 1, STORIES.len());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -10,7 +10,7 @@ use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::{
     Client, GasPrice, Job, LocalSigner, Writer, WriterConfig, gzipped, store_code,
 };
-use folkmoot_stories::{HostError, Place, Rpc};
+use folkmoot_stories::{ChainConfig, HostError, Rpc};
 use folkmoot_wasmd::Description;
 use sha2::{Digest, Sha256};
 use tokio::sync::OnceCell;
@@ -33,12 +33,12 @@ pub async fn host() -> Result<Rpc, HostError> {
 }
 
 /// The same before a story connects.
-pub async fn place() -> Result<Place, HostError> {
+pub async fn place() -> Result<ChainConfig, HostError> {
     let network = network()?;
     let code_id = *CODE.get_or_try_init(|| stored(&network)).await?;
     let index = NEXT.fetch_add(1, Ordering::Relaxed);
     let scale = std::env::var(TIME_SCALE).ok();
-    Ok(Place {
+    Ok(ChainConfig {
         nodes: network.nodes.iter().map(|node| node.rpc.clone()).collect(),
         purse: signer(&network, index)?,
         gas_price: gas_price(&network)?,

@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use folkmoot_chain::Event;
 use folkmoot_group::msg::{ExecuteMsg, QueryMsg, SignedBallot};
 use folkmoot_rules::{ProposalId, Seconds};
-use folkmoot_stories::{Account, Carried, Host, HostError, Message, Outcome, Setting};
+use folkmoot_stories::{Account, BallotOutcome, Host, HostError, Message, Outcome, Setting};
 use serde_json::Value;
 
 /// What the chain itself adds to every event.
@@ -101,7 +101,7 @@ impl<H: Host> Host for Witness<H> {
         group: &str,
         proposal: ProposalId,
         ballots: Vec<SignedBallot>,
-    ) -> Result<Vec<Carried>, HostError> {
+    ) -> Result<Vec<BallotOutcome>, HostError> {
         self.host.carry(group, proposal, ballots).await
     }
 }

@@ -1,6 +1,6 @@
 //! Chooses the gas price and gas limit of a command's transactions.
 
-use folkmoot_chain::{Client, GasPrice, Market, Node, Prices, WriteError, WriterConfig};
+use folkmoot_chain::{Client, FeeMarket, GasPrice, Node, Prices, WriteError, WriterConfig};
 use folkmoot_daemon::config::Fees;
 
 use crate::CliError;
@@ -16,7 +16,7 @@ impl SignerArgs {
         if let Some(number) = &self.gas_price {
             return priced(number);
         }
-        match Market::new(client.clone(), &self.denom).price().await? {
+        match FeeMarket::new(client.clone(), &self.denom).price().await? {
             Some(price) => Ok(price),
             None if client.status().await?.is_embedded => priced("0"),
             None => priced(FALLBACK_PRICE),

@@ -6,7 +6,9 @@ use std::cell::RefCell;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use folkmoot_stories::variations::{Variation, all};
-use folkmoot_stories::{HostError, Place, Rpc, Step, StoryError, StoryResult, Tale, Teller};
+use folkmoot_stories::{
+    ChainConfig, HostError, Reporter, Rpc, Step, Story, StoryError, StoryResult,
+};
 use serde::Serialize;
 
 use crate::output::{Report, bold, good};
@@ -26,7 +28,7 @@ const WIDTH: usize = 92;
 pub struct Args {
     /// The story to play: two clubs' barbecue, oversight by stakeholders, groups without leaders, or shared resources
     #[arg(long, value_name = "NAME", default_value = "joint-venture", value_parser = story_parser())]
-    pub story: &'static Tale,
+    pub story: &'static Story,
     /// Exit when the story ends, instead of serving the web app
     #[arg(long)]
     pub once: bool,
@@ -50,9 +52,9 @@ pub struct Args {
 }
 
 /// Parses a story's name, and lists all the names in the help.
-fn story_parser() -> impl TypedValueParser<Value = &'static Tale> {
-    PossibleValuesParser::new(Tale::all().map(|tale| PossibleValue::new(tale.name)))
-        .try_map(|name| name.parse::<&'static Tale>())
+fn story_parser() -> impl TypedValueParser<Value = &'static Story> {
+    PossibleValuesParser::new(Story::all().map(|tale| PossibleValue::new(tale.name)))
+        .try_map(|name| name.parse::<&'static Story>())
 }
 
 /// Runs the demo. Ctrl-C stops it, even in the middle of the story.
@@ -118,7 +120,7 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
 }
 
 /// Connects to the given chain, or else starts an embedded one.
-async fn host(place: Option<Place>) -> Result<Rpc, HostError> {
+async fn host(place: Option<ChainConfig>) -> Result<Rpc, HostError> {
     match place {
         Some(place) => Rpc::connect(place).await,
         None => Rpc::embedded().await,
@@ -126,13 +128,13 @@ async fn host(place: Option<Place>) -> Result<Rpc, HostError> {
 }
 
 /// Plays each variation with its own people and groups.
-async fn variations(place: Option<&Place>, output: &mut Output) -> Result<(), CliError> {
+async fn variations(place: Option<&ChainConfig>, output: &mut Output) -> Result<(), CliError> {
     if !output.is_json() {
         output.line(&format!("\n{}", bold("What else could have happened")))?;
     }
     let mut played = 0;
     for (number, variation) in all().enumerate() {
-        let place = place.map(|place| Place {
+        let place = place.map(|place| ChainConfig {
             edition: format!("{} {number}", place.edition),
             ..place.clone()
         });
@@ -204,14 +206,14 @@ impl Endpoints {
 /// Prints a story's steps on stdout.
 struct Narrator<'o> {
     output: RefCell<&'o mut Output>,
-    tale: &'static Tale,
+    tale: &'static Story,
     chapter: RefCell<&'static str>,
     /// The error from a failed write to stdout.
     write_error: RefCell<Option<CliError>>,
 }
 
 impl<'o> Narrator<'o> {
-    fn of(output: &'o mut Output, tale: &'static Tale) -> Self {
+    fn of(output: &'o mut Output, tale: &'static Story) -> Self {
         Self {
             output: RefCell::new(output),
             tale,
@@ -245,7 +247,7 @@ impl<'o> Narrator<'o> {
     }
 }
 
-impl Teller for Narrator<'_> {
+impl Reporter for Narrator<'_> {
     fn tell(&self, step: Step) -> StoryResult<()> {
         self.print_step(&step).map_err(|error| {
             let reason = error.to_string();
@@ -305,8 +307,8 @@ fn wrap(text: &str) -> Vec<String> {
 mod tests {
     use super::*;
 
-    fn tale() -> &'static Tale {
-        Tale::all().next().unwrap()
+    fn tale() -> &'static Story {
+        Story::all().next().unwrap()
     }
 
     #[test]

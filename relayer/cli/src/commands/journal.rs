@@ -8,7 +8,7 @@ use clap::{Args, Subcommand};
 use folkmoot_chain::Client;
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_daemon::config::Config;
-use folkmoot_journal::{Checked, Difference, Event, Follower, JournalError, Location, Store};
+use folkmoot_journal::{CheckReport, Difference, Event, Follower, JournalError, Location, Store};
 use serde::Serialize;
 
 use crate::commands::relay::ConfigArgs;
@@ -134,7 +134,7 @@ async fn follower(config: &Config) -> Result<Follower, CliError> {
     Ok(Follower::open(store, client, config.journal_reads()).await?)
 }
 
-impl Report for Checked {
+impl Report for CheckReport {
     fn words(&self) -> String {
         let mut lines = vec![format!(
             "{}, with an unbroken hash chain; the last hash is {}.",

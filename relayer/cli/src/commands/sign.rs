@@ -11,7 +11,7 @@ use folkmoot_chain::keystore::{KeyKind, KeyName};
 use folkmoot_group::msg::{ProposalId, SeatId, WalletSignature};
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{Choice, Seconds};
-use folkmoot_wallets::{collect, sign_adr036, sign_eip191, sign_eip712};
+use folkmoot_wallets::{normalize_signature, sign_adr036, sign_eip191, sign_eip712};
 use serde::Serialize;
 use serde_json::Value;
 
@@ -288,7 +288,7 @@ async fn add(args: AddArgs, output: &mut Output) -> Result<(), CliError> {
                 })?,
                 false => Value::String(answer),
             };
-            let signed = collect(&wallet, &answer, &signable.digest, &signable.text);
+            let signed = normalize_signature(&wallet, &answer, &signable.digest, &signable.text);
             Some(signed.map_err(|error| {
                 CliError::refused(format!("the signature of wallet {wallet}: {error}"))
             })?)

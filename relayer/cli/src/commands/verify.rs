@@ -11,8 +11,8 @@ use folkmoot_group::wallet::Wallet;
 use folkmoot_wallets::signs_typed_data;
 use serde::Serialize;
 
-use self::download::{self, Trusted};
-use self::receipt::{self, Replayed};
+use self::download::Trusted;
+use self::receipt::Replayed;
 use crate::output::{Report, bad, good, indent};
 use crate::signing::file::SignedFile;
 use crate::{CliError, Output, display};

@@ -5,7 +5,7 @@ use folkmoot_daemon::relay::proposal_of;
 use folkmoot_group::msg::{
     ConsentView, ExecuteMsg, ProposalId, ProposalView, SeatView, WeightView,
 };
-use folkmoot_plan::{Ballot, Carries, assess_with};
+use folkmoot_plan::{Ballot, DelegatedSeat, assess_with};
 use folkmoot_rules::{Choice, Counted, SeatId, Status};
 use serde::Serialize;
 
@@ -124,7 +124,7 @@ async fn with_ballot(
     }
     let before = reader.ballot(view.proposal, seat.seat).await?;
     let live = before.filter(|ballot| !ballot.lapsed);
-    let carries = carries.into_iter().map(|one| Carries {
+    let carries = carries.into_iter().map(|one| DelegatedSeat {
         seat: one.seat,
         weight: one.weight,
         before: one.choice.map(|old| Counted::carried(old, one.weight)),

@@ -11,7 +11,7 @@ use folkmoot_group::msg::{
 };
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{BallotFields, CanonicalError, Choice};
-use folkmoot_wallets::collect;
+use folkmoot_wallets::normalize_signature;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -335,7 +335,8 @@ impl SignedFile {
                     wallet: name,
                 });
             }
-            let signed = collect(&wallet, &found.signature, &signable.digest, &signable.text);
+            let signed =
+                normalize_signature(&wallet, &found.signature, &signable.digest, &signable.text);
             checked.push(signed.map_err(|error| FileError::Signature {
                 place,
                 wallet: name,

@@ -9,7 +9,7 @@ use axum::body::{Body, to_bytes};
 use axum::http::{Method, Request, StatusCode};
 use cosmos_sdk_proto::Any;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_chain::{Announce, Job, Ticket, TxHash, WriteError, Writer, execute};
+use folkmoot_chain::{BroadcastHook, Job, PendingTx, TxHash, WriteError, Writer, execute};
 use folkmoot_engine::Context;
 use folkmoot_engine::accounts::CARRY_ORDERS;
 use folkmoot_founding::{CodeInfo, Founding};
@@ -234,8 +234,8 @@ struct BudgetCharge {
 }
 
 #[async_trait]
-impl Announce for BudgetCharge {
-    async fn signed(&self, ticket: &Ticket) -> Result<(), String> {
+impl BroadcastHook for BudgetCharge {
+    async fn signed(&self, ticket: &PendingTx) -> Result<(), String> {
         let noting = async {
             let mut store = self.context.store.begin().await?;
             let allowed = self

@@ -38,7 +38,7 @@ pub enum RelayError {
     Journal(#[from] folkmoot_journal::JournalError),
     /// The web app's database can't be opened.
     #[error(transparent)]
-    Pages(#[from] folkmoot_pages::TalkError),
+    Pages(#[from] folkmoot_pages::DatabaseError),
     /// The commons can't be opened.
     #[error(transparent)]
     Commons(#[from] Box<folkmoot_hub::OpenError>),

@@ -3,7 +3,7 @@
 use folkmoot_group::msg::{SeatSpec, SignedBallot, Standing};
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::{BallotFields, Choice, ProposalId};
-use folkmoot_wallets::collect;
+use folkmoot_wallets::normalize_signature;
 use serde_json::{Value, json};
 
 use super::people::{charter, member};
@@ -48,7 +48,7 @@ async fn ballot(world: &World, north: &str, id: ProposalId, double: &Double) -> 
     };
     let (digest, text) = (fields.eip712_digest(), fields.text("north"));
     let answer = double.answers(&digest, &text).await;
-    let signed = collect(&double.wallet(), &answer, &digest, &text).unwrap();
+    let signed = normalize_signature(&double.wallet(), &answer, &digest, &text).unwrap();
     SignedBallot {
         choice: Choice::Yes,
         reason: "warm\nand dry".to_owned(),

@@ -3,7 +3,7 @@
 use std::convert::Infallible;
 use std::time::Duration;
 
-use folkmoot_chain::Market;
+use folkmoot_chain::FeeMarket;
 use folkmoot_store::StoreError;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
@@ -30,7 +30,7 @@ pub(crate) async fn restore_totals(context: &Context) -> Result<(), StoreError> 
 
 /// Polls until `stop` is cancelled.
 pub(crate) async fn watch(context: Context, stop: CancellationToken) -> Result<(), Infallible> {
-    let mut market = Market::new(context.client.clone(), context.accounts.denom());
+    let mut market = FeeMarket::new(context.client.clone(), context.accounts.denom());
     let watching = async {
         let mut priced_at: Option<u64> = None;
         loop {

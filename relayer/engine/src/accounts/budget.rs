@@ -1,6 +1,6 @@
 //! Enforces each group's daily budget for fees, and records what was spent.
 
-use folkmoot_chain::Ticket;
+use folkmoot_chain::PendingTx;
 use folkmoot_plan::Kind;
 use folkmoot_store::{Payment, Repository, StoreError};
 use tracing::warn;
@@ -18,7 +18,7 @@ impl Context {
         store: &mut dyn Repository,
         group: &str,
         kind: &str,
-        ticket: &Ticket,
+        ticket: &PendingTx,
     ) -> Result<Result<(), String>, StoreError> {
         let now = self.clock.now();
         let hash = ticket.hash.to_string();

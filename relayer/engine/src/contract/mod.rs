@@ -7,7 +7,7 @@ use folkmoot_api::msg::{
     AskView, BallotView, CharterView, ContentView, GroupView, HouseView, KeysView, NoticeView,
     ProposalId, ProposalView, QueryMsg, SeatId, SeatView, SeatVoteView, UplinkView, WeightView,
 };
-use folkmoot_chain::{ChainError, Client, known};
+use folkmoot_chain::{ChainError, Client, from_value_lenient};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
@@ -64,7 +64,7 @@ impl<'a> Contract<'a> {
     /// read.
     pub async fn group(&self) -> Result<GroupView, ChainError> {
         let answer: Value = self.ask(&QueryMsg::Group {}).await?;
-        let reason = match (Mismatch::of(&answer), known(answer)) {
+        let reason = match (Mismatch::of(&answer), from_value_lenient(answer)) {
             (Some(older @ Mismatch::Older { .. }), _) => format!("{older}: {}", older.remedy()),
             (_, Ok(view)) => return Ok(view),
             (Some(newer), Err(error)) => format!("{error}; {newer}: {}", newer.remedy()),
@@ -196,7 +196,7 @@ impl<'a> Contract<'a> {
         let found = self.all(query).await?;
         let listed = found.into_iter().map(|value| {
             let proposal = number(&value);
-            match (known(value), proposal) {
+            match (from_value_lenient(value), proposal) {
                 (Ok(view), _) => Ok(Listed::Known(Box::new(view))),
                 (Err(_), Some(proposal)) => Ok(Listed::Newer(ProposalId(proposal))),
                 (Err(error), None) => Err(ChainError::Decode {

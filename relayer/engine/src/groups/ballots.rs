@@ -1,6 +1,6 @@
 //! Loads pending ballots into the group cache.
 
-use folkmoot_plan::{Book, Key, Kind, MAX_CARRIED, Progress, WaitingBallot};
+use folkmoot_plan::{DutyTracker, Key, Kind, MAX_BALLOTS_PER_BATCH, Progress, WaitingBallot};
 use folkmoot_rules::{Moment, ProposalId, SeatId};
 use futures::future::{BoxFuture, Shared};
 use futures::{FutureExt, StreamExt, TryStreamExt};
@@ -15,7 +15,7 @@ use crate::jobs::JobError;
 /// The most pending ballots that the planner sees for one proposal. It exceeds one batch, so the planner knows whether
 /// any remain.
 const MAX_WAITING: u32 = 650;
-const _: () = assert!(MAX_WAITING as usize > MAX_CARRIED);
+const _: () = assert!(MAX_WAITING as usize > MAX_BALLOTS_PER_BATCH);
 /// The most concurrent queries about pending ballots.
 const MAX_CONCURRENT: usize = 16;
 /// The page size for proposals with pending ballots.
@@ -65,7 +65,7 @@ impl GroupCache {
     pub(super) async fn refresh_all_ballots(
         &mut self,
         context: &Context,
-        book: &Book,
+        book: &DutyTracker,
         since: Moment,
         refreshed: &mut Refreshed,
     ) {
@@ -174,7 +174,7 @@ impl GroupCache {
     }
 }
 
-fn is_carrying(context: &Context, book: &Book, group: &str, proposal: ProposalId) -> bool {
+fn is_carrying(context: &Context, book: &DutyTracker, group: &str, proposal: ProposalId) -> bool {
     let key = Key {
         chain: context.client.chain_id().to_owned(),
         group: group.to_owned(),

@@ -13,7 +13,7 @@ use std::time::Duration;
 
 use folkmoot_api::msg::SeatView;
 use folkmoot_chain::ChainError;
-use folkmoot_plan::{Book, Group, Proposal, View, assess};
+use folkmoot_plan::{DutyTracker, Group, Proposal, View, assess};
 use folkmoot_rules::{Moment, Outcome, ProposalId, SeatId};
 use serde::{Deserialize, Serialize};
 use tracing::info;
@@ -216,7 +216,7 @@ impl GroupCache {
     pub(crate) async fn refresh(
         &mut self,
         context: &Context,
-        book: &Book,
+        book: &DutyTracker,
         since: Moment,
     ) -> Refreshed {
         let now = context.clock.now();

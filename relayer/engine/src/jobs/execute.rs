@@ -5,7 +5,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use folkmoot_api::events::Attention;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_chain::{Event, Foresight};
+use folkmoot_chain::{Event, SimulationCheck};
 use folkmoot_plan::Key;
 use folkmoot_rules::{ProposalId, Status};
 
@@ -58,7 +58,7 @@ impl Perform for Execute {
 }
 
 impl Execute {
-    fn fails(&self) -> Foresight {
+    fn fails(&self) -> SimulationCheck {
         let (group, proposal) = (self.group.clone(), self.proposal);
         Arc::new(move |events: &[Event]| {
             attention_reason(events, &group, proposal, Attention::ExecutionFailed)

@@ -6,7 +6,7 @@ use async_trait::async_trait;
 use folkmoot_api::events::Attention;
 use folkmoot_api::limits::MAX_ASKED_A_CALL;
 use folkmoot_api::msg::{AskState, AskView, ExecuteMsg};
-use folkmoot_chain::{Event, Foresight, WriteError};
+use folkmoot_chain::{Event, SimulationCheck, WriteError};
 use folkmoot_plan::Key;
 use folkmoot_rules::{ProposalId, SeatId, Status};
 
@@ -81,7 +81,7 @@ impl FanOut {
         Ok(asked.await?.0.height)
     }
 
-    fn all_fail(&self) -> Foresight {
+    fn all_fail(&self) -> SimulationCheck {
         let (group, proposal) = (self.group.clone(), self.proposal);
         Arc::new(move |events: &[Event]| {
             let failure = attention_reason(events, &group, proposal, Attention::AskFailed)?;

@@ -1,7 +1,7 @@
 //! Records a job's transaction before it is broadcast.
 
 use async_trait::async_trait;
-use folkmoot_chain::{Announce, Ticket, TxHash};
+use folkmoot_chain::{BroadcastHook, PendingTx, TxHash};
 use folkmoot_plan::Key;
 use folkmoot_store::{ReceiptId, SignedTx, StoreError};
 use tracing::warn;
@@ -17,8 +17,8 @@ pub(super) struct TxRecorder {
 }
 
 #[async_trait]
-impl Announce for TxRecorder {
-    async fn signed(&self, ticket: &Ticket) -> Result<(), String> {
+impl BroadcastHook for TxRecorder {
+    async fn signed(&self, ticket: &PendingTx) -> Result<(), String> {
         match self.write(ticket).await {
             Ok(is_allowed) => is_allowed?,
             Err(error) if !self.receipts.is_empty() => return Err(error.to_string()),
@@ -35,7 +35,7 @@ impl Announce for TxRecorder {
 }
 
 impl TxRecorder {
-    async fn write(&self, ticket: &Ticket) -> Result<Result<(), String>, StoreError> {
+    async fn write(&self, ticket: &PendingTx) -> Result<Result<(), String>, StoreError> {
         let (key, group) = (self.key.to_string(), &self.key.group);
         let tx = SignedTx {
             hash: ticket.hash.to_string(),

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
-use folkmoot_chain::{Fate, TxHash, TxResult, fate};
+use folkmoot_chain::{TxHash, TxOutcome, TxResult, tx_outcome};
 use folkmoot_plan::Kind;
 use folkmoot_store::{Ballot, BallotFilter, BallotState, Duty, PageRequest, SignedTx};
 use tracing::{info, warn};
@@ -45,10 +45,10 @@ async fn check_transaction(context: &Context, duty: &Duty) -> Result<(), JobErro
     let Some((tx, Ok(hash))) = hash else {
         return Ok(());
     };
-    let fate = fate(&context.client, hash, tx.from_height, tx.timeout_height).await;
+    let fate = tx_outcome(&context.client, hash, tx.from_height, tx.timeout_height).await;
     info!(%hash, ?fate, "looked for a transaction from before the restart");
     match fate {
-        Ok(Fate::Included(found)) => {
+        Ok(TxOutcome::Included(found)) => {
             context.mark_paid(&tx.hash).await;
             let carries = duty.kind == Kind::CarryBallots.as_str() && found.code == 0;
             match carries {
@@ -56,7 +56,7 @@ async fn check_transaction(context: &Context, duty: &Duty) -> Result<(), JobErro
                 false => Ok(()),
             }
         }
-        Ok(Fate::Pending | Fate::Lost) => Ok(()),
+        Ok(TxOutcome::Pending | TxOutcome::Lost) => Ok(()),
         Err(error) if error.is_block_gone() => Ok(()),
         Err(error) => Err(error.into()),
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_chain::{Event, Foresight, WriteError};
+use folkmoot_chain::{Event, SimulationCheck, WriteError};
 use folkmoot_plan::Key;
 use folkmoot_rules::ProposalId;
 
@@ -61,7 +61,7 @@ impl RollUp {
     }
 
     /// A mirror that is already rolled up accepts the message and does nothing.
-    fn is_redundant(&self) -> Foresight {
+    fn is_redundant(&self) -> SimulationCheck {
         let roll_up = Self {
             group: self.group.clone(),
             mirror: self.mirror,

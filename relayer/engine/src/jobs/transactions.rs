@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use cosmos_sdk_proto::Any;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_chain::{Foresight, Included, Job, Node, WriteError, Writer, execute};
+use folkmoot_chain::{Included, Job, Node, SimulationCheck, WriteError, Writer, execute};
 use folkmoot_plan::Key;
 use folkmoot_store::ReceiptId;
 
@@ -50,7 +50,7 @@ impl Context {
         group: &str,
         message: &ExecuteMsg,
         on_record: bool,
-        foresight: Foresight,
+        foresight: SimulationCheck,
     ) -> Result<(Included, bool), JobError> {
         let writer = self.any_writer(group)?;
         let call = call(&writer, group, message)?;
@@ -89,7 +89,7 @@ impl Context {
         writer: &Writer,
         key: &Key,
         messages: Vec<Any>,
-        foresight: Foresight,
+        foresight: SimulationCheck,
     ) -> Result<Included, JobError> {
         let job = self.job(key, messages, Vec::new());
         self.send(writer, job.unless(foresight)).await

@@ -10,7 +10,8 @@ use async_trait::async_trait;
 use folkmoot_api::error::OrderError;
 use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_chain::{
-    Announce, Event, Fate, Foresight, Job, Node, Refusal, Ticket, TxHash, WriteError, execute, fate,
+    BroadcastHook, Event, Job, Node, PendingTx, Refusal, SimulationCheck, TxHash, TxOutcome,
+    WriteError, execute, tx_outcome,
 };
 use folkmoot_rules::SeatId;
 use folkmoot_store::{BallotState, ReceiptId, SignedOrder as StoredOrder, SignedTx, StoreError};
@@ -144,8 +145,8 @@ async fn resolve_sent(
             left.push(order);
             continue;
         };
-        match fate(&context.client, hash, tx.from_height, tx.timeout_height).await {
-            Ok(Fate::Included(found)) => {
+        match tx_outcome(&context.client, hash, tx.from_height, tx.timeout_height).await {
+            Ok(TxOutcome::Included(found)) => {
                 context.mark_paid(&tx.hash).await;
                 if found.code == 0 {
                     let refusals = refusals(group, &found.events);
@@ -159,9 +160,9 @@ async fn resolve_sent(
                 }
             }
             // The contract no longer knows the order, so wait for the blocks to show its fate.
-            Ok(Fate::Pending) if order.expires <= now => continue,
+            Ok(TxOutcome::Pending) if order.expires <= now => continue,
             Err(error) if !error.is_block_gone() => return Err(error.into()),
-            Ok(Fate::Pending | Fate::Lost) | Err(_) => {}
+            Ok(TxOutcome::Pending | TxOutcome::Lost) | Err(_) => {}
         }
         left.push(order);
     }
@@ -217,7 +218,7 @@ async fn submit(
 
 /// Holds back a transaction in which the group would reject every order, and stores the reasons in `foreseen`. A
 /// rejected payment is sent anyway: only that cancels it, and the node and the peers have seen its signature.
-fn all_refused(group: &str, orders: usize, foreseen: Arc<Mutex<Refusals>>) -> Foresight {
+fn all_refused(group: &str, orders: usize, foreseen: Arc<Mutex<Refusals>>) -> SimulationCheck {
     let group = group.to_owned();
     Arc::new(move |events| {
         let refusals = refusals(&group, events);
@@ -236,8 +237,8 @@ struct TxRecorder {
 }
 
 #[async_trait]
-impl Announce for TxRecorder {
-    async fn signed(&self, ticket: &Ticket) -> Result<(), String> {
+impl BroadcastHook for TxRecorder {
+    async fn signed(&self, ticket: &PendingTx) -> Result<(), String> {
         match self.write(ticket).await {
             Ok(allowed) => allowed,
             Err(error) => Err(error.to_string()),
@@ -250,7 +251,7 @@ impl Announce for TxRecorder {
 }
 
 impl TxRecorder {
-    async fn write(&self, ticket: &Ticket) -> Result<Result<(), String>, StoreError> {
+    async fn write(&self, ticket: &PendingTx) -> Result<Result<(), String>, StoreError> {
         let tx = SignedTx {
             hash: ticket.hash.to_string(),
             from_height: ticket.from_height,

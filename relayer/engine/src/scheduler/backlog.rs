@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use folkmoot_plan::{Book, Duty, Key, Kind, Now, Proposal, View, plan};
+use folkmoot_plan::{Duty, DutyTracker, Key, Kind, Now, Proposal, View, plan};
 use folkmoot_rules::reached;
 
 use crate::metrics::Metrics;
@@ -34,7 +34,7 @@ impl Backlog {
             return;
         }
         self.counted_at = Some(now.clock);
-        let mut due = plan(view, &Book::default(), now);
+        let mut due = plan(view, &DutyTracker::default(), now);
         due.retain(|duty| !is_skipped(duty));
         let keys: BTreeSet<Key> = due.iter().map(|duty| duty.key(&view.chain)).collect();
         self.since.retain(|key, _| keys.contains(key));

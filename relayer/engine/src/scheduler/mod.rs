@@ -17,7 +17,7 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
 use folkmoot_chain::{BlockReader, BlockView, ChainError, Client};
-use folkmoot_plan::{Book, Duty, Key, Kind, Now, Progress, plan};
+use folkmoot_plan::{Duty, DutyTracker, Key, Kind, Now, Progress, plan};
 use folkmoot_rules::ProposalId;
 use tokio::sync::{mpsc, oneshot};
 use tokio_util::sync::CancellationToken;
@@ -52,7 +52,7 @@ pub(crate) struct Scheduler {
     commands: mpsc::Receiver<Command>,
     follower: BlockFollower,
     cache: GroupCache,
-    book: Book,
+    book: DutyTracker,
     pool: JobPool,
     rotation: Rotation,
     rechecks: Rechecks,
@@ -82,7 +82,7 @@ impl Scheduler {
             context,
             commands,
             cache: GroupCache::default(),
-            book: Book::default(),
+            book: DutyTracker::default(),
             rechecks: Rechecks::default(),
             backlog: Backlog::default(),
             waiters: Vec::new(),

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_api::msg::AskState;
-use folkmoot_plan::{Book, Key, Kind, Now, Progress, View, plan};
+use folkmoot_plan::{DutyTracker, Key, Kind, Now, Progress, View, plan};
 use folkmoot_rules::{ProposalId, Status};
 use tracing::{debug, info};
 
@@ -14,7 +14,7 @@ use crate::jobs::JobError;
 /// Closes all obsolete jobs. Skips the groups in `unread`, whose cached state is stale.
 pub(super) async fn close_all(
     context: &Context,
-    book: &mut Book,
+    book: &mut DutyTracker,
     view: View,
     unread: &BTreeMap<String, String>,
     now: Now,
@@ -33,7 +33,12 @@ pub(super) async fn close_all(
     }
 }
 
-fn found(book: &Book, mut view: View, unread: &BTreeMap<String, String>, now: Now) -> Vec<Key> {
+fn found(
+    book: &DutyTracker,
+    mut view: View,
+    unread: &BTreeMap<String, String>,
+    now: Now,
+) -> Vec<Key> {
     let waits = |progress| {
         matches!(
             progress,
@@ -53,7 +58,7 @@ fn found(book: &Book, mut view: View, unread: &BTreeMap<String, String>, now: No
         group.ballots.clear();
     }
     let groups: BTreeSet<&str> = view.groups.iter().map(|one| one.address.as_str()).collect();
-    let duties = plan(&view, &Book::default(), now);
+    let duties = plan(&view, &DutyTracker::default(), now);
     let wanted: BTreeSet<Key> = duties.iter().map(|duty| duty.key(&view.chain)).collect();
     let waiting = std::iter::once(first).chain(waiting).map(|(key, _)| key);
     let over = waiting.filter(|key| groups.contains(key.group.as_str()) && !wanted.contains(key));

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_plan::{Book, Duty, Key, Progress};
+use folkmoot_plan::{Duty, DutyTracker, Key, Progress};
 use folkmoot_store::StoreError;
 use futures::future::BoxFuture;
 use tracing::{debug, info};
@@ -51,7 +51,7 @@ impl OperatorRequests {
 
     /// Waits for the next request, which may never come. `saved` is the cursor as this process last wrote it. This is
     /// cancel-safe.
-    pub(super) async fn next(&mut self, book: &Book, saved: u64) -> OperatorRequest {
+    pub(super) async fn next(&mut self, book: &DutyTracker, saved: u64) -> OperatorRequest {
         loop {
             if let Some(pause) = &mut self.pause {
                 pause.as_mut().await;
@@ -70,7 +70,7 @@ impl OperatorRequests {
     /// Returns what has changed since the last poll, if anything.
     pub(super) async fn poll(
         &mut self,
-        book: &Book,
+        book: &DutyTracker,
         saved: u64,
     ) -> Result<Option<OperatorRequest>, StoreError> {
         let now = self.context.clock.now();
@@ -106,7 +106,7 @@ fn pause(context: &Context) -> BoxFuture<'static, ()> {
 }
 
 /// Whether this process wouldn't run the job now by itself.
-fn waits(book: &Book, key: &Key, now: u64) -> bool {
+fn waits(book: &DutyTracker, key: &Key, now: u64) -> bool {
     match book.progress(key) {
         None | Some(Progress::Running) => false,
         Some(Progress::BackingOff { until, .. } | Progress::Stuck { until, .. }) => until > now,

@@ -3,9 +3,10 @@
 use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
-use folkmoot_plan::{Book, Duty, Key, Progress};
+use folkmoot_plan::{Duty, DutyTracker, Key, Progress};
 use folkmoot_store::{
-    DutyFilter, DutyState, NewDuty, Order, PageRequest, Planned, Repository, Setback, StoreError,
+    DutyFilter, DutyState, FailedAttempt, NewDuty, Order, PageRequest, Planned, Repository,
+    StoreError,
 };
 use tracing::warn;
 
@@ -54,7 +55,7 @@ pub(super) enum AttemptResult {
 /// Adds the waiting jobs to `book`, and returns the jobs that were running when the relayer last stopped.
 pub(super) async fn open(
     context: &Context,
-    book: &mut Book,
+    book: &mut DutyTracker,
 ) -> Result<Vec<folkmoot_store::Duty>, StoreError> {
     let mut store = context.store.read().await?;
     let running = list(store.as_mut(), DutyState::Running).await?;
@@ -106,7 +107,7 @@ async fn list(
 /// record.
 pub(super) async fn claim_jobs(
     context: &Context,
-    book: &mut Book,
+    book: &mut DutyTracker,
     duties: Vec<Duty>,
 ) -> Result<Vec<ClaimedJob>, StoreError> {
     let chain = context.client.chain_id();
@@ -179,7 +180,7 @@ async fn claim(
         match known.state {
             // No other process uses this database, so the last attempt's result couldn't be recorded.
             DutyState::Running => {
-                let setback = Setback {
+                let setback = FailedAttempt {
                     not_before: now,
                     error: "how the last try ended is not known",
                     paid: false,
@@ -229,7 +230,7 @@ pub(super) async fn write(
             reason,
             cost,
         } => {
-            let setback = Setback {
+            let setback = FailedAttempt {
                 not_before: *not_before,
                 error: reason,
                 paid: cost.paid,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use folkmoot_chain::BlockView;
-use folkmoot_plan::{Book, Key, Progress};
+use folkmoot_plan::{DutyTracker, Key, Progress};
 
 /// Rechecks per block for jobs whose group the block mentions, for example through a payment, a new charter or a vote.
 const MAX_MENTIONED: usize = 8;
@@ -18,7 +18,7 @@ pub(super) struct Rechecks {
 
 impl Rechecks {
     /// Marks as due the stuck jobs that are worth rechecking after these blocks.
-    pub(super) fn mark_due(&mut self, book: &mut Book, blocks: &[BlockView], now: u64) {
+    pub(super) fn mark_due(&mut self, book: &mut DutyTracker, blocks: &[BlockView], now: u64) {
         let is_stuck = |progress| matches!(progress, Progress::Stuck { foreseen: true, until, .. } if until > now);
         let stuck = book.iter().filter(|(_, progress)| is_stuck(*progress));
         let mut stuck: Vec<Key> = stuck.map(|(key, _)| key.clone()).collect();
@@ -72,8 +72,8 @@ mod tests {
         }
     }
 
-    fn book() -> Book {
-        let mut book = Book::default();
+    fn book() -> DutyTracker {
+        let mut book = DutyTracker::default();
         for subject in 0..10 {
             for group in ["north", "south"] {
                 let stuck = Progress::Stuck {
@@ -87,7 +87,7 @@ mod tests {
         book
     }
 
-    fn due(book: &Book) -> Vec<Key> {
+    fn due(book: &DutyTracker) -> Vec<Key> {
         let due = |progress| matches!(progress, Progress::Stuck { until, .. } if until <= 5);
         let found = book.iter().filter(|(_, progress)| due(*progress));
         found.map(|(key, _)| key.clone()).collect()

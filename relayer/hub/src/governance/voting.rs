@@ -154,8 +154,9 @@ impl Voting {
                 .map_err(|error| Rule::Invalid.because(error))?;
             let digest = hex::FromHex::from_hex(field("digest"))
                 .map_err(|error| Rule::Unavailable.because(error))?;
-            let signature = folkmoot_wallets::collect(&wallet, &signature, &digest, &signing.text)
-                .map_err(|error| Rule::Forbidden.because(error))?;
+            let signature =
+                folkmoot_wallets::normalize_signature(&wallet, &signature, &digest, &signing.text)
+                    .map_err(|error| Rule::Forbidden.because(error))?;
             body["signatures"] = json!([signature]);
             signing.receipt = self.relayer.post(path, body).await?["receipt"]
                 .as_str()

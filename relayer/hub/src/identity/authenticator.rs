@@ -212,7 +212,7 @@ impl Authenticator {
                 let (wallet, text) =
                     self.sign_in_text(text.lines().nth(1).unwrap_or_default(), nonce)?;
                 // A sign-in has no typed data, so pass a random digest that nobody can have signed.
-                folkmoot_wallets::collect(&wallet, &signature, &rand::random(), &text)
+                folkmoot_wallets::normalize_signature(&wallet, &signature, &rand::random(), &text)
                     .map_err(|error| Rule::SignedOut.because(error))?;
                 let signing_in = async {
                     let caller = self.caller(wallet.key(), cooperative)?;

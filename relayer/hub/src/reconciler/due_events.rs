@@ -1,6 +1,6 @@
 //! Records the events that follow from decisions and deadlines.
 
-use folkmoot_commons::{Command, Kind, Motion, Refusal, Rule, carrying, due};
+use folkmoot_commons::{Command, Kind, Motion, Refusal, Rule, adoption_command, due};
 use tracing::debug;
 use uuid::Uuid;
 
@@ -75,7 +75,10 @@ impl Reconciler {
         let proofs = futures::future::try_join_all(found).await?;
         // The rules decide whether these proofs are enough.
         let is_recorded = self
-            .try_append(carrying(one, proofs.into_iter().flatten().collect()))
+            .try_append(adoption_command(
+                one,
+                proofs.into_iter().flatten().collect(),
+            ))
             .await?;
         if is_recorded {
             self.decision_time

@@ -12,7 +12,7 @@ mod stream_limits;
 mod subscriptions;
 
 use folkmoot_api::msg::SeatView;
-use folkmoot_journal::{Group, Happening, Model, News};
+use folkmoot_journal::{Group, Model, News, NewsKind};
 use folkmoot_words::{Words, say};
 
 use crate::paths;
@@ -56,11 +56,11 @@ fn news_for<'a>(model: &'a Model, wallet: &str) -> Vec<News<'a>> {
 fn headline(words: &Words, news: &News<'_>) -> (String, String) {
     let (group, address) = (words.foreign(news.group.name()), news.group.address());
     let (key, proposal) = match news.what {
-        Happening::Opened(one) => ("news-opened", one),
-        Happening::Closing(one) => ("news-closing", one),
-        Happening::Decided(one) => ("news-decided", one),
-        Happening::Vetoed(one) => ("news-vetoed", one),
-        Happening::OfficeEnding(role, until) => {
+        NewsKind::Opened(one) => ("news-opened", one),
+        NewsKind::Closing(one) => ("news-closing", one),
+        NewsKind::Decided(one) => ("news-decided", one),
+        NewsKind::Vetoed(one) => ("news-vetoed", one),
+        NewsKind::OfficeEnding(role, until) => {
             return (
                 say!(
                     words,

@@ -5,7 +5,7 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use folkmoot_journal::{Happening, Model};
+use folkmoot_journal::{Model, NewsKind};
 use folkmoot_rules::Seconds;
 use folkmoot_words::{Words, say};
 
@@ -77,11 +77,7 @@ impl Subscription {
             .max(now.saturating_sub(MAX_NEWS_AGE.0));
         let news = super::news_for(model, &self.wallet).into_iter();
         let fresh = news.filter(|one| {
-            one.at > since
-                || matches!(
-                    one.what,
-                    Happening::Closing(_) | Happening::OfficeEnding(..)
-                )
+            one.at > since || matches!(one.what, NewsKind::Closing(_) | NewsKind::OfficeEnding(..))
         });
         fresh
             .filter(|one| is_new(&one.key(), one.at) && super::is_among(&self.groups, one.group))

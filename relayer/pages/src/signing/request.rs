@@ -67,7 +67,12 @@ impl SigningRequest {
         hex::decode_to_slice(self.field("digest"), &mut digest)
             .map_err(|error| refusal.clone().because(error))?;
         for wallet in &self.wallets {
-            match folkmoot_wallets::collect(wallet, &answer, &digest, self.field("text")) {
+            match folkmoot_wallets::normalize_signature(
+                wallet,
+                &answer,
+                &digest,
+                self.field("text"),
+            ) {
                 Ok(signature) => return Ok(signature),
                 Err(error) => refusal = refusal.because(format!("wallet {wallet}: {error}")),
             }

@@ -134,7 +134,7 @@ fn check_test_signature(req: &RequestContext, wallet: &Wallet) -> Result<(), Ref
         return Ok(());
     };
     // No typed data was signed, so pass an unpredictable digest for it.
-    folkmoot_wallets::collect(wallet, &json!(answer), &rand::random(), TEST_TEXT)
+    folkmoot_wallets::normalize_signature(wallet, &json!(answer), &rand::random(), TEST_TEXT)
         .map(drop)
         .map_err(|_| Refusal::forbidden("cannot-sign"))
 }

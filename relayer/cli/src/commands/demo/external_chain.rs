@@ -4,7 +4,7 @@ use std::io::{IsTerminal, stdin};
 
 use clap::Args;
 use folkmoot_chain::{Client, Node};
-use folkmoot_stories::{Place, Tale, TimeScale};
+use folkmoot_stories::{ChainConfig, Story, TimeScale};
 use rand::RngCore;
 use rand::rngs::OsRng;
 
@@ -40,7 +40,7 @@ pub struct ChainChoiceArgs {
 
 impl ChainChoiceArgs {
     /// Checks the funds and uploads the group contract's code. Returns `None` if no node was given.
-    pub async fn open(&self, tale: &Tale) -> Result<Option<Place>, CliError> {
+    pub async fn open(&self, story: &Story) -> Result<Option<ChainConfig>, CliError> {
         if self.node.is_empty() {
             return Ok(None);
         }
@@ -52,7 +52,7 @@ impl ChainChoiceArgs {
         let config = self.signer.writer(&client, &self.prefix).await?;
         let gas_price = config.gas_price.clone();
         let session = Session::with(client, purse.clone(), config)?;
-        let mut place = Place {
+        let mut place = ChainConfig {
             nodes: self.node.clone(),
             purse,
             prefix: self.prefix.clone(),
@@ -62,7 +62,7 @@ impl ChainChoiceArgs {
             time: self.time_scale,
             edition: edition()?,
         };
-        check_funds(&session, &place, tale).await?;
+        check_funds(&session, &place, story).await?;
         let code = find(&session.client, &self.code).await?;
         place.code_id = ensure_stored(&session, code).await?.id;
         Ok(Some(place))
@@ -98,10 +98,14 @@ async fn confirm_time_travel(client: &Client) -> Result<(), CliError> {
 }
 
 /// Checks that the signing account can pay for the whole story.
-async fn check_funds(session: &Session, place: &Place, tale: &Tale) -> Result<(), CliError> {
+async fn check_funds(
+    session: &Session,
+    place: &ChainConfig,
+    story: &Story,
+) -> Result<(), CliError> {
     let (address, denom) = (&session.address, &place.denom);
     let held = session.client.balance(address, denom).await?;
-    let needed = place.cost(tale);
+    let needed = place.cost(story);
     if held >= needed {
         return Ok(());
     }

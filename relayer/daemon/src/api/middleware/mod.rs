@@ -214,7 +214,7 @@ pub(super) async fn admit(
     }
     let (mut head, body) = request.into_parts();
     head.extensions.insert(client);
-    head.extensions.insert(folkmoot_pages::Visitor(client.0));
+    head.extensions.insert(folkmoot_pages::ClientAddr(client.0));
     let body = Bytes::from_request(Request::from_parts(head.clone(), body), &());
     let body = timeout(time_limit, body).await;
     let body = body.map_err(|_| limiter.too_slow(time_limit))?;

@@ -15,7 +15,7 @@ use folkmoot_engine::accounts::CARRY_ORDERS;
 use folkmoot_engine::peers;
 use folkmoot_rules::SeatId;
 use folkmoot_store::{NewOrder, ReceiptId};
-use folkmoot_wallets::collect;
+use folkmoot_wallets::normalize_signature;
 use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::Value;
@@ -249,7 +249,7 @@ fn check_format(
     signable: &Signable,
 ) -> Result<Vec<WalletSignature>, Problem> {
     let signed = answers.iter().map(|(wallet, answer)| {
-        collect(wallet, answer, &signable.digest, &signable.text).map_err(|error| {
+        normalize_signature(wallet, answer, &signable.digest, &signable.text).map_err(|error| {
             let detail = format!("wallet {}: {error}", wallet.key());
             Problem::unprocessable(
                 "signature-foreign",

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use folkmoot_commons::{
-    Actor, Command, Event, Fact, Kind, Proof, Rule, Seal, Uuid, carrying, decide,
+    Actor, Command, Event, Fact, Kind, Proof, Rule, Seal, Uuid, adoption_command, decide,
 };
 use folkmoot_hub::{FeedEntry, FeedRequest};
 use serde_json::json;
@@ -225,7 +225,10 @@ async fn a_server_that_lies_is_noticed_and_not_believed() {
             "had no block",
         ),
         (
-            made(carrying(&proposed, valley.ids.iter().map(proof).collect())),
+            made(adoption_command(
+                &proposed,
+                valley.ids.iter().map(proof).collect(),
+            )),
             "the chain does not bear out",
         ),
         (by(0, booking, cancelled.clone()), "has not sealed it"),

@@ -1,6 +1,6 @@
 //! Checks each configured node, and compares it with the others.
 
-use folkmoot_chain::{Client, Market};
+use folkmoot_chain::{Client, FeeMarket};
 use folkmoot_daemon::config::Config;
 use folkmoot_store::{SqliteStore, Store};
 use tendermint_rpc::{Client as _, HttpClient};
@@ -117,7 +117,7 @@ fn assess(node: &NodeStatus, furthest: u64, next: Option<u64>) -> Check {
 /// Checks that `max_gas_price` covers the chain's current gas price.
 async fn price(config: &Config, node: &NodeStatus) -> Option<Check> {
     let (most, host) = (&config.fees.max_gas_price, node.client.node_host());
-    let mut market = Market::new(node.client.clone(), most.denom());
+    let mut market = FeeMarket::new(node.client.clone(), most.denom());
     let asked = market.price().await.ok()??;
     let found = format!("{host} charges {asked}, and `max_gas_price` allows {most}");
     if asked.is_above(most) {

@@ -24,15 +24,7 @@ impl UncheckedConfig {
     /// Validates all settings, and fails at the first invalid value.
     pub fn check(self) -> Result<Config, ConfigError> {
         let nodes = check_nodes(self.nodes.clone())?;
-        bech32::Hrp::parse(&self.prefix)
-            .map_err(|_| invalid("prefix", &self.prefix, "an address prefix such as wasm"))?;
-        if !is_denom(&self.denom) {
-            return Err(invalid(
-                "denom",
-                &self.denom,
-                "a denomination such as ustake",
-            ));
-        }
+        check_chain(&self)?;
         let requests_per_second = self.requests_per_second.map(|most| {
             NonZeroU32::new(most).ok_or_else(|| invalid("requests_per_second", most, "1 or more"))
         });
@@ -93,6 +85,16 @@ impl UncheckedConfig {
             log: self.log,
         })
     }
+}
+
+fn check_chain(config: &UncheckedConfig) -> Result<(), ConfigError> {
+    bech32::Hrp::parse(&config.prefix)
+        .map_err(|_| invalid("prefix", &config.prefix, "an address prefix such as wasm"))?;
+    if !is_denom(&config.denom) {
+        let expected = "a denomination such as ustake";
+        return Err(invalid("denom", &config.denom, expected));
+    }
+    Ok(())
 }
 
 fn check_reading(config: &UncheckedConfig) -> Result<(), ConfigError> {

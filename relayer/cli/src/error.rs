@@ -3,11 +3,11 @@
 use std::io;
 use std::path::PathBuf;
 
+use folkmoot_api::action::ActionError;
 use folkmoot_chain::keystore::KeystoreError;
 use folkmoot_chain::{ChainError, GasPriceError, SignerError, WriteError};
 use folkmoot_daemon::config::{ConfigError, HomeError};
 use folkmoot_daemon::log::LogError;
-use folkmoot_group::action::ActionError;
 use folkmoot_store::StoreError;
 use serde_json::{Value, json};
 use thiserror::Error;

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use folkmoot_group::charter::CharterSpec;
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_input::document::{Document, DocumentError, Format};
 use folkmoot_input::{clean, read_file};
 use serde::de::DeserializeOwned;

@@ -8,12 +8,12 @@ use std::str::FromStr;
 use std::time::Duration;
 
 use cosmwasm_std::Coin;
+use folkmoot_api::action::{Action, Ground};
+use folkmoot_api::document::{Answer, DocumentKind};
+use folkmoot_api::limits::MAX_WALLETS;
+use folkmoot_api::msg::{Claimant, Standing};
+use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_chain::is_denom;
-use folkmoot_group::action::{Action, Ground};
-use folkmoot_group::document::{Answer, DocumentKind};
-use folkmoot_group::limits::MAX_WALLETS;
-use folkmoot_group::msg::{Claimant, Standing};
-use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_input::members::{has_email, has_full_email, split_wallets};
 use folkmoot_presets::{House, Preset, UnknownPreset};
 use folkmoot_rules::{

@@ -4,13 +4,14 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::{no_connection, no_scheme};
-use folkmoot_daemon::api::ReceiptProof;
 use folkmoot_group::msg::ProposalId;
+use folkmoot_protocol::intake::{
+    self, Problem, ReceiptProof, ReceiptState, Submission, Submitted, paths,
+};
 use reqwest::StatusCode;
 use reqwest::header::RETRY_AFTER;
+use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
 use crate::CliError;
 
@@ -31,17 +32,11 @@ pub struct RelayerApi {
     http: reqwest::Client,
 }
 
-#[derive(Debug, Deserialize)]
-struct Submitted {
-    receipt: String,
-}
-
-/// The status of a ballot or order that was submitted to a relayer.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// The fields of a relayer's receipt that commands report.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Receipt {
     pub receipt: String,
-    /// `received`, `carried` or `refused`.
-    pub state: String,
+    pub state: ReceiptState,
     /// The hash of the transaction that includes it.
     pub tx: Option<String>,
     /// The height of that transaction's block.
@@ -54,7 +49,7 @@ pub struct Receipt {
 }
 
 /// A site's proof, and the fields of a receipt that it covers.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Signed {
     group: String,
     proposal: Option<ProposalId>,
@@ -62,31 +57,40 @@ pub struct Signed {
     proof: Box<ReceiptProof>,
 }
 
-/// Returns the path to which ballots on a proposal are posted.
-pub fn ballots_path(group: &str, proposal: ProposalId) -> String {
-    format!("/api/v1/groups/{group}/proposals/{proposal}/ballots")
-}
-
-/// Returns the path to which a group's orders are posted.
-pub fn orders_path(group: &str) -> String {
-    format!("/api/v1/groups/{group}/orders")
+impl From<intake::Receipt> for Receipt {
+    fn from(full: intake::Receipt) -> Self {
+        let signed = full.seat.zip(full.proof).map(|(seat, proof)| Signed {
+            group: full.group,
+            proposal: full.proposal,
+            seat,
+            proof: Box::new(proof),
+        });
+        Self {
+            receipt: full.receipt,
+            state: full.state,
+            tx: full.tx,
+            height: full.height,
+            reason: full.reason,
+            signed,
+        }
+    }
 }
 
 impl Receipt {
     /// Returns the reason if the ballot or order was rejected.
     pub fn refusal(&self) -> Option<&str> {
         let reason = self.reason.as_deref().unwrap_or("no reason was given");
-        (self.state == "refused").then_some(reason)
+        (self.state == ReceiptState::Refused).then_some(reason)
     }
 
     /// Describes the status in one line.
     pub fn words(&self) -> String {
         let receipt = &self.receipt;
-        match (self.state.as_str(), &self.tx, self.height) {
-            ("carried", Some(tx), Some(height)) => {
+        match (&self.state, &self.tx, self.height) {
+            (ReceiptState::Carried, Some(tx), Some(height)) => {
                 format!("Submitted in transaction {tx} in block {height}; receipt {receipt}.")
             }
-            ("carried", _, _) => format!("Submitted; receipt {receipt}."),
+            (ReceiptState::Carried, _, _) => format!("Submitted; receipt {receipt}."),
             _ => format!("The relayer has it and will submit it; receipt {receipt}."),
         }
     }
@@ -103,28 +107,25 @@ impl RelayerApi {
         })
     }
 
-    /// Posts a JSON body and parses the response. Fails if the relayer is unreachable or rejects the request.
+    /// Posts JSON to a path below `/api/v1/`. Fails if the relayer is unreachable or rejects the request.
     pub async fn post<R: DeserializeOwned>(
         &self,
         path: &str,
         body: &(impl Serialize + Sync),
     ) -> Result<R, CliError> {
-        let url = format!("{}{path}", self.url);
+        let url = format!("{}/api/v1/{path}", self.url);
         self.send(|| self.http.post(&url).json(body)).await
     }
 
     /// Submits a ballot or an order, and returns the receipt's ID.
-    pub async fn submit(
-        &self,
-        path: &str,
-        body: &(impl Serialize + Sync),
-    ) -> Result<String, CliError> {
-        Ok(self.post::<Submitted>(path, body).await?.receipt)
+    pub async fn submit(&self, group: &str, submission: &Submission) -> Result<String, CliError> {
+        let submitted: Submitted = self.post(&submission.path(group), submission).await?;
+        Ok(submitted.receipt)
     }
 
     /// Returns the URL at which a receipt can be read.
     pub fn receipt_url(&self, number: &str) -> String {
-        format!("{}/api/v1/receipts/{number}", self.url)
+        format!("{}/api/v1/{}", self.url, paths::receipt(number))
     }
 
     /// Polls a receipt until it is final or `wait` has passed. Giving up doesn't stop the relayer from submitting it.
@@ -132,14 +133,15 @@ impl RelayerApi {
         let url = self.receipt_url(number);
         let mut left = wait;
         loop {
-            let receipt: Receipt = self.send(|| self.http.get(&url)).await.map_err(|error| {
+            let response = self.send(|| self.http.get(&url)).await;
+            let receipt: intake::Receipt = response.map_err(|error| {
                 let what = format!(
                     "it was sent to the relayer, and may still be submitted; its receipt is {url}"
                 );
                 CliError::other(what, error)
             })?;
-            if receipt.state != "received" || left.is_zero() {
-                return Ok(receipt);
+            if receipt.state != ReceiptState::Received || left.is_zero() {
+                return Ok(receipt.into());
             }
             let pause = POLL_INTERVAL.min(left);
             SystemClock.sleep(pause).await;
@@ -198,10 +200,10 @@ pub fn is_refusal(error: &CliError) -> bool {
 
 /// Extracts the message of a problem document (RFC 9457), or else returns the start of the body.
 fn problem(body: &str) -> String {
-    let document: Option<Value> = serde_json::from_str(body).ok();
-    let part = |key| document.as_ref()?.get(key)?.as_str().map(str::to_owned);
-    part("detail")
-        .or_else(|| part("title"))
+    let Problem { detail, title, .. } = serde_json::from_str(body).unwrap_or_default();
+    [detail, title]
+        .into_iter()
+        .find(|text| !text.is_empty())
         .unwrap_or_else(|| body.chars().take(300).collect())
 }
 
@@ -232,7 +234,7 @@ mod tests {
     #[test]
     fn a_server_error_is_not_a_refusal() {
         let api = RelayerApi::at("http://127.0.0.1:1").unwrap();
-        let error = |status| api.read::<Value>(status, "no").unwrap_err();
+        let error = |status| api.read::<Submitted>(status, "no").unwrap_err();
         assert!(is_refusal(&error(StatusCode::CONFLICT)));
         assert!(!is_refusal(&error(StatusCode::BAD_GATEWAY)));
     }

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use clap::builder::ValueParser;
 use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command};
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
-use folkmoot_group::charter::CharterSpec;
 use folkmoot_site::{Running, Settings, SiteHome};
 use folkmoot_words::Denomination;
 

@@ -16,7 +16,7 @@
 //! | `jobs` | One file for each kind of job |
 //! | `orders` | Submits members' signed orders |
 //! | `accounts` | Signing accounts, balances and budgets |
-//! | `contract` | Typed queries to a group's contract |
+//! | `contract` | Reads a group's contract, and caches its members |
 //! | `peers` | Takes turns and shares messages with other relayers |
 //! | `maintenance` | Deletes old records, and closes orphaned ballots |
 

@@ -16,6 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use folkmoot_chain::Client;
+use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::Outcome;
 use tracing::warn;
 
@@ -276,8 +277,7 @@ impl Follower {
 
     fn reader<'a>(&'a self, group: &'a str) -> Reader<'a> {
         Reader {
-            client: &self.client,
-            group,
+            contract: GroupReader::new(&self.client, group),
             concurrency: self.concurrency,
         }
     }

@@ -7,15 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use folkmoot_api::charter::ElectorateKind;
-use folkmoot_api::msg::{
-    AskView, BallotView, CharterView, ClaimKey, ClaimView, ConcernView, CycleView, DelegationView,
-    DocumentView, HouseView, NoticeView, ObjectionRef, ObjectionView, ProposalView, QueryMsg,
-    Receipt, SeatView, StakeView, SubgroupView, TreasuryView, UplinkView, WeightView,
-};
+use folkmoot_api::msg::{BallotView, NoticeView, ProposalView, Receipt, SeatView, StakeView};
 use folkmoot_chain::{ChainError, Client, Node};
+use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::{Height, Moment, Phase, ProposalId, SeatId, Status, Tally};
 use futures::{StreamExt, TryStreamExt, stream};
-use serde::de::DeserializeOwned;
 use tracing::warn;
 
 use self::stale::Stale;
@@ -25,18 +21,6 @@ use crate::model::state::{About, Notice, Proposal, State, Treasury};
 use crate::model::{Group, Model};
 
 type Read<T> = Result<T, ChainError>;
-
-/// Reads every page of a list. Takes the query, a closure that gives an entry's pagination key, and any other query
-/// fields.
-macro_rules! list {
-    ($reader:expr, $query:ident, $after:expr $(, $field:ident: $value:expr)*) => {
-        $reader.client.list($reader.group, usize::MAX, |last, limit| QueryMsg::$query {
-            start_after: last.map($after),
-            limit: Some(limit),
-            $($field: $value,)*
-        })
-    };
-}
 
 impl Model {
     /// Adds a group straight from its contract, for callers without a journal. It has only the given proposals, and no
@@ -52,8 +36,7 @@ impl Model {
     ) -> Read<Arc<Group>> {
         let status = client.status().await?;
         let state = Reader {
-            client,
-            group,
+            contract: GroupReader::new(client, group),
             concurrency: 4,
         }
         .state(
@@ -77,10 +60,9 @@ impl Model {
     }
 }
 
-/// Queries one group's contract.
+/// Builds one group's state from its contract's answers.
 pub(crate) struct Reader<'a> {
-    pub(crate) client: &'a Client,
-    pub(crate) group: &'a str,
+    pub(crate) contract: GroupReader<'a>,
     /// The most concurrent requests.
     pub(crate) concurrency: usize,
 }
@@ -100,7 +82,7 @@ impl Reader<'_> {
                 Arc::clone(&state.about)
             }
             Some(state) => Arc::new(About {
-                group: self.query(QueryMsg::Group {}).await?,
+                group: self.contract.group_view().await?,
                 ..About::clone(&state.about)
             }),
             None => Arc::new(self.about(before).await?),
@@ -111,7 +93,7 @@ impl Reader<'_> {
         };
         let treasury = match fresh(stale.treasury) {
             Some(state) if stale.sums => {
-                let TreasuryView { sums, .. } = self.query(QueryMsg::Treasury {}).await?;
+                let sums = self.contract.treasury_view().await?.sums;
                 Arc::new(Treasury {
                     sums,
                     ..Treasury::clone(&state.treasury)
@@ -155,8 +137,8 @@ impl Reader<'_> {
     }
 
     async fn seats(&self) -> Read<Seats> {
-        let mut seats = Seats::from(list!(self, Seats, |one: &SeatView| one.seat).await?);
-        seats.keys = seats::keys(self.client, self.group).await?;
+        let mut seats = Seats::from(self.contract.seats().await?);
+        seats.keys = seats::keys(self.contract).await?;
         Ok(seats)
     }
 
@@ -164,16 +146,12 @@ impl Reader<'_> {
         let (seats, known) = (state.departing_seats(), &state.seats.departures);
         if is_stale || !known.iter().map(|one| &one.seat).eq(&seats) {
             let claims = &state.treasury.claims;
-            let read = seats::departures(self.client, self.group, seats, claims).await?;
+            let read = seats::departures(self.contract, seats, claims).await?;
             if read != *known {
                 Arc::make_mut(&mut state.seats).departures = read;
             }
         }
         Ok(())
-    }
-
-    async fn query<R: DeserializeOwned>(&self, query: QueryMsg) -> Read<R> {
-        self.client.smart(self.group, &query).await
     }
 
     async fn map_concurrently<I, T, F: Future<Output = Read<T>>>(
@@ -189,48 +167,42 @@ impl Reader<'_> {
     }
 
     async fn about(&self, before: Option<&State>) -> Read<About> {
-        let charter: CharterView = self.query(QueryMsg::Charter { version: None }).await?;
+        let charter = self.contract.charter().await?;
         let mut earlier_charters = before
             .map(|state| state.about.earlier_charters.clone())
             .unwrap_or_default();
         for version in (1..charter.version).skip(earlier_charters.len()) {
-            earlier_charters.push(
-                self.query(QueryMsg::Charter {
-                    version: Some(version),
-                })
-                .await?,
-            );
+            earlier_charters.push(self.contract.charter_version(Some(version)).await?);
         }
-        let representatives: Vec<SeatView> = self.query(QueryMsg::Representatives {}).await?;
+        let representatives = self.contract.representatives().await?;
         Ok(About {
-            group: self.query(QueryMsg::Group {}).await?,
+            group: self.contract.group_view().await?,
             charter,
             earlier_charters,
-            uplinks: list!(self, Uplinks, |one: &UplinkView| one.group.clone()).await?,
-            houses: self.query(QueryMsg::Houses {}).await?,
-            reviewed: list!(self, Reviewed, |one: &HouseView| one.group.clone()).await?,
-            subgroups: list!(self, Subgroups, |one: &SubgroupView| one.number).await?,
+            uplinks: self.contract.uplinks().await?,
+            houses: self.contract.houses().await?,
+            reviewed: self.contract.reviewed().await?,
+            subgroups: self.contract.subgroups().await?,
             representatives: representatives.iter().map(|seat| seat.seat).collect(),
-            roles: self.query(QueryMsg::Roles {}).await?,
-            delegations: list!(self, Delegations, |one: &DelegationView| one.seat).await?,
-            documents: list!(self, Documents, |one: &DocumentView| one.kind.clone()).await?,
+            roles: self.contract.roles().await?,
+            delegations: self.contract.delegations().await?,
+            documents: self.contract.documents().await?,
         })
     }
 
     async fn treasury(&self, stakers: BTreeSet<SeatId>) -> Read<Treasury> {
-        let TreasuryView { sums, .. } = self.query(QueryMsg::Treasury {}).await?;
+        let sums = self.contract.treasury_view().await?.sums;
         let mut cycles = Vec::new();
         for sum in &sums {
             if sum.last_cycle.is_some() {
-                cycles.extend(list!(self, Cycles, |one: &CycleView| one.cycle, denom: sum.balance.denom.clone()).await?);
+                cycles.extend(self.contract.cycles(&sum.balance.denom).await?);
             }
         }
         let mut stakes: BTreeMap<SeatId, Vec<StakeView>> = BTreeMap::new();
         if sums.iter().any(|sum| !sum.free_stakes.amount.is_zero())
             || cycles.iter().any(|one| !one.unsettled.amount.is_zero())
         {
-            let of_seat =
-                |seat| async move { Ok((seat, self.query(QueryMsg::Stakes { seat }).await?)) };
+            let of_seat = |seat| async move { Ok((seat, self.contract.stakes(seat).await?)) };
             stakes.extend(
                 self.map_concurrently(stakers.into_iter().collect(), of_seat)
                     .await?,
@@ -240,11 +212,7 @@ impl Reader<'_> {
                 !of_seat.is_empty()
             });
         }
-        let key = |one: &ClaimView| ClaimKey {
-            claimant: one.claimant.clone(),
-            denom: one.amount.denom.clone(),
-        };
-        let claims = list!(self, Claims, key).await?;
+        let claims = self.contract.claims().await?;
         Ok(Treasury {
             sums,
             stakes,
@@ -256,16 +224,10 @@ impl Reader<'_> {
     async fn notices(&self, about: &About) -> Read<Vec<Notice>> {
         let mut views = Vec::new();
         for link in &about.reviewed {
-            views.extend(
-                list!(self, Notices, |one: &NoticeView| one.proposal, group: link.group.clone())
-                    .await?,
-            );
+            views.extend(self.contract.notices(&link.group).await?);
         }
         let with_concerns = |view: NoticeView| async move {
-            let after = |one: &ConcernView| one.seat;
-            let concerns =
-                list!(self, Concerns, after, group: view.group.clone(), proposal: view.proposal)
-                    .await?;
+            let concerns = self.contract.concerns(&view.group, view.proposal).await?;
             Ok(Notice { view, concerns })
         };
         self.map_concurrently(views, with_concerns).await
@@ -275,7 +237,7 @@ impl Reader<'_> {
     async fn proposal_if_known(&self, id: ProposalId, state: &State) -> Read<Option<Proposal>> {
         match self.proposal(id, state).await {
             Err(error @ ChainError::Decode { .. }) => {
-                warn!(group = self.group, proposal = id.0, %error, "a proposal can't be decoded, and is shown as unreadable");
+                warn!(group = self.contract.address(), proposal = id.0, %error, "a proposal can't be decoded, and is shown as unreadable");
                 Ok(None)
             }
             read => read.map(Some),
@@ -283,7 +245,7 @@ impl Reader<'_> {
     }
 
     async fn proposal(&self, id: ProposalId, state: &State) -> Read<Proposal> {
-        let mut view: ProposalView = self.query(QueryMsg::ProposalView { proposal: id }).await?;
+        let mut view = self.contract.proposal(id).await?;
         if view
             .consent
             .is_none_or(|course| course.phase != Phase::Fallback)
@@ -295,16 +257,13 @@ impl Reader<'_> {
         let (content, versions) = match before.filter(|before| before.view.version == view.version)
         {
             Some(same) => (same.content.clone(), same.versions.clone()),
-            None if view.version == 1 => (
-                self.query(QueryMsg::Content { proposal: id }).await?,
-                Vec::new(),
-            ),
+            None if view.version == 1 => (self.contract.content(id).await?, Vec::new()),
             None => (
-                self.query(QueryMsg::Content { proposal: id }).await?,
-                self.query(QueryMsg::Versions { proposal: id }).await?,
+                self.contract.content(id).await?,
+                self.contract.versions(id).await?,
             ),
         };
-        let ballots = list!(self, Ballots, |one: &BallotView| one.seat, proposal: id).await?;
+        let ballots = self.contract.ballots(id).await?;
         let electorate = match before {
             Some(before) => before.electorate.clone(),
             None => {
@@ -323,17 +282,13 @@ impl Reader<'_> {
                 .await?
             }
         };
-        let after = |one: &ObjectionView| ObjectionRef {
-            version: one.version,
-            seat: one.seat,
-        };
         let objections = match view.consent {
-            Some(_) => list!(self, Objections, after, proposal: id).await?,
+            Some(_) => self.contract.objections(id).await?,
             None => Vec::new(),
         };
         let asks = match view.group_electorate.seats {
             0 => Vec::new(),
-            _ => list!(self, Asks, |one: &AskView| one.seat, proposal: id).await?,
+            _ => self.contract.asks(id).await?,
         };
         let receipt = self.receipt(&view).await?;
         Ok(Proposal {
@@ -354,12 +309,7 @@ impl Reader<'_> {
         if is_taken_back || matches!(view.status, Status::Open | Status::Resolving { .. }) {
             return Ok(None);
         }
-        match self
-            .query(QueryMsg::Receipt {
-                proposal: view.proposal,
-            })
-            .await
-        {
+        match self.contract.receipt(view.proposal).await {
             // The group's sunset ended the proposal before it was decided.
             Err(ChainError::Refused { .. }) if view.status == Status::Expired => Ok(None),
             read => read.map(Some),
@@ -385,12 +335,7 @@ impl Reader<'_> {
         while confirmed.len() < size && confirmed.len() + unconfirmed.len() > size {
             let asked = unconfirmed.split_off(unconfirmed.len().saturating_sub(self.concurrency));
             let decides = |seat| async move {
-                let WeightView { weight, .. } = self
-                    .query(QueryMsg::Weight {
-                        proposal: view.proposal,
-                        seat,
-                    })
-                    .await?;
+                let weight = self.contract.weight(view.proposal, seat).await?;
                 Ok((weight > 0).then_some(seat))
             };
             confirmed.extend(

@@ -1,7 +1,9 @@
 //! The error type of page handlers.
 
 use axum::http::StatusCode;
+use folkmoot_protocol::intake::Problem;
 use folkmoot_words::Words;
+use serde::Deserialize;
 use serde_json::Value;
 
 /// The reason why a request failed, with its HTTP status.
@@ -17,12 +19,7 @@ pub struct Refusal {
 impl Refusal {
     /// Converts a problem details object from the REST API.
     pub fn of_problem(problem: &Value) -> Self {
-        let text = |key: &str| problem[key].as_str().unwrap_or_default();
-        let status = problem["status"]
-            .to_string()
-            .parse()
-            .unwrap_or(StatusCode::SERVICE_UNAVAILABLE);
-        Self::new(status, text("type").trim_start_matches("/problems/")).because(text("detail"))
+        Problem::deserialize(problem).unwrap_or_default().into()
     }
 
     pub(crate) fn new(status: StatusCode, slug: &str) -> Self {
@@ -56,6 +53,22 @@ impl Refusal {
             _ => "refused",
         };
         words.term("problem", slug)
+    }
+}
+
+impl From<Problem> for Refusal {
+    fn from(problem: Problem) -> Self {
+        let status =
+            StatusCode::from_u16(problem.status).unwrap_or(StatusCode::SERVICE_UNAVAILABLE);
+        let slug = problem.code.as_str().trim_start_matches("/problems/");
+        Self::new(status, slug).because(problem.detail)
+    }
+}
+
+impl From<Refusal> for Problem {
+    fn from(refusal: Refusal) -> Self {
+        let kind = format!("/problems/{}", refusal.slug);
+        Self::from_parts(kind, refusal.status.as_u16(), refusal.detail)
     }
 }
 

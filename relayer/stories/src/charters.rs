@@ -1,8 +1,8 @@
 //! Builders for the charters that the stories use.
 
 use cosmwasm_std::coins;
-use folkmoot_group::action::ActionKind;
-use folkmoot_group::charter::{Basis, CharterSpec, Covers, Procedure, Round, Stage};
+use folkmoot_api::action::ActionKind;
+use folkmoot_api::charter::{Basis, CharterSpec, Covers, Procedure, Round, Stage};
 use folkmoot_presets::{Preset, Setting, UnknownPreset};
 use folkmoot_rules::{Rule, Seconds, Translation};
 

@@ -1,8 +1,8 @@
 //! The people in the stories. Their keys are derived from their names, and their signatures are real.
 
+use folkmoot_api::msg::{SeatSpec, SignedBallot, Standing, WalletSignature};
+use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_chain::keystore::EthereumSigner;
-use folkmoot_group::msg::{SeatSpec, SignedBallot, Standing, WalletSignature};
-use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_rules::{BallotFields, Choice, ProposalId};
 
 use crate::error::{Context, HostError, StoryError, StoryResult, broken};

@@ -1,8 +1,8 @@
 //! Handles requests from the demo's web app after the story ends: a seat, coins, more blocks or a later time.
 
-use folkmoot_group::charter::Delegating;
-use folkmoot_group::msg::{ProposalSpec, SeatSpec, Standing, Text};
-use folkmoot_group::wallet::Holder;
+use folkmoot_api::charter::Delegating;
+use folkmoot_api::msg::{ProposalSpec, SeatSpec, Standing, Text};
+use folkmoot_api::wallet::Holder;
 use folkmoot_pages::{PlaygroundCommand, PlaygroundCommands};
 use folkmoot_rules::{Choice, Ratio, Rule};
 

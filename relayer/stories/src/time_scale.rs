@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use folkmoot_group::charter::{CharterSpec, Filling, Role, Round, Stage};
+use folkmoot_api::charter::{CharterSpec, Filling, Role, Round, Stage};
 use folkmoot_rules::{Fallback, Seconds};
 use thiserror::Error;
 
@@ -117,7 +117,7 @@ impl FromStr for TimeScale {
 
 #[cfg(test)]
 mod tests {
-    use folkmoot_group::charter::Round;
+    use folkmoot_api::charter::Round;
     use folkmoot_presets::Setting;
     use folkmoot_rules::Rule;
 

@@ -1,11 +1,11 @@
 //! The groups of a plan on a chain, and their people.
 
 use cosmwasm_std::coins;
+use folkmoot_api::action::{Action, ActionKind};
+use folkmoot_api::charter::{CharterSpec, Covers, Procedure, Round};
+use folkmoot_api::msg::{ExecuteMsg, ProposalView, SeatSpec, SignedBallot, Standing};
+use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_chain::{Node, Signer};
-use folkmoot_group::action::{Action, ActionKind};
-use folkmoot_group::charter::{CharterSpec, Covers, Procedure, Round};
-use folkmoot_group::msg::{ExecuteMsg, ProposalView, SeatSpec, SignedBallot, Standing};
-use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_rules::{
     BallotFields, Base, Choice, Count, ProposalId, Ratio, Rule, Seconds, Status, Threshold,
 };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use folkmoot_group::msg::Verdict;
+use folkmoot_api::msg::Verdict;
 use folkmoot_rules::{Outcome, Status};
 use serde_json::Value;
 

@@ -7,6 +7,9 @@ use std::time::Duration;
 
 use cosmwasm_std::{CanonicalAddr, instantiate2_address};
 use faults::Proxy;
+use folkmoot_api::action::Action;
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::msg::{ExecuteMsg, InstantiateMsg, ProposalSpec, ProposalView, SeatSpec, Text};
 use folkmoot_chain::clock::{Clock, ManualClock, SystemClock};
 use folkmoot_chain::{
     Client, Included, Job, LocalSigner, Node, Signer, WriteError, Writer, WriterConfig, coin,
@@ -14,9 +17,6 @@ use folkmoot_chain::{
 };
 use folkmoot_daemon::relay::Contract;
 use folkmoot_embedded::group_code;
-use folkmoot_group::action::Action;
-use folkmoot_group::charter::CharterSpec;
-use folkmoot_group::msg::{ExecuteMsg, InstantiateMsg, ProposalSpec, ProposalView, SeatSpec, Text};
 use folkmoot_localnet::{Clock as ChainClock, Config as ChainConfig, Handle, spawn};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
 use k256::ecdsa::SigningKey;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use folkmoot_api::msg::SeatId;
 use folkmoot_chain::Event;
-use folkmoot_group::msg::SeatId;
 use serde::Serialize;
 
 use crate::display;
@@ -67,7 +67,7 @@ impl ProposalWarning {
     /// Describes the warning in one line.
     pub fn words(&self) -> String {
         let (action, reason) = (self.action, display::locale().reason(&self.reason));
-        match self.what == folkmoot_group::msg::Hindrance::Stake.as_str() {
+        match self.what == folkmoot_api::msg::Hindrance::Stake.as_str() {
             true => {
                 format!("Warning: action {action} affects the current holder's money: {reason}.")
             }

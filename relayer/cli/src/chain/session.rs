@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::{
     Account, Client, Draft, GasPrice, Job, LocalSigner, Node, Signer, Simulation, Writer,
     WriterConfig, execute,
 };
-use folkmoot_group::msg::ExecuteMsg;
 
 use super::errors;
 use super::reader::Reader;

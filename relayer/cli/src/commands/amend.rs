@@ -1,7 +1,7 @@
 //! `folkmoot amend`.
 
 use clap::Args;
-use folkmoot_group::msg::{ExecuteMsg, ProposalId};
+use folkmoot_api::msg::{ExecuteMsg, ProposalId};
 use serde::Serialize;
 
 use crate::args::ActingArgs;

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use folkmoot_group::msg::{ExecuteMsg, SeatId};
+use folkmoot_api::msg::{ExecuteMsg, SeatId};
 use serde::Serialize;
 
 use crate::args::ActingArgs;

@@ -8,9 +8,9 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
+use folkmoot_api::limits::MAX_BATCH;
+use folkmoot_api::msg::{ExecuteMsg, ProposalId, WalletSignature};
 use folkmoot_chain::{WriteError, execute};
-use folkmoot_group::limits::MAX_BATCH;
-use folkmoot_group::msg::{ExecuteMsg, ProposalId, WalletSignature};
 use serde::Serialize;
 
 use self::outcome::{Detail, FileOutcome, ValidFile};

@@ -1,8 +1,8 @@
 //! `folkmoot concern`.
 
 use clap::{Args, Subcommand};
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::{ProposalId, SeatId};
 use folkmoot_words::Words;
 use serde::Serialize;

@@ -1,8 +1,8 @@
 //! `folkmoot delegate`.
 
 use clap::{Args, Subcommand};
+use folkmoot_api::msg::{DelegationView, ExecuteMsg, SeatId};
 use folkmoot_chain::Client;
-use folkmoot_group::msg::{DelegationView, ExecuteMsg, SeatId};
 use folkmoot_rules::Seconds;
 use folkmoot_words::Words;
 use serde::Serialize;

@@ -3,10 +3,10 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
+use folkmoot_api::action::Action;
+use folkmoot_api::document::{Answer, DocumentKind, DocumentSpec};
+use folkmoot_api::msg::DocumentView;
 use folkmoot_chain::Client;
-use folkmoot_group::action::Action;
-use folkmoot_group::document::{Answer, DocumentKind, DocumentSpec};
-use folkmoot_group::msg::DocumentView;
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 

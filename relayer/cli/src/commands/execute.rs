@@ -1,9 +1,9 @@
 //! `folkmoot execute`: the steps that anyone can take, so that a group never depends on a relayer.
 
 use clap::Args;
+use folkmoot_api::msg::{ExecuteMsg, ProposalId, ProposalView, SeatId};
 use folkmoot_chain::Node;
 use folkmoot_daemon::relay::proposal_of;
-use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalView, SeatId};
 use folkmoot_plan::{Kind, due};
 use folkmoot_rules::{Outcome, Status};
 use serde::Serialize;

@@ -1,7 +1,7 @@
 //! `folkmoot join`.
 
 use clap::Args;
-use folkmoot_group::action::Action;
+use folkmoot_api::action::Action;
 use folkmoot_rules::Seconds;
 
 use crate::args::ActingArgs;

@@ -1,8 +1,8 @@
 //! `folkmoot leave`.
 
 use clap::Args;
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{ExecuteMsg, SeatView};
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{ExecuteMsg, SeatView};
 use serde::Serialize;
 
 use crate::args::ActingArgs;

@@ -1,7 +1,7 @@
 //! `folkmoot names`: manages the address book.
 
 use clap::{Args, Subcommand};
-use folkmoot_group::wallet::Wallet;
+use folkmoot_api::wallet::Wallet;
 use serde::Serialize;
 
 use crate::args::HomeArgs;

@@ -1,8 +1,8 @@
 //! `folkmoot objection`.
 
 use clap::{Args, Subcommand};
+use folkmoot_api::msg::{ExecuteMsg, ObjectionState, ObjectionView, ProposalId, Resolution};
 use folkmoot_chain::Client;
-use folkmoot_group::msg::{ExecuteMsg, ObjectionState, ObjectionView, ProposalId, Resolution};
 use folkmoot_words::Words;
 use serde::Serialize;
 

@@ -8,10 +8,10 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use cosmwasm_std::Coin;
-use folkmoot_group::action::{Action, Bill};
-use folkmoot_group::charter::Procedure;
-use folkmoot_group::msg::{ExecuteMsg, GroupView, ProposalSpec, SeatId, SeatSpec, Standing, Text};
-use folkmoot_group::wallet::Holder;
+use folkmoot_api::action::{Action, Bill};
+use folkmoot_api::charter::Procedure;
+use folkmoot_api::msg::{ExecuteMsg, GroupView, ProposalSpec, SeatId, SeatSpec, Standing, Text};
+use folkmoot_api::wallet::Holder;
 use folkmoot_rules::ProposalId;
 use serde::{Deserialize, Serialize};
 
@@ -229,7 +229,7 @@ async fn actions(args: ActionArgs, reader: &Reader<'_>) -> Result<Vec<Action>, C
     actions.extend(args.appoint.into_iter().map(Action::appoint));
     actions.extend(args.release.into_iter().map(Action::release));
     if let Some(path) = args.amend_charter {
-        let (current, mut charter) = (reader.charter(None).await?, input::read_charter(&path)?);
+        let (current, mut charter) = (reader.charter().await?, input::read_charter(&path)?);
         // Without an heir, the contract falls back on the founder, who on a site is the host.
         let nobody = current
             .charter
@@ -374,7 +374,7 @@ fn number_and_deadline(
 /// Finds the procedure that applies to these actions. The contract itself rejects a proposal that mixes procedures.
 async fn procedure(reader: &Reader<'_>, actions: &[Action]) -> Result<Option<Procedure>, CliError> {
     let bill = Bill::of(actions)?;
-    let charter = reader.charter(None).await?.charter;
+    let charter = reader.charter().await?.charter;
     if let Some(Action::Rescind { proposal }) = actions.first() {
         let name = reader.proposal(*proposal).await?.procedure;
         let mut all = charter.procedures.into_iter();

@@ -1,9 +1,9 @@
 //! `folkmoot recovery`.
 
 use clap::{Args, Subcommand};
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{ExecuteMsg, Initiator, KeysView, RecoveryPlan, SeatId};
-use folkmoot_group::wallet::Wallet;
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{ExecuteMsg, Initiator, KeysView, RecoveryPlan, SeatId};
+use folkmoot_api::wallet::Wallet;
 use folkmoot_words::Words;
 use serde::Serialize;
 

@@ -1,10 +1,10 @@
 //! `folkmoot role`.
 
 use clap::{Args, Subcommand};
+use folkmoot_api::action::Action;
+use folkmoot_api::charter::Filling;
+use folkmoot_api::msg::{ExecuteMsg, NominationView, RoleView, SeatId};
 use folkmoot_chain::Client;
-use folkmoot_group::action::Action;
-use folkmoot_group::charter::Filling;
-use folkmoot_group::msg::{ExecuteMsg, NominationView, RoleView, SeatId};
 use folkmoot_words::Words;
 use serde::Serialize;
 
@@ -356,8 +356,8 @@ impl Report for RoleReport {
 
 #[cfg(test)]
 mod tests {
-    use folkmoot_group::charter::Role;
-    use folkmoot_group::msg::{NominationObjection, RoleHolder};
+    use folkmoot_api::charter::Role;
+    use folkmoot_api::msg::{NominationObjection, RoleHolder};
 
     use super::*;
 

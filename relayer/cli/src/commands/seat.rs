@@ -4,9 +4,9 @@ mod admit;
 mod list;
 
 use clap::{Args, Subcommand};
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{ExecuteMsg, SeatId, SeatView, Standing};
-use folkmoot_group::wallet::{Holder, Wallet};
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{ExecuteMsg, SeatId, SeatView, Standing};
+use folkmoot_api::wallet::{Holder, Wallet};
 use serde::Serialize;
 
 use crate::args::ActingArgs;

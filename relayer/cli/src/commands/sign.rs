@@ -5,11 +5,11 @@ mod action;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
+use folkmoot_api::msg::{ProposalId, SeatId, WalletSignature};
+use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::Client;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::{KeyKind, KeyName};
-use folkmoot_group::msg::{ProposalId, SeatId, WalletSignature};
-use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{Choice, Seconds};
 use folkmoot_wallets::{normalize_signature, sign_adr036, sign_eip191, sign_eip712};
 use serde::Serialize;

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, value_parser};
 use folkmoot_chain::Client;
-use folkmoot_group::msg::{ProposalView, QueryMsg};
+use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::{
     BallotOptions, Choice, Electorate, Outcome, ProposalId, Rule, Seconds, Tally, outcome,
 };
@@ -132,9 +132,7 @@ async fn last_year(client: &Client, address: &str) -> Result<(u32, Vec<f64>), Cl
         Vec::new(),
     );
     for proposal in (1..=group.proposals).rev().map(ProposalId) {
-        let view: ProposalView = client
-            .smart(address, &QueryMsg::ProposalView { proposal })
-            .await?;
+        let view = GroupReader::new(client, address).proposal(proposal).await?;
         if Seconds::days(365).after(view.opened_at) < now {
             break;
         }

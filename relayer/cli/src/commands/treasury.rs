@@ -7,8 +7,8 @@ mod queries;
 
 use clap::{Args, Subcommand};
 use cosmwasm_std::Coin;
+use folkmoot_api::msg::{ExecuteMsg, TreasuryView};
 use folkmoot_chain::{Client, execute};
-use folkmoot_group::msg::{ExecuteMsg, TreasuryView};
 use serde::Serialize;
 
 use crate::args::{ChainArgs, SignArgs};

@@ -6,8 +6,8 @@ mod receipt;
 use std::path::PathBuf;
 
 use clap::Args;
-use folkmoot_group::msg::WalletSignature;
-use folkmoot_group::wallet::Wallet;
+use folkmoot_api::msg::WalletSignature;
+use folkmoot_api::wallet::Wallet;
 use folkmoot_wallets::signs_typed_data;
 use serde::Serialize;
 

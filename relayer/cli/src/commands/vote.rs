@@ -1,10 +1,8 @@
 //! `folkmoot vote`.
 
 use clap::Args;
+use folkmoot_api::msg::{ConsentView, ExecuteMsg, ProposalId, ProposalView, SeatView, WeightView};
 use folkmoot_daemon::relay::proposal_of;
-use folkmoot_group::msg::{
-    ConsentView, ExecuteMsg, ProposalId, ProposalView, SeatView, WeightView,
-};
 use folkmoot_plan::{Ballot, DelegatedSeat, assess_with};
 use folkmoot_rules::{Choice, Counted, SeatId, Status};
 use serde::Serialize;
@@ -115,7 +113,7 @@ async fn with_ballot(
             view.ballot_options.as_str()
         )));
     }
-    let WeightView { weight, carries } = reader.weight(view.proposal, seat.seat).await?;
+    let WeightView { weight, carries } = reader.weight_view(view.proposal, seat.seat).await?;
     if weight == 0 {
         return Err(CliError::refused(format!(
             "seat {} has no vote on proposal {}: it was not eligible to vote when the proposal opened",

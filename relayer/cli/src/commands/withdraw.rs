@@ -1,8 +1,8 @@
 //! `folkmoot withdraw`.
 
 use clap::Args;
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{ExecuteMsg, ProposalId};
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{ExecuteMsg, ProposalId};
 use serde::Serialize;
 
 use crate::args::ActingArgs;

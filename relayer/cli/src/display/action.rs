@@ -1,7 +1,7 @@
 //! Describes actions and adopted documents.
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::DocumentView;
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::DocumentView;
 use folkmoot_words::Words;
 
 use super::charter::charter;

@@ -1,6 +1,6 @@
 //! Describes charters and their procedures.
 
-use folkmoot_group::charter::{
+use folkmoot_api::charter::{
     Basis, CharterSpec, Covers, ElectorateKind, Procedure, Round, Stage, Weighting,
 };
 use folkmoot_rules::{QuorumMissed, ThresholdMissed, Translation};

@@ -1,7 +1,7 @@
 //! Formats amounts, counts and times, without rounding any amount.
 
 use cosmwasm_std::Coin;
-use folkmoot_group::msg::{TreasurySum, TreasuryView};
+use folkmoot_api::msg::{TreasurySum, TreasuryView};
 use folkmoot_rules::Seconds;
 
 use super::locale::locale;

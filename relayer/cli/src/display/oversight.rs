@@ -1,7 +1,7 @@
 //! Describes oversight groups (houses) and their reviews.
 
-use folkmoot_group::charter::Refer;
-use folkmoot_group::msg::{HouseView, LinkState};
+use folkmoot_api::charter::Refer;
+use folkmoot_api::msg::{HouseView, LinkState};
 use folkmoot_rules::ReviewMode;
 use folkmoot_words::Words;
 

@@ -1,6 +1,6 @@
 //! Describes a proposal's title, status and tally.
 
-use folkmoot_group::msg::{Origin, ProposalView};
+use folkmoot_api::msg::{Origin, ProposalView};
 use folkmoot_rules::{
     BallotOptions, Count, Electorate, Measure, Outcome, Phase, Rule, Status, Tally,
 };

@@ -59,10 +59,10 @@ fn sanitize_value(value: Value, multiline: bool) -> Value {
 #[cfg(test)]
 mod tests {
     use cosmwasm_std::{Binary, coin};
-    use folkmoot_group::action::Action;
-    use folkmoot_group::document::{Answer, DocumentKind, DocumentSpec};
-    use folkmoot_group::msg::{LinkState, SeatSpec, SeatView, Standing};
-    use folkmoot_group::wallet::{Holder, Wallet};
+    use folkmoot_api::action::Action;
+    use folkmoot_api::document::{Answer, DocumentKind, DocumentSpec};
+    use folkmoot_api::msg::{LinkState, SeatSpec, SeatView, Standing};
+    use folkmoot_api::wallet::{Holder, Wallet};
     use folkmoot_rules::{ProposalId, SeatId};
 
     use super::*;

@@ -1,6 +1,6 @@
 //! Describes seats, claimants and links to joint groups.
 
-use folkmoot_group::msg::{Claimant, LinkState, SeatView, Standing, UplinkView};
+use folkmoot_api::msg::{Claimant, LinkState, SeatView, Standing, UplinkView};
 use folkmoot_words::Words;
 
 use super::locale::locale;

@@ -1,13 +1,13 @@
 //! Table and snapshot tests for numbers, charters, actions and proposals.
 
 use cosmwasm_std::{Binary, Coin, HexBinary};
-use folkmoot_group::action::Action;
-use folkmoot_group::action::ActionKind;
-use folkmoot_group::charter::{
+use folkmoot_api::action::Action;
+use folkmoot_api::action::ActionKind;
+use folkmoot_api::charter::{
     Basis, CharterSpec, Covers, ElectorateKind, Procedure, Round, Stage, UpstreamPolicy, Weighting,
 };
-use folkmoot_group::msg::{Origin, ProposalSpec, ProposalView, SeatSpec, Standing, Text};
-use folkmoot_group::wallet::{Holder, Wallet};
+use folkmoot_api::msg::{Origin, ProposalSpec, ProposalView, SeatSpec, Standing, Text};
+use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_rules::{
     BallotOptions, Choice, Electorate, Facts, Height, Outcome, ProposalId, QuorumMissed, Rounds,
     Rule, SeatId, Seconds, Status, Tally, ThresholdMissed, Translation, early_outcome,

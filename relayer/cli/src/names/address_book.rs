@@ -5,9 +5,9 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::sync::OnceLock;
 
+use folkmoot_api::limits::MAX_NAME;
 use folkmoot_chain::folded;
 use folkmoot_daemon::config::Home;
-use folkmoot_group::limits::MAX_NAME;
 use tempfile::NamedTempFile;
 
 use crate::input::read_json;

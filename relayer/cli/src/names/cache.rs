@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use folkmoot_api::action::Action;
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_chain::Client;
-use folkmoot_group::action::Action;
-use folkmoot_group::charter::CharterSpec;
 use folkmoot_journal::{Group, Seats};
 use folkmoot_rules::SeatId;
 use folkmoot_words::{Change, Names, Words};
@@ -75,7 +75,7 @@ impl NameCache {
     /// Fetches the names of a group's seats.
     pub async fn read_seats(&mut self, reader: &Reader<'_>) {
         if !self.seats.contains_key(reader.address())
-            && let Ok(seats) = reader.seats(usize::MAX).await
+            && let Ok(seats) = reader.seats().await
         {
             let group = reader.address().to_owned();
             self.seats.insert(group, Arc::new(seats.into()));
@@ -104,7 +104,7 @@ impl NameCache {
                 Action::AnswerConcern { house: group, .. }
                 | Action::ProposeUpstream { group, .. } => self.read_seats(&reader.of(group)).await,
                 Action::AmendCharter { version, .. } => {
-                    if let Ok(before) = reader.charter(Some(*version)).await {
+                    if let Ok(before) = reader.charter_version(Some(*version)).await {
                         self.read_groups(reader, &before).await;
                         let which = (reader.address().to_owned(), *version);
                         self.charters.insert(which, Arc::new(before.charter));

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use folkmoot_api::msg::{GroupView, SeatId, SeatView};
 use folkmoot_chain::{Client, folded};
-use folkmoot_group::msg::{GroupView, SeatId, SeatView};
 
 use super::address_book::AddressBook;
 use crate::chain::code::{CodeArgs, group_code};
@@ -92,7 +92,7 @@ impl Lookup {
     /// Resolves a member's name to a seat number.
     pub async fn seat(&self, name: &str) -> Result<SeatId, CliError> {
         let (client, group) = self.seat_context(name).await?;
-        let seats = Reader::new(&client, group).seats(usize::MAX).await?;
+        let seats = Reader::new(&client, group).seats().await?;
         match find_seat(&seats, name)? {
             Some(seat) => Ok(seat.seat),
             None => Err(no_seat(&seats, name, "write a seat's name or number")),
@@ -106,7 +106,7 @@ impl Lookup {
         }
         let (client, group) = self.seat_context(name).await?;
         let reader = Reader::new(&client, group);
-        let seats = reader.seats(usize::MAX).await?;
+        let seats = reader.seats().await?;
         let own = self.book.address(name);
         let Some(seat) = find_seat(&seats, name)? else {
             let advice =
@@ -142,7 +142,7 @@ impl Lookup {
     /// Resolves a claimant to a seat number, or else to an address book entry.
     pub async fn claimant(&self, name: &str) -> Result<String, CliError> {
         let (client, group) = self.seat_context(name).await?;
-        let seats = Reader::new(&client, group).seats(usize::MAX).await?;
+        let seats = Reader::new(&client, group).seats().await?;
         match (find_seat(&seats, name)?, self.book.address(name)) {
             (Some(seat), _) => Ok(seat.seat.to_string()),
             (None, Some(address)) => Ok(address.to_owned()),

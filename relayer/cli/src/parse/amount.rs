@@ -1,9 +1,9 @@
 //! Amounts with their unit, such as `500ustake` or `12,50EUR`.
 
 use cosmwasm_std::Coin;
+use folkmoot_api::limits::MAX_COINS;
 use folkmoot_chain::is_denom;
 use folkmoot_commons::{Currency, Money};
-use folkmoot_group::limits::MAX_COINS;
 use folkmoot_input::{AmountError, AmountFormat, currencies_of_symbol};
 use folkmoot_words::Words;
 

@@ -8,6 +8,7 @@ use folkmoot_chain::keystore::{KeyInfo, KeyKind};
 use folkmoot_chain::{Client, Event, Node};
 use folkmoot_daemon::relay::order_events;
 use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_protocol::intake::ReceiptState;
 use folkmoot_rules::Seconds;
 use folkmoot_wallets::{sign_adr036, sign_eip712};
 
@@ -128,7 +129,7 @@ impl RelayedSigner {
         let events = match &file.order {
             None => Vec::new(),
             // A repeated ballot counts once, but rerunning the command would sign a second order.
-            Some(order) if receipt.state != "carried" => {
+            Some(order) if receipt.state != ReceiptState::Carried => {
                 return Err(CliError::refused(format!(
                     "the relayer has the order, but did not submit it within {} s. It may still do so until {}: \
                      before you try again, check {}",

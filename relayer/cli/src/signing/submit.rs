@@ -1,10 +1,11 @@
 //! Posts signed ballots and orders to a relayer.
 
 use folkmoot_group::msg::WalletSignature;
+use folkmoot_protocol::intake::Submission;
 
 use super::file::{FileError, SignedFile};
 use crate::CliError;
-use crate::relayer_api::{self, RelayerApi};
+use crate::relayer_api::RelayerApi;
 
 /// The advice for a payment that the group refused and cancelled.
 pub const CANCELLED: &str = "The payment is cancelled. To pay, sign a new one.";
@@ -15,15 +16,13 @@ pub async fn submit_file(
     file: &SignedFile,
     signed: Vec<WalletSignature>,
 ) -> Result<String, CliError> {
-    match (&file.ballot, &file.order) {
-        (Some(ballot), _) => {
-            let path = relayer_api::ballots_path(&file.group, ballot.proposal);
-            api.submit(&path, &ballot.signed(signed)).await
-        }
-        (None, Some(order)) => {
-            let path = relayer_api::orders_path(&file.group);
-            api.submit(&path, &order.signed(signed)).await
-        }
-        (None, None) => Err(CliError::refused(FileError::Kind.to_string())),
-    }
+    let submission = match (&file.ballot, &file.order) {
+        (Some(ballot), _) => Submission::Ballot {
+            proposal: ballot.proposal,
+            ballot: ballot.signed(signed),
+        },
+        (None, Some(order)) => Submission::Order(order.signed(signed)),
+        (None, None) => return Err(CliError::refused(FileError::Kind.to_string())),
+    };
+    api.submit(&file.group, &submission).await
 }

@@ -1,8 +1,8 @@
 //! Checks that a ballot or an order can be submitted and paid for before its deadline. We issue a receipt only if it
 //! can.
 
-use axum::http::StatusCode;
 use folkmoot_chain::Node;
+use folkmoot_protocol::intake::Code;
 use folkmoot_store::DAY;
 
 use super::{AppState, Problem};
@@ -26,8 +26,7 @@ pub(super) async fn check_payer(
         let detail = format!(
             "this relayer follows group {group} and carries nothing for it: hand it in to the group's own relayer"
         );
-        let title = "Nothing is carried for this group here";
-        return Err(unavailable("no-carrier", title, detail).with("group", group));
+        return Err(Problem::new(Code::NoCarrier, detail).with("group", group));
     };
     let price = context.accounts.prices().current();
     let price = price.map_err(|too_dear| cannot_pay(too_dear.to_string()))?;
@@ -117,11 +116,7 @@ pub(super) fn check_margin(state: &AppState, until: u64) -> Result<(), Problem> 
                 let detail = format!(
                     "the relayer has seen no block for {idle} seconds: by now it may be too late"
                 );
-                Err(unavailable(
-                    "node-gone",
-                    "The chain can't be asked just now",
-                    detail,
-                ))
+                Err(Problem::new(Code::NodeGone, detail))
             }
             _ => Ok(()),
         };
@@ -129,16 +124,11 @@ pub(super) fn check_margin(state: &AppState, until: u64) -> Result<(), Problem> 
     let detail = format!(
         "{left} seconds are left until {until}, and it takes up to {needed} to carry it: it might come too late"
     );
-    let (status, title) = (StatusCode::CONFLICT, "It is too late");
-    Err(Problem::new(status, "too-late", title, detail)
+    Err(Problem::new(Code::TooLate, detail)
         .with("until", until)
         .with("now", now.time))
 }
 
 fn cannot_pay(detail: String) -> Problem {
-    unavailable("cannot-pay", "The relayer can't pay for it", detail)
-}
-
-fn unavailable(slug: &str, title: &'static str, detail: String) -> Problem {
-    Problem::new(StatusCode::SERVICE_UNAVAILABLE, slug, title, detail)
+    Problem::new(Code::CannotPay, detail)
 }

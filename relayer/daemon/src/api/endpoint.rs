@@ -4,12 +4,13 @@ use axum::Router;
 use axum::handler::Handler;
 use axum::http::StatusCode;
 use axum::routing::{MethodRouter, get, post};
+use folkmoot_protocol::intake::{Problem, require_defaulted_fields};
 use schemars::JsonSchema;
 use schemars::r#gen::{SchemaGenerator, SchemaSettings};
 use schemars::schema::Schema;
 use serde_json::{Value, json};
 
-use super::{AppState, Problem};
+use super::AppState;
 
 const JSON: &str = "application/json";
 
@@ -161,6 +162,8 @@ pub(super) fn document(public: &[Endpoint], admin: &[Endpoint]) -> Value {
         }]);
     }
     let problem = schemas.subschema_for::<Problem>();
+    let mut definitions = schemas.take_definitions();
+    require_defaulted_fields(&mut definitions);
     json!({
         "openapi": "3.1.0",
         "info": {
@@ -173,7 +176,7 @@ pub(super) fn document(public: &[Endpoint], admin: &[Endpoint]) -> Value {
         "security": [],
         "paths": paths,
         "components": {
-            "schemas": schemas.take_definitions(),
+            "schemas": definitions,
             "responses": { "Problem": {
                 "description": "A refusal, as RFC 9457 has it. After 429 and 503, try again: the same ballot or order has the same receipt.",
                 "content": { super::problem::MEDIA_TYPE: { "schema": problem } },

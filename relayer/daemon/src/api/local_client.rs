@@ -1,12 +1,8 @@
-//! Gives the web app and the commons access to the relayer: the public endpoints, called in process, and a few more
-//! actions.
+//! Gives the web app and the commons access to the relayer: signed messages, transactions and the creation of groups.
 
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use axum::Router;
-use axum::body::{Body, to_bytes};
-use axum::http::{Method, Request, StatusCode};
 use cosmos_sdk_proto::Any;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::{BroadcastHook, Job, PendingTx, TxHash, WriteError, Writer, execute};
@@ -14,13 +10,11 @@ use folkmoot_engine::Context;
 use folkmoot_engine::accounts::CARRY_ORDERS;
 use folkmoot_founding::{CodeInfo, Founding};
 use folkmoot_pages::{Call, Intake, Refusal};
+use folkmoot_protocol::intake::{self, Code, Service};
 use folkmoot_rules::SeatId;
 use folkmoot_store::StoreError;
-use hyper::service::Service;
-use hyper_util::service::TowerToHyperService;
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use super::middleware::Client;
 use super::{AppState, Problem, admission, transactions};
 use crate::config::MAX_HOSTED;
 
@@ -30,20 +24,13 @@ const FOUNDINGS: &str = "foundings";
 /// Implements the traits through which the web app and the commons reach the relayer.
 pub(crate) struct LocalClient {
     state: AppState,
-    endpoints: TowerToHyperService<Router>,
     /// The contract code for new groups.
     code_id: Option<u64>,
 }
 
 impl LocalClient {
     pub(crate) fn new(state: AppState, code_id: Option<u64>) -> Self {
-        Self {
-            endpoints: TowerToHyperService::new(
-                super::routes::endpoints().with_state(state.clone()),
-            ),
-            state,
-            code_id,
-        }
+        Self { state, code_id }
     }
 
     /// Sends messages within a group's budget. Returns the height of their block.
@@ -70,47 +57,22 @@ impl LocalClient {
     fn writer(&self, group: &str) -> Result<Writer, Problem> {
         let writer = self.state.context.any_writer(group);
         writer.map_err(|error| {
-            Problem::new(
-                StatusCode::SERVICE_UNAVAILABLE,
-                "no-carrier",
-                "Nothing is carried for it here",
-                error.to_string(),
-            )
+            Problem::new(Code::NoCarrier, error.to_string())
+                .titled("Nothing is carried for it here")
         })
     }
 }
 
 impl From<Problem> for Refusal {
     fn from(problem: Problem) -> Self {
-        Self::of_problem(&json!(problem))
+        intake::Problem::from(problem).into()
     }
 }
 
 #[async_trait]
 impl Intake for LocalClient {
-    async fn ask(&self, path: &str, body: Option<Value>) -> Result<Value, Refusal> {
-        let request = Request::builder()
-            .method(if body.is_some() {
-                Method::POST
-            } else {
-                Method::GET
-            })
-            .uri(format!("/api/v1/{path}"))
-            // The page's own request has already been counted.
-            .extension(Client::default())
-            .body(body.map_or_else(Body::empty, |body| body.to_string().into()))
-            .map_err(|error| Problem::malformed(error.to_string()))?;
-        let Ok(response) = self.endpoints.call(request).await;
-        let is_good = response.status().is_success();
-        let answer = to_bytes(response.into_body(), usize::MAX)
-            .await
-            .unwrap_or_default();
-        let answer = serde_json::from_slice(&answer).unwrap_or_default();
-        if is_good {
-            Ok(answer)
-        } else {
-            Err(Refusal::of_problem(&answer))
-        }
+    fn service(&self) -> Box<dyn Service + '_> {
+        Box::new(self.state.clone())
     }
 
     async fn call(&self, group: &str, seat: SeatId, message: &ExecuteMsg) -> Result<u64, Refusal> {
@@ -200,30 +162,20 @@ impl Intake for LocalClient {
     }
 }
 
-#[async_trait]
 impl folkmoot_hub::Relayer for LocalClient {
     fn signer(&self, group: &str) -> Option<Arc<dyn folkmoot_chain::Signer>> {
         self.state.context.accounts.signer(group)
     }
 
-    async fn post(&self, path: &str, body: Value) -> Result<Value, folkmoot_commons::Refusal> {
-        Ok(self.ask(path, Some(body)).await?)
-    }
-
-    async fn get(&self, path: &str) -> Result<Value, folkmoot_commons::Refusal> {
-        Ok(self.ask(path, None).await?)
+    fn service(&self) -> Box<dyn Service + '_> {
+        Box::new(self.state.clone())
     }
 }
 
 fn unwritten(error: WriteError) -> Problem {
     match error.refusal() {
         Some(refusal) => transactions::refused(&refusal.log),
-        None => Problem::new(
-            StatusCode::SERVICE_UNAVAILABLE,
-            "not-sent",
-            "It could not be sent",
-            error.to_string(),
-        ),
+        None => Problem::new(Code::NotSent, error.to_string()),
     }
 }
 

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use axum::http::StatusCode;
 use folkmoot_api::msg::ProposalView;
 use folkmoot_chain::ChainError;
 use folkmoot_engine::contract::Roster;
+use folkmoot_protocol::intake::Code;
 use folkmoot_rules::ProposalId;
 
 use super::{AppState, Problem};
@@ -29,8 +29,7 @@ pub(super) async fn followed(state: &AppState, group: &str) -> Result<Arc<Roster
         return Err(Problem::unreadable(group));
     }
     let detail = format!("this relayer does not follow a group {group}");
-    let title = "The group is not followed here";
-    Err(missing("group-not-followed", title, detail).with("group", group))
+    Err(Problem::new(Code::GroupNotFollowed, detail).with("group", group))
 }
 
 /// Queries the roster of a group that the engine hasn't read yet.
@@ -53,7 +52,7 @@ pub(super) async fn proposal(
 ) -> Result<ProposalView, Problem> {
     let unknown = || {
         let detail = format!("group {group} has no proposal {proposal}");
-        missing("proposal-unknown", "No such proposal", detail).with("proposal", proposal.0)
+        Problem::new(Code::ProposalUnknown, detail).with("proposal", proposal.0)
     };
     if proposal.0 > roster.newest.0.saturating_add(AHEAD) {
         return Err(unknown());
@@ -82,8 +81,4 @@ async fn view(
     let cache_key = format!("proposal {group}/{proposal}");
     let height = state.context.pulse.moment().next_height;
     state.queries.fetch(height, cache_key, view).await
-}
-
-fn missing(slug: &str, title: &'static str, detail: String) -> Problem {
-    Problem::new(StatusCode::NOT_FOUND, slug, title, detail)
 }

@@ -19,14 +19,17 @@ mod proof;
 mod query_cache;
 mod receipts;
 mod routes;
+mod service;
+mod signable;
 mod signatures;
 mod state;
 mod transactions;
 
+pub use folkmoot_protocol::intake::ReceiptProof;
 pub(crate) use local_client::LocalClient;
 pub(crate) use middleware::acceptor;
 pub use problem::Problem;
-pub use proof::{ReceiptProof, SignedReceipt};
+pub use proof::SignedReceipt;
 pub use routes::openapi;
 pub(crate) use routes::{serve, serve_operator};
 pub(crate) use state::AppState;

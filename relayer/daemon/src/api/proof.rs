@@ -3,22 +3,9 @@
 //! A block's hash covers every block before it. If the site later shows another block at that
 //! height, the receipt proves that history was rewritten.
 
-use folkmoot_api::msg::WalletSignature;
+use folkmoot_protocol::intake::ReceiptProof;
 use folkmoot_wallets::{SignatureError, check_signature};
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
-
-/// The block that holds a ballot or an order, signed by the site. `folkmoot verify` checks it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
-pub struct ReceiptProof {
-    /// The site's chain.
-    pub chain_id: String,
-    /// In upper-case hexadecimal.
-    pub block_hash: String,
-    /// The site's account and its ADR-036 signature of the receipt.
-    pub signed: WalletSignature,
-}
+use serde::Deserialize;
 
 /// The fields of a receipt that its proof covers, as a member has saved them.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]

@@ -8,82 +8,29 @@ use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use folkmoot_chain::Node;
 use folkmoot_engine::jobs::ReceiptResult;
-use folkmoot_engine::orders::{OpenedProposal, OrderOutcome};
+use folkmoot_engine::orders::OrderOutcome;
+use folkmoot_protocol::intake::{Accepted, Code, Receipt, ReceiptProof, ReceiptState, Taken};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::{Ballot, BallotState, ReceiptId, SignedOrder};
 use folkmoot_wallets::sign_adr036;
-use schemars::JsonSchema;
 use serde::Serialize;
+use serde_json::Value;
 
-use super::proof::ReceiptProof;
 use super::{AppState, Problem, proof};
 
-/// The status of a signed ballot or order.
-#[derive(Serialize, JsonSchema)]
-pub(super) struct Receipt {
-    #[schemars(with = "String")]
-    receipt: ReceiptId,
-    state: ReceiptState,
-    group: String,
-    /// Null for an order.
-    proposal: Option<ProposalId>,
-    /// The proposal that an order opened, once this relayer has submitted the order.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    opened: Option<OpenedProposal>,
-    seat: Option<u64>,
-    wallet: String,
-    /// The hash of the last transaction that was signed to submit it.
-    tx: Option<String>,
-    /// The height of its block, if known.
-    height: Option<u64>,
-    /// Why it was rejected.
-    reason: Option<String>,
-    /// Unix seconds.
-    received_at: u64,
-    /// Unix seconds.
-    updated_at: u64,
-    /// Once it is in a block, on a site that runs its own chain.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    proof: Option<ReceiptProof>,
+/// The result of looking up a receipt.
+#[derive(Serialize)]
+#[serde(untagged)]
+pub(super) enum Found {
+    Local(Box<Receipt>),
+    /// A peer's response, unparsed, so that the fields of a newer release reach the client.
+    Peer(Value),
 }
 
-/// Whether a ballot or an order is pending, on chain or rejected.
-#[derive(Serialize, JsonSchema)]
-#[serde(rename_all = "snake_case")]
-enum ReceiptState {
-    Received,
-    Carried,
-    Refused,
-}
-
-impl From<BallotState> for ReceiptState {
-    fn from(state: BallotState) -> Self {
-        match state {
-            BallotState::Received => Self::Received,
-            BallotState::Carried => Self::Carried,
-            BallotState::Refused => Self::Refused,
-        }
-    }
-}
-
-/// The response to submitted ballots or orders.
-#[derive(Serialize, JsonSchema)]
-#[serde(rename_all = "snake_case")]
-pub(super) enum Accepted {
-    /// The receipt ID of a single ballot or order.
-    Receipt(String),
-    /// The results of a batch, in the same order.
-    Results(Vec<Taken>),
-}
-
-/// The result of one entry in a batch.
-#[derive(Serialize, JsonSchema)]
-#[serde(rename_all = "snake_case")]
-pub(super) enum Taken {
-    /// The entry was accepted, with this receipt ID.
-    Receipt(String),
-    /// The entry was rejected.
-    Problem(Problem),
+/// Returns the result of a submission that is not a batch.
+pub(super) fn single(mut results: Vec<Result<ReceiptId, Problem>>) -> Result<ReceiptId, Problem> {
+    let result = results.pop();
+    result.ok_or_else(|| Problem::malformed("nothing was submitted"))?
 }
 
 /// Responds 202 with a receipt, or with a result for each entry of a batch.
@@ -91,8 +38,8 @@ pub(super) fn answer(
     results: Vec<Result<ReceiptId, Problem>>,
     is_one: bool,
 ) -> Result<Response, Problem> {
-    if is_one && let Some(result) = results.first() {
-        let receipt = result.clone()?;
+    if is_one {
+        let receipt = single(results)?;
         let location = [(header::LOCATION, format!("/api/v1/receipts/{receipt}"))];
         let body = Json(Accepted::Receipt(receipt.into()));
         return Ok((StatusCode::ACCEPTED, location, body).into_response());
@@ -101,22 +48,31 @@ pub(super) fn answer(
         .into_iter()
         .map(|result| match result {
             Ok(receipt) => Taken::Receipt(receipt.into()),
-            Err(problem) => Taken::Problem(problem),
+            Err(problem) => Taken::Problem(problem.into()),
         })
         .collect();
     Ok((StatusCode::ACCEPTED, Json(Accepted::Results(results))).into_response())
 }
 
-/// Returns a receipt, asking the peers if it is unknown here.
 pub(super) async fn show(
     State(state): State<AppState>,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<Response, Problem> {
+) -> Result<Json<Found>, Problem> {
+    find(&state, &id, &headers).await.map(Json)
+}
+
+/// Returns a receipt. If it is unknown here, asks the peers, unless the request came from one.
+pub(super) async fn find(
+    state: &AppState,
+    id: &str,
+    headers: &HeaderMap,
+) -> Result<Found, Problem> {
     let unknown = || {
-        let detail = "there is no receipt of this number here".to_owned();
-        let (status, title) = (StatusCode::NOT_FOUND, "No such receipt");
-        Problem::new(status, "receipt-unknown", title, detail)
+        Problem::new(
+            Code::ReceiptUnknown,
+            "there is no receipt of this number here",
+        )
     };
     let id: ReceiptId = id.parse().map_err(|_| unknown())?;
     let mut store = state.context.store.read().await?;
@@ -125,13 +81,21 @@ pub(super) async fn show(
     store.cancel().await?;
     let found = ballot.map(of_ballot).or_else(|| order.map(of_order));
     if let Some(mut receipt) = found {
-        if state.hosting.is_some() && matches!(receipt.state, ReceiptState::Carried) {
-            receipt.proof = sign(&state, &receipt).await?;
+        if state.hosting.is_some() && receipt.state == ReceiptState::Carried {
+            receipt.proof = sign(state, &receipt).await?;
         }
-        return Ok(Json(receipt).into_response());
+        return Ok(Found::Local(Box::new(receipt)));
     }
-    let elsewhere = state.context.peers.receipt(&headers, &id).await;
-    Ok(Json(elsewhere.ok_or_else(unknown)?).into_response())
+    let elsewhere = state.context.peers.receipt(headers, &id).await;
+    elsewhere.map(Found::Peer).ok_or_else(unknown)
+}
+
+fn state_of(state: BallotState) -> ReceiptState {
+    match state {
+        BallotState::Received => ReceiptState::Received,
+        BallotState::Carried => ReceiptState::Carried,
+        BallotState::Refused => ReceiptState::Refused,
+    }
 }
 
 fn height_and_reason(
@@ -150,8 +114,8 @@ fn of_order(order: SignedOrder) -> Receipt {
     let (result, opened) = outcome.map(|one| (one.said, one.opened)).unzip();
     let (height, reason) = height_and_reason(order.state, result);
     Receipt {
-        receipt: order.receipt,
-        state: order.state.into(),
+        receipt: order.receipt.into(),
+        state: state_of(order.state),
         group: order.group,
         proposal: None,
         opened: opened
@@ -174,8 +138,8 @@ fn of_ballot(ballot: Ballot) -> Receipt {
         ballot.result.as_deref().and_then(ReceiptResult::of_text),
     );
     Receipt {
-        receipt: ballot.receipt,
-        state: ballot.state.into(),
+        receipt: ballot.receipt.into(),
+        state: state_of(ballot.state),
         group: ballot.group,
         proposal: Some(ProposalId(ballot.proposal)),
         opened: None,
@@ -219,8 +183,7 @@ async fn sign(state: &AppState, receipt: &Receipt) -> Result<Option<ReceiptProof
         receipt.proposal.map(|id| id.0),
         seat,
     );
-    let id = receipt.receipt.to_string();
-    let text = proof::text(&id, subject, (&chain_id, height, &block_hash));
+    let text = proof::text(&receipt.receipt, subject, (&chain_id, height, &block_hash));
     let (prefix, _) = receipt.group.rsplit_once('1').unwrap_or_default();
     let signed = sign_adr036(signer.as_ref(), prefix, &text).await;
     Ok(signed.ok().map(|signed| ReceiptProof {

@@ -10,6 +10,7 @@ use axum::middleware::from_fn_with_state;
 use axum::routing::any;
 use folkmoot_engine::health::Health;
 use folkmoot_pages::Pages;
+use folkmoot_protocol::intake::Receipt;
 use serde_json::Value;
 use tokio::net::TcpListener;
 use tokio_rustls::TlsAcceptor;
@@ -94,7 +95,8 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
         let limit = from_fn_with_state(limiter.clone(), middleware::limit_chain_requests);
         limited(hosting.routes.layer(limit), MAX_CHAIN_BODY)
     });
-    let api = endpoints()
+    let api = endpoint::router(member_endpoints())
+        .merge(probes::public())
         .route("/api/{*rest}", any(problem::no_such_path))
         .method_not_allowed_fallback(problem::no_such_method);
     let api = guarded(api.with_state(state))
@@ -119,15 +121,11 @@ fn log_failure(failure: ServerErrorsFailureClass, latency: Duration, _: &Span) {
     }
 }
 
-pub(super) fn endpoints() -> Router<AppState> {
-    endpoint::router(member_endpoints()).merge(probes::public())
-}
-
 fn member_endpoints() -> Vec<Endpoint> {
     let own = [
         Endpoint::get("/api/v1/receipts/{receipt}", receipts::show)
             .named("receipt", "Get the status of a signed vote or action")
-            .answers::<receipts::Receipt>(StatusCode::OK),
+            .answers::<Receipt>(StatusCode::OK),
         Endpoint::get("/api/v1/relayer/openapi.json", description)
             .named("openapi", "Get the OpenAPI document")
             .answers::<serde_json::Map<String, Value>>(StatusCode::OK),

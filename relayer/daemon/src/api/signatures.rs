@@ -1,7 +1,7 @@
 //! The limit on the signatures of a ballot or an order.
 
-use axum::http::StatusCode;
 use folkmoot_api::limits::MAX_WALLETS;
+use folkmoot_protocol::intake::Code;
 
 use super::Problem;
 
@@ -12,11 +12,8 @@ pub(super) fn check_limit(found: usize) -> Result<(), Problem> {
     }
     let detail =
         format!("there are {found} signatures, and a seat has at most {MAX_WALLETS} wallets");
-    let (status, title) = (
-        StatusCode::UNPROCESSABLE_ENTITY,
-        "Too few or too many signatures",
-    );
-    Err(Problem::new(status, "signature-count", title, detail)
+    Err(Problem::new(Code::SignatureCount, detail)
+        .titled("Too few or too many signatures")
         .with("limit", MAX_WALLETS)
         .with("found", found))
 }

@@ -3,11 +3,11 @@
 
 use std::time::Duration;
 
-use axum::http::StatusCode;
 use cosmwasm_std::{Binary, Coin, Uint64};
 use folkmoot_chain::{Account, ChainError, Draft, Node, TxHash, execute};
 use folkmoot_engine::Context;
 use folkmoot_pages::Call;
+use folkmoot_protocol::intake::Code;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -50,12 +50,7 @@ struct Key {
 }
 
 pub(super) fn refused(detail: &str) -> Problem {
-    Problem::new(
-        StatusCode::CONFLICT,
-        "refused",
-        "The chain refuses it",
-        detail,
-    )
+    Problem::new(Code::Refused, detail)
 }
 
 fn to_problem(error: ChainError) -> Problem {
@@ -170,12 +165,7 @@ pub(super) async fn send(
             }
         }
     };
-    tokio::time::timeout(TIMEOUT, sending).await.map_err(|_| {
-        Problem::new(
-            StatusCode::SERVICE_UNAVAILABLE,
-            "under-way",
-            "It is in no block yet",
-            format!("transaction {hash}"),
-        )
-    })?
+    tokio::time::timeout(TIMEOUT, sending)
+        .await
+        .map_err(|_| Problem::new(Code::UnderWay, format!("transaction {hash}")))?
 }

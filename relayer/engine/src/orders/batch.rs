@@ -17,7 +17,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_store::{BallotState, ReceiptId, SignedOrder as StoredOrder, SignedTx, StoreError};
 use tracing::warn;
 
-use super::outcome::{OpenedProposal, OrderOutcome, order_events};
+use super::outcome::{OrderOutcome, opened_proposal, order_events};
 use crate::accounts::CARRY_ORDERS;
 use crate::context::Context;
 use crate::jobs::{JobError, Reason, ReceiptResult};
@@ -310,8 +310,8 @@ fn outcome(
     proposal_id: ProposalIdFn,
 ) -> OrderOutcome {
     let own = order_events(events, &order.group, order.seat, number_of(order));
-    let opened = OpenedProposal::among(&own, proposal_id)
-        .filter(|_| matches!(said, ReceiptResult::Cast { .. }));
+    let opened =
+        opened_proposal(&own, proposal_id).filter(|_| matches!(said, ReceiptResult::Cast { .. }));
     OrderOutcome { said, opened }
 }
 

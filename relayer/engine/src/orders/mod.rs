@@ -21,7 +21,7 @@ use crate::context::Context;
 use crate::peers::HeightAndTime;
 use crate::scheduler::retry;
 use crate::settings::ProposalIdFn;
-pub use outcome::{OpenedProposal, OrderOutcome, order_events};
+pub use outcome::{OrderOutcome, order_events};
 
 /// The polling interval without pending orders, and with them.
 const INTERVAL: (Duration, Duration) = (Duration::from_secs(5), Duration::from_secs(1));

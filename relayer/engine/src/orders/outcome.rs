@@ -1,8 +1,8 @@
 //! The result of an order, read from the events of its transaction.
 
 use folkmoot_chain::Event;
+use folkmoot_protocol::intake::OpenedProposal;
 use folkmoot_rules::ProposalId;
-use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::jobs::ReceiptResult;
@@ -41,31 +41,21 @@ impl From<ReceiptResult> for OrderOutcome {
     }
 }
 
-/// The proposal that an order opened.
-#[derive(Debug, Serialize, Deserialize, JsonSchema)]
-pub struct OpenedProposal {
-    /// The order's own group, or the joint group if the order proposed there.
-    group: String,
-    /// The proposal's number in that group.
-    proposal: ProposalId,
-    /// The proposal's ID in the commons API.
-    id: String,
-}
-
-impl OpenedProposal {
-    /// Finds the opened proposal in one order's events.
-    pub(super) fn among(events: &[Event], proposal_id: ProposalIdFn) -> Option<Self> {
-        let opened = events
-            .iter()
-            .find(|one| one.kind == "wasm-proposal_opened")?;
-        let group = opened.attribute(CONTRACT)?;
-        let number = opened.attribute("proposal")?.parse().ok()?;
-        Some(Self {
-            group: group.to_owned(),
-            proposal: ProposalId(number),
-            id: proposal_id(group, number),
-        })
-    }
+/// Finds the opened proposal in one order's events.
+pub(super) fn opened_proposal(
+    events: &[Event],
+    proposal_id: ProposalIdFn,
+) -> Option<OpenedProposal> {
+    let opened = events
+        .iter()
+        .find(|one| one.kind == "wasm-proposal_opened")?;
+    let group = opened.attribute(CONTRACT)?;
+    let number = opened.attribute("proposal")?.parse().ok()?;
+    Some(OpenedProposal {
+        group: group.to_owned(),
+        proposal: ProposalId(number),
+        id: proposal_id(group, number),
+    })
 }
 
 /// Picks one order's events from those of a transaction that carried several. The group's own events come before the event

@@ -2,7 +2,6 @@
 
 use folkmoot_commons::wire::Decision;
 use folkmoot_commons::{Refusal, Rule};
-use serde_json::Value;
 use tonic::Request;
 
 use super::icn::outcomes_server::Outcomes;
@@ -14,11 +13,10 @@ impl Outcomes for Services {
     async fn get_receipt(&self, request: Request<ReceiptRef>) -> RpcResult<ReceiptStatus> {
         let read = |_, message: ReceiptRef| async move {
             let receipt = self.0.receipt(&message.receipt).await?;
-            let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
             Ok::<_, Refusal>(ReceiptStatus {
-                state: text(&receipt["state"]),
-                reason: text(&receipt["reason"]),
-                proposal_id: text(&receipt["opened"]["id"]),
+                state: receipt.state.as_str().to_owned(),
+                reason: receipt.reason.unwrap_or_default(),
+                proposal_id: receipt.opened.map(|opened| opened.id).unwrap_or_default(),
             })
         };
         self.call("GetReceipt", request, read).await

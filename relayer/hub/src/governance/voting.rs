@@ -5,13 +5,16 @@ use std::sync::Arc;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_commons::wire::{NewProposal, NewVote, Results, Signature, Signing};
 use folkmoot_commons::{Caller, Refusal, Rule, ensure};
-use serde_json::{Value, json};
+use folkmoot_protocol::intake::{
+    BallotRequest, Message, OrderRequest, Problem, Receipt, Submission,
+};
+use folkmoot_rules::ProposalId;
 use uuid::Uuid;
 
 use super::motions::Motions;
 use super::proposals::Proposals;
 use crate::event_store::EventStore;
-use crate::relayer::Relayer;
+use crate::relayer::{Relayer, to_refusal};
 
 pub(crate) struct Voting {
     store: Arc<EventStore>,
@@ -79,19 +82,18 @@ impl Voting {
             Invalid,
             "a proposal needs a title or an aggregate_id"
         );
-        let request = json!({ "wallet": caller.wallet, "act": ExecuteMsg::Propose { proposal }, "expires": new.signed.as_ref().map(|signed| signed.expires) });
-        let form = self
-            .relayer
-            .post(&format!("groups/{group}/order-form"), request)
-            .await?;
-        self.submit_signed(
-            caller,
-            &format!("groups/{group}/orders"),
-            form["order"].clone(),
-            &form,
-            new.signed,
-        )
-        .await
+        let request = OrderRequest {
+            wallet: caller.wallet.clone(),
+            act: Box::new(ExecuteMsg::Propose { proposal }),
+            expires: new.signed.as_ref().map(|signed| signed.expires),
+            number: None,
+        };
+        let service = self.relayer.service();
+        let form = service.order_form(&group, &request).await;
+        let form = form.map_err(to_refusal)?;
+        let order = Submission::Order(form.unsigned(request));
+        self.submit_if_signed(caller, &group, form.message, order, new.signed)
+            .await
     }
 
     /// Casts a ballot at the relayer's expense.
@@ -101,66 +103,60 @@ impl Voting {
         let Results {
             group, proposal, ..
         } = self.proposals.results(caller, id)?;
-        let (path, request) = (
-            format!("groups/{group}/proposals/{proposal}"),
-            json!({ "wallet": caller.wallet, "choice": new.vote_type, "reason": new.reasoning }),
-        );
-        let form = self
-            .relayer
-            .post(&format!("{path}/ballot-form"), request)
-            .await?;
-        let ballot = ["choice", "reason", "revision", "expires"]
-            .into_iter()
-            .map(|key| (key, form[key].clone()))
-            .collect();
-        self.submit_signed(
-            caller,
-            &format!("{path}/ballots"),
-            ballot,
-            &form,
-            new.signed,
-        )
-        .await
+        let proposal = ProposalId(proposal);
+        let choice = serde_json::from_value(new.vote_type.into());
+        let request = BallotRequest {
+            choice: choice.map_err(|error| to_refusal(Problem::unreadable_request(error)))?,
+            wallet: caller.wallet.clone(),
+            reason: new.reasoning,
+            expires: None,
+        };
+        let service = self.relayer.service();
+        let form = service.ballot_form(&group, proposal, &request).await;
+        let form = form.map_err(to_refusal)?;
+        let ballot = form.unsigned(request);
+        let ballot = Submission::Ballot { proposal, ballot };
+        self.submit_if_signed(caller, &group, form.message, ballot, new.signed)
+            .await
     }
 
-    /// Returns the receipt of a proposal or vote, in the format of the relayer's REST API.
-    pub async fn receipt(&self, receipt: &str) -> Result<Value, Refusal> {
+    /// Returns the receipt of a proposal or vote.
+    pub async fn receipt(&self, receipt: &str) -> Result<Receipt, Refusal> {
         ensure!(
             receipt.bytes().all(|byte| byte.is_ascii_alphanumeric()),
             Unknown,
             "there is no receipt {receipt:?}"
         );
-        self.relayer.get(&format!("receipts/{receipt}")).await
+        let service = self.relayer.service();
+        service.receipt(receipt).await.map_err(to_refusal)
     }
 
-    /// Returns the text to sign from a relayer's form, and submits `body` if the caller has signed it.
-    async fn submit_signed(
+    /// Returns the message to sign, and submits `unsigned` if the caller has signed that message.
+    async fn submit_if_signed(
         &self,
         caller: &Caller,
-        path: &str,
-        mut body: Value,
-        form: &Value,
+        group: &str,
+        message: Message,
+        unsigned: Submission,
         signed: Option<Signature>,
     ) -> Result<Signing, Refusal> {
-        let field = |key: &str| form[key].as_str().unwrap_or_default();
         let mut signing = Signing {
-            text: field("text").to_owned(),
-            typed_data: form["typed_data"].clone(),
-            expires: body["expires"].as_u64().unwrap_or_default(),
+            text: message.text,
+            typed_data: message.typed_data,
+            expires: unsigned.expires(),
             receipt: None,
         };
         if let Some(Signature { signature, .. }) = signed {
             let wallet = folkmoot_wallets::wallet_of(&caller.wallet)
                 .map_err(|error| Rule::Invalid.because(error))?;
-            let digest = hex::FromHex::from_hex(field("digest"))
+            let digest = hex::FromHex::from_hex(&message.digest)
                 .map_err(|error| Rule::Unavailable.because(error))?;
             let signature =
                 folkmoot_wallets::normalize_signature(&wallet, &signature, &digest, &signing.text)
                     .map_err(|error| Rule::Forbidden.because(error))?;
-            body["signatures"] = json!([signature]);
-            signing.receipt = self.relayer.post(path, body).await?["receipt"]
-                .as_str()
-                .map(str::to_owned);
+            let submission = unsigned.with_signatures(vec![signature]);
+            let receipt = self.relayer.service().submit(group, submission).await;
+            signing.receipt = Some(receipt.map_err(to_refusal)?);
         }
         Ok(signing)
     }

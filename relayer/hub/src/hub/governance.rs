@@ -9,6 +9,7 @@ use folkmoot_commons::wire::{
 };
 use folkmoot_commons::{Caller, Head, Motion, Proof, Refusal};
 use folkmoot_journal::Proposal;
+use folkmoot_protocol::intake::Receipt;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
@@ -122,11 +123,11 @@ impl Hub {
         self.governance.voting.vote(caller, id, new).await
     }
 
-    /// Returns the receipt of a proposal or vote, in the format of the relayer's REST API.
+    /// Returns the receipt of a proposal or vote.
     ///
     /// # Errors
     /// There is no such receipt.
-    pub async fn receipt(&self, receipt: &str) -> Result<Value, Refusal> {
+    pub async fn receipt(&self, receipt: &str) -> Result<Receipt, Refusal> {
         self.governance.voting.receipt(receipt).await
     }
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use folkmoot_api::msg::{GroupView, QueryMsg};
 use folkmoot_chain::{BlockView, ChainError, Node};
+use folkmoot_protocol::reader::GroupReader;
 use futures::future::try_join_all;
 
 use super::Follower;
@@ -104,9 +104,7 @@ impl Follower {
     /// Reads a newly followed group's events from the blocks up to the cursor.
     pub(super) async fn backfill(&mut self, group: &str) -> Result<(), JournalError> {
         // Fail early for an address that is not a group, so that it isn't followed permanently.
-        self.client
-            .smart::<_, GroupView>(group, &QueryMsg::Group {})
-            .await?;
+        GroupReader::new(&self.client, group).group_view().await?;
         let groups = BTreeSet::from([group.to_owned()]);
         let now = self.cursor.now().height.0;
         let heights = self.heights(&groups, &(1..=now)).await?;

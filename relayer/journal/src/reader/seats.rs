@@ -3,34 +3,30 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Coin, Uint256};
-use folkmoot_api::msg::{ClaimView, Claimant, KeysView, PayOutView, QueryMsg, StakeView};
-use folkmoot_chain::{ChainError, Client};
+use folkmoot_api::msg::{ClaimView, Claimant, KeysView, StakeView};
+use folkmoot_chain::ChainError;
+use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::SeatId;
 
 use crate::model::seats::Departure;
 
 /// Reads the `keys` list. A contract of an earlier release has none.
-pub(crate) async fn keys(client: &Client, group: &str) -> Result<Vec<KeysView>, ChainError> {
-    let page = |last: Option<&KeysView>, limit| QueryMsg::Keys {
-        start_after: last.map(|keys| keys.seat),
-        limit: Some(limit),
-    };
-    match client.list(group, usize::MAX, page).await {
+pub(crate) async fn keys(contract: GroupReader<'_>) -> Result<Vec<KeysView>, ChainError> {
+    match contract.all_keys().await {
         Err(error) if error.is_unknown_query() => Ok(Vec::new()),
         read => read,
     }
 }
 
 pub(crate) async fn departures(
-    client: &Client,
-    group: &str,
+    contract: GroupReader<'_>,
     seats: BTreeSet<SeatId>,
     claims: &[ClaimView],
 ) -> Result<Vec<Departure>, ChainError> {
     let mut all = Vec::new();
     for seat in seats {
-        let stakes: Vec<StakeView> = client.smart(group, &QueryMsg::Stakes { seat }).await?;
-        let pay_out: PayOutView = client.smart(group, &QueryMsg::PayOut { seat }).await?;
+        let stakes = contract.stakes(seat).await?;
+        let pay_out = contract.pay_out(seat).await?;
         all.push(Departure {
             seat,
             coins: owned(seat, &stakes, claims),

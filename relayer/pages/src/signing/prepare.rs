@@ -3,8 +3,9 @@
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
+use folkmoot_protocol::intake::{BallotRequest, Message, OrderRequest};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::request::{SigningKind, SigningRequest};
 use crate::error::Refusal;
@@ -26,24 +27,28 @@ pub(crate) async fn ballot(
         .wallet
         .as_ref()
         .ok_or_else(|| Refusal::forbidden("not-a-member"))?;
-    let wanted = json!({ "wallet": wallet.key(), "choice": choice, "reason": reason });
-    let form = req
-        .site
-        .intake
-        .ask(
-            &format!(
-                "groups/{}/proposals/{proposal}/ballot-form",
-                group.address()
-            ),
-            Some(wanted),
-        )
+    let request = BallotRequest {
+        choice,
+        wallet: wallet.key().to_owned(),
+        reason: reason.to_owned(),
+        expires: None,
+    };
+    let service = req.site.intake.service();
+    let form = service
+        .ballot_form(group.address(), proposal, &request)
         .await?;
+    let kind = SigningKind::Ballot {
+        proposal,
+        ballot: form.unsigned(request),
+        content_hash: form.content_hash,
+    };
     Ok(store_and_redirect(
         req,
-        SigningKind::Ballot(proposal, choice),
+        kind,
         Some(group),
         wallet,
-        form,
+        form.message,
+        form.signatures,
     ))
 }
 
@@ -56,31 +61,28 @@ pub(crate) async fn order(
     name: String,
     summary: Vec<(&'static str, String)>,
 ) -> Reply {
-    // A random number makes each order distinct, so a member can do the same thing twice.
-    let wanted = json!({ "wallet": wallet.key(), "act": act, "number": rand::random::<u32>() });
-    let mut form = req
-        .site
-        .intake
-        .ask(
-            &format!("groups/{}/order-form", group.address()),
-            Some(wanted),
-        )
-        .await?;
-    if let Some(form) = form.as_object_mut()
-        && let Some(Value::Object(payment_format)) = form.remove("payment_format")
-    {
-        form.extend(payment_format);
-    }
+    let request = OrderRequest {
+        wallet: wallet.key().to_owned(),
+        act: Box::new(act),
+        expires: None,
+        // A random number makes each order distinct, so a member can do the same thing twice.
+        number: Some(u64::from(rand::random::<u32>())),
+    };
+    let service = req.site.intake.service();
+    let form = service.order_form(group.address(), &request).await?;
+    let kind = SigningKind::Order {
+        order: form.unsigned(request),
+        name,
+        summary,
+    };
+    let message = form.payment_format.unwrap_or(form.message);
     Ok(store_and_redirect(
         req,
-        SigningKind::Order {
-            act: Box::new(act),
-            name,
-            summary,
-        },
+        kind,
         Some(group),
         wallet,
-        form,
+        message,
+        form.signatures,
     ))
 }
 
@@ -104,13 +106,12 @@ pub(super) fn sign_in(req: &RequestContext, wallet: &Wallet) -> Answer {
     };
     // There is no typed data, so its digest must be unpredictable. Anyone who knows a wallet's public key can forge
     // signatures for some digests, such as zero.
-    store_and_redirect(
-        req,
-        kind,
-        None,
-        wallet,
-        json!({ "text": text, "digest": random_token() + &random_token(), "signatures": 1 }),
-    )
+    let message = Message {
+        text,
+        digest: random_token() + &random_token(),
+        ..Message::default()
+    };
+    store_and_redirect(req, kind, None, wallet, message, 1)
 }
 
 fn store_and_redirect(
@@ -118,7 +119,8 @@ fn store_and_redirect(
     kind: SigningKind,
     group: Option<&Group>,
     wallet: &Wallet,
-    form: Value,
+    message: Message,
+    needed: usize,
 ) -> Answer {
     let wallets = match group
         .and_then(|group| group.state.seats.of(wallet.key()))
@@ -129,12 +131,14 @@ fn store_and_redirect(
     };
     let submission = Submission::of(req);
     // Parsed JSON takes several times as much memory as its text.
-    let bytes = 4 * form.to_string().len() + 3 * submission.bytes() + req.csrf.len();
+    let text_bytes = json!([message, kind.unsigned()]).to_string().len();
+    let bytes = 4 * text_bytes + 3 * submission.bytes() + req.csrf.len();
     let group = group.map(Group::address).unwrap_or_default().to_owned();
     let request = SigningRequest {
         kind,
         group,
-        form,
+        message,
+        needed,
         wallets,
         signatures: Vec::new(),
         submission,

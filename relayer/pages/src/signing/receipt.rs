@@ -1,9 +1,9 @@
 //! The receipt page, which shows the status of a submitted ballot or order.
 
 use folkmoot_journal::{Model, Step};
-use folkmoot_rules::ProposalId;
+use folkmoot_protocol::intake::{Receipt, ReceiptState};
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
-use serde_json::Value;
 
 use crate::error::Refusal;
 use crate::paths;
@@ -16,40 +16,42 @@ const POLL_SECONDS: u32 = 2;
 pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let (words, id) = (&req.words, req.segment("id"));
     hex::decode(id).map_err(|_| Refusal::missing("receipt-unknown"))?;
-    let receipt = req.site.intake.ask(&format!("receipts/{id}"), None).await?;
-    let said = |key: &str| receipt[key].as_str().unwrap_or_default();
-    let height = receipt["height"].as_u64();
+    let receipt = req.site.intake.service().receipt(id).await?;
+    let height = receipt.height;
     let model = req.site.model_at(height.unwrap_or_default()).await;
     let mut page = Page::named(req, "receipt");
     page.live(
-        (said("state") == "received").then_some(POLL_SECONDS),
+        (receipt.state == ReceiptState::Received).then_some(POLL_SECONDS),
         |page| {
-            match (said("state"), height) {
-                ("received", _) => {
+            match (&receipt.state, height) {
+                (ReceiptState::Received, _) => {
                     page.say("receipt-received");
                     return page.buttons([req.link(
                         "look-again",
                         paths::with(req.uri.path(), &[("paper", req.query_param("paper"))]),
                     )]);
                 }
-                ("carried", Some(height)) => {
-                    let key = if receipt["proposal"].is_null() {
+                (ReceiptState::Carried, Some(height)) => {
+                    let key = if receipt.proposal.is_none() {
                         "receipt-done-in"
                     } else {
                         "receipt-counted-in"
                     };
                     page.text(Text::from(say!(words, key, height = height)).styled("success"));
-                    page.facts([("transaction", Text::code(said("tx")))]);
-                    if receipt.get("proof").is_some() {
+                    let tx = receipt.tx.as_deref().unwrap_or_default();
+                    page.facts([("transaction", Text::code(tx))]);
+                    if receipt.proof.is_some() {
                         page.text(req.link("receipt-download", format!("/api/v1/receipts/{id}")));
                     }
                 }
-                ("carried", None) => page.text(req.say("receipt-carried").styled("success")),
+                (ReceiptState::Carried, None) => {
+                    page.text(req.say("receipt-carried").styled("success"))
+                }
                 _ => {
                     page.add(Block::alert(
                         words,
                         say!(words, "receipt-refused"),
-                        said("reason"),
+                        receipt.reason.as_deref().unwrap_or_default(),
                     ));
                     if let Some(request) = req
                         .site
@@ -69,31 +71,37 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
             );
         },
     );
-    let seat = serde_json::from_value(receipt["seat"].clone())
-        .ok()
-        .zip(req.model.group(said("group")));
+    let seat = seat_of(&receipt).zip(req.model.group(&receipt.group));
     let seat = seat
         .map(|(seat, group)| req.seat_link(group, seat))
         .unwrap_or_default();
     page.facts([
-        ("group", req.group_link(said("group"))),
+        ("group", req.group_link(&receipt.group)),
         ("member", seat),
         ("receipt", Text::code(id)),
     ]);
     page.finish()
 }
 
+fn seat_of(receipt: &Receipt) -> Option<SeatId> {
+    u32::try_from(receipt.seat?).ok().map(SeatId)
+}
+
 /// Returns the proposal that was voted on, and the vote if this is still the seat's latest ballot.
-fn vote(req: &RequestContext, model: &Model, receipt: &Value) -> Option<Vec<(&'static str, Text)>> {
-    let group = model.group(receipt["group"].as_str()?)?;
-    let id = ProposalId(receipt["proposal"].as_u64()?);
+fn vote(
+    req: &RequestContext,
+    model: &Model,
+    receipt: &Receipt,
+) -> Option<Vec<(&'static str, Text)>> {
+    let group = model.group(&receipt.group)?;
+    let id = receipt.proposal?;
     let proposal = group.proposal(id)?;
     let cast = || {
-        let seat = serde_json::from_value(receipt["seat"].clone()).ok()?;
+        let seat = seat_of(receipt)?;
         let ballot = group.ballot(proposal, seat)?;
         let (_, last) = group.ballot_transaction(id, seat)?;
         let said = req.words.cast(&ballot.cast, proposal.view.ballot_options);
-        (receipt["state"] == "carried" && last == receipt["tx"].as_str()?.parse().ok()?)
+        (receipt.state == ReceiptState::Carried && last == receipt.tx.as_ref()?.parse().ok()?)
             .then(|| ("vote", said.into()))
     };
     Some(
@@ -105,12 +113,12 @@ fn vote(req: &RequestContext, model: &Model, receipt: &Value) -> Option<Vec<(&'s
 }
 
 /// Returns the path of the proposal that was voted on, or of the only proposal that an order's transaction affected.
-fn proposal(model: &Model, receipt: &Value) -> Option<String> {
-    let group = model.group(receipt["group"].as_str()?)?;
-    if let Some(id) = receipt["proposal"].as_u64() {
-        return Some(paths::proposal(group.address(), ProposalId(id)));
+fn proposal(model: &Model, receipt: &Receipt) -> Option<String> {
+    let group = model.group(&receipt.group)?;
+    if let Some(id) = receipt.proposal {
+        return Some(paths::proposal(group.address(), id));
     }
-    let tx = receipt["tx"].as_str()?.parse().ok()?;
+    let tx = receipt.tx.as_ref()?.parse().ok()?;
     let is_it = |step: &Step| step.place.as_ref().is_some_and(|place| place.tx == tx);
     let above = group
         .state

@@ -1,9 +1,11 @@
 //! A message that is waiting for signatures. Each request has its own URL, so it survives a reload, and another device
 //! or another signer of the seat can complete it.
 
-use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
+use cosmwasm_std::HexBinary;
+use folkmoot_api::msg::{SignedBallot, SignedOrder, WalletSignature};
 use folkmoot_api::wallet::Wallet;
-use folkmoot_rules::{Choice, ProposalId};
+use folkmoot_protocol::intake::{self, Message};
+use folkmoot_rules::ProposalId;
 use serde_json::Value;
 
 use crate::error::Refusal;
@@ -13,8 +15,9 @@ use crate::request::Submission;
 pub(crate) struct SigningRequest {
     pub(super) kind: SigningKind,
     pub(super) group: String,
-    /// The data to sign, as returned by the API's `ballot-form` or `order-form`.
-    pub(super) form: Value,
+    pub(super) message: Message,
+    /// How many of the seat's wallets must sign.
+    pub(super) needed: usize,
     /// The wallets that may sign and haven't yet.
     pub(super) wallets: Vec<Wallet>,
     pub(super) signatures: Vec<WalletSignature>,
@@ -28,9 +31,14 @@ pub(crate) struct SigningRequest {
 
 #[derive(Clone)]
 pub(super) enum SigningKind {
-    Ballot(ProposalId, Choice),
+    Ballot {
+        proposal: ProposalId,
+        ballot: SignedBallot,
+        /// The version of the proposal that the message names.
+        content_hash: HexBinary,
+    },
     Order {
-        act: Box<ExecuteMsg>,
+        order: SignedOrder,
         /// The catalog key of the action's name.
         name: String,
         /// The fields that the member filled in.
@@ -42,18 +50,26 @@ pub(super) enum SigningKind {
     },
 }
 
-impl SigningRequest {
-    /// Returns a string field of the data to sign.
-    pub(super) fn field(&self, key: &str) -> &str {
-        self.form[key].as_str().unwrap_or_default()
+impl SigningKind {
+    /// Returns the ballot or order without its signatures, or `None` for a sign-in.
+    pub(super) fn unsigned(&self) -> Option<intake::Submission> {
+        match self {
+            Self::Ballot {
+                proposal, ballot, ..
+            } => Some(intake::Submission::Ballot {
+                proposal: *proposal,
+                ballot: ballot.clone(),
+            }),
+            Self::Order { order, .. } => Some(intake::Submission::Order(order.clone())),
+            Self::SignIn { .. } => None,
+        }
     }
+}
 
+impl SigningRequest {
     /// Returns the number of signatures that are still needed.
-    pub(super) fn missing(&self) -> u64 {
-        self.form["signatures"]
-            .as_u64()
-            .unwrap_or(1)
-            .saturating_sub(self.signatures.len() as u64)
+    pub(super) fn missing(&self) -> usize {
+        self.needed.saturating_sub(self.signatures.len())
     }
 
     /// Extracts the signature from a wallet's response, and checks that it is from a wallet that may sign.
@@ -64,14 +80,14 @@ impl SigningRequest {
             .unwrap_or_else(|| answer.into());
         let mut refusal = Refusal::forbidden("signature-foreign");
         let mut digest = [0; 32];
-        hex::decode_to_slice(self.field("digest"), &mut digest)
+        hex::decode_to_slice(&self.message.digest, &mut digest)
             .map_err(|error| refusal.clone().because(error))?;
         for wallet in &self.wallets {
             match folkmoot_wallets::normalize_signature(
                 wallet,
                 &answer,
                 &digest,
-                self.field("text"),
+                &self.message.text,
             ) {
                 Ok(signature) => return Ok(signature),
                 Err(error) => refusal = refusal.because(format!("wallet {wallet}: {error}")),

@@ -119,20 +119,22 @@ fn describe(page: &mut Page<'_>, request: &SigningRequest) -> Result<(), Refusal
             "sign-in-means",
             time = words.time(SESSION_LIFETIME)
         )),
-        SigningKind::Ballot(id, choice) => {
+        SigningKind::Ballot {
+            proposal: id,
+            ballot,
+            content_hash,
+        } => {
             let group = req.group_at(&request.group)?;
             let proposal = group
                 .proposal(*id)
-                .filter(|one| one.view.content_hash.to_hex() == request.field("content_hash"));
+                .filter(|one| one.view.content_hash == *content_hash);
             let proposal = proposal.ok_or_else(|| Refusal::missing("other-version"))?;
+            let choice = words.choice(ballot.choice, proposal.view.ballot_options);
             page.facts([
                 named,
                 ("proposal", req.proposal_link(group, proposal)),
-                (
-                    "your-vote",
-                    Text::from(words.choice(*choice, proposal.view.ballot_options)).styled("lead"),
-                ),
-                ("reason", Text::quote(request.field("reason"))),
+                ("your-vote", Text::from(choice).styled("lead")),
+                ("reason", Text::quote(&ballot.reason)),
             ]);
             content::effects(page, group, proposal);
             page.say(if proposal.view.revoting {
@@ -141,10 +143,14 @@ fn describe(page: &mut Page<'_>, request: &SigningRequest) -> Result<(), Refusal
                 "vote-is-final"
             });
         }
-        SigningKind::Order { act, name, summary } => {
+        SigningKind::Order {
+            order,
+            name,
+            summary,
+        } => {
             page.facts([named, ("what", req.say(name).styled("lead"))]);
             crate::forms::about(page, name.trim_start_matches("act-"));
-            match act.as_ref() {
+            match order.act.as_ref() {
                 ExecuteMsg::Propose { proposal: spec } | ExecuteMsg::Amend { spec, .. } => {
                     content::preview(page, req.group_at(&request.group)?, spec)
                 }
@@ -171,9 +177,9 @@ fn describe(page: &mut Page<'_>, request: &SigningRequest) -> Result<(), Refusal
 }
 
 fn ways_to_sign<'v>(page: &mut Page<'v>, request: &SigningRequest, form: Form<'v>) {
-    let (words, text) = (&page.req.words, request.field("text"));
+    let (words, text) = (&page.req.words, request.message.text.as_str());
     page.heading("your-signature");
-    if request.form["signatures"] != 1 {
+    if request.needed != 1 {
         page.warning(say!(
             words,
             "signatures-missing",
@@ -187,7 +193,7 @@ fn ways_to_sign<'v>(page: &mut Page<'v>, request: &SigningRequest, form: Form<'v
         page,
         "sign",
         "sign",
-        json!({ "wallets": request.wallets, "text": text, "typed_data": request.form["typed_data"], "challenge": challenge }),
+        json!({ "wallets": request.wallets, "text": text, "typed_data": request.message.typed_data, "challenge": challenge }),
     );
     let path = match &request.kind {
         // A sign-in is valid only in the browser that began it, so the wallet app must start again.
@@ -220,23 +226,9 @@ fn other_device(page: &mut Page<'_>) {
 impl SigningRequest {
     /// Submits the signed message to the relayer, and returns the ID of its receipt.
     async fn submit(&self, req: &RequestContext) -> Result<String, Refusal> {
-        let (path, mut body) = match &self.kind {
-            SigningKind::Ballot(proposal, _) => {
-                let fields = ["choice", "reason", "revision", "expires"]
-                    .map(|key| (key, self.form[key].clone()));
-                (
-                    format!("proposals/{proposal}/ballots"),
-                    fields.into_iter().collect(),
-                )
-            }
-            _ => ("orders".to_owned(), self.form["order"].clone()),
-        };
-        body["signatures"] = json!(self.signatures);
-        let taken = req
-            .site
-            .intake
-            .ask(&format!("groups/{}/{path}", self.group), Some(body))
-            .await?;
-        Ok(taken["receipt"].as_str().unwrap_or_default().to_owned())
+        let unsigned = self.kind.unsigned().ok_or_else(expired)?;
+        let signed = unsigned.with_signatures(self.signatures.clone());
+        let service = req.site.intake.service();
+        Ok(service.submit(&self.group, signed).await?)
     }
 }

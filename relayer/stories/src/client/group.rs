@@ -1,13 +1,13 @@
 //! Creating, querying and calling a group.
 
 use cosmwasm_std::{Checksum, instantiate2_address};
-use folkmoot_group::action::Action;
-use folkmoot_group::charter::CharterSpec;
-use folkmoot_group::msg::{
+use folkmoot_api::action::Action;
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::msg::{
     ExecuteMsg, GroupView, InstantiateMsg, ProposalSpec, QueryMsg, SeatId, SeatSpec, SeatView,
     Standing, Text,
 };
-use folkmoot_group::wallet::Holder;
+use folkmoot_api::wallet::Holder;
 use folkmoot_rules::Seconds;
 use serde::de::DeserializeOwned;
 use sha2::{Digest, Sha256};

@@ -1,7 +1,7 @@
 //! Oversight: appointing a house (an oversight group), and its notices, concerns and vetoes.
 
-use folkmoot_group::action::{Action, Ground};
-use folkmoot_group::msg::{ConcernView, ExecuteMsg, NoticeView, QueryMsg};
+use folkmoot_api::action::{Action, Ground};
+use folkmoot_api::msg::{ConcernView, ExecuteMsg, NoticeView, QueryMsg};
 use folkmoot_rules::{HouseWord, Seconds};
 
 use super::group::{Group, spec};

@@ -1,7 +1,7 @@
 //! Querying, voting on and checking a proposal or mirror.
 
-use folkmoot_group::limits::MAX_PAGE;
-use folkmoot_group::msg::{
+use folkmoot_api::limits::MAX_PAGE;
+use folkmoot_api::msg::{
     AskView, BallotView, Cast, ExecuteMsg, ObjectionState, ObjectionView, ProposalId, ProposalView,
     QueryMsg, Receipt, RollUpView, SignedBallot,
 };

@@ -1,7 +1,7 @@
 //! Opening, finding and passing a group's proposals.
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalSpec, ProposalView, QueryMsg};
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{ExecuteMsg, ProposalId, ProposalSpec, ProposalView, QueryMsg};
 use folkmoot_rules::{Choice, Status};
 
 use super::group::{Group, spec};

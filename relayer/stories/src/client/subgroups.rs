@@ -1,8 +1,8 @@
 //! Creating a subgroup through a proposal.
 
 use cosmwasm_std::Coin;
-use folkmoot_group::charter::CharterSpec;
-use folkmoot_group::msg::{QueryMsg, SeatSpec, SubgroupSpec, SubgroupView};
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::msg::{QueryMsg, SeatSpec, SubgroupSpec, SubgroupView};
 
 use super::group::{Group, on_chain};
 use crate::error::{Context, StoryError, StoryResult};

@@ -1,8 +1,8 @@
 //! Payments, stakes, cycles and claims in a group's treasury.
 
 use cosmwasm_std::{Coin, Uint128, Uint256, coin};
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{
     ClaimKey, ClaimView, Claimant, ExecuteMsg, QueryMsg, SeatId, TreasurySum, TreasuryView,
 };
 

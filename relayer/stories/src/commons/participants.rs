@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
+use folkmoot_api::action::Action;
+use folkmoot_api::charter::{CharterSpec, Covers, Delegating, Procedure, Round, Stage};
+use folkmoot_api::msg::{DelegationView, ExecuteMsg, ProposalSpec, QueryMsg, SeatSpec};
 use folkmoot_commons::wire::{Personal, Request};
 use folkmoot_commons::{
     Arrangements, Caller, Fact, GovernanceModel, Head, Registration, Status, Tender, Uuid,
 };
-use folkmoot_group::action::Action;
-use folkmoot_group::charter::{CharterSpec, Covers, Delegating, Procedure, Round, Stage};
-use folkmoot_group::msg::{DelegationView, ExecuteMsg, ProposalSpec, QueryMsg, SeatSpec};
 use folkmoot_hub::Hub;
 use folkmoot_rules::{Choice, Fallback, Resolving, Rule, SeatId, Seconds};
 use futures::future::try_join_all;

@@ -1,7 +1,7 @@
 //! Helpers that act in all twelve groups at once.
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, Outcome as Decided, Status};
 use futures::future::try_join_all;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{QueryMsg, SeatView};
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{QueryMsg, SeatView};
 use folkmoot_rules::{Choice, Status};
 
 use super::participants::{Fellowship, SPENDING_LIMIT};

@@ -1,7 +1,7 @@
 //! The circle is full, so it creates a parent group: a collective of collectives.
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::LinkState;
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::LinkState;
 
 use super::participants::{CIRCLE_LEAD, Fellowship, LEAD, MAX_GROUPS, parent_charter};
 use crate::client::group::spec;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{Claimant, ExecuteMsg};
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{Claimant, ExecuteMsg};
 use folkmoot_presets::Setting;
 use folkmoot_rules::{Rule, Seconds};
 

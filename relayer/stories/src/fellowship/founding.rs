@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{LinkState, QueryMsg, UplinkView};
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{LinkState, QueryMsg, UplinkView};
 
 use super::participants::{CIRCLE_TREASURY, FACILITATOR, Fellowship, LEAD, MAX_GROUPS};
 use crate::client::treasury::to_u64;

@@ -1,10 +1,10 @@
 //! The people, groups and charters of the fellowship.
 
-use folkmoot_group::action::ActionKind;
-use folkmoot_group::charter::{
+use folkmoot_api::action::ActionKind;
+use folkmoot_api::charter::{
     CharterSpec, Covers, ElectorateKind, Filling, Procedure, Proposers, Role, Round,
 };
-use folkmoot_group::msg::Standing;
+use folkmoot_api::msg::Standing;
 use folkmoot_presets::Setting;
 use folkmoot_rules::{Rule, Seconds};
 

@@ -1,6 +1,6 @@
 //! Roles are filled by acclamation or by rotation, and terms end automatically.
 
-use folkmoot_group::msg::{ExecuteMsg, QueryMsg, RoleView, SeatId};
+use folkmoot_api::msg::{ExecuteMsg, QueryMsg, RoleView, SeatId};
 use folkmoot_rules::Seconds;
 
 use super::participants::{FACILITATOR, Fellowship, GREETER, LocalGroup, TURN};

@@ -1,7 +1,7 @@
 //! A sharing round: a proposal without actions, on which each representative speaks once and nobody replies.
 
-use folkmoot_group::limits::MAX_PAGE;
-use folkmoot_group::msg::{BallotView, ExecuteMsg, ProposalSpec, QueryMsg, Text, UplinkView};
+use folkmoot_api::limits::MAX_PAGE;
+use folkmoot_api::msg::{BallotView, ExecuteMsg, ProposalSpec, QueryMsg, Text, UplinkView};
 use folkmoot_rules::{Choice, Outcome as Decided, ProposalId};
 use futures::future::try_join_all;
 

@@ -10,9 +10,9 @@ use cosmwasm_std::{
     Addr, BankMsg, BlockInfo, CosmosMsg, Timestamp, Uint128, WasmMsg, coins, to_json_binary,
 };
 use cw_multi_test::{App, AppBuilder, AppResponse, BankSudo, SudoMsg, no_init};
+use folkmoot_api::msg::{QueryMsg, SignedBallot};
 use folkmoot_chain::{Checksum, Event};
 use folkmoot_embedded::{group_code, innermost};
-use folkmoot_group::msg::{QueryMsg, SignedBallot};
 use folkmoot_rules::{ProposalId, Seconds};
 use prost::Message as _;
 use serde_json::Value;

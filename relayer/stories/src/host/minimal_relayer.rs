@@ -1,10 +1,10 @@
 //! A minimal relayer for the in-memory host. It scans every proposal of every group, and runs the jobs that the planner
 //! reports as due until none are left.
 
-use folkmoot_daemon::relay::proposal_of;
-use folkmoot_group::msg::{
+use folkmoot_api::msg::{
     AskView, ContentView, ExecuteMsg, GroupView, NoticeView, ProposalView, QueryMsg,
 };
+use folkmoot_daemon::relay::proposal_of;
 use folkmoot_plan::{Duty, due};
 use folkmoot_rules::{ProposalId, SeatId, Status};
 use serde::de::DeserializeOwned;

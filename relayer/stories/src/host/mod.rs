@@ -10,9 +10,9 @@ pub mod rpc;
 mod setting;
 
 use async_trait::async_trait;
+use folkmoot_api::limits::MAX_BATCH;
+use folkmoot_api::msg::{BallotResult, ExecuteMsg, InstantiateMsg, QueryMsg, SignedBallot};
 use folkmoot_chain::{Event, attribute};
-use folkmoot_group::limits::MAX_BATCH;
-use folkmoot_group::msg::{BallotResult, ExecuteMsg, InstantiateMsg, QueryMsg, SignedBallot};
 use folkmoot_rules::{ProposalId, Seconds};
 use serde_json::Value;
 

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use folkmoot_api::msg::SignedBallot;
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::keystore::{KeyKind, KeyName, KeySource, Keystore};
 use folkmoot_chain::{LocalSigner, Signer, http};
 use folkmoot_daemon::config::{Commons, Config, Fees, Secret, Site};
 use folkmoot_daemon::relay::{self, Relay, Signers};
-use folkmoot_group::msg::SignedBallot;
 use folkmoot_pages::{ANYBODY, Pages};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::BallotState;

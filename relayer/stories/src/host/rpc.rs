@@ -10,12 +10,12 @@ use std::time::Duration;
 use async_trait::async_trait;
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::MsgExecuteContractResponse;
+use folkmoot_api::msg::{QueryMsg, SignedBallot};
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::{
     ChainError, Client, Included, Job, Node, WriteError, Writer, WriterConfig, coin, execute,
     instantiate2, send,
 };
-use folkmoot_group::msg::{QueryMsg, SignedBallot};
 use folkmoot_localnet::{Handle, spawn};
 use folkmoot_rules::{ProposalId, Seconds};
 use prost::{Message as _, Name};

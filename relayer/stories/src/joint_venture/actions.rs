@@ -1,6 +1,6 @@
 //! Proposing, voting and checking balances in the joint venture.
 
-use folkmoot_group::action::Action;
+use folkmoot_api::action::Action;
 use folkmoot_rules::{Choice, Seconds};
 
 use super::participants::{BBQ, PRICE, Venture};

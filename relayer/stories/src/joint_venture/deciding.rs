@@ -1,6 +1,6 @@
 //! The joint proposal: it fans out to both clubs, their members vote, and the results roll up.
 
-use folkmoot_group::msg::{AskState, ProposalView, Verdict};
+use folkmoot_api::msg::{AskState, ProposalView, Verdict};
 use folkmoot_rules::{Choice, Outcome as Decided, ProposalId, Seconds, Signal, UpstreamBallot};
 
 use super::participants::{BBQ, PRICE, Venture};

@@ -1,6 +1,6 @@
 //! The two clubs and their committee are created, and the clubs join the committee.
 
-use folkmoot_group::msg::{LinkState, QueryMsg, SeatView};
+use folkmoot_api::msg::{LinkState, QueryMsg, SeatView};
 use folkmoot_rules::Electorate;
 
 use super::participants::{BUDDIES_CONTRIBUTION, OEM_CONTRIBUTION, Venture};

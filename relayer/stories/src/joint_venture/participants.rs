@@ -1,6 +1,6 @@
 //! The people and groups of the joint venture, and the decisions that set it up.
 
-use folkmoot_group::action::Action;
+use folkmoot_api::action::Action;
 
 use crate::charters::{INTERNAL, Terms};
 use crate::client::group::Group;

@@ -1,6 +1,6 @@
 //! The caterer is paid exactly once, and the final balances are checked.
 
-use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::Status;
 
 use super::participants::{PRICE, Venture};

@@ -1,6 +1,6 @@
 //! Summarises votes, periods and balances for the steps of the joint venture.
 
-use folkmoot_group::msg::ProposalView;
+use folkmoot_api::msg::ProposalView;
 use folkmoot_rules::Seconds;
 
 use crate::client::proposal::Turnout;

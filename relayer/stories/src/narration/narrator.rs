@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use folkmoot_group::msg::ProposalView;
+use folkmoot_api::msg::ProposalView;
 use folkmoot_rules::Seconds;
 
 use super::step::{Percent, Reporter, Step};

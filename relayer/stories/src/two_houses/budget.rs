@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::{Seconds, Status};
 
 use super::participants::{Partnership, funds};

@@ -1,7 +1,7 @@
 //! A contributor proposes a new cell, and moves to a core seat in another.
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{ExecuteMsg, Standing};
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{ExecuteMsg, Standing};
 use folkmoot_presets::Setting;
 use folkmoot_rules::{Choice, Status};
 

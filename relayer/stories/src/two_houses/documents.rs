@@ -2,9 +2,9 @@
 //! the stakeholders ratify it by consensus minus one.
 
 use cosmwasm_std::HexBinary;
-use folkmoot_group::action::Action;
-use folkmoot_group::document::{Answer, DocumentKind, DocumentSpec};
-use folkmoot_group::msg::{DocumentView, ObjectionState, QueryMsg};
+use folkmoot_api::action::Action;
+use folkmoot_api::document::{Answer, DocumentKind, DocumentSpec};
+use folkmoot_api::msg::{DocumentView, ObjectionState, QueryMsg};
 use folkmoot_rules::{Choice, HouseWord, Status};
 use sha2::{Digest, Sha256};
 

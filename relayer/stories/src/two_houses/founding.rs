@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{CycleView, LinkState, QueryMsg};
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{CycleView, LinkState, QueryMsg};
 use folkmoot_rules::Seconds;
 use futures::future::try_join_all;
 

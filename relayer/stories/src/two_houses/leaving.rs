@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_group::msg::{Claimant, ExecuteMsg, SeatId};
+use folkmoot_api::msg::{Claimant, ExecuteMsg, SeatId};
 
 use super::participants::{Partnership, funds};
 use crate::error::{Context, StoryError, StoryResult, expect, expect_refused};

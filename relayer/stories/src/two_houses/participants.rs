@@ -1,8 +1,8 @@
 //! The people, groups and charters of the two-houses story.
 
-use folkmoot_group::action::ActionKind;
-use folkmoot_group::charter::{CharterSpec, Covers, Procedure, Round};
-use folkmoot_group::msg::{SeatSpec, Standing};
+use folkmoot_api::action::ActionKind;
+use folkmoot_api::charter::{CharterSpec, Covers, Procedure, Round};
+use folkmoot_api::msg::{SeatSpec, Standing};
 use folkmoot_presets::{House, Setting, round};
 use folkmoot_rules::{Fallback, Resolving, Rule, Seconds};
 

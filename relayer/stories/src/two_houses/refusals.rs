@@ -1,9 +1,9 @@
 //! The stakeholders can't force a decision, and silence can't authorise a payment.
 
 use cosmwasm_std::to_json_binary;
-use folkmoot_group::action::{Action, ActionKind};
-use folkmoot_group::charter::{Covers, ElectorateKind, Filling, Procedure, Role, Round};
-use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_api::action::{Action, ActionKind};
+use folkmoot_api::charter::{Covers, ElectorateKind, Filling, Procedure, Role, Round};
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::{ProposalId, Rule, Seconds};
 
 use super::participants::{Partnership, funds};

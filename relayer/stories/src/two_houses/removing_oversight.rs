@@ -1,9 +1,9 @@
 //! The cell can't escape oversight: removing the review stages from its charter needs the stakeholders' approval, and
 //! so does a code upgrade.
 
-use folkmoot_group::action::Action;
-use folkmoot_group::charter::Stage;
-use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_api::action::Action;
+use folkmoot_api::charter::Stage;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, HouseWord, Status};
 
 use super::participants::Partnership;

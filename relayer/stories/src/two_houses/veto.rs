@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_group::action::Ground;
-use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_api::action::Ground;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, HouseWord, Status};
 
 use super::participants::{Partnership, funds};

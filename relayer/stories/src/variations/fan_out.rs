@@ -1,6 +1,6 @@
 //! Variation k: a proposal fans out too late, or not at all.
 
-use folkmoot_group::msg::{AskState, ExecuteMsg};
+use folkmoot_api::msg::{AskState, ExecuteMsg};
 use folkmoot_rules::{Choice, Outcome as Decided, Seconds, Status};
 
 use super::common::{UNPAID, joined, roll_up_by};

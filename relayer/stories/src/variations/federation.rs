@@ -1,7 +1,7 @@
 //! Variation g: the committee joins a National Park Federation, which makes three levels.
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::Verdict;
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::Verdict;
 use folkmoot_rules::{Choice, Rule, Seconds, Signal, Status, UpstreamBallot};
 
 use crate::charters::{INTERNAL, JOINT, Terms, joint, simple};

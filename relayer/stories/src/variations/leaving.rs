@@ -1,7 +1,7 @@
 //! Variation l: a group leaves during a vote.
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{ExecuteMsg, Verdict};
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{ExecuteMsg, Verdict};
 use folkmoot_rules::{Choice, Outcome as Decided, Status};
 
 use super::common::UNPAID;

@@ -1,6 +1,6 @@
 //! Variations in which the relayer is late, absent or dishonest.
 
-use folkmoot_group::msg::{ExecuteMsg, SignalSpec, Verdict};
+use folkmoot_api::msg::{ExecuteMsg, SignalSpec, Verdict};
 use folkmoot_rules::{Choice, Signal, Status, UpstreamBallot};
 
 use super::common::{PAID, UNPAID, joined, roll_up_by};

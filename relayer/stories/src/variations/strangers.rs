@@ -1,8 +1,8 @@
 //! Variation m: outsiders try to involve a group without its consent.
 
 use cosmwasm_std::to_json_binary;
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{
     ExecuteMsg, Handshake, LinkSide, LinkState, MirrorSpec, QueryMsg, UplinkView,
 };
 use folkmoot_rules::{Choice, Height, ProposalId, Rule, Seconds};

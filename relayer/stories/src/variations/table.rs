@@ -1,6 +1,6 @@
 //! Table-driven variations, which differ only in the charters and the votes.
 
-use folkmoot_group::charter::Basis;
+use folkmoot_api::charter::Basis;
 use folkmoot_rules::{Choice, Rule, Signal, Status, Translation, UpstreamBallot};
 
 use super::common::{PAID, UNPAID};

@@ -1,6 +1,6 @@
 //! Variations on the joint venture's limits: its minimum voting period, and its liability.
 
-use folkmoot_group::action::Action;
+use folkmoot_api::action::Action;
 use folkmoot_rules::{Choice, Rule, Seconds, Status};
 
 use super::common::PAID;

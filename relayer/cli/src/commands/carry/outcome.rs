@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use folkmoot_group::msg::WalletSignature;
+use folkmoot_api::msg::WalletSignature;
 use serde::Serialize;
 
 use crate::signing::file::SignedFile;

@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use folkmoot_protocol::intake::ReceiptState;
+
 use super::outcome::{Detail, FileOutcome, ValidFile};
 use crate::CliError;
 use crate::relayer_api::{self, RelayerApi};
@@ -44,7 +46,7 @@ pub async fn submit_all(
             };
             if let Ok(receipt) = api.receipt(number, wait).await {
                 outcome.reason = receipt.refusal().map(str::to_owned);
-                outcome.carried = receipt.state == "carried";
+                outcome.carried = receipt.state == ReceiptState::Carried;
                 let pays = found
                     .file
                     .order

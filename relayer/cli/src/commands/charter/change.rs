@@ -1,8 +1,8 @@
 //! `folkmoot charter change`.
 
 use clap::Args;
-use folkmoot_group::action::Action;
-use folkmoot_group::charter::UPSTREAM;
+use folkmoot_api::action::Action;
+use folkmoot_api::charter::UPSTREAM;
 use folkmoot_presets::{Adjustment, deciding};
 use folkmoot_rules::{Ratio, Rule, Seconds};
 
@@ -57,9 +57,7 @@ fn share(text: &str) -> Result<Ratio, String> {
 
 pub async fn run(args: ChangeArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&args.sign).await?;
-    let mut view = Reader::new(&session.client, &args.group)
-        .charter(None)
-        .await?;
+    let mut view = Reader::new(&session.client, &args.group).charter().await?;
     let (charter, wanted) = (&mut view.charter, args.procedure.as_deref());
     let names: Vec<&str> = charter
         .procedures

@@ -71,7 +71,7 @@ async fn of_group(args: &ExplainArgs, address: &str) -> Result<Explained, CliErr
     let client = Client::connect(&args.chain.node).await?;
     let reader = Reader::new(&client, address);
     let group = reader.group().await?;
-    let view = reader.charter(args.number).await?;
+    let view = reader.charter_version(args.number).await?;
     let seated = Seated {
         all: group.electorate,
         groups: group.group_electorate,

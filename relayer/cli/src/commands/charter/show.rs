@@ -1,9 +1,9 @@
 //! `folkmoot charter show`.
 
 use clap::Args;
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::msg::CharterView;
 use folkmoot_chain::Client;
-use folkmoot_group::charter::CharterSpec;
-use folkmoot_group::msg::CharterView;
 use folkmoot_words::Words;
 use serde::Serialize;
 
@@ -67,7 +67,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     };
     let client = Client::connect(&args.chain.node).await?;
     let reader = Reader::new(&client, &group);
-    let view = reader.charter(args.number).await?;
+    let view = reader.charter_version(args.number).await?;
     let named = NameCache::groups_in(&reader, &view).await;
     output.tell(&CharterReport { group, view, named })
 }

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use clap::Parser;
 use clap::error::{ContextKind, ErrorKind};
-use folkmoot_group::charter::CharterSpec;
-use folkmoot_group::msg::SeatSpec;
-use folkmoot_group::wallet::Holder;
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::msg::SeatSpec;
+use folkmoot_api::wallet::Holder;
 
 use super::file::OptionValue;
 use super::seat::{Seat, SeatHolder};

@@ -4,13 +4,13 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_chain::execute;
-use folkmoot_group::action::Action;
-use folkmoot_group::limits::MAX_TITLE;
-use folkmoot_group::msg::{
+use folkmoot_api::action::Action;
+use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_api::msg::{
     ExecuteMsg, LinkState, ProposalId, ProposalSpec, ProposalView, SeatView, Standing, Text,
 };
-use folkmoot_group::wallet::Holder;
+use folkmoot_api::wallet::Holder;
+use folkmoot_chain::execute;
 use folkmoot_rules::{Choice, Outcome, Status};
 
 use super::federation::Federation;
@@ -108,7 +108,7 @@ async fn appointments(
         return Ok((vec![], vec![]));
     }
     let appointed = reader.representatives().await?;
-    let seats = reader.seats(usize::MAX).await?;
+    let seats = reader.seats().await?;
     let missing = seats.iter().filter(|seat| {
         names.contains(&seat.name)
             && seat.left_at.is_none()

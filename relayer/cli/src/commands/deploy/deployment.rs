@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use cosmwasm_std::Uint256;
+use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_chain::CodeInfo;
 use folkmoot_founding::Founding;
-use folkmoot_group::msg::InstantiateMsg;
 use folkmoot_rules::ProposalId;
 use indicatif::ProgressBar;
 
@@ -169,7 +169,7 @@ impl<'a> Deployment<'a> {
     /// Returns whether the group's founding is complete. Fails if its first charter differs from the one in the file.
     async fn check_founded(&self, group: &Group, address: &str) -> Result<bool, CliError> {
         let reader = Reader::new(&self.session.client, address);
-        let first = reader.charter(Some(1)).await?.charter;
+        let first = reader.charter_version(Some(1)).await?.charter;
         if first != group.charter {
             return Err(CliError::refused(format!(
                 "group {}: it was created at {address} with a different charter from the one in the file. To change \
@@ -249,7 +249,7 @@ impl<'a> Deployment<'a> {
         if there.founded_at.is_some() {
             return Ok((FoundingState::Before, None));
         }
-        let seats = reader.seats(usize::MAX).await?;
+        let seats = reader.seats().await?;
         let done = founding.check_begun(&there, &seats)?;
         Ok((FoundingState::Resumed, Some(done)))
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use cosmwasm_std::HexBinary;
-use folkmoot_group::limits::{MAX_NAME, MAX_REPRESENTATIVES};
+use folkmoot_api::limits::{MAX_NAME, MAX_REPRESENTATIVES};
 
 use super::charter::build_charter;
 use super::file::{FederationFile, GroupEntry};

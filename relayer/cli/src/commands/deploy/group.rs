@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use cosmwasm_std::Coin;
-use folkmoot_group::charter::CharterSpec;
-use folkmoot_group::msg::SeatSpec;
-use folkmoot_group::wallet::Holder;
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::msg::SeatSpec;
+use folkmoot_api::wallet::Holder;
 use folkmoot_rules::Seconds;
 
 use super::seat::{Seat, SeatHolder};

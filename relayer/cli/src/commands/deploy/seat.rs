@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use folkmoot_group::msg::{SeatSpec, Standing};
-use folkmoot_group::wallet::Holder;
+use folkmoot_api::msg::{SeatSpec, Standing};
+use folkmoot_api::wallet::Holder;
 use folkmoot_rules::Seconds;
 
 use super::file::SeatEntry;

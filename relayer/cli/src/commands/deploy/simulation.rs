@@ -8,10 +8,10 @@ use cosmwasm_std::{
     to_json_binary,
 };
 use cw_multi_test::{App, AppBuilder, BankSudo, Executor, SudoMsg, no_init};
+use folkmoot_api::limits::MAX_SEATS_A_MESSAGE;
+use folkmoot_api::msg::{ExecuteMsg, InstantiateMsg, SeatSpec};
+use folkmoot_api::wallet::Holder;
 use folkmoot_embedded::{group_code, innermost};
-use folkmoot_group::limits::MAX_SEATS_A_MESSAGE;
-use folkmoot_group::msg::{ExecuteMsg, InstantiateMsg, SeatSpec};
-use folkmoot_group::wallet::Holder;
 
 use super::federation::{Federation, in_group};
 use super::group::Group;

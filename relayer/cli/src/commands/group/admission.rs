@@ -1,8 +1,8 @@
 //! `folkmoot group admission`.
 
 use clap::Args;
+use folkmoot_api::msg::{AdmissionView, Condition, ConditionView};
 use folkmoot_chain::Client;
-use folkmoot_group::msg::{AdmissionView, Condition, ConditionView};
 use serde::Serialize;
 
 use crate::args::ChainArgs;

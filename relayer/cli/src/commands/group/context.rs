@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use folkmoot_group::action::Action;
-use folkmoot_group::limits::MAX_DEPTH;
+use folkmoot_api::action::Action;
+use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_journal::{Group, Model, Notice};
 use folkmoot_rules::ProposalId;
 use folkmoot_words::Words;

@@ -3,10 +3,10 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::msg::{InstantiateMsg, SeatSpec};
+use folkmoot_api::wallet::Holder;
 use folkmoot_founding::{Batch, Founding};
-use folkmoot_group::charter::CharterSpec;
-use folkmoot_group::msg::{InstantiateMsg, SeatSpec};
-use folkmoot_group::wallet::Holder;
 use folkmoot_rules::check_line;
 use folkmoot_words::Words;
 use indicatif::{ProgressBar, ProgressStyle};
@@ -110,7 +110,7 @@ async fn found(session: &Session, founding: Founding) -> Result<Created, CliErro
     let begun = session.client.contract_info(&address).await?.is_some();
     let done = if begun {
         let reader = Reader::new(&session.client, &address);
-        let (group, seats) = (reader.group().await?, reader.seats(usize::MAX).await?);
+        let (group, seats) = (reader.group().await?, reader.seats().await?);
         Some(founding.check_begun(&group, &seats)?)
     } else {
         None

@@ -1,7 +1,7 @@
 //! `folkmoot group let-go`.
 
 use clap::Args;
-use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_api::msg::ExecuteMsg;
 use serde::Serialize;
 
 use crate::args::SignArgs;

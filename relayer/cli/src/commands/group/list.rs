@@ -1,8 +1,8 @@
 //! `folkmoot group list`.
 
 use clap::Args;
+use folkmoot_api::msg::GroupView;
 use folkmoot_chain::Client;
-use folkmoot_group::msg::GroupView;
 use serde::Serialize;
 
 use crate::args::ChainArgs;

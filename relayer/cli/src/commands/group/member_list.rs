@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use folkmoot_group::msg::{SeatSpec, SeatView, Standing};
-use folkmoot_group::wallet::Holder;
+use folkmoot_api::msg::{SeatSpec, SeatView, Standing};
+use folkmoot_api::wallet::Holder;
 use folkmoot_input::members::{Fault, MemberList};
 use folkmoot_words::{csv, say, spreadsheet_time};
 

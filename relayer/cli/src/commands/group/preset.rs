@@ -1,9 +1,9 @@
 //! Builds a charter from a preset and the options that adjust it.
 
 use clap::{Args, ValueEnum};
-use folkmoot_group::charter::{Basis, CharterSpec, Delegating, Procedure, Round, Stage};
-use folkmoot_group::msg::SeatSpec;
-use folkmoot_group::wallet::Holder;
+use folkmoot_api::charter::{Basis, CharterSpec, Delegating, Procedure, Round, Stage};
+use folkmoot_api::msg::SeatSpec;
+use folkmoot_api::wallet::Holder;
 use folkmoot_presets::{BUDGET, House, Preset, Setting, decide_by, round};
 use folkmoot_rules::{Rule, Seconds, Translation};
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_group::msg::{
+use folkmoot_api::msg::{
     AskState, AskView, BallotView, ContentView, ProposalId, ProposalView, SeatView, TextView,
 };
 use folkmoot_journal::Notice;

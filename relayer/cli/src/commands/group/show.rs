@@ -1,11 +1,11 @@
 //! `folkmoot group show`.
 
 use clap::Args;
-use folkmoot_chain::Client;
-use folkmoot_group::msg::{
+use folkmoot_api::msg::{
     CharterView, DocumentView, GroupView, HouseView, ProposalId, ProposalView, SeatView,
     SubgroupView, TreasuryView, UplinkView,
 };
+use folkmoot_chain::Client;
 use folkmoot_journal::Notice;
 use serde::Serialize;
 
@@ -125,8 +125,8 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         notices: notices.filter(|one| one.is_open()).cloned().collect(),
         around,
         group,
-        charter: reader.charter(None).await?,
-        seats: reader.seats(most).await?,
+        charter: reader.charter().await?,
+        seats: reader.first_seats(most).await?,
         representatives: reader.representatives().await?,
         above: reader.uplinks().await?,
         subgroups: reader.subgroups().await?,

@@ -1,7 +1,7 @@
 //! `folkmoot group upgrade`.
 
 use clap::Args;
-use folkmoot_group::action::Action;
+use folkmoot_api::action::Action;
 
 use crate::args::ActingArgs;
 use crate::chain::session::Session;

@@ -1,8 +1,8 @@
 //! Finds the seat of the user who is viewing a group, and whether that user still has to vote.
 
 use clap::Args;
-use folkmoot_group::msg::{BallotView, Cast, ProposalView, SeatView, Standing};
-use folkmoot_group::wallet::Holder;
+use folkmoot_api::msg::{BallotView, Cast, ProposalView, SeatView, Standing};
+use folkmoot_api::wallet::Holder;
 use folkmoot_rules::{BallotOptions, ProposalId, SeatId, Status};
 use serde::Serialize;
 
@@ -100,7 +100,7 @@ impl VoterStatus {
         view: &ProposalView,
         seat: &SeatView,
     ) -> Result<Self, CliError> {
-        let weight = reader.weight(view.proposal, seat.seat).await?.weight;
+        let weight = reader.weight(view.proposal, seat.seat).await?;
         let ballot = reader.ballot(view.proposal, seat.seat).await?;
         let ballot = ballot.filter(|ballot| !ballot.lapsed);
         let has_voted = ballot.as_ref().is_some_and(|ballot| !is_delegated(ballot));

@@ -1,7 +1,7 @@
 //! Warns a voter where a member's money would go.
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::ProposalView;
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::ProposalView;
 
 use super::context::GroupContext;
 use crate::CliError;

@@ -1,7 +1,7 @@
 //! The options of `folkmoot propose` that concern oversight groups (houses).
 
 use clap::Args;
-use folkmoot_group::action::{Action, Ground};
+use folkmoot_api::action::{Action, Ground};
 use folkmoot_presets::House;
 use folkmoot_rules::ProposalId;
 

@@ -1,7 +1,7 @@
 //! Identifies a proposal's payees, because a bare address means nothing to voters.
 
+use folkmoot_api::action::Action;
 use folkmoot_chain::Node;
-use folkmoot_group::action::Action;
 use serde::Serialize;
 
 use crate::chain::reader::Reader;

@@ -160,7 +160,7 @@ async fn groups(
     let code = group_code(client, code).await?;
     for address in client.contracts_by_code(code.id).await? {
         // Skip any broken contract that someone else has deployed.
-        let Ok(charter) = Reader::new(client, &address).charter(None).await else {
+        let Ok(charter) = Reader::new(client, &address).charter().await else {
             continue;
         };
         let mut accounts = charter.charter.group_accounts.iter();

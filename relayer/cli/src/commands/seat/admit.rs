@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use clap::Args;
-use folkmoot_group::action::Action;
-use folkmoot_group::limits::MAX_ACTIONS;
-use folkmoot_group::msg::{ProposalSpec, SeatSpec, Text};
+use folkmoot_api::action::Action;
+use folkmoot_api::limits::MAX_ACTIONS;
+use folkmoot_api::msg::{ProposalSpec, SeatSpec, Text};
 use folkmoot_journal::Seats;
 use serde::Serialize;
 
@@ -95,7 +95,7 @@ pub async fn run(args: AdmitArgs, output: &mut Output) -> Result<(), CliError> {
 
 /// Returns the wallets that hold a seat, or would get one through a live proposal.
 async fn known_wallets(reader: &Reader<'_>) -> Result<BTreeSet<String>, CliError> {
-    let seats = Seats::from(reader.seats(usize::MAX).await?);
+    let seats = Seats::from(reader.seats().await?);
     let mut holders: Vec<_> = seats.held().map(|seat| seat.holder.clone()).collect();
     for view in reader.proposals(false).await? {
         for action in reader.content(view.proposal).await?.actions {

@@ -1,9 +1,9 @@
 //! `folkmoot seat list`.
 
 use clap::Args;
+use folkmoot_api::charter::Basis;
+use folkmoot_api::msg::{PayOutView, SeatView};
 use folkmoot_chain::Client;
-use folkmoot_group::charter::Basis;
-use folkmoot_group::msg::{PayOutView, SeatView};
 use serde::Serialize;
 
 use crate::args::ChainArgs;
@@ -44,14 +44,14 @@ pub async fn run(args: ListArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&args.chain.node).await?;
     let reader = Reader::new(&client, &args.group);
     let mut seats = Vec::new();
-    for seat in reader.seats(usize::MAX).await? {
+    for seat in reader.seats().await? {
         if seat.left_at.is_none() {
             let pay_out = reader.pay_out(seat.seat).await?;
             seats.push(Member { seat, pay_out });
         }
     }
     if args.csv {
-        let basis = reader.charter(None).await?.charter.weighting.basis;
+        let basis = reader.charter().await?.charter.weighting.basis;
         let rows = seats.iter();
         let rows = rows.map(|one| (&one.seat, one.pay_out.address.as_deref()));
         return output.line(members_csv(rows, basis == Basis::Fixed).trim_end());

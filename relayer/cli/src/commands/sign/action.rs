@@ -3,8 +3,8 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use folkmoot_group::msg::{ExecuteMsg, ProposalId, SeatId};
-use folkmoot_group::wallet::Wallet;
+use folkmoot_api::msg::{ExecuteMsg, ProposalId, SeatId};
+use folkmoot_api::wallet::Wallet;
 
 use crate::signing::file::{FileError, name_of};
 use crate::{CliError, input, parse};

@@ -3,9 +3,9 @@
 use clap::{Args, Subcommand};
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use cosmwasm_std::Coin;
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{Claimant, ExecuteMsg, ProposalId, SeatId};
 use folkmoot_chain::execute;
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{Claimant, ExecuteMsg, ProposalId, SeatId};
 use folkmoot_words::Words;
 use serde::Serialize;
 

@@ -1,10 +1,10 @@
 //! The read-only subcommands `stakes`, `cycles`, `sums`, `gifts` and `claims` of `folkmoot treasury`.
 
 use clap::{Args, Subcommand};
-use folkmoot_chain::Client;
-use folkmoot_group::msg::{
+use folkmoot_api::msg::{
     ClaimView, Claimant, CycleView, PayOutView, SeatId, StakeView, TreasurySum,
 };
+use folkmoot_chain::Client;
 use folkmoot_words::Words;
 use serde::Serialize;
 
@@ -172,7 +172,7 @@ async fn stakes(
         return output.tell(&of(seat, reader.stakes(seat).await?).await?);
     }
     let mut seats = Vec::new();
-    for view in reader.seats(usize::MAX).await? {
+    for view in reader.seats().await? {
         let stakes = reader.stakes(view.seat).await?;
         if !stakes.is_empty() {
             seats.push(of(view.seat, stakes).await?);

@@ -4,6 +4,7 @@ use cosmwasm_std::Binary;
 use folkmoot_api::limits::MAX_BATCH;
 use folkmoot_api::msg::{SignedBallot, WalletSignature};
 use folkmoot_api::wallet::Wallet;
+use folkmoot_protocol::intake::Code;
 use folkmoot_rules::{Choice, ethereum_account};
 use folkmoot_wallets::{passkey, unchecked_proof};
 use schemars::JsonSchema;
@@ -11,7 +12,6 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use crate::api::{Problem, json, signatures};
-use axum::http::StatusCode;
 
 /// The length of a passkey's compressed public key in hexadecimal.
 const PASSKEY_DIGITS: usize = 66;
@@ -105,8 +105,7 @@ pub(super) fn read(body: &[u8]) -> Result<Submission, Problem> {
     let found = batch.ballots.len();
     if found == 0 || found > MAX_BATCH {
         let detail = format!("a batch has 1 to {MAX_BATCH} ballots, not {found}");
-        let (status, title) = (StatusCode::UNPROCESSABLE_ENTITY, "Too many or no ballots");
-        return Err(Problem::new(status, "batch-size", title, detail)
+        return Err(Problem::new(Code::BatchSize, detail)
             .with("limit", MAX_BATCH)
             .with("found", found));
     }
@@ -116,7 +115,27 @@ pub(super) fn read(body: &[u8]) -> Result<Submission, Problem> {
 }
 
 fn ballot(value: Value) -> Result<SignedBallot, Problem> {
-    let written: Written = serde_json::from_value(value).map_err(unreadable)?;
+    to_ballot(serde_json::from_value(value).map_err(unreadable)?)
+}
+
+/// Gives a ballot from this process the same checks as one from a request body.
+pub(super) fn from_typed(ballot: SignedBallot) -> Result<SignedBallot, Problem> {
+    let signatures = ballot.signatures.into_iter().map(|one| Listed {
+        wallet: WrittenWallet::Kind(one.wallet),
+        signature: Answer::Encoded(one.signature.to_base64()),
+    });
+    to_ballot(Written {
+        choice: ballot.choice,
+        reason: ballot.reason,
+        revision: ballot.revision,
+        expires: ballot.expires,
+        wallet: None,
+        signature: None,
+        signatures: signatures.collect(),
+    })
+}
+
+fn to_ballot(written: Written) -> Result<SignedBallot, Problem> {
     signatures::check_limit(written.signatures.len())?;
     let signatures = match (written.wallet, written.signature) {
         (None, None) if !written.signatures.is_empty() => {

@@ -1,8 +1,8 @@
 //! Stores a validated ballot once, checking its revision against the seat's other ballots.
 
-use axum::http::StatusCode;
 use folkmoot_api::msg::{Cast, SignedBallot};
 use folkmoot_engine::jobs::{ReceiptResult, signers};
+use folkmoot_protocol::intake::Code;
 use folkmoot_rules::ProposalId;
 use folkmoot_store::{Ballot, BallotState, NewBallot, ReceiptId, Repository, VoterKey};
 
@@ -138,20 +138,13 @@ impl Checked {
         let may_be_older = self.is_late && !waiting.is_empty();
         if may_be_older || (has_voted && !self.voter.may_change) {
             let detail = format!("seat {seat} has voted on proposal {}", self.proposal);
-            let title = "The seat has voted";
-            return Err(Problem::new(
-                StatusCode::CONFLICT,
-                "already-voted",
-                title,
-                detail,
-            ));
+            return Err(Problem::new(Code::AlreadyVoted, detail));
         }
         let next = next_revision(self.voter.next_revision, waiting);
         if revision != next {
             let detail =
                 format!("the next ballot of seat {seat} has revision {next}, not {revision}");
-            let (status, title) = (StatusCode::CONFLICT, "Another revision is next");
-            return Err(Problem::new(status, "revision", title, detail)
+            return Err(Problem::new(Code::WrongRevision, detail)
                 .with("next", next)
                 .with("found", revision));
         }

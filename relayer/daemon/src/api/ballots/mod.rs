@@ -10,12 +10,14 @@ mod validator;
 mod voter;
 
 use axum::http::StatusCode;
+use folkmoot_protocol::intake::{Accepted, BallotForm, BallotRequest};
 
 use super::endpoint::Endpoint;
-use super::receipts::Accepted;
 pub(crate) use batch_writer::{BatchWriter, BatchWriterTask};
 pub(super) use body::{WrittenWallet, wallet_of};
+pub(super) use form::fill;
 pub(crate) use read_ahead::ReadAhead;
+pub(super) use submit::submit_one;
 
 pub(super) fn endpoints() -> [Endpoint; 3] {
     [
@@ -28,14 +30,14 @@ pub(super) fn endpoints() -> [Endpoint; 3] {
             "Get the message to sign for a vote. Prefer POST, because proxies log the choice in the URL",
         )
         .takes_query::<form::WantedByQuery>()
-        .answers::<form::Form>(StatusCode::OK),
+        .answers::<BallotForm>(StatusCode::OK),
         Endpoint::post(
             "/api/v1/groups/{group}/proposals/{proposal}/ballot-form",
             form::form,
         )
         .named("ballotForm", "Get the message to sign for a vote")
-        .takes::<form::Wanted>()
-        .answers::<form::Form>(StatusCode::OK),
+        .takes::<BallotRequest>()
+        .answers::<BallotForm>(StatusCode::OK),
         Endpoint::post(
             "/api/v1/groups/{group}/proposals/{proposal}/ballots",
             submit::submit,

@@ -10,10 +10,11 @@ use folkmoot_engine::{peers, traces};
 use folkmoot_plan::Kind;
 use folkmoot_rules::ProposalId;
 use folkmoot_store::ReceiptId;
+use serde_json::json;
 use tracing::field::Empty;
 use tracing::{Instrument, info_span};
 
-use super::body::{Submission, read};
+use super::body::{Submission, from_typed, read};
 use super::checked::Checked;
 use super::validator::BallotValidator;
 use crate::api::middleware::Client;
@@ -35,6 +36,32 @@ pub(super) async fn submit(
     state
         .limiter
         .count(client, ballots.len().saturating_sub(1))?;
+    let results = accept_and_forward(&state, &group, proposal, ballots, &headers, &body).await?;
+    receipts::answer(results, is_one)
+}
+
+/// Accepts a ballot from the web app or the commons, whose own request has already been counted.
+pub(in crate::api) async fn submit_one(
+    state: &AppState,
+    group: &str,
+    proposal: ProposalId,
+    ballot: SignedBallot,
+) -> Result<ReceiptId, Problem> {
+    let (headers, body) = (HeaderMap::new(), json!(ballot).to_string());
+    let ballots = vec![from_typed(ballot)];
+    let results = accept_and_forward(state, group, proposal, ballots, &headers, body.as_bytes());
+    receipts::single(results.await?)
+}
+
+/// Stores the valid ballots, and forwards the request to the peers unless it came from one.
+async fn accept_and_forward(
+    state: &AppState,
+    group: &str,
+    proposal: ProposalId,
+    ballots: Vec<Result<SignedBallot, Problem>>,
+    headers: &HeaderMap,
+    body: &[u8],
+) -> Result<Vec<Result<ReceiptId, Problem>>, Problem> {
     let results = match ballots.iter().all(Result::is_err) {
         // Don't query the chain if no ballot can be parsed.
         true => ballots
@@ -43,26 +70,20 @@ pub(super) async fn submit(
             .map(Err)
             .collect(),
         false => {
-            let validator = BallotValidator::open(&state, &group, proposal).await?;
+            let validator = BallotValidator::open(state, group, proposal).await?;
             let span = info_span!("ballots", otel.name = Empty, %group, %proposal);
             let span = traces::about(&format!("{group}/{proposal}"), "take_in", span);
-            let taking = accept(
-                &state,
-                &validator,
-                &group,
-                ballots,
-                peers::is_late(&headers),
-            );
+            let taking = accept(state, &validator, group, ballots, peers::is_late(headers));
             taking.instrument(span).await?
         }
     };
-    count(&state, &results);
+    count(state, &results);
     if results.iter().any(Result::is_ok) {
         // Forward before issuing the receipt, so that the ballot survives the loss of this disk.
-        let path = peers::ballots_path(&group, proposal.0);
-        state.context.peers.forward(&headers, &path, &body).await;
+        let path = peers::ballots_path(group, proposal.0);
+        state.context.peers.forward(headers, &path, body).await;
     }
-    receipts::answer(results, is_one)
+    Ok(results)
 }
 
 /// Validates all ballots, then stores the valid ones together.

@@ -4,7 +4,6 @@ use std::future::Future;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-use axum::http::StatusCode;
 use folkmoot_api::limits::MAX_REASON;
 use folkmoot_api::msg::{
     Cast, ProposalView, SeatView, SeatVoteView, SignedBallot, WalletSignature,
@@ -14,6 +13,7 @@ use folkmoot_chain::ChainError;
 use folkmoot_engine::contract::{Contract, Roster};
 use folkmoot_engine::next_ballot;
 use folkmoot_engine::status::ChainPosition;
+use folkmoot_protocol::intake::Code;
 use folkmoot_rules::{BallotFields, ProofError, ProposalId, SeatId, Status, check_lines};
 use folkmoot_store::ReceiptId;
 use folkmoot_wallets::{SignatureError, check_and_mark_signature};
@@ -73,15 +73,7 @@ impl<'a> BallotValidator<'a> {
             group: self.group,
             proposal: self.proposal.proposal,
             title: &self.proposal.title,
-            content_hash: content_hash.map_err(|_| {
-                let status = StatusCode::BAD_GATEWAY;
-                Problem::new(
-                    status,
-                    "answer-unreadable",
-                    "The group's answer can't be read",
-                    "",
-                )
-            })?,
+            content_hash: content_hash.map_err(|_| Problem::new(Code::AnswerUnreadable, ""))?,
             choice: ballot.choice.as_str(),
             reason: &ballot.reason,
             revision: ballot.revision,
@@ -97,18 +89,12 @@ impl<'a> BallotValidator<'a> {
         let bytes = ballot.reason.len();
         if bytes > MAX_REASON {
             let detail = format!("the reason has {bytes} bytes, the limit is {MAX_REASON}");
-            return Err(Problem::unprocessable(
-                "reason-too-long",
-                "The reason is too long",
-                detail,
-            )
-            .with("limit", MAX_REASON)
-            .with("found", bytes));
+            return Err(Problem::new(Code::ReasonTooLong, detail)
+                .with("limit", MAX_REASON)
+                .with("found", bytes));
         }
-        check_lines("reason", &ballot.reason).map_err(|error| {
-            let title = "The reason has characters that can't be seen";
-            Problem::unprocessable("reason-unseen", title, error.to_string())
-        })?;
+        check_lines("reason", &ballot.reason)
+            .map_err(|error| Problem::new(Code::ReasonUnseen, error.to_string()))?;
         let digest = self.fields(ballot)?.eip712_digest();
         let text = self.text(ballot)?;
         let mut seen: Vec<String> = Vec::new();
@@ -116,11 +102,7 @@ impl<'a> BallotValidator<'a> {
             let wallet = signature.wallet.key().to_ascii_lowercase();
             if seen.contains(&wallet) {
                 let detail = format!("wallet {wallet} signed the ballot twice");
-                return Err(Problem::unprocessable(
-                    "signed-twice",
-                    "A wallet signed twice",
-                    detail,
-                ));
+                return Err(Problem::new(Code::SignedTwice, detail));
             }
             seen.push(wallet);
         }
@@ -134,11 +116,9 @@ impl<'a> BallotValidator<'a> {
         if ballot.expires <= self.now.time {
             let (expires, now) = (ballot.expires, self.now.time);
             let detail = format!("the ballot expired at {expires}, the chain's time is {now}");
-            return Err(
-                Problem::unprocessable("ballot-expired", "The ballot has expired", detail)
-                    .with("expires", expires)
-                    .with("now", now),
-            );
+            return Err(Problem::new(Code::BallotExpired, detail)
+                .with("expires", expires)
+                .with("now", now));
         }
         admission::check_margin(self.state, ballot.expires.min(self.proposal.deadline))
     }
@@ -159,12 +139,9 @@ impl<'a> BallotValidator<'a> {
             "proposal {} takes no ballots, it is {word}",
             self.proposal.proposal
         );
-        let title = "The proposal takes no ballots";
-        Err(
-            Problem::new(StatusCode::CONFLICT, "proposal-not-open", title, detail)
-                .with("proposal_status", word)
-                .with("deadline", deadline),
-        )
+        Err(Problem::new(Code::ProposalNotOpen, detail)
+            .with("proposal_status", word)
+            .with("deadline", deadline))
     }
 
     /// Returns the seat that all these wallets belong to, and how many signatures it needs.
@@ -175,7 +152,7 @@ impl<'a> BallotValidator<'a> {
             let same = |seat: &&SeatView| found.is_none_or(|known| known.seat == seat.seat);
             let Some(seat) = seat.filter(same) else {
                 let detail = format!("wallet {wallet} does not belong to the seat of this ballot");
-                return Err(forbidden("not-a-member", detail).with("wallet", *wallet));
+                return Err(Problem::new(Code::NotAMember, detail).with("wallet", *wallet));
             };
             found = Some(seat);
         }
@@ -189,7 +166,7 @@ impl<'a> BallotValidator<'a> {
             Holder::Keys { signatures, .. } => Ok((seat, usize::from(*signatures))),
             Holder::Group { .. } | Holder::Contract { .. } => {
                 let detail = format!("seat {} is not a person's: it votes by itself", seat.seat);
-                Err(forbidden("not-a-member", detail))
+                Err(Problem::new(Code::NotAMember, detail))
             }
         }
     }
@@ -286,7 +263,7 @@ impl<'a> BallotValidator<'a> {
 
 fn no_vote(seat: SeatId, proposal: ProposalId) -> Problem {
     let detail = format!("seat {seat} has no vote in proposal {proposal}");
-    forbidden("not-in-electorate", detail).with("seat", seat.0)
+    Problem::new(Code::NotInElectorate, detail).with("seat", seat.0)
 }
 
 /// Checks signatures over the typed data of this digest, or this text. Returns them in the form that the contract takes.
@@ -317,29 +294,19 @@ async fn check_all(
     checking.await.map_err(|_| Problem::starting())?
 }
 
-fn forbidden(slug: &str, detail: String) -> Problem {
-    let title = "The wallet has no vote here";
-    Problem::new(StatusCode::FORBIDDEN, slug, title, detail)
-}
-
 fn bad_signature(error: SignatureError) -> Problem {
     let detail = error.to_string();
     let why = match error {
         SignatureError::Wallet { .. } => return Problem::malformed(detail),
         SignatureError::Proof { why, .. } => why,
     };
-    let (slug, title) = match why {
-        ProofError::Ethereum { .. } | ProofError::Cosmos { .. } => {
-            ("signature-length", "The signature has the wrong length")
-        }
-        ProofError::Passkey { .. } => ("signature-form", "The signature has the wrong form"),
-        ProofError::HighS => ("signature-high-s", "The signature's s is too high"),
-        ProofError::DoesNotFit => ("signature-foreign", "The signature is not the wallet's"),
-        ProofError::NotVerified => ("user-not-verified", "The passkey did not verify its user"),
-        ProofError::ForeignFrame => (
-            "foreign-frame",
-            "The passkey was used in a page embedded in another",
-        ),
+    let code = match why {
+        ProofError::Ethereum { .. } | ProofError::Cosmos { .. } => Code::SignatureLength,
+        ProofError::Passkey { .. } => Code::SignatureForm,
+        ProofError::HighS => Code::SignatureHighS,
+        ProofError::DoesNotFit => Code::SignatureForeign,
+        ProofError::NotVerified => Code::UserNotVerified,
+        ProofError::ForeignFrame => Code::ForeignFrame,
     };
-    Problem::unprocessable(slug, title, detail)
+    Problem::new(code, detail)
 }

@@ -1,6 +1,7 @@
 //! The seat behind a ballot.
 
 use folkmoot_api::msg::{BallotView, SeatView};
+use folkmoot_protocol::intake::Code;
 
 use crate::api::Problem;
 
@@ -27,8 +28,7 @@ impl Voter {
             return Ok(());
         }
         let detail = format!("seat {seat} needs {needed} signatures, the ballot has {found}");
-        let title = "Too few signatures";
-        Err(Problem::unprocessable("signature-count", title, detail)
+        Err(Problem::new(Code::SignatureCount, detail)
             .with("needed", needed)
             .with("found", found))
     }

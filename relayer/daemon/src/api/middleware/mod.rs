@@ -24,6 +24,7 @@ use axum::middleware::Next;
 use axum::response::Response;
 use folkmoot_engine::metrics::Metrics;
 use folkmoot_pages::ClientQueues;
+use folkmoot_protocol::intake::Code;
 use folkmoot_rules::SeatId;
 use serde::de::IgnoredAny;
 use tokio::net::TcpListener;
@@ -120,8 +121,7 @@ impl Limiter {
     fn too_many_requests(&self, client: &str, wait: Duration) -> Problem {
         let most = self.0.limits.max_requests_per_minute;
         let detail = format!("{client} may make {most} requests a minute");
-        let (slug, title) = ("too-many-requests", "Too many requests");
-        self.refuse(StatusCode::TOO_MANY_REQUESTS, slug, title, detail)
+        self.refuse(Code::TooManyRequests, detail)
             .with("limit", most.get())
             .after(wait)
     }
@@ -134,8 +134,7 @@ impl Limiter {
             let detail = format!(
                 "this relayer takes {most} ballots and orders a day of seat {seat}; others may carry more"
             );
-            let (slug, title) = ("too-many-acts", "Too many of one seat");
-            self.refuse(StatusCode::TOO_MANY_REQUESTS, slug, title, detail)
+            self.refuse(Code::TooManyActs, detail)
                 .with("limit", most.get())
                 .after(wait)
         })
@@ -157,40 +156,28 @@ impl Limiter {
         self.0.foundings.take(&(), 1).map_err(|_| self.busy())
     }
 
-    fn refuse(
-        &self,
-        status: StatusCode,
-        slug: &'static str,
-        title: &'static str,
-        detail: String,
-    ) -> Problem {
-        self.0.metrics.refused(slug);
-        Problem::new(status, slug, title, detail)
+    fn refuse(&self, code: Code, detail: String) -> Problem {
+        self.0.metrics.refused(code.label());
+        Problem::new(code, detail)
     }
 
     fn unread(&self, error: &BytesRejection, limit: usize) -> Problem {
-        let status = StatusCode::PAYLOAD_TOO_LARGE;
-        if error.status() != status {
+        if error.status() != StatusCode::PAYLOAD_TOO_LARGE {
             return Problem::malformed(error.body_text());
         }
         let detail = format!("the body has more than {limit} bytes");
-        self.refuse(status, "body-too-large", "The body is too large", detail)
-            .with("limit", limit)
+        self.refuse(Code::BodyTooLarge, detail).with("limit", limit)
     }
 
     fn too_slow(&self, time_limit: Duration) -> Problem {
         let time_limit = time_limit.as_secs();
         let detail = format!("the body was not there after {time_limit} s");
-        let (status, title) = (StatusCode::REQUEST_TIMEOUT, "The request came too slowly");
-        self.refuse(status, "too-slow", title, detail)
-            .with("limit", time_limit)
+        self.refuse(Code::TooSlow, detail).with("limit", time_limit)
     }
 
     fn busy(&self) -> Problem {
         let detail = "this relayer has too much to do just now; try again soon, the same ballot has the same receipt";
-        let (status, title) = (StatusCode::SERVICE_UNAVAILABLE, "The relayer is busy");
-        self.refuse(status, "busy", title, detail.to_owned())
-            .after(TIMEOUT)
+        self.refuse(Code::Busy, detail.to_owned()).after(TIMEOUT)
     }
 }
 
@@ -246,9 +233,8 @@ pub(super) async fn limit_chain_requests(
         .enter(address)
         .await
         .map_err(|full| {
-            let (slug, title) = ("too-many-requests", "Too many requests");
             limiter
-                .refuse(StatusCode::TOO_MANY_REQUESTS, slug, title, full.to_string())
+                .refuse(Code::TooManyRequests, full.to_string())
                 .after(TIMEOUT)
         })?;
     Ok(next.run(Request::from_parts(head, body.into())).await)

@@ -5,16 +5,18 @@ mod submit;
 mod validator;
 
 use axum::http::StatusCode;
+use folkmoot_protocol::intake::{Accepted, OrderForm, OrderRequest};
 
 use super::endpoint::Endpoint;
-use super::receipts::Accepted;
+pub(super) use form::fill;
+pub(super) use submit::submit_one;
 
 pub(super) fn endpoints() -> [Endpoint; 2] {
     [
         Endpoint::post("/api/v1/groups/{group}/order-form", form::form)
             .named("orderForm", "Get the message to sign for an action")
-            .takes::<form::Wanted>()
-            .answers::<form::Form>(StatusCode::OK),
+            .takes::<OrderRequest>()
+            .answers::<OrderForm>(StatusCode::OK),
         Endpoint::post("/api/v1/groups/{group}/orders", submit::submit)
             .named("handInOrders", "Send signed actions for submission")
             .takes::<submit::Orders>()

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::body::Bytes;
 use axum::extract::rejection::PathRejection;
 use axum::extract::{Extension, Path, State};
-use axum::http::{HeaderMap, StatusCode};
+use axum::http::HeaderMap;
 use axum::response::Response;
 use cosmwasm_std::HexBinary;
 use folkmoot_api::limits::MAX_BATCH;
@@ -13,16 +13,18 @@ use folkmoot_api::msg::{ExecuteMsg, SignedOrder, WalletSignature};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_engine::accounts::CARRY_ORDERS;
 use folkmoot_engine::peers;
+use folkmoot_protocol::intake::Code;
 use folkmoot_rules::SeatId;
 use folkmoot_store::{NewOrder, ReceiptId};
 use folkmoot_wallets::normalize_signature;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 
-use super::validator::{OrderValidator, Signable, ToSign};
+use super::validator::{OrderValidator, ToSign};
 use crate::api::ballots::{WrittenWallet, wallet_of};
 use crate::api::middleware::Client;
+use crate::api::signable::Signable;
 use crate::api::{AppState, Problem, admission, json, receipts, signatures};
 
 /// A signed order.
@@ -45,6 +47,23 @@ pub(super) struct Written {
 struct Signature {
     wallet: WrittenWallet,
     signature: Value,
+}
+
+impl From<SignedOrder> for Written {
+    fn from(order: SignedOrder) -> Self {
+        let signatures = order.signatures.into_iter().map(|one| Signature {
+            wallet: WrittenWallet::Kind(one.wallet),
+            signature: one.signature.to_base64().into(),
+        });
+        Self {
+            seat: order.seat,
+            act: order.act,
+            content_hash: order.content_hash,
+            number: order.number,
+            expires: order.expires,
+            signatures: signatures.collect(),
+        }
+    }
 }
 
 /// One order, or a batch.
@@ -81,17 +100,44 @@ pub(super) async fn submit(
     state
         .limiter
         .count(client, orders.len().saturating_sub(1))?;
-    let validator = OrderValidator::open(&state, &group).await?;
+    let orders = orders.into_iter().map(parse).collect();
+    let results = accept_and_forward(&state, &group, orders, &headers, &body).await?;
+    receipts::answer(results, is_one)
+}
+
+/// Accepts an order from the web app or the commons, whose own request has already been counted.
+pub(in crate::api) async fn submit_one(
+    state: &AppState,
+    group: &str,
+    order: SignedOrder,
+) -> Result<ReceiptId, Problem> {
+    let (headers, body) = (HeaderMap::new(), json!(order).to_string());
+    let orders = vec![Ok(order.into())];
+    receipts::single(accept_and_forward(state, group, orders, &headers, body.as_bytes()).await?)
+}
+
+/// Stores the valid orders, and forwards the request to the peers unless it came from one.
+async fn accept_and_forward(
+    state: &AppState,
+    group: &str,
+    orders: Vec<Result<Written, Problem>>,
+    headers: &HeaderMap,
+    body: &[u8],
+) -> Result<Vec<Result<ReceiptId, Problem>>, Problem> {
+    let validator = OrderValidator::open(state, group).await?;
     let mut results = Vec::with_capacity(orders.len());
     for order in orders {
-        results.push(accept(&state, &validator, &group, order).await);
+        results.push(match order {
+            Ok(order) => accept(state, &validator, group, order).await,
+            Err(problem) => Err(problem),
+        });
     }
     if results.iter().any(Result::is_ok) {
         // Forward before issuing the receipt, so that the order survives the loss of this disk.
-        let path = peers::orders_path(&group);
-        state.context.peers.forward(&headers, &path, &body).await;
+        let path = peers::orders_path(group);
+        state.context.peers.forward(headers, &path, body).await;
     }
-    receipts::answer(results, is_one)
+    Ok(results)
 }
 
 enum Submission {
@@ -111,13 +157,20 @@ fn read(body: &[u8]) -> Result<Submission, Problem> {
     };
     if orders.is_empty() || orders.len() > MAX_BATCH {
         let detail = format!("a batch has 1 to {MAX_BATCH} orders, not {}", orders.len());
-        return Err(
-            Problem::unprocessable("batch-size", "Too many or no orders", detail)
-                .with("limit", MAX_BATCH)
-                .with("found", orders.len()),
-        );
+        return Err(Problem::new(Code::BatchSize, detail)
+            .titled("Too many or no orders")
+            .with("limit", MAX_BATCH)
+            .with("found", orders.len()));
     }
     Ok(Submission::Several(orders))
+}
+
+fn parse(order: Value) -> Result<Written, Problem> {
+    serde_json::from_value(order).map_err(unreadable)
+}
+
+fn unreadable(reason: serde_json::Error) -> Problem {
+    Problem::malformed(format!("the order can't be read: {reason}"))
 }
 
 /// Validates and stores an order. The same order always gets the same receipt.
@@ -125,11 +178,8 @@ async fn accept(
     state: &AppState,
     validator: &OrderValidator<'_>,
     group: &str,
-    order: Value,
+    written: Written,
 ) -> Result<ReceiptId, Problem> {
-    let wrong = |reason: String| Problem::malformed(format!("the order can't be read: {reason}"));
-    let written: Written =
-        serde_json::from_value(order).map_err(|error| wrong(error.to_string()))?;
     signatures::check_limit(written.signatures.len())?;
     let mut answers = Vec::with_capacity(written.signatures.len());
     let mut wallets: Vec<String> = Vec::with_capacity(written.signatures.len());
@@ -141,11 +191,7 @@ async fn accept(
         let key = wallet.key().to_ascii_lowercase();
         if wallets.contains(&key) {
             let detail = format!("wallet {key} signed the order twice");
-            return Err(Problem::unprocessable(
-                "signed-twice",
-                "A wallet signed twice",
-                detail,
-            ));
+            return Err(Problem::new(Code::SignedTwice, detail));
         }
         wallets.push(key);
         answers.push((wallet, one.signature));
@@ -164,7 +210,7 @@ async fn accept(
     let receipt = ReceiptId::of(&to_sign.plain.digest, &wallets.join(","));
     order.signatures = check_all(state, answers, to_sign).await?;
     admission::check_payer(state, group, CARRY_ORDERS, order.expires).await?;
-    let payload = serde_json::to_value(&order).map_err(|error| wrong(error.to_string()))?;
+    let payload = serde_json::to_value(&order).map_err(unreadable)?;
     let new = NewOrder {
         receipt: receipt.clone(),
         group: group.to_owned(),
@@ -212,8 +258,7 @@ async fn check_signers(
     if wallets.len() < needed {
         let (seat, found) = (order.seat, wallets.len());
         let detail = format!("seat {seat} needs {needed} signatures, the order has {found}");
-        let title = "Too few signatures";
-        return Err(Problem::unprocessable("signature-count", title, detail)
+        return Err(Problem::new(Code::SignatureCount, detail)
             .with("needed", needed)
             .with("found", found));
     }
@@ -223,8 +268,9 @@ async fn check_signers(
 /// The error for a wallet that doesn't act for the seat.
 pub(super) fn not_a_member(wallet: &str) -> Problem {
     let detail = format!("wallet {wallet} does not belong to the seat of this order");
-    let title = "The wallet does not act for this seat";
-    Problem::new(StatusCode::FORBIDDEN, "not-a-member", title, detail).with("wallet", wallet)
+    Problem::new(Code::NotAMember, detail)
+        .titled("The wallet does not act for this seat")
+        .with("wallet", wallet)
 }
 
 /// Verifies the signatures on a blocking thread, and returns them in the form that the contract takes.
@@ -251,11 +297,7 @@ fn check_format(
     let signed = answers.iter().map(|(wallet, answer)| {
         normalize_signature(wallet, answer, &signable.digest, &signable.text).map_err(|error| {
             let detail = format!("wallet {}: {error}", wallet.key());
-            Problem::unprocessable(
-                "signature-foreign",
-                "The signature is not the wallet's",
-                detail,
-            )
+            Problem::new(Code::SignatureForeign, detail)
         })
     });
     signed.collect()

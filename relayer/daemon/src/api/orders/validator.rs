@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
-use axum::http::StatusCode;
 use cosmwasm_std::HexBinary;
 use folkmoot_api::limits::MAX_PERIOD_SECONDS;
 use folkmoot_api::msg::{ExecuteMsg, KeysView, OrderPlace, SeatView, SignedOrder, Subject};
 use folkmoot_api::wallet::Holder;
 use folkmoot_engine::contract::Roster;
+use folkmoot_protocol::intake::Code;
 use folkmoot_rules::{ProposalId, SeatId};
-use serde_json::Value;
 
+use crate::api::signable::Signable;
 use crate::api::{AppState, Problem, admission, lookup};
 
 /// Validates the orders for one group.
@@ -18,13 +18,6 @@ pub(super) struct OrderValidator<'a> {
     state: &'a AppState,
     group: &'a str,
     roster: Arc<Roster>,
-}
-
-/// An order in one signed format.
-pub(super) struct Signable {
-    pub digest: [u8; 32],
-    pub text: String,
-    pub typed_data: Value,
 }
 
 /// The messages that a wallet can sign for an order.
@@ -60,10 +53,7 @@ impl<'a> OrderValidator<'a> {
             let detail = format!(
                 "the order names the content hash {found:?}, and what it is about has {now:?}"
             );
-            let title = "The order is about another version";
-            return Err(
-                Problem::unprocessable("other-version", title, detail).with("content_hash", now)
-            );
+            return Err(Problem::new(Code::OtherVersion, detail).with("content_hash", now));
         }
         let unreadable =
             |error: &dyn std::fmt::Display| Problem::malformed(format!("the act: {error}"));
@@ -127,8 +117,7 @@ impl<'a> OrderValidator<'a> {
     ) -> Result<(String, Option<HexBinary>), Problem> {
         let unknown = || {
             let detail = format!("no notice of proposal {proposal} of group {group} was taken");
-            let title = "No such notice";
-            Problem::new(StatusCode::NOT_FOUND, "notice-unknown", title, detail)
+            Problem::new(Code::NoticeUnknown, detail)
         };
         let reviewed = lookup::followed(self.state, group).await?;
         let height = self.state.context.pulse.moment().next_height;
@@ -199,19 +188,14 @@ impl<'a> OrderValidator<'a> {
         let now = self.state.context.pulse.moment().time;
         if expires <= now {
             let detail = format!("the order expired at {expires}, the chain's time is {now}");
-            return Err(
-                Problem::unprocessable("order-expired", "The order has expired", detail)
-                    .with("expires", expires)
-                    .with("now", now),
-            );
+            return Err(Problem::new(Code::OrderExpired, detail)
+                .with("expires", expires)
+                .with("now", now));
         }
         let latest = now.saturating_add(MAX_PERIOD_SECONDS);
         if expires > latest {
             let detail = format!("an order expires by {latest}, not at {expires}");
-            let title = "The order is good for too long";
-            return Err(
-                Problem::unprocessable("order-too-long", title, detail).with("latest", latest)
-            );
+            return Err(Problem::new(Code::OrderTooLong, detail).with("latest", latest));
         }
         admission::check_margin(self.state, expires)
     }
@@ -227,5 +211,5 @@ fn signatures(seat: &SeatView) -> Option<usize> {
 
 fn not_an_act() -> Problem {
     let detail = "an order carries what a seat does by transaction without coins, except voting";
-    Problem::unprocessable("not-an-act", "No order carries this message", detail)
+    Problem::new(Code::NotAnAct, detail)
 }

@@ -106,8 +106,7 @@ impl Accounts {
 
 async fn check_group(client: &Client, group: &str, account: Option<&str>) -> Check {
     let reader = Reader::new(client, group);
-    let read =
-        async { Ok::<_, crate::CliError>((reader.group().await?, reader.charter(None).await?)) };
+    let read = async { Ok::<_, crate::CliError>((reader.group().await?, reader.charter().await?)) };
     let (view, charter) = match read.await {
         Ok(read) => read,
         Err(error) => {

@@ -2,9 +2,10 @@
 
 use std::fmt;
 
+use folkmoot_api::msg::{ProposalId, ProposalView};
 use serde_json::Value;
 
-/// The name and version of this release's contract. They are repeated here, and checked by a test, so that the engine
+/// The name and version of this release's contract. They are repeated here, and checked by a test, so that this crate
 /// doesn't depend on the contract's code.
 const CONTRACT_NAME: &str = "folkmoot-group";
 const CONTRACT_VERSION: &str = "0.4.0";
@@ -12,6 +13,25 @@ const CONTRACT_VERSION: &str = "0.4.0";
 /// Two releases call their contract 0.2.0. Only the later one, which is the oldest that can be read, has this field in its
 /// answer to the `group` query.
 const OLDEST_READABLE: ([u64; 3], &str) = ([0, 2, 0], "max_lead_time");
+
+/// An entry in a group's list of proposals.
+#[derive(Debug, Clone)]
+pub enum Listed {
+    /// A proposal that this release can read.
+    Known(Box<ProposalView>),
+    /// A proposal of a newer kind, of which only the number can be read.
+    Newer(ProposalId),
+}
+
+impl Listed {
+    /// Returns the proposal's number.
+    pub fn proposal(&self) -> ProposalId {
+        match self {
+            Self::Known(view) => view.proposal,
+            Self::Newer(proposal) => *proposal,
+        }
+    }
+}
 
 /// How a group's contract differs from the contracts that this release can read.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,0 +1,6 @@
+//! The typed interface between the relayer and its front ends: the REST API, the web app, the commons and the command line.
+//!
+//! [`reader`] queries a group's contract. [`intake`] defines how signed ballots and orders are prepared and submitted.
+
+pub mod intake;
+pub mod reader;

@@ -15,7 +15,7 @@ use crate::manifest::{POSTGRES, Table};
 use crate::{BackupError, Postgres, files};
 
 /// Each table comes after those that it refers to.
-const TABLES: [&str; 15] = [
+const TABLES: [&str; 17] = [
     "events",
     "cursor",
     "read_models",
@@ -24,6 +24,8 @@ const TABLES: [&str; 15] = [
     "bookmarks",
     "member_keys",
     IDENTITIES,
+    "sessions",
+    "public_keys",
     "refusals",
     "cooperatives",
     "members",
@@ -169,7 +171,8 @@ impl Loaded {
     }
 }
 
-/// Creates the schema in a database that has no rows of Folkmoot, and loads the tables from `folder`.
+/// Creates the schema in a database that has no rows of Folkmoot, loads the tables from `folder`, and deletes the
+/// credentials among them.
 pub(crate) async fn load(
     url: &SecretString,
     saved: &Postgres,
@@ -192,8 +195,11 @@ pub(crate) async fn load(
             )));
         }
         load_table(&mut db, table, &folder.join(file_name(&table.name))).await?;
-        if table.name == IDENTITIES {
-            unlinked_accounts = execute(&mut db, format!("DELETE FROM {IDENTITIES}")).await?;
+        let delete = format!("DELETE FROM {}", table.name);
+        match table.name.as_str() {
+            IDENTITIES => unlinked_accounts = execute(&mut db, delete).await?,
+            "sessions" | "public_keys" => execute(&mut db, delete).await.map(drop)?,
+            _ => {}
         }
     }
     Ok(Loaded {

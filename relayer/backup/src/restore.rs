@@ -80,7 +80,7 @@ pub async fn restore(
         .await?;
     }
     if manifest.has(Part::Commons) {
-        unlinked_accounts += sqlite::unlink_accounts(&folder.join(COMMONS))? as u64;
+        unlinked_accounts += sqlite::revoke_credentials(&folder.join(COMMONS))? as u64;
     }
     let moves = plan_moves(folder, &unpacked.layout)?;
     if let Some(saved) = &manifest.postgres {

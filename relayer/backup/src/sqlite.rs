@@ -60,10 +60,16 @@ pub(crate) fn chain_height(chain: &Path) -> Result<u64, BackupError> {
     Ok(height.unwrap_or_default().cast_unsigned())
 }
 
-/// Removes the links between members and their accounts at an identity provider.
-pub(crate) fn unlink_accounts(commons: &Path) -> Result<usize, BackupError> {
+/// Ends all sessions, and removes the links between members and their accounts at an identity provider. Returns the number
+/// of links.
+pub(crate) fn revoke_credentials(commons: &Path) -> Result<usize, BackupError> {
     with(commons, OpenFlags::SQLITE_OPEN_READ_WRITE, |db| {
         db.execute_batch("PRAGMA secure_delete = ON")?;
+        // A backup from an earlier release has no sessions.
+        let has_sessions = "SELECT count(*) > 0 FROM sqlite_schema WHERE name = 'sessions'";
+        if db.query_row(has_sessions, [], |row| row.get::<_, bool>(0))? {
+            db.execute_batch("DELETE FROM sessions; DELETE FROM public_keys")?;
+        }
         db.execute("DELETE FROM identities", [])
     })
 }

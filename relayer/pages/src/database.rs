@@ -23,7 +23,7 @@ impl DatabaseError {
     }
 }
 
-/// Holds discussions, mail subscriptions, calendar tokens and the record of restores.
+/// Holds sessions, discussions, mail subscriptions, calendar tokens and the record of restores.
 pub(crate) struct Database(pub(crate) SqlitePool);
 
 impl Database {

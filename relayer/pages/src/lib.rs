@@ -18,6 +18,7 @@ mod notifications;
 mod paths;
 mod request;
 mod restores;
+mod sessions;
 mod setup;
 mod signing;
 mod site;

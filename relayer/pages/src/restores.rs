@@ -15,8 +15,8 @@ pub(crate) struct Restore {
 /// Prepares a restored copy of the web app's database, before the web app opens it. `lost` runs from the backup to the
 /// restore, in Unix seconds. `has_chain` means that the chain was restored too.
 ///
-/// Revokes all private calendar links, because a member may have replaced a leaked link after the backup. Returns their
-/// number.
+/// Ends all sessions and revokes all private calendar links, because a member may have signed out or replaced a leaked
+/// link after the backup. Returns the number of links.
 ///
 /// # Errors
 /// The file can't be written, or comes from a newer release.
@@ -33,6 +33,7 @@ pub async fn record_restore(
             .bind(has_chain)
             .execute(&db)
             .await?;
+        sqlx::query("DELETE FROM sessions").execute(&db).await?;
         sqlx::query("DELETE FROM calendars").execute(&db).await
     }
     .await;

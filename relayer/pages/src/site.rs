@@ -19,10 +19,9 @@ use crate::intake::Intake;
 use crate::notifications::{Mail, Retries, StreamLimits};
 use crate::request::Renderer;
 use crate::restores::{self, Restore};
+use crate::sessions::Sessions;
 use crate::signing::SigningRequest;
 
-/// How long a session lasts.
-pub(crate) const SESSION_LIFETIME: Seconds = Seconds::hours(1);
 /// How long a signing request or a planned group is kept.
 const PENDING_LIFETIME: Seconds = Seconds::days(1);
 /// How long a page waits for the journal to catch up with a change.
@@ -97,10 +96,7 @@ pub(crate) struct Site {
     pub(crate) hub: Option<Arc<folkmoot_hub::Hub>>,
     pub(crate) intake: Box<dyn Intake>,
     pub(crate) signing_requests: ExpiringCache<SigningRequest>,
-    /// The wallet of each session.
-    pub(crate) sessions: ExpiringCache<String>,
-    /// The sessions of members who signed in through the identity provider.
-    pub(crate) accounts: ExpiringCache<folkmoot_hub::Claims>,
+    pub(crate) sessions: Sessions,
     /// Groups that will be created together with a joint venture or a partnership.
     pub(crate) planned: ExpiringCache<Arc<Founding>>,
     pub(crate) db: Database,
@@ -132,6 +128,7 @@ impl Pages {
         tokio::spawn(anchor_older_posts(db.0.clone(), model.clone()));
         Ok(Self(Arc::new(Site {
             restores: restores.map_err(DatabaseError::at(&settings.talk))?,
+            sessions: Sessions::new(db.0.clone()),
             db,
             streams: StreamLimits::new(settings.max_streams),
             renderer: Renderer::new(),
@@ -141,8 +138,6 @@ impl Pages {
             hub,
             intake: Box::new(intake),
             signing_requests: ExpiringCache::new(PENDING_LIFETIME),
-            sessions: ExpiringCache::new(SESSION_LIFETIME),
-            accounts: ExpiringCache::new(SESSION_LIFETIME),
             planned: ExpiringCache::new(PENDING_LIFETIME),
             host: OnceLock::new(),
             playground: OnceLock::new(),
@@ -153,6 +148,11 @@ impl Pages {
     /// Returns the public address of the web app.
     pub fn url(&self) -> &str {
         &self.0.settings.origin
+    }
+
+    /// Deletes expired sessions from the database. Errors are logged.
+    pub async fn prune_sessions(&self) {
+        drop(self.0.sessions.prune(self.0.intake.now()).await);
     }
 
     /// Connects the web app to a site that runs its own chain. Only the first call has an effect.

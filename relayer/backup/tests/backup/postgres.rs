@@ -18,6 +18,8 @@ const ROWS: &str = r#"
     INSERT INTO bookmarks VALUES ('checkpoints', '[]');
     INSERT INTO member_keys VALUES ('member', 'private', 'secret', NULL);
     INSERT INTO identities VALUES ('account', 'private', 'member', 'wallet');
+    INSERT INTO sessions VALUES ('hash', 'wallet', '', 1, 2);
+    INSERT INTO public_keys VALUES (1, 'key', 2);
     INSERT INTO refusals VALUES ('refusal', 1, 'private', '{}');
     INSERT INTO cooperatives VALUES (gen_random_uuid(), 'Farm', 'farm.example', NULL, '2026-02-03 04:05:06.7', '*');
     INSERT INTO members (id, member_id, home_cooperative_id, roles, readers) SELECT id, 'm', id, '["a"]', 'private' FROM cooperatives;
@@ -126,9 +128,10 @@ async fn every_row_of_every_table_comes_back() {
     for table in tables.split(' ') {
         let rows = old.rows(table).await;
         assert_ne!(rows, "", "{table} needs a row in this test");
+        let is_revoked = ["identities", "sessions", "public_keys"].contains(&table);
         assert_eq!(
             new.rows(table).await,
-            if table == "identities" { "" } else { &rows },
+            if is_revoked { "" } else { &rows },
             "{table}"
         );
     }

@@ -14,11 +14,12 @@ async fn a_site_comes_back_whole_and_without_its_stored_credentials() {
     let site = Site::new().await;
     site.execute(
         "home/folkmoot.pages.sqlite",
-        "INSERT INTO calendars VALUES ('token', 'wallet', '')",
+        "INSERT INTO calendars VALUES ('token', 'wallet', ''); INSERT INTO sessions VALUES ('hash', 0, '{}', 1, 2)",
     );
     site.execute(
         "home/folkmoot.commons.sqlite",
-        "INSERT INTO identities VALUES ('a', '*', 'm', 'w'); INSERT INTO bookmarks VALUES ('a', 'b')",
+        "INSERT INTO identities VALUES ('a', '*', 'm', 'w'); INSERT INTO bookmarks VALUES ('a', 'b'); \
+         INSERT INTO sessions VALUES ('hash', 'w', '', 1, 2); INSERT INTO public_keys VALUES (1, 'key', 2)",
     );
     site.chain
         .execute_batch("BEGIN; INSERT INTO blocks VALUES (10)")
@@ -60,6 +61,9 @@ async fn a_site_comes_back_whole_and_without_its_stored_credentials() {
         ("chain", "PRAGMA user_version", 7),
         ("folkmoot.commons", "SELECT count(*) FROM bookmarks", 1),
         ("folkmoot.commons", "SELECT count(*) FROM identities", 0),
+        ("folkmoot.commons", "SELECT count(*) FROM sessions", 0),
+        ("folkmoot.commons", "SELECT count(*) FROM public_keys", 0),
+        ("folkmoot.pages", "SELECT count(*) FROM sessions", 0),
         ("folkmoot.pages", "SELECT count(*) FROM calendars", 0),
         (
             "folkmoot.pages",

@@ -77,12 +77,13 @@ pub(super) fn spawn(
     tasks.spawn("mail", mail(engine.context().clone(), pages, stop));
 }
 
-/// Sends the web app's queued email until `stop` is cancelled.
+/// Sends the web app's queued email and deletes its expired sessions, until `stop` is cancelled.
 async fn mail(context: Context, pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {
     let sending = async {
         loop {
             context.clock.sleep(MAIL_INTERVAL).await;
             pages.send_mail().await;
+            pages.prune_sessions().await;
         }
     };
     stop.run_until_cancelled(sending).await;

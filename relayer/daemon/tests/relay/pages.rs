@@ -14,6 +14,7 @@ mod polls;
 mod recovery;
 mod restores;
 mod rollbacks;
+mod sessions;
 mod troubles;
 
 use std::sync::atomic::Ordering;

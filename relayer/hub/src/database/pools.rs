@@ -145,6 +145,15 @@ impl Database {
         &self.pools[service as usize]
     }
 
+    /// Like [`Self::pool`], for a query that only reads. In SQLite, it then doesn't queue with the writers.
+    pub fn read_pool(&self, service: Service) -> &AnyPool {
+        self.pool(if self.is_postgres {
+            service
+        } else {
+            Service::Reader
+        })
+    }
+
     pub fn is_postgres(&self) -> bool {
         self.is_postgres
     }

@@ -23,6 +23,7 @@ impl Hub {
     async fn work(&self) {
         let federate = || self.federation_client.sync();
         let project = || self.projector.project();
+        let sync_sessions = || self.authenticator.sync_sessions();
         let work = async {
             let mut models = self.chain.subscribe();
             drop(models.wait_for(|model| model.now.at > 0).await);
@@ -31,6 +32,7 @@ impl Hub {
                 self.every("federating", Duration::from_secs(3), federate),
                 self.every("projecting", Duration::from_millis(200), project),
                 self.every("auditing", Duration::from_secs(1), || self.audit.flush()),
+                self.every("syncing sessions", Duration::from_secs(1), sync_sessions),
                 self.every("reconciling", Duration::from_secs(60), || self.maintain()),
             )
         };
@@ -62,6 +64,7 @@ impl Hub {
     /// # Errors
     /// The database or the node is unreachable. An unreachable peer is not an error.
     pub async fn settle(&self) -> Result<(), Refusal> {
+        self.authenticator.sync_sessions().await?;
         self.federation_client.sync().await?;
         self.reconciler.conclude().await?;
         self.maintain().await?;
@@ -83,6 +86,7 @@ impl Hub {
         self.reconciler.dispute_unmatched_payments().await?;
         self.members.erase_departed().await?;
         self.audit.prune().await?;
+        self.authenticator.prune_sessions().await?;
         self.members.rewrap_keys().await?;
         self.checkpoints.update().await
     }

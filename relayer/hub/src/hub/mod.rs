@@ -112,9 +112,12 @@ impl Hub {
         let journal = settings.journal.open().await?;
         let chain = Arc::new(ChainReader::new(&settings.network, client, model));
         let store = Arc::new(EventStore::open(database, &chain).await?);
-        Ok(Arc::new(Self::assemble(
+        let hub = Arc::new(Self::assemble(
             settings, &http, journal, chain, store, &relayer, clock,
-        )))
+        ));
+        // A full disk must not prevent a start. The error has been logged, and a background job tries again.
+        drop(hub.authenticator.sync_sessions().await);
+        Ok(hub)
     }
 
     fn assemble(

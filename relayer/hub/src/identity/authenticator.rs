@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::clock::Clock;
 use folkmoot_commons::wire::{Challenge, Grant, Tokens};
 use folkmoot_commons::{Actor, Aggregate, Caller, Member, Refusal, Role, Rule, ensure};
@@ -19,6 +20,11 @@ use crate::settings::Settings;
 
 /// How long a sign-in challenge is valid.
 const CHALLENGE_SECS: u64 = 300;
+
+fn parse_wallet(address: &str) -> Result<Wallet, Refusal> {
+    folkmoot_wallets::wallet_of(address)
+        .map_err(|error| Rule::Invalid.because(format!("wallet {address:?}: {error}")))
+}
 
 /// Owns the sessions and the identity provider's client.
 pub(crate) struct Authenticator {
@@ -48,7 +54,7 @@ impl Authenticator {
             origin: settings.origin.clone(),
             admins: settings.admins.clone(),
             auditors: settings.auditors.clone(),
-            sessions: Sessions::new(),
+            sessions: Sessions::new(store.database()),
             oidc: OidcClient::new(settings.provider.clone(), http, clock),
             chain: Arc::clone(chain),
             accounts: Arc::clone(accounts),
@@ -60,6 +66,15 @@ impl Authenticator {
 
     pub fn oidc(&self) -> &OidcClient {
         &self.oidc
+    }
+
+    /// Lets other processes verify this one's challenges, and notices the sessions that they have revoked.
+    pub async fn sync_sessions(&self) -> Result<(), Refusal> {
+        self.sessions.sync(self.clock.now()).await
+    }
+
+    pub async fn prune_sessions(&self) -> Result<(), Refusal> {
+        self.sessions.prune(self.clock.now()).await
     }
 
     /// Looks up an authenticated wallet's seat and roles.
@@ -142,7 +157,7 @@ impl Authenticator {
             })
             .await;
         }
-        let (wallet, cooperative) = self.sessions.holder(token, self.clock.now())?;
+        let (wallet, cooperative) = self.sessions.holder(token, self.clock.now()).await?;
         self.audited(&wallet, "use a token", self.caller(&wallet, cooperative))
             .await
     }
@@ -151,39 +166,32 @@ impl Authenticator {
     ///
     /// Challenges aren't stored, so requesting many can't evict anyone else's.
     pub fn challenge(&self, wallet: &str) -> Result<Challenge, Refusal> {
-        Ok(Challenge {
-            text: self
-                .sign_in_text(wallet, &self.sessions.nonce(self.clock.now()))?
-                .1,
-        })
+        let (wallet, now) = (parse_wallet(wallet)?, self.clock.now());
+        let text = self.sign_in_text(&wallet, &self.sessions.key.nonce(now)?, now);
+        Ok(Challenge { text })
     }
 
-    fn sign_in_text(
-        &self,
-        wallet: &str,
-        nonce: &str,
-    ) -> Result<(folkmoot_api::wallet::Wallet, String), Refusal> {
-        let wallet = folkmoot_wallets::wallet_of(wallet)
-            .map_err(|error| Rule::Invalid.because(format!("wallet {wallet:?}: {error}")))?;
-        let issued = self
-            .sessions
-            .issued(nonce)
-            .filter(|issued| self.clock.now() < issued + CHALLENGE_SECS);
-        let issued = issued.ok_or_else(|| {
-            Rule::SignedOut.because(format!(
-                "the challenge is not this server's, or is older than {CHALLENGE_SECS} s"
-            ))
-        })?;
-        let text = SignIn {
-            wallet: &wallet,
+    fn sign_in_text(&self, wallet: &Wallet, nonce: &str, issued: u64) -> String {
+        SignIn {
+            wallet,
             origin: &self.origin,
             chain_id: self.chain.chain_id(),
             nonce,
             issued,
             expires: issued + CHALLENGE_SECS,
         }
-        .to_string();
-        Ok((wallet, text))
+        .to_string()
+    }
+
+    /// Returns the time at which a challenge was issued, if it is still valid.
+    async fn check_nonce(&self, nonce: &str) -> Result<u64, Refusal> {
+        let issued = self.sessions.key.verify_nonce(nonce).await?;
+        let issued = issued.filter(|issued| self.clock.now() < issued + CHALLENGE_SECS);
+        issued.ok_or_else(|| {
+            Rule::SignedOut.because(format!(
+                "the challenge is not this server's, or is older than {CHALLENGE_SECS} s"
+            ))
+        })
     }
 
     /// Issues tokens for a signed challenge or a refresh token.
@@ -191,13 +199,9 @@ impl Authenticator {
         match grant {
             Grant::RefreshToken { refresh_token } => {
                 let now = self.clock.now();
-                let wallet = self.sessions.subject(&refresh_token, now)?;
-                self.audited(
-                    &wallet,
-                    "refresh a token",
-                    self.sessions.refresh(&refresh_token, now),
-                )
-                .await
+                let claims = self.sessions.claims(&refresh_token, now).await?;
+                let tokens = self.sessions.refresh(&claims, now).await;
+                self.audited(&claims.sub, "refresh a token", tokens).await
             }
             Grant::Wallet {
                 text,
@@ -209,16 +213,18 @@ impl Authenticator {
                     .lines()
                     .find_map(|line| line.strip_prefix("Nonce: "))
                     .unwrap_or_default();
-                let (wallet, text) =
-                    self.sign_in_text(text.lines().nth(1).unwrap_or_default(), nonce)?;
+                let wallet = parse_wallet(text.lines().nth(1).unwrap_or_default())?;
+                let issued = self.check_nonce(nonce).await?;
+                let text = self.sign_in_text(&wallet, nonce, issued);
                 // A sign-in has no typed data, so pass a random digest that nobody can have signed.
                 folkmoot_wallets::normalize_signature(&wallet, &signature, &rand::random(), &text)
                     .map_err(|error| Rule::SignedOut.because(error))?;
                 let signing_in = async {
                     let caller = self.caller(wallet.key(), cooperative)?;
-                    let tokens =
-                        self.sessions
-                            .begin(nonce, wallet.key(), cooperative, self.clock.now())?;
+                    let tokens = self
+                        .sessions
+                        .begin(nonce, wallet.key(), cooperative, self.clock.now())
+                        .await?;
                     if let Some(token) = bind {
                         self.bind(&caller, &self.oidc.verify_bearer(&token).await?)
                             .await?;

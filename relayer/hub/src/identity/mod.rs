@@ -6,6 +6,7 @@ mod members;
 mod oidc;
 mod oidc_keys;
 mod sessions;
+mod signing_key;
 
 pub(crate) use authenticator::Authenticator;
 pub(crate) use members::Members;

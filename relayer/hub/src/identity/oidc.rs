@@ -6,17 +6,18 @@ use folkmoot_chain::clock::Clock;
 use folkmoot_commons::{Refusal, Rule, ensure};
 use jsonwebtoken::{Algorithm, Validation};
 use secrecy::ExposeSecret;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use tokio::sync::watch;
 
 use super::oidc_keys::{KeyCache, fetch};
 use super::sessions::ACCESS_TOKEN_SECS;
+use super::signing_key::TOKEN_TYPE;
 use crate::hash::digest;
 use crate::settings::{Provider, ProviderOptions};
 
 /// The verified claims of a provider's token.
-#[derive(Clone, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Claims {
     iss: String,
     sub: String,
@@ -35,10 +36,12 @@ impl Claims {
     }
 }
 
-/// Whether a token is a JWT that this server did not issue. Its own use HS256 and name no key.
+/// Whether a token is a JWT that this server did not issue. Earlier releases issued HS256 tokens that name no key.
 pub(super) fn is_provider_token(token: &str) -> bool {
-    jsonwebtoken::decode_header(token)
-        .is_ok_and(|header| header.kid.is_some() || header.alg != Algorithm::HS256)
+    jsonwebtoken::decode_header(token).is_ok_and(|header| {
+        header.typ.as_deref() != Some(TOKEN_TYPE)
+            && (header.kid.is_some() || header.alg != Algorithm::HS256)
+    })
 }
 
 pub(crate) struct OidcClient {

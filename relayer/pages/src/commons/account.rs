@@ -11,6 +11,7 @@ use super::context::{path, require_hub};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
+use crate::sessions::Session;
 use crate::token::random_token;
 use crate::ui::{Page, Text};
 
@@ -23,10 +24,12 @@ pub(super) async fn caller(req: &RequestContext, hub: &Hub) -> Result<Option<Cal
         let chosen = hub.caller(wallet, req.cookie("cooperative").parse().ok());
         return Ok(Some(chosen.or_else(|_| hub.caller(wallet, None))?));
     }
-    let Some(claims) = req.site.accounts.get(req.cookie("session"), req.clock()) else {
-        return Ok(None);
+    let claims = match &req.session {
+        // The host may have removed or replaced the provider since the session began.
+        Some(Session::Account { issuer, claims }) if issuer == issuer_of(hub) => claims,
+        _ => return Ok(None),
     };
-    match hub.federated(&claims).await {
+    match hub.federated(claims).await {
         // The account was unlinked after the session began.
         Err(refusal) if refusal.rule == Rule::Forbidden => Ok(None),
         caller => Ok(Some(caller?)),
@@ -112,11 +115,23 @@ pub(crate) async fn callback(req: &RequestContext) -> Reply {
         }
         caller => caller?.wallet,
     };
-    let session = req.site.accounts.put(claims, 0, req.from, req.clock());
+    let issuer = issuer_of(hub).to_owned();
+    let account = Session::Account { issuer, claims };
+    let session = req
+        .site
+        .sessions
+        .begin(account, req.from, req.clock())
+        .await?;
     Ok(Answer::Redirect(
         "/commons".to_owned(),
         vec![("session", session), ("wallet", wallet)],
     ))
+}
+
+/// Returns the configured provider's issuer, or an empty string if there is no provider.
+fn issuer_of(hub: &Hub) -> &str {
+    let provider = hub.settings.provider.as_ref();
+    provider.map_or("", |provider| provider.issuer.as_str())
 }
 
 fn redirect_uri(req: &RequestContext) -> String {

@@ -35,7 +35,7 @@ pub struct Upload(pub usize);
 
 impl Upload {
     /// Decides from the headers, before the body is read, so that non-members keep the ordinary limit.
-    pub(crate) fn of(pages: &Pages, head: &Parts) -> Option<Self> {
+    pub(crate) async fn of(pages: &Pages, head: &Parts) -> Option<Self> {
         let path = head
             .uri
             .path()
@@ -44,7 +44,8 @@ impl Upload {
         let (group, _) = path
             .filter(|_| head.method == Method::POST)?
             .split_once("/proposals/")?;
-        let req = RequestContext::new(pages, head);
+        let mut req = RequestContext::new(pages, head);
+        req.load_session().await;
         req.model.group(group)?.state.seats.of(req.signed_in()?)?;
         usize::try_from(MAX_FILE + FORM_OVERHEAD).ok().map(Self)
     }

@@ -14,6 +14,7 @@ use folkmoot_words::{Language, TimeZone, Words};
 use super::client_addr::ClientAddr;
 use super::values::{Values, value};
 use crate::error::Refusal;
+use crate::sessions::Session;
 use crate::site::{Pages, Site};
 use crate::token::random_token;
 
@@ -32,6 +33,8 @@ pub(crate) struct RequestContext {
     pub(crate) from: ClientAddr,
     /// The wallet named in a cookie. It is unauthenticated, so it may only be used to select public data.
     pub(crate) wallet: Option<Wallet>,
+    /// Set by [`Self::load_session`].
+    pub(crate) session: Option<Session>,
     /// This browser's CSRF token.
     pub(crate) csrf: String,
     pub(crate) query: Values,
@@ -88,6 +91,7 @@ impl RequestContext {
             .clone();
         Self {
             wallet: folkmoot_wallets::wallet_of(value(&cookies, "wallet")).ok(),
+            session: None,
             csrf: cookies
                 .get(CSRF)
                 .filter(|token| !token.is_empty())
@@ -105,6 +109,16 @@ impl RequestContext {
             uri,
             cookies,
         }
+    }
+
+    /// Looks up the session cookie. If the database fails, the visitor counts as signed out, so public pages still work.
+    pub(crate) async fn load_session(&mut self) {
+        let found = self
+            .site
+            .sessions
+            .get(self.cookie("session"), self.clock())
+            .await;
+        self.session = found.unwrap_or_default();
     }
 
     /// Returns the path and query of this request.
@@ -179,13 +193,12 @@ impl RequestContext {
 
     /// Returns the visitor's wallet if it has a valid session.
     pub(crate) fn signed_in(&self) -> Option<&str> {
-        let proven = self
-            .site
-            .sessions
-            .get(self.cookie("session"), self.clock())?;
+        let Some(Session::Wallet(proven)) = &self.session else {
+            return None;
+        };
         self.wallet
             .as_ref()
             .map(Wallet::key)
-            .filter(|key| *key == proven)
+            .filter(|key| *key == proven.as_str())
     }
 }

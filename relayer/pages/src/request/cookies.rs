@@ -2,7 +2,8 @@
 
 use folkmoot_rules::Seconds;
 
-use crate::site::{SESSION_LIFETIME, Site};
+use crate::sessions::SESSION_LIFETIME;
+use crate::site::Site;
 
 /// The lifetime of cookies that hold preferences.
 const PREFERENCE_LIFETIME: Seconds = Seconds::days(365);

@@ -1,4 +1,4 @@
-//! The axum extractor for a request: parses its path and form, and checks its CSRF token.
+//! The axum extractor for a request: parses its path and form, checks its CSRF token and loads its session.
 
 use axum::body::Bytes;
 use axum::extract::{FromRequest, FromRequestParts, Path, Request};
@@ -33,6 +33,7 @@ impl FromRequest<Pages> for RequestContext {
                 return Err(req.respond(Err(Refusal::forbidden("forged"))));
             }
         }
+        req.load_session().await;
         Ok(req)
     }
 }

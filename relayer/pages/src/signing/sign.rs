@@ -11,7 +11,7 @@ use super::request::{SigningKind, SigningRequest};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::site::SESSION_LIFETIME;
+use crate::sessions::{SESSION_LIFETIME, Session};
 use crate::ui::{Block, Control, Figure, Form, Page, Text};
 use crate::views::content;
 
@@ -40,7 +40,7 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         .filter(|_| request.missing() > 0)
         .map(|answer| request.read(&answer))
     {
-        Some(Ok(signature)) if is_sign_in => return begin_session(req, &signature),
+        Some(Ok(signature)) if is_sign_in => return begin_session(req, &signature).await,
         Some(Ok(signature)) => {
             request = signing_requests
                 .update(token, now, |request| request.add(signature))
@@ -85,7 +85,7 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
 }
 
 /// Starts a session. The signing request is removed, so a sign-in message works only once.
-fn begin_session(req: &RequestContext, signature: &WalletSignature) -> Reply {
+async fn begin_session(req: &RequestContext, signature: &WalletSignature) -> Reply {
     let Some(SigningRequest {
         kind: SigningKind::SignIn { back, .. },
         ..
@@ -100,7 +100,8 @@ fn begin_session(req: &RequestContext, signature: &WalletSignature) -> Reply {
     let session = req
         .site
         .sessions
-        .put(wallet.clone(), 0, req.from, req.clock());
+        .begin(Session::Wallet(wallet.clone()), req.from, req.clock())
+        .await?;
     Ok(Answer::Redirect(
         back,
         vec![("session", session), ("wallet", wallet)],

@@ -65,7 +65,7 @@ pub(crate) fn island(page: &mut Page<'_>, task: &str, form: &str, mut setup: Val
     }));
 }
 
-pub(crate) fn choose_wallet(req: &RequestContext) -> Reply {
+pub(crate) async fn choose_wallet(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "wallet");
     let invited = req
         .model
@@ -79,32 +79,13 @@ pub(crate) fn choose_wallet(req: &RequestContext) -> Reply {
             group = req.words.quoted(group.name())
         ));
     }
-    let switch = |wallet: String| {
-        let (session, now) = (req.cookie("session"), req.clock());
-        req.site.sessions.take(session, now);
-        req.site.accounts.take(session, now);
-        let unsynced = if req.form_value(UNSYNCED).is_empty() {
-            ""
-        } else {
-            "yes"
-        };
-        Answer::Redirect(
-            req.query_param("back").to_owned(),
-            vec![
-                ("wallet", wallet),
-                ("session", String::new()),
-                ("seen", String::new()),
-                (UNSYNCED, unsynced.to_owned()),
-            ],
-        )
-    };
     if !req.form_value("assertion").is_empty() {
-        return Ok(switch(passkey(req)?.to_string()));
+        return switch(req, passkey(req)?.to_string()).await;
     }
     if let Some(wallet) = &req.wallet {
         let forget = Form::new(req, "forget");
         if forget.is_sent() {
-            return Ok(switch(String::new()));
+            return switch(req, String::new()).await;
         }
         page.facts([("wallet", Text::code(wallet))]);
         warn_if_unsynced(&mut page);
@@ -121,11 +102,30 @@ pub(crate) fn choose_wallet(req: &RequestContext) -> Reply {
     let wallet = form.wallet();
     if let Some(wallet) = form.submitted(wallet) {
         check_test_signature(req, &wallet)?;
-        return Ok(switch(wallet.to_string()));
+        return switch(req, wallet.to_string()).await;
     }
     page.form(form);
     page.say("passkey-trust");
     page.finish()
+}
+
+/// Ends the session, and remembers another wallet. An empty `wallet` means none.
+async fn switch(req: &RequestContext, wallet: String) -> Reply {
+    req.site.sessions.end(req.cookie("session")).await?;
+    let unsynced = if req.form_value(UNSYNCED).is_empty() {
+        ""
+    } else {
+        "yes"
+    };
+    Ok(Answer::Redirect(
+        req.query_param("back").to_owned(),
+        vec![
+            ("wallet", wallet),
+            ("session", String::new()),
+            ("seen", String::new()),
+            (UNSYNCED, unsynced.to_owned()),
+        ],
+    ))
 }
 
 /// An address that was typed comes without a signature, and is not checked.

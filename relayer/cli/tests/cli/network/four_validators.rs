@@ -150,12 +150,12 @@ impl Venture {
     /// Checks what only the site's databases know: the network has none of these blocks.
     fn has_its_past(&self, pia: &mut Member) {
         let Self { swim, hikers, .. } = self;
+        pia.sign_out();
         pia.sign_in(&format!("/groups/{swim}/proposals/4/talk"));
         has(pia.main(), &[COMMENT]);
         let treasury = pia.open(&format!("/groups/{hikers}/treasury")).main();
         has(treasury, &[">100<", ">77<"]);
         has(pia.open(&self.receipt).main(), &["was counted in block"]);
-        pia.sign_out();
     }
 
     fn finish_the_vote(&self, home: &Home, network: &Network, pia: &mut Member) {

@@ -12,6 +12,7 @@ mod pages;
 mod postgres;
 mod proofs;
 mod requests;
+mod sessions;
 mod storage;
 mod tables;
 mod topics;

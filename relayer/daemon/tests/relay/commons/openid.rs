@@ -37,7 +37,7 @@ fn token(issuer: &str, age: u64, mut claims: Value) -> String {
 }
 
 /// Starts a provider whose issuer ends in a slash and whose access tokens are opaque. Returns the issuer.
-async fn provider() -> String {
+pub async fn provider() -> String {
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let issuer = format!("http://{}/", listener.local_addr().unwrap());
     let discovery = json!({
@@ -74,7 +74,7 @@ async fn provider() -> String {
     issuer
 }
 
-async fn valley_with(issuer: &str) -> Valley {
+pub async fn valley_with(issuer: &str) -> Valley {
     Valley::of(2, 1, |config| {
         config.commons.as_mut().unwrap().provider = Some(Provider {
             // The configuration has always dropped the slash.

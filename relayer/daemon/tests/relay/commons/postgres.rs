@@ -78,7 +78,11 @@ async fn the_manuals_role_for_reports_reads_all_rows_and_no_keys() {
     let approved =
         format!("({report}) AS approved WHERE event_type = 'resource_exchange_approved'");
     assert_eq!(count(&mut db, &approved).await, 1);
-    for statement in ["SELECT * FROM member_keys", "DELETE FROM votes"] {
+    for statement in [
+        "SELECT * FROM member_keys",
+        "SELECT * FROM sessions",
+        "DELETE FROM votes",
+    ] {
         let error = run(&mut db, statement).await.unwrap_err();
         assert!(error.contains("permission denied"), "{error}");
     }

@@ -229,6 +229,7 @@ async fn migrations_go_down_and_up_with_data_and_the_tables_fill_again() {
     let location = valley.hub(0).settings.database.clone();
     let events = valley.hub(0).position();
     for (version, expected) in [
+        (4, [3, 3, 1, 6, 6, 1]),
         (3, [3, 3, 1, 6, 6, 1]),
         (2, [3, 3, 1, 6, 6, 1]),
         (1, [3, 3, 1, 6, 6, 1]),

@@ -1,44 +1,44 @@
-//! Who is not waited for: the one rule by which the contract takes a seat for absent and a planner knows that it will.
+//! Decides when a vote stops waiting for an absent seat. The contract and the planner share this rule.
 
-/// What was heard of a seat in a round; of an earlier version or round nothing counts.
+/// The kind of ballot that a seat has in the current round. Ballots from earlier versions or rounds don't count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Heard {
-    /// Nothing.
+    /// The seat has no ballot.
     Nothing,
-    /// What a delegate cast for it, which the seat itself may still replace.
+    /// A delegate voted for the seat, which can still replace that ballot with its own.
     Carried,
-    /// Its own ballot, or its absence.
+    /// The seat has cast its own ballot, or was already counted as absent.
     Counted,
 }
 
-/// A seat in a round of a proposal.
+/// A seat's state in one round of a proposal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Place {
-    /// What it weighs in the electorate.
+    /// The seat's number of votes in the proposal's electorate.
     pub weight: u64,
-    /// Whether it was given up or removed.
+    /// True if the member left or was removed.
     pub has_left: bool,
-    /// What was heard of it.
+    /// The kind of ballot that the seat has in this round.
     pub heard: Heard,
-    /// Whether it is a group's that was not asked while that was possible: it is counted with those.
+    /// True for a member group that wasn't asked in time. Such groups are already counted together, as not cast.
     pub is_unasked: bool,
 }
 
-/// Why a seat is not to be counted as absent.
+/// The reason that a seat can't be counted as absent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NotAbsent {
-    /// It may still vote.
+    /// The member hasn't left, and can still vote.
     StillASeat,
-    /// It has spoken, or was counted before.
+    /// The seat has voted, or was already counted as absent.
     Counted,
-    /// It is counted with those that can't be asked any more.
+    /// The seat is already counted among the member groups that weren't asked in time.
     Unasked,
-    /// Nobody waits for it.
+    /// The seat has no weight in the electorate, so the vote isn't waiting for it.
     NoVote,
 }
 
 impl NotAbsent {
-    /// Why, in words.
+    /// Returns the reason as a phrase for an error message.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -51,10 +51,10 @@ impl NotAbsent {
 }
 
 impl Place {
-    /// Whether the seat is waited for although nothing can come from it any more.
+    /// Checks that the seat can be counted as absent: the vote is waiting for it, but it can no longer vote.
     ///
     /// # Errors
-    /// Why it is not.
+    /// Returns the first condition that the seat doesn't meet.
     pub const fn absence(&self) -> Result<(), NotAbsent> {
         match self {
             Self {

@@ -1,4 +1,4 @@
-//! Ethereum addresses as people write them.
+//! Validates and normalises Ethereum addresses.
 
 use thiserror::Error;
 
@@ -6,28 +6,28 @@ use crate::wallet_formats::keccak;
 
 const DIGITS: usize = 40;
 
-/// Why a text is not an Ethereum address that anybody could sign with.
+/// The reason that a string is not a usable Ethereum address.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum AddressError {
-    /// It is too short or long, or has other characters in it.
+    /// The string is not `0x` followed by 40 hex digits.
     #[error("an ethereum address is 0x and 40 hex digits")]
     Malformed,
-    /// The case of the letters is a checksum, and another's: somebody mistyped.
+    /// The mixed case doesn't match the EIP-55 checksum, which suggests a typo.
     #[error("the case of its letters is not its checksum (EIP-55): it would be written {checked}")]
     Checksum {
-        /// The same digits with their checksum.
+        /// The same digits in the correct case.
         checked: String,
     },
-    /// All zeros.
+    /// The address is all zeros, so nobody can sign for it.
     #[error("nobody has the key of the zero address")]
     Zero,
 }
 
-/// An Ethereum address in its one written form, `0x` and 40 lower-case digits. Letters of both cases are a checksum
-/// (EIP-55), and checked; those of one case are none.
+/// Normalises an Ethereum address to `0x` and 40 lower-case hex digits. Mixed case must match the EIP-55 checksum. An
+/// address that is all upper or all lower case has no checksum.
 ///
 /// # Errors
-/// It is malformed, its checksum is wrong, or it is the zero address.
+/// The address is malformed, has a wrong checksum, or is the zero address.
 pub fn ethereum_account(text: &str) -> Result<String, AddressError> {
     let digits = text.strip_prefix("0x").unwrap_or_default();
     if digits.len() != DIGITS || !digits.bytes().all(|digit| digit.is_ascii_hexdigit()) {
@@ -45,7 +45,7 @@ pub fn ethereum_account(text: &str) -> Result<String, AddressError> {
     Ok(["0x", &lower].concat())
 }
 
-/// Lower-case digits as EIP-55 writes them: a letter is a capital where that place of their hash is 8 or more.
+/// Applies EIP-55 to lower-case digits: a letter becomes upper case if the hash's digit at the same index is 8 or more.
 fn with_checksum(digits: &str) -> String {
     let hash = hex::encode(keccak(digits.as_bytes()));
     let cased = digits.chars().zip(hash.chars()).map(|(digit, hashed)| {

@@ -1,4 +1,4 @@
-//! What a wallet signs when a member votes off chain. A signed format can't change later.
+//! The data that a wallet signs when a member votes off chain. These formats must never change.
 
 use crate::numbers::ProposalId;
 use folkmoot_wire::{Encode, to_json};
@@ -12,56 +12,56 @@ use crate::wallet_formats::{Lines, digest, keccak, prefixed_hex, typed_request, 
 const BALLOT_TYPE: &str = "Ballot(string chain,string group,uint64 proposal,string title,bytes32 contentHash,\
 string choice,string reason,uint32 revision,uint64 expires)";
 
-/// Half of the order of secp256k1, big endian.
+/// Half the order of the secp256k1 curve, big-endian.
 const HALF_ORDER: [u8; 32] = [
     0x7f, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff,
     0x5d, 0x57, 0x6e, 0x73, 0x57, 0xa4, 0x50, 0x1d, 0xdf, 0xe9, 0x2f, 0x46, 0x68, 0x1b, 0x20, 0xa0,
 ];
 
-/// A ballot as it is signed: bound to chain, group, proposal, content, choice, revision and time.
+/// The signed fields of a ballot. They bind it to one chain, group, proposal, content, choice, revision and expiry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BallotFields<'a> {
-    /// The chain id.
+    /// The ID of the only chain on which the ballot is valid.
     pub chain: &'a str,
-    /// The group's address, bech32.
+    /// The group's bech32 address.
     pub group: &'a str,
     /// The proposal's number in the group.
     pub proposal: ProposalId,
-    /// The proposal's title, so that the wallet shows what is voted on.
+    /// The proposal's title, so that the wallet can show the subject of the vote.
     pub title: &'a str,
-    /// The hash of the version that is voted on.
+    /// The content hash of the version being voted on.
     pub content_hash: [u8; 32],
-    /// The choice in its word.
+    /// The choice's name, such as `yes` or `stand_aside`.
     pub choice: &'a str,
-    /// The reason; may be empty.
+    /// The voter's explanation. May be empty.
     pub reason: &'a str,
-    /// 1 for a seat's first ballot, one more for each change of it.
+    /// 1 for a seat's first ballot, then 1 more for each change.
     pub revision: u32,
-    /// The unix second from which the ballot is no longer good.
+    /// The time from which the ballot is rejected, in Unix seconds.
     pub expires: u64,
 }
 
-/// Why bytes are not what a ballot's signature needs.
+/// An error in the key material of a ballot's signature.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum BallotError {
-    /// Recovered keys come uncompressed.
+    /// The public key isn't in the uncompressed form that key recovery returns.
     #[error(
         "public key of {length} bytes is not an uncompressed one of 65 bytes that start with 0x04"
     )]
     PublicKey {
-        /// The length as given.
+        /// The length of the given key, in bytes.
         length: usize,
     },
 }
 
 impl BallotFields<'_> {
-    /// The digest that an Ethereum wallet signs (`eth_signTypedData_v4`).
+    /// Returns the digest that an Ethereum wallet signs with `eth_signTypedData_v4`.
     #[must_use]
     pub fn eip712_digest(&self) -> [u8; 32] {
         digest(self.chain, self.group, self.struct_hash())
     }
 
-    /// The request for the wallet (`eth_signTypedData_v4`), integers as decimal strings.
+    /// Builds the `eth_signTypedData_v4` request for the wallet. Integers are written as decimal strings.
     #[must_use]
     pub fn typed_data(&self) -> Value {
         let message = json!({
@@ -78,7 +78,7 @@ impl BallotFields<'_> {
         typed_request(("Ballot", BALLOT_TYPE), self.chain, self.group, message)
     }
 
-    /// The text that every other form signs; the group's name is in it for the reader.
+    /// Returns the text that is signed in every format but EIP-712. It includes the group's name for the reader.
     #[must_use]
     pub fn text(&self, group_name: &str) -> String {
         Lines::new("Folkmoot ballot")
@@ -92,7 +92,7 @@ impl BallotFields<'_> {
             .until(self.expires)
     }
 
-    /// The ballot as canonical JSON.
+    /// Returns the ballot as canonical JSON.
     pub fn canonical(&self) -> Result<String, CanonicalError> {
         canonical(&to_json(&SignedBallot {
             kind: "folkmoot/ballot/1",
@@ -124,7 +124,7 @@ impl BallotFields<'_> {
     }
 }
 
-/// The Ethereum address of an uncompressed secp256k1 public key (65 bytes).
+/// Derives the Ethereum address from an uncompressed secp256k1 public key of 65 bytes.
 pub fn ethereum_address(uncompressed_pubkey: &[u8]) -> Result<[u8; 20], BallotError> {
     let error = BallotError::PublicKey {
         length: uncompressed_pubkey.len(),
@@ -141,8 +141,8 @@ pub fn ethereum_address(uncompressed_pubkey: &[u8]) -> Result<[u8; 20], BallotEr
     keccak(point).last_chunk::<20>().copied().ok_or(error)
 }
 
-/// Whether a secp256k1 signature r‖s of 64 bytes has its s in the lower half. Of the two signatures that are good for
-/// the same ballot only this one is taken.
+/// Returns true if a 64-byte secp256k1 signature (r‖s) has its s in the lower half of the curve's order. Every
+/// signature has two valid forms, and only this one is accepted.
 #[must_use]
 pub fn is_low_s(signature: &[u8]) -> bool {
     match signature.split_at_checked(32) {

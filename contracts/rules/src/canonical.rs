@@ -1,4 +1,4 @@
-//! Canonical JSON after RFC 8785, for values without fractions.
+//! Canonical JSON as defined by RFC 8785, for values whose numbers are all integers.
 
 use core::fmt::Display;
 
@@ -6,39 +6,39 @@ use folkmoot_wire::{Tree, quote};
 use serde::Serialize;
 use thiserror::Error;
 
-/// Integers beyond it are read inexactly by JavaScript.
+/// JavaScript can't represent larger integers exactly.
 const MAX_INTEGER: u64 = 1 << 53;
 
-/// Why a value has no canonical JSON.
+/// The reason that a value can't be written as canonical JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum CanonicalError {
-    /// JavaScript would read another number.
+    /// An integer is too large for JavaScript to read exactly.
     #[error("integer {0} is beyond 2^53, write it as a decimal string")]
     Integer(
         /// The integer in decimal.
         String,
     ),
-    /// It would be open which of the two holds.
+    /// An object repeats a key, so its value would be ambiguous.
     #[error("object key '{0}' appears twice")]
     DuplicateKey(
-        /// The key.
+        /// The repeated key.
         String,
     ),
-    /// The value has no JSON, or has numbers with fractions or of more than 64 bits.
+    /// The value can't be serialized or parsed, or contains a fraction or an integer of more than 64 bits.
     #[error("value has no canonical JSON: {0}")]
     Value(
-        /// Its own reason.
+        /// The underlying error message.
         String,
     ),
 }
 
-/// The canonical JSON of a value: keys sorted by their UTF-16 code units, no spaces, shortest escapes.
+/// Serializes a value as canonical JSON, with keys sorted by UTF-16 code units, no whitespace and the shortest escapes.
 pub fn canonical_json<T: Serialize + ?Sized>(value: &T) -> Result<String, CanonicalError> {
     let json = serde_json::to_vec(value).map_err(|error| refused(&error))?;
     canonical(&json)
 }
 
-/// The canonical JSON of what stands in JSON.
+/// Rewrites a JSON document in canonical form.
 pub fn canonical(json: &[u8]) -> Result<String, CanonicalError> {
     let tree = Tree::parse(json).map_err(|error| refused(&error))?;
     let mut out = Vec::with_capacity(json.len());
@@ -98,7 +98,7 @@ fn object(mut fields: Vec<(String, Tree)>, out: &mut Vec<u8>) -> Result<(), Cano
     Ok(())
 }
 
-/// Ends what has begun with a bracket; what is empty has none yet.
+/// Writes the closing bracket. An empty array or object has no opening bracket yet, so that is written first.
 fn close(before: u8, open: u8, end: u8, out: &mut Vec<u8>) {
     if before == open {
         out.push(open);

@@ -1,4 +1,4 @@
-//! Consent: a proposal passes when enough have answered and too few are in the way.
+//! Consent rules, under which a proposal passes if enough members respond and few enough object.
 
 use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
@@ -42,13 +42,13 @@ pub enum Fallback {
 }
 
 impl Resolving {
-    /// The longest that it takes.
+    /// Returns the maximum duration of resolving, including any fallback vote.
     #[must_use]
     pub const fn longest(&self) -> Seconds {
         self.period.saturating_add(self.fallback.period())
     }
 
-    /// Whether it can follow a round under this rule.
+    /// Checks that these settings can follow a vote under `rule`, and that the fallback is valid.
     pub fn check(&self, rule: &Rule) -> Result<(), RuleError> {
         if matches!(rule, Rule::Threshold(_)) {
             return Err(RuleError::NothingToResolve);
@@ -65,11 +65,11 @@ impl Resolving {
 }
 
 impl Fallback {
-    /// How long it takes.
+    /// Returns the length of the fallback vote, or zero if there is none.
     #[must_use]
     pub const fn period(&self) -> Seconds {
         match self {
-            // what another group takes is a stage of its own
+            // An escalation is a separate review stage with its own window.
             Self::Drop | Self::Escalate => Seconds::ZERO,
             Self::Rule { period, .. } => *period,
         }
@@ -77,7 +77,7 @@ impl Fallback {
 }
 
 impl Consent {
-    /// How many blocks are passed over in an electorate of this many seats.
+    /// Returns how many blocks can be overruled in an electorate with this many seats.
     #[must_use]
     pub const fn passes_over(&self, seats: u32) -> u32 {
         if seats < self.min_seats {
@@ -98,13 +98,13 @@ impl Consent {
         }
     }
 
-    /// Quorum and silence clause. Where nobody voted there is no quorum, whatever the clause says.
+    /// Returns true if the quorum and the `silence` condition are met. Neither is met if nobody voted.
     fn is_heard(&self, electorate: &Electorate, tally: &Tally) -> bool {
         let present = tally.seats.present();
         let enough = match self.silence {
             Silence::AllMustAnswer => present >= u128::from(electorate.seats),
             Silence::MinBallots(seats) => present >= u128::from(seats.min(electorate.seats)),
-            // where nobody else is left the proposer's own yes is everybody's
+            // The proposer's own Yes is enough only if there is no other seat.
             Silence::Lazy => {
                 tally.seats.yes > u128::from(tally.proposer_yes && electorate.seats > 1)
             }
@@ -115,7 +115,7 @@ impl Consent {
         present > 0 && enough && quorum
     }
 
-    /// The block of a seat that is about to be expelled is never passed over.
+    /// A block from a seat that the proposal removes or changes is never overruled.
     fn is_blocked(&self, electorate: &Electorate, tally: &Tally) -> bool {
         tally.concerned_objections > 0
             || tally.seats.block > u128::from(self.passes_over(electorate.seats))

@@ -1,34 +1,34 @@
-//! The content hash: what a ballot is a ballot on.
+//! The content hash, which identifies exactly what a ballot is cast on.
 
 use folkmoot_wire::{Encode, to_json};
 use sha2::{Digest, Sha256};
 
 use crate::canonical::{CanonicalError, canonical};
 
-/// A proposal's text, or its hash where the text is not kept in state.
+/// A proposal's text, or its hash if the contract doesn't store the text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TextRef<'a> {
-    /// The text itself.
+    /// The full text.
     Text(&'a str),
-    /// The sha-256 of the text.
+    /// The SHA-256 hash of the text.
     Sha256([u8; 32]),
 }
 
-/// What does not change within a version of a proposal.
+/// The parts of a proposal that are fixed within one version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Content<'a, A> {
-    /// The version, from 1.
+    /// Starts at 1, and increases with each amendment.
     pub version: u32,
-    /// The title.
+    /// The title of this version.
     pub title: &'a str,
-    /// The text or its hash.
+    /// The description, or its hash.
     pub text: TextRef<'a>,
-    /// The actions in order.
+    /// The actions in order of execution.
     pub actions: &'a [A],
 }
 
-/// The sha-256 of the content's canonical JSON: `{"actions":[…],"text":"…","title":"…","version":1}`, with
-/// `"text_sha256"` in place of `"text"` where only the hash is kept.
+/// Returns the SHA-256 hash of the content's canonical JSON, `{"actions":[…],"text":"…","title":"…","version":1}`. If
+/// only the text's hash is stored, `"text_sha256"` replaces `"text"`.
 pub fn content_hash<A: Encode>(content: &Content<'_, A>) -> Result<[u8; 32], CanonicalError> {
     let (text, text_sha256) = match content.text {
         TextRef::Text(text) => (Some(text), None),

@@ -1,11 +1,11 @@
-//! Cycles of a treasury: what a pledge is worth at the end, and what it weighs in decisions. Exact, and never more than
-//! there is.
+//! Arithmetic for funding cycles: a pledge's share of the remaining pool, and its voting weight. It uses only integers,
+//! and never hands out more than the pool holds.
 
-/// The most that a contribution weighs: amounts above are weighed in proportion, so that any electorate's sum fits.
+/// The maximum weight of a contribution. Larger totals are scaled down, so that any electorate's total weight fits.
 const MOST_WEIGHT: u64 = 1_000_000_000_000;
 
-/// What a pledge gets of what its cycle has left: ⌊pledge · rest / pledges⌋. All shares together are never more than the
-/// rest, and what rounding leaves is less than one coin a pledge. Nothing was pledged: nothing is shared.
+/// Returns a pledge's share of the money left in its cycle, ⌊pledge · rest / pledges⌋, or 0 if nothing was pledged. The
+/// shares never add up to more than `rest`, and rounding loses less than one coin per pledge.
 ///
 /// ```
 /// use folkmoot_rules::share;
@@ -19,7 +19,7 @@ pub const fn share(pledge: u128, rest: u128, pledges: u128) -> u128 {
     }
     let (mut quotient, mut remainder) = (0_u128, 0_u128);
     let mut bit = u128::BITS;
-    // Long division of the product, whose 256 bits are never written out: a bit of the rest at a time.
+    // Long division, one bit of `rest` at a time, which avoids computing the 256-bit product.
     while bit > 0 {
         bit = bit.saturating_sub(1);
         let (carry, doubled) = add_within(remainder, remainder, pledges);
@@ -34,8 +34,8 @@ pub const fn share(pledge: u128, rest: u128, pledges: u128) -> u128 {
     quotient
 }
 
-/// Adds two numbers, the first below a bound, and takes the bound off once if they reach it. The second counts as the
-/// bound where it is above: a pledge is part of the pledges, more would be a coin that nobody has.
+/// Adds modulo `bound`, and returns the carry and the remainder. `one` must be below `bound`. `other` is capped at
+/// `bound`, because a pledge larger than the total of all pledges would claim coins that don't exist.
 const fn add_within(one: u128, other: u128, bound: u128) -> (u128, u128) {
     let room = bound.saturating_sub(other);
     if one >= room {
@@ -45,8 +45,8 @@ const fn add_within(one: u128, other: u128, bound: u128) -> (u128, u128) {
     }
 }
 
-/// What a contribution weighs: its amount, or its part of a million million where all contributions together are more
-/// than that. Whoever contributed weighs something.
+/// Returns a contribution's voting weight. This is its amount, scaled down to a share of 10^12 if `all` contributions
+/// together exceed that. Any contribution above 0 has a weight of at least 1.
 #[must_use]
 pub fn contribution_weight(contribution: u128, all: u128) -> u64 {
     let whole = u128::from(MOST_WEIGHT);

@@ -1,5 +1,5 @@
-//! The course of a proposal until it is decided: deciding, resolving, fallback. All of it follows from stored facts and
-//! the time, so it ends whether or not anybody calls.
+//! The phases of a proposal until it is decided: the main vote, resolving and the fallback vote. The phase is computed
+//! from stored facts and the time, so each phase ends without a transaction.
 
 use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
@@ -50,18 +50,18 @@ pub enum Phase {
     Fallback,
 }
 
-/// How far the deciding is.
+/// The phase that a proposal has reached, ignoring any early finish.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reached {
-    /// The phase that runs, or the last one.
+    /// The current phase, or the last one if all have ended.
     pub phase: Phase,
-    /// The unix second at which that phase ends or ended.
+    /// When that phase ends or ended, in Unix seconds.
     pub ends: u64,
-    /// What is decided at its end; undecided while it runs.
+    /// The outcome at the end of the phase. It is undecided until then.
     pub outcome: Outcome,
 }
 
-/// How far the deciding is at `now`.
+/// Returns the phase that the proposal has reached at `now`, in Unix seconds.
 #[must_use]
 pub fn reached(rounds: &Rounds, now: u64) -> Reached {
     let at = |phase, ends, outcome| Reached {
@@ -92,7 +92,7 @@ pub fn reached(rounds: &Rounds, now: u64) -> Reached {
             let last = outcome(&rule, &rounds.electorate, &rounds.fallback);
             at(Phase::Fallback, period.after(resolved), last)
         }
-        // what a block left with too few yes is escalated as what is blocked
+        // A proposal that has blocks and too few Yes votes is escalated as if it were blocked.
         Fallback::Escalate if decided == Outcome::Rejected => {
             at(Phase::Resolving, resolved, Outcome::Blocked)
         }
@@ -102,37 +102,37 @@ pub fn reached(rounds: &Rounds, now: u64) -> Reached {
     }
 }
 
-/// Whether a round that came to this leaves blocks to look into, also where too few said yes or too many stood aside: who
-/// objected may come to say yes. One that missed its quorum, or its silence clause, decided nothing and has nothing to
-/// resolve.
+/// Returns true if a vote with this outcome leaves blocks to resolve. That includes a vote with too few Yes votes or
+/// too many stand-asides, because an objector may still change to Yes. A vote that missed its quorum or its `silence`
+/// condition decided nothing, so it has nothing to resolve.
 fn is_contested(outcome: Outcome, tally: &Tally) -> bool {
     tally.seats.block > 0 && !matches!(outcome, Outcome::Undecided | Outcome::NoQuorum)
 }
 
-/// How far the deciding of a proposal has come.
+/// The state of a proposal's vote at one point in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stand {
-    /// The phase that runs, or in which it was decided.
+    /// The current phase, or the phase in which the proposal was decided.
     pub phase: Phase,
-    /// When that phase ends or ended, unix seconds.
+    /// When that phase ends or ended, in Unix seconds.
     pub ends: u64,
-    /// The rule of that phase.
+    /// The rule that applies in that phase.
     pub rule: Rule,
-    /// The ballots that count in it.
+    /// The count of the ballots in that phase.
     pub tally: Tally,
-    /// What is decided by time alone; undecided while the phase runs.
+    /// The outcome without an early finish. It is undecided until the phase ends.
     pub at_end: Outcome,
-    /// What is decided; undecided while a missing ballot or a block could change it.
+    /// The outcome, including an early finish. It is undecided while a missing ballot or a block could change it.
     pub outcome: Outcome,
-    /// Whether a mirror's vote is final, or a proposal may move on.
+    /// True if the proposal can move on, or if a mirror's vote is final.
     pub ripe: bool,
-    /// Whether all have answered and blocks are left: the round may end and resolving begin.
+    /// True if everyone has voted and blocks remain, so that the vote can end and resolving can begin.
     pub may_resolve: bool,
 }
 
 impl Stand {
-    /// The status to show for one that was computed with this stand's end and outcome: between rounds a proposal takes no
-    /// ballots, though it is open.
+    /// Adjusts a status that was computed from `ends` and `at_end`. During resolving, `Open` becomes `Resolving`,
+    /// because the proposal is undecided but accepts no new ballots.
     #[must_use]
     pub const fn shown(&self, status: Status) -> Status {
         match (status, self.phase) {
@@ -142,7 +142,7 @@ impl Stand {
     }
 }
 
-/// How far the deciding has come at `now`.
+/// Computes the state of the vote at `now`, in Unix seconds.
 #[must_use]
 pub fn stand(
     rounds: &Rounds,
@@ -195,8 +195,8 @@ pub fn stand(
     }
 }
 
-/// The number of a seat's next ballot, after one of this number. A seat that enters the fallback round leaves one number
-/// out: a ballot that was signed for the deciding round and not carried in it is not a ballot of the fallback round.
+/// Returns the revision of a seat's next ballot. A seat skips one number on entering the fallback vote, so that a
+/// ballot that was signed for the main vote but never submitted can't count in the fallback vote.
 #[must_use]
 pub const fn next_revision(last: u32, enters_fallback: bool) -> u32 {
     last.saturating_add(if enters_fallback { 2 } else { 1 })

@@ -1,4 +1,4 @@
-//! `u128` as a decimal string in JSON: JavaScript reads integers above 2^53 inexactly.
+//! Serializes a `u128` as a decimal string, because JavaScript can't represent integers above 2^53 exactly.
 
 use folkmoot_wire::{Sink, Source};
 use serde::{Deserialize, Deserializer, Serializer, de::Error};
@@ -25,7 +25,7 @@ pub(crate) fn decode(source: &mut Source<'_>) -> u128 {
 }
 
 fn parsed(text: &str) -> Result<u128, String> {
-    // One way to write each number: no sign, no leading zero.
+    // Each number has exactly one valid form, with no sign and no leading zero.
     let canonical =
         text == "0" || (text.bytes().all(|b| b.is_ascii_digit()) && !text.starts_with('0'));
     if !canonical {

@@ -1,5 +1,4 @@
-//! Where a proposal stands, from what its group keeps of it and the time: the deciding and the stages behind it, put
-//! together in one place.
+//! Computes a proposal's state from its stored facts and the time, by combining the vote with the stages after it.
 
 use crate::deciding::{Rounds, Stand, stand};
 use crate::moment::Moment;
@@ -7,19 +6,19 @@ use crate::status::{Course, Facts, course};
 use crate::upstream::Translation;
 use crate::vocabulary::Outcome;
 
-/// Where a proposal stands at a moment.
+/// A proposal's complete state at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Judged {
-    /// How its deciding stands; of one that was taken back undecided, with no outcome.
+    /// The state of the vote. The outcome is undecided if the proposal was withdrawn or superseded before it was fixed.
     pub stand: Stand,
-    /// Its status, and the stages that led to it.
+    /// The status, and the stages that led to it.
     pub course: Course,
-    /// What was stored of its course, with the deadline of the phase that runs or in which it was decided.
+    /// The stored facts, with `deadline` set to the end of the current or deciding phase.
     pub facts: Facts,
 }
 
-/// Where a proposal with these rounds stands at a moment; a mirror's translation says how its outcome becomes a vote. The
-/// rounds say when its deciding ends, whatever the facts have as its deadline.
+/// Computes a proposal's state at `now`. For a mirror, `translation` determines how the outcome becomes the group's
+/// vote. The deadline comes from `rounds`, and `facts.deadline` is ignored.
 #[must_use]
 pub fn judge(
     rounds: &Rounds,

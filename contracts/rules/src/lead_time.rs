@@ -1,37 +1,37 @@
-//! How long a joint proposal must run so that every group can decide in time.
+//! The minimum voting period of a joint proposal, which must let every member group decide in time.
 
 use thiserror::Error;
 
 use crate::{consent::Resolving, time::Seconds};
 
-/// Why a period does not fit.
+/// The reason that a voting period is too short for a joint decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum LeadTimeError {
-    /// Without a buffer there is no time to ask and to answer.
+    /// The relay buffer is 0, which leaves no time to ask the member groups and collect their votes.
     #[error("relay buffer is 0 s, it must be above 0")]
     NoBuffer,
-    /// The groups could not decide in time.
+    /// The period is shorter than the longest lead time plus the relay buffer.
     #[error("joint period {period} < internal {max_lead_time} + relay buffer {buffer}")]
     TooShort {
-        /// The period of the deciding round.
+        /// The voting period being checked.
         period: Seconds,
-        /// The longest agreed lead time among the group seats.
+        /// The longest lead time agreed with a member group.
         max_lead_time: Seconds,
-        /// The relay buffer.
+        /// The charter's relay buffer.
         buffer: Seconds,
     },
 }
 
-/// How long a group takes at most from being asked to its vote upstream: its upstream deciding round with resolving and
-/// fallback. A mirror has one version.
+/// Returns the longest time that a group can take to decide a mirror: the vote, resolving and the fallback vote. Each
+/// counts once, because a mirror can't be amended.
 #[must_use]
 pub fn lead_time(upstream_period: Seconds, resolving: Option<&Resolving>) -> Seconds {
     upstream_period.saturating_add(resolving.map_or(Seconds::ZERO, Resolving::longest))
 }
 
-/// Whether a deciding round leaves its group seats their lead time and the relay buffer.
+/// Checks that a voting period covers the member groups' lead time plus the relay buffer.
 ///
-/// The buffer being above 0, upstream periods strictly grow going up: a circle of groups can't fit.
+/// The buffer is above 0, so periods strictly increase at each level. This rules out a cycle of groups.
 pub fn check_period(
     period: Seconds,
     max_lead_time: Seconds,
@@ -50,9 +50,9 @@ pub fn check_period(
     }
 }
 
-/// The instant from which no mirror may be opened any more: the end of the first half of the relay buffer.
+/// Returns the deadline for opening mirrors, in Unix seconds. It is halfway through the relay buffer.
 #[must_use]
 pub const fn ask_deadline(opened_at: u64, buffer: Seconds) -> u64 {
-    // Instants are whole seconds: "before the middle" of an odd buffer includes the second in which the middle lies.
+    // Times are whole seconds, so round up to include the second that contains the midpoint of an odd buffer.
     opened_at.saturating_add(buffer.0.div_ceil(2))
 }

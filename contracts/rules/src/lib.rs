@@ -1,7 +1,7 @@
-//! How groups decide: pure functions over plain data.
+//! The rules by which groups decide, as pure functions over plain data.
 //!
-//! No storage, no clock, no chain, no floating point. The group contract, the relayer's planner, the command line and
-//! the pages all decide with these functions, so that what would happen and what does happen can never differ.
+//! This crate uses no storage, clock, chain or floating point. The group contract, the relayer's planner, the command
+//! line and the web app all call it, so a predicted result always matches the real one.
 
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
 

@@ -1,4 +1,4 @@
-//! When something is on a chain: in which block, and at what time.
+//! Points in time on a chain, as a block height and a block time.
 
 use core::fmt;
 
@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 pub struct Height(pub u64);
 
 impl Height {
-    /// The height so many blocks later, at most the highest there is.
+    /// Returns the height `blocks` later, saturating at `u64::MAX`.
     #[must_use]
     pub const fn saturating_add(self, blocks: u64) -> Self {
         Self(self.0.saturating_add(blocks))

@@ -1,4 +1,4 @@
-//! What seats and proposals are called by: numbers of a group's own that can't be taken for one another.
+//! Seat and proposal IDs. Each group numbers its own, and separate types keep the two from being confused.
 
 use core::fmt;
 use core::str::FromStr;
@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-/// Why a text is no number of a seat or a proposal.
+/// The error returned when a string is not a valid seat or proposal number.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("'{text}' is no number of a {what}: it takes a whole number up to {most}")]
 pub struct NumberError {
@@ -28,7 +28,7 @@ macro_rules! number {
         pub struct $name(pub $integer);
 
         impl $name {
-            /// The number behind it, at most the highest there is.
+            /// Returns the next number, saturating at the integer's maximum.
             #[must_use]
             pub const fn next(self) -> Self {
                 Self(self.0.saturating_add(1))

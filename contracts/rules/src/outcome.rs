@@ -1,10 +1,10 @@
-//! What a tally amounts to, at the deadline and before it.
+//! Computes the outcome of a tally, both at the deadline and early.
 
 use crate::rule::{Base, Count, Rule, Threshold};
 use crate::tally::{Measure, Tally};
 use crate::vocabulary::{Electorate, Outcome};
 
-/// The outcome at the deadline: silent seats did not cast.
+/// Returns the outcome at the deadline, when seats without a ballot count as not voting.
 #[must_use]
 pub fn outcome(rule: &Rule, electorate: &Electorate, tally: &Tally) -> Outcome {
     let threshold = match rule {
@@ -24,16 +24,16 @@ pub fn outcome(rule: &Rule, electorate: &Electorate, tally: &Tally) -> Outcome {
     }
 }
 
-/// The outcome that every completion by the open seats gives, else [`Outcome::Undecided`]. Open are the silent seats, which
-/// may make any choice or none, and those whose weight a delegate carries, which may make any choice.
+/// Returns the outcome if no remaining vote can change it, and otherwise [`Outcome::Undecided`]. A seat is still open
+/// if it hasn't voted, or if a delegate voted for it. The first can make any choice or none, and the second any choice.
 ///
-/// A yes never lowers the share of yes and a no never raises it, in weight and in seats alike; so all open seats saying no
-/// is the worst completion, all saying yes the best, and all silent ones staying silent the worst for the quorum.
+/// A Yes never lowers the share of Yes and a No never raises it, by weight or by seats. So the worst case is that all
+/// open seats vote No, and the best that all vote Yes. The worst case for the quorum is that nobody else votes.
 #[must_use]
 pub fn early_outcome(rule: &Rule, electorate: &Electorate, tally: &Tally) -> Outcome {
     let threshold = match rule {
         Rule::Threshold(threshold) => threshold,
-        // somebody's silence, or a delegate's word for somebody, may always turn into a block
+        // A seat that hasn't voted, or whose delegate voted for it, can still block.
         Rule::Consent(_) if !tally.has_all(electorate) => return Outcome::Undecided,
         Rule::Consent(consent) => return consent.outcome(electorate, tally),
     };
@@ -52,12 +52,12 @@ pub fn early_outcome(rule: &Rule, electorate: &Electorate, tally: &Tally) -> Out
     }
 }
 
-/// One of the measures that a rule counts.
+/// The tally in one of the units that a rule counts, either weight or seats.
 pub(crate) struct View {
     cast: Measure,
     all: u128,
     silent: u128,
-    /// What of the cast may still move.
+    /// The part of `cast` that delegates cast, which can still change.
     carried: Measure,
     base: Base,
 }
@@ -86,7 +86,7 @@ pub(crate) fn views(rule: &Threshold, electorate: &Electorate, tally: &Tally) ->
 }
 
 impl View {
-    /// An electorate of nobody has no quorum, whatever the ratio.
+    /// An empty electorate never has a quorum, whatever the ratio.
     fn has_quorum(&self, rule: &Threshold, present: u128) -> bool {
         present > 0 && rule.quorum.reached_by(present, self.all)
     }
@@ -101,7 +101,7 @@ impl View {
         } else {
             rule.threshold.reached_by(cast.yes, base)
         };
-        // Without a single yes nothing passes, also where 0 of 0 would reach any share.
+        // Require at least one Yes, because 0 out of 0 would reach any ratio.
         cast.yes > 0 && enough
     }
 
@@ -121,7 +121,7 @@ impl View {
         }
     }
 
-    /// What no ballot can change any more.
+    /// Returns the totals that no further ballot can change.
     pub(crate) const fn fixed(&self) -> Measure {
         let Measure {
             yes, no, abstain, ..

@@ -1,4 +1,4 @@
-//! Ratios as pairs of integers, compared by cross multiplication.
+//! Ratios stored as pairs of integers, and compared by cross-multiplication.
 
 use core::fmt;
 
@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-/// Keeps a ratio readable to members; no charter needs finer steps than a billionth.
+/// Keeps ratios readable. No charter needs a precision finer than one billionth.
 const MAX_DENOMINATOR: u64 = 1_000_000_000;
 
 /// An exact fraction above 0 and at most 1.
@@ -23,35 +23,35 @@ pub struct Ratio {
     denominator: u64,
 }
 
-/// Why a pair of integers is not a ratio.
+/// The reason that a pair of integers is not a valid ratio.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum RatioError {
-    /// A ratio of zero would let nothing count as enough.
+    /// The ratio is zero, which any count would reach.
     #[error("ratio {numerator}/{denominator} is zero, it must be above 0")]
     Zero {
-        /// As given.
+        /// Always 0.
         numerator: u64,
-        /// As given.
+        /// The denominator as submitted.
         denominator: u64,
     },
-    /// A ratio above one could never be reached.
+    /// The ratio is above 1, which no count could reach.
     #[error("ratio {numerator}/{denominator} is above 1")]
     AboveOne {
-        /// As given.
+        /// The numerator as submitted.
         numerator: u64,
-        /// As given.
+        /// The denominator as submitted.
         denominator: u64,
     },
-    /// Nothing is divided by zero.
+    /// The denominator is 0.
     #[error("ratio {numerator}/0 has no meaning")]
     ZeroDenominator {
-        /// As given.
+        /// The numerator as submitted.
         numerator: u64,
     },
-    /// The denominator is too fine.
+    /// The denominator is above 1,000,000,000.
     #[error("denominator {denominator} of the ratio is above the limit of {MAX_DENOMINATOR}")]
     DenominatorTooLarge {
-        /// As given.
+        /// The denominator as submitted.
         denominator: u64,
     },
 }
@@ -72,7 +72,7 @@ impl Ratio {
         numerator: 3,
         denominator: 4,
     };
-    /// 66/100, which is not 2/3
+    /// 66/100, which is slightly less than 2/3
     pub const SIXTY_SIX_PERCENT: Self = Self {
         numerator: 66,
         denominator: 100,
@@ -83,13 +83,13 @@ impl Ratio {
         denominator: 1,
     };
 
-    /// The smallest one: anything above nothing.
+    /// The smallest valid ratio, one billionth.
     pub const LEAST: Self = Self {
         numerator: 1,
         denominator: MAX_DENOMINATOR,
     };
 
-    /// The ratio numerator/denominator, if it lies in (0, 1].
+    /// Builds the ratio `numerator / denominator`, which must be above 0 and at most 1.
     pub fn new(numerator: u64, denominator: u64) -> Result<Self, RatioError> {
         if denominator == 0 {
             return Err(RatioError::ZeroDenominator { numerator });
@@ -115,42 +115,42 @@ impl Ratio {
         })
     }
 
-    /// The part.
+    /// Returns the numerator, from 1 up to the denominator.
     #[must_use]
     pub const fn numerator(self) -> u64 {
         self.numerator
     }
 
-    /// The whole.
+    /// Returns the denominator, from 1 to 1,000,000,000.
     #[must_use]
     pub const fn denominator(self) -> u64 {
         self.denominator
     }
 
-    /// Whether the ratio is all of the whole.
+    /// Returns true if the ratio is 100%.
     #[must_use]
     pub const fn is_one(self) -> bool {
         self.numerator == self.denominator
     }
 
-    /// Whether `part` of `whole` is at least this ratio. Exact for every pair of integers.
+    /// Returns true if `part / whole` is at least this ratio. The comparison is exact for all inputs.
     #[must_use]
     pub fn reached_by(self, part: u128, whole: u128) -> bool {
         wide_product(part, self.denominator) >= wide_product(whole, self.numerator)
     }
 
-    /// Whether `part` of `whole` is more than this ratio. Exact for every pair of integers.
+    /// Returns true if `part / whole` is above this ratio. The comparison is exact for all inputs.
     #[must_use]
     pub fn exceeded_by(self, part: u128, whole: u128) -> bool {
         wide_product(part, self.denominator) > wide_product(whole, self.numerator)
     }
 }
 
-/// The product as (high, low), the low part being 64 bits, so that pairs compare as the numbers do.
+/// Returns the product as `(high, low)`, where `low` is the lowest 64 bits. The pairs compare like the products.
 fn wide_product(a: u128, b: u64) -> (u128, u128) {
     const LOW: u128 = u64::MAX as u128;
     let b = u128::from(b);
-    // Both factors of each product are below 2^64, and (2^64 - 1)^2 + 2^64 is below 2^128: nothing wraps.
+    // This can't wrap: each factor is below 2^64, and (2^64 - 1)^2 + 2^64 is below 2^128.
     let low = (a & LOW).wrapping_mul(b);
     let high = (a >> 64).wrapping_mul(b).wrapping_add(low >> 64);
     (high, low & LOW)
@@ -178,7 +178,7 @@ impl Encode for Ratio {
     }
 }
 
-/// A ratio as it travels.
+/// The serialized form of a ratio, before validation.
 #[derive(Serialize, Encode, Deserialize, Decode)]
 #[serde(deny_unknown_fields)]
 struct UncheckedRatio {

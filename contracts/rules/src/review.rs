@@ -1,5 +1,5 @@
-//! Review: a house looks at a group's decision before it is executed. By notice it may stop it within a window; where
-//! it must ratify, the decision goes on only with its yes.
+//! Reviews of a decision by an oversight group (a house) before execution. After a notice, the oversight group can veto
+//! the decision within a window. If it must ratify, the decision goes ahead only with its Yes.
 
 use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 use crate::moment::{Height, Moment};
 use crate::time::Seconds;
 
-/// How often a house must have let the same decision pass in silence before it is asked by notice instead.
+/// After this many unanswered requests to ratify the same decision, an oversight group gets a notice instead.
 pub const SILENCES: u32 = 2;
-/// How many windows such a notice runs.
+/// The length of such a notice, as a multiple of the normal window.
 const ASLEEP_WINDOWS: u64 = 3;
 
 /// How an oversight group (a house) reviews a decision.
@@ -28,7 +28,7 @@ pub enum ReviewMode {
 }
 
 impl ReviewMode {
-    /// The word in which it is written.
+    /// Returns the name used in JSON.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -100,28 +100,28 @@ pub struct Review {
     pub facts: ReviewFacts,
 }
 
-/// How far a review is.
+/// The state of a review at one moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Progress {
-    /// It waits, at the latest until this unix second unless blocks are missing.
+    /// The review runs until this time, in Unix seconds, or longer if too few blocks have passed.
     Waits { until: u64 },
-    /// It ended at this unix second, and the decision goes on. Where blocks were waited for, nothing behind it expires before
-    /// this height.
+    /// The review ended at `at`, in Unix seconds, and the decision goes ahead. If the window also counted blocks, the
+    /// proposal can't expire before the height `open_until`.
     Ended { at: u64, open_until: Option<Height> },
-    /// The house stopped it.
+    /// The oversight group vetoed the decision.
     Vetoed,
-    /// It was not ratified, or the house was not asked in time.
+    /// The decision wasn't ratified, or wasn't referred in time.
     Lapsed,
 }
 
 impl Review {
-    /// Whether silence lets the decision go on.
+    /// Returns true if the decision goes ahead unless the oversight group vetoes it.
     #[must_use]
     pub const fn by_notice(&self) -> bool {
         matches!(self.mode, ReviewMode::Optimistic) || self.facts.asleep
     }
 
-    /// The window that a notice has.
+    /// Returns the length of a notice's window, which is tripled if the notice replaces a ratification.
     #[must_use]
     pub const fn notice_window(&self) -> Seconds {
         if self.facts.asleep {
@@ -131,9 +131,9 @@ impl Review {
         }
     }
 
-    /// When the window of a review by notice ends, whatever holds the decision then; none before the house is asked.
+    /// Returns the end of a notice's window, ignoring any veto's hold, or `None` before the referral.
     ///
-    /// A notice that found no answer starts the window after one more window. Once it is taken, the window runs from it.
+    /// An unanswered notice starts the window one window length later. An accepted notice starts it on acceptance.
     #[must_use]
     pub const fn window_end(&self) -> Option<Moment> {
         let window = self.notice_window();
@@ -151,18 +151,18 @@ impl Review {
         })
     }
 
-    /// When it ends that would end at this unix second: later, where a veto holds it.
+    /// Returns the later of `end` and the end of a veto's hold, in Unix seconds.
     #[must_use]
     pub fn held(&self, end: u64) -> u64 {
         self.facts.held_until.map_or(end, |until| until.max(end))
     }
 
-    /// How far it is at `now`, having begun at the unix second `begun`.
+    /// Returns the state at `now` of a review that began at `begun`, in Unix seconds.
     pub(crate) fn progress(&self, begun: u64, now: Moment) -> Progress {
         match self.facts.word {
             Some(HouseWord::Vetoed) => return Progress::Vetoed,
             Some(HouseWord::No | HouseWord::Silent) => return Progress::Lapsed,
-            // whom nobody can decide for any more nobody decided for
+            // An escalation needs a Yes, which an oversight group can't give once the link has ended.
             Some(HouseWord::Released { .. }) if self.mode == ReviewMode::Escalate => {
                 return Progress::Lapsed;
             }

@@ -1,4 +1,4 @@
-//! The rules a charter can name, and their familiar presets.
+//! The voting rules that a charter can use, and their presets.
 
 use core::{fmt, str::FromStr};
 
@@ -58,69 +58,69 @@ pub enum Rule {
     Consent(Consent),
 }
 
-/// Why a rule can't be part of a charter.
+/// The reason that a rule can't be used in a charter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum RuleError {
-    /// More than all can't say yes.
+    /// The threshold is strict and 100%, which no vote could exceed.
     #[error(
         "a strict threshold must be below 1, this one is {threshold}: more than all can't say yes"
     )]
     StrictAll {
-        /// The threshold as given.
+        /// The threshold as submitted.
         threshold: Ratio,
     },
-    /// A rule that lets a block pass waits for what its resolving round brings.
+    /// The rule overrules blocks, but has no resolving period in which to hear them first.
     #[error("a rule that passes over {blocks} blocks needs a resolving round first")]
     NeedsResolving {
-        /// The blocks that it passes over.
+        /// The number of blocks that the rule overrules.
         blocks: u32,
     },
-    /// Only consent rounds can end with blocks.
+    /// A threshold rule has a resolving period, although it can't end with blocks.
     #[error("only a consent rule has a resolving round")]
     NothingToResolve,
-    /// The fallback decides what consent could not.
+    /// The fallback is a consent rule, although it must decide what consent couldn't.
     #[error("a fallback decides by a threshold, not by consent")]
     FallbackByConsent,
 }
 
 impl Rule {
-    /// More yes than no, with half of the electorate taking part. A tie does not pass.
+    /// Requires more Yes than No, with half of the electorate taking part. A tie fails.
     #[must_use]
     pub const fn majority() -> Self {
         Self::of(Ratio::HALF, true, Base::Cast, Count::Weight)
     }
 
-    /// More than half of the whole electorate. Of two equal partners both must say yes.
+    /// Requires Yes from more than half of the whole electorate, so two equal partners must both agree.
     #[must_use]
     pub const fn majority_of_all() -> Self {
         Self::of(Ratio::HALF, true, Base::Eligible, Count::Weight)
     }
 
-    /// 66 % of what was cast.
+    /// Requires Yes from at least 66% of the Yes and No votes.
     #[must_use]
     pub const fn supermajority() -> Self {
         Self::of(Ratio::SIXTY_SIX_PERCENT, false, Base::Cast, Count::Weight)
     }
 
-    /// Two thirds of what was cast, which is a little more than 66 %.
+    /// Requires Yes from at least two thirds of the Yes and No votes, which is slightly more than 66%.
     #[must_use]
     pub const fn two_thirds() -> Self {
         Self::of(Ratio::TWO_THIRDS, false, Base::Cast, Count::Weight)
     }
 
-    /// A majority of the weight cast and of all seats, so that a large seat alone does not decide.
+    /// Requires a majority of the weight cast and of all seats, so that one large seat can't decide alone.
     #[must_use]
     pub const fn double_majority() -> Self {
         Self::of(Ratio::HALF, true, Base::Cast, Count::Both)
     }
 
-    /// Three quarters of what was cast: what a group asks of itself before it says yes upstream, unless it says otherwise.
+    /// Requires at least 75% of the Yes and No votes. The ready-made charters use it by default for mirrors.
     #[must_use]
     pub const fn three_quarters() -> Self {
         Self::of(Ratio::THREE_QUARTERS, false, Base::Cast, Count::Weight)
     }
 
-    /// The yes of every seat: nobody is bound by others.
+    /// Requires Yes from every seat, so that nobody is outvoted.
     #[must_use]
     pub const fn unanimity() -> Self {
         Self::Threshold(Threshold {
@@ -142,7 +142,7 @@ impl Rule {
         })
     }
 
-    /// Whether the rule can be met at all.
+    /// Checks that the rule can be met.
     pub fn check(&self) -> Result<(), RuleError> {
         let strict = match self {
             Self::Threshold(rule) => Some(rule.threshold).filter(|_| rule.strict),
@@ -154,7 +154,7 @@ impl Rule {
         }
     }
 
-    /// The choices that its ballots know.
+    /// Returns the choices that are valid under this rule.
     #[must_use]
     pub const fn ballot_options(&self) -> BallotOptions {
         match self {
@@ -164,7 +164,7 @@ impl Rule {
         }
     }
 
-    /// The rule in words that a member can check by counting.
+    /// Describes the rule in English, precisely enough for a member to check a result by counting.
     #[must_use]
     pub fn describe(&self) -> String {
         let rule = match self {
@@ -228,7 +228,7 @@ fn words(ratio: Ratio) -> String {
     }
 }
 
-/// A rule under its familiar name.
+/// A named, ready-made rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Encode, Deserialize, Decode, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Preset {
@@ -252,18 +252,18 @@ pub enum Preset {
     SociocraticCircles,
 }
 
-/// A word that is not a preset.
+/// The error returned when a string is not the name of a preset.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error(
     "preset {0:?} is not one of majority, equal_partners, supermajority, two_thirds, double_majority, three_quarters, consensus, consensus_minus_one, sociocratic_circles"
 )]
 pub struct PresetError(
-    /// The word as given.
+    /// The string as submitted.
     pub String,
 );
 
 impl Preset {
-    /// All presets, in the order in which they are offered.
+    /// All presets, in display order.
     pub const ALL: [Self; 9] = [
         Self::Majority,
         Self::EqualPartners,
@@ -276,7 +276,7 @@ impl Preset {
         Self::SociocraticCircles,
     ];
 
-    /// The rule of that name.
+    /// Returns the rule that the preset names.
     #[must_use]
     pub const fn rule(self) -> Rule {
         match self {
@@ -292,7 +292,7 @@ impl Preset {
         }
     }
 
-    /// The name as it is written.
+    /// Returns the name used in JSON.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -366,7 +366,7 @@ pub enum Silence {
 }
 
 impl Rule {
-    /// Nobody blocks, half of all weight takes part, and somebody says yes.
+    /// Requires no blocks, at least one Yes, and half of the total weight taking part.
     #[must_use]
     pub const fn consensus() -> Self {
         Self::Consent(Consent {
@@ -380,8 +380,8 @@ impl Rule {
         })
     }
 
-    /// One block of at least four seats is passed over once a resolving round has not answered it, if more than half of
-    /// all weight says yes.
+    /// Overrules one block that remains after resolving, if there are at least four seats and more than half of the
+    /// total weight votes Yes.
     #[must_use]
     pub const fn consensus_minus_one() -> Self {
         Self::Consent(Consent {
@@ -395,7 +395,7 @@ impl Rule {
         })
     }
 
-    /// Nobody objects, half of all weight takes part, and somebody other than the proposer consents.
+    /// Requires no objections, consent from someone other than the proposer, and half of the total weight taking part.
     #[must_use]
     pub const fn sociocratic_circles() -> Self {
         Self::Consent(Consent {
@@ -411,7 +411,7 @@ impl Rule {
 }
 
 impl Consent {
-    /// The rule in words that a member can check by counting.
+    /// Describes the rule in English, precisely enough for a member to check a result by counting.
     pub(crate) fn describe(&self) -> String {
         let (block, blocks) = match self.abstain {
             true => ("blocks", "block"),

@@ -1,4 +1,4 @@
-//! Splitting the weight of a group seat over how its group voted.
+//! Splits a member group's weight in proportion to its members' votes.
 
 use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
@@ -8,7 +8,7 @@ use thiserror::Error;
 use crate::decimal;
 use crate::vocabulary::{BallotOptions, Choice, Signal, UNITS_PER_WEIGHT};
 
-/// The heaviest electorate there can be, in units; it also keeps the long division below within 128 bits.
+/// The largest possible electorate, in tally units. This bound also keeps the division in `portion` within 128 bits.
 const MAX_OF: u128 = (u64::MAX as u128).saturating_mul(UNITS_PER_WEIGHT);
 
 /// The proportions in which a member group's electorate voted, as parts of `of`.
@@ -39,52 +39,52 @@ pub struct Shares {
     pub of: u128,
 }
 
-/// Why shares do not add up to a whole.
+/// The reason that a set of shares is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum SharesError {
-    /// Shares of nothing.
+    /// The total, `of`, is 0.
     #[error("the shares are of nothing")]
     OfNothing,
-    /// A whole beyond every electorate.
+    /// The total is larger than any electorate can be.
     #[error("the shares are of {of}, the limit is {MAX_OF}")]
     TooLarge {
-        /// The whole as given.
+        /// The total as submitted.
         of: u128,
     },
-    /// Parts that are not the whole.
+    /// The four parts don't add up to the total.
     #[error("the shares do not add up to the {of} they are of")]
     Sum {
-        /// The whole as given.
+        /// The total as submitted.
         of: u128,
     },
 }
 
-/// A seat's weight in parts, in units of which [`UNITS_PER_WEIGHT`] make one.
+/// A seat's weight divided among the choices, in tally units. A weight of 1 is [`UNITS_PER_WEIGHT`] units.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Encode, Deserialize, Decode, JsonSchema,
 )]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub struct SplitUnits {
-    /// For it.
+    /// The part that counts as Yes.
     #[serde(with = "decimal")]
     #[schemars(with = "String")]
     pub yes: u128,
-    /// Against it.
+    /// The part that counts as No.
     #[serde(with = "decimal")]
     #[schemars(with = "String")]
     pub no: u128,
-    /// Present, and neither for nor against.
+    /// The part that counts towards the quorum, but neither for nor against.
     #[serde(with = "decimal")]
     #[schemars(with = "String")]
     pub abstain: u128,
-    /// Silent.
+    /// The part that counts as not voting.
     #[serde(with = "decimal")]
     #[schemars(with = "String")]
     pub not_cast: u128,
 }
 
 impl Shares {
-    /// Whether the parts make up a whole that can be split. They come from another contract: believe nothing.
+    /// Checks that the parts add up to a valid total. Shares come from another contract, so they can't be trusted.
     pub fn check(&self) -> Result<(), SharesError> {
         let of = self.of;
         if of == 0 {
@@ -103,7 +103,7 @@ impl Shares {
         }
     }
 
-    /// What the seat counts as when seats are counted: the larger of yes and no, else abstaining if anybody voted.
+    /// Returns the seat's vote when seats are counted: the larger of Yes and No. A tie abstains, unless nobody voted.
     #[must_use]
     pub fn stands_with(&self) -> Signal {
         if self.yes > self.no {
@@ -118,8 +118,8 @@ impl Shares {
     }
 }
 
-/// Splits the weight of a seat by shares: largest remainder; equal remainders go to not cast, abstain, no, yes in
-/// this order, so that no rounding ever helps a proposal.
+/// Splits a seat's weight by the largest remainder method. Ties go to not cast, Abstain, No and Yes in that order, so
+/// that they never favour the proposal.
 pub fn split(shares: &Shares, seat_weight: u64) -> Result<SplitUnits, SharesError> {
     shares.check()?;
     let whole = u128::from(seat_weight).saturating_mul(UNITS_PER_WEIGHT);
@@ -129,9 +129,9 @@ pub fn split(shares: &Shares, seat_weight: u64) -> Result<SplitUnits, SharesErro
         .iter()
         .fold(0_u128, |sum, part| sum.saturating_add(part.0));
 
-    // The remainders add up to what is left times `of`, each below `of`: less than one unit a part is left.
+    // Each remainder is below `of`, and together they equal `left * of`, so no part gets more than one extra unit.
     let mut order = [0_usize, 1, 2, 3];
-    // A stable sort keeps the order of the parts among equal remainders.
+    // The sort is stable, so parts with equal remainders keep their order.
     order.sort_by_key(|&at| core::cmp::Reverse(parts.get(at).map_or(0, |part| part.1)));
     let mut left = whole.saturating_sub(given);
     for at in order {
@@ -149,9 +149,10 @@ pub fn split(shares: &Shares, seat_weight: u64) -> Result<SplitUnits, SharesErro
     })
 }
 
-/// share · whole / of as (quotient, remainder), by long division in digits of 32 bits: the product has up to 168 bits.
+/// Returns the quotient and remainder of `share * whole / of`. The product has up to 168 bits, so this uses long
+/// division with 32-bit digits.
 ///
-/// With share ≤ of < 2^84 no step passes 2^117; `whole` < 2^84 has three digits and the quotient is at most `whole`.
+/// Because `share` ≤ `of` < 2^84, no step exceeds 2^117. `whole` < 2^84 has three digits, and bounds the quotient.
 fn portion(share: u128, whole: u128, of: u128) -> (u128, u128) {
     const DIGIT: u128 = u32::MAX as u128;
     let mut quotient = 0_u128;
@@ -188,7 +189,7 @@ pub enum UpstreamBallot {
 }
 
 impl UpstreamBallot {
-    /// The split ballot of a group that decided on this signal.
+    /// Builds a split ballot for a group whose own decision was `word`.
     #[must_use]
     pub fn split(word: Signal, shares: Shares) -> Self {
         if word == shares.stands_with() {
@@ -198,7 +199,7 @@ impl UpstreamBallot {
         }
     }
 
-    /// What the group decided: the word that counts wherever weight is not split.
+    /// Returns the group's own decision, which counts wherever a vote can't be split.
     #[must_use]
     pub fn signal(&self) -> Signal {
         match self {
@@ -207,7 +208,7 @@ impl UpstreamBallot {
         }
     }
 
-    /// How its members voted, if its weight is split.
+    /// Returns the proportions in which the members voted, or `None` if the ballot isn't split.
     #[must_use]
     pub const fn shares(&self) -> Option<&Shares> {
         match self {
@@ -216,14 +217,14 @@ impl UpstreamBallot {
         }
     }
 
-    /// What the seat counts as when a threshold counts seats: a split one as the larger of yes and no.
+    /// Returns the seat's vote when a threshold rule counts seats. A split ballot counts as the larger of Yes and No.
     #[must_use]
     pub fn stands_with(&self) -> Signal {
         self.shares()
             .map_or_else(|| self.signal(), Shares::stands_with)
     }
 
-    /// The choice that it makes under a consent rule with this ballot_options; none is not cast.
+    /// Maps the group's decision to one of `ballot_options`, or returns `None` if it counts as not cast.
     #[must_use]
     pub fn choice_on(&self, ballot_options: BallotOptions) -> Option<Choice> {
         ballot_options.choice_of(self.signal())

@@ -1,4 +1,4 @@
-//! A proposal's status: computed from stored facts and the time, so that time passes without a call.
+//! A proposal's status. It is computed from stored facts and the time, so a deadline passes without a transaction.
 
 use core::fmt;
 
@@ -62,7 +62,7 @@ pub enum Status {
 }
 
 impl Status {
-    /// The word in which it is shown.
+    /// Returns the name used in JSON.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -85,7 +85,7 @@ impl Status {
         }
     }
 
-    /// Whether nothing can change it any more. Of a mirror `passed` is final too, which the status alone can't tell.
+    /// Returns true if the status can't change again. A passed mirror is also final, but this can't detect one.
     #[must_use]
     pub const fn is_final(self) -> bool {
         match self {
@@ -140,7 +140,7 @@ pub enum Ended {
 }
 
 impl Ended {
-    /// Whether it ended the proposal whatever was, or would have been, decided.
+    /// Returns true if the proposal was withdrawn or superseded, which ends it regardless of the vote.
     #[must_use]
     pub const fn is_taken_back(self) -> bool {
         matches!(self, Self::Withdrawn | Self::Superseded)
@@ -182,25 +182,26 @@ pub struct Facts {
     pub sunset: Option<u64>,
 }
 
-/// Where a proposal stands, and how it came there.
+/// A proposal's status, and the stages that led to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Course {
-    /// Where it stands.
+    /// The status at the requested moment.
     pub status: Status,
-    /// For each stage behind the deciding round that has begun, the unix second at which it did. While a proposal is
-    /// delayed or referred, the last of them runs.
+    /// The start of each stage after the vote that has begun, in Unix seconds. While the proposal is delayed or
+    /// referred, the last entry is the current stage.
     pub begun: Vec<u64>,
 }
 
 impl Course {
-    /// Whether a house is to be told of it that was not. One that gave no answer may have been out of reach.
+    /// Returns true if the current review still needs a referral. An unanswered notice doesn't count as one, because
+    /// the oversight group may have been unreachable.
     #[must_use]
     pub fn is_untold(&self, facts: &Facts) -> bool {
         let review = self.review(facts);
         review.is_some_and(|review| review.facts.asked.is_none())
     }
 
-    /// The review that runs, if one does.
+    /// Returns the review in progress, if any.
     #[must_use]
     pub fn review<'a>(&self, facts: &'a Facts) -> Option<&'a Review> {
         let Status::Referred { .. } = self.status else {
@@ -214,13 +215,13 @@ impl Course {
     }
 }
 
-/// The status at `now`, given the outcome that the tally has at the deadline.
+/// Returns the status at `now`, given the tally's outcome at the deadline.
 #[must_use]
 pub fn status(facts: &Facts, outcome_at_deadline: Outcome, now: Moment) -> Status {
     course(facts, outcome_at_deadline, now).status
 }
 
-/// The status at `now` with the stages that led to it, given the outcome that the tally has at the deadline.
+/// Returns the status at `now` and the stages that led to it, given the tally's outcome at the deadline.
 #[must_use]
 pub fn course(facts: &Facts, outcome_at_deadline: Outcome, now: Moment) -> Course {
     let sunset = facts.sunset.filter(|sunset| now.at >= *sunset);
@@ -245,7 +246,7 @@ pub fn course(facts: &Facts, outcome_at_deadline: Outcome, now: Moment) -> Cours
 
 fn decided(facts: &Facts, outcome_at_deadline: Outcome, now: Moment) -> Course {
     let (outcome, decided_at) = match facts.moved {
-        // A call after the deadline only records what had long been so: later stages run from the deadline.
+        // A call after the deadline only records the outcome, so later stages still start at the deadline.
         Some(moved) => (moved.outcome, moved.at.min(facts.deadline)),
         None if now.at < facts.deadline => return before_passing(Status::Open),
         None => (outcome_at_deadline, facts.deadline),
@@ -255,12 +256,12 @@ fn decided(facts: &Facts, outcome_at_deadline: Outcome, now: Moment) -> Course {
         Outcome::Blocked if is_escalated(facts) => later_stages(facts, decided_at, now, true),
         Outcome::NoQuorum => before_passing(Status::NoQuorum),
         Outcome::Blocked => before_passing(Status::Blocked),
-        // No rule leaves a closed round undecided; if one did, the proposal would end here and not pass.
+        // No rule leaves a closed vote undecided. If one did, rejecting the proposal would be the safe result.
         Outcome::Rejected | Outcome::Undecided => before_passing(Status::Rejected),
     }
 }
 
-/// Whether what is blocked goes to another group, the first that it meets behind the round.
+/// Returns true if a blocked proposal is escalated to another group, which is always the first later stage.
 fn is_escalated(facts: &Facts) -> bool {
     matches!(facts.later.first(), Some(Later::Refer(review)) if review.mode == ReviewMode::Escalate)
 }
@@ -272,7 +273,7 @@ const fn before_passing(status: Status) -> Course {
     }
 }
 
-/// Delays that follow each other are one rest.
+/// Returns the end of the consecutive delays that start at index `place`, which are reported as one waiting period.
 fn rests_until(facts: &Facts, place: usize, at: u64) -> u64 {
     let mut until = at;
     for stage in facts.later.iter().skip(place) {
@@ -284,7 +285,7 @@ fn rests_until(facts: &Facts, place: usize, at: u64) -> u64 {
     until
 }
 
-/// The course behind the round. What has passed goes by the stage to which what is blocked is escalated.
+/// Steps through the stages after the vote. A proposal that passed skips the escalation stage.
 fn later_stages(facts: &Facts, decided_at: u64, now: Moment, is_blocked: bool) -> Course {
     let mut at = decided_at;
     let mut open_until = None;
@@ -324,7 +325,7 @@ fn later_stages(facts: &Facts, decided_at: u64, now: Moment, is_blocked: bool) -
         };
         return Course { status, begun };
     }
-    // The time of a window may be over long before its blocks are: as many blocks are left for the execution.
+    // A review's time can run out long before its blocks do, so allow as many blocks again for the execution.
     let is_over = now.at >= facts.execution_window.after(at) && open_until <= Some(now.height);
     let status = if facts.is_mirror {
         Status::Passed

@@ -1,4 +1,4 @@
-//! What was cast in a proposal, counted by weight and by seats at once.
+//! Counts a proposal's ballots, both by weight and by seats.
 
 use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
@@ -46,13 +46,13 @@ const fn is_zero(part: &u128) -> bool {
 }
 
 impl Measure {
-    /// Yes and no together: the base of a threshold on what was cast.
+    /// Returns Yes plus No, which is the base for a threshold on the votes cast.
     #[must_use]
     pub const fn cast(&self) -> u128 {
         self.yes.saturating_add(self.no)
     }
 
-    /// Ballots of any choice: what a quorum counts.
+    /// Returns the total of all choices, which counts towards the quorum.
     #[must_use]
     pub const fn present(&self) -> u128 {
         self.cast()
@@ -61,13 +61,13 @@ impl Measure {
             .saturating_add(self.block)
     }
 
-    /// No and blocks together: what speaks against it.
+    /// Returns No plus blocks.
     #[must_use]
     pub const fn against(&self) -> u128 {
         self.no.saturating_add(self.block)
     }
 
-    /// Everything that is no longer waited for.
+    /// Returns the total that the vote is no longer waiting for, including `not_cast`.
     #[must_use]
     pub const fn answered(&self) -> u128 {
         self.present().saturating_add(self.not_cast)
@@ -104,7 +104,7 @@ impl Measure {
     }
 }
 
-/// One of the parts of a measure.
+/// Selects one of the totals in a `Measure`.
 #[derive(Clone, Copy)]
 enum Part {
     Choice(Choice),
@@ -131,28 +131,28 @@ impl From<Signal> for Part {
     }
 }
 
-/// What a consent rule asks about the seat behind a ballot.
+/// The facts about a voting seat that a consent rule needs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Voter {
-    /// It opened the proposal.
+    /// True if the seat opened the proposal.
     pub is_proposer: bool,
-    /// The proposal removes or changes it.
+    /// True if the proposal removes or changes the seat.
     pub is_concerned: bool,
 }
 
-/// A seat's ballot as a tally counts it.
+/// The parts of a ballot that affect the tally.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Counted {
-    /// What it says.
+    /// Selects the total to which the ballot is added.
     pub choice: Choice,
-    /// What the seat weighs.
+    /// The seat's number of votes, before conversion to tally units.
     pub weight: u64,
-    /// Whether a delegate said it: then the seat may still speak for itself.
+    /// True if a delegate cast the ballot, in which case the seat can still replace it.
     pub carried: bool,
 }
 
 impl Counted {
-    /// What a seat says itself.
+    /// Builds an entry for a seat's own ballot.
     #[must_use]
     pub const fn own(choice: Choice, weight: u64) -> Self {
         Self {
@@ -162,7 +162,7 @@ impl Counted {
         }
     }
 
-    /// What a delegate says for a seat.
+    /// Builds an entry for a ballot that a delegate cast for a seat.
     #[must_use]
     pub const fn carried(choice: Choice, weight: u64) -> Self {
         Self {
@@ -212,7 +212,7 @@ pub struct Carried {
 }
 
 impl Carried {
-    /// Whether no seat's weight is carried.
+    /// Returns true if there are no delegated ballots.
     #[must_use]
     pub const fn is_nothing(&self) -> bool {
         self.seats.present() == 0
@@ -242,35 +242,34 @@ const fn is_none_of_them(count: &u32) -> bool {
     *count == 0
 }
 
-/// Why a ballot can't be counted.
+/// The reason that a ballot can't be counted.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum TallyError {
-    /// More than any electorate can hold.
+    /// A total would overflow, which no valid electorate can cause.
     #[error("the tally of {part} has no room for {amount} more")]
     Overflow {
-        /// Where it was to be added.
+        /// The name of the total, such as `yes`.
         part: &'static str,
-        /// How much.
+        /// The amount being added.
         amount: u128,
     },
-    /// A ballot that was never counted can't be taken back.
+    /// The ballot being removed was never counted.
     #[error("{amount} can't be taken from the {counted} counted as {part}")]
     NotCounted {
-        /// Where it was to be taken from.
+        /// The name of the total, such as `yes`.
         part: &'static str,
-        /// How much.
+        /// The amount being removed.
         amount: u128,
-        /// How much is there.
+        /// The current value of the total.
         counted: u128,
     },
-    /// The shares of a split seat do not add up to a whole.
+    /// A split ballot has invalid shares.
     #[error(transparent)]
     Shares(#[from] SharesError),
 }
 
 impl Tally {
-    /// Counts a seat's ballot in the place of the one that counted before, with what a consent rule asks about the seat. On
-    /// an error nothing is changed.
+    /// Counts a seat's ballot, replacing its ballot `before` if it had one. The tally is unchanged on error.
     pub fn cast(
         &mut self,
         voter: Voter,
@@ -293,7 +292,7 @@ impl Tally {
         Ok(())
     }
 
-    /// Counts the first ballot of a seat about which no consent rule asks anything. On an error nothing is changed.
+    /// Counts a seat's first ballot, without the [`Voter`] facts for consent rules. The tally is unchanged on error.
     pub fn add_ballot(&mut self, choice: Choice, weight: u64) -> Result<(), TallyError> {
         self.add(Part::Choice(choice), weight)
     }
@@ -310,7 +309,7 @@ impl Tally {
         Ok(())
     }
 
-    /// Notes whose ballot was counted, as far as a consent rule asks.
+    /// Records the proposer's Yes or an affected seat's block, which consent rules treat specially.
     fn note(&mut self, voter: Voter, choice: Choice) {
         if voter.is_proposer && choice == Choice::Yes {
             self.proposer_yes = true;
@@ -320,7 +319,7 @@ impl Tally {
         }
     }
 
-    /// Takes back what was noted.
+    /// Reverses `note`.
     fn forget(&mut self, voter: Voter, choice: Choice) {
         if voter.is_proposer && choice == Choice::Yes {
             self.proposer_yes = false;
@@ -330,9 +329,9 @@ impl Tally {
         }
     }
 
-    /// Counts what a group seat's group decided under a rule that knows these choices. On an error nothing is changed.
+    /// Counts a member group's vote under a rule with these choices. The tally is unchanged on error.
     ///
-    /// By consent nothing is split: what the group decided counts, and what the rule has no choice for is not cast.
+    /// A consent rule never splits a vote. The group's decision counts, or is not cast if the rule lacks that choice.
     pub fn add_upstream_on(
         &mut self,
         ballot_options: BallotOptions,
@@ -344,7 +343,7 @@ impl Tally {
         if ballot_options == BallotOptions::Vote {
             self.add_upstream(ballot, weight)?;
         } else {
-            // nothing is split here; yet what is kept of another contract's word must make sense
+            // The shares aren't counted here, but they come from another contract and are stored, so validate them.
             ballot.shares().map(Shares::check).transpose()?;
             self.add(choice.map_or(Part::NotCast, Part::Choice), weight)?;
         }
@@ -354,9 +353,9 @@ impl Tally {
         Ok(())
     }
 
-    /// Counts what a group seat's group decided. On an error nothing is changed.
+    /// Counts a member group's vote under a threshold rule. The tally is unchanged on error.
     ///
-    /// A split seat's weight goes to the parts; as a seat it is one, and counts as the larger of yes and no.
+    /// A split ballot divides the seat's weight. By seats, it counts once, as the larger of Yes and No.
     pub fn add_upstream(&mut self, ballot: &UpstreamBallot, weight: u64) -> Result<(), TallyError> {
         let Some(shares) = ballot.shares() else {
             return self.add(ballot.signal().into(), weight);
@@ -372,7 +371,7 @@ impl Tally {
         Ok(())
     }
 
-    /// Counts seats that will stay without a ballot: they left, or were not asked in time.
+    /// Counts seats that will never vote, because they left or weren't asked in time.
     pub fn add_absent(&mut self, weight: u64, seats: u32) -> Result<(), TallyError> {
         let mut next = *self;
         next.weight.add(Part::NotCast, units(weight))?;
@@ -381,7 +380,7 @@ impl Tally {
         Ok(())
     }
 
-    /// Counts the group seats among those who decide that were not asked in time. On an error nothing is changed.
+    /// Counts the member groups in the electorate that weren't asked in time. The tally is unchanged on error.
     pub fn add_unasked(&mut self, groups: Electorate, asked: Electorate) -> Result<(), TallyError> {
         match groups.seats.saturating_sub(asked.seats) {
             0 => Ok(()),
@@ -389,7 +388,7 @@ impl Tally {
         }
     }
 
-    /// What is still waited for, as (units of weight, seats).
+    /// Returns the weight, in tally units, and the number of seats that the vote is still waiting for.
     #[must_use]
     pub fn silent(&self, electorate: &Electorate) -> (u128, u128) {
         (
@@ -398,7 +397,7 @@ impl Tally {
         )
     }
 
-    /// Whether every seat has spoken for itself, or is not waited for: no ballot can come any more that moves something.
+    /// Returns true if no ballot is missing, because every seat has voted itself or counts as not cast.
     #[must_use]
     pub fn has_all(&self, electorate: &Electorate) -> bool {
         self.silent(electorate).1 == 0 && self.carried.is_nothing()
@@ -414,7 +413,7 @@ impl Tally {
 }
 
 impl Shares {
-    /// How the group voted: by weight, who is still silent being not cast.
+    /// Converts a group's tally by weight to shares. Members who haven't voted count as not cast.
     #[must_use]
     pub fn of_tally(electorate: &Electorate, tally: &Tally) -> Self {
         let of = electorate.units();

@@ -1,47 +1,47 @@
-//! What names, titles and texts may hold: signs that are seen. A sign that hides, reverses the rest or forges a line would
-//! let a reader decide on something else than what is written.
+//! Validates names, titles and texts, which may contain only visible characters. A character that is hidden, reverses
+//! the text or fakes a line break could make a member vote on something other than what they read.
 //!
-//! Two signs that are seen by what they do to their neighbours are taken there and nowhere else: the joiner of emoji, which
-//! Arabic and the scripts of India need as well, and what picks the form of a sign. There are no tables of Unicode here: what
-//! looks alike but is written differently is told apart by the seat's number.
+//! Invisible characters are allowed only where they visibly affect their neighbours: joiners in emoji, Arabic and Indic
+//! scripts, and variation selectors. There are no Unicode tables here, so lookalike names are told apart by seat
+//! number.
 
 use thiserror::Error;
 
-/// Why a name, title or text is refused: which it is, and what is wrong with it.
+/// The error returned for an invalid name, title or text.
 #[derive(Error, Debug, Clone, Copy, PartialEq, Eq)]
 #[error("the {what} {fault}")]
 pub struct TextError {
-    /// Which text.
+    /// The name of the field, such as `title`.
     pub what: &'static str,
-    /// What is wrong.
+    /// The first problem found.
     pub fault: TextFault,
 }
 
-/// What is wrong with a text.
+/// A problem that makes a text invalid.
 #[derive(Error, Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TextFault {
-    /// Blanks alone.
+    /// The text contains only whitespace.
     #[error("has no visible character")]
     Blank,
-    /// Two names that differ only there would look the same.
+    /// The text has leading or trailing whitespace, so it would look like the same name without it.
     #[error("begins or ends with a space")]
     Edge,
-    /// A sign that can't be seen, or changes how others are read.
+    /// A character is invisible, or changes how other characters are displayed.
     #[error(
         "has U+{sign:04X} as character {place}, which is invisible, can't be printed, reverses the text around it, or is stacked on it"
     )]
     Unseen {
-        /// Its code point.
+        /// The character's Unicode code point.
         sign: u32,
-        /// Which sign of the text it is, from 1.
+        /// The character's position in the text, starting at 1.
         place: usize,
     },
 }
 
-/// Checks what stands on one line: a name or a title. An empty one passes; whether there must be one is asked elsewhere.
+/// Validates a single line, such as a name or title. An empty string is valid, so callers check for required values.
 ///
 /// # Errors
-/// Blanks alone or at an end, a line break, a control character, or what can't be seen.
+/// The text is blank, has whitespace at either end, or contains a line break, or a control or invisible character.
 pub fn check_line(what: &'static str, text: &str) -> Result<(), TextError> {
     let fault = match unseen(text, false) {
         Some(fault) => fault,
@@ -53,10 +53,10 @@ pub fn check_line(what: &'static str, text: &str) -> Result<(), TextError> {
     Err(TextError { what, fault })
 }
 
-/// Checks what may have several lines: a text or a reason. Line breaks and tabs are taken, and an empty text passes.
+/// Validates multi-line text, such as a description or reason. Line breaks, tabs and an empty string are valid.
 ///
 /// # Errors
-/// A control character, or what can't be seen.
+/// The text contains a control or invisible character.
 pub fn check_lines(what: &'static str, text: &str) -> Result<(), TextError> {
     match unseen(text, true) {
         Some(fault) => Err(TextError { what, fault }),
@@ -76,8 +76,8 @@ fn unseen(text: &str, lines: bool) -> Option<TextFault> {
     })
 }
 
-/// A text with a mark in the place of each sign that would be refused, for what was written before there was a check or
-/// comes from elsewhere. With `lines` it keeps its line breaks.
+/// Replaces each disallowed character with U+FFFD, for displaying text that was never validated. Line breaks are kept
+/// if `lines` is true.
 #[must_use]
 pub fn visible(text: &str, lines: bool) -> String {
     let mut shown = String::with_capacity(text.len());
@@ -92,7 +92,7 @@ pub fn visible(text: &str, lines: bool) -> String {
     shown
 }
 
-/// Goes through the signs of a text with whether each is seen where it stands, until something is found.
+/// Calls `look` with each character and whether it is visible in its context, until `look` returns a fault.
 fn walk(
     text: &str,
     lines: bool,
@@ -119,11 +119,12 @@ fn walk(
     None
 }
 
-/// Marks on one sign at most: no script that these are for has more, and a heap of them covers the lines around it.
+/// The maximum number of combining marks on one character. No supported script needs more, and a taller stack would
+/// cover the neighbouring lines.
 const MAX_MARKS: usize = 3;
 
-/// Marks of all scripts alike, and those of Cyrillic, Arabic, Thai and Lao, which stand on the sign before them, whoever
-/// wrote that.
+/// Returns true for generic, Cyrillic, Arabic, Thai and Lao combining marks. A mark attaches to the preceding
+/// character, even if that belongs to the surrounding text.
 const fn is_mark(sign: char) -> bool {
     matches!(
         sign,
@@ -144,8 +145,8 @@ const fn is_mark(sign: char) -> bool {
     )
 }
 
-/// Signs that have no look of their own: control characters, blanks of no width, marks of direction, separators of lines,
-/// what picks another sign's form, tags, and fillers that look like a blank.
+/// Returns true for characters with no glyph: control characters, zero-width spaces, direction marks, line separators,
+/// variation selectors, tags and blank fillers.
 const fn is_hidden(sign: char) -> bool {
     matches!(
         sign,
@@ -176,7 +177,7 @@ const fn is_hidden(sign: char) -> bool {
     )
 }
 
-/// Whether a sign without a look of its own is seen by what it does to its neighbours.
+/// Returns true if an invisible character visibly affects these neighbours.
 const fn is_needed(before: char, sign: char, next: char) -> bool {
     match sign {
         '\u{200c}' => joins(before) && joins(next),
@@ -190,12 +191,12 @@ const fn is_needed(before: char, sign: char, next: char) -> bool {
     }
 }
 
-/// Letters and marks from Arabic to the scripts of India, whose form depends on what joins them.
+/// Returns true for letters and marks from the Arabic to the Indic blocks, whose shape depends on joiners.
 const fn joins(sign: char) -> bool {
     matches!(sign, '\u{620}'..='\u{dff}')
 }
 
-/// Emoji and other pictures.
+/// Returns true for emoji and other pictographs.
 const fn is_picture(sign: char) -> bool {
     matches!(
         sign,

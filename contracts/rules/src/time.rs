@@ -1,4 +1,4 @@
-//! Lengths of time in whole seconds, as block time counts them.
+//! Durations in whole seconds of block time.
 
 use core::fmt;
 
@@ -31,34 +31,34 @@ const DAY: u64 = 86_400;
 pub struct Seconds(pub u64);
 
 impl Seconds {
-    /// No time at all.
+    /// A duration of 0 seconds.
     pub const ZERO: Self = Self(0);
 
-    /// So many minutes.
+    /// Builds a duration of `count` minutes.
     #[must_use]
     pub const fn minutes(count: u32) -> Self {
         Self((count as u64).saturating_mul(MINUTE))
     }
 
-    /// So many hours.
+    /// Builds a duration of `count` hours.
     #[must_use]
     pub const fn hours(count: u32) -> Self {
         Self((count as u64).saturating_mul(HOUR))
     }
 
-    /// So many days of 24 hours.
+    /// Builds a duration of `count` days, each of 24 hours.
     #[must_use]
     pub const fn days(count: u32) -> Self {
         Self((count as u64).saturating_mul(DAY))
     }
 
-    /// Whether it is 0 seconds.
+    /// Returns true if the duration is 0 seconds.
     #[must_use]
     pub const fn is_zero(self) -> bool {
         self.0 == 0
     }
 
-    /// Both lengths together, if they fit.
+    /// Adds two durations, or returns `None` on overflow.
     #[must_use]
     pub const fn checked_add(self, other: Self) -> Option<Self> {
         match self.0.checked_add(other.0) {
@@ -67,29 +67,29 @@ impl Seconds {
         }
     }
 
-    /// Both lengths together, at most the longest there is.
+    /// Adds two durations, saturating at `u64::MAX` seconds.
     #[must_use]
     pub const fn saturating_add(self, other: Self) -> Self {
         Self(self.0.saturating_add(other.0))
     }
 
-    /// What is left of this length without the other, at least nothing.
+    /// Subtracts a duration, saturating at zero.
     #[must_use]
     pub const fn saturating_sub(self, other: Self) -> Self {
         Self(self.0.saturating_sub(other.0))
     }
 
-    /// The unix second this length after `instant`; the end of time if there is none.
+    /// Adds the duration to a time in Unix seconds, saturating at `u64::MAX`.
     #[must_use]
     pub const fn after(self, instant: u64) -> u64 {
         instant.saturating_add(self.0)
     }
 }
 
-/// Never rounds: a refusal that quotes two figures must show that they differ.
+/// Never rounds, because an error that quotes two durations must show that they differ.
 impl fmt::Display for Seconds {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // Below two minutes people count in seconds.
+        // Durations under two minutes are easier to read in seconds.
         if self.0 < MINUTE.saturating_mul(2) {
             return write!(f, "{} s", self.0);
         }

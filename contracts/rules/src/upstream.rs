@@ -1,4 +1,4 @@
-//! What a group tells its joint group: the translation of its own outcome.
+//! Translates a group's own outcome into its vote in a parent group.
 
 use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
@@ -64,15 +64,15 @@ impl Default for Translation {
     }
 }
 
-/// Why there is no vote upstream.
+/// The reason that a group has no vote to cast in its parent group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum UpstreamError {
-    /// The group has not decided.
+    /// The members' vote (the mirror) is still undecided.
     #[error("the mirror is undecided, nothing can be rolled up yet")]
     Undecided,
 }
 
-/// The signal of an outcome. An undecided group has not cast.
+/// Converts a mirror's outcome to the group's signal. An undecided mirror counts as not cast.
 #[must_use]
 pub fn translate(
     rule: &Rule,
@@ -111,7 +111,7 @@ pub fn translate(
     }
 }
 
-/// The vote that a group's decided mirror makes upstream.
+/// Returns the ballot that a decided mirror casts in the parent group.
 pub fn upstream_ballot(
     rule: &Rule,
     translation: &Translation,
@@ -134,7 +134,7 @@ pub fn upstream_ballot(
             *threshold_missed,
             *no_quorum,
         ))),
-        // The same as shares that are all not cast, and it also holds for an electorate of nobody.
+        // This is equivalent to shares that are all not cast, and also works for an empty electorate.
         (Translation::Split {}, Outcome::NoQuorum) => Ok(UpstreamBallot::Signal(Signal::NotCast)),
         (Translation::Split {}, _) => Ok(UpstreamBallot::split(
             translate(
@@ -149,11 +149,11 @@ pub fn upstream_ballot(
     }
 }
 
-/// Whether the vote upstream is final before the deadline, given the mirror's early outcome.
+/// Returns true if the group's vote is final before the deadline, given the mirror's early outcome.
 ///
-/// A signal is final once every completion gives the same one: a group that will surely reject may still turn from no
-/// to abstaining, as more say yes than no. Shares move with every ballot, so they wait until all have answered or until
-/// the quorum can't be reached any more.
+/// A signal is final once the remaining votes can't change it. A certain rejection isn't always enough, because No
+/// becomes Abstain if Yes overtakes No. Shares change with every ballot, so they are final only once everyone has voted
+/// or the quorum is out of reach.
 #[must_use]
 pub fn final_early(
     rule: &Rule,
@@ -177,8 +177,8 @@ pub fn final_early(
     }
 }
 
-/// Whether a mirror that is rejected whatever open seats do is translated alike whatever they do. The most that they can
-/// change is by all saying yes or all saying no.
+/// Returns true if a mirror that is certain to be rejected gives the same signal however the open seats vote. It is
+/// enough to check the extremes, in which all vote Yes or all vote No.
 fn refuses_alike(
     rule: &Rule,
     electorate: &Electorate,
@@ -186,7 +186,7 @@ fn refuses_alike(
     threshold_missed: ThresholdMissed,
 ) -> bool {
     let Rule::Threshold(threshold) = rule else {
-        // a consent rule is not decided before all have answered
+        // A consent rule isn't decided until everyone has voted.
         return false;
     };
     let views = views(threshold, electorate, tally);
@@ -200,7 +200,7 @@ fn refuses_alike(
     };
     match threshold_missed {
         ThresholdMissed::Abstain => views.iter().any(is_no) || views.iter().all(is_not_no),
-        // both are no; without any yes or no it would be abstaining
+        // Any rejection is a No here, unless nobody voted Yes or No, which is an abstention.
         ThresholdMissed::No => views.iter().any(|view| view.fixed().cast() > 0),
     }
 }

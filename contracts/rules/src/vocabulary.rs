@@ -1,4 +1,4 @@
-//! The words that all rules share: what a seat can choose, what a group tells above, who decides, and what it comes to.
+//! Types that all rules share: choices, signals, electorates and outcomes.
 
 use std::fmt;
 use std::str::FromStr;
@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-/// Tallies count weight in millionths, so that the parts of a split seat stay exact.
+/// Tallies count weight in millionths, so that a seat's weight can be split into integers.
 pub const UNITS_PER_WEIGHT: u128 = 1_000_000;
 
 /// A member's vote. The proposal's `ballot_options` determine which choices are valid.
@@ -29,16 +29,16 @@ pub enum Choice {
     Block,
 }
 
-/// A word that is not a choice.
+/// The error returned when a string is not the name of a choice.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("choice {0:?} is not one of yes, no, abstain, stand_aside, block")]
 pub struct ChoiceError(
-    /// The word as given.
+    /// The string as submitted.
     pub String,
 );
 
 impl Choice {
-    /// The word that is signed, stored and shown.
+    /// Returns the name used in JSON and in signed ballots.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -89,7 +89,7 @@ pub enum Signal {
 }
 
 impl Signal {
-    /// The word in which it is stored and shown.
+    /// Returns the name used in JSON.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -133,7 +133,7 @@ pub enum BallotOptions {
 }
 
 impl BallotOptions {
-    /// Its choices, in the order in which they are offered.
+    /// Returns the valid choices, in display order.
     #[must_use]
     pub const fn choices(self) -> &'static [Choice] {
         match self {
@@ -148,13 +148,13 @@ impl BallotOptions {
         }
     }
 
-    /// Whether it has a choice.
+    /// Returns true if the choice is valid.
     #[must_use]
     pub fn knows(self, choice: Choice) -> bool {
         self.choices().contains(&choice)
     }
 
-    /// Its choices in words.
+    /// Returns the names of the valid choices, separated by commas.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -164,7 +164,8 @@ impl BallotOptions {
         }
     }
 
-    /// The choice that a group's signal makes: no is a block where there is no "no"; what it lacks is not cast.
+    /// Maps a group's signal to a choice, or to `None` if it counts as not cast. Under a consent rule No becomes a
+    /// block, and Abstain is not cast unless the rule allows it.
     #[must_use]
     pub fn choice_of(self, signal: Signal) -> Option<Choice> {
         let choice = match (signal, self) {
@@ -191,7 +192,7 @@ pub struct Electorate {
 }
 
 impl Electorate {
-    /// The weight in the units of a tally.
+    /// Returns the total weight in tally units, which are millionths.
     #[must_use]
     pub fn units(&self) -> u128 {
         units(self.weight)
@@ -217,7 +218,7 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    /// The word in which it is stored and shown.
+    /// Returns the name used in JSON.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -237,6 +238,6 @@ impl fmt::Display for Outcome {
 }
 
 pub(crate) fn units(weight: u64) -> u128 {
-    // Below 2^84: a weight has 64 bits, a million 20.
+    // The product is below 2^84, because a weight has 64 bits and a million has 20.
     u128::from(weight).saturating_mul(UNITS_PER_WEIGHT)
 }

@@ -1,8 +1,8 @@
-//! The forms in which wallets sign, and the one check of what they made. Contract, relayer, command line and pages use
-//! it; each brings the arithmetic of its curves.
+//! The formats that wallets sign, and signature verification. The contract, the relayer, the command line and the web
+//! app all use this code, and each supplies its own [`Curves`].
 //!
-//! An Ethereum wallet signs typed data (EIP-712), or a text (EIP-191). A Cosmos wallet (ADR-036) and a passkey (WebAuthn)
-//! sign the same text. What a carrier brings, the proof, is bytes; see [`Proof`].
+//! An Ethereum wallet signs typed data (EIP-712) or a text (EIP-191). A Cosmos wallet (ADR-036) and a passkey
+//! (WebAuthn) sign the same text. [`Proof`] describes the bytes that are submitted to the contract.
 
 mod order;
 mod proof;

@@ -1,4 +1,4 @@
-//! What a wallet signs for an act of its seat. A signed format can't change later.
+//! The data that a wallet signs for an order, which is an action other than a vote. These formats must never change.
 
 use crate::numbers::SeatId;
 use serde_json::{Value, json};
@@ -14,38 +14,38 @@ string subject,bytes32 contentHash,bytes32 actHash,uint64 number,uint64 expires)
 pub const PAYMENT_ORDER_TYPE: &str = "PaymentOrder(string pay,string chain,string group,string groupName,uint32 seat,\
 string act,string details,string subject,bytes32 contentHash,bytes32 actHash,uint64 number,uint64 expires)";
 
-/// Bytes of an act's canonical JSON up to which it is part of the order itself; a longer one is bound by its hash alone.
+/// A message's canonical JSON is signed in full up to this many bytes. Above that, only its hash is signed.
 pub const MAX_DETAILS: usize = 600;
 
-/// An order as it is signed: bound to chain, group, seat, act, content, number and time.
+/// The signed fields of an order. They bind it to one chain, group, seat, message, content, nonce and expiry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OrderFields<'a> {
-    /// The chain id.
+    /// The ID of the only chain on which the order is valid.
     pub chain: &'a str,
-    /// The group's address, bech32.
+    /// The group's bech32 address.
     pub group: &'a str,
-    /// The group's name.
+    /// The group's name, for the signer to read.
     pub group_name: &'a str,
-    /// The seat that acts.
+    /// The seat on whose behalf the message runs.
     pub seat: SeatId,
-    /// What it does, in words.
+    /// A fixed phrase that describes the message, such as "open a proposal".
     pub act: &'a str,
-    /// The act's canonical JSON, or nothing where that is longer than [`MAX_DETAILS`].
+    /// The message's canonical JSON, or empty if that is longer than [`MAX_DETAILS`].
     pub details: &'a str,
-    /// The title of the proposal that the act opens or is about; may be empty.
+    /// The title of the proposal that the message opens or concerns. May be empty.
     pub subject: &'a str,
-    /// The content hash of the proposal's version that the act is about; zeros where it is about none.
+    /// The content hash of the proposal version that the message concerns, or all zeros if there is none.
     pub content_hash: [u8; 32],
-    /// The sha-256 of the act's canonical JSON.
+    /// The SHA-256 hash of the message's canonical JSON.
     pub act_hash: [u8; 32],
-    /// Chosen by the signer: of two orders of a seat with one number and one expiry, one counts.
+    /// A nonce chosen by the signer. Only one order with the same seat, number and expiry is executed.
     pub number: u64,
-    /// The unix second from which the order is no longer good.
+    /// The time from which the order is rejected, in Unix seconds.
     pub expires: u64,
 }
 
 impl OrderFields<'_> {
-    /// The digest that an Ethereum wallet signs (`eth_signTypedData_v4`).
+    /// Returns the digest that an Ethereum wallet signs with `eth_signTypedData_v4`.
     #[must_use]
     pub fn eip712_digest(&self) -> [u8; 32] {
         self.eip712_digest_with(&[])
@@ -74,7 +74,7 @@ impl OrderFields<'_> {
         digest(self.chain, self.group, hasher.finalize().into())
     }
 
-    /// The request for the wallet (`eth_signTypedData_v4`), integers as decimal strings.
+    /// Builds the `eth_signTypedData_v4` request for the wallet. Integers are written as decimal strings.
     #[must_use]
     pub fn typed_data(&self) -> Value {
         self.typed_data_with(&[])
@@ -104,7 +104,7 @@ impl OrderFields<'_> {
         typed_request(kind, self.chain, self.group, message)
     }
 
-    /// The text that every other form signs.
+    /// Returns the text that is signed in every format other than EIP-712.
     #[must_use]
     pub fn text(&self) -> String {
         self.text_with(&[])

@@ -1,4 +1,4 @@
-//! What a wallet made, and whether it matches.
+//! Parses, builds and verifies wallet signatures (proofs).
 
 use base64::{
     Engine as _,
@@ -12,146 +12,146 @@ use thiserror::Error;
 
 use crate::ballot::{ethereum_address, is_low_s};
 
-/// Bytes of a proof at most: a passkey's client data holds what a browser adds to it.
+/// The maximum size of a proof in bytes. It leaves room for fields that browsers add to a passkey's client data.
 pub const MAX_PROOF: usize = 2_048;
-/// Flags of an authenticator that must be set: the user was present, and was verified.
+/// The authenticator flags that must be set: user present and user verified.
 pub const PASSKEY_FLAGS: u8 = 0x05;
 
-/// The first byte of a signed text's proof, as EIP-191 marks it.
+/// The first byte of a proof over the text, taken from the EIP-191 prefix.
 const TEXT_MARK: u8 = 0x19;
 const RS: usize = 64;
 const KEY: usize = 33;
-/// sha-256 of the host, flags, counter.
+/// The minimum size of authenticator data: the SHA-256 hash of the host, the flags and the counter.
 const AUTHENTICATOR: usize = 37;
 const CLIENT_DATA: &str = r#"{"type":"webauthn.get","challenge":""#;
 const ORIGIN: &str = r#"","origin":""#;
 const FOREIGN_FRAME: &[u8] = br#","crossOrigin":true"#;
 
-/// Half of the order of P-256, big endian.
+/// Half the order of the P-256 curve, big-endian.
 const HALF_P256: [u8; 32] = [
     0x7f, 0xff, 0xff, 0xff, 0x80, 0x00, 0x00, 0x00, 0x7f, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff,
     0xde, 0x73, 0x7d, 0x56, 0xd3, 0x8b, 0xcf, 0x42, 0x79, 0xdc, 0xe5, 0x61, 0x7e, 0x31, 0x92, 0xa8,
 ];
 
-/// The arithmetic of the curves: a chain's host functions, or a library.
+/// Elliptic curve operations, provided by the chain's host functions or by a library.
 pub trait Curves {
-    /// The uncompressed secp256k1 key (65 bytes) that signed the hash.
+    /// Recovers the uncompressed secp256k1 public key (65 bytes) that signed the hash.
     fn recover_secp256k1(&self, hash: &[u8; 32], rs: &[u8], recovery: u8) -> Option<Vec<u8>>;
-    /// Whether the secp256k1 key signed the hash; no where one of them is malformed.
+    /// Returns true if the secp256k1 key signed the hash. Malformed input returns false.
     fn verify_secp256k1(&self, hash: &[u8; 32], rs: &[u8], key: &[u8]) -> bool;
-    /// Whether the P-256 key signed the hash; no where one of them is malformed.
+    /// Returns true if the P-256 key signed the hash. Malformed input returns false.
     fn verify_secp256r1(&self, hash: &[u8; 32], rs: &[u8], key: &[u8]) -> bool;
 }
 
-/// Whose signature it must be.
+/// The wallet that is expected to have made a signature.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Signer<'a> {
-    /// An account of the chain: its address as stored, and the 20 bytes that this stands for.
+    /// An account on this chain.
     Cosmos {
-        /// Bech32.
+        /// The bech32 address, which is part of the signed document.
         address: &'a str,
-        /// The account.
+        /// The 20 bytes that the address encodes.
         account: &'a [u8],
     },
-    /// An Ethereum account's 20 bytes.
+    /// The 20 bytes of an Ethereum address.
     Ethereum(&'a [u8]),
-    /// A passkey's compressed P-256 key, 33 bytes.
+    /// The 33 bytes of a passkey's compressed P-256 public key.
     Passkey(&'a [u8]),
 }
 
-/// What a carrier brings, taken apart. As bytes:
+/// A parsed wallet signature. The submitted bytes have one of these layouts:
 ///
 /// | wallet | signs | bytes |
 /// |---|---|---|
 /// | Ethereum | typed data | r, s, v |
 /// | Ethereum | the text | 0x19, r, s, v |
 /// | Cosmos | the text, by ADR-036 | compressed key (33), r, s |
-/// | passkey | the text's sha-256 as challenge | r, s, length of the authenticator data (2, big endian), that data, and of the client data what follows `"origin":"` |
+/// | passkey | the text's sha-256 as challenge | r, s, length of the authenticator data (2, big endian), that data, and the client data after `"origin":"` |
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Proof<'a> {
-    /// EIP-712.
+    /// An Ethereum signature over typed data (EIP-712).
     Typed {
-        /// r and s.
+        /// The signature's r and s, 32 bytes each.
         rs: &'a [u8],
-        /// v.
+        /// The recovery ID: 0, 1, 27 or 28.
         v: u8,
     },
-    /// EIP-191.
+    /// An Ethereum signature over the text (EIP-191).
     Text {
-        /// r and s.
+        /// The signature's r and s, 32 bytes each.
         rs: &'a [u8],
-        /// v.
+        /// The recovery ID: 0, 1, 27 or 28.
         v: u8,
     },
-    /// ADR-036.
+    /// A Cosmos signature over the text (ADR-036).
     Amino {
-        /// The compressed key.
+        /// The compressed public key, 33 bytes.
         key: &'a [u8],
-        /// r and s.
+        /// The signature's r and s, 32 bytes each.
         rs: &'a [u8],
     },
-    /// `WebAuthn`.
+    /// A passkey's signature over the text's hash (`WebAuthn`).
     Passkey {
-        /// r and s.
+        /// The signature's r and s, 32 bytes each.
         rs: &'a [u8],
-        /// The authenticator data.
+        /// The authenticator data, at least 37 bytes.
         authenticator: &'a [u8],
-        /// The client data behind `"origin":"`.
+        /// The part of the client data after `"origin":"`.
         after_origin: &'a [u8],
     },
 }
 
-/// Why a proof is refused.
+/// The reason that a proof is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum ProofError {
-    /// Neither form of an Ethereum wallet.
+    /// The proof has neither of the two Ethereum formats.
     #[error(
         "a signature of an ethereum wallet has 65 bytes, not {bytes}, or 66 with 0x19 in front if it signed the text; \
 a smart account's (ERC-1271, ERC-6492) can't be checked here: sign with a key"
     )]
     Ethereum {
-        /// Handed in.
+        /// The length of the submitted proof.
         bytes: usize,
     },
-    /// Not key and signature.
+    /// The proof is not a compressed public key followed by r and s.
     #[error(
         "a signature of a cosmos wallet has 97 bytes, the compressed key and r and s, not {bytes}"
     )]
     Cosmos {
-        /// Handed in.
+        /// The length of the submitted proof.
         bytes: usize,
     },
-    /// Not what a passkey's signature is made of.
+    /// The passkey proof is malformed or too long.
     #[error(
         "a passkey's signature is r and s, the authenticator data and the client data, {limit} bytes at most; this has {bytes} and another form"
     )]
     Passkey {
-        /// At most.
+        /// The maximum length in bytes.
         limit: usize,
-        /// Handed in.
+        /// The length of the submitted data.
         bytes: usize,
     },
-    /// The same signature in its other form.
+    /// The signature's s is in the upper half of the curve's order. Only the low-S form is accepted.
     #[error("the signature is in its high-S form, which is not accepted")]
     HighS,
-    /// Signed by another key, or something else was signed.
+    /// The signature was made with another key, or over other data.
     #[error(
         "the signature does not match: was it made by this wallet, for this chain, group, content and act?"
     )]
     DoesNotFit,
-    /// A touch by anybody.
+    /// The authenticator didn't report the user as both present and verified, so anyone could have touched it.
     #[error("the passkey did not verify its user: ask for userVerification 'required'")]
     NotVerified,
-    /// A page embedded in somebody else's page asked for it.
+    /// The signature was requested from a cross-origin frame.
     #[error("the passkey was used in a page embedded in another page")]
     ForeignFrame,
 }
 
 impl<'a> Proof<'a> {
-    /// Takes a signer's bytes apart.
+    /// Parses a proof in the format of the signer's kind of wallet.
     ///
     /// # Errors
-    /// They do not have the form of such a wallet's proof.
+    /// The bytes don't have that format.
     pub fn parse(signer: &Signer<'_>, bytes: &'a [u8]) -> Result<Self, ProofError> {
         match signer {
             Signer::Ethereum(_) => ethereum(bytes),
@@ -166,7 +166,7 @@ impl<'a> Proof<'a> {
         }
     }
 
-    /// Whether the wallet signed typed data, not the text.
+    /// Returns true if the wallet signed typed data rather than the text.
     #[must_use]
     pub const fn is_typed(&self) -> bool {
         matches!(self, Self::Typed { .. })
@@ -175,7 +175,7 @@ impl<'a> Proof<'a> {
     fn is_low_s(&self) -> bool {
         match self {
             Self::Typed { rs, .. } | Self::Text { rs, .. } | Self::Amino { rs, .. } => is_low_s(rs),
-            // by its own check
+            // `check_passkey` checks this against the order of P-256.
             Self::Passkey { .. } => true,
         }
     }
@@ -209,10 +209,10 @@ fn passkey(bytes: &[u8]) -> Option<Proof<'_>> {
     })
 }
 
-/// Checks that the signer made the proof, over the typed digest or over the text.
+/// Verifies that `signer` signed the EIP-712 digest `typed` or the `text`, depending on the kind of proof.
 ///
 /// # Errors
-/// It has the wrong form, or does not match.
+/// The signature is in a form that isn't accepted, or doesn't match.
 pub fn check_proof(
     curves: &dyn Curves,
     signer: &Signer<'_>,
@@ -253,10 +253,10 @@ pub fn check_proof(
     }
 }
 
-/// Checks that a passkey signed a challenge.
+/// Verifies that a passkey signed a challenge.
 ///
 /// # Errors
-/// It did not, or its user was not verified, or another page's frame asked for it.
+/// The signature is high-S or doesn't match, the user wasn't verified, or a cross-origin frame requested it.
 pub fn check_passkey(
     curves: &dyn Curves,
     key: &[u8],
@@ -287,12 +287,12 @@ fn recovers(curves: &dyn Curves, digest: &[u8; 32], rs: &[u8], v: u8, account: &
         .is_some_and(|address| address == account)
 }
 
-/// Without this anybody's key would sign for anybody.
+/// Returns true if the public key belongs to the account. Without this check, any key could sign for any account.
 fn is_account_of(key: &[u8], account: &[u8]) -> bool {
     Ripemd160::digest(Sha256::digest(key)).as_slice() == account
 }
 
-/// The digest of a text as `personal_sign` makes it: its length counts bytes.
+/// Returns the digest that `personal_sign` computes for a text. The length in its prefix is in bytes.
 #[must_use]
 pub fn eip191_digest(text: &str) -> [u8; 32] {
     Keccak256::new()
@@ -303,7 +303,7 @@ pub fn eip191_digest(text: &str) -> [u8; 32] {
         .into()
 }
 
-/// What a passkey signs. Type and challenge are put here by the contract itself, so that neither has to be believed.
+/// Computes the hash that a passkey signs. The type and challenge are set here, so the submitter can't forge them.
 fn passkey_digest(
     challenge: &[u8; 32],
     authenticator: &[u8],
@@ -332,7 +332,7 @@ fn passkey_digest(
         .into())
 }
 
-/// The bytes that a Cosmos wallet signs for arbitrary data (ADR-036, Keplr's `signArbitrary`), before their sha-256.
+/// Builds the document that a Cosmos wallet hashes and signs for arbitrary data (ADR-036, Keplr's `signArbitrary`).
 #[must_use]
 pub fn adr036_sign_bytes(signer: &str, data: &[u8]) -> Vec<u8> {
     let data = STANDARD.encode(data);
@@ -343,7 +343,7 @@ pub fn adr036_sign_bytes(signer: &str, data: &[u8]) -> Vec<u8> {
     .into_bytes()
 }
 
-/// A JSON string as Go's encoder writes it, which Cosmos wallets follow.
+/// Quotes a JSON string with the escapes of Go's encoder, which Cosmos wallets also use.
 fn amino_escaped(text: &str) -> String {
     String::from_utf8_lossy(&to_json(text))
         .replace('<', "\\u003c")
@@ -351,10 +351,10 @@ fn amino_escaped(text: &str) -> String {
         .replace('&', "\\u0026")
 }
 
-/// An Ethereum wallet's signature of the text, as carried.
+/// Builds the proof for an Ethereum wallet's signature over the text.
 ///
 /// # Errors
-/// It does not have the 65 bytes of r, s and v.
+/// The signature is not the 65 bytes of r, s and v.
 pub fn text_proof(signature: &[u8]) -> Result<Vec<u8>, ProofError> {
     let bytes = signature.len();
     match bytes == RS.saturating_add(1) {
@@ -363,16 +363,16 @@ pub fn text_proof(signature: &[u8]) -> Result<Vec<u8>, ProofError> {
     }
 }
 
-/// A Cosmos wallet's answer, as carried.
+/// Builds the proof for a Cosmos wallet's public key and signature.
 #[must_use]
 pub fn adr036_proof(key: &[u8], rs: &[u8]) -> Vec<u8> {
     [key, rs].concat()
 }
 
-/// A passkey's answer, as carried: r and s of the DER signature with s in the lower half, and the rest as it came.
+/// Builds the proof for a passkey's response. `rs` must already be decoded from DER, with s in the lower half.
 ///
 /// # Errors
-/// The client data does not begin as a browser's does.
+/// The client data doesn't start with the type, challenge and origin, or the authenticator data is too long.
 pub fn passkey_proof(
     rs: &[u8],
     authenticator: &[u8],
@@ -382,7 +382,7 @@ pub fn passkey_proof(
         limit: MAX_PROOF,
         bytes: client_data.len(),
     };
-    // 32 bytes are 43 characters in base64 without padding
+    // The 32-byte challenge takes 43 characters in unpadded base64.
     let after = client_data
         .strip_prefix(CLIENT_DATA.as_bytes())
         .and_then(|rest| rest.split_at_checked(43))

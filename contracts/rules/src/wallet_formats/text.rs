@@ -1,15 +1,15 @@
-//! The text that a person reads before signing: lines of printable ASCII, which hardware wallets show as they are.
+//! Builds the text that a person reads before signing, in printable ASCII, which hardware wallets show unchanged.
 
-/// Lines of a label and a value each. No value can begin a line of its own.
+/// A builder for `Label: value` lines. Values are escaped, so they can't start a new line.
 pub(crate) struct Lines(String);
 
 impl Lines {
-    /// Begins with a line that says what kind of thing is signed.
+    /// Starts the text with a title that names the kind of message being signed.
     pub(crate) fn new(title: &str) -> Self {
         Self(title.into())
     }
 
-    /// One more line, its value escaped.
+    /// Appends a line, escaping its value.
     pub(crate) fn line(mut self, label: &str, value: &str) -> Self {
         self.0.push('\n');
         self.0.push_str(label);
@@ -18,7 +18,7 @@ impl Lines {
         self
     }
 
-    /// The same where there is something to say.
+    /// Appends a line unless the value is empty.
     pub(crate) fn line_if(self, label: &str, value: &str) -> Self {
         match value {
             "" => self,
@@ -26,14 +26,14 @@ impl Lines {
         }
     }
 
-    /// The group, by its name and address, and its chain.
+    /// Appends the group's name, address and chain.
     pub(crate) fn group(self, name: &str, address: &str, chain: &str) -> Self {
         self.line("Group", name)
             .line("Address", address)
             .line("Chain", chain)
     }
 
-    /// Until when it is good, as a date and as unix seconds.
+    /// Appends the expiry, as a date and in Unix seconds, and returns the finished text.
     pub(crate) fn until(self, seconds: u64) -> String {
         let mut date = utc(seconds);
         date.push_str(" (");
@@ -43,7 +43,7 @@ impl Lines {
     }
 }
 
-/// A text in printable ASCII: all else, and the backslash, as `\u{…}` with the character's number in hexadecimal.
+/// Escapes the backslash and everything outside printable ASCII as `\u{…}`, with the code point in hex.
 #[must_use]
 pub fn escaped(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
@@ -63,12 +63,12 @@ fn push_escaped(out: &mut String, text: &str) {
 const DAY: u64 = 86_400;
 const DAYS_OF_400_YEARS: u64 = 146_097;
 
-/// An instant as `2027-01-15 08:00:00 UTC`.
+/// Formats Unix seconds as `2027-01-15 08:00:00 UTC`.
 ///
-/// Days are counted from 1 March of the year 0, so that a leap day is the last of its year.
+/// Days are counted from 1 March of the year 0, so that a leap day is the last day of its year.
 fn utc(seconds: u64) -> String {
     let second = seconds % DAY;
-    // 719,468 days from 0000-03-01 to 1970-01-01
+    // There are 719,468 days from 0000-03-01 to 1970-01-01.
     let days = (seconds / DAY).saturating_add(719_468);
     let (era, day_of_era) = (days / DAYS_OF_400_YEARS, days % DAYS_OF_400_YEARS);
     let year_of_era = day_of_era
@@ -129,7 +129,7 @@ mod tests {
         for (seconds, date) in cases {
             assert_eq!(utc(seconds), date);
         }
-        // far beyond any calendar, without a panic
+        // The largest timestamp must not cause a panic.
         assert!(utc(u64::MAX).ends_with(" UTC"));
     }
 

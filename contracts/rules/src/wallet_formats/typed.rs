@@ -1,4 +1,4 @@
-//! EIP-712, as far as all signed things share it.
+//! The parts of EIP-712 that ballots and orders share.
 
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
@@ -8,7 +8,7 @@ const DOMAIN_NAME: &str = "Folkmoot";
 const DOMAIN_VERSION: &str = "1";
 const DOMAIN_TYPE: &str = "EIP712Domain(string name,string version,bytes32 salt)";
 
-/// The digest that a wallet signs (`eth_signTypedData_v4`), from the struct's hash.
+/// Computes the digest that a wallet signs with `eth_signTypedData_v4`, given the struct hash.
 pub(crate) fn digest(chain: &str, group: &str, struct_hash: [u8; 32]) -> [u8; 32] {
     let mut hasher = Keccak256::new();
     hasher.update([0x19, 0x01]);
@@ -17,7 +17,7 @@ pub(crate) fn digest(chain: &str, group: &str, struct_hash: [u8; 32]) -> [u8; 32
     hasher.finalize().into()
 }
 
-/// The request for the wallet around a message of the type `name`.
+/// Wraps a message of the type `name` in an `eth_signTypedData_v4` request.
 pub(crate) fn typed_request(
     (name, type_text): (&str, &str),
     chain: &str,
@@ -39,7 +39,7 @@ pub(crate) fn typed_request(
     })
 }
 
-/// CosmWasm has no chain id and address that EIP-712 could hold: they go into the salt.
+/// Hashes the chain ID and the group's address into the salt, because they don't fit EIP-712's own domain fields.
 fn salt(chain: &str, group: &str) -> [u8; 32] {
     Sha256::new()
         .chain_update(chain)
@@ -61,7 +61,7 @@ pub(crate) fn keccak(bytes: &[u8]) -> [u8; 32] {
     Keccak256::digest(bytes).into()
 }
 
-/// An unsigned integer as a word of 32 bytes, big endian.
+/// Encodes an unsigned integer as a big-endian 32-byte word.
 pub(crate) fn word(value: u64) -> [u8; 32] {
     let mut word = [0; 32];
     if let Some(low) = word.last_chunk_mut::<8>() {
@@ -74,7 +74,7 @@ pub(crate) fn prefixed_hex(bytes: &[u8; 32]) -> String {
     format!("0x{}", hex::encode(bytes))
 }
 
-/// The members of an EIP-712 type as the request lists them, read from the type's own text so that both agree.
+/// Lists the members of an EIP-712 type for the request. They are parsed from the type string, so the two always agree.
 fn members(type_text: &str) -> Value {
     let inner = type_text
         .split_once('(')

@@ -220,18 +220,18 @@ pub enum Action {
         /// The reason for the veto, which the reviewed group receives.
         ground: Ground,
     },
-    /// Announces a new wallet for the same person. Stake, weight, roles and delegations stay with the seat.
+    /// Starts recovering a seat for the same person. Stake, weight, roles and delegations stay with the seat.
     RecoverSeat {
-        /// The seat that lost its wallets.
+        /// The number of the seat whose wallets are lost or stolen.
         seat: SeatId,
-        /// The member's new wallet.
+        /// The wallet that replaces all of the seat's wallets after the notice period.
         wallet: Wallet,
     },
-    /// Settles a contested recovery.
+    /// Settles a contested recovery, or ends a pending one.
     SettleRecovery {
-        /// The seat.
+        /// The number of the seat being recovered.
         seat: SeatId,
-        /// The wallet that gets the seat; none ends the recovery and leaves the seat's wallets as they are.
+        /// The wallet that gets the seat. Omit it to end the recovery and keep the seat's current wallets.
         #[serde(default)]
         wallet: Option<Wallet>,
     },
@@ -280,7 +280,7 @@ impl Ground {
 pub enum ActionKind {
     /// `spend`, `contribute`, `stake` and `pledge`, and any `call` or `found_subgroup` that sends coins.
     Spend,
-    /// Admit, remove, change or recover a seat, appoint and release.
+    /// `admit_seat`, `remove_seat`, `change_seat`, `recover_seat`, `settle_recovery`, `appoint` and `release`.
     Seats,
     /// `join`, `leave`, `appoint_house`, `dismiss_house`, `become_house` and `end_review`.
     Links,
@@ -420,7 +420,7 @@ impl Action {
             Self::Spend { amount, .. }
             | Self::Contribute { amount, .. }
             | Self::Stake { amount, .. } => amount,
-            // what is staked already is committed to what others decide
+            // A pledge counts as spending, because it commits staked coins to another group's decisions.
             Self::Pledge { amount, .. } if !amount.amount.is_zero() => std::slice::from_ref(amount),
             Self::Call { funds, .. } => funds,
             Self::FoundSubgroup(subgroup) => &subgroup.funds,

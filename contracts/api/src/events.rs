@@ -1,6 +1,6 @@
-//! What the contract tells the world, in the past tense. Names are stable: relayers and pages rely on them.
+//! The events that the contract emits. Their names are stable, because relayers and the web app rely on them.
 //!
-//! Whatever asks for somebody's attention is of the one kind `attention_needed`, with `what` saying why.
+//! Everything that needs someone's attention is reported as `attention_needed`, whose `what` attribute gives the cause.
 
 mod houses;
 mod recovery;
@@ -17,17 +17,17 @@ pub use recovery::RecoveryEvent;
 pub use roles::RoleEvent;
 pub use treasury::TreasuryEvent;
 
-/// Names of events, each with those of its attributes.
+/// A table of event names, each with the names of its attributes.
 pub type Names = &'static [(&'static str, &'static [&'static str])];
 
-/// An enum whose events stand in [`all`]; none other becomes an event of the chain.
+/// Marks the enums whose events appear in [`all`]. Only these can be converted to chain events.
 pub trait Listed {}
 
 macro_rules! listed {
     ($($events:ident),*) => {
         $(impl Listed for $events<'_> {})*
 
-        /// All events that a group ever gives, with their attributes in order.
+        /// Returns every event that a group can emit, with its attributes in order.
         #[must_use]
         pub fn all() -> Vec<(&'static str, &'static [&'static str])> {
             [$($events::EVENTS),*].concat()
@@ -37,7 +37,7 @@ macro_rules! listed {
 
 listed!(Event, HouseEvent, RoleEvent, TreasuryEvent, RecoveryEvent);
 
-/// What stands in an event's attribute.
+/// A value that can be formatted as an event attribute.
 trait Attribute {
     fn text(&self) -> String;
 }
@@ -66,7 +66,7 @@ impl Attribute for UpstreamBallot {
     }
 }
 
-/// Attributes that are a word or a figure.
+/// Implements `Attribute` using `Display`.
 macro_rules! shown {
     ($($shown:ty),*) => {
         $(impl Attribute for $shown {
@@ -81,7 +81,7 @@ shown!(
     bool, u32, u64, usize, str, Coin, Claimant, ProposalId, SeatId
 );
 
-/// Attributes that are one of a few words.
+/// Implements `Attribute` using `as_str`.
 macro_rules! named {
     ($($named:ty),*) => {
         $(impl Attribute for $named {
@@ -96,7 +96,7 @@ named!(
     Attention, Hindrance, Initiator, Outcome, Resolution, Verdict
 );
 
-/// The chain's event of a place among names.
+/// Builds the chain event at index `place` in `names`, with these attribute values.
 fn written(names: Names, place: usize, values: &[&dyn Attribute]) -> ChainEvent {
     let Some((name, attributes)) = names.get(place) else {
         return ChainEvent::new("");
@@ -105,7 +105,7 @@ fn written(names: Names, place: usize, values: &[&dyn Attribute]) -> ChainEvent 
     ChainEvent::new(*name).add_attributes(attributes.map(|(name, value)| (*name, value.text())))
 }
 
-/// One thing that happened; the fields are the event's attributes under the same names.
+/// An event about the group, its seats or its proposals. Each field becomes an attribute of the same name.
 #[expect(
     missing_docs,
     reason = "the fields bear the names of domain.md and of the messages"
@@ -113,49 +113,49 @@ fn written(names: Names, place: usize, values: &[&dyn Attribute]) -> ChainEvent 
 #[derive(folkmoot_wire::Event, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case")]
 pub enum Event<'a> {
-    /// Founding was completed.
+    /// The group was marked as founded.
     GroupFounded { name: &'a str, seats: u32 },
-    /// A seat was admitted, in founding or by a decision.
+    /// A seat was admitted, by the founder or by a decision.
     SeatAdmitted { seat: SeatId, name: &'a str },
     /// A seat's name, holder, standing, wallets or weight changed.
     SeatChanged { seat: SeatId, weight: u64 },
-    /// A decision gave a seat to another: what the previous holder owns now belongs to an ended seat.
+    /// A decision gave a seat to a new holder. The previous holder's property moved to the ended seat `former`.
     HolderParted { seat: SeatId, former: SeatId },
-    /// A seat was given up or removed.
+    /// A member left or was removed.
     SeatLeft { seat: SeatId, removed: bool },
     /// A representative was appointed.
     RepresentativeAppointed { seat: SeatId },
     /// A representative was released.
     RepresentativeReleased { seat: SeatId },
-    /// A charter came into force.
+    /// A new version of the charter was adopted.
     CharterAmended { version: u32 },
-    /// Both sides of a seat link have decided.
+    /// A link became active, because both groups have decided on it.
     GroupsLinked { group: &'a str },
-    /// A seat link ended.
+    /// A link with another group ended.
     LinkEnded { group: &'a str },
     /// A proposal was opened.
     ProposalOpened {
         proposal: ProposalId,
-        /// None where somebody outside left a deposit.
+        /// Empty if an outsider opened the proposal by paying a deposit.
         seat: Option<SeatId>,
         deadline: u64,
         content_hash: &'a str,
     },
-    /// An action of the proposal that was opened or amended could not be done today.
+    /// An action of a new or amended proposal would fail if it were executed now.
     OpeningWarned {
         proposal: ProposalId,
         action: u32,
         warning: Hindrance,
         reason: &'a str,
     },
-    /// A mirror was opened.
+    /// This group opened its vote (a mirror) on another group's proposal.
     MirrorOpened {
         mirror: ProposalId,
         group: &'a str,
         proposal: ProposalId,
         deadline: u64,
     },
-    /// A group seat was asked.
+    /// A member group was asked for its vote.
     SeatAsked { proposal: ProposalId, seat: SeatId },
     /// A ballot was cast.
     BallotCast {
@@ -164,27 +164,27 @@ pub enum Event<'a> {
         choice: &'a str,
         revision: u32,
     },
-    /// A delegate's ballot counted for so many other seats as well.
+    /// A delegate's ballot also counted for `count` other seats.
     BallotsCarried {
         proposal: ProposalId,
         delegate: SeatId,
         count: usize,
     },
-    /// A seat lets another carry its weight, or ended that.
+    /// A seat set, replaced or ended its delegation.
     DelegationChanged {
         seat: SeatId,
         to: Option<SeatId>,
         until: u64,
     },
-    /// A ballot of a batch was refused.
+    /// A ballot in a batch was rejected.
     BallotRefused {
         proposal: ProposalId,
         index: usize,
         reason: &'a str,
     },
-    /// An order was carried, and what it says was done.
+    /// A signed order was executed.
     OrderCarried { seat: SeatId, number: u64 },
-    /// An order of a batch was refused; it can be carried again until it expires, unless it was cancelled.
+    /// An order in a batch was rejected. It can be submitted again until it expires, unless it was cancelled.
     OrderRefused {
         index: u32,
         seat: SeatId,
@@ -193,48 +193,48 @@ pub enum Event<'a> {
     },
     /// A seat that left was counted as not cast.
     AbsentCounted { proposal: ProposalId, seat: SeatId },
-    /// A group seat's vote was counted.
+    /// A member group's vote was counted.
     SignalCounted {
         proposal: ProposalId,
         seat: SeatId,
         ballot: &'a UpstreamBallot,
         by_group_account: bool,
     },
-    /// A proposal moved on or was closed with this outcome.
+    /// A transaction fixed the proposal's outcome.
     ProposalDecided {
         proposal: ProposalId,
         outcome: Outcome,
         by_group_account: bool,
     },
-    /// All have answered, blocks are left, and resolving has begun.
+    /// The resolving period began early, because everyone has voted and blocks remain.
     ResolvingBegan { proposal: ProposalId, until: u64 },
-    /// A seat blocks or objects.
+    /// A seat blocked or objected to a proposal.
     ObjectionRaised {
         proposal: ProposalId,
         version: u32,
         seat: SeatId,
     },
-    /// A seat took back its objection.
+    /// A seat withdrew or integrated its objection.
     ObjectionEnded {
         proposal: ProposalId,
         version: u32,
         seat: SeatId,
         resolution: Resolution,
     },
-    /// A new version took the place of a blocked one.
+    /// A new version replaced a blocked one.
     ProposalAmended {
         proposal: ProposalId,
         version: u32,
         deadline: u64,
         content_hash: &'a str,
     },
-    /// A mirror's place was taken by that of a new version, or of the fallback round.
+    /// A mirror was replaced by the mirror of a new version or of the fallback vote.
     MirrorSuperseded { mirror: ProposalId },
-    /// A proposal was taken back by its proposer.
+    /// The proposer withdrew a proposal.
     ProposalWithdrawn { proposal: ProposalId },
-    /// A passed proposal was taken back by a decision.
+    /// A decision cancelled a passed proposal.
     ProposalRescinded { proposal: ProposalId },
-    /// A mirror's vote was carried up.
+    /// This group cast a mirror's result as its vote in the other group.
     RolledUp {
         mirror: ProposalId,
         group: &'a str,
@@ -243,15 +243,15 @@ pub enum Event<'a> {
         verdict: Verdict,
         by_group_account: bool,
     },
-    /// A proposal was executed: all its actions were done, unless the same transaction tells with `attention_needed` that
-    /// the execution failed. Then none of them was, not even a payment that has an event.
+    /// All of a proposal's actions were executed, unless the same transaction reports `execution_failed` with
+    /// `attention_needed`. In that case none took effect, not even a payment that has its own event.
     ProposalExecuted {
         proposal: ProposalId,
         by_group_account: bool,
     },
     /// Coins were given to the common fund.
     ContributionReceived { from: &'a str, coins: &'a [Coin] },
-    /// Coins were paid by a decision, unless the same transaction tells that its execution failed.
+    /// A decision paid coins, unless the same transaction reports that its execution failed.
     CoinsPaid { to: &'a str, coins: &'a [Coin] },
     /// A document was adopted.
     DocumentAdopted {
@@ -266,32 +266,32 @@ pub enum Event<'a> {
         name: &'a str,
         proposal: ProposalId,
     },
-    /// A seat offered a wallet a place.
+    /// A seat invited a wallet.
     WalletOffered { seat: SeatId, wallet: &'a str },
     /// A wallet joined a seat, by its own transaction or signature.
     WalletAdded { seat: SeatId, wallet: &'a str },
-    /// A wallet was dropped from a seat, or a place was no longer offered to it.
+    /// A wallet was removed from a seat, or its invitation was withdrawn.
     WalletDropped { seat: SeatId, wallet: &'a str },
-    /// The announced dropping of a wallet was cancelled.
+    /// The pending removal of a wallet was cancelled.
     WalletKept { seat: SeatId, wallet: &'a str },
-    /// Somebody should look at this.
+    /// Something failed, or a change is pending that a member may want to stop.
     AttentionNeeded {
         what: Attention,
         subject: About,
         reason: &'a str,
     },
-    /// An order can't be carried any more: its seat cancelled it, or it was a payment that was refused.
+    /// An order can no longer be executed, because its seat cancelled it or it was a rejected payment.
     OrderCancelled { seat: SeatId, number: u64 },
 }
 
-/// What somebody should look at. An event tells its number, and nothing for a neighbour, which the reason names.
+/// The subject of an `attention_needed` event. The attribute holds the proposal's or seat's number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum About {
-    /// A proposal of the group.
+    /// A proposal in this group.
     Proposal(ProposalId),
-    /// A seat of the group.
+    /// A seat in this group.
     Seat(SeatId),
-    /// Another contract.
+    /// Another contract. The attribute is empty, and the event's `reason` names the contract.
     Neighbour,
 }
 
@@ -305,39 +305,39 @@ impl Attribute for About {
     }
 }
 
-/// Why somebody should look.
+/// The cause of an `attention_needed` event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Attention {
-    /// A proposal's actions failed; it can be tried again.
+    /// A proposal's execution failed, and can be retried.
     ExecutionFailed,
-    /// A group seat could not be asked; it can be tried again in the first half of the buffer.
+    /// A member group couldn't be asked for its vote. This can be retried during the first half of the relay buffer.
     AskFailed,
-    /// A group's vote came too late, or for nothing.
+    /// This group's vote wasn't counted, because it was late, superseded or moot.
     VoteLost,
-    /// A wallet of a seat will be dropped unless one of its wallets says no.
+    /// A wallet will be removed from its seat unless one of the seat's wallets cancels the removal.
     WalletDropping,
-    /// A seat will be paid to another address unless one of its wallets says no.
+    /// A seat's payout address will change unless one of its wallets cancels the change.
     PayOutChanging,
-    /// A neighbour did not take the news that a link has ended.
+    /// Another group couldn't be notified that a link has ended.
     FarewellFailed,
-    /// A rise of a group seat's weight is announced.
+    /// An increase in a member group's weight is pending.
     WeightRising,
-    /// A house gave no answer to a notice; it can be sent again.
+    /// An oversight group didn't answer a notice, which can be sent again.
     NoticeUnanswered,
-    /// A house refused a notice; it can be sent again.
+    /// An oversight group rejected a notice, which can be sent again.
     NoticeRefused,
-    /// A decision was about a seat that had gone in the meantime; the rest of it was done.
+    /// An action was skipped because its seat had ended. The proposal's other actions were executed.
     SeatGone,
     /// A wallet can join a seat unless one of the seat's wallets withdraws the offer.
     WalletOffered,
-    /// A seat's guardians or recovery code will change unless one of its wallets says no.
+    /// A seat's guardians or recovery code will change unless one of its wallets cancels the change.
     RecoveryPlanChanging,
-    /// A seat will get a new wallet unless one of its wallets contests that.
+    /// A seat will get a new wallet unless one of its wallets contests the recovery.
     SeatRecovering,
 }
 
 impl Attention {
-    /// As written in events.
+    /// Returns the name used in events.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -359,7 +359,7 @@ impl Attention {
 }
 
 impl Verdict {
-    /// As written in messages.
+    /// Returns the name used in JSON.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -371,7 +371,7 @@ impl Verdict {
     }
 }
 
-/// A group's vote in one word.
+/// Returns the name of a group's signal, or `split` for a split vote.
 fn ballot_word(ballot: &UpstreamBallot) -> &'static str {
     match ballot {
         UpstreamBallot::Signal(signal) => signal.as_str(),
@@ -379,7 +379,7 @@ fn ballot_word(ballot: &UpstreamBallot) -> &'static str {
     }
 }
 
-/// Coins in one line.
+/// Formats coins as a comma-separated list, such as `5uatom,400ustake`.
 pub fn coin_list(coins: &[Coin]) -> String {
     coins
         .iter()

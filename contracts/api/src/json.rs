@@ -1,24 +1,24 @@
-//! JSON: everything is read and written by `folkmoot_wire`, in every place where cosmwasm-std would use serde_json.
+//! JSON helpers that use `folkmoot_wire` wherever `cosmwasm_std` would use `serde_json`.
 
 use cosmwasm_std::{Binary, StdResult};
 use folkmoot_wire::{Decode, Encode, Tree, from_json, to_json};
 use serde::de::{Deserializer, Error as _};
 use serde::{Deserialize, Serialize, Serializer};
 
-/// Reads a value.
+/// Decodes a value from JSON.
 ///
 /// # Errors
-/// The bytes are not JSON, or not of that type.
+/// The bytes are not valid JSON, or don't match the type.
 pub fn parse<T: Decode>(bytes: &[u8]) -> StdResult<T> {
     Ok(from_json(bytes)?)
 }
 
-/// Writes a value.
+/// Encodes a value as JSON.
 pub fn binary<T: Encode + ?Sized>(value: &T) -> Binary {
     to_json(value).into()
 }
 
-/// A value that is read so where a library does the reading.
+/// A wrapper that decodes its value with `folkmoot_wire` when a library deserializes it with serde.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Json<T>(pub T);
 

@@ -1,5 +1,5 @@
-//! What a group's contract says and understands: messages and who may send them, actions, charters, documents, answers,
-//! events and errors, with their limits. It has no storage: the contract is built on it, and so is every program that talks to one.
+//! The group contract's interface: messages and their permissions, actions, charters, documents, query responses,
+//! events, errors and limits. It has no storage code. Both the contract and its clients depend on it.
 
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
 

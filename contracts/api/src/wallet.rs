@@ -152,7 +152,7 @@ fn passkey(api: &dyn Api, key: &str) -> Result<String, WalletError> {
     if bytes.len() != PASSKEY_BYTES || !matches!(bytes.first(), Some(2 | 3)) {
         return Err(malformed());
     }
-    // r = s = 1 is a signature of nothing, which only a point of the curve can tell
+    // Verify a dummy signature with r = s = 1. This returns an error only if the key is not a point on the curve.
     let mut ones = [0; 64];
     for at in [31, 63] {
         ones[at] = 1;

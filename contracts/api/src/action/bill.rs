@@ -1,4 +1,4 @@
-//! What a proposal moves out, in each denomination.
+//! A proposal's total spending in each denomination.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use cosmwasm_std::{Coin, Uint128, Uint256};
 use super::{Action, ActionError};
 use crate::limits::{MAX_ACTIONS, MAX_COINS};
 
-/// What a whole proposal moves out, per denomination: ten small spends weigh as one large one.
+/// A proposal's total spending per denomination. Summing the actions makes ten small payments count as one large one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Bill(BTreeMap<String, Uint256>);
 
@@ -15,7 +15,7 @@ impl Bill {
     /// Sums the coins of all actions.
     ///
     /// # Errors
-    /// Too many actions or coins, an amount of 0, or a sum above what a balance can hold.
+    /// There are too many actions, an amount is invalid, or a sum exceeds the maximum balance.
     pub fn of(actions: &[Action]) -> Result<Self, ActionError> {
         if actions.len() > MAX_ACTIONS {
             return Err(ActionError::TooMany {
@@ -40,7 +40,7 @@ impl Bill {
         Ok(Self(sums))
     }
 
-    /// Whether it is above the bar in one denomination.
+    /// Returns true if any total exceeds its threshold in `bar`, or has a denomination that `bar` doesn't list.
     #[must_use]
     pub fn exceeds(&self, bar: &[Coin]) -> bool {
         self.0.iter().any(|(denom, sum)| {

@@ -1,111 +1,111 @@
-//! Why an action is refused.
+//! Errors in a proposal's actions.
 
 use folkmoot_rules::ProposalId;
 use thiserror::Error;
 
-/// Why an action is refused.
+/// The reason that an action is rejected.
 #[derive(Error, Debug, PartialEq, Eq)]
 pub enum ActionError {
-    /// More than one transaction holds.
+    /// The proposal has more actions than one transaction can run.
     #[error("a proposal has at most {limit} actions, not {found}")]
     TooMany {
-        /// At most.
+        /// The maximum number allowed.
         limit: usize,
-        /// Handed in.
+        /// The number submitted.
         found: usize,
     },
-    /// None or too many.
+    /// An amount has too many coins, or has none where a payment is required.
     #[error("an amount names 1 to {limit} coins, not {found}")]
     CoinCount {
-        /// At most.
+        /// The maximum number allowed.
         limit: usize,
-        /// Handed in.
+        /// The number submitted.
         found: usize,
     },
-    /// A denomination with what can't be seen.
+    /// A denomination is not a single line of visible text.
     #[error(transparent)]
     Text(#[from] folkmoot_rules::TextError),
-    /// Nothing would be moved.
+    /// A coin's amount is 0.
     #[error("the amount of {denom} must be above 0")]
     ZeroAmount {
-        /// The denomination.
+        /// The denomination concerned.
         denom: String,
     },
-    /// Named twice.
+    /// An amount lists the same denomination twice.
     #[error("{denom} appears twice in one amount")]
     DoubledDenom {
-        /// The denomination.
+        /// The denomination concerned.
         denom: String,
     },
-    /// Above what a balance can hold.
+    /// The proposal's total in one denomination exceeds the maximum balance.
     #[error("the amounts of {denom} add up to more than {max}", max = u128::MAX)]
     Overflow {
-        /// The denomination.
+        /// The denomination concerned.
         denom: String,
     },
-    /// Together too long.
+    /// The actions together exceed the size limit.
     #[error("the actions of a proposal have at most {limit} bytes, not {bytes}")]
     TooLong {
-        /// At most.
+        /// The maximum length, in bytes.
         limit: usize,
-        /// Handed in.
+        /// The submitted length, in bytes.
         bytes: usize,
     },
-    /// Two procedures in one proposal.
+    /// The actions fall under different procedures.
     #[error(
         "the actions belong to two procedures, '{first}' and '{second}': open a proposal for each"
     )]
     MixedProcedures {
-        /// Of the first action.
+        /// The name of the first action's procedure.
         first: String,
-        /// Of a later one.
+        /// The name of a later action's procedure.
         second: String,
     },
-    /// A rescission beside other actions.
+    /// A `rescind` is combined with other actions.
     #[error(
         "a rescission must be the only action of its proposal: its target's procedure decides it"
     )]
     RescindAlone,
-    /// A veto beside other actions.
+    /// A `veto` is combined with other actions.
     #[error(
         "a veto must be the only action of its proposal: once opened it holds the decision that it is about"
     )]
     VetoAlone,
-    /// The group itself or a linked one.
+    /// A `call` targets this group or a linked group.
     #[error("a call may not address {contract}, {why}")]
     CallTarget {
-        /// The contract.
+        /// The target's address.
         contract: String,
-        /// What it is to the group.
+        /// The target's relationship to this group.
         why: &'static str,
     },
-    /// What no contract takes as a message.
+    /// A `call` message is not JSON, or contains a number that isn't an integer.
     #[error("the message of a call is no JSON of whole numbers, which contracts take")]
     CallMessage,
-    /// Code that the group can't be moved to.
+    /// The group can't be upgraded to this code.
     #[error("code {code_id} {why}")]
     Code {
-        /// As named.
+        /// The code ID in the `upgrade` action.
         code_id: u64,
-        /// What is wrong with it.
+        /// A phrase that describes the problem.
         why: &'static str,
     },
-    /// Written on an older version.
+    /// The action was written for a charter version or seat revision that is no longer current.
     #[error("written on {what} {written}, but {current} is in force: write it again")]
     Outdated {
-        /// The charter's version or a seat's revision.
+        /// Whether the numbers are charter versions or seat revisions.
         what: &'static str,
-        /// Named in the action.
+        /// The number that the action names.
         written: u32,
-        /// In force.
+        /// The current number.
         current: u32,
     },
-    /// No proposal that could be taken back.
+    /// The target of a `rescind` hasn't passed, or has already ended.
     #[error("proposal {proposal} is {status}: only a passed one can be rescinded")]
     NotRescindable {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
-        /// Its status.
+        /// The name of the proposal's current status.
         status: &'static str,
     },
 }

@@ -1,4 +1,4 @@
-//! The checks between a charter as handed in and one in force: it must not lock itself, never end, or break a promise.
+//! Checks that a charter can't lock the group, let a proposal run forever, or break an agreement with a linked group.
 
 use cosmwasm_std::{Api, Coin, Uint128};
 use folkmoot_rules::{Fallback, ReviewMode, Rule, Seconds, check_line, check_lines};
@@ -15,11 +15,11 @@ use crate::limits::{
 };
 
 impl CharterSpec {
-    /// Checks the charter by itself and against the figures agreed with linked groups. `heir` has what is left where it
-    /// names none.
+    /// Validates the charter, both on its own and against the times agreed with linked groups. `heir` is the default
+    /// heir, used if the charter names none.
     ///
     /// # Errors
-    /// A charter that could lock itself, never end, or break an agreed figure.
+    /// The charter could lock the group, let a proposal run forever, or break an agreed time.
     pub fn check(
         &self,
         api: &dyn Api,
@@ -48,7 +48,7 @@ impl CharterSpec {
         self.fits(agreed)
     }
 
-    /// Whoever has an end has an heir.
+    /// Checks that the heir's address is valid, and that a charter with a sunset has an heir.
     fn check_end(&self, api: &dyn Api, otherwise: Option<&str>) -> Result<(), CharterError> {
         match self.heir.as_deref().or(otherwise) {
             None if self.sunset.is_some() => Err(CharterError::NoHeir),
@@ -76,7 +76,7 @@ impl CharterSpec {
         }
         for (index, procedure) in self.procedures.iter().enumerate() {
             let earlier = self.procedures.iter().take(index);
-            // what a group above asks goes by a name of its own, by which seats delegate
+            // The name `upstream` is reserved, because delegations use it for votes on a parent group's proposals.
             let named = |other: &Procedure| other.name == procedure.name;
             if procedure.name == UPSTREAM || earlier.clone().any(named) {
                 return Err(CharterError::DuplicateProcedure {
@@ -250,7 +250,8 @@ fn check_round(name: &str, round: &Round) -> Result<(), CharterError> {
     }
 }
 
-/// What is escalated goes to the house right behind its round, once: a group that was asked escalates nothing.
+/// Checks that an `escalate` fallback has exactly one escalation stage, directly after the vote, and the reverse. A
+/// mirror has no later stages, so it can't escalate.
 fn check_escalation(name: &str, round: &Round, later: &[Stage]) -> Result<(), CharterError> {
     let decides =
         |stage: &Stage| matches!(stage, Stage::Refer(refer) if refer.mode == ReviewMode::Escalate);
@@ -281,7 +282,7 @@ fn check_bar(name: &str, coins: &[Coin]) -> Result<(), CharterError> {
     coins.iter().try_for_each(|coin| check_coin(name, coin))
 }
 
-/// A coin that there could be.
+/// Checks that a coin has a valid denomination and an amount that fits in 128 bits.
 pub(super) fn check_coin(name: &str, coin: &Coin) -> Result<(), CharterError> {
     let bytes = coin.denom.len();
     if bytes == 0 || bytes > MAX_DENOM || Uint128::try_from(coin.amount).is_err() {

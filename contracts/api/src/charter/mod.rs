@@ -349,12 +349,12 @@ impl CharterSpec {
     /// A procedure or the upstream policy is too short or too long. The error gives both durations.
     pub fn fits(&self, agreed: &AgreedFigures) -> Result<(), CharterError> {
         if let Some(lead) = agreed.max_lead_time_below {
-            // group seats have no part in what an office decides; what is between parties the last procedure's round decides
+            // Member groups can't hold an office. Agreements between parties use the last procedure's vote.
             let joint = self.procedures.iter();
             let joint = joint.filter(|procedure| !procedure.electorate.is_office());
             let rounds = joint.filter_map(Procedure::round);
             for round in rounds.chain([&self.upstream.round]) {
-                // group seats are asked anew in a fallback round
+                // Member groups are asked again for a fallback vote, so its period must fit too.
                 let fallback = round.resolving.map(|resolving| resolving.fallback.period());
                 for period in [round.period].into_iter().chain(fallback) {
                     if !period.is_zero() {

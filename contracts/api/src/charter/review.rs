@@ -50,7 +50,7 @@ impl Refer {
     pub fn strengthen(&mut self, other: &Self) {
         self.window = self.window.max(other.window);
         self.min_height_delta = self.min_height_delta.max(other.min_height_delta);
-        // who guards a decision is not the one that what is blocked is escalated to
+        // An escalation only sees blocked proposals, so any review of passed proposals is stricter.
         if other.mode == ReviewMode::Ratify || self.mode == ReviewMode::Escalate {
             self.mode = other.mode;
         }
@@ -261,7 +261,7 @@ impl CharterSpec {
                     .all(|stage| new.refers().any(|other| other.keeps(stage)))
         };
         let same_list = self.procedures.len() == next.procedures.len();
-        // what is not known to be harmless must stay as it is
+        // List every field, so that each new one must be classified. Only those known to be harmless may change.
         let CharterSpec {
             procedures,
             weighting: _,
@@ -287,7 +287,7 @@ impl CharterSpec {
             && *roles == self.roles
             && *core_limit == self.core_limit
             && *delegation == self.delegation
-            // a veto is delivered within the buffer
+            // A veto must be delivered within the buffer, so the buffer can't shrink.
             && *relay_buffer >= self.relay_buffer;
         same_list && self.procedures.iter().zip(procedures).all(kept) && rest
     }

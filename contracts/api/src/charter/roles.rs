@@ -176,7 +176,7 @@ impl CharterSpec {
         {
             return Err(decides(kind.as_str()));
         }
-        // or a member alone, to whom nobody objected, would pay themselves, move the group's tokens, or bind it
+        // Otherwise one unopposed nominee could pay themselves, move the group's tokens, or bind the group.
         let acclaimed = role_of(&procedure.electorate)
             .and_then(|name| self.role(name))
             .is_some_and(|role| matches!(role.filling, Filling::Acclamation { .. }));

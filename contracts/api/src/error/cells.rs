@@ -1,153 +1,153 @@
-//! Why a document, a proposal between parties, a subgroup or a winding-up is refused.
+//! Errors about documents, agreements between parties, subgroups and winding up.
 
 use folkmoot_rules::{ProposalId, SeatId};
 use thiserror::Error;
 
-/// About documents.
+/// The reason that a document is rejected or can't be found.
 #[derive(Error, Debug, PartialEq, Eq)]
 pub enum DocumentError {
-    /// Empty or above its bound.
+    /// A field is empty or too long.
     #[error("a {what} has 1 to {limit} bytes, not {bytes}")]
     Length {
-        /// The text.
+        /// The name of the field.
         what: &'static str,
-        /// At most.
+        /// The maximum length, in bytes.
         limit: usize,
-        /// Handed in.
+        /// The submitted length, in bytes.
         bytes: usize,
     },
-    /// A text with what can't be seen.
+    /// A field is not a single line of visible text.
     #[error(transparent)]
     Text(#[from] folkmoot_rules::TextError),
-    /// A hash that is none.
+    /// The hash is not 32 bytes long.
     #[error("a document's sha-256 has 32 bytes, not {bytes}")]
     Hash {
-        /// Handed in.
+        /// The submitted length, in bytes.
         bytes: usize,
     },
-    /// More than a record holds.
+    /// A cell state has too many answers.
     #[error("a cell state answers at most {limit} requirements, not {found}")]
     TooManyAnswers {
-        /// At most.
+        /// The maximum number allowed.
         limit: usize,
-        /// Handed in.
+        /// The number submitted.
         found: usize,
     },
-    /// Only a cell state does.
+    /// A document other than a cell state has answers.
     #[error("only a cell state answers requirements, document '{kind}' does not")]
     AnswersNothing {
-        /// The document.
+        /// The document's kind.
         kind: String,
     },
-    /// There is none.
+    /// The group hasn't adopted this document, or this version of it.
     #[error("there is no document '{kind}'{}", numbered(.version))]
     Unknown {
-        /// The document.
+        /// The document's kind.
         kind: String,
-        /// The version; none where the latest was asked for.
+        /// The requested version, or `None` for the latest.
         version: Option<u32>,
     },
-    /// Adopted by all, or between other parties.
+    /// The document was adopted by a different set of parties, or by the whole group.
     #[error(
         "document '{kind}' belongs to {owner}, and this proposal is between {parties}: give it another name"
     )]
     Owner {
-        /// The document.
+        /// The document's kind.
         kind: String,
-        /// Whose it is.
+        /// The parties that adopted the document, as formatted by [`whose`].
         owner: String,
-        /// Whose proposal it is.
+        /// The parties to this proposal, as formatted by [`whose`].
         parties: String,
     },
 }
 
-/// About proposals between parties.
+/// The reason that a proposal between some member groups (its parties) is rejected.
 #[derive(Error, Debug, PartialEq, Eq)]
 pub enum PartyError {
-    /// One alone, or too many.
+    /// The proposal has only one party, or too many.
     #[error("a proposal is between 2 and {limit} parties, not {found}")]
     Count {
-        /// At most.
+        /// The maximum number allowed.
         limit: usize,
-        /// Handed in.
+        /// The number submitted.
         found: usize,
     },
-    /// Named twice.
+    /// A seat is listed twice.
     #[error("seat {seat} appears twice among the parties")]
     Twice {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
     },
-    /// Not a group's, or without a vote.
+    /// A party is not a linked member group with a vote.
     #[error("seat {seat} can't be a party: only the seat of a linked group with a vote is")]
     NoParty {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
     },
-    /// What belongs to all is decided by all.
+    /// The proposal has an action other than adopting a document, which the whole group must decide.
     #[error(
         "a proposal between parties does nothing but adopt documents of theirs: what belongs to all is decided by all"
     )]
     Acts,
-    /// A rescission by others than those who decided.
+    /// A `rescind` doesn't name the same parties as its target.
     #[error("proposal {proposal} was decided between {parties}: only they can take it back")]
     Rescind {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
-        /// Whose it is.
+        /// The parties that decided the target, as formatted by [`whose`].
         parties: String,
     },
 }
 
-/// About founding subgroups.
+/// The reason that a subgroup can't be created.
 #[derive(Error, Debug, PartialEq, Eq)]
 pub enum SubgroupError {
-    /// Without a seat that votes nothing could be decided.
+    /// The subgroup would have no core seat, so it could decide nothing.
     #[error("subgroup '{name}' would have no core seat")]
     NoSeat {
-        /// The subgroup.
+        /// The subgroup's name.
         name: String,
     },
 }
 
-/// About winding a group up.
+/// The reason that a group can't be wound up.
 #[derive(Error, Debug, PartialEq, Eq)]
 pub enum WindingError {
-    /// Its members decide what becomes of its coins.
+    /// The group is still active, so its members control its money.
     #[error("the group goes on: {seats} seats vote, and {}", ends(.sunset))]
     Alive {
-        /// How many seats vote.
+        /// The number of voting seats.
         seats: u32,
-        /// Its sunset, unix seconds.
+        /// The group's end date in Unix seconds, if it has one.
         sunset: Option<u64>,
     },
-    /// Somebody may still come who decides what becomes of its coins.
+    /// The group has never been able to decide, but still has time to be founded, sealed or joined.
     #[error(
         "the group goes on: {seats} seats vote, and nobody has been able to decide in it so far: it can be wound up from {until} (unix seconds) on"
     )]
     Waits {
-        /// How many seats would vote.
+        /// The number of seats that would vote.
         seats: u32,
-        /// From then on, unix seconds.
+        /// The time from which the group can be wound up, in Unix seconds.
         until: u64,
     },
-    /// What the group decided while it could comes before its heir.
+    /// A proposal can still be executed, and the group's decisions take priority over its heir.
     #[error(
         "proposal {proposal} may still be carried out: execute it first, or wait until it has ended"
     )]
     Undone {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
     },
-    /// More than a call looks at.
+    /// The message lists too many denominations.
     #[error("a winding-up names at most {limit} denominations, not {found}")]
     TooMany {
-        /// At most.
+        /// The maximum number allowed.
         limit: usize,
-        /// Handed in.
+        /// The number submitted.
         found: usize,
     },
-    /// There is nothing for the heir.
+    /// The common fund is empty in the requested denominations.
     #[error("nothing is left for the heir")]
     NothingLeft,
 }
@@ -166,7 +166,7 @@ fn ends(sunset: &Option<u64>) -> String {
     }
 }
 
-/// The parties of a proposal, in words.
+/// Formats a proposal's parties as `seats 1, 2`, or as `all` if the whole group decides.
 pub fn whose(parties: &[SeatId]) -> String {
     match parties {
         [] => "all".into(),

@@ -1,334 +1,335 @@
-//! Why a proposal or a ballot is refused.
+//! Errors about proposals and ballots.
 
 use cosmwasm_std::StdError;
 use folkmoot_rules::{Height, ProofError, ProposalId, SeatId};
 use thiserror::Error;
 
-/// About proposals.
+/// The reason that an operation on a proposal is rejected.
 #[derive(Error, Debug)]
 pub enum ProposalError {
-    /// There is none.
+    /// The proposal doesn't exist.
     #[error("there is no proposal {proposal}")]
     Unknown {
-        /// As named.
+        /// The requested number.
         proposal: ProposalId,
     },
-    /// Nobody could vote.
+    /// No seat had a vote at the start of the block.
     #[error("nobody could vote: no seat had a vote at the start of block {height}")]
     EmptyElectorate {
-        /// The block.
+        /// The block whose electorate was used.
         height: Height,
     },
-    /// Nobody holds the office that decides.
+    /// The office that decides the proposal was vacant at the start of the block.
     #[error("nobody could vote: {office} had no holder at the start of block {height}")]
     EmptyOffice {
-        /// The role, or the representatives.
+        /// The role or the representatives, as a phrase.
         office: String,
-        /// The block.
+        /// The block whose electorate was used.
         height: Height,
     },
-    /// Nothing to give back, or given back already.
+    /// The proposal had no deposit, or it was already returned.
     #[error("proposal {proposal} has no deposit to give back")]
     NoDeposit {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
     },
-    /// It has not ended, so its deposit stays.
+    /// The deposit is held until the proposal ends.
     #[error("proposal {proposal} is {status}: its deposit comes back when it has ended")]
     DepositHeld {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
-        /// Its status.
+        /// The name of the proposal's current status.
         status: &'static str,
     },
-    /// Ballots, moving on and withdrawing are over.
+    /// The proposal isn't open, so it can't be voted on, moved on or withdrawn.
     #[error("proposal {proposal} is {status}, not open")]
     NotOpen {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
-        /// Its status.
+        /// The name of the proposal's current status.
         status: &'static str,
     },
-    /// Execution is not due, or over.
+    /// The proposal hasn't passed, or can no longer be executed.
     #[error("proposal {proposal} is {status}: only a passed one is executed")]
     NotExecutable {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
-        /// Its status.
+        /// The name of the proposal's current status.
         status: &'static str,
     },
-    /// A delay stage runs.
+    /// The proposal is in a delay stage.
     #[error("proposal {proposal} rests until {until} (unix seconds), it is {now}")]
     Resting {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
-        /// Its end.
+        /// When the delay ends, in Unix seconds.
         until: u64,
-        /// The block time.
+        /// The current block time, in Unix seconds.
         now: u64,
     },
-    /// A missing ballot could change it.
+    /// A missing ballot could still change the outcome.
     #[error("proposal {proposal} is undecided until {until} (unix seconds), it is {now}")]
     Undecided {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
-        /// Its deadline.
+        /// When the current phase ends, in Unix seconds.
         until: u64,
-        /// The block time.
+        /// The current block time, in Unix seconds.
         now: u64,
     },
-    /// Only what is blocked is amended.
+    /// The proposal can't be amended, because it isn't in its resolving period.
     #[error(
         "proposal {proposal} is {status}: a new version can replace only a blocked one, while it is resolving"
     )]
     NotResolving {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
-        /// Its status.
+        /// The name of the proposal's current status.
         status: &'static str,
     },
-    /// It has had its versions.
+    /// The proposal has reached the maximum number of versions.
     #[error("proposal {proposal} is version {limit}, and a proposal has at most {limit} versions")]
     LastVersion {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
-        /// At most.
+        /// The maximum number of versions.
         limit: u32,
     },
-    /// A version is decided by those who decide the one before.
+    /// An amendment would change the seats that the proposal is between.
     #[error(
         "the new version of proposal {proposal} would be between other seats: open another proposal"
     )]
     OtherParties {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
     },
-    /// A version is decided as the one before.
+    /// An amendment would fall under a different procedure.
     #[error(
         "the new version would be decided by procedure '{new}', the proposal by '{old}': open another proposal"
     )]
     OtherProcedure {
-        /// The proposal's.
+        /// The name of the proposal's procedure.
         old: String,
-        /// The version's.
+        /// The name of the procedure that covers the new version.
         new: String,
     },
-    /// What is pledged for a cycle weighs as it stood when its opening was proposed.
+    /// An amendment adds an `open_cycle` for a new denomination. That isn't allowed, because pledges are weighed as of
+    /// the time that the cycle was proposed.
     #[error("proposal {proposal} did not open a cycle of {denom} until now: open another proposal")]
     OtherCycle {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
-        /// The denomination.
+        /// The denomination concerned.
         denom: String,
     },
-    /// It is decided, so it can't be withdrawn.
+    /// The proposal is already decided, so it can't be withdrawn.
     #[error("proposal {proposal} is decided: {outcome}")]
     Decided {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
-        /// The outcome.
+        /// The outcome's name, such as `passed`.
         outcome: &'static str,
     },
-    /// It ended without a decision, so there is no receipt.
+    /// The proposal ended without a decision, so it has no receipt.
     #[error("proposal {proposal} is {status}: nothing was decided")]
     NeverDecided {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
-        /// Its status.
+        /// The name of the proposal's current status.
         status: &'static str,
     },
-    /// A mirror does not execute and can't be withdrawn.
+    /// The proposal is a mirror, which can't be executed or withdrawn.
     #[error("proposal {proposal} is a mirror, which can only be rolled up")]
     Mirror {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
     },
-    /// Only mirrors roll up.
+    /// The proposal isn't a mirror, so it can't be rolled up.
     #[error("proposal {proposal} is not a mirror, there is nothing to roll up")]
     NotAMirror {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
     },
-    /// A text above its bound.
+    /// A title, text or link is too long.
     #[error("a {what} has at most {limit} bytes, not {bytes}")]
     TooLong {
-        /// The text.
+        /// The name of the field.
         what: &'static str,
-        /// At most.
+        /// The maximum length, in bytes.
         limit: usize,
-        /// Handed in.
+        /// The submitted length, in bytes.
         bytes: usize,
     },
-    /// A title of nothing.
+    /// The title is empty.
     #[error("a proposal needs a title")]
     NoTitle,
-    /// A hash that is none.
+    /// The text's hash is not 32 bytes long.
     #[error("a sha-256 has 32 bytes, not {bytes}")]
     Hash {
-        /// Handed in.
+        /// The submitted length, in bytes.
         bytes: usize,
     },
-    /// The time for asking is over.
+    /// The deadline for `fan_out` has passed.
     #[error(
         "the first half of the relay buffer ended at {until} (unix seconds), it is {now}: group seats can't be asked any more"
     )]
     AskingOver {
-        /// Its end.
+        /// The deadline, in Unix seconds.
         until: u64,
-        /// The block time.
+        /// The current block time, in Unix seconds.
         now: u64,
     },
-    /// Nobody to ask.
+    /// No member group remains to be asked.
     #[error("proposal {proposal} has no group seat left to ask")]
     NobodyToAsk {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
     },
-    /// More than a call carries.
+    /// The message lists more items than one call can process.
     #[error("a call names at most {limit} {what}, not {found}")]
     TooManyInACall {
-        /// Of what.
+        /// The name of the items.
         what: &'static str,
-        /// At most.
+        /// The maximum number allowed.
         limit: usize,
-        /// Handed in.
+        /// The number submitted.
         found: usize,
     },
-    /// It still may vote, or has voted, or never could.
+    /// The seat can still vote, is already counted, or never had a vote.
     #[error("seat {seat} can't be counted as absent: {why}")]
     NotAbsent {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// Why.
+        /// A phrase that says which of these applies.
         why: &'static str,
     },
-    /// From the store.
+    /// A storage operation failed.
     #[error(transparent)]
     Std(#[from] StdError),
 }
 
-/// About ballots.
+/// The reason that a ballot, or the signatures on a ballot or order, are rejected.
 #[derive(Error, Debug, PartialEq, Eq)]
 pub enum BallotError {
-    /// The seat had no vote when it opened.
+    /// The seat had no vote when the proposal opened.
     #[error("seat {seat} is not in the electorate of proposal {proposal}")]
     NotInElectorate {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
     },
-    /// One live ballot a seat.
+    /// The seat has already voted, and the proposal doesn't allow ballots to change.
     #[error("seat {seat} has voted on proposal {proposal}, where ballots can't change")]
     AlreadyVoted {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
     },
-    /// A reason above its bound.
+    /// The ballot's reason is too long.
     #[error("a reason has at most {limit} bytes, not {bytes}")]
     Reason {
-        /// At most.
+        /// The maximum length, in bytes.
         limit: usize,
-        /// Handed in.
+        /// The submitted length, in bytes.
         bytes: usize,
     },
-    /// The round's rule has no such choice.
+    /// The choice isn't valid under the current rule.
     #[error("{choice} is not a choice here: the rule allows {known}")]
     Choice {
-        /// As handed in.
+        /// The submitted choice.
         choice: &'static str,
-        /// Those that the rule allows.
+        /// The valid choices, separated by commas.
         known: &'static str,
     },
-    /// A block tells why.
+    /// A block has no reason.
     #[error("a block or objection needs a reason")]
     NoReason,
-    /// There is nothing to take back.
+    /// The seat has no active objection to end.
     #[error("seat {seat} has no open objection to proposal {proposal}")]
     NoObjection {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
     },
-    /// While resolving a block becomes an abstention or a yes.
+    /// During resolving, a block can only change to Yes or Abstain.
     #[error(
         "while resolving, seat {seat} may turn its block into yes or abstain, not into {choice}"
     )]
     WhileResolving {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// As handed in.
+        /// The submitted choice.
         choice: &'static str,
     },
-    /// A batch of none or too many.
+    /// The batch is empty or too large.
     #[error("a batch has 1 to {limit} ballots, not {found}")]
     Batch {
-        /// At most.
+        /// The maximum number allowed.
         limit: usize,
-        /// Handed in.
+        /// The number submitted.
         found: usize,
     },
-    /// The order's time is over.
+    /// The signed ballot has expired.
     #[error("the ballot expired at {expires} (unix seconds), it is {now}")]
     Expired {
-        /// Its end.
+        /// The ballot's expiry, in Unix seconds.
         expires: u64,
-        /// The block time.
+        /// The current block time, in Unix seconds.
         now: u64,
     },
-    /// Signed for another turn of the seat.
+    /// The ballot's revision is not the seat's next one.
     #[error("the ballot is revision {revision} of seat {seat}, the next is {next}")]
     Revision {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// Signed.
+        /// The revision that was signed.
         revision: u32,
-        /// Due.
+        /// The revision that the contract expects.
         next: u32,
     },
-    /// Nobody has signed.
+    /// The ballot or order has no signatures.
     #[error("the {what} carries no signature")]
     Unsigned {
-        /// A ballot, or an order.
+        /// Either `ballot` or `order`.
         what: &'static str,
     },
-    /// Too few or too many signatures.
+    /// The number of signatures differs from the number that the seat requires.
     #[error("seat {seat} needs {needed} signatures, the {what} carries {found}")]
     Signatures {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// Needed.
+        /// The number of signatures that the seat requires.
         needed: u8,
-        /// Carried.
+        /// The number of signatures submitted.
         found: usize,
-        /// A ballot, or an order.
+        /// Either `ballot` or `order`.
         what: &'static str,
     },
-    /// One wallet signed twice.
+    /// The same wallet signed twice.
     #[error("wallet {wallet} appears twice on the {what}")]
     SignedTwice {
-        /// The wallet.
+        /// The wallet's address or public key.
         wallet: String,
-        /// A ballot, or an order.
+        /// Either `ballot` or `order`.
         what: &'static str,
     },
-    /// No wallet of any seat, or of another than the first signature's.
+    /// A signing wallet has no seat, or belongs to a different seat from the first signer.
     #[error("wallet {wallet} does not belong to the seat of this {what}")]
     NotItsWallet {
-        /// The wallet.
+        /// The wallet's address or public key.
         wallet: String,
-        /// A ballot, or an order.
+        /// Either `ballot` or `order`.
         what: &'static str,
     },
-    /// A wallet's proof has the wrong form, or does not match.
+    /// A signature is malformed or doesn't match.
     #[error("wallet {wallet}: {why}")]
     Proof {
-        /// The wallet.
+        /// The wallet's address or public key.
         wallet: String,
-        /// What is wrong with it.
+        /// The verification error.
         why: ProofError,
     },
 }

@@ -1,60 +1,60 @@
-//! Why a delegation is refused.
+//! Errors about delegations.
 
 use folkmoot_rules::SeatId;
 use thiserror::Error;
 
-/// About delegations.
+/// The reason that a delegation is rejected.
 #[derive(Error, Debug, PartialEq, Eq)]
 pub enum DelegationError {
-    /// Every seat speaks for itself.
+    /// The charter doesn't allow delegation.
     #[error("the charter in force lets no seat carry another's weight")]
     NotAllowed,
-    /// A seat that can't be a delegate.
+    /// The chosen seat can't be a delegate.
     #[error("seat {seat} can't carry the weight of seat {of}: {why}")]
     Delegate {
-        /// The delegate.
+        /// The chosen delegate's seat number.
         seat: SeatId,
-        /// The sender's seat.
+        /// The sender's seat number.
         of: SeatId,
-        /// What it lacks.
+        /// A phrase that describes the problem.
         why: &'static str,
     },
-    /// A name that no procedure has.
+    /// The delegation names a procedure that the charter doesn't have.
     #[error(
         "the charter in force has no procedure '{name}', and what a group above asks is 'upstream'"
     )]
     Procedure {
-        /// As named.
+        /// The name as submitted.
         name: String,
     },
-    /// In the past, or further away than anybody looks ahead.
+    /// The delegation's end is not in the future, or is more than 366 days ahead.
     #[error("a delegation ends after {now} and by {limit} (unix seconds), not at {until}")]
     Until {
-        /// The block time.
+        /// The current block time, in Unix seconds.
         now: u64,
-        /// At the latest.
+        /// The latest allowed end, in Unix seconds.
         limit: u64,
-        /// Handed in.
+        /// The submitted end, in Unix seconds.
         until: u64,
     },
-    /// Who has nothing to give takes no place of a delegate.
+    /// The sender has no vote to delegate, so it can't use up one of a delegate's limited places.
     #[error("seat {seat} has no vote that another one could carry")]
     NoVote {
-        /// The sender's seat.
+        /// The sender's seat number.
         seat: SeatId,
     },
-    /// A list above its bound.
+    /// The delegate already represents the maximum number of seats.
     #[error("seat {seat} carries the weight of {limit} seats, which is as many as it may")]
     Full {
-        /// The delegate.
+        /// The delegate's seat number.
         seat: SeatId,
-        /// At most.
+        /// The maximum number of seats per delegate.
         limit: usize,
     },
-    /// Nothing to end.
+    /// The sender has no delegation to end.
     #[error("seat {seat} has no delegate")]
     Nobody {
-        /// The sender's seat.
+        /// The sender's seat number.
         seat: SeatId,
     },
 }

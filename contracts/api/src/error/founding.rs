@@ -1,64 +1,64 @@
-//! Founding and sealing.
+//! Errors about founding, sealing and migrating a group.
 
 use thiserror::Error;
 
-/// About founding and sealing.
+/// The reason that a group can't be founded or migrated, or can't act at this point in its life.
 #[derive(Error, Debug, PartialEq, Eq)]
 pub enum FoundingError {
-    /// Nothing can be proposed or received yet.
+    /// The group isn't founded yet, so it accepts no proposals or money.
     #[error("group '{name}' is not founded yet")]
     NotFounded {
-        /// The group.
+        /// The group's name.
         name: String,
     },
-    /// Founding is complete.
+    /// The group is already founded, so the founder can no longer change it.
     #[error("group '{name}' was founded already; seats are admitted by a decision now")]
     AlreadyFounded {
-        /// The group.
+        /// The group's name.
         name: String,
     },
-    /// Somebody else could change the group's code.
+    /// The contract has an outside admin, who could replace its code.
     #[error(
         "the group is unsealed: its contract's admin is {admin}, and must be the group itself or nobody"
     )]
     Unsealed {
-        /// The admin.
+        /// The admin's address.
         admin: String,
     },
-    /// Its sunset has come.
+    /// The group has passed its sunset.
     #[error("group '{name}' ended at {sunset} (unix seconds), it is {now}")]
     Over {
-        /// The group.
+        /// The group's name.
         name: String,
-        /// Its sunset.
+        /// The group's end date, in Unix seconds.
         sunset: u64,
-        /// The block time.
+        /// The current block time, in Unix seconds.
         now: u64,
     },
-    /// A name that is empty or too long.
+    /// A name is empty or too long.
     #[error("a {what} has 1 to {limit} bytes, not {bytes}")]
     Length {
-        /// The text.
+        /// The name of the field.
         what: &'static str,
-        /// At most.
+        /// The maximum length, in bytes.
         limit: usize,
-        /// Handed in.
+        /// The submitted length, in bytes.
         bytes: usize,
     },
-    /// More seats than a message holds.
+    /// The message has too many seats.
     #[error("a founding message has at most {limit} seats, not {found}")]
     TooManySeats {
-        /// At most.
+        /// The maximum number allowed.
         limit: usize,
-        /// Handed in.
+        /// The number submitted.
         found: usize,
     },
-    /// Another contract's state, or of a version that this code can't read: a newer one's, or one before 0.2.0.
+    /// The stored state belongs to another contract, to a newer version, or to a version before 0.2.0.
     #[error("can't migrate {stored} to {code}")]
     Migration {
-        /// What is stored.
+        /// The contract name and version in storage.
         stored: String,
-        /// What the code is.
+        /// The contract name and version of the new code.
         code: String,
     },
 }

@@ -1,4 +1,4 @@
-//! Why the contract refuses: one enum a topic, [`Refusal`] that holds them all, and [`ContractError`] that handlers return.
+//! The contract's errors. Each topic has an enum, [`Refusal`] wraps them all, and handlers return [`ContractError`].
 
 mod cells;
 mod deciding;
@@ -31,14 +31,14 @@ pub use recovery::RecoveryError;
 pub use roles::RoleError;
 pub use treasury::TreasuryError;
 
-/// Any refusal of the contract, as it is handed on. Boxed, because every `?` copies what it hands on: a pointer is much
-/// less code than the largest of all refusals.
+/// The error that handlers return. It boxes a [`Refusal`], because every `?` copies the error, and copying a pointer
+/// takes far less code than copying the largest variant.
 #[derive(Error, Debug)]
 #[error(transparent)]
 pub struct ContractError(Box<Refusal>);
 
 impl ContractError {
-    /// What it is.
+    /// Returns the underlying error, for matching on its variant.
     #[must_use]
     pub const fn refusal(&self) -> &Refusal {
         &self.0
@@ -56,436 +56,436 @@ where
     }
 }
 
-/// Any refusal of the contract.
+/// Any error from the contract, by topic.
 #[derive(Error, Debug)]
 pub enum Refusal {
-    /// About actions.
+    /// A proposal's action is invalid.
     #[error(transparent)]
     Action(#[from] ActionError),
-    /// About ballots.
+    /// A ballot or its signatures were rejected.
     #[error(transparent)]
     Ballot(#[from] BallotError),
-    /// About content that has no canonical form.
+    /// The content can't be written as canonical JSON.
     #[error(transparent)]
     Canonical(#[from] CanonicalError),
-    /// About the charter.
+    /// A charter is invalid, or doesn't exist.
     #[error(transparent)]
     Charter(#[from] CharterError),
-    /// About delegations.
+    /// A delegation was rejected.
     #[error(transparent)]
     Delegation(#[from] DelegationError),
-    /// About documents.
+    /// A document is invalid, or doesn't exist.
     #[error(transparent)]
     Document(#[from] DocumentError),
-    /// About founding and sealing.
+    /// The group can't be founded or migrated, is unsealed, or isn't active.
     #[error(transparent)]
     Founding(#[from] FoundingError),
-    /// About houses and what they review.
+    /// An oversight link or a step of a review was rejected.
     #[error(transparent)]
     House(#[from] HouseError),
-    /// About links with other groups.
+    /// A link with another group, or a message across one, was rejected.
     #[error(transparent)]
     Link(#[from] LinkError),
-    /// About orders.
+    /// A signed order was rejected.
     #[error(transparent)]
     Order(#[from] OrderError),
-    /// About proposals between parties.
+    /// A proposal between some member groups is invalid.
     #[error(transparent)]
     Party(#[from] PartyError),
-    /// About who may do it.
+    /// The sender isn't allowed to send the message, or attached the wrong coins.
     #[error(transparent)]
     Permission(#[from] PermissionError),
-    /// About proposals.
+    /// An operation on a proposal was rejected.
     #[error(transparent)]
     Proposal(#[from] ProposalError),
-    /// About roles.
+    /// An operation on a role was rejected.
     #[error(transparent)]
     Role(#[from] RoleError),
-    /// About seats.
+    /// An operation on a seat or its wallets was rejected.
     #[error(transparent)]
     Seat(#[from] SeatError),
-    /// From the chain or the store.
+    /// A chain query or storage operation failed.
     #[error(transparent)]
     Std(#[from] StdError),
-    /// About subgroups.
+    /// A subgroup can't be created.
     #[error(transparent)]
     Subgroup(#[from] SubgroupError),
-    /// About sums of ballots.
+    /// A ballot can't be added to the tally.
     #[error(transparent)]
     Tally(#[from] TallyError),
-    /// About names, titles and texts.
+    /// A name, title or text is blank or contains a disallowed character.
     #[error(transparent)]
     Text(#[from] TextError),
-    /// About the treasury.
+    /// An operation on the group's money was rejected.
     #[error(transparent)]
     Treasury(#[from] TreasuryError),
-    /// About votes of groups.
+    /// The group has no vote to cast in its parent group yet.
     #[error(transparent)]
     Upstream(#[from] UpstreamError),
-    /// About wallets.
+    /// A wallet or holder is invalid.
     #[error(transparent)]
     Wallet(#[from] WalletError),
-    /// About winding a group up.
+    /// The group can't be wound up.
     #[error(transparent)]
     Winding(#[from] WindingError),
-    /// About the recovery of a seat.
+    /// A step of a seat's recovery was rejected.
     #[error(transparent)]
     Recovery(#[from] RecoveryError),
 }
 
-/// About who may do it.
+/// The reason that a sender can't send a message, or can't attach these coins.
 #[derive(Error, Debug, PartialEq, Eq)]
 pub enum PermissionError {
-    /// No seat.
+    /// The sender has no seat in this group.
     #[error("{sender} holds no seat in this group")]
     NotAMember {
-        /// Who sent it.
+        /// The sender's address.
         sender: String,
     },
-    /// A seat without a vote.
+    /// The message needs a core seat, and the sender has a lower standing.
     #[error("seat {seat} has standing {standing}, only core seats may do this")]
     NotCore {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// Its standing.
+        /// The seat's standing, such as `observer`.
         standing: &'static str,
     },
-    /// A group that has not joined yet.
+    /// The sender is a group that was offered a seat but hasn't joined yet.
     #[error("the group in seat {seat} has not joined yet")]
     NotLinked {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
     },
-    /// One transaction carries one signature.
+    /// The seat needs several signatures, so it can't act through a transaction, which has only one.
     #[error(
         "seat {seat} needs {needed} signatures, a transaction carries 1: send signed ballots and orders"
     )]
     NeedsSignatures {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// How many.
+        /// The number of signatures that the seat requires.
         needed: u8,
     },
-    /// A group votes by roll-up only.
+    /// The sender is a member group, which can vote only by roll-up and leave only by its own decision.
     #[error(
         "seat {seat} is a group seat: it votes by the roll-up of its mirror, and leaves by its group's decision"
     )]
     GroupSeat {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
     },
-    /// No representative.
+    /// The message needs a representative, and the sender isn't one.
     #[error("seat {seat} is not a representative")]
     NotRepresentative {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
     },
-    /// Not the founder.
+    /// The message needs the founder, and the sender is someone else.
     #[error("only the founder {founder} may do this, not {sender}")]
     NotFounder {
-        /// Who may.
+        /// The founder's address.
         founder: String,
-        /// Who sent it.
+        /// The sender's address.
         sender: String,
     },
-    /// Only the contract itself.
+    /// The message is internal, so only the contract itself can send it.
     #[error("only the group itself may do this, in an execution; not {sender}")]
     NotItself {
-        /// Who sent it.
+        /// The sender's address.
         sender: String,
     },
-    /// Not the proposer.
+    /// The message needs the proposer, and the sender is another seat.
     #[error("only the proposer, seat {proposer}, may do this, not seat {seat}")]
     NotProposer {
-        /// Who may.
+        /// The proposer's seat number.
         proposer: SeatId,
-        /// Who sent it.
+        /// The sender's seat number.
         seat: SeatId,
     },
-    /// It was opened by somebody without a seat, and only they may do this.
+    /// An outsider opened the proposal by paying a deposit, and the sender is someone else.
     #[error("only the proposer may do this, not {sender}")]
     NotOutsideProposer {
-        /// Who sent it.
+        /// The sender's address.
         sender: String,
     },
-    /// The procedure lets others propose.
+    /// The procedure doesn't let the sender's seat open proposals.
     #[error("seat {seat} may not propose by procedure '{procedure}': only {only} may")]
     MayNotPropose {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// The procedure.
+        /// The procedure's name.
         procedure: String,
-        /// Who may.
+        /// A phrase that names the allowed proposers.
         only: String,
     },
-    /// Not the deposit.
+    /// The attached coins aren't exactly the required deposit.
     #[error("proposing takes a deposit of exactly {deposit}, but {sent} was sent")]
     Deposit {
-        /// How much.
+        /// The required amount and denomination.
         deposit: String,
-        /// What was sent.
+        /// The attached coins.
         sent: String,
     },
-    /// It does not hold the role.
+    /// The message needs a holder of the role, and the sender isn't one.
     #[error("seat {seat} does not hold role '{role}'")]
     NotInRole {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// The role.
+        /// The role's name.
         role: String,
     },
-    /// Coins that nobody asked for.
+    /// Coins were attached to a message that accepts none.
     #[error("this message takes no coins, {coins} were sent: use contribute or stake")]
     UnaskedCoins {
-        /// What was sent.
+        /// The attached coins.
         coins: String,
     },
-    /// A gift or a stake of nothing.
+    /// A contribution or stake has no coins attached.
     #[error("{message} needs coins, none were sent")]
     NoCoins {
-        /// The message.
+        /// The message's name.
         message: &'static str,
     },
 }
 
-/// About seats.
+/// The reason that an operation on a seat or its wallets is rejected.
 #[derive(Error, Debug)]
 pub enum SeatError {
-    /// There is none.
+    /// The seat doesn't exist.
     #[error("there is no seat {seat}")]
     Unknown {
-        /// As named.
+        /// The requested number.
         seat: SeatId,
     },
-    /// It was given up or removed.
+    /// The member has left or was removed.
     #[error("seat {seat} was given up or removed")]
     Gone {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
     },
-    /// One holder has at most one seat.
+    /// The holder already has a seat in this group.
     #[error("{holder} already holds seat {seat}")]
     Taken {
-        /// The wallet or contract.
+        /// The wallet's key or the contract's address.
         holder: String,
-        /// The seat it holds.
+        /// The number of the holder's existing seat.
         seat: SeatId,
     },
-    /// A group account holds no seat.
+    /// The address is one of the charter's `group_accounts`, which can't hold a seat.
     #[error("{account} is a group account, which can't hold a seat")]
     GroupAccount {
-        /// The account.
+        /// The account's address.
         account: String,
     },
-    /// It is not a group seat.
+    /// The operation needs a member group's seat, and this seat has another kind of holder.
     #[error("seat {seat} is not a group seat")]
     NotAGroup {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
     },
-    /// Not a weight.
+    /// The weight is 0 or too large.
     #[error("a seat's weight lies between 1 and {limit}, not {weight}")]
     Weight {
-        /// At most.
+        /// The maximum weight of a seat.
         limit: u64,
-        /// Handed in.
+        /// The weight as submitted.
         weight: u64,
     },
-    /// All together they weigh too much.
+    /// The total weight of all seats would overflow.
     #[error("the weights of all seats add up to more than {max}", max = u64::MAX)]
     TotalWeight,
-    /// More group seats than a fan-out can ask.
+    /// The group has reached a limit, such as that on member groups or representatives.
     #[error("a group has at most {limit} {what}")]
     TooMany {
-        /// At most.
+        /// The maximum number allowed.
         limit: usize,
-        /// Of what.
+        /// The name of the items.
         what: &'static str,
     },
-    /// The weighting can't change any more.
+    /// The group has too many seats to recalculate their weights in one transaction, so its weighting can't change.
     #[error(
         "the weighting can't change: {seats} seats would be weighed anew, at most {limit} fit one decision"
     )]
     TooManyToWeigh {
-        /// At most.
+        /// The maximum number of seats that can be recalculated.
         limit: u32,
-        /// There are.
+        /// The number of seats that would be recalculated.
         seats: u32,
     },
-    /// A change that the seat's kind does not allow.
+    /// The change isn't allowed for this kind of seat.
     #[error("seat {seat}: {why}")]
     Change {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// What does not go.
+        /// A phrase that describes the problem.
         why: &'static str,
     },
-    /// It is not one of the seat's wallets.
+    /// The wallet doesn't belong to the seat.
     #[error("{wallet} is not a wallet of seat {seat}")]
     NotItsWallet {
-        /// The wallet.
+        /// The wallet's address or public key.
         wallet: String,
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
     },
-    /// A wallet joins a seat only if the seat has offered it a place.
+    /// The wallet can't join the seat without an invitation from `add_wallet`.
     #[error("seat {seat} has not offered {wallet} a place: one of its wallets must add it first")]
     NotOffered {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// The wallet.
+        /// The wallet's address or public key.
         wallet: String,
     },
-    /// The seat would be left without enough wallets.
+    /// The seat would be left with fewer wallets than the number of signatures that it requires.
     #[error("seat {seat} needs {needed} wallets, it would have {left}: add one first")]
     LastWallet {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// At least.
+        /// The minimum number of wallets.
         needed: usize,
-        /// Would be left.
+        /// The number of wallets that would remain.
         left: usize,
     },
-    /// From the store.
+    /// A storage operation failed.
     #[error(transparent)]
     Std(#[from] StdError),
 }
 
-/// About links with other groups.
+/// The reason that a link with another group, or a message across one, is rejected.
 #[derive(Error, Debug, PartialEq, Eq)]
 pub enum LinkError {
-    /// Not a group on this chain.
+    /// The address is not a contract on this chain.
     #[error("{address} is not a contract on this chain")]
     NotAContract {
-        /// As named.
+        /// The address as submitted.
         address: String,
     },
-    /// The code is none that the charter trusts.
+    /// The other contract runs code that the charter doesn't trust.
     #[error("{address} runs code {checksum}, which the charter does not trust")]
     Code {
-        /// The contract.
+        /// The other contract's address.
         address: String,
-        /// Its code's checksum.
+        /// The checksum of its code, in hex.
         checksum: String,
     },
-    /// Somebody could change its code.
+    /// The other contract has an outside admin, who could replace its code.
     #[error(
         "{address} is unsealed: its admin is {admin}, and must be the contract itself or nobody"
     )]
     Unsealed {
-        /// The contract.
+        /// The other contract's address.
         address: String,
-        /// Its admin.
+        /// The admin's address.
         admin: String,
     },
-    /// A group can't sit in itself.
+    /// A group can't be its own member.
     #[error("a group can't sit in itself")]
     Itself,
-    /// A group can't be its own house.
+    /// A group can't oversee itself.
     #[error("a group can't be its own house")]
     OwnHouse,
-    /// There is one.
+    /// The link already exists.
     #[error("there is already a link with {group}")]
     Exists {
-        /// The group.
+        /// The other group's address.
         group: String,
     },
-    /// There is none.
+    /// The link doesn't exist.
     #[error("there is no link with {group}")]
     None {
-        /// The group.
+        /// The other group's address.
         group: String,
     },
-    /// What a decision opened above, a representative leaves as it is.
+    /// A representative can't withdraw or amend a proposal that a decision opened in the parent group.
     #[error(
         "this group decided to open proposal {proposal} in {group}: only a decision withdraws it, and no representative"
     )]
     Decided {
-        /// The group above.
+        /// The parent group's address.
         group: String,
-        /// Its proposal.
+        /// The proposal's number in the parent group.
         proposal: ProposalId,
     },
-    /// One side has not decided.
+    /// The link isn't active, because only one group has decided on it.
     #[error("the link with {group} is only offered: the other side has not decided on it")]
     Offered {
-        /// The group.
+        /// The other group's address.
         group: String,
     },
-    /// No farewell is waiting to be heard, and no link may be ended by anybody's call.
+    /// `let_go` has no failed notification to resend, and no link that it can end without a decision.
     #[error(
         "there is nothing to let go of: {group} has heard of every ended link, and until this group itself has ended, links end by decision"
     )]
     NothingToEnd {
-        /// The other group.
+        /// The other group's address.
         group: String,
     },
-    /// A group that has ended still has a vote in the group above.
+    /// This group has ended, but must cast its pending vote in the parent group before the link can end.
     #[error("mirror {mirror} has a vote for that group: roll it up first")]
     Uncarried {
-        /// The mirror.
+        /// The number of the mirror to roll up.
         mirror: ProposalId,
     },
-    /// The two sides decided on different figures.
+    /// The two groups decided on different lead times or response times.
     #[error("{group} decided on a {what} of {theirs}, this group on {ours}")]
     Figures {
-        /// The other group.
+        /// The other group's address.
         group: String,
-        /// Which figure.
+        /// Whether the values are lead times or response times.
         what: &'static str,
-        /// Its figure.
+        /// The other group's value.
         theirs: Seconds,
-        /// This group's.
+        /// This group's value.
         ours: Seconds,
     },
-    /// The group's own upstream period is longer than what it would promise.
+    /// The group would promise a lead time that is too short for its own upstream policy.
     #[error("a lead time of {lead_time} is shorter than this group needs: {needed}")]
     LeadTime {
-        /// Offered.
+        /// The lead time as submitted.
         lead_time: Seconds,
-        /// Needed.
+        /// The longest time that this group can take to decide a mirror.
         needed: Seconds,
     },
-    /// No time, or too much.
+    /// The lead time is 0 or too long.
     #[error("a lead time lies between 1 s and {limit}, not {lead_time}")]
     LeadTimeBound {
-        /// At most.
+        /// The maximum lead time.
         limit: Seconds,
-        /// Named.
+        /// The lead time as submitted.
         lead_time: Seconds,
     },
-    /// A mirror from a block that the link does not cover.
+    /// The joint proposal opened before the link took effect, or claims a future block.
     #[error(
         "the joint proposal opened in block {origin}, but the link covers only blocks after {since} and up to {now}"
     )]
     Origin {
-        /// The block named.
+        /// The block in which the joint proposal opened.
         origin: Height,
-        /// The link's.
+        /// The block in which the link was completed.
         since: Height,
-        /// The block now.
+        /// The current block.
         now: Height,
     },
-    /// Handed down too often.
+    /// The request for a vote has been passed down too many levels.
     #[error("a joint proposal is handed down at most {limit} levels, this is level {depth}")]
     Depth {
-        /// At most.
+        /// The maximum number of levels.
         limit: u8,
-        /// Named.
+        /// The level of this request.
         depth: u8,
     },
-    /// The joint proposal would end too early.
+    /// The joint proposal would end before the mirror could be decided.
     #[error("the mirror would end at {mirror} (unix seconds), the joint proposal ends at {joint}")]
     Deadline {
-        /// The mirror's deadline.
+        /// The mirror's deadline, in Unix seconds.
         mirror: u64,
-        /// The joint proposal's.
+        /// The joint proposal's deadline, in Unix seconds.
         joint: u64,
     },
-    /// An answer that is none.
+    /// The other contract's response is missing or malformed.
     #[error("{group} did not answer as a group does")]
     Answer {
-        /// The neighbour.
+        /// The other contract's address.
         group: String,
     },
 }

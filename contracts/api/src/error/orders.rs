@@ -1,83 +1,83 @@
-//! Why an order is refused.
+//! Errors about orders, which are messages that a seat signed off chain.
 
 use folkmoot_rules::{ProposalId, SeatId};
 use thiserror::Error;
 
-/// About orders.
+/// The reason that a signed order is rejected.
 #[derive(Error, Debug, PartialEq, Eq)]
 pub enum OrderError {
-    /// A batch of none or too many.
+    /// The batch is empty or too large.
     #[error("a batch has 1 to {limit} orders, not {found}")]
     Batch {
-        /// At most.
+        /// The maximum number allowed.
         limit: usize,
-        /// Handed in.
+        /// The number submitted.
         found: usize,
     },
-    /// No act of a seat, or one that goes another way.
+    /// The message isn't allowed in an order, because it needs no seat or has its own way of being submitted.
     #[error(
         "an order can't carry this message: votes go by cast_ballots, stakes by stake_for, and what anybody may send needs no order"
     )]
     NotAnAct,
-    /// Its time is over.
+    /// The order has expired.
     #[error("the order expired at {expires} (unix seconds), it is {now}")]
     Expired {
-        /// Its end.
+        /// The order's expiry, in Unix seconds.
         expires: u64,
-        /// The block time.
+        /// The current block time, in Unix seconds.
         now: u64,
     },
-    /// Good for longer than is remembered.
+    /// The expiry is too far ahead. Executed orders are remembered for a limited time, to prevent replays.
     #[error("an order expires by {latest} (unix seconds), not at {expires}")]
     TooLong {
-        /// At the latest.
+        /// The latest allowed expiry, in Unix seconds.
         latest: u64,
-        /// As named.
+        /// The order's expiry, in Unix seconds.
         expires: u64,
     },
-    /// The signers act for another seat.
+    /// The signing wallets belong to a different seat.
     #[error("the order is for seat {seat}, but its signers act for seat {signers}")]
     OtherSeat {
-        /// As named.
+        /// The seat that the order names.
         seat: SeatId,
-        /// The signers'.
+        /// The seat that the signing wallets belong to.
         signers: SeatId,
     },
-    /// It counted already.
+    /// The order was already executed.
     #[error("order {number} of seat {seat} was carried already")]
     Carried {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// Its number.
+        /// The nonce that the signer chose.
         number: u64,
     },
-    /// It is about a proposal and does not say which version.
+    /// The order concerns a proposal, but has no content hash to identify the version.
     #[error("the order names no content hash of proposal {proposal}")]
     NoContent {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
     },
-    /// It is about a version that has passed.
+    /// The order's content hash doesn't match the proposal's current version.
     #[error(
         "the order is for another version of proposal {proposal}, which is now version {version}"
     )]
     OtherVersion {
-        /// The proposal.
+        /// The proposal's number in this group.
         proposal: ProposalId,
-        /// Its version.
+        /// The proposal's current version.
         version: u32,
     },
-    /// The act is about no content.
+    /// The order has a content hash, but its message concerns no proposal.
     #[error(
         "the order names a content hash, but its act is not about an open proposal of this group"
     )]
     UnaskedContent,
-    /// Its seat cancelled it, or it is a payment that was refused before.
+    /// The seat cancelled the order, or it is a payment that was already rejected once.
     #[error("order {number} of seat {seat} was cancelled: sign a new one")]
     Cancelled {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// Its number.
+        /// The nonce that the signer chose.
         number: u64,
     },
 }

@@ -1,9 +1,9 @@
-//! Why a step of a recovery, or a change of a seat's keys, is refused.
+//! Errors about recovering a seat and changing its keys.
 
 use folkmoot_rules::SeatId;
 use thiserror::Error;
 
-/// About the recovery of a seat.
+/// The reason that a step of a recovery, or a change to a seat's keys, is rejected.
 #[expect(missing_docs, reason = "each message explains its variant and fields")]
 #[derive(Error, Debug, PartialEq, Eq)]
 #[non_exhaustive]

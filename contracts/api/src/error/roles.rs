@@ -1,151 +1,151 @@
-//! Why something about a role is refused.
+//! Errors about roles, nominations and allowances.
 
 use folkmoot_rules::SeatId;
 use thiserror::Error;
 
-/// About roles.
+/// The reason that an operation on a role is rejected.
 #[derive(Error, Debug, PartialEq, Eq)]
 pub enum RoleError {
-    /// The charter has no such role.
+    /// The current charter doesn't define the role.
     #[error("the charter in force has no role '{role}'")]
     Unknown {
-        /// As named.
+        /// The name as submitted.
         role: String,
     },
-    /// Nobody needs it: all places are held.
+    /// All of the role's places are taken.
     #[error("role '{role}' has no free place: {places} of {places} are taken")]
     Full {
-        /// The role.
+        /// The role's name.
         role: String,
-        /// Its places.
+        /// The role's number of places.
         places: u32,
     },
-    /// The role is filled in another way.
+    /// The message doesn't match the way that the role is filled.
     #[error("role '{role}' is filled by {filling}, not by {wanted}")]
     Filling {
-        /// The role.
+        /// The role's name.
         role: String,
-        /// How it is filled.
+        /// The method in the charter, such as `rotation`.
         filling: &'static str,
-        /// How the message would fill it.
+        /// The method that the message is for.
         wanted: &'static str,
     },
-    /// The role takes none, or no more.
+    /// The role takes no apprentices, or already has the maximum.
     #[error("role '{role}' has at most {limit} apprentices")]
     Apprentices {
-        /// The role.
+        /// The role's name.
         role: String,
-        /// At most.
+        /// The maximum number of apprentices, which may be 0.
         limit: u32,
     },
-    /// Nothing to give up or take away.
+    /// The seat has no appointment or nomination to end.
     #[error("seat {seat} neither holds {office} nor is nominated for it")]
     NotHeld {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// The role, or the representatives.
+        /// The role or the representatives, as a phrase.
         office: String,
     },
-    /// A group votes by its own decision, and can't be in an office.
+    /// The seat belongs to a member group, which acts only by its own decisions and so can't hold an office.
     #[error("seat {seat} is a group seat, and only a person can hold an office")]
     GroupSeat {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
     },
-    /// The seat is nominated already, or was objected to.
+    /// The seat has an earlier nomination that hasn't lapsed, even if an objection stopped it.
     #[error(
         "seat {seat} has been nominated for role '{role}' already; it can be again from {from} (unix seconds) on, it is {now}"
     )]
     Nominated {
-        /// The role.
+        /// The role's name.
         role: String,
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// When it can be nominated again.
+        /// When the seat can be nominated again, in Unix seconds.
         from: u64,
-        /// The block time.
+        /// The current block time, in Unix seconds.
         now: u64,
     },
-    /// A list above its bound.
+    /// The role already has the maximum number of open nominations.
     #[error("role '{role}' has at most {limit} nominations at a time")]
     TooManyNominations {
-        /// The role.
+        /// The role's name.
         role: String,
-        /// At most.
+        /// The maximum per role.
         limit: usize,
     },
-    /// There is none, or it has lapsed.
+    /// The nomination doesn't exist, or has lapsed.
     #[error("seat {seat} is not nominated for role '{role}'")]
     NotNominated {
-        /// The role.
+        /// The role's name.
         role: String,
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
     },
-    /// The time for objections is over.
+    /// The window for objections has ended.
     #[error("objections were taken until {until} (unix seconds), it is {now}")]
     WindowOver {
-        /// Its end.
+        /// The end of the window, in Unix seconds.
         until: u64,
-        /// The block time.
+        /// The current block time, in Unix seconds.
         now: u64,
     },
-    /// The time for objections runs.
+    /// The window for objections is still open, so the role can't be filled yet.
     #[error("objections are taken until {until} (unix seconds), it is {now}")]
     WindowOpen {
-        /// Its end.
+        /// The end of the window, in Unix seconds.
         until: u64,
-        /// The block time.
+        /// The current block time, in Unix seconds.
         now: u64,
     },
-    /// Somebody objected.
+    /// An objection stopped the nomination.
     #[error("seat {by} objected to seat {seat} in role '{role}'")]
     Objected {
-        /// The role.
+        /// The role's name.
         role: String,
-        /// Who is nominated.
+        /// The nominee's seat number.
         seat: SeatId,
-        /// Who objected.
+        /// The objector's seat number.
         by: SeatId,
     },
-    /// A reason of nothing or above its bound.
+    /// The reason is empty or too long.
     #[error("a reason has 1 to {limit} bytes, not {bytes}")]
     Reason {
-        /// At most.
+        /// The maximum length, in bytes.
         limit: usize,
-        /// Handed in.
+        /// The submitted length, in bytes.
         bytes: usize,
     },
-    /// Every core seat holds it, or there is none.
+    /// No core seat can take a turn, because there are none or all of them already hold the role.
     #[error("no core seat is free to take a turn in role '{role}'")]
     NobodyInTurn {
-        /// The role.
+        /// The role's name.
         role: String,
     },
-    /// It spends only by a decision.
+    /// The role has no allowance, so its holders need a decision to spend.
     #[error("role '{role}' has no allowance")]
     NoAllowance {
-        /// The role.
+        /// The role's name.
         role: String,
     },
-    /// More than is left, or another coin.
+    /// The payment exceeds the remaining allowance, or is in another denomination.
     #[error("role '{role}' may spend {left} until {until} (unix seconds), not {amount}")]
     Allowance {
-        /// The role.
+        /// The role's name.
         role: String,
-        /// What is left.
+        /// The remaining amount and its denomination.
         left: String,
-        /// When the next period begins.
+        /// When the next period begins, in Unix seconds.
         until: u64,
-        /// Handed in.
+        /// The requested amount and its denomination.
         amount: String,
     },
-    /// More core seats than the charter wants.
+    /// The group would exceed the charter's `core_limit`.
     #[error("the charter limits the core seats to {limit}, this would be number {count}")]
     CoreLimit {
-        /// At most.
+        /// The charter's maximum number of core seats.
         limit: u32,
-        /// Would be.
+        /// The number of core seats that there would be.
         count: u64,
     },
 }

@@ -1,142 +1,142 @@
-//! Refusals about the treasury.
+//! Errors about the treasury.
 
 use cosmwasm_std::{StdError, Uint128, Uint256};
 use folkmoot_rules::SeatId;
 use thiserror::Error;
 
-/// About the treasury.
+/// The reason that an operation on the group's money is rejected.
 #[derive(Error, Debug)]
 pub enum TreasuryError {
-    /// A fund holds less than is asked of it.
+    /// A fund holds less than the requested amount.
     #[error("{fund} has {there} {denom}, {asked} are asked for")]
     TooLittle {
-        /// The fund.
+        /// A phrase that names the fund.
         fund: String,
-        /// What is there.
+        /// The available amount.
         there: Uint256,
-        /// What was asked.
+        /// The requested amount.
         asked: Uint256,
-        /// The denomination.
+        /// The denomination concerned.
         denom: String,
     },
-    /// An amount beyond what the books hold.
+    /// An amount is too large to record, because it doesn't fit in 128 bits.
     #[error("{amount} {denom} is more than the books can hold, which is {max}", max = u128::MAX)]
     TooMuch {
-        /// The amount.
+        /// The amount that is too large.
         amount: Uint256,
-        /// The denomination.
+        /// The denomination concerned.
         denom: String,
     },
-    /// Nothing would be moved.
+    /// An amount is 0.
     #[error("the amount of {denom} must be above 0")]
     Zero {
-        /// The denomination.
+        /// The denomination concerned.
         denom: String,
     },
-    /// More denominations than an exit can walk.
+    /// The seat would have stakes in too many denominations to process when it leaves.
     #[error("a seat stakes at most {limit} denominations")]
     TooManyDenoms {
-        /// At most.
+        /// The maximum per seat.
         limit: usize,
     },
-    /// The one before has not ended.
+    /// The previous funding cycle in this denomination hasn't ended.
     #[error(
         "cycle {cycle} of {denom} runs until {ends_at} (unix seconds): only one can run at a time"
     )]
     CycleRuns {
-        /// The cycle.
+        /// The running cycle's number.
         cycle: u32,
-        /// Its denomination.
+        /// The cycle's denomination.
         denom: String,
-        /// Its end.
+        /// The end of the cycle, in Unix seconds.
         ends_at: u64,
     },
-    /// It has ended, so its rest belongs to who pledged.
+    /// The funding cycle has ended, so its remaining pool belongs to the pledgers.
     #[error("cycle {cycle} of {denom} ended at {ends_at} (unix seconds)")]
     CycleEnded {
-        /// The cycle.
+        /// The cycle's number.
         cycle: u32,
-        /// Its denomination.
+        /// The cycle's denomination.
         denom: String,
-        /// Its end.
+        /// The end of the cycle, in Unix seconds.
         ends_at: u64,
     },
-    /// There is none.
+    /// The funding cycle doesn't exist.
     #[error("there is no cycle {cycle} of {denom}")]
     NoCycle {
-        /// As named.
+        /// The requested number.
         cycle: u32,
-        /// The denomination.
+        /// The denomination concerned.
         denom: String,
     },
-    /// The end is in the past, or more than a year away.
+    /// The cycle's end is not in the future, or is more than 366 days ahead.
     #[error("a cycle ends after {now} and by {latest} (unix seconds), not at {ends_at}")]
     CycleEnd {
-        /// The block's time.
+        /// The current block time, in Unix seconds.
         now: u64,
-        /// At the latest.
+        /// The latest allowed end, in Unix seconds.
         latest: u64,
-        /// As named.
+        /// The submitted end, in Unix seconds.
         ends_at: u64,
     },
-    /// A cycle of nothing.
+    /// A funding cycle can't open without pledges.
     #[error("nobody has pledged {denom} for the next cycle")]
     NoPledges {
-        /// The denomination.
+        /// The denomination concerned.
         denom: String,
     },
-    /// The seat has no share that is due.
+    /// The seat has no unsettled share of an ended cycle.
     #[error("seat {seat} has no share of an ended cycle of {denom}")]
     NothingToSettle {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
-        /// The denomination.
+        /// The denomination concerned.
         denom: String,
     },
-    /// Nobody owes anything.
+    /// The group owes the claimant nothing in this denomination.
     #[error("nothing in {denom} is due to {claimant}")]
     NoClaim {
-        /// A seat or an address.
+        /// The seat or address that was to be paid.
         claimant: String,
-        /// The denomination.
+        /// The denomination concerned.
         denom: String,
     },
-    /// There is nowhere to pay to.
+    /// The seat has no payout address.
     #[error(
         "seat {seat} has no cosmos wallet that it could be paid to: its claims wait until it names a pay-out address"
     )]
     NoPayOut {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
     },
-    /// The group would pay itself.
+    /// The recipient is the group itself.
     #[error("a group can't pay itself")]
     PaysItself,
-    /// None is announced.
+    /// The seat has no pending change of its payout address.
     #[error("seat {seat} has announced no new pay-out address")]
     NoNotice {
-        /// The seat.
+        /// The seat's number.
         seat: SeatId,
     },
-    /// An execution would have paid with what is due to others.
+    /// An execution would have spent money that is owed to others.
     #[error(
         "{reserved} {denom} belong to stakes, pools, claims and deposits, only {balance} would be left: nothing is paid"
     )]
     Reserved {
-        /// What others are due.
+        /// The total of the stakes, pools, claims and deposits.
         reserved: Uint128,
-        /// What would be left.
+        /// The balance that would remain after the execution.
         balance: Uint256,
-        /// The denomination.
+        /// The denomination concerned.
         denom: String,
     },
-    /// A sum that the books could not make.
+    /// The treasury's recorded totals would overflow or become inconsistent.
     #[error("the books of {denom} don't add up")]
     Books {
-        /// The denomination.
+        /// The denomination concerned.
         denom: String,
     },
-    /// From the chain or the store.
+    /// A chain query or storage operation failed.
     #[error(transparent)]
     Std(#[from] StdError),
 }

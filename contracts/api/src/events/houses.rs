@@ -1,11 +1,11 @@
-//! What is told about houses and what they review.
+//! Events about oversight groups (houses) and their reviews.
 
 use folkmoot_wire::Event;
 
 use crate::msg::{ProposalId, SeatId};
 
-/// One thing that happened between a house and a reviewed group; the fields are the event's attributes under the same
-/// names.
+/// An event in a review, emitted by the oversight group or the reviewed group. Each field becomes an attribute of the
+/// same name.
 #[expect(
     missing_docs,
     reason = "the fields bear the names of domain.md and of the messages"
@@ -13,19 +13,19 @@ use crate::msg::{ProposalId, SeatId};
 #[derive(Event, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case")]
 pub enum HouseEvent<'a> {
-    /// A decision was referred to a house: it took the notice, refused it, did not answer, or is not a house any more.
+    /// A decision was referred. The oversight group accepted or rejected it, didn't answer, or is no longer linked.
     ProposalReferred {
         proposal: ProposalId,
         house: &'a str,
         answer: &'a str,
     },
-    /// A house answered about a decision: extend, hold, release, veto, or its ratification.
+    /// An oversight group responded with an extension, a hold, a release, a veto or a ratification result.
     HouseSpoke {
         proposal: ProposalId,
         house: &'a str,
         says: &'a str,
     },
-    /// As a house, the group took a notice.
+    /// This oversight group accepted a notice.
     NoticeTaken {
         group: &'a str,
         proposal: ProposalId,
@@ -39,7 +39,7 @@ pub enum HouseEvent<'a> {
         seat: SeatId,
         extended: bool,
     },
-    /// A seat took its concern back.
+    /// A seat withdrew its concern.
     ConcernWithdrawn {
         group: &'a str,
         proposal: ProposalId,
@@ -51,13 +51,13 @@ pub enum HouseEvent<'a> {
         proposal: ProposalId,
         seat: SeatId,
     },
-    /// As a house, the group stopped a decision.
+    /// This oversight group vetoed a decision.
     VetoDelivered {
         group: &'a str,
         proposal: ProposalId,
         ground: &'a str,
     },
-    /// A veto failed, and the reviewed group was told.
+    /// A veto failed, and the reviewed group was notified.
     VetoFailed {
         group: &'a str,
         proposal: ProposalId,

@@ -1,4 +1,4 @@
-//! Events of a seat's recovery.
+//! Events about recovering a seat.
 
 use folkmoot_wire::Event;
 
@@ -13,13 +13,13 @@ pub enum RecoveryEvent<'a> {
     RecoveryPlanAnnounced { seat: SeatId, from: u64 },
     /// The announced change of a recovery plan was cancelled.
     RecoveryPlanKept { seat: SeatId },
-    /// A member approved a new wallet for another.
+    /// A member approved a new wallet for another member's seat.
     RecoveryApproved {
         seat: SeatId,
         by: SeatId,
         wallet: &'a str,
     },
-    /// A recovery's notice began.
+    /// A recovery's notice period began.
     RecoveryAnnounced {
         seat: SeatId,
         wallet: &'a str,

@@ -1,11 +1,11 @@
-//! What happens to roles and to deposits, in the past tense.
+//! Events about roles and proposal deposits.
 
 use cosmwasm_std::Coin;
 use folkmoot_wire::Event;
 
 use crate::msg::{ProposalId, SeatId};
 
-/// One thing that happened; the fields are the event's attributes under the same names.
+/// An event about a role or a deposit. Each field becomes an attribute of the same name.
 #[expect(
     missing_docs,
     reason = "the fields bear the names of domain.md and of the messages"
@@ -13,33 +13,33 @@ use crate::msg::{ProposalId, SeatId};
 #[derive(Event, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case")]
 pub enum RoleEvent<'a> {
-    /// A seat was given a role, or its term began again.
+    /// A seat was appointed to a role, or began a new term.
     RoleFilled {
         role: &'a str,
         seat: SeatId,
         until: Option<u64>,
     },
-    /// A seat left a role before its term's end, or stopped learning it.
+    /// A seat left a role before the end of its term, or ended its apprenticeship.
     RoleEnded { role: &'a str, seat: SeatId },
-    /// A seat learns a role.
+    /// A seat became an apprentice in a role.
     ApprenticeAppointed { role: &'a str, seat: SeatId },
-    /// A seat was nominated.
+    /// A seat was nominated for a role that is filled by acclamation.
     SeatNominated {
         role: &'a str,
         seat: SeatId,
         by: SeatId,
         until: u64,
     },
-    /// Somebody objected to a nomination, or the nominated seat declined it.
+    /// A member objected to a nomination, or the nominee declined it.
     NominationStopped {
         role: &'a str,
         seat: SeatId,
         by: SeatId,
         reason: &'a str,
     },
-    /// A turn went by this seat.
+    /// A rotation moved past this seat without appointing it.
     TurnPassed { role: &'a str, seat: SeatId },
-    /// A holder paid out of the role's allowance.
+    /// A role's holder made a payment from its allowance.
     AllowanceSpent {
         role: &'a str,
         seat: SeatId,
@@ -47,13 +47,13 @@ pub enum RoleEvent<'a> {
         coins: &'a [Coin],
         reason: &'a str,
     },
-    /// A proposal was secured with a deposit.
+    /// A proposer paid a deposit.
     DepositTaken {
         proposal: ProposalId,
         from: &'a str,
         coins: &'a [Coin],
     },
-    /// A proposal has ended, so its deposit is due to whoever left it.
+    /// The deposit of an ended proposal became a claim of the depositor.
     DepositReturned {
         proposal: ProposalId,
         to: &'a str,

@@ -1,11 +1,11 @@
-//! What the treasury tells the world, in the past tense.
+//! Events about the treasury.
 
 use cosmwasm_std::Coin;
 use folkmoot_wire::Event;
 
 use crate::msg::{Claimant, SeatId};
 
-/// One thing that happened in the treasury; the fields are the event's attributes under the same names.
+/// An event about stakes, funding cycles, claims or payouts. Each field becomes an attribute of the same name.
 #[expect(
     missing_docs,
     reason = "the fields bear the names of domain.md and of the messages"
@@ -13,21 +13,21 @@ use crate::msg::{Claimant, SeatId};
 #[derive(Event, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case")]
 pub enum TreasuryEvent<'a> {
-    /// A seat put in a stake.
+    /// Coins were added to a seat's stake.
     StakeReceived { seat: SeatId, coins: &'a [Coin] },
-    /// A seat took a free stake back.
+    /// A seat withdrew free stake.
     StakeReturned {
         seat: SeatId,
         to: &'a str,
         coins: &'a [Coin],
     },
-    /// A seat said what goes into the next cycle.
+    /// A seat set its pledge for the next funding cycle.
     StakePledged {
         seat: SeatId,
         cycle: u32,
         amount: &'a Coin,
     },
-    /// A cycle was opened with this pool.
+    /// A funding cycle opened with this pool.
     CycleOpened {
         cycle: u32,
         pool: &'a Coin,
@@ -41,17 +41,17 @@ pub enum TreasuryEvent<'a> {
         to: &'a str,
         amount: &'a Coin,
     },
-    /// The common fund became a claim of whoever inherits it.
+    /// The common fund became a claim of the heir.
     CommonFundBequeathed {
         claimant: &'a Claimant,
         coins: &'a [Coin],
     },
-    /// A seat announced another pay-out address.
+    /// A seat announced a new payout address.
     PayOutAnnounced {
         seat: SeatId,
         address: &'a str,
         from: u64,
     },
-    /// The announced change of a pay-out address was cancelled.
+    /// The pending change of a payout address was cancelled.
     PayOutKept { seat: SeatId },
 }

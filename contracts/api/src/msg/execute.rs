@@ -409,56 +409,56 @@ pub enum ExecuteMsg {
         /// The other group's address.
         group: String,
     },
-    /// Names the guardians and the recovery code of the sender's seat, from the end of the recovery notice on. It replaces
-    /// the whole plan. Any wallet of the seat.
+    /// Replaces the guardians and recovery code of the sender's seat after a notice period of at least 7 days. Any
+    /// wallet of the seat can send it.
     #[permission(KeysSeat)]
     SetRecoveryPlan {
-        /// The new plan.
+        /// The complete new plan, including the parts that don't change.
         plan: RecoveryPlan,
     },
-    /// Cancels an announced change of the recovery plan. Any wallet of the seat.
+    /// Cancels a pending change of the recovery plan. Any wallet of the seat can send it.
     #[permission(KeysSeat)]
     KeepRecoveryPlan {},
-    /// Approves a new wallet for another member. Enough matching approvals announce the recovery. A guardian of that seat;
-    /// in a small group also any core seat.
+    /// Approves a new wallet for another member. Enough matching approvals start the recovery. A guardian of that seat
+    /// can send it, and so can any core seat if the group has at most 10 besides the member's.
     #[permission(OwnSeat)]
     ApproveRecovery {
-        /// The seat that lost its wallets.
+        /// The number of the seat whose wallets are lost or stolen.
         seat: SeatId,
-        /// The member's new wallet.
+        /// The member's new wallet. All approvals must name the same one, and each lasts 7 days.
         wallet: Wallet,
     },
-    /// Announces a recovery. The key of the seat's recovery code, which can do nothing else.
+    /// Starts recovering a seat. Only the key of its recovery code can send it, and that key can do nothing else.
     #[permission(Anybody)]
     RecoverWithCode {
-        /// The seat that lost its wallets.
+        /// The number of the seat whose wallets are lost or stolen.
         seat: SeatId,
-        /// The member's new wallet.
+        /// The wallet that replaces all of the seat's wallets after the notice period.
         wallet: Wallet,
     },
-    /// Stops a recovery of the sender's seat until a decision settles it. Any wallet of the seat.
+    /// Stops a recovery of the sender's seat until a decision settles it. Any wallet of the seat can send it.
     #[permission(KeysSeat)]
     ContestRecovery {},
-    /// Replaces all wallets of a seat with the announced one, after the notice. The announced wallet.
+    /// Replaces all of a seat's wallets with the new one after the notice period. Only the new wallet can send it.
     #[permission(Anybody)]
     CompleteRecovery {
-        /// The seat.
+        /// The number of the seat being recovered.
         seat: SeatId,
     },
-    /// Cancels a signed order of the sender's seat that has not been carried out. Any wallet of the seat.
+    /// Cancels a signed order of the sender's seat that hasn't been executed. Any wallet of the seat can send it.
     #[permission(KeysSeat)]
     CancelOrder {
-        /// The order's number.
+        /// The nonce in the order's `number` field.
         number: u64,
-        /// The order's expiry, unix seconds.
+        /// The order's expiry, in Unix seconds. Together with `number`, it identifies the order.
         expires: u64,
     },
-    /// Checks an order of a batch again, after the orders before it are done. The contract itself.
+    /// Internal: rechecks an order after the earlier orders in its batch have run. Only the contract can send it.
     #[permission(Itself)]
     RetryOrder {
-        /// Its place in the batch.
+        /// The order's index in the batch, starting at 0.
         index: u32,
-        /// The order.
+        /// The order as submitted, with its signatures.
         order: SignedOrder,
     },
 }

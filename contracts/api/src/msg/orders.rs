@@ -145,8 +145,8 @@ impl ExecuteMsg {
         Some(Ordered { words, subject })
     }
 
-    /// The seat for which a key signs this message without being one of its wallets: an offered wallet, a recovery code or
-    /// the new wallet of a recovery. Such an order has exactly one signature.
+    /// Returns the seat if the signer of this message isn't one of its wallets, but an invited wallet, a recovery code
+    /// or a recovery's new wallet. Such an order has exactly one signature.
     #[must_use]
     pub const fn outside_signer_for(&self) -> Option<SeatId> {
         match self {
@@ -157,13 +157,13 @@ impl ExecuteMsg {
         }
     }
 
-    /// Whether the message itself sends coins. An order with such a message is cancelled when it is refused.
+    /// Returns true if the message itself pays out coins. An order with such a message is cancelled if it is rejected.
     #[must_use]
     pub const fn pays(&self) -> bool {
         matches!(self, Self::SpendAllowance { .. } | Self::TakeStake { .. })
     }
 
-    /// The payments that the message makes or proposes, as they are signed: `400ustake to wasm1…`.
+    /// Lists the payments that the message makes or proposes, in their signed form, such as `400ustake to wasm1…`.
     #[must_use]
     pub fn payments(&self) -> Vec<String> {
         let mut payments = Vec::new();

@@ -303,10 +303,10 @@ pub enum QueryMsg {
         /// The seat's number.
         seat: SeatId,
     },
-    /// The seats that have used a recovery plan, a recovery or a change of keys, in order: `Vec<KeysView>`.
+    /// Lists the seats that have used a recovery plan, a recovery or a change of keys, in seat order: `Vec<KeysView>`.
     #[answer(Vec<KeysView>)]
     Keys {
-        /// After this seat.
+        /// The last seat number of the previous page.
         #[serde(default)]
         start_after: Option<SeatId>,
         /// The page size: 30 by default, 100 at most. A shorter page is the last.

@@ -13,23 +13,24 @@ use crate::wallet::Wallet;
 )]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub struct RecoveryPlan {
-    /// None, or 2 to 10 other seats. More than half of them, and at least 2, must approve. They replace the charter's guardians.
+    /// Either empty, or 2 to 10 other seats, which replace the charter's guardians. More than half of them, and at
+    /// least 2, must approve a recovery.
     #[serde(default)]
     pub guardians: Vec<SeatId>,
-    /// The public key of a recovery code. It is not a wallet of the seat.
+    /// The public key of a recovery code, which can start a recovery but can't act for the seat. Default: none.
     #[serde(default)]
     pub code: Option<Wallet>,
 }
 
 impl RecoveryPlan {
-    /// Whether the member has neither guardians nor a code.
+    /// Returns true if the plan has neither guardians nor a code.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.guardians.is_empty() && self.code.is_none()
     }
 }
 
-/// Who announced a recovery.
+/// The party that started a recovery.
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Copy, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Initiator {
@@ -41,12 +42,13 @@ pub enum Initiator {
     OwnGuardians,
     /// The recovery code in the member's plan.
     Code,
-    /// All other core seats of a small group. The notice is at least 90 days, nothing is frozen, and a contest ends it.
+    /// All other core seats, if there are at most 10. The notice period is at least 90 days, the seat isn't frozen, and
+    /// contesting the recovery ends it.
     AllOthers,
 }
 
 impl Initiator {
-    /// As written in messages and events.
+    /// Returns the name used in JSON and events.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -58,94 +60,94 @@ impl Initiator {
         }
     }
 
-    /// Whether the member chose this initiator.
+    /// Returns true if the initiator comes from the member's own plan.
     #[must_use]
     pub const fn is_own(self) -> bool {
         matches!(self, Self::OwnGuardians | Self::Code)
     }
 }
 
-/// How far an announced recovery has come.
+/// The state of a pending recovery.
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Copy, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum RecoveryState {
-    /// It can be completed after the notice, unless it is contested.
+    /// The recovery can be completed after the notice period, unless it is contested.
     Announced,
-    /// Only a decision that is proposed after this block can settle it.
+    /// The recovery was contested in this block. Only a decision that is proposed after that block can settle it.
     Contested(Height),
-    /// A decision has confirmed it. It can't be contested again.
+    /// A decision has confirmed the recovery, which can't be contested again.
     Upheld,
 }
 
-/// An announced recovery.
+/// A recovery that has started but isn't complete.
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub struct Recovery {
     /// The wallet that will replace all wallets of the seat.
     pub wallet: Wallet,
-    /// Who announced it.
+    /// The party that started the recovery.
     pub initiator: Initiator,
-    /// The end of the notice, unix seconds.
+    /// The time from which `complete_recovery` is allowed, in Unix seconds.
     pub from: u64,
-    /// Whether it is contested.
+    /// Whether the recovery is uncontested, contested or upheld.
     pub state: RecoveryState,
-    /// Whether a wallet of the seat contested it. Otherwise a contest means that two initiators named different wallets.
+    /// True if a wallet of the seat contested the recovery, rather than two initiators naming different wallets.
     pub contested_by_seat: bool,
     /// The wallet that the member's own guardians or code last named.
     pub endorsed: Option<Wallet>,
 }
 
 impl Recovery {
-    /// Whether it waits for a decision.
+    /// Returns true if the recovery is waiting for a decision to settle it.
     #[must_use]
     pub const fn is_contested(&self) -> bool {
         matches!(self.state, RecoveryState::Contested(_))
     }
 }
 
-/// One member's approval of a new wallet for another.
+/// One member's approval of a new wallet for another member's seat.
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub struct Approval {
-    /// The approving seat.
+    /// The approving member's seat number.
     pub seat: SeatId,
     /// The key that signed. The approval counts only while this key acts for the approving seat.
     pub signer: String,
-    /// The approved wallet.
+    /// The new wallet. Only approvals of the same wallet count together.
     pub wallet: Wallet,
-    /// When the approval expires, unix seconds.
+    /// When the approval expires, in Unix seconds.
     pub until: u64,
 }
 
-/// A change that a wallet of the seat has begun, and that any of its wallets can still cancel.
+/// A change that a wallet of the seat has requested, and that any of its wallets can still cancel.
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum PendingChange {
-    /// A wallet may join the seat.
+    /// A wallet has been invited to join the seat.
     Offer {
-        /// The wallet.
+        /// The invited wallet, which accepts with `confirm_wallet`.
         wallet: Wallet,
-        /// When the offer expires, unix seconds.
+        /// When the invitation expires, in Unix seconds.
         until: u64,
     },
-    /// The seat will be paid to another address.
+    /// The seat's payout address will change.
     PayOut {
-        /// The new address.
+        /// The new payout address.
         address: String,
-        /// When it applies, unix seconds.
+        /// When the change takes effect, in Unix seconds.
         from: u64,
     },
     /// The recovery plan will be replaced.
     Plan {
-        /// The new plan.
+        /// The complete new plan.
         plan: RecoveryPlan,
-        /// When it applies, unix seconds.
+        /// When the change takes effect, in Unix seconds.
         from: u64,
     },
 }
 
 impl PendingChange {
-    /// When it stops being pending, unix seconds.
+    /// Returns the time at which the change takes effect or expires, in Unix seconds.
     #[must_use]
     pub const fn until(&self) -> u64 {
         match self {
@@ -155,18 +157,18 @@ impl PendingChange {
     }
 }
 
-/// A seat's recovery plan and everything pending on its keys. Announced removals of wallets are in the seat's own view.
+/// A seat's recovery plan and the pending changes to its keys. The `seat` query lists pending removals of wallets.
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub struct KeysView {
-    /// The seat.
+    /// The seat's number.
     pub seat: SeatId,
-    /// The plan in force.
+    /// The current plan, which is empty if the member has set none.
     pub plan: RecoveryPlan,
     /// Changes that the seat can still cancel.
     pub pending: Vec<PendingChange>,
-    /// Unexpired approvals that have not led to an announcement yet.
+    /// Unexpired approvals that haven't started a recovery yet.
     pub approvals: Vec<Approval>,
-    /// The announced recovery, if there is one.
+    /// The pending recovery, or null if there is none.
     pub recovery: Option<Recovery>,
 }

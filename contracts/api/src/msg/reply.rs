@@ -111,15 +111,15 @@ pub enum Awaited {
         /// This group's side of the link.
         side: LinkSide,
     },
-    /// An order that pays: refused, and therefore cancelled.
+    /// An order in a batch that pays out coins. Replies on failure, which cancels the order.
     PaymentOrder {
-        /// Its place in the batch.
+        /// The order's index in the batch, starting at 0.
         index: u32,
-        /// The seat.
+        /// The seat that the order acts for.
         seat: SeatId,
-        /// Its number.
+        /// The nonce that the signer chose.
         number: u64,
-        /// Its expiry, unix seconds.
+        /// The order's expiry, in Unix seconds.
         expires: u64,
     },
 }

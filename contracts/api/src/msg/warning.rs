@@ -32,7 +32,7 @@ pub enum Hindrance {
     Contract,
     /// The current charter doesn't allow the action, or the document belongs to other parties.
     Rules,
-    /// The action can be done, but the seat's stake then goes to its present address.
+    /// The action would succeed, but the seat's stake would go to its current payout address, or be locked without one.
     Stake,
 }
 

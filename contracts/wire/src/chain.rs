@@ -1,4 +1,4 @@
-//! The values of the chain's own library, in the forms that it gives them.
+//! `Encode` and `Decode` for `cosmwasm_std` types, in the same formats as that crate uses.
 
 use core::fmt::Display;
 use core::str::FromStr;
@@ -7,7 +7,7 @@ use cosmwasm_std::{Addr, Binary, Coin, Decimal, HexBinary, Timestamp, Uint128, U
 
 use crate::{Decode, Encode, Names, Sink, Source};
 
-/// A value as its text.
+/// Reads a string and parses it.
 fn text<T: FromStr<Err: Display> + Default>(source: &mut Source<'_>) -> T {
     let text = source.text();
     taken(source, text.parse())

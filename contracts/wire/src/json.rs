@@ -1,22 +1,22 @@
-//! JSON: values read from a tree, and how texts are written.
+//! Reads values from a parsed JSON tree, and quotes JSON strings.
 
 use crate::path::{Step, path};
 use crate::{DecodeError, Names, Tree};
 
-/// What is still to be read, the next value last.
+/// A stack of the values that haven't been read yet, with the next one on top.
 pub(crate) struct Values {
     waiting: Vec<Waiting>,
-    /// The way to the value that was read last.
+    /// The path to the most recently read value.
     path: Vec<Step>,
 }
 
-/// A value that is still to be read.
+/// A value that hasn't been read yet.
 struct Waiting {
-    /// How many values it stands in.
+    /// The length of the parent value's path.
     depth: usize,
-    /// The last step to it.
+    /// The last step of the path to this value.
     step: Step,
-    /// None for a field that is not there.
+    /// `None` for a missing field.
     value: Option<Tree>,
 }
 
@@ -32,7 +32,7 @@ impl Values {
         }
     }
 
-    /// The way to the value that was read last.
+    /// Formats the path to the most recently read value.
     pub(crate) fn place(&self) -> String {
         path(&self.path)
     }
@@ -52,7 +52,7 @@ impl Values {
         }
     }
 
-    /// What the value that was read last holds. What is read next comes last.
+    /// Pushes the children of the most recently read value, in reverse so that the first is on top.
     fn push(&mut self, values: impl DoubleEndedIterator<Item = (Step, Option<Tree>)>) {
         let depth = self.path.len();
         let values = values.map(|(step, value)| Waiting { depth, step, value });
@@ -75,7 +75,7 @@ impl Values {
         Ok(found)
     }
 
-    /// Passes over the next field if it is not there.
+    /// Returns true if the next field is present, and otherwise skips it.
     pub(crate) fn is_there(&mut self) -> bool {
         self.waiting.pop_if(|next| next.value.is_none()).is_none()
     }
@@ -116,7 +116,7 @@ impl Values {
         }
     }
 
-    /// An optional field that is not there is none.
+    /// A missing optional field is read as `None`.
     pub(crate) fn some(&mut self) -> Result<bool, DecodeError> {
         let none = self
             .waiting
@@ -162,7 +162,7 @@ impl Values {
         Ok(())
     }
 
-    /// A string, or an object with one field. What a variant without fields holds is null.
+    /// Reads a variant from a string or an object with one field. A string gives the variant the content `null`.
     pub(crate) fn variant(&mut self, names: Names) -> Result<usize, DecodeError> {
         let (name, value) = match self.next()? {
             Tree::Text(name) => (name, Tree::Null),
@@ -192,7 +192,7 @@ fn mismatch<T>(expected: &'static str, found: &Tree) -> Result<T, DecodeError> {
     refused(format!("expected {expected}, found {}", found.kind()))
 }
 
-/// The place of a name in a type's list of names.
+/// Returns the index of a field or variant name.
 fn place(what: &'static str, name: &str, names: Names) -> Result<usize, DecodeError> {
     let found = names.iter().position(|known| *known == name);
     found.map_or_else(
@@ -206,7 +206,7 @@ fn place(what: &'static str, name: &str, names: Names) -> Result<usize, DecodeEr
     )
 }
 
-/// Writes a text as JSON, with the escapes that RFC 8785 prescribes and no others.
+/// Appends a quoted JSON string, using only the escapes that RFC 8785 requires.
 pub fn quote(text: &str, json: &mut Vec<u8>) {
     json.push(b'"');
     for byte in text.bytes() {

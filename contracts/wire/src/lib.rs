@@ -1,13 +1,13 @@
-//! How values are written as JSON and as stored records, and read again.
+//! Serialization to and from JSON and compact binary records, designed to keep the contract's wasm small.
 //!
-//! A type derives [`Decode`] and [`Encode`], which name its values in order; [`Source`] and [`Sink`] know the two forms.
-//! Neither can fail in between: a source remembers the first thing that was wrong and gives empty values from there on, and
-//! whoever began asks at the end. So each field is one call, and nothing that was read so far has to be cleaned up at each of
-//! them: in a contract, where every byte of code is paid for, that is a fifth of what serde's derives take. Those stay for
-//! everybody else, and write and read the same forms.
+//! A type derives [`Decode`] and [`Encode`], which visit its values in order. [`Source`] and [`Sink`] implement the two
+//! formats. No individual read or write returns an error. Instead, a source remembers the first error and returns empty
+//! values from then on, and the caller checks for it at the end. Each field is therefore a single call with no cleanup
+//! path, which takes a fifth of the code of serde's derives. The types keep their serde derives for use outside the
+//! contract, and both produce the same formats.
 //!
-//! A record has a version. A field that came with a later one says so, `#[wire(since = 3)]`, and has its default in the
-//! records before: types may be renamed and fields added, and old records are read as they come.
+//! Records are versioned. A field that was added later is marked, as in `#[wire(since = 3)]`, and takes its default in
+//! earlier records. Types can therefore be renamed and gain fields without a migration of the stored records.
 
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
 
@@ -28,36 +28,36 @@ pub use sink::Sink;
 pub use source::Source;
 pub use tree::Tree;
 
-/// Names of an enum's variants, or of the fields of a struct or a variant, in order.
+/// The names of an enum's variants, or of a struct's or variant's fields, in declaration order.
 pub type Names = &'static [&'static str];
 
-/// The version of the code that wrote a record: 1 is the first that was released.
+/// The version of the code that wrote a record, starting at 1.
 pub type Version = u8;
 
-/// A type that can be read.
+/// A type that can be read from JSON or a record.
 pub trait Decode: Sized {
-    /// The value that comes next; any value of the type, once something was wrong.
+    /// Reads the next value. After an error in the source, the result is an arbitrary placeholder.
     fn decode(source: &mut Source<'_>) -> Self;
 }
 
-/// A type that can be written.
+/// A type that can be written as JSON or a record.
 pub trait Encode {
-    /// Writes the value.
+    /// Appends the value to the sink.
     fn encode(&self, sink: &mut Sink);
 }
 
-/// Why nothing of that type can be read, and where.
+/// A decoding error. Its message includes the position of the problem.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
 pub struct DecodeError(Box<str>);
 
 impl DecodeError {
-    /// For a reason.
+    /// Builds an error with this message.
     pub fn new(reason: impl Into<Box<str>>) -> Self {
         Self(reason.into())
     }
 
-    /// Says where; nothing, for the whole.
+    /// Prefixes the message with a position, unless that is empty.
     fn at(self, place: &str) -> Self {
         match place {
             "" => self,
@@ -66,18 +66,18 @@ impl DecodeError {
     }
 }
 
-/// Reads JSON.
+/// Decodes a value from JSON.
 ///
 /// # Errors
-/// The bytes are no JSON, with line and column, or not of that type, with the path to the value.
+/// Invalid JSON is reported with a line and column, and a value of the wrong type with its path.
 pub fn from_json<T: Decode>(json: &[u8]) -> Result<T, DecodeError> {
     Tree::parse(json)?.decode()
 }
 
-/// Reads a record that a version of the code wrote. Zeros at its end may have been left out.
+/// Decodes a record that was written by the given version of the code. Trailing zeros may be omitted.
 ///
 /// # Errors
-/// It is damaged, or of another type, with the byte at which that showed.
+/// The record is corrupt or has another type. The error gives the byte offset at which this was detected.
 pub fn from_record<T: Decode>(bytes: &[u8], version: Version) -> Result<T, DecodeError> {
     let mut source = Source::record(bytes, version);
     let value = T::decode(&mut source);
@@ -85,15 +85,16 @@ pub fn from_record<T: Decode>(bytes: &[u8], version: Version) -> Result<T, Decod
     Ok(value)
 }
 
-/// JSON as serde_json writes it.
+/// Encodes a value as JSON, exactly as `serde_json` would.
 pub fn to_json<T: Encode + ?Sized>(value: &T) -> Vec<u8> {
     let mut sink = Sink::json();
     value.encode(&mut sink);
     sink.into_json()
 }
 
-/// A record as postcard writes it, behind what is there already, without the zeros at its end: every empty value is one,
-/// and each byte that is kept is paid for. What a store cuts off a record is therefore read as zeros; a store doesn't.
+/// Appends a value to `begin` in postcard's format, without its trailing zeros. Every empty value is a zero, and each
+/// stored byte costs gas. A truncated record would be read as ending in zeros, so this relies on storage never
+/// truncating one.
 pub fn to_record<T: Encode + ?Sized>(value: &T, begin: Vec<u8>) -> Vec<u8> {
     let mut sink = Sink::record(begin);
     value.encode(&mut sink);

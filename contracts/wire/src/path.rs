@@ -1,17 +1,17 @@
-//! Where in a value something stands.
+//! Paths to values within a JSON document, for error messages.
 
-/// One step down.
+/// One segment of a path.
 #[derive(Clone, Copy)]
 pub(crate) enum Step {
-    /// The whole value.
+    /// The top-level value.
     Root,
-    /// A field, or what a variant of this name holds.
+    /// A field, or the content of a variant.
     Name(&'static str),
-    /// An item of a list, from 0.
+    /// An array index, starting at 0.
     Item(usize),
 }
 
-/// The steps from the whole to a value: `seats[2].holder.keys`.
+/// Formats a path, as in `seats[2].holder.keys`.
 pub(crate) fn path(steps: &[Step]) -> String {
     let mut path = String::new();
     for step in steps {

@@ -1,18 +1,17 @@
-//! Records in postcard's format, also those that an earlier version of the code wrote: fields that came later are not in
-//! them.
+//! Reads records in postcard's format, including those from earlier versions of the code, which lack the newer fields.
 
 use core::str;
 
 use crate::{DecodeError, Names, Version};
 
-/// What is still to be read of a record.
+/// A cursor over a record's bytes.
 pub(crate) struct Record<'a> {
     all: &'a [u8],
     rest: &'a [u8],
     version: Version,
 }
 
-/// A record that is damaged, or of another type.
+/// Returns the error for a record that is corrupt or has another type.
 fn unreadable() -> DecodeError {
     DecodeError::new("a record that this version can't read")
 }
@@ -26,13 +25,13 @@ impl<'a> Record<'a> {
         }
     }
 
-    /// The byte up to which it was read.
+    /// Formats the current byte offset.
     pub(crate) fn place(&self) -> String {
         let read = self.all.len().saturating_sub(self.rest.len());
         ["byte ", &read.to_string()].concat()
     }
 
-    /// Whether it has the fields that came with a version.
+    /// Returns true if the record contains the fields that were added in version `since`.
     pub(crate) const fn has(&self, since: Version) -> bool {
         since <= self.version
     }
@@ -59,7 +58,7 @@ impl<'a> Record<'a> {
         }
     }
 
-    /// Zeros follow the end.
+    /// Returns 0 past the end of the record, because trailing zeros aren't stored.
     pub(crate) fn byte(&mut self) -> Result<u8, DecodeError> {
         let Some((byte, rest)) = self.rest.split_first() else {
             return Ok(0);
@@ -72,7 +71,7 @@ impl<'a> Record<'a> {
         u64::try_from(self.wide()?).map_err(|_| unreadable())
     }
 
-    /// Seven bits a byte, the lowest first; the highest bit says that more follow. Each number is written in one way.
+    /// Reads an LEB128 varint. Overlong encodings are rejected, so each number has exactly one form.
     pub(crate) fn wide(&mut self) -> Result<u128, DecodeError> {
         let mut number = 0;
         for shift in (0..u128::BITS).step_by(7) {
@@ -107,7 +106,7 @@ impl<'a> Record<'a> {
         self.boolean()
     }
 
-    /// Each takes at least a byte.
+    /// Reads a length. Each item takes at least one byte, so the length can't exceed the remaining bytes.
     pub(crate) fn items(&mut self) -> Result<usize, DecodeError> {
         let length = self.small()?;
         match length <= self.rest.len() {

@@ -1,22 +1,22 @@
-//! Where values are written to.
+//! The encoder for both JSON and records.
 
 use crate::{Names, quote};
 
-/// Takes values in the order in which types name them, and writes them as JSON or as a record.
+/// Receives a type's values in declaration order, and writes them as JSON or as a record.
 pub struct Sink {
     bytes: Vec<u8>,
-    /// What is open in JSON, the innermost last; none for a record.
+    /// The stack of open JSON objects and arrays, innermost last. `None` when writing a record.
     open: Option<Vec<Open>>,
-    /// How much of a record is written for good. Zeros behind it may be left out.
+    /// The number of leading bytes that must be kept. Only zeros after them can be trimmed.
     committed: usize,
 }
 
 /// An object or an array that is being written.
 struct Open {
     names: Names,
-    /// The place of the next value.
+    /// The index of the next value.
     next: usize,
-    /// Whether something stands in it.
+    /// True if the next value needs a comma before it.
     begun: bool,
 }
 
@@ -41,7 +41,7 @@ impl Sink {
         self.bytes
     }
 
-    /// The record without the zeros at its end.
+    /// Returns the record without its trailing zeros.
     pub(crate) fn into_record(mut self) -> Vec<u8> {
         let zeros = self.bytes.iter().rev().take_while(|byte| **byte == 0);
         let length = self.bytes.len().saturating_sub(zeros.count());
@@ -49,13 +49,13 @@ impl Sink {
         self.bytes
     }
 
-    /// Whether it is written for people: bytes as text, for one.
+    /// Returns true when writing JSON, in which bytes must be encoded as text.
     #[must_use]
     pub const fn is_for_people(&self) -> bool {
         self.open.is_some()
     }
 
-    /// What stands before a value in JSON; false for a record.
+    /// Writes the comma and field name that precede a JSON value. Returns false when writing a record.
     fn before(&mut self) -> bool {
         let Some(open) = &mut self.open else {
             return false;
@@ -100,7 +100,7 @@ impl Sink {
         }
     }
 
-    /// Seven bits a byte, the lowest first; the highest bit says that more follow.
+    /// Writes an LEB128 varint.
     fn number(&mut self, mut number: u128) {
         while number >= 0x80 {
             let [low, ..] = number.to_le_bytes();
@@ -115,7 +115,7 @@ impl Sink {
         self.number(u128::try_from(length).unwrap_or(u128::MAX));
     }
 
-    /// A boolean.
+    /// Writes a boolean, which takes one byte in a record.
     pub fn boolean(&mut self, value: bool) {
         match self.open {
             Some(_) => self.word(if value { "true" } else { "false" }),
@@ -123,7 +123,7 @@ impl Sink {
         }
     }
 
-    /// A number of eight bits.
+    /// Writes a `u8`, which takes one byte in a record.
     pub fn byte(&mut self, value: u8) {
         match self.open {
             Some(_) => self.unsigned(value.into()),
@@ -131,7 +131,7 @@ impl Sink {
         }
     }
 
-    /// A number from 0.
+    /// Writes an unsigned integer, as a varint in a record.
     pub fn unsigned(&mut self, value: u64) {
         match self.before() {
             true => self.bytes.extend(value.to_string().as_bytes()),
@@ -139,12 +139,12 @@ impl Sink {
         }
     }
 
-    /// A number below 0, in JSON.
+    /// Writes a negative integer. Only JSON supports this.
     pub(crate) fn negative(&mut self, value: i64) {
         self.word(&value.to_string());
     }
 
-    /// A number from 0 that may be longer.
+    /// Writes an unsigned integer of up to 128 bits, as a varint in a record.
     pub fn wide(&mut self, value: u128) {
         match self.before() {
             true => self.bytes.extend(value.to_string().as_bytes()),
@@ -152,7 +152,7 @@ impl Sink {
         }
     }
 
-    /// A text.
+    /// Writes a string, prefixed with its length in a record.
     pub fn text(&mut self, value: &str) {
         match self.before() {
             true => quote(value, &mut self.bytes),
@@ -160,7 +160,7 @@ impl Sink {
         }
     }
 
-    /// Bytes, where they are not written for people.
+    /// Writes bytes, prefixed with their length. Use it only for records.
     pub fn bytes(&mut self, value: &[u8]) {
         self.length(value.len());
         self.bytes.extend(value);
@@ -169,12 +169,12 @@ impl Sink {
         }
     }
 
-    /// Nothing.
+    /// Writes a unit value, which is `null` in JSON and takes no space in a record.
     pub fn nothing(&mut self) {
         self.word("null");
     }
 
-    /// No optional value.
+    /// Writes an option that is `None`.
     pub fn none(&mut self) {
         match self.open {
             Some(_) => self.word("null"),
@@ -182,14 +182,14 @@ impl Sink {
         }
     }
 
-    /// An optional value, which comes next.
+    /// Starts an option that is `Some`. Write its value next.
     pub fn some(&mut self) {
         if self.open.is_none() {
             self.bytes.push(1);
         }
     }
 
-    /// A list, whose items come next.
+    /// Starts a list of `length` items.
     pub fn items(&mut self, length: usize) {
         match self.open {
             Some(_) => self.begin(b'[', &[]),
@@ -197,7 +197,7 @@ impl Sink {
         }
     }
 
-    /// After the items of a list. Each of them takes a byte, which a reader can count on.
+    /// Ends a list. Its bytes are never trimmed, so that a reader can rely on each item taking at least one byte.
     pub fn end_items(&mut self, length: usize) {
         match self.open {
             Some(_) => self.end(b']'),
@@ -206,22 +206,22 @@ impl Sink {
         }
     }
 
-    /// Values without names, which come next.
+    /// Starts a tuple, which is an array in JSON.
     pub fn tuple(&mut self) {
         self.begin(b'[', &[]);
     }
 
-    /// After the last value without a name.
+    /// Ends a tuple.
     pub fn end_tuple(&mut self) {
         self.end(b']');
     }
 
-    /// Fields, which come next in the order of their names.
+    /// Starts a struct. Write its fields next, in the order of `names`.
     pub fn fields(&mut self, names: Names) {
         self.begin(b'{', names);
     }
 
-    /// The name of the value that comes next, in an object whose names are its own.
+    /// Writes the key of the next value, for an object whose keys are only known at run time.
     pub(crate) fn key(&mut self, name: &str) {
         self.text(name);
         if let Some(around) = self.open.as_mut().and_then(|open| open.last_mut()) {
@@ -230,7 +230,8 @@ impl Sink {
         }
     }
 
-    /// Whether the next field is left out, for it may be: JSON has names for those that stay, a record has not.
+    /// Skips the next field and returns true, if `may_be` is true and the format is JSON. A record has no field names,
+    /// so it can't omit a field.
     pub fn leaves_out(&mut self, may_be: bool) -> bool {
         let Some(open) = self.open.as_mut().filter(|_| may_be) else {
             return false;
@@ -241,12 +242,12 @@ impl Sink {
         true
     }
 
-    /// After the last field.
+    /// Ends a struct.
     pub fn end_fields(&mut self) {
         self.end(b'}');
     }
 
-    /// A variant that holds nothing.
+    /// Writes the unit variant at index `place` in `names`.
     pub fn unit(&mut self, names: Names, place: usize) {
         match self.open {
             Some(_) => self.text(names.get(place).copied().unwrap_or_default()),
@@ -254,7 +255,7 @@ impl Sink {
         }
     }
 
-    /// A variant; what it holds comes next.
+    /// Starts the variant at index `place` in `names`. Write its content next.
     pub fn variant(&mut self, names: Names, place: usize) {
         match self.open {
             Some(_) => self.begin(b'{', names.get(place..).unwrap_or_default()),
@@ -262,7 +263,7 @@ impl Sink {
         }
     }
 
-    /// After what a variant holds.
+    /// Ends a variant.
     pub fn end_variant(&mut self) {
         self.end(b'}');
     }

@@ -1,17 +1,16 @@
-//! Where values are read form.
+//! The decoder for both JSON and records.
 
 use crate::json::Values;
 use crate::record::Record;
 use crate::{Decode, DecodeError, Names, Tree, Version};
 
-/// Values in the order in which types ask for them. The first thing that was wrong is remembered, and from there on all
-/// values are empty.
+/// Supplies a type's values in declaration order. It remembers the first error, and returns empty values from then on.
 pub struct Source<'a>(Form<'a>);
 
 enum Form<'a> {
     Json(Values),
     Record(Record<'a>),
-    /// Nothing more.
+    /// Decoding has failed with this error.
     Refused(DecodeError),
 }
 
@@ -35,7 +34,7 @@ impl<'a> Source<'a> {
         Self(Form::Record(Record::of(bytes, version)))
     }
 
-    /// The first thing that was wrong.
+    /// Finishes decoding. Returns the first error, or an error if a record has unread bytes.
     pub(crate) fn end(self) -> Result<(), DecodeError> {
         match self.0 {
             Form::Json(_) => Ok(()),
@@ -51,7 +50,7 @@ impl<'a> Source<'a> {
         })
     }
 
-    /// Remembers the first thing that was wrong, and where it stands.
+    /// Records an error with its position, unless there already is one.
     #[cold]
     fn refuse_with(&mut self, error: DecodeError) {
         let place = match &self.0 {
@@ -62,25 +61,25 @@ impl<'a> Source<'a> {
         self.0 = Form::Refused(error.at(&place));
     }
 
-    /// Says that what was read is not what is expected there.
+    /// Marks the most recently read value as invalid. Only the first error is kept.
     #[cold]
     pub fn refuse(&mut self, reason: &str) {
         self.refuse_with(DecodeError::new(reason));
     }
 
-    /// Whether something was wrong.
+    /// Returns true if decoding has failed.
     #[must_use]
     pub const fn is_refused(&self) -> bool {
         matches!(self.0, Form::Refused(_))
     }
 
-    /// Whether it is written for people: bytes as text, for one.
+    /// Returns true unless reading a record. In JSON, bytes are encoded as text.
     #[must_use]
     pub const fn is_for_people(&self) -> bool {
         !matches!(self.0, Form::Record(_))
     }
 
-    /// Whether the next field is there, which came with a version; if not, it is passed over.
+    /// Returns true if the next field, which was added in version `since`, is present. Otherwise skips it.
     pub fn is_there(&mut self, since: Version) -> bool {
         match &mut self.0 {
             Form::Json(values) => values.is_there(),
@@ -89,7 +88,7 @@ impl<'a> Source<'a> {
         }
     }
 
-    /// The next field, which came with a version, or its type's default if it is not there.
+    /// Reads the next field, which was added in version `since`, or returns its type's default if it is missing.
     pub fn or_default<T: Decode + Default>(&mut self, since: Version) -> T {
         match self.is_there(since) {
             true => T::decode(self),
@@ -97,12 +96,12 @@ impl<'a> Source<'a> {
         }
     }
 
-    /// A boolean.
+    /// Reads a boolean, which must be 0 or 1 in a record.
     pub fn boolean(&mut self) -> bool {
         ask!(self, form => form.boolean())
     }
 
-    /// A number of eight bits.
+    /// Reads a `u8`, which takes one byte in a record.
     pub fn byte(&mut self) -> u8 {
         match &mut self.0 {
             Form::Record(record) => {
@@ -113,12 +112,12 @@ impl<'a> Source<'a> {
         }
     }
 
-    /// A number from 0.
+    /// Reads an unsigned integer of up to 64 bits.
     pub fn unsigned(&mut self) -> u64 {
         ask!(self, form => form.unsigned())
     }
 
-    /// A number from 0 to a limit.
+    /// Reads an unsigned integer, and records an error if it exceeds `limit`.
     pub fn up_to(&mut self, limit: u64) -> u64 {
         let number = self.unsigned();
         if number <= limit {
@@ -128,37 +127,37 @@ impl<'a> Source<'a> {
         0
     }
 
-    /// A number from 0 that may be longer, where it is not written for people.
+    /// Reads an unsigned integer of up to 128 bits from a record, or 64 bits from JSON.
     pub fn wide(&mut self) -> u128 {
         ask!(self, form => form.wide())
     }
 
-    /// A text.
+    /// Reads a UTF-8 string.
     pub fn text(&mut self) -> String {
         ask!(self, form => form.text())
     }
 
-    /// Bytes, where they are not written for people.
+    /// Reads length-prefixed bytes from a record. In JSON, this is an error.
     pub fn bytes(&mut self) -> Vec<u8> {
         ask!(self, form => form.bytes())
     }
 
-    /// Nothing.
+    /// Reads a unit value, which is `null` in JSON and takes no space in a record.
     pub fn nothing(&mut self) {
         ask!(self, form => form.nothing())
     }
 
-    /// Whether an optional value is there; then it is next.
+    /// Starts reading an option. If this returns true, read its value next.
     pub fn some(&mut self) -> bool {
         ask!(self, form => form.some())
     }
 
-    /// How many items follow.
+    /// Starts reading a list, and returns its number of items.
     pub fn items(&mut self) -> usize {
         ask!(self, form => form.items())
     }
 
-    /// As many values without names follow.
+    /// Starts reading a tuple of exactly `length` values.
     pub fn tuple(&mut self, length: usize) {
         ask!(self, form => form.tuple(length))
     }
@@ -170,12 +169,12 @@ impl<'a> Source<'a> {
         }
     }
 
-    /// Fields follow, in the order of their names.
+    /// Starts reading a struct. Read its fields next, in the order of `names`.
     pub fn fields(&mut self, names: Names) {
         ask!(self, form => form.fields(names))
     }
 
-    /// The place of a variant among the names, and what it holds is next; the first, once something was wrong.
+    /// Returns a variant's index in `names`, or 0 after an error. Read the variant's content next.
     pub fn variant(&mut self, names: Names) -> usize {
         ask!(self, form => form.variant(names))
     }

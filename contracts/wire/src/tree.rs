@@ -1,7 +1,7 @@
-//! JSON as a tree: what every message and stored record is read through, and what canonical JSON is written from.
+//! A JSON tree, through which all JSON is decoded and from which canonical JSON is written.
 //!
-//! One parser makes the tree, and types are read from it, which takes an object for a struct and nothing
-//! else. Made for all types of the contract, that is half the code of a parser that each type brings with it.
+//! One parser builds the tree, and types are decoded from it. A struct is accepted only as an object. Across all of the
+//! contract's types, this takes half the code of generating a parser for each type.
 
 use core::fmt;
 
@@ -10,14 +10,14 @@ use serde::de::{Deserializer, Error, MapAccess, SeqAccess, Visitor};
 
 use crate::DecodeError;
 
-/// A JSON value. Numbers are integers of at most 64 bits: others, and all fractions, are refused.
+/// A JSON value. Numbers must be integers of at most 64 bits.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Tree {
     /// `null`.
     Null,
     /// `true` or `false`.
     Bool(bool),
-    /// An integer from 0.
+    /// An integer that is 0 or above.
     Unsigned(u64),
     /// An integer below 0.
     Negative(i64),
@@ -25,20 +25,20 @@ pub enum Tree {
     Text(String),
     /// An array.
     List(Vec<Tree>),
-    /// An object, in the order written and with each key as often as it was written.
+    /// An object's entries in their original order, including any duplicate keys.
     Object(Vec<(String, Tree)>),
 }
 
 impl Tree {
-    /// Reads JSON.
+    /// Parses a JSON document.
     ///
     /// # Errors
-    /// The bytes are none, or have other numbers.
+    /// The bytes are not valid JSON, or contain a fraction or an integer of more than 64 bits.
     pub fn parse(json: &[u8]) -> Result<Self, DecodeError> {
         serde_json::from_slice(json).map_err(|error| DecodeError::new(error.to_string()))
     }
 
-    /// What it is, for messages.
+    /// Names the kind of value, for error messages.
     pub(crate) const fn kind(&self) -> &'static str {
         match self {
             Self::Null => "null",

@@ -1,12 +1,12 @@
-//! Types out of trees, and trees as JSON again.
+//! Decodes typed values from a [`Tree`], and encodes a tree as JSON.
 
 use crate::{Decode, DecodeError, Encode, Sink, Source, Tree};
 
 impl Tree {
-    /// Reads a value of a type.
+    /// Decodes the tree as a `T`.
     ///
     /// # Errors
-    /// It is not of that type.
+    /// The tree doesn't have the shape of a `T`.
     pub fn decode<T: Decode>(self) -> Result<T, DecodeError> {
         let mut source = Source::tree(self);
         let value = T::decode(&mut source);
@@ -14,10 +14,10 @@ impl Tree {
         Ok(value)
     }
 
-    /// Reads one field of an object; others may stand beside it, which a struct does not allow.
+    /// Decodes one field of an object and, unlike a struct, ignores the others. A missing field is read as `null`.
     ///
     /// # Errors
-    /// It is no object, or the field is not of that type.
+    /// The field is not a `T`. Unless `T` accepts `null`, a missing field or a tree that is not an object also fails.
     pub fn field<T: Decode>(&self, name: &str) -> Result<T, DecodeError> {
         let fields = match self {
             Self::Object(fields) => fields.as_slice(),
@@ -30,7 +30,7 @@ impl Tree {
 }
 
 impl Encode for Tree {
-    /// As JSON; no record has one.
+    /// Supports only JSON. No record contains a tree.
     fn encode(&self, sink: &mut Sink) {
         match self {
             Self::Null => sink.nothing(),

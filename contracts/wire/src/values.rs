@@ -1,4 +1,4 @@
-//! The values that types are made of.
+//! `Encode` and `Decode` for primitives and standard containers.
 
 use crate::{Decode, Encode, Sink, Source};
 

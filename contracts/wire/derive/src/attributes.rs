@@ -1,9 +1,9 @@
-//! What serde's attributes, and our own, say about a form.
+//! Parses the `#[serde(…)]` and `#[wire(…)]` attributes.
 
 use syn::meta::ParseNestedMeta;
 use syn::{Attribute, Error, Expr, ExprPath, Lit, LitInt, LitStr, Path, Result};
 
-/// What stands on a type or a variant.
+/// The attributes of a type or variant.
 #[derive(Default)]
 pub(crate) struct Named {
     snake_case: bool,
@@ -37,7 +37,7 @@ impl Named {
         Ok(named)
     }
 
-    /// The name of one of the type's variants.
+    /// Returns the serialized name of one of this type's variants, given the variant's `own` attributes.
     pub(crate) fn variant(&self, own: &Self, name: &str) -> String {
         match (&own.rename, self.snake_case) {
             (Some(renamed), _) => renamed.clone(),
@@ -47,28 +47,28 @@ impl Named {
     }
 }
 
-/// What stands on a field.
+/// The attributes of a field.
 pub(crate) struct OfField {
     pub rename: Option<String>,
     /// Former names, which JSON input may still use.
     pub aliases: Vec<String>,
-    /// It is no part of the form, and has its type's default.
+    /// If true, the field is never written, and is decoded as its type's default.
     pub skip: bool,
-    /// What it is where it is not there.
+    /// The value to use if the field is missing.
     pub absent: Option<Absent>,
-    /// The version of the code that it came with.
+    /// The record version that added the field.
     pub since: u8,
-    /// When it is left out.
+    /// The predicate from `skip_serializing_if`.
     pub skip_if: Option<Path>,
-    /// The module that reads and writes it.
+    /// The module that encodes and decodes the field.
     pub with: Option<Path>,
 }
 
-/// What a field is where it is not there.
+/// The source of a missing field's value.
 pub(crate) enum Absent {
-    /// Its type's default.
+    /// The type's `Default` implementation.
     Default,
-    /// What a function gives.
+    /// A call to this function.
     Call(Path),
 }
 

@@ -1,4 +1,4 @@
-//! `Decode`: one straight line of calls, for the source remembers what was wrong.
+//! Derives `Decode`. The generated code has no error branches, because the `Source` remembers the first error.
 
 use proc_macro2::{Literal, TokenStream};
 use quote::{ToTokens as _, quote};
@@ -16,7 +16,7 @@ pub(crate) fn derive(input: &DeriveInput) -> Result<TokenStream> {
             let arms = variants.iter().enumerate().map(|(place, variant)| {
                 let ident = &variant.ident;
                 let read = body(&quote!(Self::#ident), &variant.members);
-                // the source gives no other place than those of the names
+                // The source only returns valid indices, so the last variant can be the wildcard arm.
                 let pattern = match place == last {
                     true => quote!(_),
                     false => Literal::usize_unsuffixed(place).into_token_stream(),

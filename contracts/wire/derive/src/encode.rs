@@ -1,4 +1,4 @@
-//! `Encode`: one straight line of calls, for writing can't fail.
+//! Derives `Encode`. The generated code has no error branches, because encoding can't fail.
 
 use proc_macro2::TokenStream;
 use quote::quote;

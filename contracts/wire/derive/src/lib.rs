@@ -1,9 +1,10 @@
-//! Derives of `folkmoot_wire::Decode` and `folkmoot_wire::Encode`, and of what `folkmoot_api` tells outside: events, who may
-//! send what, and what answers what.
+//! Derive macros for `folkmoot_wire::Decode` and `folkmoot_wire::Encode`, and for `folkmoot_api`'s tables of events,
+//! permissions and query responses.
 //!
-//! They go by the attributes that stand there for serde, so that a type is described once: `rename_all = "snake_case"`,
-//! `rename`, `alias`, `default`, `skip`, `skip_serializing_if` and `with`. Others that would change the form are refused. Our own
-//! `#[wire(since = 3)]` names the version of the code that a field came with; a record of an earlier one hasn't got it.
+//! The macros read serde's attributes, so that each type is described once. They support `rename_all = "snake_case"`,
+//! `rename`, `alias`, `default`, `skip`, `skip_serializing_if` and `with`, and reject other attributes that would
+//! change the format. `#[wire(since = 3)]` marks a field that was added in record version 3, and that earlier records
+//! lack.
 
 mod attributes;
 mod decode;
@@ -14,7 +15,7 @@ mod tables;
 use proc_macro::TokenStream;
 use syn::{DeriveInput, parse_macro_input};
 
-/// Derives `Decode`: the fields in order.
+/// Derives `Decode`, which reads the fields in declaration order.
 #[proc_macro_derive(Decode, attributes(serde, wire))]
 pub fn derive_decode(input: TokenStream) -> TokenStream {
     let input = parse_macro_input!(input as DeriveInput);
@@ -23,7 +24,7 @@ pub fn derive_decode(input: TokenStream) -> TokenStream {
         .into()
 }
 
-/// Derives `Encode`: the fields in order.
+/// Derives `Encode`, which writes the fields in declaration order.
 #[proc_macro_derive(Encode, attributes(serde, wire))]
 pub fn derive_encode(input: TokenStream) -> TokenStream {
     let input = parse_macro_input!(input as DeriveInput);
@@ -32,7 +33,7 @@ pub fn derive_encode(input: TokenStream) -> TokenStream {
         .into()
 }
 
-/// Derives an enum's events: `From` into the chain's event, and a table of names and attributes.
+/// Derives the conversion of an enum into a chain event, and the `EVENTS` table of event and attribute names.
 #[proc_macro_derive(Event, attributes(serde))]
 pub fn derive_event(input: TokenStream) -> TokenStream {
     let input = parse_macro_input!(input as DeriveInput);
@@ -41,7 +42,7 @@ pub fn derive_event(input: TokenStream) -> TokenStream {
         .into()
 }
 
-/// Derives who may send each message of an enum, from `#[permission(…)]` on its variants.
+/// Derives `permission` and the `PERMISSIONS` table from the `#[permission(…)]` attribute on each variant.
 #[proc_macro_derive(Permissions, attributes(serde, permission))]
 pub fn derive_permissions(input: TokenStream) -> TokenStream {
     let input = parse_macro_input!(input as DeriveInput);
@@ -50,7 +51,7 @@ pub fn derive_permissions(input: TokenStream) -> TokenStream {
         .into()
 }
 
-/// Derives the schemas of what answers each query of an enum, from `#[answer(…)]` on its variants.
+/// Derives `answers`, which returns each query's response schema, from the `#[answer(…)]` attribute on each variant.
 #[proc_macro_derive(Answers, attributes(serde, answer))]
 pub fn derive_answers(input: TokenStream) -> TokenStream {
     let input = parse_macro_input!(input as DeriveInput);

@@ -1,4 +1,4 @@
-//! A type as a form: what stands in it, in which order, under which names.
+//! Parses a type into its serialized shape: its fields or variants, in order and with their names.
 
 use proc_macro2::{Span, TokenStream, TokenTree};
 use quote::{ToTokens as _, quote};
@@ -15,7 +15,7 @@ pub(crate) struct Members {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Style {
     Unit,
-    /// One value without a name: what it holds is its form.
+    /// A single unnamed field, which is serialized as its inner value.
     Newtype,
     Tuple,
     Named,
@@ -23,14 +23,14 @@ pub(crate) enum Style {
 
 pub(crate) struct Field {
     pub member: Member,
-    /// What it is bound to where a variant is taken apart.
+    /// The variable that holds the field in a generated pattern.
     pub binding: Ident,
     pub ty: Type,
     pub name: String,
     pub of: OfField,
 }
 
-/// A variant: its own name, its name in the form, what it holds.
+/// An enum variant. `ident` is its Rust name, and `name` its serialized name.
 pub(crate) struct Variant {
     pub ident: Ident,
     pub name: String,
@@ -69,7 +69,8 @@ pub(crate) fn shape(input: &DeriveInput) -> Result<Shape> {
     }
 }
 
-/// Once something was wrong, an enum is read as its first variant: where that holds the enum, reading would never end.
+/// Rejects an enum whose first variant contains the enum itself. After an error, every enum decodes as its first
+/// variant, so decoding would recurse forever.
 fn check_ends(own: &Ident, first: &Variant) -> Result<()> {
     fn names(own: &Ident, tokens: TokenStream) -> bool {
         tokens.into_iter().any(|token| match token {
@@ -122,17 +123,17 @@ fn members(fields: &Fields) -> Result<Members> {
 }
 
 impl Members {
-    /// The fields that are part of the form.
+    /// Returns the fields that are serialized.
     pub(crate) fn written(&self) -> impl Iterator<Item = &Field> {
         self.fields.iter().filter(|field| !field.of.skip)
     }
 
-    /// A constant of its names, as an expression.
+    /// Generates a constant expression that lists the names of the serialized fields.
     pub(crate) fn names(&self) -> TokenStream {
         constant(self.written().map(|field| &field.name))
     }
 
-    /// `member: binding` for each field.
+    /// Generates the pattern `{ member: binding, … }` over all fields.
     pub(crate) fn bound(&self) -> TokenStream {
         let members = self.fields.iter().map(|field| &field.member);
         let bindings = self.fields.iter().map(|field| &field.binding);
@@ -140,7 +141,7 @@ impl Members {
     }
 }
 
-/// A constant of the variants' names, as an expression.
+/// Generates a constant expression that lists the variants' names.
 pub(crate) fn names_of(variants: &[Variant]) -> TokenStream {
     constant(variants.iter().map(|variant| &variant.name))
 }
@@ -152,7 +153,7 @@ fn constant<'a>(names: impl Iterator<Item = &'a String>) -> TokenStream {
     })
 }
 
-/// The generics with a bound on each type parameter.
+/// Adds `bound` to each type parameter.
 pub(crate) fn bounded(generics: &Generics, bound: &Path) -> Generics {
     let mut generics = generics.clone();
     for parameter in generics.type_params_mut() {

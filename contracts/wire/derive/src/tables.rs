@@ -1,5 +1,6 @@
-//! What is told outside of an enum, a row a variant: events with their attributes, messages with who may send them, queries
-//! with their answers. The rows are made where the variants stand, so none can be missing. For `folkmoot_api` alone.
+//! Derives tables with one row per variant: events and their attributes, messages and their permissions, and queries
+//! and their responses. Deriving them ensures that no variant is missed. The generated code compiles only in
+//! `folkmoot_api`.
 
 use proc_macro2::TokenStream;
 use quote::quote;
@@ -7,7 +8,7 @@ use syn::{Data, DeriveInput, Error, Path, Result, Type, Variant};
 
 use crate::shape::{Shape, shape};
 
-/// An enum of events: each variant is an event of its name, each field an attribute of its own.
+/// Turns each variant into an event of the same name, with one attribute per field.
 pub(crate) fn event(input: &DeriveInput) -> Result<TokenStream> {
     let Shape::Enum(variants) = shape(input)? else {
         return Err(Error::new_spanned(&input.ident, "events are an enum"));
@@ -27,7 +28,7 @@ pub(crate) fn event(input: &DeriveInput) -> Result<TokenStream> {
     Ok(quote! {
         #[automatically_derived]
         impl #generics #ident #arguments #conditions {
-            /// The names of these events, each with those of its attributes.
+            /// The name of each event, with the names of its attributes.
             pub const EVENTS: crate::events::Names = &[#(#rows),*];
 
             fn written(&self) -> ::cosmwasm_std::Event {
@@ -47,7 +48,7 @@ pub(crate) fn event(input: &DeriveInput) -> Result<TokenStream> {
     })
 }
 
-/// An enum of messages: each variant says who may send it, `#[permission(Founder)]`.
+/// Builds the permission table from attributes such as `#[permission(Founder)]`.
 pub(crate) fn permissions(input: &DeriveInput) -> Result<TokenStream> {
     let names = names(input)?;
     let mut permissions = Vec::new();
@@ -59,11 +60,11 @@ pub(crate) fn permissions(input: &DeriveInput) -> Result<TokenStream> {
     Ok(quote! {
         #[automatically_derived]
         impl #ident {
-            /// The messages' names, each with who may send it.
+            /// The name of each message, with the senders that it allows.
             pub const PERMISSIONS: &'static [(&'static str, crate::permission::Permission)] =
                 &[#((#names, crate::permission::Permission::#permissions)),*];
 
-            /// Who may send this.
+            /// Returns the senders that this message allows.
             #[must_use]
             pub const fn permission(&self) -> crate::permission::Permission {
                 match self { #(Self::#idents { .. } => crate::permission::Permission::#permissions,)* }
@@ -72,7 +73,7 @@ pub(crate) fn permissions(input: &DeriveInput) -> Result<TokenStream> {
     })
 }
 
-/// An enum of queries: each variant says the type of its answer, `#[answer(SeatView)]`.
+/// Builds the table of response schemas from attributes such as `#[answer(SeatView)]`.
 pub(crate) fn answers(input: &DeriveInput) -> Result<TokenStream> {
     let names = names(input)?;
     let mut answers = Vec::new();
@@ -83,7 +84,7 @@ pub(crate) fn answers(input: &DeriveInput) -> Result<TokenStream> {
     Ok(quote! {
         #[automatically_derived]
         impl #ident {
-            /// The queries' names, each with the schema of its answer.
+            /// Returns the name of each query, with the schema of its response.
             #[must_use]
             pub fn answers() -> Vec<(&'static str, ::schemars::schema::RootSchema)> {
                 vec![#((#names, ::schemars::schema_for!(#answers))),*]
@@ -106,7 +107,7 @@ fn names(input: &DeriveInput) -> Result<Vec<String>> {
     }
 }
 
-/// What stands in a variant's attribute of that name.
+/// Parses the argument of the variant's attribute `name`, which is required.
 fn said<T: syn::parse::Parse>(variant: &Variant, name: &str) -> Result<T> {
     let found = variant
         .attrs

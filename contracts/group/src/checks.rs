@@ -1,4 +1,4 @@
-//! Checks at the door that look at nothing but what is handed in.
+//! Input validation that needs no stored state.
 
 use cosmwasm_std::Api;
 use folkmoot_rules::{Seconds, check_line, check_lines};
@@ -11,16 +11,16 @@ use crate::limits::{
 };
 use crate::msg::Text;
 
-/// Where an action is to be done, and when it is proposed.
+/// The context for validating an action: which group will execute it, and when it is proposed.
 #[derive(Clone, Copy)]
 pub(crate) struct Place<'a> {
     pub(crate) api: &'a dyn Api,
     pub(crate) now: u64,
-    /// The group that is to do it.
+    /// The address of the group that will execute the action.
     pub(crate) own: &'a str,
 }
 
-/// Checks a name: its length, and that it is one line that can be seen.
+/// Checks that a name has a valid length and is a single line of visible characters.
 pub(crate) fn check_name(what: &'static str, name: &str) -> Result<(), ContractError> {
     if name.is_empty() || name.len() > MAX_NAME {
         return Err(FoundingError::Length {
@@ -41,7 +41,7 @@ pub(crate) fn check_title(title: &str) -> Result<(), ContractError> {
     Ok(check_line("title", title)?)
 }
 
-/// Checks a text as it is handed in.
+/// Validates a proposal's text as submitted.
 pub(crate) fn check_given(text: &Text) -> Result<(), ContractError> {
     match text {
         Text::None => Ok(()),
@@ -62,7 +62,7 @@ fn check_text(text: &str) -> Result<(), ContractError> {
     Ok(check_lines("text", text)?)
 }
 
-/// Checks a concern or its answer.
+/// Validates the text of a concern or of its answer.
 pub(crate) fn check_concern(text: &str) -> Result<(), ContractError> {
     if text.is_empty() || text.len() > MAX_CONCERN {
         return Err(HouseError::Text {
@@ -85,7 +85,7 @@ pub(crate) fn check_length(
     Ok(())
 }
 
-/// A lead time that could be agreed.
+/// Checks that a lead time is within the allowed range.
 pub(crate) const fn check_lead_time(lead_time: Seconds) -> Result<(), LinkError> {
     if lead_time.is_zero() || lead_time.0 > MAX_PERIOD_SECONDS {
         return Err(LinkError::LeadTimeBound {
@@ -96,7 +96,7 @@ pub(crate) const fn check_lead_time(lead_time: Seconds) -> Result<(), LinkError>
     Ok(())
 }
 
-/// A response time that could be agreed.
+/// Checks that a response time is within the allowed range.
 pub(crate) const fn check_response_time(response_time: Seconds) -> Result<(), HouseError> {
     if response_time.is_zero() || response_time.0 > MAX_PERIOD_SECONDS {
         return Err(HouseError::ResponseTime {
@@ -107,7 +107,7 @@ pub(crate) const fn check_response_time(response_time: Seconds) -> Result<(), Ho
     Ok(())
 }
 
-/// Makes sure that there is room for one more core seat.
+/// Checks that there is room for one more core seat.
 pub(crate) const fn check_core_limit(limit: u32, core: u64) -> Result<(), RoleError> {
     if core >= limit as u64 {
         return Err(RoleError::CoreLimit {

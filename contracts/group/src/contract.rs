@@ -1,9 +1,10 @@
-//! Entry points: they let the sender in and hand on.
+//! The contract's entry points, which authorise the sender and dispatch each message.
 //!
-//! What a call costs: a ballot reads the voter's key and seat, the proposal's record, its tally and the seat's ballot, and
-//! writes the last two, so it costs the same at any text, membership and number of votes, and less than opening the
-//! proposal did. A delegate's looks besides at the at most 50 seats that it speaks for, and writes a ballot for each. A fan-out asks at most 30 seats, each with a fixed gas limit. No list is walked whole but group seats,
-//! links above and the charter's procedures, all of which are bounded in [`crate::limits`].
+//! Every call has a bounded cost. A ballot reads the voter's key and seat, the proposal's record, its tally and the
+//! seat's ballot, and writes the last two. Its cost is independent of the text and the number of members and votes, and
+//! is less than that of opening the proposal. A delegate's ballot also reads up to 50 delegating seats and writes a
+//! ballot for each. A fan-out asks at most 30 seats, each with a fixed gas limit. The only lists read in full are group
+//! seats, links to parent groups and the charter's procedures, all bounded by [`crate::limits`].
 
 #[cfg(not(feature = "library"))]
 use cosmwasm_std::entry_point;
@@ -33,10 +34,10 @@ use crate::{migrations, query};
 
 pub use crate::migrations::{CONTRACT_NAME, CONTRACT_VERSION};
 
-/// Founds a group, or begins to. Anybody.
+/// Founds a group, or starts founding one. Anybody may call it.
 ///
 /// # Errors
-/// A malformed name, charter or seat.
+/// The name, the charter or a seat is invalid.
 #[cfg_attr(not(feature = "library"), entry_point)]
 pub fn instantiate(
     deps: DepsMut,
@@ -48,10 +49,10 @@ pub fn instantiate(
     founding::instantiate(deps, &env, &info, msg)
 }
 
-/// Does what a message says, if its sender may send it; see [`crate::permission::Permission`].
+/// Executes a message if the sender is allowed to send it. See [`crate::permission::Permission`].
 ///
 /// # Errors
-/// As each message's handler says.
+/// The sender is not authorised, or the message's handler fails.
 #[cfg_attr(not(feature = "library"), entry_point)]
 pub fn execute(
     deps: DepsMut,
@@ -63,7 +64,7 @@ pub fn execute(
     dispatch(deps, &env, &info, caller, msg)
 }
 
-/// Hands a message on whose sender was let in: by transaction, or by order.
+/// Routes an authorised message to its handler. The message may come from a transaction or from a signed order.
 #[expect(clippy::too_many_lines, reason = "one arm a message, each a call")]
 pub(crate) fn dispatch(
     deps: DepsMut,
@@ -207,10 +208,10 @@ fn sends(msg: SubMsg) -> Result<Response, ContractError> {
     Ok(Response::new().add_submessage(msg))
 }
 
-/// Takes the answers to messages that the contract sent.
+/// Handles the replies to submessages that the contract sent.
 ///
 /// # Errors
-/// An answer that no group gives.
+/// The reply is unexpected, or is not one that a group would send.
 #[cfg_attr(not(feature = "library"), entry_point)]
 pub fn reply(deps: DepsMut, env: Env, reply: Reply) -> Result<Response, ContractError> {
     let awaited: Awaited = parse(&reply.payload)?;
@@ -290,7 +291,7 @@ pub fn reply(deps: DepsMut, env: Env, reply: Reply) -> Result<Response, Contract
             },
             result,
         ) => {
-            // an answer that no group gives is none, or a broken house could hold up every decision
+            // Treat a malformed answer as no answer. Otherwise a broken house could hold up every decision.
             let answer = match result {
                 SubMsgResult::Ok(answer) => data("the house", &answer.msg_responses).ok(),
                 SubMsgResult::Err(_) => None,
@@ -301,7 +302,7 @@ pub fn reply(deps: DepsMut, env: Env, reply: Reply) -> Result<Response, Contract
     }
 }
 
-/// The data that a neighbour set on its answer.
+/// Decodes the data that another group set on its response.
 fn data<T: Decode>(group: &str, responses: &[MsgResponse]) -> Result<T, LinkError> {
     let none = || LinkError::Answer {
         group: group.into(),
@@ -314,8 +315,8 @@ fn data<T: Decode>(group: &str, responses: &[MsgResponse]) -> Result<T, LinkErro
     parse(bytes).map_err(|_| none())
 }
 
-/// The first field of a protobuf message of bytes, which is all that the chain wraps an answer in: a tag, the length in
-/// steps of seven bits, the bytes.
+/// Extracts the first field of a protobuf message, which is how the chain wraps response data: a tag, a varint length,
+/// and the bytes.
 fn first_field(message: &[u8]) -> Option<&[u8]> {
     let (0x0a, mut rest) = message.split_first().map(|(tag, rest)| (*tag, rest))? else {
         return None;
@@ -332,19 +333,19 @@ fn first_field(message: &[u8]) -> Option<&[u8]> {
     None
 }
 
-/// Answers a question; see [`QueryMsg`].
+/// Answers a query. See [`QueryMsg`].
 ///
 /// # Errors
-/// There is no such thing.
+/// The requested item doesn't exist.
 #[cfg_attr(not(feature = "library"), entry_point)]
 pub fn query(deps: Deps, env: Env, Json(msg): Json<QueryMsg>) -> StdResult<Binary> {
     query::answer(deps, &env, msg).map_err(|error| StdError::msg(error.to_string()))
 }
 
-/// Moves a stored group to this code's version. The group itself, by its own decision.
+/// Migrates a group's state to this code's version. Only the group itself can trigger this, by passing a proposal.
 ///
 /// # Errors
-/// The state is another contract's or a newer version's, or this code can't read its records.
+/// The state belongs to another contract or a newer version, or this code can't read its records.
 #[cfg_attr(not(feature = "library"), entry_point)]
 pub fn migrate(
     deps: DepsMut,

@@ -1,6 +1,6 @@
-//! The group contract: a cooperative, a house, a cell, a committee, a joint venture and a federation are all this one
-//! contract. They differ in who sits in the seats and in what the charter says. A joint venture is a group whose seats
-//! are groups; nothing here assumes a depth.
+//! The group contract. A cooperative, an oversight group (house), a team (cell), a committee, a joint venture and a
+//! federation all run this one contract. They differ only in who holds the seats and in what the charter says. A joint
+//! venture is a group whose seats are held by groups, and nothing here assumes a particular depth of nesting.
 
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
 

@@ -1,4 +1,4 @@
-//! Lets a sender in by the table of who may send what, before anything else happens.
+//! Authorises the sender of each message before its handler runs.
 
 use cosmwasm_std::{Deps, Env, MessageInfo};
 
@@ -13,19 +13,19 @@ use crate::seats::own_wallets::OwnWallets;
 use crate::seats::registry::find_seat;
 use crate::seats::seat::{Seat, no_wallets};
 
-/// Who sent a message, as far as the handler needs it.
+/// The sender of a message, in as much detail as the handler needs.
 pub enum Caller {
-    /// Whoever it is.
+    /// A sender that is not acting for a seat.
     Anybody,
     /// The holder of a seat.
     Seat(SeatId, Box<Seat>),
 }
 
 impl Caller {
-    /// The sender's seat.
+    /// Returns the sender's seat.
     ///
     /// # Errors
-    /// The message is not one that a seat sends.
+    /// The sender is not acting for a seat.
     pub fn seat(self, info: &MessageInfo) -> Result<(SeatId, Seat), PermissionError> {
         match self {
             Self::Seat(id, seat) => Ok((id, *seat)),
@@ -34,11 +34,11 @@ impl Caller {
     }
 }
 
-/// Lets the sender in, or says why not. Coins are taken by `contribute` and `stake`, and by `propose` where a deposit is
-/// due.
+/// Checks that the sender may send the message. Only `contribute`, `stake`, `stake_for` and `propose` (for a deposit)
+/// accept coins.
 ///
 /// # Errors
-/// The sender may not send this message, or sent coins with it.
+/// The sender is not authorised, or the attached coins are unexpected or missing.
 pub fn admit(
     deps: Deps,
     env: &Env,
@@ -95,7 +95,7 @@ fn check_coins(info: &MessageInfo, msg: &ExecuteMsg) -> Result<(), PermissionErr
         (ExecuteMsg::Contribute {}, true) => Err(no_coins("contribute")),
         (ExecuteMsg::Stake {}, true) => Err(no_coins("stake")),
         (ExecuteMsg::StakeFor { .. }, true) => Err(no_coins("stake_for")),
-        // whether a deposit is due, the procedure says
+        // The procedure decides whether a deposit is due, so the handler checks that.
         (
             ExecuteMsg::Contribute {}
             | ExecuteMsg::Stake {}
@@ -127,7 +127,7 @@ pub(crate) fn not_a_member(info: &MessageInfo) -> PermissionError {
     }
 }
 
-/// The seat that the sender acts for alone.
+/// Returns the seat that the sender can act for without other signatures.
 fn acting_seat(deps: Deps, env: &Env, info: &MessageInfo) -> Result<(SeatId, Seat), ContractError> {
     let sender = info.sender.as_str();
     let (id, seat) = find_seat(deps.storage, sender)?
@@ -139,7 +139,7 @@ fn acting_seat(deps: Deps, env: &Env, info: &MessageInfo) -> Result<(SeatId, Sea
     }
 }
 
-/// Whether a seat may send what has this permission.
+/// Checks that a seat has the given permission.
 pub(crate) fn check_seat(
     deps: Deps,
     env: &Env,

@@ -1,4 +1,4 @@
-//! What the contract asks of the chain and of neighbours, read into no more than it needs.
+//! Queries to the chain and to other groups. Each decodes only the fields that it needs.
 
 use cosmwasm_std::{Addr, HexBinary, QuerierWrapper, StdResult, WasmQuery};
 use folkmoot_rules::{Seconds, Status};
@@ -8,7 +8,7 @@ use crate::document::DocumentKind;
 use crate::json::binary;
 use crate::msg::{ProposalId, QueryMsg};
 
-/// What the chain knows of a contract.
+/// The chain's metadata for a contract.
 #[derive(Clone, Debug)]
 pub(crate) struct ContractInfo {
     pub code_id: u64,
@@ -32,22 +32,22 @@ pub(crate) fn checksum(querier: &QuerierWrapper, code_id: u64) -> StdResult<HexB
     Ok(info.field("checksum")?)
 }
 
-/// How many core seats a group has.
+/// Returns a group's number of core seats.
 pub(crate) fn members(querier: &QuerierWrapper, group: &str) -> StdResult<u64> {
     Ok(ask(querier, group, &QueryMsg::Group {})?.field("core_seats")?)
 }
 
-/// How many proposals a group has opened, which is the number of its newest.
+/// Returns how many proposals a group has opened, which is also the id of its newest.
 pub(crate) fn proposals(querier: &QuerierWrapper, group: &str) -> StdResult<ProposalId> {
     Ok(ask(querier, group, &QueryMsg::Group {})?.field("proposals")?)
 }
 
-/// The longest that a group takes to decide what a group above asks.
+/// Returns the longest time that a group takes to decide a mirror.
 pub(crate) fn lead_time(querier: &QuerierWrapper, group: &str) -> StdResult<Seconds> {
     Ok(ask(querier, group, &QueryMsg::Group {})?.field("lead_time")?)
 }
 
-/// The sha-256 of the latest version of a group's document.
+/// Returns the SHA-256 hash of the latest version of a group's document.
 pub(crate) fn document(
     querier: &QuerierWrapper,
     group: &str,
@@ -60,7 +60,7 @@ pub(crate) fn document(
     Ok(ask(querier, group, &latest)?.field("sha256")?)
 }
 
-/// Title, content hash and version of a group's proposal, as it is now.
+/// Returns the current title, content hash and version of a group's proposal.
 pub(crate) fn proposal(
     querier: &QuerierWrapper,
     group: &str,
@@ -74,7 +74,7 @@ pub(crate) fn proposal(
     ))
 }
 
-/// Where a group's proposal stands.
+/// Returns the status of a group's proposal.
 pub(crate) fn status(
     querier: &QuerierWrapper,
     group: &str,

@@ -1,9 +1,8 @@
-//! Answers to questions: everything that a page, a relayer or an auditor needs.
+//! Dispatches queries, which cover everything that the web app, a relayer or an auditor needs.
 //!
-//! Lists are bare arrays. What tells a reader whether there is more is the length of a page: it is as long as was asked for,
-//! 30 unless told and 100 at most, and only the last one is shorter. A list that leaves entries out therefore reads on
-//! until its page is full ([`walk`](crate::storage::walk)), and none looks at entries that it leaves out without a bound: seats and ballots alone
-//! are left out.
+//! Lists are bare arrays, so the length of a page is the only sign that more follows. A page has the requested length
+//! (30 by default, 100 at most), and only the last page is shorter. A filtered list therefore keeps reading until its
+//! page is full (see [`walk`](crate::storage::walk)). The only entries that any list skips are seats and ballots.
 
 use cosmwasm_std::{Binary, Deps, Env};
 
@@ -14,7 +13,7 @@ use crate::msg::cw3::VoterListResponse;
 use crate::msg::cw4::{HooksResponse, MemberListResponse};
 use crate::{ballots, cells, documents, joint, proposals, reviews, roles, seats, treasury};
 
-/// Answers one question.
+/// Routes a query to its handler and serialises the answer.
 pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, ContractError> {
     Ok(match msg {
         QueryMsg::Group {} => binary(&cells::queries::group(deps, env)?),

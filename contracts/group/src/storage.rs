@@ -1,27 +1,28 @@
-//! What the contract remembers, and pages of it. Each record keeps its keys private and offers verbs of the domain.
+//! The index of storage keys, and pagination helpers. Each module keeps its keys private and exposes domain operations.
 //!
-//! Keys have one letter, because each of their bytes is paid for whenever a record is written:
+//! Keys are one letter long, because every byte of a key costs gas on each write:
 //!
-//! | record | keys |
+//! | Module | Keys |
 //! |---|---|
-//! | [`proposals::book`](crate::proposals::book) | `p` proposals, `q` where they stand, `x` texts, `a` actions, `b` ballots, `k` who was asked, `m` mirrors, `e` failures, `T` deposits |
+//! | [`proposals::book`](crate::proposals::book) | `p` proposals, `q` their state, `x` texts, `a` actions, `b` ballots, `m` mirrors, `e` failures, `T` deposits |
 //! | [`ballots::objections`](crate::ballots::objections) | `o` objections |
-//! | [`proposals::versions`](crate::proposals::versions) | `v` what earlier versions were |
+//! | [`proposals::versions`](crate::proposals::versions) | `v` earlier versions |
 //! | [`seats::registry`](crate::seats::registry) | `s` seats, `h` their holders, `w` past weights, `t` totals, `u` past totals, `g` group seats, `f` former groups |
-//! | [`roles::roster`](crate::roles::roster) | `R` who holds an office, `Q` nominations and the use of allowances, `A` what allowances paid |
-//! | [`charter::charters`](crate::charter::charters) | `c` in force, `d` replaced |
+//! | [`roles::roster`](crate::roles::roster) | `R` office holders, `Q` nominations and the use of allowances, `A` allowance payments |
+//! | [`charter::charters`](crate::charter::charters) | `c` the current charter, `d` earlier charters |
 //! | [`cells::group`](crate::cells::group) | `i` the group itself |
-//! | [`reviews::houses`](crate::reviews::houses) | `H` houses of this group, `J` groups it reviews, `N` notices, `O` concerns, `Z` ratifications passed in silence, `K` notices without an answer |
-//! | [`joint::farewells`](crate::joint::farewells) | `F` farewells that were not heard |
-//! | [`joint::decided`](crate::joint::decided) | `E` proposals in groups above that a decision opened |
-//! | [`joint::uplinks`](crate::joint::uplinks) | `l` links to groups above |
+//! | [`reviews::houses`](crate::reviews::houses) | `H` houses of this group, `J` groups it reviews, `N` notices, `O` concerns, `Z` unanswered ratifications, `K` unanswered notices |
+//! | [`joint::asks`](crate::joint::asks) | `k` asks to group seats |
+//! | [`joint::farewells`](crate::joint::farewells) | `F` undelivered farewells |
+//! | [`joint::decided`](crate::joint::decided) | `E` proposals in parent groups that a decision opened |
+//! | [`joint::uplinks`](crate::joint::uplinks) | `l` links to parent groups |
 //! | [`documents::archive`](crate::documents::archive) | `D` documents, `U` the latest version of each |
 //! | [`cells::subgroups`](crate::cells::subgroups) | `B` groups that this one founded |
-//! | [`treasury::ledger`](crate::treasury::ledger) | `y` the treasury's sums, `Y` those that only strangers gave, `G` in which order, `L` claims |
+//! | [`treasury::ledger`](crate::treasury::ledger) | `y` totals of known denominations, `Y` totals of shelved denominations, `G` the shelf order, `L` claims |
 //! | [`treasury::stakes`](crate::treasury::stakes) | `S` stakes and pledges, `C` cycles, `n` past pledges, `j` when a seat changed hands |
 //! | [`treasury::payouts`](crate::treasury::payouts) | `P` pay-out addresses |
-//! | [`seats::delegations`](crate::seats::delegations) | `V` delegations, `W` past ones, `X` for whom a delegate speaks |
-//! | [`orders::carried`](crate::orders::carried) | `z` orders that were carried, `r` orders that were cancelled |
+//! | [`seats::delegations`](crate::seats::delegations) | `V` delegations, `W` past delegations, `X` each delegate's delegators |
+//! | [`orders::carried`](crate::orders::carried) | `z` used orders, `r` cancelled orders |
 //! | [`seats::keys`](crate::seats::keys) | `I` recovery plans, recoveries, and which wallet began a pending change |
 //! | [`crate::migrations`] | `contract_info`, as cw2 names it |
 
@@ -35,19 +36,19 @@ use crate::msg::SeatId;
 /// The namespaces of all [`Table`](crate::table::Table)s. The other namespaces hold JSON, which has no version.
 pub(crate) const TABLES: &[u8] = b"ABCDFHIJKLNOPQRSTUVWXYZabdklnopqsuvxy";
 
-/// The length of a page: as asked for, within the bound.
+/// Returns the page size: the requested limit or the default, capped at the maximum.
 pub(crate) fn page(limit: Option<u32>) -> usize {
     usize::try_from(limit.unwrap_or(DEFAULT_PAGE).min(MAX_PAGE)).unwrap_or_default()
 }
 
-/// The first item behind a key.
+/// Returns the range bound that starts after a key.
 pub(crate) fn after<'a, K: cw_storage_plus::PrimaryKey<'a>>(
     key: Option<impl Into<K>>,
 ) -> Option<Bound<'a, K>> {
     key.map(|key| Bound::exclusive(key))
 }
 
-/// Reads on until there are as many as wanted of those to be kept, or no more at all: only the last page is short.
+/// Reads pages until `wanted` items pass the filter or none are left, so that only the last page of a list is short.
 pub(crate) fn walk<T, U>(
     mut behind: Option<SeatId>,
     wanted: usize,
@@ -69,7 +70,7 @@ pub(crate) fn walk<T, U>(
     Ok(kept)
 }
 
-/// A neighbour's words on one line of signs that can be seen, cut to what is kept, at a character's end.
+/// Reduces another contract's error text to one line of visible characters, truncated at a character boundary.
 pub(crate) fn shortened(reason: &str) -> String {
     let mut reason = visible(reason, false);
     let mut end = MAX_FAILURE.min(reason.len());

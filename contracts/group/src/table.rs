@@ -1,5 +1,5 @@
-//! Stored records: keys as cw-storage-plus makes them, values as postcard writes them. A stored byte costs 30 gas and a
-//! read one 3, so field names and decimal digits have no place in a record.
+//! Typed storage, with cw-storage-plus keys and postcard-encoded values. Writing a byte costs 30 gas and reading one
+//! costs 3, so records contain no field names or decimal digits.
 
 use std::marker::PhantomData;
 
@@ -19,26 +19,25 @@ const VERSION: Version = 1;
 const RETIRED: Version = 2;
 const _: () = assert!(VERSION != RETIRED);
 
-/// One record.
+/// A single stored record.
 pub struct Single<T>(Item<()>, PhantomData<T>);
 
 impl<T: Encode + Decode> Single<T> {
-    /// The record under a key.
+    /// Declares a record under a key.
     pub const fn new(key: &'static str) -> Self {
         Self(Item::new(key), PhantomData)
     }
 
-    /// The record, if it was written.
+    /// Loads the record if it exists.
     pub fn may_load(&self, storage: &dyn Storage) -> StdResult<Option<T>> {
         read(storage, self.0.as_slice())
     }
 
-    /// The record.
+    /// Loads the record, and fails if it doesn't exist.
     pub fn load(&self, storage: &dyn Storage) -> StdResult<T> {
         found(read(storage, self.0.as_slice())?, self.0.as_slice())
     }
 
-    /// Writes it.
     pub fn save(&self, storage: &mut dyn Storage, value: &T) {
         write(storage, self.0.as_slice(), value);
     }
@@ -52,7 +51,7 @@ pub struct Table<K, T> {
 }
 
 impl<'a, K: PrimaryKey<'a>, T: Encode + Decode> Table<K, T> {
-    /// The records under a namespace.
+    /// Declares a table under a namespace.
     pub const fn new(namespace: &'static str) -> Self {
         Self {
             namespace,
@@ -61,23 +60,21 @@ impl<'a, K: PrimaryKey<'a>, T: Encode + Decode> Table<K, T> {
         }
     }
 
-    /// A record, if there is one under that key.
+    /// Loads a record if it exists.
     pub fn may_load(&self, storage: &dyn Storage, key: K) -> StdResult<Option<T>> {
         read(storage, &self.keys.key(key))
     }
 
-    /// The record under a key.
+    /// Loads a record, and fails if it doesn't exist.
     pub fn load(&self, storage: &dyn Storage, key: K) -> StdResult<T> {
         let key = self.keys.key(key);
         found(read(storage, &key)?, &key)
     }
 
-    /// Writes a record.
     pub fn save(&self, storage: &mut dyn Storage, key: K, value: &T) {
         write(storage, &self.keys.key(key), value);
     }
 
-    /// Removes a record.
     pub fn remove(&self, storage: &mut dyn Storage, key: K) {
         self.keys.remove(storage, key);
     }
@@ -89,7 +86,7 @@ where
     K::Output: 'static,
     T: Decode,
 {
-    /// The records between two keys, each with what its key is the number or name of.
+    /// Iterates over the records between two bounds, converting each key to `I`.
     pub fn range<'c, I: From<K::Output>>(
         &self,
         storage: &'c dyn Storage,
@@ -101,13 +98,13 @@ where
         range::<I, K, T>(storage, &all, min, max, order)
     }
 
-    /// The highest key.
+    /// Returns the highest key.
     pub fn last_key(&self, storage: &dyn Storage) -> StdResult<Option<K::Output>> {
         let mut keys = self.keys.keys(storage, None, None, Order::Descending);
         keys.next().transpose()
     }
 
-    /// The keys of all records.
+    /// Iterates over all keys in ascending order.
     pub fn keys<'c>(
         &self,
         storage: &'c dyn Storage,
@@ -123,7 +120,7 @@ where
     <K::Suffix as KeyDeserialize>::Output: 'static,
     T: Decode,
 {
-    /// The records whose keys begin so, each with what the rest of its key is the number or name of.
+    /// Iterates over the records with a key prefix, converting the rest of each key to `I`.
     pub fn under<'c, I: From<<K::Suffix as KeyDeserialize>::Output>>(
         &self,
         storage: &'c dyn Storage,
@@ -154,7 +151,7 @@ where
         .map(|(key, value)| Ok((K::from_vec(key)?.into(), parsed(&value)?)))
 }
 
-/// What all keys under a prefix begin with: the namespace and each part, behind its length.
+/// Encodes a key prefix: the namespace and each part, each preceded by its length.
 fn begin(namespace: &str, parts: &[Key]) -> Vec<u8> {
     let parts = parts.iter().map(AsRef::as_ref);
     let mut bytes = Vec::new();

@@ -1,15 +1,15 @@
-//! Changes that can be taken back.
+//! A storage wrapper whose writes can be rolled back.
 
 use cosmwasm_std::{Order, Record, Storage};
 
-/// A storage that remembers what stood where it writes.
+/// Writes through to the underlying storage, and logs each previous value.
 pub(crate) struct Undoable<'a> {
     base: &'a mut dyn Storage,
     before: Vec<(Vec<u8>, Option<Vec<u8>>)>,
 }
 
 impl<'a> Undoable<'a> {
-    /// Nothing is changed yet.
+    /// Wraps a storage with an empty undo log.
     pub(crate) const fn over(base: &'a mut dyn Storage) -> Self {
         Self {
             base,
@@ -17,7 +17,7 @@ impl<'a> Undoable<'a> {
         }
     }
 
-    /// Takes all changes back.
+    /// Rolls back all writes.
     pub(crate) fn undo(self) {
         for (key, value) in self.before.into_iter().rev() {
             match value {
@@ -81,7 +81,7 @@ mod tests {
     }
 
     proptest! {
-        /// What is written stands there at once, and nothing of it once it is taken back.
+        /// Writes are visible immediately, and undoing them leaves no trace.
         #[test]
         fn changes_are_made_and_taken_back(
             before in vec((0_u8..20, any::<Option<u8>>()), 0..20),

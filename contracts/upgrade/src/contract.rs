@@ -17,7 +17,7 @@ use folkmoot_wire::{Decode, Encode, Tree, to_json};
 use crate::records::{self, SeatSummary};
 use crate::state;
 
-/// The number of storage entries in a batch, unless the caller names another.
+/// The default number of storage entries in a batch.
 pub const DEFAULT_BATCH: u32 = 1_000;
 /// A batch also ends once it holds this many bytes, because proposal texts are large and a stored byte costs 30 gas.
 const BATCH_BYTES: usize = 150_000;

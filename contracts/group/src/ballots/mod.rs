@@ -1,7 +1,7 @@
-//! Ballots: by transaction and signed, and the objections among them.
+//! Ballots, sent by transaction or signed off chain, and the objections that they raise.
 //!
-//! Stored: [`objections`]; ballots themselves in the proposals' book. Messages: [`vote`], with [`signatures`] for those that others carry.
-//! Answers: [`queries`], of objections and earlier versions.
+//! [`vote`] handles the messages, and [`signatures`] verifies signed ballots. [`objections`] stores objections; the
+//! ballots themselves are stored with their proposal. [`queries`] lists objections and earlier versions.
 
 pub(crate) mod objections;
 pub(crate) mod queries;

@@ -1,4 +1,4 @@
-//! Objections: each block's reason and how it ended, by version and seat.
+//! Storage for objections: the reason for each block and how it ended, by proposal version and seat.
 
 use cosmwasm_std::{StdResult, Storage};
 use folkmoot_wire::{Decode, Encode};
@@ -8,19 +8,18 @@ use crate::msg::{ObjectionRef, ProposalId, Resolution, SeatId};
 use crate::storage::{after, page};
 use crate::table::Table;
 
-/// By proposal, and by version and seat in one number, so that they come in that order.
+/// Keyed by proposal, then by version and seat packed into one number, so that entries sort in that order.
 const OBJECTIONS: Table<(u64, u64), StoredObjection> = Table::new("o");
 
-/// An objection as stored.
+/// One seat's objection to one version of a proposal.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub struct StoredObjection {
-    /// Why.
     pub reason: String,
-    /// When it was raised, unix seconds.
+    /// When the objection was raised, in Unix seconds.
     pub at: u64,
-    /// For a group seat's, the mirror in which the group decided it.
+    /// For a group seat, the mirror in which that group decided to object.
     pub mirror: Option<ProposalId>,
-    /// How and when its seat took it back, unix seconds.
+    /// How the seat resolved the objection and when, in Unix seconds.
     pub ended: Option<(Resolution, u64)>,
 }
 
@@ -28,7 +27,7 @@ fn number(version: u32, seat: SeatId) -> u64 {
     u64::from(version).wrapping_shl(32) | u64::from(seat.0)
 }
 
-/// Raises a seat's objection to a version; one that it had taken back is raised anew.
+/// Records a seat's objection to a version, replacing any objection that the seat has resolved.
 pub(crate) fn raise(
     storage: &mut dyn Storage,
     id: ProposalId,
@@ -38,7 +37,7 @@ pub(crate) fn raise(
     OBJECTIONS.save(storage, (id.0, number(version, seat)), objection);
 }
 
-/// Ends a seat's objection to a version, if there is one.
+/// Marks a seat's objection to a version as resolved. Does nothing if the seat has not objected.
 pub(crate) fn end(
     storage: &mut dyn Storage,
     id: ProposalId,

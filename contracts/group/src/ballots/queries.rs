@@ -1,4 +1,4 @@
-//! What stood in a proposal's way, and what its earlier versions were.
+//! Queries for a proposal's objections and earlier versions.
 
 use cosmwasm_std::{Deps, Env};
 use folkmoot_rules::{HouseWord, Outcome, Phase};

@@ -1,4 +1,4 @@
-//! Who signed a ballot or an order, and whether they did.
+//! Identifies the signers of a ballot or an order, and verifies their signatures.
 
 use cosmwasm_std::{Api, StdResult, Storage};
 use folkmoot_rules::{Curves, Proof, ProofError, Signer, check_proof};
@@ -9,17 +9,17 @@ use crate::seats::registry::find_seat;
 use crate::seats::seat::{Seat, no_wallets};
 use crate::wallet::{compact, signer};
 
-/// The wallets that signed something, each once, of one seat and at least as many as it needs. Whether they did is another matter:
-/// [`Signers::check`].
+/// The distinct wallets that claim to have signed for one seat. They are enough to act for it, but their signatures are
+/// unverified until [`Signers::check`] succeeds.
 pub(crate) struct Signers {
-    /// For whom they act.
+    /// The seat that the signers act for.
     pub seat: (SeatId, Seat),
-    /// Their keys, as written and compact.
+    /// Each signer's key, in text form and in compact form.
     keys: Vec<(String, Vec<u8>)>,
 }
 
 impl Signers {
-    /// The one seat for which all signers act, if they are at least as many as it needs.
+    /// Finds the seat that all signers act for, and checks that there are as many signers as the seat requires.
     pub(crate) fn find(
         storage: &dyn Storage,
         signatures: &[WalletSignature],
@@ -61,7 +61,8 @@ impl Signers {
         Ok(Self { seat, keys })
     }
 
-    /// The one key that signs without being a wallet of the seat. The act's handler checks that it may.
+    /// Accepts a single signer that is not a wallet of the seat. The message's handler must check that the key is
+    /// authorised.
     pub(crate) fn outsider(
         seat: (SeatId, Seat),
         signatures: &[WalletSignature],
@@ -81,24 +82,24 @@ impl Signers {
         Ok(Self { seat, keys })
     }
 
-    /// The first signer's key, as written.
+    /// Returns the first signer's key in text form.
     pub(crate) fn first(&self) -> &str {
         self.keys.first().map_or("", |(key, _)| key)
     }
 
-    /// The signer of that key, as written.
+    /// Looks up a signer by key, ignoring case, and returns the key in text form.
     pub(crate) fn named(&self, key: &str) -> Option<&str> {
         let mut keys = self.keys.iter().map(|(key, _)| key.as_str());
         keys.find(|own| own.eq_ignore_ascii_case(key))
     }
 
-    /// The signers' keys, compact.
+    /// Returns the seat and the signers' compact keys.
     pub(crate) fn into_keys(self) -> ((SeatId, Seat), Vec<Vec<u8>>) {
         let keys = self.keys.into_iter().map(|(_, key)| key).collect();
         (self.seat, keys)
     }
 
-    /// Checks that each of them signed. Typed digest and text are made only where a wallet signed such a one.
+    /// Verifies every signature. The typed digest and the text are each computed only if some signature needs them.
     pub(crate) fn check(
         &self,
         api: &dyn Api,
@@ -149,7 +150,7 @@ fn seat_of(storage: &dyn Storage, key: &str, now: u64) -> StdResult<Option<(Seat
     Ok(find_seat(storage, key)?.filter(|(_, seat)| seat.acts(key, now)))
 }
 
-/// The curves, as the chain computes them.
+/// Elliptic curve operations provided by the chain.
 struct Host<'a>(&'a dyn Api);
 
 impl Curves for Host<'_> {

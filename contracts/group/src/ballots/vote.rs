@@ -1,6 +1,8 @@
-//! Ballots, by transaction or signed off chain and carried by anybody. A ballot reads the voter's seat, the proposal's
-//! record and its tally, and writes the ballot and the tally: nothing that grows with text, members or votes. For whom else a
-//! delegate's ballot counts, [`crate::seats::delegating`] says.
+//! Casts ballots, which arrive by transaction or are signed off chain and submitted by anybody.
+//!
+//! A ballot reads the voter's seat, the proposal's record and its tally, and writes the ballot and the tally. None of
+//! these grows with the proposal's text or the number of members or votes. [`crate::seats::delegating`] decides which
+//! other seats a delegate's ballot counts for.
 
 use cosmwasm_std::{Api, DepsMut, Env, MessageInfo, Response, StdResult, Storage};
 use folkmoot_rules::{
@@ -25,7 +27,7 @@ use crate::wallet::compact;
 /// Message: casts the sender's ballot.
 ///
 /// # Errors
-/// The sender has no vote, the proposal is not open, or the seat has voted.
+/// The sender has no vote, the proposal is not open, or the seat has already voted.
 #[inline(never)]
 pub fn vote(
     deps: DepsMut,
@@ -49,10 +51,11 @@ pub fn vote(
     Ok(Response::new().add_events(events))
 }
 
-/// Message: the sender's seat takes back its own objection, while resolving. Once no block is left the proposal is decided.
+/// Message: resolves the sender's own objection during the resolving phase. The proposal is decided once no block
+/// remains.
 ///
 /// # Errors
-/// The proposal is not resolving, or the seat has no objection that stands.
+/// The proposal is not in the resolving phase, or the seat has no open objection.
 #[inline(never)]
 pub fn resolve_objection(
     deps: DepsMut,
@@ -85,7 +88,8 @@ pub fn resolve_objection(
     Ok(Response::new().add_events(events))
 }
 
-/// Message: carries signed ballots. Each has a result of its own, told as event and in the message's data.
+/// Message: casts a batch of signed ballots. Each succeeds or fails separately, and its result is reported in an event
+/// and in the response data.
 ///
 /// # Errors
 /// The proposal is not open, or the batch is empty or too large.
@@ -130,7 +134,7 @@ pub fn cast_ballots(
     Ok(response.set_data(binary(&results)))
 }
 
-/// A proposal that takes ballots now.
+/// A proposal that currently accepts ballots.
 pub(crate) struct OpenProposal {
     pub(crate) id: ProposalId,
     pub(crate) proposal: Proposal,
@@ -139,10 +143,11 @@ pub(crate) struct OpenProposal {
     height: Height,
 }
 
-/// The phase in which a proposal takes ballots now; while resolving these are the words of those who object.
+/// Returns the phase in which the proposal currently accepts ballots. In the resolving phase, only objectors can cast
+/// one.
 ///
 /// # Errors
-/// It takes none.
+/// The proposal accepts no ballots.
 pub(crate) fn phase_for_ballots(
     storage: &dyn Storage,
     env: &Env,
@@ -155,12 +160,12 @@ pub(crate) fn phase_for_ballots(
     }
 }
 
-/// A ballot on its way in.
+/// A ballot that has not been counted yet.
 struct Ballot {
     choice: Choice,
     reason: String,
     by: Vec<Vec<u8>>,
-    /// Named on signed ballots; a transaction's is the next.
+    /// Set for signed ballots. A ballot sent by transaction takes the next revision.
     revision: Option<u32>,
 }
 
@@ -181,7 +186,7 @@ impl OpenProposal {
         })
     }
 
-    /// What the ballots of the round come to.
+    /// Returns the tally of the current round.
     const fn tally(&mut self) -> &mut Tally {
         self.proposal.tally_mut(self.phase)
     }
@@ -250,7 +255,7 @@ impl OpenProposal {
             .collect())
     }
 
-    /// The seat's next revision, which a signed ballot must name.
+    /// Returns the seat's next revision, after checking that a signed ballot names it and that the seat may vote again.
     fn revision(
         &self,
         seat: SeatId,
@@ -275,7 +280,8 @@ impl OpenProposal {
         Ok(next)
     }
 
-    /// Whether the round's rule knows the choice. While resolving nobody votes, but who blocks may stop doing so.
+    /// Checks that the round's rule allows the choice. In the resolving phase, the only valid ballot is one that lifts
+    /// a block.
     fn check_choice(
         &self,
         seat: SeatId,
@@ -305,7 +311,7 @@ impl OpenProposal {
         }
     }
 
-    /// Counts a ballot in the place of the one before.
+    /// Counts a ballot in place of the seat's previous one.
     pub(crate) fn count(
         &mut self,
         seat: SeatId,
@@ -325,7 +331,8 @@ impl OpenProposal {
         Ok(())
     }
 
-    /// An objection has a life of its own: the ballot that raised it may be gone.
+    /// Raises or resolves the seat's objection. Objections are stored separately because a later ballot overwrites the
+    /// block.
     fn keep_objection(
         &self,
         storage: &mut dyn Storage,

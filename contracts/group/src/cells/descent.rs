@@ -1,4 +1,4 @@
-//! Founding subgroups: each is a contract of its own, whose admin is itself from its first moment.
+//! Founds subgroups. Each subgroup is a separate contract, and is its own admin from the start.
 
 use cosmwasm_std::{Binary, DepsMut, Env, Response, StdError, WasmMsg, instantiate2_address};
 
@@ -15,7 +15,7 @@ use crate::querier;
 use crate::treasury::funds;
 use crate::wallet::Holder;
 
-/// Refuses at the door what could never be founded.
+/// Rejects a subgroup that could never be founded, at the time it is proposed.
 pub(crate) fn check(place: Place<'_>, spec: &SubgroupSpec) -> Result<(), ContractError> {
     check_name("group's name", &spec.name)?;
     if spec.seats.len() > MAX_SEATS_A_MESSAGE {
@@ -37,7 +37,7 @@ pub(crate) fn check(place: Place<'_>, spec: &SubgroupSpec) -> Result<(), Contrac
     Ok(())
 }
 
-/// Refuses seats that the new group would refuse, and gives what those of groups ask of its charter.
+/// Rejects seats that the new group would reject. Returns the constraints that its group seats place on its charter.
 fn check_seats(place: Place<'_>, spec: &SubgroupSpec) -> Result<AgreedFigures, ContractError> {
     let mut agreed = AgreedFigures::default();
     let mut core: u64 = 0;
@@ -70,15 +70,15 @@ fn check_seats(place: Place<'_>, spec: &SubgroupSpec) -> Result<AgreedFigures, C
     Ok(agreed)
 }
 
-/// What is left of a subgroup comes back to the group that founded it, unless its charter says otherwise.
+/// Makes the founding group the subgroup's heir, unless the subgroup's charter names another.
 fn inherit(charter: &mut CharterSpec, env: &Env) {
     if charter.heir.is_none() {
         charter.heir = Some(env.contract.address.to_string());
     }
 }
 
-/// Action: founds a group of this contract's own code. Its address follows from the decision and the action's place in
-/// it, so it can be told before the decision is executed.
+/// Action: founds a group that runs the same code as this contract. Its address is derived from the proposal id and the
+/// action's index, so it can be predicted before execution.
 pub(crate) fn found(
     deps: &mut DepsMut,
     env: &Env,

@@ -1,4 +1,4 @@
-//! Whether the group has ended: at its sunset, when nobody is left who could decide, or when nobody ever could.
+//! Detects that the group has ended: its sunset has passed, its last voter has left, or it never had a voter.
 
 use cosmwasm_std::{DepsMut, Env, Storage};
 
@@ -7,10 +7,10 @@ use crate::error::{ContractError, WindingError};
 use crate::limits::MAX_WAIT_SECONDS;
 use crate::seats::registry;
 
-/// Makes sure that the group can decide nothing any more, or never could.
+/// Checks that the group can no longer decide anything, or never could.
 ///
 /// # Errors
-/// It can, or it may yet begin to.
+/// The group can still decide, or may yet become able to.
 pub(crate) fn must_have_ended(deps: &DepsMut, env: &Env) -> Result<Group, ContractError> {
     let group = Group::load(deps.storage)?;
     if has_ended(deps.storage, env)? {
@@ -32,7 +32,7 @@ pub(crate) fn must_have_ended(deps: &DepsMut, env: &Env) -> Result<Group, Contra
     .into())
 }
 
-/// Whether the group's sunset has come, no seat is left that could decide, or for a long time none ever was.
+/// Whether the sunset has passed, the last voting seat has left, or the wait for a first voting seat has expired.
 pub(crate) fn has_ended(storage: &dyn Storage, env: &Env) -> Result<bool, ContractError> {
     let group = Group::load(storage)?;
     if group.is_over(env) {
@@ -46,7 +46,7 @@ pub(crate) fn has_ended(storage: &dyn Storage, env: &Env) -> Result<bool, Contra
     })
 }
 
-/// Until when somebody may still come who decides, unix seconds.
+/// Returns the deadline for the group to get its first voting seat, in Unix seconds.
 pub(crate) fn waits_until(group: &Group) -> u64 {
     let began = group.founded_at.unwrap_or(group.created_at);
     began.saturating_add(MAX_WAIT_SECONDS)

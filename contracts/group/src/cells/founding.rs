@@ -1,4 +1,4 @@
-//! Founding: a name, a charter and the first seats, in one message or several.
+//! Founds a group with a name, a charter and its first seats, in one message or several.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
 
@@ -13,10 +13,10 @@ use crate::limits::MAX_SEATS_A_MESSAGE;
 use crate::msg::{Height, InstantiateMsg, SeatSpec};
 use crate::seats::{membership, registry};
 
-/// Begins a group; completes it if the message says so.
+/// Starts founding a group, and completes the founding if the message asks for that.
 ///
 /// # Errors
-/// A malformed name, charter or seat.
+/// The name, the charter or a seat is invalid.
 #[inline(never)]
 pub fn instantiate(
     mut deps: DepsMut,
@@ -46,10 +46,10 @@ pub fn instantiate(
     Ok(response)
 }
 
-/// Adds founding seats.
+/// Message: adds founding seats.
 ///
 /// # Errors
-/// Founding is complete, or a seat is malformed or taken.
+/// The founding is complete, a seat is invalid, or its holder already has a seat.
 #[inline(never)]
 pub fn add_seats(
     mut deps: DepsMut,
@@ -60,10 +60,10 @@ pub fn add_seats(
     admit_all(&mut deps, env, seats)
 }
 
-/// Completes the founding.
+/// Message: completes the founding.
 ///
 /// # Errors
-/// It is complete already.
+/// The founding is already complete.
 #[inline(never)]
 pub fn found(mut deps: DepsMut, env: &Env) -> Result<Response, ContractError> {
     let group = unfounded(&deps)?;

@@ -1,4 +1,4 @@
-//! The group itself: its name, and whether it may act yet.
+//! The group's own record, and the checks for whether the group may act.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, StdResult, Storage};
 use folkmoot_wire::{Decode, Encode};
@@ -10,57 +10,55 @@ use crate::table::Single;
 
 const GROUP: Single<Group> = Single::new("i");
 
-/// The group's own record.
+/// The group's name and life cycle.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub struct Group {
-    /// Its name.
     pub name: String,
-    /// Who may complete the founding.
+    /// The account that may complete the founding.
     pub founder: Addr,
-    /// When that was done, unix seconds.
+    /// When the founding was completed, in Unix seconds.
     pub founded_at: Option<u64>,
-    /// Whether it is known that nobody but the group can change its code. Only the group itself could undo that, and
-    /// none of its actions does.
+    /// Caches the fact that no outside admin can change the group's code. Only the group could undo that, and no action
+    /// does.
     pub sealed: bool,
-    /// When it ends, unix seconds, as the charter in force says.
+    /// When the group ends, in Unix seconds. Copied from the current charter.
     #[serde(default)]
     pub sunset: Option<u64>,
-    /// When it was begun, unix seconds.
+    /// When the contract was instantiated, in Unix seconds.
     #[serde(default)]
     pub created_at: u64,
 }
 
 impl Group {
-    /// The record.
+    /// Loads the record.
     ///
     /// # Errors
-    /// Only where the store is damaged.
+    /// Fails only if storage is corrupt.
     pub fn load(storage: &dyn Storage) -> StdResult<Self> {
         GROUP.load(storage)
     }
 
-    /// Keeps the record.
     pub fn save(&self, storage: &mut dyn Storage) {
         GROUP.save(storage, self);
     }
 
-    /// Whether its sunset has come.
+    /// Whether the group's sunset has passed.
     #[must_use]
     pub fn is_over(&self, env: &Env) -> bool {
         let now = env.block.time.seconds();
         self.sunset.is_some_and(|sunset| now >= sunset)
     }
 
-    /// The end of a period, which is the sunset's where that comes before.
+    /// Caps a deadline at the group's sunset.
     #[must_use]
     pub fn ends_before(&self, deadline: u64) -> u64 {
         self.sunset.map_or(deadline, |sunset| deadline.min(sunset))
     }
 
-    /// Makes sure that its sunset has not come.
+    /// Checks that the group is still before its sunset.
     ///
     /// # Errors
-    /// It has.
+    /// The sunset has passed.
     pub fn must_last(&self, env: &Env) -> Result<(), ContractError> {
         match self.sunset {
             Some(sunset) if self.is_over(env) => Err(FoundingError::Over {
@@ -73,10 +71,10 @@ impl Group {
         }
     }
 
-    /// Makes sure that the group is founded, sealed and not over: else it opens nothing, takes nothing and gets no link.
+    /// Loads the group and checks that it may open proposals, accept coins and form links.
     ///
     /// # Errors
-    /// It is not founded, its admin is somebody else, or its sunset has come.
+    /// The group is not founded, has an outside admin, or is past its sunset.
     pub fn ready(deps: &mut DepsMut, env: &Env) -> Result<Self, ContractError> {
         let mut group = Self::load(deps.storage)?;
         if group.founded_at.is_none() {
@@ -92,7 +90,7 @@ impl Group {
     }
 }
 
-/// Reads from the chain that the contract's admin is itself or nobody.
+/// Checks on chain that the contract is its own admin or has no admin.
 pub(crate) fn check_sealed(deps: Deps, env: &Env) -> Result<(), ContractError> {
     let info = querier::contract_info(&deps.querier, &env.contract.address)?;
     match info.admin {

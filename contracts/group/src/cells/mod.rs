@@ -1,7 +1,7 @@
-//! The group itself: its founding, its subgroups, its end.
+//! The group's life cycle: its founding, its subgroups and its end.
 //!
-//! Stored: [`group`], [`subgroups`]. Messages and actions: [`founding`], [`descent`] for a group below, [`winding`] up what has [`ended`].
-//! Answers: [`queries`].
+//! [`group`] and [`subgroups`] hold the records. [`founding`] founds this group, and [`descent`] founds subgroups.
+//! [`winding`] winds up a group that has [`ended`]. [`queries`] answers queries.
 
 pub(crate) mod descent;
 pub(crate) mod ended;

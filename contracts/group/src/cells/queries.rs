@@ -1,4 +1,4 @@
-//! The group, its charter and its links above.
+//! Queries for the group, its charter, its links to parent groups and its subgroups.
 
 use cosmwasm_std::{Deps, Env};
 
@@ -37,7 +37,7 @@ pub(crate) fn group(deps: Deps, env: &Env) -> Result<GroupView, ContractError> {
     })
 }
 
-/// What the first act of the group will find; until then it is not stored.
+/// Asks the chain whether the group is sealed. The record caches the answer only once the group first acts.
 fn sealed_by_chain(deps: Deps, env: &Env) -> bool {
     let own = env.contract.address.as_str();
     querier::contract_info(&deps.querier, own)

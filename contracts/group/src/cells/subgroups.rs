@@ -1,4 +1,4 @@
-//! The groups that this one founded.
+//! Storage for the groups that this group has founded.
 
 use cosmwasm_std::{Order, StdResult, Storage};
 use folkmoot_wire::{Decode, Encode};
@@ -10,29 +10,28 @@ use crate::table::Table;
 
 const SUBGROUPS: Table<u32, Subgroup> = Table::new("B");
 
-/// A group that this one founded.
+/// A group that this group founded.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub struct Subgroup {
-    /// Its contract.
     pub address: String,
-    /// The name that it was founded under.
+    /// The name at the time of founding.
     pub name: String,
-    /// The decision that founded it.
+    /// The proposal that founded the subgroup.
     pub proposal: ProposalId,
-    /// When, unix seconds.
+    /// When the subgroup was founded, in Unix seconds.
     pub at: u64,
-    /// In which block.
+    /// The block in which it was founded.
     pub height: Height,
 }
 
-/// Remembers one.
+/// Appends a subgroup to the list.
 pub(crate) fn remember(storage: &mut dyn Storage, subgroup: &Subgroup) -> StdResult<()> {
     let number = SUBGROUPS.last_key(storage)?.unwrap_or_default();
     SUBGROUPS.save(storage, number.saturating_add(1), subgroup);
     Ok(())
 }
 
-/// A page of them.
+/// Returns a page of subgroups, in founding order.
 pub(crate) fn list(
     storage: &dyn Storage,
     start_after: Option<u32>,

@@ -1,5 +1,4 @@
-//! The end of a group: at its sunset, when nobody is left who could decide, or when nobody ever could. What nobody else has
-//! a claim to is due to the heir.
+//! Winds up a group that has ended. Any money that nobody else has a claim to goes to the heir.
 
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
 
@@ -13,11 +12,11 @@ use crate::proposals::decision::assess;
 use crate::treasury::funds::bequeath;
 use crate::treasury::ledger;
 
-/// Message: makes the common fund due to the heir, once the group has ended. It can be called again when more is there.
+/// Message: turns the common fund of an ended group into a claim of the heir. Call it again if more money arrives.
 ///
 /// # Errors
-/// The group can still decide, or has decided what is not done yet; too many denominations are named, or nothing of them is
-/// there.
+/// The group can still decide, a proposal may still be executed, too many denominations are named, or the fund holds
+/// none of them.
 #[inline(never)]
 pub fn wind_up(
     mut deps: DepsMut,
@@ -27,14 +26,15 @@ pub fn wind_up(
     let group = must_have_ended(&deps, env)?;
     must_be_done(deps.storage, env)?;
     let (_, charter) = charter_in_force(deps.storage)?;
-    // Where the charter names none it is who founded the group: of a subgroup, the group that founded it.
+    // The default heir is the founder, which for a subgroup is the group that founded it.
     let heir = charter.spec().heir.clone();
     let heir = Claimant::Address(heir.unwrap_or_else(|| group.founder.into_string()));
     let denoms = named(deps.storage, denoms)?;
     bequeath(&mut deps, env, &heir, &denoms)
 }
 
-/// Makes sure that nothing of the hundred latest proposals may still be carried out: nobody's call takes the coins for it away.
+/// Checks that none of the latest 100 proposals can still be executed, so that winding up can't take the coins that one
+/// needs.
 fn must_be_done(storage: &dyn Storage, env: &Env) -> Result<(), ContractError> {
     for (proposal, found) in book::list(storage, None, Some(u32::MAX), true)? {
         if found.acts() && !assess(storage, env, &found)?.status.is_final() {
@@ -44,7 +44,7 @@ fn must_be_done(storage: &dyn Storage, env: &Env) -> Result<(), ContractError> {
     Ok(())
 }
 
-/// These denominations, each once; unless named, those that the treasury shows.
+/// Deduplicates the denominations. An empty list defaults to those that the treasury query shows.
 fn named(storage: &dyn Storage, mut denoms: Vec<String>) -> Result<Vec<String>, ContractError> {
     if denoms.len() > MAX_DENOMS {
         return Err(WindingError::TooMany {

@@ -1,4 +1,4 @@
-//! What a charter must fit: the figures that are agreed with linked groups, and the version that it is written on.
+//! Constraints on a new charter: the periods agreed with linked groups, and the version that it amends.
 
 use cosmwasm_std::{StdResult, Storage};
 
@@ -8,7 +8,7 @@ use crate::joint::uplinks;
 use crate::reviews::houses;
 use crate::seats::registry;
 
-/// The figures agreed with or offered to linked groups: an offer binds like an agreement.
+/// Collects the periods agreed with or offered to linked groups. An offer is as binding as an agreement.
 pub(crate) fn agreed(storage: &dyn Storage) -> StdResult<AgreedFigures> {
     let below = registry::group_seats(storage, None, usize::MAX)?;
     let above = uplinks::all(storage)?;
@@ -27,8 +27,8 @@ pub(crate) fn agreed(storage: &dyn Storage) -> StdResult<AgreedFigures> {
     })
 }
 
-/// Makes sure that a charter is written on the version in force: what is decided on a version to come could end what
-/// comes with it.
+/// Checks that an amendment is based on the current charter version. An amendment based on a future version could
+/// remove safeguards that this future version adds.
 pub(crate) fn check_version(written: u32, current: u32) -> Result<(), ActionError> {
     if written == current {
         return Ok(());

@@ -1,4 +1,4 @@
-//! Amending the charter.
+//! The action that amends the charter, and the check that the houses guarding the rules have reviewed a change.
 
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
 use folkmoot_rules::HouseWord;
@@ -17,8 +17,8 @@ use crate::roles::filling;
 use crate::seats::registry::find_seat;
 use crate::seats::weights;
 
-/// Makes sure that what changes the rules or the code has passed every house that guards them now, and no weaker than
-/// now: a guard holds for what opened before it came, too.
+/// Checks that a change to the rules or the code has passed every house that currently guards them, in a review at
+/// least as strict as the current one. A guard also applies to proposals that opened before it was added.
 pub(crate) fn check_guards(
     storage: &dyn Storage,
     id: ProposalId,
@@ -45,7 +45,7 @@ pub(crate) fn check_guards(
     });
     let reviews = proposal.reviews();
     let word = |place: usize| reviews.get(place).and_then(|facts| facts.word);
-    // a house that was let go when its turn came looked at nothing, whoever became a house again since
+    // A review that was skipped because the house had been released doesn't count, even if that group is a house again.
     let looked = |place| !matches!(word(place), Some(HouseWord::Released { .. }));
     let passed: Vec<&Refer> = own
         .enumerate()
@@ -63,7 +63,7 @@ pub(crate) fn check_guards(
     Ok(())
 }
 
-/// Action: replaces the charter, unless another replaced it first. Open proposals keep the rules they opened under.
+/// Action: replaces the charter, unless another amendment came first. Open proposals keep the rules they opened under.
 pub(crate) fn amend_charter(
     deps: &mut DepsMut,
     env: &Env,

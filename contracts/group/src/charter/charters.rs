@@ -1,4 +1,4 @@
-//! The charters: every version stays, so that an open proposal keeps the rules it opened under.
+//! Storage for charters. Every version is kept, so that an open proposal keeps the rules it opened under.
 
 use cosmwasm_std::{StdError, StdResult, Storage};
 use folkmoot_wire::{Decode, Encode};
@@ -12,19 +12,19 @@ use crate::table::{Single, Table};
 const IN_FORCE: Single<Version> = Single::new("c");
 const REPLACED: Table<u32, Version> = Table::new("d");
 
-/// A version of the charter.
+/// One version of the charter.
 #[derive(Encode, Decode, Clone, Debug)]
 pub struct Version {
-    /// Its number, from 1.
+    /// The version number, starting at 1.
     pub number: u32,
-    /// The block in which it came into force.
+    /// The block in which this version came into force.
     pub since_height: Height,
-    /// The rules.
+    /// The validated rules.
     #[serde(with = "stored")]
     pub charter: Charter,
 }
 
-/// Keeps the first charter.
+/// Stores the first charter.
 pub fn found_charter(storage: &mut dyn Storage, height: Height, charter: Charter) {
     let first = Version {
         number: 1,
@@ -34,10 +34,10 @@ pub fn found_charter(storage: &mut dyn Storage, height: Height, charter: Charter
     IN_FORCE.save(storage, &first);
 }
 
-/// The founding is complete in this block: from its end on the charter is in force.
+/// Records that the founding completed in this block. The charter is in force from the end of the block.
 ///
 /// # Errors
-/// Only where the store is damaged.
+/// Fails only if storage is corrupt.
 pub fn begin_charter(storage: &mut dyn Storage, height: Height) -> StdResult<()> {
     let mut first = IN_FORCE.load(storage)?;
     if first.since_height != height {
@@ -47,10 +47,10 @@ pub fn begin_charter(storage: &mut dyn Storage, height: Height) -> StdResult<()>
     Ok(())
 }
 
-/// Keeps the next charter, in force at once, and gives its version.
+/// Stores the next charter, which is in force immediately, and returns its version.
 ///
 /// # Errors
-/// Only if it can't be written.
+/// Fails only if storage is corrupt.
 pub fn amend(storage: &mut dyn Storage, height: Height, charter: Charter) -> StdResult<u32> {
     let replaced = IN_FORCE.load(storage)?;
     REPLACED.save(storage, replaced.number, &replaced);
@@ -64,19 +64,19 @@ pub fn amend(storage: &mut dyn Storage, height: Height, charter: Charter) -> Std
     Ok(number)
 }
 
-/// The charter in force and its version.
+/// Returns the current charter and its version.
 ///
 /// # Errors
-/// Only where the store is damaged.
+/// Fails only if storage is corrupt.
 pub fn charter_in_force(storage: &dyn Storage) -> StdResult<(u32, Charter)> {
     let found = IN_FORCE.load(storage)?;
     Ok((found.number, found.charter))
 }
 
-/// A version, unless named the one in force.
+/// Returns the given version of the charter, or the current one by default.
 ///
 /// # Errors
-/// There is no such version.
+/// The version doesn't exist.
 pub fn charter_version(
     storage: &dyn Storage,
     number: Option<u32>,
@@ -88,10 +88,10 @@ pub fn charter_version(
     }
 }
 
-/// The charter of that version; the group accounts and the sunset of the one in force.
+/// Returns the given version of the charter, with the group accounts and the sunset of the current version.
 ///
 /// # Errors
-/// There is no such version.
+/// The version doesn't exist.
 pub fn charter_of(
     storage: &dyn Storage,
     number: u32,
@@ -111,11 +111,11 @@ fn replaced(storage: &dyn Storage, number: u32) -> Result<Version, ContractError
     found.ok_or_else(|| CharterError::UnknownVersion { version: number }.into())
 }
 
-/// The charter that was in force at the start of a block, with the sunset of the one in force; none if the group was not
-/// there yet.
+/// Returns the charter that was in force at the start of a block, with the sunset of the current charter. Returns
+/// `None` if the group wasn't founded yet.
 ///
 /// # Errors
-/// Only where the store is damaged.
+/// Fails only if storage is corrupt.
 pub fn charter_at(
     storage: &dyn Storage,
     height: Height,

@@ -1,19 +1,18 @@
-//! A charter that passed all checks: how it is made, and how it is kept.
+//! The validated charter type and its storage encoding.
 
 use cosmwasm_std::Api;
 
 use crate::charter::{AgreedFigures, CharterError, CharterSpec, Procedure, Round};
 
-/// A charter that passed all checks. There is no other way to one: it is checked as it is handed in, and read only out of
-/// the versions that this contract keeps.
+/// A charter that has passed validation. The only ways to get one are to validate a spec or to load a stored version.
 #[derive(Clone, Debug)]
 pub struct Charter(CharterSpec);
 
 impl Charter {
-    /// The charter, once it is checked by itself and against the figures agreed with linked groups.
+    /// Validates a charter, both on its own and against the periods agreed with linked groups.
     ///
     /// # Errors
-    /// As for [`CharterSpec::check`].
+    /// See [`CharterSpec::check`].
     pub(crate) fn checked(
         spec: CharterSpec,
         api: &dyn Api,
@@ -23,30 +22,30 @@ impl Charter {
         Ok(Self(spec))
     }
 
-    /// The rules.
+    /// Borrows the validated rules.
     pub(crate) const fn spec(&self) -> &CharterSpec {
         &self.0
     }
 
-    /// What was handed in.
+    /// Returns the spec as it was submitted.
     pub(crate) fn into_spec(self) -> CharterSpec {
         self.0
     }
 
-    /// The procedure at a place of the list, with its deciding round.
+    /// Returns the procedure at an index, with its deciding round.
     ///
     /// # Errors
-    /// There is no such place.
+    /// The index is out of range.
     pub(crate) fn procedure(&self, place: u32) -> Result<(&Procedure, &Round), CharterError> {
         let place = usize::try_from(place).ok();
         with_round(place.and_then(|place| self.0.procedures.get(place)))
     }
 
-    /// The last procedure, which covers everything and no office decides, with its deciding round. A proposal between
-    /// parties has its period, so that group seats keep their lead times.
+    /// Returns the last procedure, with its deciding round. This procedure covers every action, and no office decides
+    /// it. A proposal between parties uses its period, so that group seats keep their lead times.
     ///
     /// # Errors
-    /// Never: a charter has one.
+    /// Never fails, because a valid charter has at least one procedure.
     pub(crate) fn last_procedure(&self) -> Result<(&Procedure, &Round), CharterError> {
         with_round(self.0.procedures.last())
     }
@@ -58,7 +57,7 @@ fn with_round(found: Option<&Procedure>) -> Result<(&Procedure, &Round), Charter
         .ok_or(CharterError::NoProcedure)
 }
 
-/// How a kept version writes its charter and reads it again.
+/// Encodes and decodes the charter inside a stored version, without validating it again.
 pub(super) mod stored {
     use folkmoot_wire::{Decode as _, Encode as _, Sink, Source};
 

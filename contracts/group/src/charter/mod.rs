@@ -1,6 +1,7 @@
-//! The charter in force and those before it. What a charter may say is [`folkmoot_api::charter`].
+//! The current charter and its earlier versions. [`folkmoot_api::charter`] defines what a charter can contain.
 //!
-//! Stored: `charters`, each of them `checked`. Action: `amending`; `agreed` is what a charter must fit.
+//! `charters` stores the versions, `checked` validates them, `amending` has the action, and `agreed` has the
+//! constraints.
 
 pub(crate) mod agreed;
 pub(crate) mod amending;

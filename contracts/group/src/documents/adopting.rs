@@ -1,4 +1,4 @@
-//! Adopting documents.
+//! The action that adopts a document.
 
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
 
@@ -10,12 +10,15 @@ use crate::msg::{Height, ProposalId, SeatId};
 use crate::proposals::book;
 use crate::seats::registry;
 
-/// Makes sure that whoever adopts a document may replace the version in force: what all adopted only all replace, and what
-/// is between parties only the same parties. Once one of them has left, nobody could any more: then all may. Nor do parties
-/// take a name from what all had been deciding on since that block.
+/// Checks that the adopters may replace the current version of a document.
+///
+/// A document adopted by the whole group can be replaced only by the whole group. One adopted between parties can be
+/// replaced only by the same parties, or by the whole group once a party has left. Parties also can't claim a name
+/// while the whole group is deciding on it: a version that they adopted at or after `since_height` doesn't block the
+/// group.
 ///
 /// # Errors
-/// It belongs to others.
+/// The document belongs to other adopters.
 pub(crate) fn check_owner(
     storage: &dyn Storage,
     kind: &str,

@@ -1,4 +1,4 @@
-//! The documents that the group adopted: every version stays.
+//! Storage for adopted documents. Every version is kept.
 
 use cosmwasm_std::{Binary, Order, StdResult, Storage};
 use folkmoot_wire::{Decode, Encode};
@@ -12,33 +12,31 @@ use crate::table::Table;
 const DOCUMENTS: Table<(&str, u32), Document> = Table::new("D");
 const LATEST: Table<&str, u32> = Table::new("U");
 
-/// A version of a document as stored, under the key of its kind.
+/// One version of a document, stored under the key of its kind.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub struct Document {
-    /// Its title.
     pub title: String,
-    /// Where it is.
+    /// Where the document can be fetched.
     pub uri: String,
-    /// Its sha-256.
     pub sha256: Binary,
-    /// Requirements and the agreements that answer them.
+    /// Pairs of a requirement and the agreement that meets it.
     pub answers: Vec<(String, String)>,
-    /// The decision that adopted it.
+    /// The proposal that adopted this version.
     pub proposal: ProposalId,
-    /// When, unix seconds.
+    /// When it was adopted, in Unix seconds.
     pub at: u64,
-    /// In which block.
+    /// The block in which it was adopted.
     pub height: Height,
-    /// The group seats between which it was decided.
+    /// The group seats that adopted it between them. Empty if the whole group did.
     pub parties: Vec<SeatId>,
 }
 
-/// The number of the latest version.
+/// Returns the latest version number of a kind of document.
 pub(crate) fn latest(storage: &dyn Storage, kind: &str) -> StdResult<Option<u32>> {
     LATEST.may_load(storage, kind)
 }
 
-/// Keeps the next version and gives its number.
+/// Stores the next version and returns its number.
 pub(crate) fn adopt(storage: &mut dyn Storage, kind: &str, document: &Document) -> StdResult<u32> {
     let version = latest(storage, kind)?.map_or(1, |latest| latest.saturating_add(1));
     DOCUMENTS.save(storage, (kind, version), document);
@@ -46,10 +44,10 @@ pub(crate) fn adopt(storage: &mut dyn Storage, kind: &str, document: &Document) 
     Ok(version)
 }
 
-/// A version.
+/// Loads one version of a document.
 ///
 /// # Errors
-/// There is no such version.
+/// The version doesn't exist.
 pub(crate) fn load(
     storage: &dyn Storage,
     kind: &str,
@@ -65,7 +63,7 @@ pub(crate) fn load(
     })
 }
 
-/// The kinds that there are, each with its latest version.
+/// Returns a page of document kinds, each with its latest version number.
 pub(crate) fn kinds(
     storage: &dyn Storage,
     start_after: Option<&str>,

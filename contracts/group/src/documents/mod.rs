@@ -1,6 +1,6 @@
-//! Documents that a group adopts, version by version.
+//! Versioned documents that a group adopts.
 //!
-//! Stored: [`archive`]. Action: [`adopting`]. Answers: [`queries`].
+//! [`archive`] stores them, [`adopting`] has the action, and [`queries`] answers queries.
 
 pub(crate) mod adopting;
 pub(crate) mod archive;

@@ -1,4 +1,4 @@
-//! Documents.
+//! Queries for documents and their versions.
 
 use cosmwasm_std::Deps;
 

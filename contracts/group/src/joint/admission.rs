@@ -1,4 +1,4 @@
-//! What admission asks of another group, and whether that group fulfils it.
+//! The query that checks another group against this group's admission conditions.
 
 use cosmwasm_std::{Deps, Env};
 
@@ -17,7 +17,7 @@ pub(crate) fn admission(
     let (_, charter) = charter_in_force(deps.storage)?;
     let asked = charter.spec().admission.clone().unwrap_or_default();
     let strange = check_trusted(deps, env, &group).err();
-    // what a strange contract says of itself is worth nothing
+    // An untrusted contract could answer anything, so don't query it.
     let is_trusted = strange.is_none();
     let mut conditions = vec![view(
         Condition::TrustedCode {},

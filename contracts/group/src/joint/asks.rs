@@ -1,4 +1,4 @@
-//! Which group seats were asked, and what became of it.
+//! Storage for which group seats were asked to vote, and with what result.
 
 use cosmwasm_std::{StdResult, Storage};
 use folkmoot_wire::{Decode, Encode};
@@ -9,27 +9,27 @@ use crate::table::Table;
 
 const ASKS: Table<u64, Asks> = Table::new("k");
 
-/// How a group seat was asked.
+/// The result of asking a group seat to vote.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub enum Ask {
-    /// It has a mirror.
+    /// The group opened a mirror.
     Asked {
-        /// Since when, unix seconds.
+        /// When the group was asked, in Unix seconds.
         at: u64,
     },
-    /// It refused or could not answer.
+    /// The group refused or failed to answer.
     Failed {
-        /// Why.
+        /// The error that the call returned, shortened.
         reason: String,
     },
 }
 
-/// How the group seats of a proposal were asked in a round: those that were tried, the last word of each.
+/// The latest result for each group seat that was asked in a round, and the number of that round.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug, Default)]
 pub struct Asks(Vec<(SeatId, Ask)>, u32);
 
 impl Asks {
-    /// The asks of a round; those of an earlier one have lapsed.
+    /// Loads the asks of a round. Asks stored for an earlier round are ignored.
     pub(crate) fn load(storage: &dyn Storage, id: ProposalId, turn: u32) -> StdResult<Self> {
         let found = ASKS.may_load(storage, id.0)?.filter(|asks| asks.1 == turn);
         Ok(found.unwrap_or_else(|| Self(Vec::new(), turn)))
@@ -44,7 +44,7 @@ impl Asks {
         found.map(|(_, ask)| ask)
     }
 
-    /// Whether a group seat has a mirror.
+    /// Whether the group seat has opened a mirror.
     pub(crate) fn was_asked(&self, seat: SeatId) -> bool {
         matches!(self.of(seat), Some(Ask::Asked { .. }))
     }

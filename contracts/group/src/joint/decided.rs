@@ -1,8 +1,8 @@
-//! Which proposals in groups above this group opened by a decision. A representative speaks for the group and takes back what
-//! representatives said, never what the group decided.
+//! Tracks the proposals that this group opened in a parent group by a decision. A representative may withdraw what a
+//! representative proposed, but never what the group decided to propose.
 //!
-//! Nobody tells a group when a proposal above has ended, so a record stays until a decision withdraws that proposal. There is
-//! one for each such decision, and it is small beside what the decision itself leaves.
+//! The group isn't notified when such a proposal ends, so its record stays until a decision withdraws the proposal.
+//! There is one record per decision, which is small compared with the decision's own records.
 
 use cosmwasm_std::{DepsMut, Response, Storage};
 use cw_storage_plus::Map;
@@ -13,20 +13,20 @@ use crate::querier;
 
 const DECIDED: Map<(&str, u64), ()> = Map::new("E");
 
-/// Reply: a group above has opened what this group decided to propose there. It is the newest there now, because a reply
-/// comes before anything else is called.
+/// Reply: records the proposal that a parent group has just opened for this group. It must be the parent's newest
+/// proposal, because a reply runs before any other call.
 pub(crate) fn opened(deps: DepsMut, group: &str) -> Result<Response, ContractError> {
     let proposal = querier::proposals(&deps.querier, group)?;
     DECIDED.save(deps.storage, (group, proposal.0), &())?;
     Ok(Response::new())
 }
 
-/// Forgets a proposal that a decision withdraws.
+/// Removes the record of a proposal that a decision withdraws.
 pub(crate) fn forget(storage: &mut dyn Storage, group: &str, proposal: ProposalId) {
     DECIDED.remove(storage, (group, proposal.0));
 }
 
-/// Makes sure that no decision opened a proposal above.
+/// Checks that the parent group's proposal was not opened by a decision of this group.
 pub(crate) fn check_is_none(
     storage: &dyn Storage,
     group: &str,

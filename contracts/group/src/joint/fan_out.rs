@@ -1,4 +1,4 @@
-//! Fan-out: a group asks the groups in its seats, each of which opens a mirror.
+//! Fan-out: a joint group asks its member groups to vote, and each of them opens a mirror.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage, SubMsg};
 use folkmoot_rules::{Ended, Phase};
@@ -22,11 +22,11 @@ use crate::seats::seat::Seat;
 use crate::storage::shortened;
 use crate::wallet::compact;
 
-/// Message: asks group seats of an open proposal, in the first half of the relay buffer. No seat's failure touches
-/// another's.
+/// Message: asks group seats to vote on an open proposal. It is allowed during the first half of the relay buffer. One
+/// seat's failure doesn't affect the others.
 ///
 /// # Errors
-/// The proposal is not open, the time for asking is over, or nobody is left to ask.
+/// The proposal is not open, the time for asking is over, or no seat is left to ask.
 #[inline(never)]
 pub fn fan_out(
     deps: DepsMut,
@@ -74,7 +74,8 @@ fn check_asking(
     Ok(now)
 }
 
-/// The seats named, or all group seats, that have a vote in the proposal and no mirror yet; and what each weighs.
+/// Returns the group seats that have a vote in the proposal but no mirror yet, with their weights. `named` limits the
+/// candidates.
 fn to_ask(
     storage: &dyn Storage,
     id: ProposalId,
@@ -117,7 +118,7 @@ fn to_ask(
     Ok(chosen)
 }
 
-/// The call that opens the mirror: it can't hurt the sender, whatever the receiver does.
+/// Builds the call that opens a mirror. It catches errors and has a gas limit, so the receiver can't harm this group.
 fn question(
     id: ProposalId,
     proposal: &Proposal,
@@ -147,7 +148,7 @@ fn question(
         .with_payload(awaited.payload()))
 }
 
-/// Reply: a group could not be asked. It can be tried again while the time for asking lasts.
+/// Reply: records that a group could not be asked. The ask can be retried until the time for asking is over.
 pub(crate) fn ask_failed(
     deps: DepsMut,
     id: ProposalId,
@@ -180,10 +181,11 @@ pub(crate) fn ask_failed(
     }))
 }
 
-/// Message of a linked group above: opens the mirror of its joint proposal. A second call changes nothing.
+/// Message from a linked parent group: opens a mirror of its joint proposal. A repeated call changes nothing.
 ///
 /// # Errors
-/// There is no link, the joint proposal is outside of the link's time, too deep, or would end before the mirror.
+/// There is no link, the joint proposal's height is outside the link's lifetime, it is nested too deeply, or it would
+/// end before the mirror.
 #[inline(never)]
 pub fn open_mirror(
     deps: DepsMut,
@@ -191,7 +193,7 @@ pub fn open_mirror(
     info: &MessageInfo,
     spec: MirrorSpec,
 ) -> Result<Response, ContractError> {
-    // a link stands between groups that are founded and sealed for good
+    // No readiness check is needed: only founded, sealed groups can link, and both states are permanent.
     check_origin(deps.storage, env, info, &spec)?;
     let mut response = Response::new();
     let joint = spec.proposal;
@@ -229,8 +231,8 @@ pub fn open_mirror(
     }))
 }
 
-/// Ends the mirror of an earlier version or round, whose vote would count for nothing any more. Says `false` if the
-/// mirror is of what is asked: then there is nothing to open.
+/// Ends a mirror of an earlier version or round, whose vote would no longer count. Returns `false` if the mirror is
+/// already of the requested version and round or a later one, in which case there is nothing to open.
 fn supersede(
     storage: &mut dyn Storage,
     env: &Env,

@@ -1,4 +1,4 @@
-//! Farewells that a neighbour has not heard.
+//! Sends farewells, the messages that end a link, and stores those that were not delivered.
 
 use cosmwasm_std::{DepsMut, Response, StdResult, Storage, SubMsg};
 
@@ -11,7 +11,7 @@ use crate::table::Table;
 
 const FAREWELLS: Table<&str, Vec<LinkSide>> = Table::new("F");
 
-/// Notes that a group has not heard of the end of the link in which this one was that side.
+/// Records an undelivered farewell for the link in which this group was `side`.
 pub(crate) fn owe(storage: &mut dyn Storage, group: &str, side: LinkSide) -> StdResult<()> {
     let mut sides = FAREWELLS.may_load(storage, group)?.unwrap_or_default();
     if !sides.contains(&side) {
@@ -21,15 +21,15 @@ pub(crate) fn owe(storage: &mut dyn Storage, group: &str, side: LinkSide) -> Std
     Ok(())
 }
 
-/// What a group has not heard; from here on it counts as said.
+/// Removes and returns the undelivered farewells to a group.
 pub(crate) fn take(storage: &mut dyn Storage, group: &str) -> StdResult<Vec<LinkSide>> {
     let sides = FAREWELLS.may_load(storage, group)?.unwrap_or_default();
     FAREWELLS.remove(storage, group);
     Ok(sides)
 }
 
-/// Tells a neighbour that the link has ended in which this group was that side. Its failure changes nothing here but
-/// that it can be said again.
+/// Builds the message that ends the link in which this group was `sender`. If it fails, the link still ends here, and
+/// the farewell is stored for a retry.
 pub(crate) fn farewell(group: &str, sender: LinkSide) -> StdResult<SubMsg> {
     let awaited = Awaited::Farewell {
         group: group.into(),
@@ -41,7 +41,7 @@ pub(crate) fn farewell(group: &str, sender: LinkSide) -> StdResult<SubMsg> {
         .with_payload(awaited.payload()))
 }
 
-/// Reply: the neighbour did not take the farewell, so it stays to be said.
+/// Reply: stores a farewell that the other group did not accept, so that it can be retried.
 pub(crate) fn failed(
     deps: DepsMut,
     group: &str,

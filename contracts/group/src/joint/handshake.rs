@@ -1,4 +1,4 @@
-//! The two words by which groups link: what is offered, and whether both decided the same.
+//! The handshake that links two groups: one sends an offer, and the other checks that it decided on the same terms.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, StdResult, SubMsg};
 use folkmoot_rules::Seconds;
@@ -9,7 +9,7 @@ use crate::joint::trust::check_trusted;
 use crate::msg::{Awaited, ExecuteMsg, Handshake, LinkSide, SeatId};
 use crate::seats::registry;
 
-/// Part of admitting a group: asks it whether it has decided to join.
+/// Offers a newly admitted group its seat, which completes the link if that group has decided to join.
 pub(crate) fn offer_seat(
     deps: &mut DepsMut,
     env: &Env,

@@ -1,4 +1,4 @@
-//! Links: a group sits in another, or reviews it, only when both have decided it.
+//! Creates and ends links. A group holds a seat in another group, or reviews it, only when both have decided so.
 
 use cosmwasm_std::{Addr, DepsMut, Env, MessageInfo, Response};
 use folkmoot_rules::Seconds;
@@ -20,7 +20,7 @@ use crate::reviews::linking;
 use crate::seats::registry::{self, find_seat};
 use crate::seats::{live, membership, weights};
 
-/// Action: offers to sit in a group above, which completes the link if that group has admitted this one.
+/// Action: offers to join a parent group. This completes the link if that group has already admitted this one.
 pub(crate) fn join(
     deps: &mut DepsMut,
     env: &Env,
@@ -63,7 +63,8 @@ pub(crate) fn join(
     Ok(response.add_submessage(shake(group.as_str(), word, &awaited)?))
 }
 
-/// Action: gives up the seat in a group above, or the offer to sit there, unless that group ended it before.
+/// Action: gives up the seat in a parent group, or withdraws the offer to join. Does nothing if the parent ended the
+/// link first.
 pub(crate) fn leave(
     deps: &mut DepsMut,
     response: Response,
@@ -81,10 +82,10 @@ pub(crate) fn leave(
         }))
 }
 
-/// Message: another group's word on a link. Completes the link if this group has decided the same.
+/// Message: receives another group's handshake, and completes the link if this group has decided on the same terms.
 ///
 /// # Errors
-/// The link exists, the figures differ, or the other is no group that the charter trusts.
+/// The link already exists, the agreed periods differ, or the charter doesn't trust the sender.
 #[inline(never)]
 pub fn link(
     mut deps: DepsMut,
@@ -113,7 +114,7 @@ pub fn link(
         }))
 }
 
-/// The sender wants to sit here: has this group admitted it?
+/// Handles the handshake of a group that wants to join. Completes the link and returns `true` if it has been admitted.
 fn welcome_below(
     deps: &mut DepsMut,
     env: &Env,
@@ -138,7 +139,7 @@ fn welcome_below(
     Ok(true)
 }
 
-/// The sender has admitted this group: has this group decided to join?
+/// Handles the handshake of a parent group. Completes the link and returns `true` if this group has decided to join.
 fn welcome_above(
     deps: &mut DepsMut,
     env: &Env,
@@ -165,7 +166,7 @@ fn welcome_above(
     Ok(true)
 }
 
-/// Puts a group seat into force, after checking once more that the charter fits.
+/// Activates a group seat, after checking again that the charter fits the agreed periods.
 fn complete_seat(
     deps: &mut DepsMut,
     env: &Env,
@@ -182,7 +183,7 @@ fn complete_seat(
     Ok(())
 }
 
-/// Reply: the group above answered the offer to join.
+/// Reply: handles the parent group's answer to an offer to join.
 pub(crate) fn join_answered(
     deps: DepsMut,
     env: &Env,
@@ -210,7 +211,7 @@ pub(crate) fn join_answered(
     }))
 }
 
-/// Reply: the group below answered the offer of a seat.
+/// Reply: handles a member group's answer to the offer of a seat.
 pub(crate) fn admit_answered(
     mut deps: DepsMut,
     env: &Env,
@@ -226,10 +227,11 @@ pub(crate) fn admit_answered(
     Ok(Response::new().add_event(Event::GroupsLinked { group: &group }))
 }
 
-/// Message: another group ended the link on the side that it names. What is not linked stays as it is.
+/// Message: ends a link at the request of the other group, which names its own side. Does nothing if there is no such
+/// link.
 ///
 /// # Errors
-/// A house that is asked to let go, while somebody in it has a vote.
+/// A reviewed group asks this house to release it while the house still has voting seats.
 #[inline(never)]
 pub fn unlink(
     deps: DepsMut,
@@ -237,7 +239,7 @@ pub fn unlink(
     info: &MessageInfo,
     sender: LinkSide,
 ) -> Result<Response, ContractError> {
-    // who is no group hears no farewell, and should not say that it did
+    // Fail if this contract isn't a group, so that the sender doesn't treat the farewell as delivered.
     Group::load(deps.storage)?;
     let group = info.sender.as_str();
     let ended = Event::LinkEnded { group };

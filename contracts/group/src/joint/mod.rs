@@ -1,9 +1,10 @@
-//! Groups that decide together: links up and down, fan-out, mirrors and roll-up.
+//! Joint decisions between groups: links, fan-out, mirrors and roll-up.
 //!
-//! Stored: [`asks`], [`uplinks`], [`decided`], [`farewells`] with how they are said. Messages, actions and replies: [`links`] begin and end by a
-//! [`handshake`], [`parting`] lets go of what has ended, [`upstream`] acts in a group above, [`fan_out`] asks groups below and opens
-//! mirrors, [`roll_up`] carries the answer up. [`trust`] tells which contracts may be linked and are, [`parties`] between which groups a
-//! proposal is. Answers: [`admission`].
+//! [`links`] creates links with a [`handshake`], and [`parting`] cleans up ended ones. [`upstream`] acts in a parent
+//! group. [`fan_out`] asks member groups and opens mirrors, and [`roll_up`] casts a mirror's result in the parent
+//! group. [`trust`] decides which contracts may be linked, and [`parties`] covers proposals between some member groups.
+//!
+//! [`asks`], [`uplinks`], [`decided`] and [`farewells`] hold the records. [`admission`] answers the admission query.
 
 pub(crate) mod admission;
 pub(crate) mod asks;

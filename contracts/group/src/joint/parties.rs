@@ -1,4 +1,4 @@
-//! Proposals between some of a group's group seats: they decide alone, and only about what is theirs.
+//! Proposals between some of a group's member groups. These parties decide alone, and only on their own affairs.
 
 use cosmwasm_std::Storage;
 use folkmoot_rules::Electorate;
@@ -14,10 +14,10 @@ use crate::proposals::proposer::Electors;
 use crate::seats::live::live;
 use crate::seats::registry;
 
-/// Who decides a proposal between parties, which are in order: they alone.
+/// Returns the electorate of a proposal between parties, which is the parties alone. `parties` must be sorted.
 ///
 /// # Errors
-/// Too few, too many, one twice, or one that is no linked group's voting seat.
+/// There are too few or too many parties, one is repeated, or one is not the voting seat of a linked group.
 pub(crate) fn electors(
     storage: &dyn Storage,
     parties: &[SeatId],
@@ -53,10 +53,10 @@ pub(crate) fn electors(
     })
 }
 
-/// Makes sure that parties decide only about what is theirs, and that nobody else takes that back.
+/// Checks that parties decide only on their own affairs, and that nobody else rescinds their decisions.
 ///
 /// # Errors
-/// An action on what belongs to all, or a rescission of what others decided.
+/// An action affects the whole group, or rescinds a decision that others made.
 pub(crate) fn check_actions(
     storage: &dyn Storage,
     parties: &[SeatId],

@@ -1,5 +1,5 @@
-//! Farewells: the other group hears that a link has ended. One that was not heard can be said again by anybody, and who has
-//! ended is let go of by anybody: nobody is left who could decide on it.
+//! Cleans up links. Anybody may retry an undelivered farewell. Anybody may also end the links of a group that has
+//! ended, because that group can no longer decide to.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, StdResult, Storage};
 
@@ -15,17 +15,17 @@ use crate::reviews::houses;
 use crate::seats::membership;
 use crate::seats::registry::find_seat;
 
-/// Message: says a farewell again that a group has not heard. Once this group has ended it lets go of that group as well:
-/// of its seat there, of its seat here, and of reviewing it. Anybody.
+/// Message from anybody: retries undelivered farewells to a group. If this group has ended, it also gives up its seat
+/// in that group, ends that group's seat here, and stops reviewing it.
 ///
 /// # Errors
-/// There is nothing to let go of, the group that would be has not ended, or its vote in a proposal there is not carried up.
+/// There is no farewell to retry and no link that can be ended, or this group's vote there has yet to be rolled up.
 #[inline(never)]
 pub fn let_go(deps: DepsMut, env: &Env, group: &str) -> Result<Response, ContractError> {
     let group = deps.api.addr_validate(group)?;
     let mut sides = Vec::new();
     for side in farewells::take(deps.storage, group.as_str())? {
-        // who is linked again has no farewell to hear
+        // Drop the farewell if the groups have linked again.
         if !is_linked(deps.storage, side, &group)? {
             sides.push(side);
         }
@@ -50,7 +50,8 @@ pub fn let_go(deps: DepsMut, env: &Env, group: &str) -> Result<Response, Contrac
     for (place, side) in sides.into_iter().enumerate() {
         let mut word = farewell(group.as_str(), side)?;
         if place < owed {
-            // the first time it may have needed more: now who calls brings it, and nobody else is hurt
+            // The first attempt may have run out of gas. The caller pays for the retry, so lifting the limit harms
+            // nobody.
             word.gas_limit = None;
         }
         response = response.add_submessage(word);
@@ -58,7 +59,7 @@ pub fn let_go(deps: DepsMut, env: &Env, group: &str) -> Result<Response, Contrac
     Ok(response)
 }
 
-/// Whether there is a link, or the offer of one, in which this group is that side.
+/// Whether a link or an offer exists in which this group is `side`.
 fn is_linked(storage: &dyn Storage, side: LinkSide, group: &Addr) -> StdResult<bool> {
     let group = group.as_str();
     Ok(match side {
@@ -69,7 +70,7 @@ fn is_linked(storage: &dyn Storage, side: LinkSide, group: &Addr) -> StdResult<b
     })
 }
 
-/// Ends the link in which this group is that side. Whether there was one.
+/// Ends the link in which this group is `side`. Returns whether a link was ended.
 fn end(
     storage: &mut dyn Storage,
     env: &Env,
@@ -81,7 +82,7 @@ fn end(
     }
     match side {
         LinkSide::Below => {
-            // nobody's call takes a vote away that this group has there
+            // An outside caller must not be able to cancel a vote that this group still has in the parent group.
             let now = env.block.time.seconds();
             if let Some(mirror) = book::uncarried(storage, group.as_str(), now)? {
                 return Err(LinkError::Uncarried { mirror }.into());
@@ -93,7 +94,7 @@ fn end(
         LinkSide::Above => {
             let over = Group::load(storage)?.is_over(env);
             match find_seat(storage, group.as_str())? {
-                // who is offered a seat may yet come and decide, until the sunset
+                // Until the sunset, a group that was offered a seat may still join and make decisions.
                 Some((id, seat)) if over || seat.has_joined() => {
                     membership::end(storage, env, id, seat)?
                 }

@@ -1,5 +1,5 @@
-//! Roll-up: a mirror's outcome becomes the group's one vote in the group above. Anybody may call it, so no relayer can
-//! withhold a vote; the contract computes it, so none can forge one.
+//! Roll-up: a mirror's outcome becomes the group's single vote in the parent group. Anybody may trigger it, so a
+//! relayer can't withhold a vote. The contract computes the vote, so a relayer can't forge one.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, StdResult, Storage, SubMsg};
 use folkmoot_rules::{
@@ -25,11 +25,11 @@ use crate::reviews::houses::{self, Notice};
 use crate::seats::registry::{find_seat, is_former_group};
 use crate::wallet::{compact, written};
 
-/// Message: casts the group's vote above. Once cast, calling it again changes nothing; if the group above fails, nothing
-/// has changed and it can be called again.
+/// Message: casts the group's vote in the parent group. Once the vote is cast, further calls change nothing. If the
+/// parent group fails, the call is reverted and can be retried.
 ///
 /// # Errors
-/// It is no mirror, or undecided.
+/// The proposal is not a mirror, or is undecided.
 #[inline(never)]
 pub fn roll_up(
     deps: DepsMut,
@@ -74,7 +74,8 @@ pub fn roll_up(
     }
 }
 
-/// The outcome that stands. A split vote may be final before it is named: when all have voted.
+/// Returns the mirror's final outcome. A split vote can be final while still assessed as undecided, once everybody has
+/// voted.
 fn final_outcome(mirror: &Proposal, assessment: &Assessment) -> Outcome {
     match assessment.outcome {
         Outcome::Undecided => outcome(&assessment.rule, mirror.electorate(), &assessment.tally),
@@ -87,7 +88,7 @@ fn group_ballot(
     assessment: &Assessment,
 ) -> Result<UpstreamBallot, ContractError> {
     if let StoredOrigin::Review { .. } = mirror.origin() {
-        // only a yes ratifies: how the outcome would become a vote does not matter
+        // Only a yes ratifies, so the charter's translation doesn't apply.
         return Ok(UpstreamBallot::Signal(
             match final_outcome(mirror, assessment) {
                 Outcome::Passed => Signal::Yes,
@@ -105,8 +106,9 @@ fn group_ballot(
     )?)
 }
 
-/// What is known without the other group: from the joint deadline on the vote is late, and without the link it is moot.
-/// When the time for ratifying is over the reviewed group says itself: it counts blocks as well.
+/// Returns the verdict if it is known without calling the other group: a vote is late from the joint deadline on, and
+/// moot without a link. Only the reviewed group can judge whether a ratification is late, because its window also
+/// counts blocks.
 fn verdict_without_asking(
     storage: &dyn Storage,
     env: &Env,
@@ -129,7 +131,7 @@ fn verdict_without_asking(
     })
 }
 
-/// Ends the mirror's deciding: its outcome stands from now on, and its vote counts unless the group above says no.
+/// Closes the mirror and fixes its outcome. The vote is recorded as counted unless the verdict is known to differ.
 fn close(
     storage: &mut dyn Storage,
     env: &Env,
@@ -162,7 +164,7 @@ fn close(
     Ok(())
 }
 
-/// The message to the group above. It has no catch: if it fails, so does the roll-up, and nothing has changed.
+/// Builds the message to the parent group. Errors are not caught, so a failure reverts the whole roll-up.
 fn told(mirror: &Proposal, vote: CarriedVote) -> Result<SubMsg, ContractError> {
     let word = match (mirror.origin(), vote.ballot) {
         (StoredOrigin::Review { .. }, UpstreamBallot::Signal(signal)) => ExecuteMsg::HearHouse {
@@ -183,7 +185,7 @@ fn told(mirror: &Proposal, vote: CarriedVote) -> Result<SubMsg, ContractError> {
     Ok(SubMsg::reply_on_success(msg, 0).with_payload(awaited.payload()))
 }
 
-/// Reply: the group above said what became of the vote.
+/// Reply: records the parent group's verdict on the vote.
 pub(crate) fn answered(
     deps: DepsMut,
     vote: &CarriedVote,
@@ -218,10 +220,11 @@ fn announced(vote: &CarriedVote, verdict: Verdict) -> Response {
     }
 }
 
-/// Message of a linked group: takes its seat's vote. The linked group never gets an error, but a verdict.
+/// Message from a linked group: counts its seat's vote. A vote that can't be counted gets a verdict instead of an
+/// error.
 ///
 /// # Errors
-/// The sender never held a group seat here, or there is no such proposal.
+/// The sender never held a group seat here, or the proposal doesn't exist.
 #[inline(never)]
 pub fn count_signal(
     deps: DepsMut,
@@ -251,7 +254,7 @@ pub fn count_signal(
     let revision = before.map_or(0, |ballot| ballot.revision).saturating_add(1);
     let ballot_options = proposal.options(asked_in);
     let voter = proposal.voter(seat_id);
-    // each party must say yes: a group says it by its decision, never by where its members' shares stand
+    // Every party must agree, so count the group's decision and not its members' split shares.
     let counted = match proposal.parties().is_empty() {
         true => spec.ballot,
         false => UpstreamBallot::Signal(spec.ballot.signal()),
@@ -286,7 +289,7 @@ pub fn count_signal(
     Ok(answer(response.add_event(counted), Verdict::Counted))
 }
 
-/// The answer to a sender that holds no group seat: a verdict, if it held one before.
+/// Answers a sender that holds no group seat: with a verdict if it used to hold one, and otherwise with an error.
 fn unlinked(storage: &dyn Storage, sender: &str) -> Result<Response, ContractError> {
     match is_former_group(storage, sender)? {
         true => Ok(answer(Response::new(), Verdict::Moot)),
@@ -297,8 +300,8 @@ fn unlinked(storage: &dyn Storage, sender: &str) -> Result<Response, ContractErr
     }
 }
 
-/// What becomes of a signal that is not counted now; none if it is. The place is the seat, its weight, and whether its vote
-/// was counted before.
+/// Returns the verdict for a signal that should not be counted now, or `None` if it should. The tuple holds the seat,
+/// its weight, and whether its vote was already counted.
 fn uncounted(
     storage: &dyn Storage,
     env: &Env,
@@ -307,7 +310,7 @@ fn uncounted(
     (seat, weight, counted): (SeatId, u64, bool),
     asked_in: Phase,
 ) -> Result<Option<Verdict>, ContractError> {
-    // An unasked seat stands as not cast once the time for asking is over: it must not be counted twice.
+    // An unasked seat counts as not cast once the time for asking is over, so it must not be counted again.
     let asked = proposal.version() != spec.version
         || Asks::load(storage, spec.proposal, proposal.turn(asked_in))?.was_asked(seat);
     if weight == 0 || spec.version > proposal.version() || !asked {
@@ -324,7 +327,7 @@ fn uncounted(
     Ok((!runs).then_some(Verdict::Superseded))
 }
 
-/// A group's no is a block where the rule has no other word for it; its reason is the mirror.
+/// Records an objection for a group's no under a rule that treats it as a block. The mirror serves as the reason.
 fn object(
     storage: &mut dyn Storage,
     env: &Env,

@@ -1,4 +1,4 @@
-//! Which contracts are groups that this one may link with, and which it is linked with.
+//! Decides which contracts this group may link with or call.
 
 use cosmwasm_std::{Deps, Env, StdResult, Storage};
 use folkmoot_wire::from_json;
@@ -13,7 +13,7 @@ use crate::querier::ContractInfo;
 use crate::reviews::houses;
 use crate::seats::registry::find_seat;
 
-/// Reads from the chain that a contract runs trusted code and that nobody else can change it.
+/// Checks on chain that a contract runs trusted code and has no outside admin.
 pub(crate) fn check_trusted(deps: Deps, env: &Env, address: &str) -> Result<(), ContractError> {
     let info = contract_info(deps, address)?;
     if let Some(admin) = info.admin.filter(|admin| admin.as_str() != address) {
@@ -41,7 +41,7 @@ pub(crate) fn check_trusted(deps: Deps, env: &Env, address: &str) -> Result<(), 
     .into())
 }
 
-/// Reads from the chain that there is a contract at an address.
+/// Checks on chain that a contract exists at an address.
 pub(crate) fn check_contract(deps: Deps, address: &str) -> Result<(), ContractError> {
     contract_info(deps, address)?;
     Ok(())
@@ -54,15 +54,15 @@ pub(crate) fn contract_info(deps: Deps, address: &str) -> Result<ContractInfo, L
     })
 }
 
-/// Whether another group is above this one, its house, or reviewed by it, or was offered to be.
+/// Whether the group is a parent, a house or a reviewed group of this one. Offers count too.
 pub(crate) fn is_linked(storage: &dyn Storage, group: &str) -> StdResult<bool> {
     Ok(uplinks::load(storage, group)?.is_some()
         || houses::house(storage, group)?.is_some()
         || houses::reviewed(storage, group)?.is_some())
 }
 
-/// Why no call may address a contract, or not in these words: what groups tell each other is true because only their own code
-/// says it.
+/// Returns the reason why a call action may not send this message to this contract, if there is one. Groups can trust
+/// each other's messages only because nothing but their own code sends them.
 pub(crate) fn call_target(
     deps: Deps,
     env: &Env,

@@ -1,4 +1,4 @@
-//! Links to groups above. Those to groups below are the group seats.
+//! Storage for links to parent groups. Links to member groups are stored as group seats.
 
 use cosmwasm_std::{Addr, Order, StdResult, Storage};
 use folkmoot_rules::{Height, Seconds};
@@ -10,12 +10,12 @@ use crate::table::Table;
 
 const UPLINKS: Table<&str, Uplink> = Table::new("l");
 
-/// A link to a group above, or the offer of one.
+/// A link to a parent group, or an offer to join one.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub struct Uplink {
     /// The agreed or offered lead time.
     pub lead_time: Seconds,
-    /// The height at which both had decided; none for an offer.
+    /// The height at which both groups had agreed. `None` for an offer.
     pub since_height: Option<Height>,
 }
 
@@ -31,7 +31,7 @@ pub(crate) fn remove(storage: &mut dyn Storage, group: &Addr) {
     UPLINKS.remove(storage, group.as_str());
 }
 
-/// All of them: their number is bounded.
+/// Returns all links and offers. Their number is bounded.
 pub(crate) fn all(storage: &dyn Storage) -> StdResult<Vec<(String, Uplink)>> {
     UPLINKS
         .range(storage, None, None, Order::Ascending)

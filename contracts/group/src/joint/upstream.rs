@@ -1,4 +1,4 @@
-//! What this group does in a group above, through its seat there.
+//! Acts in a parent group through this group's seat there.
 
 use cosmwasm_std::{Deps, DepsMut, ReplyOn, SubMsg};
 use folkmoot_rules::Status;
@@ -10,7 +10,7 @@ use crate::joint::{decided, uplinks};
 use crate::msg::{Awaited, ExecuteMsg, ProposalId, ProposalSpec};
 use crate::querier;
 
-/// Message of a representative: opens a proposal in a group above, through the seat there.
+/// Message from a representative: opens a proposal in a parent group.
 ///
 /// # Errors
 /// There is no link with that group.
@@ -23,7 +23,7 @@ pub(crate) fn propose(
     told(deps, group, &ExecuteMsg::Propose { proposal })
 }
 
-/// Action: as [`propose`], and remembers that the group decided it.
+/// Action: works like [`propose`], and also records that the group decided on the proposal.
 ///
 /// # Errors
 /// There is no link with that group.
@@ -39,11 +39,10 @@ pub(crate) fn propose_by_decision(
     Ok(msg)
 }
 
-/// Message of a representative: puts a new version in the place of a proposal that a representative opened in a group
-/// above.
+/// Message from a representative: amends a proposal that a representative opened in a parent group.
 ///
 /// # Errors
-/// There is no link with that group, or a decision opened it.
+/// There is no link with that group, or a decision opened the proposal.
 pub(crate) fn amend(
     deps: Deps,
     group: &str,
@@ -54,10 +53,10 @@ pub(crate) fn amend(
     told(deps, group, &ExecuteMsg::Amend { proposal, spec })
 }
 
-/// Message of a representative: takes back a proposal that a representative opened in a group above.
+/// Message from a representative: withdraws a proposal that a representative opened in a parent group.
 ///
 /// # Errors
-/// There is no link with that group, or a decision opened it.
+/// There is no link with that group, or a decision opened the proposal.
 pub(crate) fn withdraw(
     deps: Deps,
     group: &str,
@@ -67,8 +66,8 @@ pub(crate) fn withdraw(
     told(deps, group, &ExecuteMsg::Withdraw { proposal })
 }
 
-/// Action: takes back a proposal that this group opened in a group above, whoever opened it. What has ended there undone
-/// meanwhile needs no taking back.
+/// Action: withdraws any proposal that this group opened in a parent group. Returns no message if the proposal has
+/// already ended without being executed.
 ///
 /// # Errors
 /// There is no link with that group.
@@ -84,7 +83,7 @@ pub(crate) fn withdraw_by_decision(
     Ok((!undone).then_some(withdraw))
 }
 
-/// What a group above is told, as the seat there.
+/// Builds a message that this group sends to a parent group as the holder of a seat there.
 ///
 /// # Errors
 /// There is no link with that group.

@@ -1,4 +1,4 @@
-//! Bringing stored state from one version of the code to the next.
+//! Migrates stored state from one contract version to the next.
 
 use cosmwasm_std::{DepsMut, Response, StdError, StdResult, Storage};
 use cw_storage_plus::Item;
@@ -20,10 +20,10 @@ pub const CONTRACT_NAME: &str = "folkmoot-group";
 /// The contract's version in its stored state.
 pub const CONTRACT_VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// Under the key and in the shape of cw2, so that explorers can read it.
+/// Uses cw2's key and format, so that block explorers can read it.
 const VERSION: Item<Json<StoredVersion>> = Item::new("contract_info");
 
-/// Which contract wrote the state.
+/// The name and version of the contract that wrote the state.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StoredVersion {
     pub contract: String,
@@ -38,7 +38,7 @@ impl StoredVersion {
         }
     }
 
-    /// Major, minor and patch as numbers: as text 2.10.0 would stand before 2.9.0.
+    /// Parses the major, minor and patch numbers. Compared as text, 2.10.0 would sort before 2.9.0.
     fn numbers(&self) -> Option<[u64; 3]> {
         let mut parts = self.version.split('.').map(|part| part.parse().ok());
         let numbers = [parts.next()??, parts.next()??, parts.next()??];

@@ -1,4 +1,4 @@
-//! Cancelling a signed order. A submitted order is public, so anybody could otherwise carry it again until it expires.
+//! Cancels signed orders. A submitted order is public, so anybody could otherwise submit it again until it expires.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, StdResult, Storage};
 
@@ -10,7 +10,7 @@ use crate::permission::Caller;
 /// Message: cancels an order of the sender's seat.
 ///
 /// # Errors
-/// The order has expired, or was already carried or cancelled.
+/// The order has expired, or was already executed or cancelled.
 #[inline(never)]
 pub fn cancel(
     deps: DepsMut,
@@ -25,7 +25,7 @@ pub fn cancel(
     Ok(cancel_if_open(deps.storage, env, Response::new(), order)?)
 }
 
-/// Cancels an order whose signatures are valid, unless a copy of it has been carried.
+/// Cancels an order whose signatures are valid, unless a copy of it has been executed.
 pub(crate) fn cancel_if_open(
     storage: &mut dyn Storage,
     env: &Env,

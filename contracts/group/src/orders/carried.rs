@@ -1,4 +1,4 @@
-//! Orders that were carried or cancelled, each until it expires, so that it counts at most once.
+//! Replay protection: remembers executed and cancelled orders until they expire, so that each runs at most once.
 
 use cosmwasm_std::{Order, StdResult, Storage};
 use cw_storage_plus::{Bound, Map};
@@ -10,15 +10,15 @@ use crate::msg::SeatId;
 /// An order's seat, expiry and number.
 pub(crate) type OrderId = (SeatId, u64, u64);
 
-/// By seat, expiry and number: what has expired stands first. Cancelled orders are here too.
+/// Keyed by seat, expiry and number, so that a seat's expired orders sort first. Includes cancelled orders.
 const CARRIED: Map<(u32, u64, u64), ()> = Map::new("z");
-/// The cancelled orders among them. It is read only to word a refusal.
+/// The subset of orders that were cancelled. It is read only to choose the error.
 const CANCELLED: Map<(u32, u64, u64), ()> = Map::new("r");
 
-/// Expired ones that are forgotten with each new one: what is kept shrinks as long as orders come.
+/// How many expired orders each new order removes. With more than one, the backlog shrinks while orders keep coming.
 const FORGOTTEN_AT_ONCE: usize = 2;
 
-/// Checks that an order expires in the future and within a year, and was neither carried nor cancelled.
+/// Checks that an order expires in the future and within a year, and was neither executed nor cancelled.
 pub(crate) fn check_open(
     storage: &dyn Storage,
     now: u64,
@@ -41,12 +41,12 @@ pub(crate) fn check_open(
     }
 }
 
-/// Remembers an order, and forgets some of the seat's that nobody could carry any more.
+/// Marks an order as used, and removes some of the seat's expired orders.
 pub(crate) fn remember(storage: &mut dyn Storage, now: u64, order: OrderId) -> StdResult<()> {
     insert(&CARRIED, storage, now, order)
 }
 
-/// Makes sure that an order is never carried.
+/// Marks an order as cancelled, so that it can never be executed.
 pub(crate) fn cancel(storage: &mut dyn Storage, now: u64, order: OrderId) -> StdResult<()> {
     insert(&CARRIED, storage, now, order)?;
     insert(&CANCELLED, storage, now, order)

@@ -1,10 +1,11 @@
-//! Orders: acts of seats that anybody carries. One that is refused spoils no other and can be carried again until it
-//! expires. A refused payment is cancelled instead, because its signer will probably sign another.
+//! Executes orders: actions that a seat signs and anybody submits. A rejected order doesn't affect the others, and can
+//! be submitted again until it expires. A rejected payment is cancelled instead, because its signer will probably sign
+//! another.
 //!
-//! Each is done at once and taken back if it is refused: so the reason is told in the contract's own words, which a chain
-//! keeps from a contract that calls another, itself too. Only an act that sends messages, which a bank
-//! or a neighbour may refuse when all is written, is done in a message of the contract to itself, and with it, so that
-//! their order stays, those behind it.
+//! Each order runs inline and is rolled back if it fails. This preserves the contract's own error text, which the chain
+//! hides from a calling contract, even one that calls itself. The exception is an order that sends messages, since the
+//! bank or another group may reject those after the writes. It runs in a submessage to the contract itself, and so do
+//! all later orders in the batch, to keep them in sequence.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, MessageInfo, Response, StdError, SubMsg};
 use folkmoot_wire::from_json;
@@ -27,11 +28,11 @@ use crate::reviews::notices;
 use crate::seats::{live, wallets};
 use crate::undo::Undoable;
 
-/// How a message is handed on whose sender was let in.
+/// The function that routes an authorised message to its handler.
 pub(crate) type Dispatch =
     fn(DepsMut, &Env, &MessageInfo, Caller, ExecuteMsg) -> Result<Response, ContractError>;
 
-/// Message: carries orders. What became of each is told by event.
+/// Message: executes a batch of orders, and reports each result in an event.
 ///
 /// # Errors
 /// The batch is empty or too large.
@@ -52,10 +53,11 @@ pub fn carry(
     carry_from(deps, env, 0, orders, dispatch)
 }
 
-/// Message to itself: carries an order that failed its checks while orders before it in the batch were not done yet.
+/// Message from the contract itself: retries an order that failed its checks while earlier orders in the batch were
+/// pending.
 ///
 /// # Errors
-/// Only where the store is damaged. A refusal is an event.
+/// Fails only if storage is corrupt. A rejected order is reported in an event.
 #[inline(never)]
 pub fn retry(
     deps: DepsMut,
@@ -132,15 +134,16 @@ fn awaited(index: u32, order: &SignedOrder) -> Awaited {
     }
 }
 
-/// What became of an order that was tried.
+/// The result of trying an order inline.
 enum Tried {
-    /// It is done, and this is told.
+    /// The order was executed and produced these events.
     Done(Vec<cosmwasm_std::Event>),
-    /// Nothing is done, because its act sends messages.
+    /// The order has not been executed, because it must run in a submessage.
     Sends(SignedOrder),
 }
 
-/// Does what an order says that is good and signed, its act's canonical JSON with it.
+/// Executes a verified order inline, and rolls it back if it fails or sends messages. The tuple holds its signers and
+/// its action's canonical JSON.
 fn try_now(
     deps: &mut DepsMut,
     env: &Env,
@@ -171,7 +174,7 @@ fn try_now(
     }
     storage.undo();
     done?;
-    // the act is used up, so it is read once more
+    // Running the action consumed it, so parse it again.
     let act = from_json(act_json.as_bytes()).map_err(StdError::from)?;
     Ok(Tried::Sends(SignedOrder {
         seat,
@@ -183,11 +186,11 @@ fn try_now(
     }))
 }
 
-/// Message to itself: does what an order says whose signatures are good. All else is looked at again, because an order
-/// before it may have changed it.
+/// Message from the contract itself: executes an order whose signatures are verified. Everything else is checked again,
+/// because an earlier order may have changed the state.
 ///
 /// # Errors
-/// As for the act by transaction; the order is not good any more.
+/// The order is no longer valid, or its action fails as it would in a transaction.
 #[inline(never)]
 pub fn perform(
     deps: DepsMut,
@@ -200,7 +203,7 @@ pub fn perform(
     do_act(deps, env, signers, once, *order.act, dispatch)
 }
 
-/// Does an act, and remembers by the order's seat, expiry and number that it is done once.
+/// Runs an order's action, and marks the order as used under its seat, expiry and number.
 fn do_act(
     deps: DepsMut,
     env: &Env,
@@ -211,8 +214,8 @@ fn do_act(
 ) -> Result<Response, ContractError> {
     let (seat, _, number) = once;
     carried::remember(deps.storage, env.block.time.seconds(), once)?;
-    // whoever carries an order chooses in which order its signatures stand: a wallet that signs its own dropping has given its
-    // own word wherever it stands
+    // The submitter controls the order of the signatures, so a wallet that signs its own removal counts as the sender
+    // wherever its signature appears.
     let sender = match &act {
         ExecuteMsg::DropWallet { wallet } => signers.named(wallet.key()),
         _ => None,
@@ -238,7 +241,7 @@ fn do_act(
     Ok(response.add_event(Event::OrderCarried { seat, number }))
 }
 
-/// Who signed the order, if it is good, and its act's canonical JSON.
+/// Validates an order and verifies its signatures. Returns the signers and the action's canonical JSON.
 fn check(
     deps: Deps,
     env: &Env,
@@ -275,10 +278,11 @@ fn check(
     Ok((signers, act_json))
 }
 
-/// Whether the order is good if its signatures are: who signs, and the title of what it is about.
+/// Validates everything about an order except its signatures. Returns the signers and the title of the order's subject.
 fn admit(deps: Deps, env: &Env, order: &SignedOrder) -> Result<(Signers, String), ContractError> {
     let (seat, now) = (order.seat, env.block.time.seconds());
-    // before its seat is looked at, which may have left by it: whoever carries it again learns that it counts
+    // Check this before the seat, which this very order may have given up, so that a resubmitter learns that the order
+    // ran.
     carried::check_open(deps.storage, now, (seat, order.expires, order.number))?;
     let ordered = order.act.ordered().ok_or(OrderError::NotAnAct)?;
     let signers = match order.act.outside_signer_for() {
@@ -295,7 +299,7 @@ fn admit(deps: Deps, env: &Env, order: &SignedOrder) -> Result<(Signers, String)
     Ok((signers, subject))
 }
 
-/// The title of what the order is about, if it is the content that was signed.
+/// Returns the title of the order's subject, after checking that its content is what was signed.
 fn subject(deps: Deps, order: &SignedOrder, subject: Subject<'_>) -> Result<String, ContractError> {
     let (proposal, title, content_hash, version) = match subject {
         Subject::None | Subject::New(_) if order.content_hash.is_some() => {

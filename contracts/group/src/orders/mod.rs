@@ -1,6 +1,6 @@
-//! Signed orders: what a seat may do by transaction, carried by anybody.
+//! Signed orders, which let anybody submit an action that a seat could send by transaction.
 //!
-//! Stored: [`carried`]. Messages: [`carrying`], [`cancelling`].
+//! [`carrying`] executes orders, [`cancelling`] cancels them, and [`carried`] prevents replays.
 
 pub(crate) mod cancelling;
 pub(crate) mod carried;

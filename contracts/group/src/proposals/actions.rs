@@ -1,4 +1,5 @@
-//! Each action in three places side by side: what is checked as it is proposed, what is foreseen, what is done.
+//! The three stages of each action, side by side: validation when it is proposed, prediction of obstacles, and
+//! execution.
 
 use cosmwasm_std::{Binary, Coin, Deps, DepsMut, Env, Response, Storage, WasmMsg};
 use folkmoot_rules::check_line;
@@ -33,7 +34,7 @@ use crate::seats::membership;
 use crate::treasury::{funds, ledger, staking};
 use crate::wallet::Holder;
 
-/// Refuses at the door what could never be done. What depends on the day of execution is checked then.
+/// Rejects a proposed action that could never be executed. Conditions that may change are checked at execution.
 pub(crate) fn check_action(deps: Deps, env: &Env, action: &Action) -> Result<(), ContractError> {
     let place = Place {
         api: deps.api,
@@ -66,8 +67,8 @@ pub(crate) fn check_action(deps: Deps, env: &Env, action: &Action) -> Result<(),
     }
 }
 
-/// What an action must be whichever group is to do it, and however that group is by then: so an action of a group above is
-/// checked before the group below votes on proposing it. A charter is checked where the figures that it must fit are known.
+/// Runs the checks that don't depend on any group's state. This lets a member group validate an action for its parent
+/// before voting to propose it. Charters are checked elsewhere, where the agreed periods are known.
 fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
     let address = match action {
         Action::Spend { to, .. } => to,
@@ -131,7 +132,7 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
             if let Some(name) = name {
                 check_name("seat's name", name)?;
             }
-            // no seat is changed into a group's, which is told where the seat is looked at
+            // A seat can't be changed to a group seat. The check that loads the seat reports that.
             if let Some(holder) = holder.as_ref().filter(|holder| !holder.is_group()) {
                 checked_holder(place, holder)?;
             }
@@ -178,7 +179,7 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
     }
 }
 
-/// Checks what a group is to open in a group above.
+/// Validates a proposal that is to be opened in a parent group.
 fn check_above(
     place: Place<'_>,
     group: &str,
@@ -202,7 +203,8 @@ fn check_above(
     Ok(())
 }
 
-/// A seat that is gone stays so; one that is not there yet may be by the day of execution.
+/// Rejects a seat that has ended, which is permanent. An unknown seat passes, because it may exist by the time of
+/// execution.
 fn check_not_gone(storage: &dyn Storage, seat: SeatId) -> Result<(), ContractError> {
     match live(storage, seat) {
         Err(SeatError::Unknown { .. }) => Ok(()),
@@ -210,7 +212,7 @@ fn check_not_gone(storage: &dyn Storage, seat: SeatId) -> Result<(), ContractErr
     }
 }
 
-/// Only a link that is there is ended; if the other side ends it before the execution, that does no harm.
+/// Checks that the link exists. It does no harm if the other side ends the link before execution.
 fn check_link(storage: &dyn Storage, action: &Action, group: &str) -> Result<(), ContractError> {
     let is_there = match action {
         Action::Leave { .. } => uplinks::load(storage, group)?.is_some(),
@@ -228,10 +230,10 @@ fn check_link(storage: &dyn Storage, action: &Action, group: &str) -> Result<(),
     }
 }
 
-/// Looks ahead at the door.
+/// Predicts obstacles for a new proposal, and returns the temporary ones as warnings.
 ///
 /// # Errors
-/// An action that could never be done.
+/// An action could never be executed.
 pub(crate) fn warnings(
     deps: Deps,
     env: &Env,
@@ -259,7 +261,7 @@ pub(crate) fn warnings(
     Ok(warnings)
 }
 
-/// What stands in the way of the first action that could not be done now, in words.
+/// Describes the obstacle to the first action that can't be executed now.
 pub(crate) fn obstacle(
     deps: Deps,
     env: &Env,
@@ -291,7 +293,7 @@ fn obstacles(outlook: &Outlook<'_>) -> Vec<(usize, Obstacle)> {
     found
 }
 
-/// What stands in an action's way, as things are today.
+/// Checks one action against the current state.
 fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
     match action {
         Action::Spend { amount, cycle, .. } => outlook.pool(place, amount, *cycle),
@@ -328,7 +330,7 @@ fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
         Action::Upgrade { code_id } => outlook.code(*code_id),
         Action::Call { contract, msg, .. } => outlook.call(contract, msg),
         Action::AdoptDocument(document) => outlook.document(document),
-        // looked at as they open, and nothing but coins could be missing later
+        // These are checked when the proposal opens. Only a lack of funds could stop them later.
         Action::FoundSubgroup(_)
         | Action::Rescind { .. }
         | Action::Veto { .. }
@@ -449,8 +451,8 @@ pub(crate) fn perform(
     }
 }
 
-/// Moves the group to other code, which must then answer as a group: code of another contract, though it lets itself be
-/// migrated to, does not know the message, and so nothing happens.
+/// Migrates the group to other code, then sends it a group message as a check. Code that accepts the migration but
+/// isn't a group rejects the message, which reverts the upgrade.
 fn upgrade(env: &Env, response: Response, code_id: u64) -> Result<Response, ContractError> {
     let own = env.contract.address.to_string();
     let answer = ExecuteMsg::CheckFunds { denoms: vec![] };
@@ -463,7 +465,7 @@ fn upgrade(env: &Env, response: Response, code_id: u64) -> Result<Response, Cont
     Ok(response.add_message(migrate).add_message(answer))
 }
 
-/// Calls a contract that is neither the group nor linked with it: what touches those has actions of its own.
+/// Calls a contract other than this group or a linked group. Those have dedicated actions.
 fn call(
     deps: &mut DepsMut,
     env: &Env,

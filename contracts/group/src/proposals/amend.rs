@@ -1,4 +1,4 @@
-//! Amending a blocked proposal: a new version in its place, decided by the same procedure and the same electorate.
+//! Amends a blocked proposal. The new version replaces it, and has the same procedure and electorate.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, StdResult, Storage};
 use folkmoot_rules::{Status, Tally};
@@ -21,11 +21,12 @@ use crate::proposals::versions::{self, PastVersion};
 use crate::proposals::{actions, book, foresight, newcomers};
 use crate::reviews::veto;
 
-/// Message: puts a new version in the place of a blocked one, while resolving. All ballots lapse, group seats are asked
-/// anew, and the round has its whole period.
+/// Message: replaces a blocked proposal with a new version during the resolving phase. All ballots lapse, group seats
+/// must be asked again, and the round restarts with its full period.
 ///
 /// # Errors
-/// The sender is not its proposer, it is not resolving, has had its versions, or the new one belongs to another procedure.
+/// The sender is not the proposer, the proposal is not in the resolving phase or has reached its version limit, or the
+/// new version falls under another procedure.
 #[inline(never)]
 pub fn amend(
     mut deps: DepsMut,
@@ -67,7 +68,7 @@ pub fn amend(
     }
     check_may_amend(deps.storage, env, &caller, &found.procedure, &spec.actions)?;
     if veto::is_veto(deps.storage, id)? || veto::is_among(&spec.actions) {
-        // what it holds, and for how long, was settled when it opened
+        // A veto's target and the length of its hold were fixed when it opened.
         return Err(HouseError::VetoStands { proposal: id }.into());
     }
     proposal.path = amended_path(deps.storage, &found, &spec.actions, &bill)?;
@@ -94,7 +95,7 @@ pub fn amend(
     Ok(foresight::tell(response, id, &warnings))
 }
 
-/// The place of the procedure that decides it, if it may have another version.
+/// Checks that the proposal can have another version, and returns the index of its procedure.
 const fn check_amendable(id: ProposalId, proposal: &Proposal) -> Result<u32, ProposalError> {
     let (StoredOrigin::Own { procedure, .. } | StoredOrigin::Outside { procedure, .. }) =
         proposal.origin
@@ -110,7 +111,8 @@ const fn check_amendable(id: ProposalId, proposal: &Proposal) -> Result<u32, Pro
     Ok(procedure)
 }
 
-/// Who pledges decides by it if that was not known to come: so a version opens no cycle that the one before did not.
+/// Rejects a version that opens a cycle which the previous version did not. Pledges give weight only if made before the
+/// cycle was known to be coming.
 fn check_cycles(
     storage: &dyn Storage,
     proposal: ProposalId,
@@ -156,7 +158,7 @@ fn keep_past(
     Ok(())
 }
 
-/// A whole new period, in which nobody has voted and no group has been asked.
+/// Restarts the round with a full period, no ballots and no groups asked.
 fn begin(proposal: &mut Proposal, env: &Env, now: &Assessment) {
     let begins = env.block.time.seconds();
     proposal.opened_at = begins;

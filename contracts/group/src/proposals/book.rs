@@ -1,5 +1,5 @@
-//! Proposals, stored in four parts so that a ballot neither reads nor rewrites text and actions: the record, where it
-//! stands, the content, the ballots.
+//! Storage for proposals. A proposal is split into four parts, so that a ballot never reads or rewrites its text and
+//! actions: the fixed record, the changing state, the content and the ballots.
 
 use cosmwasm_std::{Coin, Order, StdResult, Storage};
 use cw_storage_plus::Map;
@@ -22,15 +22,15 @@ const MIRRORS: Map<(&[u8], u64), ProposalId> = Map::new("m");
 const FAILURES: Map<u64, String> = Map::new("e");
 const DEPOSITS: Table<u64, Coin> = Table::new("T");
 
-/// Writes a new proposal and gives its number.
+/// Stores a new proposal and returns its id.
 pub(crate) fn open(storage: &mut dyn Storage, proposal: &Proposal) -> StdResult<ProposalId> {
     let id = last(storage)?.next();
     PROPOSALS.save(storage, id.0, proposal);
     Ok(id)
 }
 
-/// Writes a proposal's next version: the record that otherwise never changes. What a ballot never reads is to be written
-/// anew.
+/// Stores a proposal's next version, which is the only time that its fixed record changes. The caller must then store
+/// the new content.
 pub(crate) fn amend(storage: &mut dyn Storage, id: ProposalId, proposal: &Proposal) {
     PROPOSALS.save(storage, id.0, proposal);
     TEXTS.remove(storage, id.0);
@@ -38,7 +38,7 @@ pub(crate) fn amend(storage: &mut dyn Storage, id: ProposalId, proposal: &Propos
     save(storage, id, proposal);
 }
 
-/// Writes what a ballot never reads.
+/// Stores a proposal's text and actions.
 pub(crate) fn save_content(
     storage: &mut dyn Storage,
     id: ProposalId,
@@ -64,7 +64,7 @@ pub(crate) fn load(storage: &dyn Storage, id: ProposalId) -> Result<Proposal, Pr
     Ok(with_state(storage, id, record)?)
 }
 
-/// The record with where it stands.
+/// Merges the proposal's stored state into its fixed record.
 fn with_state(storage: &dyn Storage, id: ProposalId, mut record: Proposal) -> StdResult<Proposal> {
     if let Some(state) = STATES.may_load(storage, id.0)? {
         state.put_into(&mut record);
@@ -72,7 +72,7 @@ fn with_state(storage: &dyn Storage, id: ProposalId, mut record: Proposal) -> St
     Ok(record)
 }
 
-/// Writes where a proposal stands; the rest of it changes with its version only.
+/// Stores a proposal's changing state. The rest changes only with a new version.
 pub(crate) fn save(storage: &mut dyn Storage, id: ProposalId, proposal: &Proposal) {
     STATES.save(storage, id.0, &ProposalState::of(proposal));
 }
@@ -122,7 +122,7 @@ pub(crate) fn mirror_of(
     MIRRORS.may_load(storage, (&compact(group), proposal.0))
 }
 
-/// Of the hundred latest proposals of a group that have a mirror here, the mirror of one that may still count its vote.
+/// Finds a mirror whose vote the parent group may still count, among the latest 100 mirrors of that group's proposals.
 pub(crate) fn uncarried(
     storage: &dyn Storage,
     group: &str,
@@ -164,17 +164,17 @@ pub(crate) fn save_failure(
     FAILURES.save(storage, id.0, reason)
 }
 
-/// Keeps what a proposal was secured with, until it is given back.
+/// Stores a proposal's deposit until it is returned.
 pub(crate) fn save_deposit(storage: &mut dyn Storage, id: ProposalId, deposit: &Coin) {
     DEPOSITS.save(storage, id.0, deposit);
 }
 
-/// What a proposal is secured with, if that was not given back.
+/// Returns a proposal's deposit, unless it has been returned.
 pub(crate) fn deposit(storage: &dyn Storage, id: ProposalId) -> StdResult<Option<Coin>> {
     DEPOSITS.may_load(storage, id.0)
 }
 
-/// Forgets a deposit, which is due to its payer now.
+/// Removes a deposit that has become a claim of its payer.
 pub(crate) fn remove_deposit(storage: &mut dyn Storage, id: ProposalId) {
     DEPOSITS.remove(storage, id.0);
 }

@@ -1,4 +1,4 @@
-//! A proposal's content: what it may hold and how it is hashed.
+//! Validates and hashes a proposal's content.
 
 use cosmwasm_std::{Binary, Deps, Env};
 use folkmoot_rules::{Content, TextRef, check_lines, content_hash};
@@ -31,14 +31,14 @@ pub(crate) fn check_actions(
     actions
         .iter()
         .try_for_each(|action| check_action(deps, env, action))?;
-    // whatever stands in them, also what only another group would look at
+    // Check every string in the actions, including those that only another group would read.
     Ok(check_lines(
         "list of actions",
         &String::from_utf8_lossy(&json),
     )?)
 }
 
-/// Checks a text and brings it into the form that is kept.
+/// Validates a text and converts it to its stored form.
 pub(crate) fn stored_text(text: Text) -> Result<Option<StoredText>, ContractError> {
     check_given(&text)?;
     Ok(match text {

@@ -1,4 +1,4 @@
-//! The hash by which a content is known.
+//! The hash that identifies a proposal's content.
 
 use std::fmt;
 
@@ -7,22 +7,21 @@ use folkmoot_wire::{Decode, Encode, Sink, Source};
 
 use crate::error::ProposalError;
 
-/// The sha-256 of a proposal's content: what a ballot is a ballot on.
+/// The SHA-256 hash of a proposal's content. A ballot applies to exactly this content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ContentHash([u8; 32]);
 
 impl ContentHash {
-    /// What another contract or a signer sent as one.
+    /// Parses a hash received from another contract or a signer.
     ///
     /// # Errors
-    /// It has not 32 bytes.
+    /// The hash is not 32 bytes long.
     pub(crate) fn checked(sent: &HexBinary) -> Result<Self, ProposalError> {
         let bytes = sent.len();
         let hash = sent.to_array();
         hash.map(Self).map_err(|_| ProposalError::Hash { bytes })
     }
 
-    /// Its bytes.
     #[must_use]
     pub const fn bytes(self) -> [u8; 32] {
         self.0

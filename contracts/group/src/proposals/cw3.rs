@@ -1,4 +1,4 @@
-//! The group as cw3 sees a multisig: its rule, its proposals and its ballots.
+//! Presents the group as a cw3 multisig, with a threshold, proposals and votes.
 
 use cosmwasm_std::{Api, Decimal, Deps, Env, Timestamp};
 use folkmoot_rules::{
@@ -23,7 +23,7 @@ use crate::seats::registry::{self, find_seat};
 use crate::storage::{page, walk};
 use crate::wallet::{compact, written};
 
-/// The steps of one in which cw3 counts: it rounds weights to billionths before it rounds up.
+/// The precision of cw3, which rounds weights to billionths before it rounds up.
 const BILLIONTH: u128 = 1_000_000_000;
 
 pub(crate) fn threshold(deps: Deps) -> Result<ThresholdResponse, ContractError> {
@@ -33,7 +33,7 @@ pub(crate) fn threshold(deps: Deps) -> Result<ThresholdResponse, ContractError> 
     Ok(in_words_of_cw3(&round.rule, electorate))
 }
 
-/// A rule on all weight is a count of yes; one on what was cast is a share of it with a quorum.
+/// Maps a rule on all eligible weight to an absolute count, and a rule on cast votes to a threshold with a quorum.
 fn in_words_of_cw3(rule: &Rule, electorate: Electorate) -> ThresholdResponse {
     let rule = match rule {
         Rule::Threshold(rule) => rule,
@@ -64,8 +64,9 @@ fn in_words_of_cw3(rule: &Rule, electorate: Electorate) -> ThresholdResponse {
     }
 }
 
-/// Consent has no word in cw3. The nearest: where more than a share of all must say yes, that many; else nobody may say
-/// no, with the rule's quorum. Blocks that are passed over, silence clauses and the proposer's own seat are not told.
+/// Approximates a consent rule, which cw3 can't express. A minimum share of yes votes becomes that count. Any other
+/// rule becomes unanimity with the rule's quorum. Tolerated blocks, silence clauses and the proposer's own seat are
+/// left out.
 fn consent_in_words_of_cw3(rule: &Consent, electorate: Electorate) -> ThresholdResponse {
     let all = Rule::Threshold(Threshold {
         quorum: match rule.silence {
@@ -83,11 +84,11 @@ fn consent_in_words_of_cw3(rule: &Consent, electorate: Electorate) -> ThresholdR
     in_words_of_cw3(&all, electorate)
 }
 
-/// A ratio as a decimal. cw3 knows only "at least": more than a half is a half and a billionth, which asks for the same
-/// number of votes of any weight up to a billion over the ratio's denominator.
+/// Converts a ratio to a decimal. cw3 supports only "at least", so "more than half" becomes half plus a billionth. That
+/// needs the same number of votes for any total weight up to a billion divided by the ratio's denominator.
 fn share(ratio: Ratio, strict: bool) -> Decimal {
     let whole = Decimal::one().atomics().u128();
-    // A ratio's integers are at most a billion.
+    // A ratio's numerator and denominator are at most a billion.
     let part = whole
         .saturating_mul(ratio.numerator().into())
         .checked_div(ratio.denominator().into())
@@ -179,7 +180,8 @@ fn hex(bytes: &[u8]) -> String {
     cosmwasm_std::HexBinary::from(bytes).to_hex()
 }
 
-/// Payments and calls as what they send. For the rest cw3 has no words: it is the group's call to itself that executes.
+/// Maps payments and calls to the messages that they send. cw3 can't express other actions, so those appear as the
+/// group's call to itself that executes the proposal.
 fn messages(env: &Env, id: ProposalId, actions: Vec<Action>) -> Vec<Message> {
     let mut messages = Vec::new();
     let mut rest = false;
@@ -214,7 +216,7 @@ fn messages(env: &Env, id: ProposalId, actions: Vec<Action>) -> Vec<Message> {
     messages
 }
 
-/// As cw3 has it, a proposal is passed or rejected as soon as that is decided.
+/// Maps the status to cw3, where a proposal is passed or rejected as soon as its outcome is certain.
 const fn status(now: &Assessment, cast_above: bool) -> Status {
     match (now.status, now.outcome) {
         (Stands::Open | Stands::Resolving { .. }, Outcome::Undecided)
@@ -265,7 +267,8 @@ pub(crate) fn votes(
     Ok(VoteListResponse { votes })
 }
 
-/// The seat at which a page ended. A voter that is known no more is refused: the list would begin anew.
+/// Finds the seat at which the previous page ended. An unknown voter is an error, because the list would otherwise
+/// restart.
 fn last_read(deps: Deps, id: ProposalId, voter: &str) -> Result<SeatId, ContractError> {
     let holds = find_seat(deps.storage, voter)?.map(|(seat, _)| seat);
     if let Some(seat) = holds
@@ -277,7 +280,7 @@ fn last_read(deps: Deps, id: ProposalId, voter: &str) -> Result<SeatId, Contract
     cast.or(holds).ok_or_else(|| not_a_member(voter))
 }
 
-/// The ballot that an address cast, whatever it holds by now.
+/// Finds the ballot that an address cast, even if the address no longer holds that seat.
 fn cast_by(
     deps: Deps,
     id: ProposalId,
@@ -296,10 +299,10 @@ fn is_by(ballot: &StoredBallot, voter: &str) -> bool {
     ballot.by.first() == Some(&compact(voter))
 }
 
-/// What a rule counts, and how it reads a group seat.
+/// The measure that a rule counts, and the function that reduces a group seat's ballot to one signal.
 type Counted = (Count, fn(&UpstreamBallot) -> Signal);
 
-/// What the proposal's rule counts, and how it reads a split seat.
+/// Returns how the proposal's rule counts ballots, including split ones.
 fn counted(deps: Deps, id: ProposalId) -> Result<Counted, ContractError> {
     let proposal = book::load(deps.storage, id)?;
     Ok(match terms(deps.storage, &proposal)?.round.rule {
@@ -311,7 +314,7 @@ fn counted(deps: Deps, id: ProposalId) -> Result<Counted, ContractError> {
     })
 }
 
-/// What was not cast is no vote.
+/// Converts a ballot to a cw3 vote. Returns `None` for a ballot that was not cast.
 fn vote_info(
     api: &dyn Api,
     id: ProposalId,

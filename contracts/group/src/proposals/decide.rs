@@ -1,4 +1,4 @@
-//! Moving a decided proposal on before its deadline, and not waiting for seats that left.
+//! Finishes a round before its deadline, and stops waiting for seats that have left.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_rules::{Counted, Heard, Moved, Outcome, Place, Voter};
@@ -13,10 +13,10 @@ use crate::proposals::decision::{Assessment, assess};
 use crate::proposals::proposal::{Proposal, StoredBallot};
 use crate::seats::registry;
 
-/// Message: moves a decided proposal on to its next stage. A mirror is rolled up instead.
+/// Message: advances a decided proposal to its next stage. A mirror is rolled up instead.
 ///
 /// # Errors
-/// It is a mirror, not open, or undecided.
+/// The proposal is a mirror, is not open, or is undecided.
 #[inline(never)]
 pub fn move_on(
     deps: DepsMut,
@@ -43,7 +43,7 @@ pub fn move_on(
     }))
 }
 
-/// Ends a round in which all have answered and blocks are left; its resolving has its whole period.
+/// Closes a round in which everybody has answered and blocks remain. The resolving phase gets its full period.
 fn begin_resolving(
     storage: &mut dyn Storage,
     env: &Env,
@@ -59,7 +59,7 @@ fn begin_resolving(
     }))
 }
 
-/// Writes the outcome of a proposal that is decided early into its record.
+/// Records the outcome of a proposal that is decided before its deadline.
 pub(crate) fn fix_outcome(
     env: &Env,
     id: ProposalId,
@@ -83,11 +83,11 @@ pub(crate) fn fix_outcome(
     Ok(())
 }
 
-/// Message: no longer waits for seats that left: without a ballot they are not cast, and what a delegate said for them is
-/// their last word. Anybody may call it.
+/// Message from anybody: stops waiting for seats that have left. A seat without a ballot counts as not cast, and a
+/// delegate's vote for the seat becomes final.
 ///
 /// # Errors
-/// The proposal is not open, or a seat still is one, has voted, had no vote, or is a group's that can't be asked any more.
+/// The proposal is not open, or a seat has not left, has voted, had no vote, or is a group that can no longer be asked.
 #[inline(never)]
 pub fn count_absent(
     deps: DepsMut,
@@ -125,7 +125,7 @@ pub fn count_absent(
     Ok(response)
 }
 
-/// Counts what stands for a seat that left.
+/// Counts a departed seat in the tally, and returns its final ballot.
 fn last_word(
     storage: &dyn Storage,
     env: &Env,
@@ -155,7 +155,7 @@ fn last_word(
     }
     let weight = place.weight;
     if !was_asked {
-        // it is counted here, and no more with those that will not have been asked
+        // Mark the seat as asked, so that it isn't counted again with the unasked seats.
         proposal.add_asked(now.phase, weight);
     }
     let tally = proposal.tally_mut(now.phase);

@@ -1,4 +1,4 @@
-//! Where a proposal stands: its rules, its ballots and the time, handed to the pure rules.
+//! Computes a proposal's status by passing its rules, its ballots and the block time to the pure rules crate.
 
 use cosmwasm_std::{Addr, Env, Storage};
 use folkmoot_rules::{
@@ -15,29 +15,29 @@ use crate::proposals::proposal::{Proposal, StoredOrigin};
 
 /// The rules that a proposal opened under.
 pub struct Terms {
-    /// The procedure's name, `upstream` for a mirror.
+    /// The procedure's name, or `upstream` for a mirror.
     pub name: String,
     /// The deciding round.
     pub round: Round,
-    /// The stages behind it.
+    /// The stages after the deciding round.
     pub stages: Vec<LaterStage>,
-    /// How long it may then be executed.
+    /// How long the proposal can be executed after its last stage.
     pub execution_window: Seconds,
-    /// The time kept free for carrying votes up.
+    /// The time reserved for relaying asks and votes between groups.
     pub relay_buffer: Seconds,
     /// For a mirror, how the outcome becomes the group's vote.
     pub translation: Option<Translation>,
-    /// Where a seat may let another carry its weight.
+    /// The rounds in which delegated votes count.
     pub delegation: Delegating,
-    /// The accounts that now are the group's own, whatever the proposal opened under.
+    /// The group accounts of the current charter, regardless of the charter that the proposal opened under.
     group_accounts: Vec<String>,
-    /// When the group ends, whatever the proposal opened under.
+    /// The sunset of the current charter, regardless of the charter that the proposal opened under.
     sunset: Option<u64>,
 }
 
 impl Terms {
-    /// A review with its course. A decision of which a house is not asked lapses: for a yes, when too little time is
-    /// left to get one; for a notice, when it might have been executed long ago.
+    /// Combines a review stage with its progress. A decision lapses if the house isn't asked in time: within the asking
+    /// period if the house must approve, and within the execution window if it only gets a notice.
     pub(crate) fn review(&self, refer: &Refer, facts: Option<&ReviewFacts>) -> Review {
         let facts = facts.copied().unwrap_or_default();
         Review {
@@ -54,7 +54,7 @@ impl Terms {
         }
     }
 
-    /// How long a decision rests.
+    /// Returns the total duration of the delay stages.
     pub(crate) fn delay(&self) -> Seconds {
         let delays = self.stages.iter().map(|stage| match stage {
             LaterStage::Delay { duration } => *duration,
@@ -63,7 +63,7 @@ impl Terms {
         delays.fold(Seconds::ZERO, Seconds::saturating_add)
     }
 
-    /// Whether the sender is one of the accounts whose signature makes a result the group's own.
+    /// Whether the sender is a group account, whose signature marks a result as the group's own.
     pub(crate) fn is_group_account(&self, sender: &Addr) -> bool {
         self.group_accounts
             .iter()
@@ -71,38 +71,36 @@ impl Terms {
     }
 }
 
-/// Where a proposal stands at a moment.
+/// A proposal's status at one moment.
 pub struct Assessment {
-    /// Its rules.
     pub terms: Terms,
-    /// What fixes its course, with group seats that were not asked in time as not cast.
+    /// The facts that determine the rounds. Group seats that were not asked in time count as not cast.
     pub rounds: Rounds,
-    /// The phase that runs, or in which it was decided.
+    /// The current phase, or the phase in which the proposal was decided.
     pub phase: Phase,
-    /// When that phase ends or ended, unix seconds.
+    /// When that phase ends or ended, in Unix seconds.
     pub ends: u64,
-    /// Until when group seats may be asked in that phase, unix seconds.
+    /// The deadline for asking group seats in that phase, in Unix seconds.
     pub ask_until: u64,
     /// The rule of that phase.
     pub rule: Rule,
-    /// The ballots of that phase.
+    /// The tally of that phase.
     pub tally: Tally,
-    /// What is decided; undecided while a missing ballot or a block could change it.
+    /// Undecided as long as a missing ballot or a block could change the result.
     pub outcome: Outcome,
-    /// Where it stands.
     pub status: Status,
-    /// When the stages behind the deciding round began, as far as they have, unix seconds.
+    /// The start of each later stage that has begun, in Unix seconds.
     pub begun: Vec<u64>,
-    /// What fixes its course behind the rounds, with the deadline of that phase.
+    /// The facts that determine the stages after the rounds, with the deadline of that phase.
     pub facts: Facts,
-    /// Whether a mirror's vote is final, or a proposal may move on before its deadline.
+    /// Whether a mirror's vote is final, or a proposal may advance before its deadline.
     pub ripe: bool,
-    /// Whether all have answered and blocks are left: the round may end and resolving begin.
+    /// Whether everybody has answered and blocks remain, so that the resolving phase may begin early.
     pub may_resolve: bool,
 }
 
 impl Assessment {
-    /// Refuses what only an open proposal allows.
+    /// Fails unless the proposal is open.
     pub(crate) const fn must_be_open(&self, id: ProposalId) -> Result<(), ProposalError> {
         match self.status {
             Status::Open => Ok(()),
@@ -147,19 +145,18 @@ pub(crate) fn terms(storage: &dyn Storage, proposal: &Proposal) -> Result<Terms,
             stages: Vec::new(),
             execution_window,
             relay_buffer,
-            // only a yes ratifies: how the outcome would become a vote does not matter, and nobody waits for it
+            // Only a yes ratifies, so a review mirror has no translation and need not wait for one to become certain.
             translation: (!matches!(proposal.origin, StoredOrigin::Review { .. }))
                 .then_some(spec.upstream.translation),
             delegation: spec.delegation,
             group_accounts,
-            // A mirror is the matter of the group above: its vote is carried up whatever becomes of this group.
+            // A mirror belongs to the parent group's decision, so its vote is rolled up even after this group's sunset.
             sunset: None,
         },
     })
 }
 
-/// The round in which a proposal between parties is decided: it needs the yes of each, in the time that the last procedure
-/// has.
+/// Returns the round for a proposal between parties: every party must vote yes, within the last procedure's period.
 fn between_parties(last: &Round) -> Round {
     Round {
         early_finish: last.early_finish,
@@ -168,7 +165,7 @@ fn between_parties(last: &Round) -> Round {
     }
 }
 
-/// Where a proposal stands now.
+/// Computes a proposal's current status.
 pub(crate) fn assess(
     storage: &dyn Storage,
     env: &Env,
@@ -177,7 +174,7 @@ pub(crate) fn assess(
     judge(terms(storage, proposal)?, env, proposal)
 }
 
-/// Where a proposal stands now under its rules.
+/// Computes a proposal's current status under terms that are already loaded.
 pub(crate) fn judge(
     terms: Terms,
     env: &Env,
@@ -226,7 +223,7 @@ pub(crate) fn judge(
     })
 }
 
-/// The time and height of the block.
+/// Returns the current block's time and height.
 pub(crate) fn moment(env: &Env) -> Moment {
     Moment {
         at: env.block.time.seconds(),
@@ -234,14 +231,14 @@ pub(crate) fn moment(env: &Env) -> Moment {
     }
 }
 
-/// Until when group seats may be asked, in the version's round and in the fallback, unix seconds.
+/// The deadlines for asking group seats in the deciding round and the fallback round, in Unix seconds.
 struct Asking {
     version: u64,
     fallback: u64,
 }
 
-/// What fixes a proposal's course. Group seats that were not asked in time are not waited for; what was decided before
-/// stays as it was.
+/// Collects the facts that determine the rounds. Group seats that were not asked in time count as not cast, unless the
+/// proposal was decided before that deadline.
 fn rounds(terms: &Terms, proposal: &Proposal, now: u64) -> Result<(Rounds, Asking), ContractError> {
     let at = proposal.progress.moved.map_or(now, |moved| moved.at);
     let after = &proposal.contested;
@@ -287,7 +284,7 @@ fn facts(proposal: &Proposal, terms: &Terms) -> Facts {
     }
 }
 
-/// The stages behind the deciding round, each review with its course.
+/// Returns the stages after the deciding round, with the progress of each review.
 fn later(proposal: &Proposal, terms: &Terms) -> Vec<Later> {
     let mut courses = proposal.progress.reviews.iter();
     let stages = terms.stages.iter().map(|stage| match stage {
@@ -303,7 +300,7 @@ pub(crate) fn taken_back(proposal: &Proposal) -> bool {
     ended.is_some_and(Ended::is_taken_back)
 }
 
-/// The phase in which a proposal takes ballots that its record [does not tell](Proposal::known_phase).
+/// Works out the phase for ballots when the record alone [doesn't determine it](Proposal::known_phase).
 pub(crate) fn later_phase(
     storage: &dyn Storage,
     env: &Env,

@@ -1,7 +1,7 @@
-//! What can be told of a proposal before the vote: what could never be done is refused at the door, what could not be done
-//! today is opened with a warning. The same look tells, when an execution has failed, what stood in its way.
+//! Predicts whether a proposal can be executed. An action that could never succeed is rejected, and one that would fail
+//! today opens with a warning. The same checks explain why an execution has failed.
 //!
-//! Actions are looked at in order, each in the light of those before it in the same proposal.
+//! Actions are checked in order, each taking the earlier actions of the proposal into account.
 
 mod links;
 mod recovery;
@@ -28,11 +28,11 @@ use crate::treasury::clock::clock;
 use crate::treasury::funds::common_fund;
 use crate::treasury::stakes;
 
-/// What stands in an action's way.
+/// A reason why an action would fail.
 pub(crate) enum Obstacle {
-    /// It could never be done.
+    /// The action could never succeed.
     Never(ContractError),
-    /// It could not be done today.
+    /// The action would fail today, but may succeed later.
     Today(Hindrance, ContractError),
 }
 
@@ -46,7 +46,7 @@ pub(crate) fn today<E: Into<ContractError>>(what: Hindrance) -> impl Fn(E) -> Ob
     move |error| Obstacle::Today(what, error.into())
 }
 
-/// What a proposal would find.
+/// A proposal's actions, with the state to check them against.
 pub(crate) struct Outlook<'a> {
     pub(crate) deps: Deps<'a>,
     pub(crate) env: &'a Env,
@@ -54,7 +54,7 @@ pub(crate) struct Outlook<'a> {
     pub(crate) actions: &'a [Action],
 }
 
-/// Tells the warnings of an opening: an event each, and all of them as the answer's data.
+/// Adds a new proposal's warnings to the response: one event each, and the whole list as response data.
 pub(crate) fn tell(response: Response, proposal: ProposalId, warnings: &[Warning]) -> Response {
     if warnings.is_empty() {
         return response;
@@ -82,12 +82,12 @@ impl Outlook<'_> {
         Ok(charter)
     }
 
-    /// The actions before this one.
+    /// Returns the actions before the one at `place`.
     pub(crate) fn earlier(&self, place: usize) -> impl Iterator<Item = &Action> {
         self.actions.iter().take(place)
     }
 
-    /// The charters that the proposal brings.
+    /// Whether the proposal amends the charter.
     pub(crate) fn amends(&self) -> bool {
         self.actions
             .iter()
@@ -98,7 +98,7 @@ impl Outlook<'_> {
         check_trusted(self.deps, self.env, group).map_err(today(Hindrance::Contract))
     }
 
-    /// Whether a pool has what is spent of it.
+    /// Checks that a cycle's pool covers this payment and the earlier ones.
     pub(crate) fn pool(&self, place: usize, amount: &[Coin], cycle: Option<u32>) -> Seen {
         let Some(number) = cycle else {
             return Ok(());
@@ -130,7 +130,7 @@ impl Outlook<'_> {
         Ok(())
     }
 
-    /// Whether the common fund has what all actions together draw on it.
+    /// Checks that the common fund covers all actions together.
     pub(crate) fn funds(&self) -> Result<(), (usize, Obstacle)> {
         let mut sums: Vec<(usize, Coin)> = Vec::new();
         for (place, action) in self.actions.iter().enumerate() {
@@ -152,7 +152,7 @@ impl Outlook<'_> {
             }
         }
         for (place, sum) in sums {
-            // what can't be told is no reason to refuse
+            // A failed balance query is no reason to reject the proposal.
             if let Ok(there) = common_fund(self.deps, self.env, &sum.denom) {
                 too_little("the common fund".into(), there, &sum)
                     .map_err(|obstacle| (place, obstacle))?;

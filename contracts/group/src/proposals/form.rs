@@ -1,4 +1,4 @@
-//! Rules for actions that hold for several of them, whichever group is to do them.
+//! Stateless checks that several actions share.
 
 use crate::action::{Action, ActionError};
 use crate::checks::Place;
@@ -7,7 +7,7 @@ use crate::limits::MAX_CYCLE_SECONDS;
 use crate::reviews::veto;
 use crate::wallet::Holder;
 
-/// A holder whose wallets are written as they are compared; a group holds no seat in itself.
+/// Validates a holder and normalises its wallets. A group can't hold a seat in itself.
 pub(crate) fn checked_holder(place: Place<'_>, holder: &Holder) -> Result<Holder, ContractError> {
     let holder = holder.clone().checked(place.api)?;
     match holder.keys().contains(&place.own) {
@@ -16,7 +16,7 @@ pub(crate) fn checked_holder(place: Place<'_>, holder: &Holder) -> Result<Holder
     }
 }
 
-/// A cycle ends within its bounds.
+/// Builds the error for a cycle end that is out of range.
 pub(crate) const fn cycle_end(now: u64, ends_at: u64) -> TreasuryError {
     TreasuryError::CycleEnd {
         now,
@@ -25,7 +25,7 @@ pub(crate) const fn cycle_end(now: u64, ends_at: u64) -> TreasuryError {
     }
 }
 
-/// What a group can't do with itself.
+/// Rejects the actions that a group can't direct at itself.
 pub(crate) fn not_itself(action: &Action) -> Result<(), ContractError> {
     match action {
         Action::Spend { .. } | Action::Contribute { .. } => Err(TreasuryError::PaysItself.into()),
@@ -40,7 +40,7 @@ pub(crate) fn not_itself(action: &Action) -> Result<(), ContractError> {
     }
 }
 
-/// Some actions stand alone.
+/// Checks that a rescission or a veto is the only action in its proposal.
 pub(crate) fn check_together(actions: &[Action]) -> Result<(), ActionError> {
     if actions.len() > 1 && actions.iter().any(|action| action.kind().is_none()) {
         return Err(ActionError::RescindAlone);

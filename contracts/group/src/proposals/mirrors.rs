@@ -1,4 +1,4 @@
-//! Mirrors: what a group decides because another asks, by its own upstream policy.
+//! Opens mirrors: proposals that a group decides under its upstream policy because another group asked.
 
 use cosmwasm_std::{Env, Response, Storage};
 use folkmoot_rules::Tally;
@@ -14,22 +14,22 @@ use crate::proposals::content_hash::ContentHash;
 use crate::proposals::proposal::{Contested, Progress, Proposal, StoredOrigin};
 use crate::seats::registry;
 
-/// What is asked.
+/// A request to open a mirror.
 pub(crate) struct Asked {
-    /// The block at whose start the charter and the electorate are taken.
+    /// The charter and the electorate are taken from the start of this block.
     pub height: Height,
     pub title: String,
     pub version: u32,
     pub content_hash: ContentHash,
     pub origin: StoredOrigin,
-    /// Before when the answer has to be there, unix seconds.
+    /// The mirror must end before this time, in Unix seconds.
     pub before: u64,
 }
 
-/// Opens a mirror, and gives its number and when its ballots end.
+/// Opens a mirror, and returns its id and voting deadline.
 ///
 /// # Errors
-/// The group is over, nobody had a vote at that block, or its answer would come too late.
+/// The group is past its sunset, nobody had a vote at that height, or the mirror would end too late.
 pub(crate) fn open(
     storage: &mut dyn Storage,
     env: &Env,
@@ -86,7 +86,7 @@ pub(crate) fn open(
     Ok((book::open(storage, &mirror)?, deadline))
 }
 
-/// What became of a signal, for the group that sent it.
+/// Sets the verdict on a signal as response data for the group that sent it.
 pub(crate) fn answer(response: Response, verdict: Verdict) -> Response {
     response.set_data(binary(&SignalAnswer { verdict }))
 }

@@ -1,12 +1,13 @@
-//! A proposal's life: opened, amended, decided, performed. Its record changes in this folder alone; [`verbs`] are what others
-//! may read of it and do with it, and [`mirrors`] are those that another group asks for.
+//! The life cycle of a proposal: opening, amending, deciding and executing. Only this module writes a proposal's
+//! fields. Other modules use the methods in [`verbs`], and open [`mirrors`] for other groups.
 //!
-//! Stored: [`book`] keeps each [`proposal`] and its changing [`state`], [`versions`] what it was before. Messages:
-//! [`propose`], [`amend`], [`decide`], [`perform`]. Each action is checked, foreseen and done in [`actions`], which calls the
-//! topics; what holds for several is in [`form`]. [`content`] checks the rest of what is proposed, [`proposer`] by whom,
-//! [`foresight`] looks at how things are today, and [`rescind`] takes back what was decided. [`newcomers`] tells whom a
-//! decision means that admits somebody and says more of them. [`decision`] asks the rules what a proposal comes to. Answers:
-//! [`queries`], [`cw3`].
+//! - Storage: [`book`] stores each [`proposal`] and its changing [`state`], and [`versions`] stores its earlier
+//!   versions.
+//! - Messages: [`propose`], [`amend`], [`decide`] and [`perform`].
+//! - Actions: [`actions`] validates and executes them. [`rescind`] cancels a decision, and [`newcomers`] resolves
+//!   references to seats that the same proposal admits.
+//! - Checks: [`form`], [`content`] and [`proposer`] validate a proposal, and [`foresight`] predicts obstacles.
+//! - Status: [`decision`] computes it, and [`queries`] and [`cw3`] report it.
 
 pub(crate) mod actions;
 pub(crate) mod amend;

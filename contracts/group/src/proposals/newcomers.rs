@@ -1,5 +1,6 @@
-//! Seats that a decision admits and says more of: it names them by the numbers that come next as it opens. Until it is
-//! executed others may have taken these, so they stand for the seats that it admits, in their order.
+//! Resolves references to seats that the same proposal admits. A proposal names them by the ids that were next when it
+//! opened. Other admissions may take those ids before it executes, so they are mapped, in order, to the seats that it
+//! admits.
 
 use cosmwasm_std::{StdResult, Storage};
 
@@ -9,7 +10,7 @@ use crate::msg::{ProposalId, SeatId};
 use crate::proposals::book;
 use crate::seats::registry;
 
-/// The number that the next seat gets as a proposal opens that admits some and does more; none for any other.
+/// Returns the next seat id if the proposal admits a seat and has other actions.
 pub(crate) fn numbered_from(
     storage: &dyn Storage,
     actions: &[Action],
@@ -25,15 +26,15 @@ fn admits_among_others(actions: &[Action]) -> bool {
     actions.len() > 1 && actions.iter().any(admits)
 }
 
-/// Who has come by an execution so far.
+/// The seats that an execution has admitted so far.
 pub(crate) struct Newcomers {
-    /// The number that the first of them was to get; none where nothing more is said of them.
+    /// The id that the first new seat was expected to get. `None` if no other action could refer to it.
     numbered_from: Option<SeatId>,
     admitted: Vec<SeatId>,
 }
 
 impl Newcomers {
-    /// Nobody has come yet.
+    /// Starts tracking an execution, before any seat is admitted.
     pub(crate) fn expected(
         storage: &dyn Storage,
         id: ProposalId,
@@ -48,8 +49,8 @@ impl Newcomers {
         })
     }
 
-    /// The next action is about to be done. Whom it admits is the next of them; where it names one of them by the number that
-    /// was expected, it gets the number that they have.
+    /// Prepares the next action. An admission records its seat's id, and any other action has an expected id replaced
+    /// by the actual one.
     pub(crate) fn meet(&mut self, storage: &dyn Storage, action: &mut Action) -> StdResult<()> {
         let Some(first) = self.numbered_from else {
             return Ok(());

@@ -1,4 +1,4 @@
-//! Executing a passed proposal: once, all its actions or none.
+//! Executes a passed proposal at most once, and atomically.
 
 use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, SubMsg};
 use folkmoot_rules::{Ended, Outcome, Status};
@@ -18,12 +18,12 @@ use crate::proposals::proposal::Proposal;
 use crate::storage::shortened;
 use crate::treasury::{funds, ledger};
 
-/// Message: executes a passed proposal. The record says executed before the first action runs; if one fails, nothing
-/// has moved, the reason is kept, and it can be tried again until the execution window ends. Without a gas limit a
-/// caller who brings too little gas fails the whole transaction and not the proposal.
+/// Message: executes a passed proposal. It is marked as executed before the first action runs. If an action fails, all
+/// are reverted, the reason is stored, and execution can be retried until the execution window ends. The submessage has
+/// no gas limit, so a caller with too little gas fails the transaction and not the proposal.
 ///
 /// # Errors
-/// It is a mirror, undecided, resting, over, or not passed.
+/// The proposal is a mirror, is undecided, delayed or under review, has ended, or did not pass.
 #[inline(never)]
 pub fn execute(
     mut deps: DepsMut,
@@ -57,9 +57,9 @@ pub fn execute(
     Ok(response.add_submessage(SubMsg::reply_on_error(msg, 0).with_payload(awaited.payload())))
 }
 
-/// Makes the payment where a decision is one payment of one coin out of the common fund, and nothing else. A transfer of one
-/// coin is all or none by itself, so it needs no message around it that is undone: if the bank refuses, its reply takes the
-/// one sum back that was written. None, and nothing written, for all else and for what is refused here already.
+/// The fast path for a proposal that only pays one coin from the common fund. Such a transfer is already atomic, so it
+/// needs no wrapping submessage: if the bank rejects it, the reply reverses the one ledger entry. Returns `None`
+/// without writing anything for any other proposal, or if the payment fails its checks.
 fn payment_alone<'a>(
     deps: &mut DepsMut,
     env: &Env,
@@ -89,7 +89,7 @@ fn payment_alone<'a>(
     Some((payment, Event::CoinsPaid { to, coins }))
 }
 
-/// Reply: the bank refused a payment that is all of a decision.
+/// Reply: the bank rejected a fast-path payment. Reverses the ledger entry and records the failure.
 pub(crate) fn payment_refused(
     deps: DepsMut,
     env: &Env,
@@ -101,8 +101,8 @@ pub(crate) fn payment_refused(
     execution_failed(deps, env, id, reason)
 }
 
-/// Moves a proposal on that was decided early, and checks that it may be executed now. Whether the group's own account
-/// does it.
+/// Fixes the outcome of a proposal that is decided early, and checks that it can be executed now. Returns whether the
+/// sender is a group account.
 fn make_executable(
     deps: &DepsMut,
     env: &Env,
@@ -145,8 +145,8 @@ fn make_executable(
     }
 }
 
-/// Reply: an action failed, so none is done. A chain tells no more of the reason than a number, so what stands in the way of
-/// the actions is looked for once more.
+/// Reply: an action failed, so all were reverted. The chain reduces the error to a code, so this checks the actions
+/// again to find a readable reason.
 pub(crate) fn execution_failed(
     deps: DepsMut,
     env: &Env,
@@ -168,10 +168,10 @@ pub(crate) fn execution_failed(
     }))
 }
 
-/// Message to itself: runs all actions in order.
+/// Message from the contract itself: runs all actions in order.
 ///
 /// # Errors
-/// Of the first action that fails; with it all are undone. A house guards the rules or the code that did not look.
+/// An action fails, which reverts them all, or a house that guards the rules or the code has not reviewed the change.
 #[inline(never)]
 pub fn perform_actions(
     mut deps: DepsMut,

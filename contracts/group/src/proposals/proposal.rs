@@ -1,4 +1,4 @@
-//! A proposal, as it is stored and as it is worked with.
+//! The proposal type and the records stored with it.
 
 use cosmwasm_std::{Binary, StdResult, Storage};
 use folkmoot_rules::{
@@ -13,141 +13,135 @@ use crate::proposals::content_hash::ContentHash;
 use crate::seats::registry;
 use crate::seats::seat::Seat;
 
-/// A proposal's title, shown by wallets beside what is signed.
+/// A proposal's title, which wallets show when a member signs.
 pub type Title = String;
 
-/// A proposal. What is fixed when it opens is one record, and where it stands another: a ballot reads both, and writes
-/// the second. Only this folder changes it, and others by its verbs.
+/// A proposal. The fields that are fixed at opening form one record, and the changing state forms another. A ballot
+/// reads both and writes only the second. Code outside this folder changes a proposal only through its methods.
 #[derive(Encode, Decode, Clone, Debug)]
 pub struct Proposal {
-    /// Its title.
     pub(super) title: Title,
-    /// Its version.
+    /// Starts at 1 and increases with each amendment.
     pub(super) version: u32,
-    /// The sha-256 of its content.
     pub(super) content_hash: ContentHash,
-    /// Whose it is.
     pub(super) origin: StoredOrigin,
     /// The charter version that it opened under.
     pub(super) charter: u32,
-    /// When it opened, unix seconds.
+    /// When the current version opened, in Unix seconds.
     pub(super) opened_at: u64,
-    /// In which block.
+    /// The block in which the first version opened.
     pub(super) opened_height: Height,
-    /// When its ballots end, unix seconds.
+    /// When voting ends, in Unix seconds.
     pub(super) deadline: u64,
-    /// Whose seats decide.
+    /// Which seats decide.
     pub(super) kind: ElectorateKind,
-    /// Whether ballots may change.
+    /// Whether voters may change their ballots.
     pub(super) revoting: bool,
-    /// Whether it does anything once it has passed.
+    /// Whether the proposal has any actions.
     pub(super) acts: bool,
-    /// Who decides.
+    /// The total weight and number of the seats that decide.
     pub(super) electorate: Electorate,
-    /// The group seats among them.
+    /// The part of the electorate that is group seats.
     pub(super) groups: Electorate,
-    /// The group seats between which it is; none where the procedure's electorate decides.
+    /// The group seats that decide between them. Empty if the procedure's electorate decides.
     #[serde(default)]
     pub(super) parties: Vec<SeatId>,
-    /// The choices that ballots of its deciding round know.
+    /// The choices allowed in the deciding round.
     #[serde(default)]
     pub(super) ballot_options: BallotOptions,
-    /// Under a consent rule, the seats that it removes or changes.
+    /// Under a consent rule, the seats that the proposal removes or changes.
     #[serde(default)]
     pub(super) concerned: Vec<SeatId>,
-    /// What follows on the deciding round, where it is not what the procedure says.
+    /// The stages after the deciding round, if they differ from the procedure's.
     #[serde(default)]
     pub(super) path: Option<Vec<LaterStage>>,
-    /// Where holders of an office decide, who they are.
+    /// The office holders who decide, if the electorate is an office.
     #[serde(default)]
     pub(super) voters: Vec<SeatId>,
-    /// Where it admits seats and does more, the number that the first of them would have got as its version opened: what it
-    /// says of that one and higher ones is about [those](super::newcomers).
+    /// The next seat id at the time this version opened, if it admits seats and has other actions. This id and higher
+    /// ones refer to the [new seats](super::newcomers).
     #[serde(default)]
     pub(super) newcomers_from: Option<SeatId>,
-    /// What has happened to it besides ballots.
     #[serde(skip)]
     pub(super) progress: Progress,
-    /// Its ballots, counted.
     #[serde(skip)]
     pub(super) tally: Tally,
-    /// What blocks have led to.
     #[serde(skip)]
     pub(super) contested: Contested,
 }
 
-/// Whose a proposal is, and which rules decide it.
+/// Where a proposal came from, which determines the rules that decide it.
 #[derive(Encode, Decode, Clone, Debug)]
 pub enum StoredOrigin {
-    /// Opened in this group.
+    /// Opened by a seat of this group.
     Own {
-        /// By this seat.
+        /// The proposer.
         seat: SeatId,
-        /// The place of its procedure in the charter.
+        /// The index of the procedure in the charter.
         procedure: u32,
     },
     /// The mirror of a joint proposal, decided by the upstream policy.
     Mirror {
-        /// The group above, as [`compact`](crate::wallet::compact) writes it.
+        /// The parent group, in [`compact`](crate::wallet::compact) form.
         group: Vec<u8>,
-        /// Its proposal.
+        /// The joint proposal.
         proposal: ProposalId,
-        /// That proposal's version.
+        /// The joint proposal's version.
         version: u32,
-        /// When that proposal's ballots end, unix seconds.
+        /// When voting on the joint proposal ends, in Unix seconds.
         deadline: u64,
-        /// The height of which its electorate is.
+        /// The height at which the electorate is fixed.
         origin_height: Height,
-        /// How many levels it has been handed down.
+        /// How many levels below the original proposal this mirror is.
         depth: u8,
-        /// Whether it is asked in that proposal's fallback round.
+        /// Whether the mirror is for the joint proposal's fallback round.
         #[serde(default)]
         fallback: bool,
     },
-    /// The mirror of a reviewed group's decision, which the upstream policy ratifies or does not.
+    /// The mirror in which this group, as a house, decides whether to ratify a reviewed group's decision.
     Review {
-        /// The reviewed group, as [`compact`](crate::wallet::compact) writes it.
+        /// The reviewed group, in [`compact`](crate::wallet::compact) form.
         group: Vec<u8>,
-        /// Its proposal.
+        /// The proposal under review.
         proposal: ProposalId,
-        /// That proposal's version.
+        /// The version under review.
         version: u32,
-        /// When the time for ratifying ends, unix seconds.
+        /// The deadline for ratifying, in Unix seconds.
         deadline: u64,
     },
-    /// Opened in this group by somebody who left a deposit.
+    /// Opened in this group by somebody who paid a deposit.
     Outside {
-        /// Who, as [`compact`](crate::wallet::compact) writes it.
+        /// The proposer, in [`compact`](crate::wallet::compact) form.
         by: Vec<u8>,
-        /// The place of its procedure in the charter.
+        /// The index of the procedure in the charter.
         procedure: u32,
     },
 }
 
-/// What has happened to a proposal besides ballots.
+/// Everything that has happened to a proposal apart from ballots.
 #[derive(Encode, Decode, Clone, Debug, Default)]
 pub struct Progress {
-    /// Moved on when decided early.
+    /// Set when the outcome is fixed by a transaction, such as an early finish.
     pub(super) moved: Option<Moved>,
-    /// Ended for good.
+    /// Set when the proposal ends permanently.
     pub(super) ended: Option<Ended>,
-    /// In which block that was.
+    /// The block of the latest such step.
     pub(super) height: Option<Height>,
     /// Whether a group account signed that transaction.
     pub(super) by_group_account: bool,
-    /// How often its execution failed.
+    /// How many times execution has failed.
     pub(super) failed_attempts: u32,
-    /// The group seats that were asked: their weight and number.
+    /// The total weight and number of the group seats that were asked.
     pub(super) asked: Electorate,
-    /// Of a mirror: its vote above.
+    /// For a mirror, the vote that it cast in the other group.
     pub(super) roll_up: Option<RollUp>,
-    /// The courses of its reviews, in the order of their stages, as far as something has happened.
+    /// The progress of each review, in stage order. Trailing reviews with no progress are omitted.
     #[serde(default)]
     pub(super) reviews: Vec<ReviewFacts>,
 }
 
 impl Proposal {
-    /// Whether it mirrors a proposal of another group.
+    /// Whether this mirrors another group's proposal.
     #[must_use]
     pub const fn is_mirror(&self) -> bool {
         matches!(
@@ -156,7 +150,7 @@ impl Proposal {
         )
     }
 
-    /// The height whose block's start fixes who decides, here and in every mirror of it.
+    /// Returns the block whose start fixes the electorate, for this proposal and all its mirrors.
     #[must_use]
     pub const fn electorate_height(&self) -> Height {
         match self.origin {
@@ -167,7 +161,7 @@ impl Proposal {
         }
     }
 
-    /// How many levels it has been handed down.
+    /// Returns how many levels below the original proposal this one is.
     #[must_use]
     pub const fn depth(&self) -> u8 {
         match self.origin {
@@ -178,7 +172,7 @@ impl Proposal {
         }
     }
 
-    /// The seat that opened it; a mirror's is not in this group, and whoever left a deposit may have none.
+    /// Returns the seat that opened the proposal. Mirrors and proposals opened with a deposit have none.
     #[must_use]
     pub const fn proposer(&self) -> Option<SeatId> {
         match self.origin {
@@ -189,7 +183,7 @@ impl Proposal {
         }
     }
 
-    /// What a consent rule asks about a seat.
+    /// Returns the facts about a seat that a consent rule needs.
     #[must_use]
     pub fn voter(&self, seat: SeatId) -> Voter {
         Voter {
@@ -198,14 +192,14 @@ impl Proposal {
         }
     }
 
-    /// The number of a round: ballots and asks of another one have lapsed.
+    /// Returns a number that identifies the round. Ballots and asks stored under another number have lapsed.
     #[must_use]
     pub const fn turn(&self, phase: Phase) -> u32 {
         let fallback = matches!(phase, Phase::Fallback) as u32;
         self.version.saturating_mul(2).saturating_add(fallback)
     }
 
-    /// The choices that ballots of a round know: the fallback asks for a vote.
+    /// Returns the choices allowed in a phase. The fallback round is always a plain vote.
     #[must_use]
     pub const fn options(&self, phase: Phase) -> BallotOptions {
         match phase {
@@ -214,7 +208,8 @@ impl Proposal {
         }
     }
 
-    /// The phase in which it takes ballots, where the record tells it: of most proposals it does, and the charter is not read.
+    /// Returns the phase for ballots if the record alone determines it. It usually does, which saves reading the
+    /// charter.
     #[must_use]
     pub const fn known_phase(&self, now: u64) -> Option<Phase> {
         let progress = &self.progress;
@@ -225,11 +220,11 @@ impl Proposal {
         }
     }
 
-    /// What a seat weighs in its electorate: between parties only theirs do, and a holder of the office that decides weighs 1,
-    /// whatever the weighting.
+    /// Returns a seat's weight in this proposal. Between parties, only the parties have weight. If an office decides,
+    /// each holder weighs 1 regardless of the charter's weighting.
     ///
     /// # Errors
-    /// Only where the store is damaged.
+    /// Fails only if storage is corrupt.
     pub fn weight_of(&self, storage: &dyn Storage, id: SeatId, seat: &Seat) -> StdResult<u64> {
         if !self.parties.is_empty() && !self.parties.contains(&id) {
             return Ok(0);
@@ -245,7 +240,7 @@ impl Proposal {
         }
     }
 
-    /// What the ballots of a round come to.
+    /// Returns the tally of a phase.
     pub const fn tally_mut(&mut self, phase: Phase) -> &mut Tally {
         match phase {
             Phase::Fallback => &mut self.contested.fallback.tally,
@@ -253,7 +248,7 @@ impl Proposal {
         }
     }
 
-    /// The group seats that were asked in a round.
+    /// Returns the totals of the group seats that were asked in a phase.
     pub const fn asked_mut(&mut self, phase: Phase) -> &mut Electorate {
         match phase {
             Phase::Fallback => &mut self.contested.fallback.asked,
@@ -261,7 +256,7 @@ impl Proposal {
         }
     }
 
-    /// One more group seat was asked in a round.
+    /// Adds a group seat to those asked in a phase.
     pub const fn add_asked(&mut self, phase: Phase, weight: u64) {
         let asked = self.asked_mut(phase);
         asked.weight = asked.weight.saturating_add(weight);
@@ -269,72 +264,67 @@ impl Proposal {
     }
 }
 
-/// A text as stored.
+/// The stored form of a proposal's text.
 #[derive(Encode, Decode, Clone, Debug)]
 pub enum StoredText {
-    /// The text.
+    /// The full text.
     Stored(String),
-    /// Its sha-256; it stands in the opening transaction.
+    /// The SHA-256 hash of a text that is only in the opening transaction.
     Carried(Binary),
-    /// Where it is, and its sha-256.
+    /// The URI and SHA-256 hash of an external text.
     Linked(String, Binary),
 }
 
-/// A ballot as stored.
+/// A seat's latest ballot on a proposal.
 #[derive(Encode, Decode, Clone, Debug)]
 pub struct StoredBallot {
-    /// What was cast.
     pub cast: Cast,
-    /// Why.
     pub reason: String,
-    /// What it weighs.
     pub weight: u64,
-    /// Who signed or sent it, as [`compact`] writes wallets.
+    /// The wallets that signed or sent the ballot, in [`compact`] form.
     pub by: Vec<Vec<u8>>,
-    /// When, unix seconds.
+    /// When the ballot was cast, in Unix seconds.
     pub at: u64,
-    /// The seat's count of ballots on the proposal.
+    /// Increases with each ballot that the seat casts on this proposal.
     pub revision: u32,
-    /// The round that it was cast in, as [`Proposal::turn`] counts.
+    /// The round in which the ballot was cast. See [`Proposal::turn`].
     pub turn: u32,
 }
 
 impl StoredBallot {
-    /// As a tally counts it, where a seat or its delegate chose.
+    /// Returns the ballot's contribution to the tally, if the seat or its delegate made a choice.
     #[must_use]
     pub const fn counted(&self) -> Option<Counted> {
         self.cast.counted(self.weight)
     }
 }
 
-/// A roll-up as stored.
+/// The vote that a mirror cast in the other group.
 #[derive(Encode, Decode, Clone, Copy, Debug)]
 pub struct RollUp {
-    /// The vote.
     pub ballot: UpstreamBallot,
-    /// What became of it; while the group above is being told, that it counts.
+    /// The other group's verdict. It is provisionally "counted" until that group replies.
     pub verdict: Verdict,
-    /// When, unix seconds.
+    /// When the vote was cast, in Unix seconds.
     pub at: u64,
 }
 
-/// What became of a consent round that ended with blocks.
+/// The progress of a consent round that ended with blocks.
 #[derive(Encode, Decode, Clone, Debug, Default, PartialEq, Eq)]
 pub struct Contested {
-    /// When all had answered and somebody ended the round before its deadline, unix seconds.
+    /// When the round was closed early because everybody had answered, in Unix seconds.
     pub(super) closed_at: Option<u64>,
-    /// When the last block was taken back, unix seconds.
+    /// When the last block was lifted, in Unix seconds.
     pub(super) resolved_at: Option<u64>,
-    /// The fallback round, once anything was cast or asked in it; apart, because proposals are moved about and few have one.
+    /// Boxed, because proposals are moved often and few have a fallback round.
     #[serde(skip)]
     pub(super) fallback: Box<FallbackRound>,
 }
 
-/// The fallback round: all are asked anew.
+/// The fallback round, in which everybody votes again.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FallbackRound {
-    /// Its ballots, counted.
     pub(super) tally: Tally,
-    /// The group seats that were asked: their weight and number.
+    /// The total weight and number of the group seats that were asked.
     pub(super) asked: Electorate,
 }

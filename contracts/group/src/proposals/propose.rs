@@ -1,4 +1,4 @@
-//! Opening proposals: their content, the procedure that decides them, and who decides.
+//! Opens and withdraws proposals, and finds the procedure that decides them.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_rules::{BallotOptions, Ended, Outcome, Rule, Status, Tally};
@@ -26,11 +26,11 @@ use crate::reviews::veto;
 use crate::treasury::deposits;
 use crate::wallet::compact;
 
-/// Message: opens a proposal, of the sender's seat or of whoever left a deposit.
+/// Message: opens a proposal for the sender's seat, or for a sender who pays a deposit.
 ///
 /// # Errors
-/// Malformed content, actions of two procedures, a procedure by which the sender may not propose, or an electorate of
-/// nobody.
+/// The content is invalid, the actions fall under different procedures, the sender may not propose under the procedure,
+/// or the electorate is empty.
 #[inline(never)]
 pub fn propose(
     mut deps: DepsMut,
@@ -91,7 +91,7 @@ pub fn propose(
     }
 }
 
-/// The record of a proposal that opens now.
+/// Builds the record of a proposal that opens now.
 fn record(
     storage: &dyn Storage,
     env: &Env,
@@ -139,7 +139,7 @@ fn record(
 }
 
 impl Proposal {
-    /// Gives the proposal to its parties: they decide by a rule of their own, in the last procedure's time.
+    /// Switches the proposal to the rule for parties, with the period of the charter's last procedure.
     fn is_between(&mut self, charter: &Charter) -> Result<(), CharterError> {
         let (_, round) = charter.last_procedure()?;
         self.deadline = round.period.after(self.opened_at);
@@ -150,7 +150,7 @@ impl Proposal {
     }
 }
 
-/// Under a consent rule, the seats that a proposal removes or changes: their block is never passed over.
+/// Under a consent rule, returns the seats that the proposal removes or changes. Their blocks are never overridden.
 pub(crate) fn concerned(rule: &Rule, actions: &[Action]) -> Vec<SeatId> {
     let Rule::Consent(_) = rule else {
         return Vec::new();
@@ -162,8 +162,8 @@ pub(crate) fn concerned(rule: &Rule, actions: &[Action]) -> Vec<SeatId> {
     seats.collect()
 }
 
-/// What follows on the deciding round, where it is not what the procedure says: who takes a decision back needs no
-/// house for it, and who changes the rules passes every house.
+/// Returns the stages after the deciding round if they differ from the procedure's. A rescission skips all reviews, and
+/// a change to the rules goes through every house.
 fn path_of(
     storage: &dyn Storage,
     Found {
@@ -187,8 +187,8 @@ fn path_of(
     Ok(None)
 }
 
-/// What follows on the deciding round of an amended proposal: what it says under the charter of its opening, and the
-/// houses that look at its new actions under the one in force. No house could see them coming when it opened.
+/// Returns the stages after the deciding round of an amended proposal. These are the stages under its original charter,
+/// plus the reviews that the current charter requires for the new actions, which no house could have foreseen.
 pub(crate) fn amended_path(
     storage: &dyn Storage,
     found: &Found,
@@ -209,17 +209,15 @@ pub(crate) fn amended_path(
     Ok(Some(reviewed_by(path, reviews)))
 }
 
-/// A procedure, and where it stands.
+/// A procedure, with the charter that contains it.
 pub(crate) struct Found {
     /// The charter's version.
     pub version: u32,
-    /// The charter.
     pub charter: Charter,
-    /// The procedure's place in it.
+    /// The procedure's index in the charter.
     pub index: u32,
-    /// The procedure.
     pub procedure: Procedure,
-    /// Its deciding round.
+    /// The procedure's deciding round.
     pub round: Round,
 }
 
@@ -236,8 +234,8 @@ impl Found {
     }
 }
 
-/// The one procedure that covers all actions, in that version of the charter or in the one that was in force at the start
-/// of the block: rules and electorate are of one instant.
+/// Finds the single procedure that covers all actions. The charter version defaults to the one in force at the start of
+/// the block, so that the rules and the electorate come from the same instant.
 pub(crate) fn procedure_of(
     storage: &dyn Storage,
     env: &Env,
@@ -274,7 +272,7 @@ pub(crate) fn procedure_of(
     Ok(Found::at(version, charter, index)?)
 }
 
-/// The charter that was in force at the start of the block. Before a group is founded there is none.
+/// Returns the charter that was in force at the start of this block. Fails if the group wasn't founded by then.
 fn charter_at_start(storage: &dyn Storage, env: &Env) -> Result<Version, ContractError> {
     let height = Height(env.block.height);
     match charter_at(storage, height)? {
@@ -283,7 +281,7 @@ fn charter_at_start(storage: &dyn Storage, env: &Env) -> Result<Version, Contrac
     }
 }
 
-/// A decision is taken back by the procedure that took it, under the charter that it was taken under.
+/// Returns the procedure for rescinding a decision: the one that made the decision, under the same charter version.
 fn rescinded_procedure(
     storage: &dyn Storage,
     env: &Env,
@@ -302,10 +300,10 @@ fn rescinded_procedure(
     }
 }
 
-/// Message: the proposer takes a proposal back that is not decided.
+/// Message: lets the proposer withdraw an undecided proposal.
 ///
 /// # Errors
-/// It is a mirror, decided, over, or another's.
+/// The proposal is a mirror or a veto, is decided, has ended, or has another proposer.
 #[inline(never)]
 pub fn withdraw(
     deps: DepsMut,

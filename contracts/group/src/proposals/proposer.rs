@@ -1,4 +1,4 @@
-//! Who may open a proposal, who decides it, and whose it is.
+//! Determines who may open a proposal and who votes on it.
 
 use cosmwasm_std::{Addr, Coin, Env, MessageInfo, Storage};
 use folkmoot_rules::Electorate;
@@ -15,15 +15,16 @@ use crate::roles::roster::Roster;
 use crate::seats::registry;
 use crate::wallet::compact;
 
-/// Whose a new proposal is.
+/// The author of a new proposal.
 pub(crate) enum Proposer {
-    /// A seat's.
+    /// A seat of this group.
     Seat(SeatId),
-    /// Anybody's, who left a deposit for it.
+    /// Anybody who paid a deposit.
     Outside(Addr, Coin),
 }
 
-/// What any core seat can propose whatever a charter says, so that no charter locks itself; and taking a decision back.
+/// Whether any core seat may propose these actions regardless of the charter. This covers rescissions, and changes to
+/// the charter or the seats, so that a charter can't lock the group out.
 pub(crate) fn keeps_open(actions: &[Action]) -> bool {
     let open = |action: &Action| {
         matches!(
@@ -34,7 +35,7 @@ pub(crate) fn keeps_open(actions: &[Action]) -> bool {
     !actions.is_empty() && actions.iter().all(open)
 }
 
-/// Whether the sender may open a proposal of these actions under the procedure, and as whom.
+/// Checks that the sender may propose these actions under the procedure, and returns in what capacity.
 pub(crate) fn proposer(
     storage: &dyn Storage,
     env: &Env,
@@ -67,7 +68,7 @@ const fn standing(caller: &Caller) -> Option<(SeatId, Standing)> {
     }
 }
 
-/// Makes sure that a proposer might open the amended proposal too. Whoever left a deposit has left it for all versions.
+/// Checks that the proposer could also have opened the amended proposal. A deposit covers all versions.
 pub(crate) fn check_may_amend(
     storage: &dyn Storage,
     env: &Env,
@@ -142,10 +143,10 @@ fn check_deposit(info: &MessageInfo, deposit: &Coin) -> Result<(), PermissionErr
     }
 }
 
-/// Makes sure that the sender is a proposal's proposer.
+/// Checks that the sender is the proposal's proposer.
 ///
 /// # Errors
-/// It is a mirror, or another's.
+/// The proposal is a mirror, or has another proposer.
 pub(crate) fn check_is_proposer(
     proposal: &Proposal,
     info: &MessageInfo,
@@ -171,20 +172,19 @@ pub(crate) fn check_is_proposer(
     }
 }
 
-/// Who decides a proposal that opens now.
+/// The electorate of a proposal that opens now.
 pub(crate) struct Electors {
-    /// Whose seats.
     pub kind: ElectorateKind,
-    /// Of an office, its holders; empty where seats decide by what they weigh.
+    /// The office holders, if an office decides. Empty if seats vote by weight.
     pub voters: Vec<SeatId>,
-    /// All of them together.
+    /// The totals of the whole electorate.
     pub all: Electorate,
-    /// The group seats among them.
+    /// The part of the electorate that is group seats.
     pub groups: Electorate,
 }
 
-/// Who decides by this procedure, as of the start of the block. Where group seats would decide over the charter or the
-/// seats and there is none left, the core seats do, so that no charter locks itself.
+/// Returns the procedure's electorate as of the start of the block. If group seats should decide on the charter or the
+/// seats but none is left, the core seats decide instead, so that a charter can't lock the group out.
 pub(crate) fn electors(
     storage: &dyn Storage,
     env: &Env,

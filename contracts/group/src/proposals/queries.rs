@@ -1,4 +1,4 @@
-//! Proposals, their content, ballots, and how group seats were asked.
+//! Queries for proposals, their content, their ballots and the asks to group seats.
 
 use cosmwasm_std::{Api, Deps, Env, StdResult};
 use folkmoot_rules::{BallotOptions, Later, Outcome, Phase};
@@ -93,7 +93,7 @@ fn describe(
     })
 }
 
-/// What follows on the deciding round, and how far it is.
+/// Describes the stages after the deciding round, with their progress.
 fn stages(stages: Vec<LaterStage>, facts: &[Later], begun: &[u64]) -> Vec<StageView> {
     let mut begun = begun.iter().copied();
     let view = |(stage, facts): (LaterStage, &Later)| {
@@ -197,7 +197,7 @@ pub(crate) fn ballot(
         .transpose()
 }
 
-/// The round whose ballots count.
+/// Returns the number of the round whose ballots currently count.
 fn turn(deps: Deps, env: &Env, id: ProposalId) -> Result<u32, ContractError> {
     let proposal = book::load(deps.storage, id)?;
     Ok(match proposal.ballot_options {

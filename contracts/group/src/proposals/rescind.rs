@@ -1,4 +1,4 @@
-//! Taking back what was decided, by a decision.
+//! The action that cancels a passed proposal before it is executed.
 
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
 use folkmoot_rules::{Ended, Status};

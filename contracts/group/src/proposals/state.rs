@@ -1,13 +1,13 @@
-//! The part of a proposal that ballots rewrite, as stored: its tally and how far it has come. It is a record of its own, so what
-//! most proposals never need takes one byte.
+//! The stored form of the part of a proposal that ballots rewrite: its tally and its progress. It is a separate record,
+//! in which the fields that most proposals never need take one byte.
 
 use folkmoot_rules::{Carried, Electorate, Measure, Tally};
 use folkmoot_wire::{Decode, Encode};
 
 use crate::proposals::proposal::{Contested, FallbackRound, Progress, Proposal};
 
-/// Where a proposal stands: its tally in millionths of weight and in seats, each as yes, no, abstain and not cast; and
-/// its progress.
+/// The tally by weight (in millionths), the tally by seats, and the progress. Each tally is yes, no, abstain and not
+/// cast.
 #[derive(Encode, Decode, Default)]
 pub(crate) struct ProposalState(
     [u128; 4],
@@ -16,9 +16,9 @@ pub(crate) struct ProposalState(
     #[serde(default)] Option<Box<OfConsent>>,
 );
 
-/// What stands of a consent round besides: stand-asides and blocks, each in weight and seats; whether the proposer's seat
-/// said yes; blocks of seats that the proposal is about; what blocks led to; the fallback round. Then what delegates carry,
-/// if anything: in weight and seats of this round, and in those of the fallback.
+/// The rarely used state, in order: stand-asides and blocks (each by weight and seats), whether the proposer voted yes,
+/// the number of blocks by affected seats, the progress after blocks, and the fallback round. The last field holds any
+/// delegated votes, by weight and seats, for the deciding round and then the fallback round.
 #[derive(Encode, Decode, Default, PartialEq, Eq)]
 struct OfConsent(
     [u128; 2],
@@ -31,7 +31,7 @@ struct OfConsent(
 );
 
 impl ProposalState {
-    // not inlined into those who load and save: a chain refuses functions with more than 100 local variables
+    // Not inlined into callers, because the chain rejects functions with more than 100 local variables.
     #[inline(never)]
     pub(crate) fn of(proposal: &Proposal) -> Self {
         let Tally {
@@ -102,7 +102,7 @@ impl ProposalState {
     }
 }
 
-/// What delegates carry in the round and in the fallback, as stored.
+/// Encodes the delegated votes of the deciding round and the fallback round. Empty if there are none.
 #[inline(never)]
 fn carried_parts(now: Carried, later: Carried) -> Vec<[u128; 4]> {
     if now.is_nothing() && later.is_nothing() {
@@ -116,7 +116,7 @@ fn carried_parts(now: Carried, later: Carried) -> Vec<[u128; 4]> {
     ]
 }
 
-/// What delegates carry in the next of the rounds.
+/// Decodes the delegated votes of the next round.
 #[inline(never)]
 fn carried_of(stored: &mut impl Iterator<Item = [u128; 4]>) -> Carried {
     let mut next = || stored.next().map(measure).unwrap_or_default();
@@ -126,7 +126,7 @@ fn carried_of(stored: &mut impl Iterator<Item = [u128; 4]>) -> Carried {
     }
 }
 
-/// The parts of a threshold's measure, as stored.
+/// Encodes the four counts that a threshold rule uses.
 const fn parts(measure: Measure) -> [u128; 4] {
     [measure.yes, measure.no, measure.abstain, measure.not_cast]
 }

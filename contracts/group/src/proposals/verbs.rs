@@ -1,4 +1,4 @@
-//! What others may read of a proposal, and what they may do with it.
+//! The methods through which other modules read and update a proposal.
 
 use folkmoot_rules::{Electorate, Ended, Height, HouseWord, Moment, Moved, ReviewFacts};
 
@@ -8,91 +8,88 @@ use crate::proposals::content_hash::ContentHash;
 use crate::proposals::proposal::{Proposal, RollUp, StoredOrigin};
 
 impl Proposal {
-    /// Its title.
     #[must_use]
     pub fn title(&self) -> &str {
         &self.title
     }
 
-    /// Its version, from 1.
+    /// Returns the version, starting at 1.
     #[must_use]
     pub const fn version(&self) -> u32 {
         self.version
     }
 
-    /// The hash of its content.
     #[must_use]
     pub const fn content_hash(&self) -> ContentHash {
         self.content_hash
     }
 
-    /// Whose it is.
     #[must_use]
     pub const fn origin(&self) -> &StoredOrigin {
         &self.origin
     }
 
-    /// The charter version that it opened under.
+    /// Returns the charter version that the proposal opened under.
     #[must_use]
     pub const fn charter(&self) -> u32 {
         self.charter
     }
 
-    /// When its version opened, unix seconds.
+    /// Returns when the current version opened, in Unix seconds.
     #[must_use]
     pub const fn opened_at(&self) -> u64 {
         self.opened_at
     }
 
-    /// In which block it opened.
+    /// Returns the block in which the first version opened.
     #[must_use]
     pub const fn opened_height(&self) -> Height {
         self.opened_height
     }
 
-    /// Whose seats decide.
+    /// Returns which seats decide.
     #[must_use]
     pub const fn decided_by(&self) -> &ElectorateKind {
         &self.kind
     }
 
-    /// All who decide, as totals.
+    /// Returns the total weight and number of the seats that decide.
     #[must_use]
     pub const fn electorate(&self) -> &Electorate {
         &self.electorate
     }
 
-    /// The group seats between which it is; none where the procedure's electorate decides.
+    /// Returns the group seats that decide between them. Empty if the procedure's electorate decides.
     #[must_use]
     pub fn parties(&self) -> &[SeatId] {
         &self.parties
     }
 
-    /// Whether it does anything once it has passed.
+    /// Whether the proposal has any actions.
     #[must_use]
     pub const fn acts(&self) -> bool {
         self.acts
     }
 
-    /// Whether ballots may change.
+    /// Whether voters may change their ballots.
     #[must_use]
     pub const fn revoting(&self) -> bool {
         self.revoting
     }
 
-    /// Whether a mirror's vote was carried up.
+    /// Whether this mirror's vote has been rolled up.
     #[must_use]
     pub const fn is_rolled_up(&self) -> bool {
         self.progress.roll_up.is_some()
     }
 
-    /// The courses of its reviews, in the order of their stages, as far as something has happened.
+    /// Returns the progress of each review, in stage order. Trailing reviews with no progress are omitted.
     #[must_use]
     pub fn reviews(&self) -> &[ReviewFacts] {
         &self.progress.reviews
     }
 
-    /// The course of a review, to be changed.
+    /// Returns a review's progress for updating, and creates the entry if needed.
     pub(crate) fn review_mut(&mut self, place: usize) -> Option<&mut ReviewFacts> {
         let reviews = &mut self.progress.reviews;
         if reviews.len() <= place {
@@ -101,7 +98,7 @@ impl Proposal {
         reviews.get_mut(place)
     }
 
-    /// A house has said its last word in a review.
+    /// Records a house's final answer in a review.
     pub(crate) fn hear(&mut self, place: usize, word: HouseWord, height: Height) {
         if let Some(facts) = self.review_mut(place) {
             facts.word = Some(word);
@@ -109,31 +106,31 @@ impl Proposal {
         self.progress.height = Some(height);
     }
 
-    /// What was decided stands from now on.
+    /// Fixes the outcome.
     pub(crate) const fn decide(&mut self, moved: Moved, height: Height, by_group_account: bool) {
         self.progress.moved = Some(moved);
         self.progress.height = Some(height);
         self.progress.by_group_account = by_group_account;
     }
 
-    /// The last block was taken back.
+    /// Records that the last block was lifted.
     pub(crate) const fn resolve(&mut self, now: Moment) {
         self.contested.resolved_at = Some(now.at);
         self.progress.height = Some(now.height);
     }
 
-    /// It ends for good.
+    /// Ends the proposal permanently.
     pub(crate) const fn end(&mut self, how: Ended, height: Height) {
         self.progress.ended = Some(how);
         self.progress.height = Some(height);
     }
 
-    /// A mirror's vote is on its way up.
+    /// Records the vote that this mirror is about to cast in the other group.
     pub(crate) const fn carry_up(&mut self, roll_up: RollUp) {
         self.progress.roll_up = Some(roll_up);
     }
 
-    /// The group above said what became of a mirror's vote.
+    /// Records the other group's verdict on this mirror's vote.
     pub(crate) const fn judged_above(&mut self, verdict: Verdict) {
         if let Some(roll_up) = &mut self.progress.roll_up {
             roll_up.verdict = verdict;

@@ -1,4 +1,4 @@
-//! What earlier versions of a proposal were.
+//! Storage for the earlier versions of amended proposals.
 
 use cosmwasm_std::{StdResult, Storage};
 use folkmoot_wire::{Decode, Encode};
@@ -9,18 +9,16 @@ use crate::table::Table;
 
 const VERSIONS: Table<(u64, u32), PastVersion> = Table::new("v");
 
-/// A version that another took the place of. Its text and actions stand in the transaction that brought it.
+/// A version that an amendment replaced. Its text and actions remain only in the transaction that submitted it.
 #[derive(Encode, Decode, Clone, Debug)]
 pub struct PastVersion {
-    /// Its title.
     pub title: String,
-    /// The sha-256 of its content.
     pub content_hash: ContentHash,
-    /// When its ballots began, unix seconds.
+    /// When voting began, in Unix seconds.
     pub opened_at: u64,
-    /// When they ended, unix seconds.
+    /// When voting ended, in Unix seconds.
     pub deadline: u64,
-    /// Seats that said yes, abstained, stood aside, blocked and were not cast.
+    /// The number of seats that voted yes, abstained, stood aside, blocked and were not cast.
     pub seats: [u32; 5],
 }
 
@@ -28,7 +26,7 @@ pub(crate) fn keep(storage: &mut dyn Storage, id: ProposalId, version: u32, past
     VERSIONS.save(storage, (id.0, version), past);
 }
 
-/// All of them: their number is bounded.
+/// Returns all earlier versions. Their number is bounded.
 pub(crate) fn all(storage: &dyn Storage, id: ProposalId) -> StdResult<Vec<(u32, PastVersion)>> {
     VERSIONS.under(storage, id.0, None).collect()
 }

@@ -67,10 +67,10 @@ pub(crate) fn by_decision(
     )
 }
 
-/// Message of the recovery code's key: announces a recovery.
+/// Message from the recovery code's key: announces a recovery.
 ///
 /// # Errors
-/// The sender is not the code in the seat's plan, or the wallet can't be the seat's.
+/// The sender is not the code in the seat's plan, or the seat can't use the wallet.
 #[inline(never)]
 pub fn by_code(
     deps: DepsMut,
@@ -202,7 +202,8 @@ fn other_core_seats(storage: &dyn Storage, seat: SeatId) -> Result<Option<usize>
     Ok(others.filter(|others| (1..=MAX_GUARDIANS).contains(others)))
 }
 
-/// Begins a notice, unless another recovery is under way. Being first, or last, gives an initiator no advantage.
+/// Starts the notice period, unless another recovery is under way. Being first, or last, gives an initiator no
+/// advantage.
 fn announce(
     storage: &mut dyn Storage,
     env: &Env,

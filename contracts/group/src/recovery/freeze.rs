@@ -7,7 +7,7 @@ use crate::error::{ContractError, RecoveryError};
 use crate::msg::{ExecuteMsg, Initiator, SeatId};
 use crate::seats::keys::SeatKeys;
 
-/// Whether a frozen seat is refused this message.
+/// Whether this message is forbidden for a frozen seat.
 pub(crate) const fn blocks(msg: &ExecuteMsg) -> bool {
     matches!(
         msg,

@@ -56,7 +56,7 @@ pub fn contest(
     Ok(Response::new().add_event(event))
 }
 
-/// Message of the new wallet: takes the seat. This proves that somebody holds the wallet's key.
+/// Message from the new wallet: takes over the seat. This proves that somebody holds the wallet's key.
 ///
 /// # Errors
 /// The sender is not the announced wallet, the notice has not ended, or the recovery is contested.

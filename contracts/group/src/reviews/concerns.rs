@@ -1,5 +1,5 @@
-//! Concerns of a house's seats about a reviewed group's decision: for all to read. They stop nothing; enough of them
-//! make the window longer, once.
+//! Public concerns that a house's seats raise about a reviewed group's decision. Concerns can't stop the decision, but
+//! enough of them extend the review window once.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
 use folkmoot_rules::ReviewMode;
@@ -16,10 +16,10 @@ use crate::reviews::houses::{self, Concern, Notice};
 use crate::reviews::notices::{must_run, of};
 use crate::seats::registry;
 
-/// Message: raises a concern of the sender's seat.
+/// Message: raises a concern for the sender's seat.
 ///
 /// # Errors
-/// There is no such notice, its window is over, or the seat's concern stands.
+/// The notice doesn't exist, its window is over, or the seat already has an open concern.
 #[inline(never)]
 pub fn raise(
     deps: DepsMut,
@@ -73,10 +73,10 @@ pub fn raise(
     }))
 }
 
-/// Makes the window longer if enough seats are concerned, once. Whether it did.
+/// Extends the window, at most once, if enough concerns are open. Returns whether it did.
 fn extend(deps: &DepsMut, group: &str, notice: &mut Notice) -> Result<bool, ContractError> {
     let named = charter_in_force(deps.storage)?.1.spec().concerns_to_extend;
-    // more than there are seats is all of them
+    // If the charter asks for more concerns than there are seats, one from every seat is enough.
     let needed = named.min(registry::totals(deps.storage)?.all.seats);
     let by_notice = notice.mode == ReviewMode::Optimistic;
     if !by_notice || notice.extended || notice.open < needed {
@@ -93,10 +93,10 @@ fn extend(deps: &DepsMut, group: &str, notice: &mut Notice) -> Result<bool, Cont
     Ok(true)
 }
 
-/// Message: takes the concern of the sender's seat back.
+/// Message: withdraws the concern of the sender's seat.
 ///
 /// # Errors
-/// It has none that stands.
+/// The seat has no open concern.
 #[inline(never)]
 pub fn withdraw(
     deps: DepsMut,
@@ -121,7 +121,7 @@ pub fn withdraw(
     }))
 }
 
-/// Action of a reviewed group: answers a concern of its house.
+/// Action of a reviewed group: answers a concern raised in its house.
 pub(crate) fn answer(
     deps: &DepsMut,
     response: Response,
@@ -131,7 +131,7 @@ pub(crate) fn answer(
     text: String,
 ) -> Result<Response, ContractError> {
     if houses::agreed_house(deps.storage, house)?.is_none() {
-        // it ended its review before, and its concerns with it
+        // The house has stopped reviewing this group, so its concerns no longer need an answer.
         return Ok(response);
     }
     let word = ExecuteMsg::TakeAnswer {
@@ -142,10 +142,10 @@ pub(crate) fn answer(
     Ok(response.add_message(GroupClient::new(house).execute(&word, vec![])?))
 }
 
-/// Message of a reviewed group: takes its answer to a concern.
+/// Message from a reviewed group: stores its answer to a concern.
 ///
 /// # Errors
-/// There is no link, no such concern, or the answer is empty or too long.
+/// There is no link, the concern doesn't exist, or the answer is empty or too long.
 #[inline(never)]
 pub fn take_answer(
     deps: DepsMut,

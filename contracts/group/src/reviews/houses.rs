@@ -1,4 +1,4 @@
-//! Houses: those that look at this group's decisions, and what this group keeps as a house of others.
+//! Storage for reviews: this group's houses, and the records that this group keeps as a house of other groups.
 
 use cosmwasm_std::{Order, StdResult, Storage};
 use folkmoot_rules::{Height, Moment, ReviewMode, Seconds};
@@ -18,57 +18,53 @@ const CONCERNS: Table<(&[u8], u64, u32), Concern> = Table::new("O");
 const MISSED: Table<(u64, u32), Height> = Table::new("K");
 const SILENCES: Table<(&[u8], &[u8]), Silence> = Table::new("Z");
 
-/// A link between a house and a group that it reviews, or the offer of one.
+/// A link between a house and a group that it reviews, or an offer of such a link.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug)]
 pub struct HouseLink {
     /// The agreed or offered response time.
     pub response_time: Seconds,
-    /// The height at which both had decided; none for an offer.
+    /// The height at which both groups had agreed. `None` for an offer.
     pub since_height: Option<Height>,
 }
 
 /// A group that this one reviews as its house.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub struct Reviewed {
-    /// The link.
     pub link: HouseLink,
-    /// Its proposals of which notices were taken and were open when last looked at.
+    /// The proposals whose notices were still open at the last check.
     open: Vec<ProposalId>,
-    /// Content that was vetoed, and until when the same is not taken again, unix seconds.
+    /// The hashes of vetoed content, each with the time until which it is refused, in Unix seconds.
     barred: Vec<([u8; 32], u64)>,
 }
 
 /// A notice of a reviewed group's decision.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub struct Notice {
-    /// How this group was asked.
+    /// The kind of review requested.
     pub mode: ReviewMode,
-    /// The proposal's title.
     pub title: String,
-    /// Its content's sha-256.
     pub content_hash: [u8; 32],
-    /// Its version.
     pub version: u32,
-    /// When it was taken.
+    /// When the notice was accepted.
     pub taken: Moment,
-    /// When its window ends.
+    /// When the review window ends.
     pub ends: Moment,
-    /// Whether concerns have made it longer.
+    /// Whether concerns have extended the window.
     pub extended: bool,
     /// How many concerns are open.
     pub open: u32,
-    /// How many were raised.
+    /// How many seats have raised a concern, including withdrawn ones.
     pub raised: u32,
-    /// The mirror, where it is to be ratified.
+    /// The mirror that decides on ratification, if the mode needs one.
     pub mirror: Option<ProposalId>,
     /// The veto proposal that holds or held the decision.
     pub veto: Option<ProposalId>,
-    /// Whether this group has said its last word.
+    /// Whether the review is over: this house gave its final answer, or the decision was rescinded.
     pub closed: bool,
 }
 
 impl Notice {
-    /// Whether its window still runs: a window ends when its time and its blocks have passed.
+    /// Whether the window is still open. It ends only when both its time and its height have been reached.
     #[must_use]
     pub fn runs(&self, now: Moment) -> bool {
         !self.closed && (now.at < self.ends.at || now.height < self.ends.height)
@@ -78,24 +74,21 @@ impl Notice {
 /// A concern about a decision of a reviewed group.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub struct Concern {
-    /// What it is.
     pub text: String,
-    /// When it was raised, unix seconds.
+    /// When the concern was raised, in Unix seconds.
     pub at: u64,
     /// The reviewed group's answer.
     pub answer: Option<String>,
-    /// Whether the seat took it back.
     pub withdrawn: bool,
 }
 
-/// How often a house let the same decision pass in silence.
+/// How often a house has failed to answer a request to ratify the same content.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug)]
 pub struct Silence {
-    /// So often.
     pub count: u32,
-    /// The last time, unix seconds.
+    /// When it last happened, in Unix seconds.
     pub last_at: u64,
-    /// With this proposal.
+    /// The proposal for which it last happened.
     pub last: ProposalId,
 }
 
@@ -103,7 +96,7 @@ pub(crate) fn house(storage: &dyn Storage, group: &str) -> StdResult<Option<Hous
     HOUSES.may_load(storage, group)
 }
 
-/// A house that has agreed.
+/// Loads the link with a house, ignoring offers.
 pub(crate) fn agreed_house(storage: &dyn Storage, group: &str) -> StdResult<Option<HouseLink>> {
     Ok(house(storage, group)?.filter(|link| link.since_height.is_some()))
 }
@@ -116,7 +109,7 @@ pub(crate) fn remove_house(storage: &mut dyn Storage, group: &str) {
     HOUSES.remove(storage, group);
 }
 
-/// All of them: their number is bounded.
+/// Returns all houses and offers. Their number is bounded.
 pub(crate) fn houses(storage: &dyn Storage) -> StdResult<Vec<(String, HouseLink)>> {
     HOUSES
         .range(storage, None, None, Order::Ascending)
@@ -127,7 +120,7 @@ pub(crate) fn reviewed(storage: &dyn Storage, group: &str) -> StdResult<Option<R
     REVIEWED.may_load(storage, group)
 }
 
-/// A reviewed group that has agreed.
+/// Loads a reviewed group, ignoring offers.
 pub(crate) fn agreed_reviewed(storage: &dyn Storage, group: &str) -> StdResult<Option<Reviewed>> {
     Ok(reviewed(storage, group)?.filter(|reviewed| reviewed.link.since_height.is_some()))
 }
@@ -140,7 +133,7 @@ pub(crate) fn remove_reviewed(storage: &mut dyn Storage, group: &str) {
     REVIEWED.remove(storage, group);
 }
 
-/// All reviewed groups: their number is bounded.
+/// Returns all reviewed groups and offers. Their number is bounded.
 pub(crate) fn all_reviewed(storage: &dyn Storage) -> StdResult<Vec<(String, Reviewed)>> {
     REVIEWED
         .range(storage, None, None, Order::Ascending)
@@ -159,7 +152,7 @@ pub(crate) fn list_reviewed(
 }
 
 impl Reviewed {
-    /// A group that this one offers to review.
+    /// Creates the record for an offer to review a group.
     pub(crate) const fn offered(response_time: Seconds) -> Self {
         Self {
             link: HouseLink {
@@ -171,7 +164,7 @@ impl Reviewed {
         }
     }
 
-    /// Forgets notices that have ended and bars that are over. Few of either are kept.
+    /// Removes ended notices and expired bars. Both lists are short.
     pub(crate) fn tidy(
         &mut self,
         storage: &dyn Storage,
@@ -189,12 +182,12 @@ impl Reviewed {
         Ok(())
     }
 
-    /// Whether another notice would be one too many.
+    /// Whether the limit on open notices is reached.
     pub(crate) const fn is_full(&self) -> bool {
         self.open.len() >= MAX_OPEN_NOTICES
     }
 
-    /// Until when content is not taken because it was vetoed, unix seconds.
+    /// Returns the time until which vetoed content is refused, in Unix seconds.
     pub(crate) fn barred_until(&self, content_hash: &[u8; 32]) -> Option<u64> {
         let mut barred = self.barred.iter();
         let found = barred.find(|(hash, _)| hash == content_hash);
@@ -205,7 +198,7 @@ impl Reviewed {
         self.open.push(id);
     }
 
-    /// Keeps vetoed content away for a while.
+    /// Refuses vetoed content until the given time. Drops the oldest bar if the list is full.
     pub(crate) fn bar(&mut self, content_hash: [u8; 32], until: u64) {
         if self.barred.len() >= MAX_BARRED {
             self.barred.remove(0);
@@ -277,8 +270,8 @@ pub(crate) fn concerns(
         .collect()
 }
 
-/// Notes that a house gave no answer about a review. Whether that was so in an earlier block already: once, a call can
-/// fail that would not fail again.
+/// Records that a house did not answer a notice. Returns whether it also failed in an earlier block, because a single
+/// failure may be transient.
 pub(crate) fn missed_again(
     storage: &mut dyn Storage,
     (proposal, review): (ProposalId, u32),

@@ -1,4 +1,4 @@
-//! House links: a group reviews another only when both have decided it, and lets it go only of its own accord.
+//! Creates and ends links with houses. A review begins only when both groups agree, and only the house can end it.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, StdResult, Storage};
 use folkmoot_rules::Seconds;
@@ -18,7 +18,7 @@ use crate::msg::{Awaited, ExecuteMsg, Handshake, HandshakeAnswer, Height, LinkSi
 use crate::reviews::houses::{self, HouseLink, Reviewed};
 use crate::seats::registry;
 
-/// Action: asks a group to be this one's house, which completes the link if it has agreed already.
+/// Action: asks a group to be this group's house. This completes the link if that group has already agreed.
 pub(crate) fn appoint(
     deps: &mut DepsMut,
     env: &Env,
@@ -37,7 +37,7 @@ pub(crate) fn appoint(
     offered(deps, response, &group, LinkSide::House, response_time)
 }
 
-/// Action: agrees to be a group's house, which completes the link if that group has asked already.
+/// Action: agrees to be a group's house. This completes the link if that group has already asked.
 pub(crate) fn become_house(
     deps: &mut DepsMut,
     env: &Env,
@@ -58,7 +58,7 @@ pub(crate) fn become_house(
     offered(deps, response, &group, LinkSide::Reviewed, response_time)
 }
 
-/// A group that could be linked on this side, and a time that could be agreed.
+/// Checks that the group is trusted and not yet linked as `side`, and that the response time is valid.
 fn stranger(
     deps: &DepsMut,
     env: &Env,
@@ -81,7 +81,7 @@ fn stranger(
     Ok(group)
 }
 
-/// Makes sure that there is room for one more group that would be this side.
+/// Checks that there is room for one more link in which the other group is `side`.
 pub(crate) fn check_room(storage: &dyn Storage, side: LinkSide) -> Result<(), ContractError> {
     let (count, limit, what) = match side {
         LinkSide::House => (houses::houses(storage)?.len(), MAX_HOUSES, "houses"),
@@ -102,8 +102,8 @@ fn check_figures(storage: &dyn Storage) -> Result<(), ContractError> {
     Ok(charter_in_force(storage)?.1.spec().fits(&figures)?)
 }
 
-/// Makes sure that the charter in force fits a link in which the other group would be this side: an offer binds like an
-/// agreement, and a charter may name a house already, because it was one before.
+/// Checks that the current charter fits a link in which the other group would be `side`. An offer is as binding as an
+/// agreement, and the charter may already name the house from an earlier link.
 pub(crate) fn check_fits(
     storage: &dyn Storage,
     side: LinkSide,
@@ -121,7 +121,7 @@ pub(crate) fn check_fits(
     Ok(charter_in_force(storage)?.1.spec().fits(&figures)?)
 }
 
-/// Tells the other group of an offer.
+/// Sends the handshake for an offer to the other group.
 fn offered(
     deps: &DepsMut,
     response: Response,
@@ -141,7 +141,7 @@ fn offered(
     Ok(response.add_submessage(shake(group.as_str(), word, &awaited)?))
 }
 
-/// The link with a group, by what that one is in it.
+/// Loads the link or offer in which the other group is `side`.
 fn load(storage: &dyn Storage, side: LinkSide, group: &Addr) -> StdResult<Option<HouseLink>> {
     match side {
         LinkSide::House => houses::house(storage, group.as_str()),
@@ -149,7 +149,7 @@ fn load(storage: &dyn Storage, side: LinkSide, group: &Addr) -> StdResult<Option
     }
 }
 
-/// Puts a link into force, after checking once more that the charter fits.
+/// Activates a link, and checks again that the charter fits the agreed periods.
 fn complete(
     storage: &mut dyn Storage,
     env: &Env,
@@ -166,11 +166,11 @@ fn complete(
             houses::save_reviewed(storage, group.as_str(), &reviewed);
         }
     }
-    // a house counts from here on
+    // Check after saving, because a house counts only once its link is active.
     check_figures(storage)
 }
 
-/// Part of a handshake: another group's word on being this one's house, or reviewed by it. Whether the link is complete.
+/// Handles the handshake of a prospective house or reviewed group. Returns whether it completed the link.
 pub(crate) fn welcome(
     deps: &mut DepsMut,
     env: &Env,
@@ -192,7 +192,7 @@ pub(crate) fn welcome(
     Ok(true)
 }
 
-/// Reply: the other group answered an offer.
+/// Reply: handles the other group's answer to an offer.
 pub(crate) fn answered(
     deps: DepsMut,
     env: &Env,
@@ -214,8 +214,8 @@ pub(crate) fn answered(
     Ok(Response::new().add_event(Event::GroupsLinked { group }))
 }
 
-/// Action: takes back the offer to a house, or asks a house to let go. It does only if nobody in it has a vote or it has
-/// ended; else this execution fails. A house that ended its review before needs no dismissing.
+/// Action: withdraws an offer to a house, or asks a house to release this group. The house agrees only if it has no
+/// voting seats or has ended; otherwise the execution fails. Does nothing if the house has already ended the link.
 pub(crate) fn dismiss(
     deps: &mut DepsMut,
     response: Response,
@@ -239,7 +239,7 @@ pub(crate) fn dismiss(
     Ok(response.add_message(GroupClient::new(group.as_str()).execute(&word, vec![])?))
 }
 
-/// Action: ends reviewing a group, or takes back the offer to.
+/// Action: stops reviewing a group, or withdraws the offer to review it.
 pub(crate) fn end_review(
     deps: &mut DepsMut,
     response: Response,
@@ -257,7 +257,7 @@ pub(crate) fn end_review(
         }))
 }
 
-/// Part of ending a link: a house has let this group go, or a reviewed group asks to be.
+/// Handles a farewell: either a house has released this group, or a reviewed group asks to be released.
 pub(crate) fn unlink(
     deps: DepsMut,
     env: &Env,

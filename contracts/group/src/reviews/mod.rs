@@ -1,7 +1,7 @@
-//! Houses that review this group's decisions, and groups whose decisions it reviews.
+//! Reviews by oversight groups, which the API calls houses. A group can both have houses and be a house for others.
 //!
-//! Stored: [`houses`]. Messages and actions: [`linking`] begins and ends a review, [`refer`] submits decisions to houses; [`notices`],
-//! [`concerns`] and [`veto`] are the house's side. Answers: [`queries`].
+//! [`linking`] creates and ends the links, and [`refer`] sends decisions to houses. [`notices`], [`concerns`] and
+//! [`veto`] are the house's side. [`houses`] holds the records, and [`queries`] answers queries.
 
 pub(crate) mod concerns;
 pub(crate) mod houses;

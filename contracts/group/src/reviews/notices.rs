@@ -1,4 +1,4 @@
-//! As a house: notices of a reviewed group's decisions, and mirrors of those that it must ratify.
+//! The house's side of a review: receives notices of decisions, and opens mirrors for those that need ratifying.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_rules::{Moment, ReviewMode};
@@ -16,11 +16,12 @@ use crate::proposals::proposal::StoredOrigin;
 use crate::reviews::houses::{self, Notice, Reviewed};
 use crate::wallet::compact;
 
-/// Message of a reviewed group: takes the notice of a decision, or opens the mirror in which it is ratified. A second
-/// changes nothing. Too many that are open, and what was just vetoed, get a no that starts nothing.
+/// Message from a reviewed group: accepts the notice of a decision, and opens a mirror if it needs ratifying. A
+/// repeated call changes nothing. If too many notices are open or the content was recently vetoed, the answer is a
+/// refusal and no review starts.
 ///
 /// # Errors
-/// There is no link, the notice is malformed, or nobody here could ratify.
+/// There is no link, the notice is invalid, or this house has no voters to ratify it.
 #[inline(never)]
 pub fn take_notice(
     deps: DepsMut,
@@ -89,7 +90,7 @@ pub fn take_notice(
     Ok(answer(response, NoticeAnswer::Taken {}))
 }
 
-/// Message of a reviewed group: nothing is left to look at, and there is room for another notice.
+/// Message from a reviewed group: closes the notice of a rescinded decision, which makes room for another.
 ///
 /// # Errors
 /// There is no link.
@@ -113,7 +114,7 @@ pub fn drop(
     Ok(Response::new())
 }
 
-/// Why a notice starts nothing.
+/// Returns the reason to refuse a notice, if there is one.
 fn refusal(
     reviewed: &Reviewed,
     spec: &NoticeSpec,
@@ -134,8 +135,8 @@ fn refusal(
     }
 }
 
-/// Opens the mirror of a decision that this house ratifies or does not: by its upstream policy, and by those who have a
-/// vote at the start of this block.
+/// Opens the mirror in which this house decides whether to ratify. It uses the upstream policy and the electorate at
+/// the start of this block.
 fn open_mirror(
     storage: &mut dyn Storage,
     env: &Env,
@@ -162,7 +163,7 @@ fn answer(response: Response, answer: NoticeAnswer) -> Response {
     response.set_data(binary(&answer))
 }
 
-/// The notice of a decision.
+/// Loads the notice of a decision, and fails if there is none.
 pub(crate) fn of(
     storage: &dyn Storage,
     group: &str,
@@ -178,7 +179,7 @@ pub(crate) fn of(
     })
 }
 
-/// Refuses what is possible only while the window of a notice runs.
+/// Fails unless the notice's window is still open.
 pub(crate) fn must_run(
     notice: &Notice,
     env: &Env,

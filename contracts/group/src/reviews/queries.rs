@@ -1,4 +1,4 @@
-//! Houses, reviewed groups, notices and concerns.
+//! Queries for houses, reviewed groups, notices and concerns.
 
 use cosmwasm_std::{Deps, Env, StdResult};
 

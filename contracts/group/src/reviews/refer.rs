@@ -1,5 +1,5 @@
-//! A decision is referred to a house: the notice goes out, and what the house says comes in. Nothing that a house says
-//! opens, changes or pays anything here; it only lets a decision go on, later, or not.
+//! The reviewed group's side of a review: sends a decision to a house and handles the answers. A house can only
+//! approve, delay or stop a decision. It can never open, change or pay anything in this group.
 
 use cosmwasm_std::{Addr, DepsMut, Env, MessageInfo, Response, Storage, SubMsg};
 use folkmoot_rules::{HouseWord, Outcome, Review, ReviewMode, SILENCES, Signal, Status};
@@ -21,15 +21,15 @@ use crate::querier;
 use crate::reviews::houses::{self, HouseLink, Silence};
 use crate::storage::shortened;
 
-/// A stage in which a house looks at a proposal.
+/// A stage in which a house reviews a proposal.
 struct Stage {
-    /// Its place among the reviews of the proposal.
+    /// The index among the proposal's reviews.
     place: usize,
     refer: Refer,
     review: Review,
-    /// When it began, unix seconds; none if it has not.
+    /// When the stage began, in Unix seconds. `None` if it hasn't begun.
     begun: Option<u64>,
-    /// Whether it runs.
+    /// Whether this is the current stage.
     runs: bool,
 }
 
@@ -60,12 +60,15 @@ const fn not_referred(proposal: ProposalId, status: Status) -> HouseError {
     }
 }
 
-/// Message: refers a proposal to the house whose stage it is in: one that passed, or is escalated. Once that house has
-/// taken it, calling it again changes nothing, unless the house has let go since; a house that did not answer, or refused, may be told again, and so may one that a decision was taken back. Silence is what a house gives twice, in
-/// different blocks.
+/// Message: refers a passed or escalated proposal to the house of its current stage.
+///
+/// Once the house has accepted the notice, further calls change nothing unless the house has since released this group.
+/// The call can be repeated if the house refused or didn't answer, or to tell it that the decision was rescinded. A
+/// house counts as silent only after it fails to answer in two different blocks.
 ///
 /// # Errors
-/// It is a mirror, undecided, or in no such stage; or the house gave no answer to a call out of a contract.
+/// The proposal is a mirror, is undecided or is not in a review stage, or the caller is a contract and the house didn't
+/// answer.
 #[inline(never)]
 pub fn refer(
     deps: DepsMut,
@@ -79,7 +82,7 @@ pub fn refer(
     }
     let now = passed(deps.storage, env, info, id, &mut proposal)?;
     if now.status == Status::Rescinded {
-        // a house that has not heard it would look at it, and keep a place for it, until its window ends
+        // A house that missed the rescission would keep the notice open, and hold a slot for it, until its window ends.
         let told = take_back(deps.storage, Response::new(), id, &proposal)?;
         if !told.messages.is_empty() {
             return Ok(told);
@@ -113,7 +116,7 @@ pub fn refer(
     )?))
 }
 
-/// Moves a proposal on that was decided early.
+/// Fixes the outcome of a proposal that has passed early, and returns its current status.
 fn passed(
     storage: &mut dyn Storage,
     env: &Env,
@@ -131,7 +134,7 @@ fn passed(
     judge(now.terms, env, proposal)
 }
 
-/// Tells the houses that look at a proposal, or will have looked, that it was taken back.
+/// Notifies each house that accepted a notice of the proposal that it was rescinded.
 pub(crate) fn take_back(
     storage: &dyn Storage,
     mut response: Response,
@@ -157,7 +160,7 @@ pub(crate) fn take_back(
     Ok(response)
 }
 
-/// The notice. It can't hurt the sender, whatever the house does.
+/// Builds the notice. It catches errors and has a gas limit, so the house can't harm this group.
 fn notice(
     storage: &dyn Storage,
     env: &Env,
@@ -204,7 +207,7 @@ fn notice(
         .with_payload(awaited.payload()))
 }
 
-/// Reply: the house answered a notice, or gave no answer that a house gives.
+/// Reply: handles a house's answer to a notice. `answer` is `None` if the call failed or the answer was malformed.
 pub(crate) fn answered(
     deps: DepsMut,
     env: &Env,
@@ -235,7 +238,7 @@ pub(crate) fn answered(
         }
         Some(NoticeAnswer::Refused { why }) => {
             if asleep {
-                facts.asleep = true; // it is told by notice, and has the time for that
+                facts.asleep = true; // The house now only gets a notice, so that deadline applies.
                 book::save(deps.storage, id, &proposal);
             }
             let refused = Event::AttentionNeeded {
@@ -245,7 +248,7 @@ pub(crate) fn answered(
             };
             Ok(referred(id, house, "refused").add_event(refused))
         }
-        // a contract chooses how deep its calls go, and with that whether the house is reached
+        // A calling contract controls the call depth, so it could make the house appear silent.
         None if querier::contract_info(&deps.querier, by).is_ok() => Err(HouseError::NotReached {
             proposal: id,
             house: house.into(),
@@ -284,8 +287,8 @@ fn referred(proposal: ProposalId, house: &str, answer: &str) -> Response {
     })
 }
 
-/// Counts that a house let a ratification pass in silence: once a proposal, and again only when the house had its
-/// response time in between. It owes no answer about what is escalated to it.
+/// Counts a ratification that the house left unanswered. It counts once per proposal, and only if the house's response
+/// time has passed since the previous one. A house is not obliged to answer an escalation.
 fn note_silence(
     storage: &mut dyn Storage,
     Refer { house, mode, .. }: &Refer,
@@ -315,11 +318,11 @@ fn note_silence(
     Ok(())
 }
 
-/// Message: hears what a house says of a proposal that was referred to it. What it says of another is refused, but that
-/// a veto has failed, and whether it is ratified, always gets an answer.
+/// Message from a house: applies its response to a proposal that was referred to it. A response that the proposal isn't
+/// waiting for is an error, except that a failed veto is ignored and a ratification gets a verdict.
 ///
 /// # Errors
-/// The sender is no house of this group, or the proposal does not wait for this word.
+/// The sender is not a house of this group, or the proposal isn't waiting for this response.
 #[inline(never)]
 pub fn hear_house(
     deps: DepsMut,
@@ -343,7 +346,7 @@ pub fn hear_house(
     };
     if let HouseSays::Ratification(signal) = says {
         if now.status == Status::Rescinded && signal == Signal::NotCast {
-            // nobody votes on what was taken back, and nobody slept over it
+            // Nobody votes on a rescinded decision, so this doesn't count as silence.
             return Ok(answer(Response::new(), Verdict::Superseded));
         }
         return ratified(deps, env, id, proposal, &stage, signal);
@@ -361,7 +364,7 @@ pub fn hear_house(
     match says {
         HouseSays::Extend {} if facts.extension.is_zero() => facts.extension = link.response_time,
         HouseSays::Hold { until } => {
-            // the agreed time covers a veto: a house that says more is not believed
+            // The agreed response time is enough for a veto, so cap the hold at that.
             let decided = until.min(link.response_time.after(at));
             let until = now.terms.relay_buffer.after(decided);
             facts.held_until = facts.held_until.max(Some(until));
@@ -376,7 +379,8 @@ pub fn hear_house(
     Ok(heard(id, house, says.as_str()))
 }
 
-/// Whether the stage waits for this word: new holds and extensions only while the window runs, whatever holds it then.
+/// Whether the stage accepts this response. New holds and extensions are accepted only during the window itself, even
+/// if a hold keeps the stage open for longer.
 fn may_say(stage: &Stage, env: &Env, says: HouseSays) -> bool {
     let now = moment(env);
     let by_notice = stage.runs && stage.review.by_notice() && stage.review.facts.asked.is_some();
@@ -391,7 +395,7 @@ fn may_say(stage: &Stage, env: &Env, says: HouseSays) -> bool {
         }
 }
 
-/// The word of a house that was asked to ratify. A silence counts even when the time is over.
+/// Handles a house's answer to a request to ratify. Silence is counted even after the stage has ended.
 fn ratified(
     deps: DepsMut,
     env: &Env,

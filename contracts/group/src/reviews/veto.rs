@@ -1,5 +1,5 @@
-//! As a house: stopping a decision of a reviewed group, by a decision with a ground. From its opening a veto holds what
-//! it is about, so that nobody can be faster than it.
+//! The house's side of a veto: a proposal that stops a reviewed group's decision on a stated ground. The decision is on
+//! hold from the moment the veto opens, so nobody can execute it before the vote ends.
 
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
 use folkmoot_rules::ReviewMode;
@@ -16,7 +16,7 @@ use crate::proposals::proposal::Proposal;
 use crate::reviews::houses::{self, Notice};
 use crate::reviews::notices::{must_run, of};
 
-/// Whether a proposal of this group is a veto.
+/// Whether one of this group's proposals is a veto.
 pub(crate) fn is_veto(storage: &dyn Storage, id: ProposalId) -> Result<bool, ContractError> {
     Ok(matches!(
         book::actions(storage, id)?.as_slice(),
@@ -24,14 +24,14 @@ pub(crate) fn is_veto(storage: &dyn Storage, id: ProposalId) -> Result<bool, Con
     ))
 }
 
-/// Whether a veto is among these actions.
+/// Whether any of the actions is a veto.
 pub(crate) fn is_among(actions: &[Action]) -> bool {
     actions
         .iter()
         .any(|action| matches!(action, Action::Veto { .. }))
 }
 
-/// Part of opening a proposal: a veto holds the decision that it is about, in the same transaction or not at all.
+/// Puts the target decision on hold if a new proposal is a veto. The veto opens only if the hold succeeds.
 pub(crate) fn opened(
     deps: &mut DepsMut,
     env: &Env,
@@ -103,7 +103,7 @@ fn say(
     Ok(response.add_message(GroupClient::new(group).execute(&word, vec![])?))
 }
 
-/// Action: stops the decision. The same content is not looked at again within a window.
+/// Action: stops the decision. The same content is then refused for the length of one review window.
 pub(crate) fn deliver(
     deps: &mut DepsMut,
     env: &Env,
@@ -138,10 +138,10 @@ pub(crate) fn deliver(
     )
 }
 
-/// Message: tells the reviewed group that a veto has failed. Told once, telling it again changes nothing.
+/// Message: notifies the reviewed group that a veto has failed. A repeated call changes nothing.
 ///
 /// # Errors
-/// It is not a veto, or has not failed.
+/// The proposal is not a veto, or has not failed.
 #[inline(never)]
 pub fn report(deps: DepsMut, env: &Env, id: ProposalId) -> Result<Response, ContractError> {
     let veto = book::load(deps.storage, id)?;

@@ -1,5 +1,5 @@
-//! Roles: how one comes to them and leaves them. A decision may always fill and empty them; beside that, nobody objects,
-//! or the seats take turns. Nothing here waits for a particular person, and a term ends by itself.
+//! Fills and vacates roles. A decision can always do both, and a role may also be filled by acclamation or rotation.
+//! Nothing here waits for a particular person, and terms expire without a transaction.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 
@@ -17,14 +17,14 @@ use crate::seats::live::{gone, live, still_there};
 use crate::seats::registry;
 use crate::seats::seat::Seat;
 
-/// The role of that name in the charter in force.
+/// Looks up a role in the current charter.
 pub(crate) fn role(storage: &dyn Storage, name: &str) -> Result<Role, ContractError> {
     let (_, charter) = charter_in_force(storage)?;
     let unknown = || RoleError::Unknown { role: name.into() };
     Ok(charter.spec().role(name).cloned().ok_or_else(unknown)?)
 }
 
-/// A seat that may be in an office: a person's or a contract's, of any standing.
+/// Checks that a seat can hold an office: it has not ended and is not a group seat. Any standing qualifies.
 pub(crate) fn persons_seat(storage: &dyn Storage, id: SeatId) -> Result<(), ContractError> {
     Ok(check_person(id, &live(storage, id)?)?)
 }
@@ -36,7 +36,7 @@ const fn check_person(id: SeatId, seat: &Seat) -> Result<(), RoleError> {
     Ok(())
 }
 
-/// Makes sure that a place is free, beside its own for a seat that may have one.
+/// Checks that the role has a free place, not counting one that `seat` already holds.
 pub(crate) fn check_place(
     roster: &Roster,
     role: &Role,
@@ -53,7 +53,7 @@ pub(crate) fn check_place(
     Ok(())
 }
 
-/// Makes sure that a seat may learn a role: there is room beside those who do, and it does not hold it.
+/// Checks that there is room for the seat as an apprentice, and that it doesn't already hold the role.
 pub(crate) fn check_apprentice(
     roster: &Roster,
     role: &Role,
@@ -71,7 +71,7 @@ pub(crate) fn check_apprentice(
     })
 }
 
-/// Makes sure that there may be one more representative beside the seat itself.
+/// Checks that there is room for one more representative, not counting the seat itself.
 pub(crate) fn check_representative(
     roster: &Roster,
     seat: SeatId,
@@ -86,7 +86,7 @@ pub(crate) fn check_representative(
     })
 }
 
-/// Puts a seat into a role for a term.
+/// Gives a seat the role for one term.
 pub(crate) fn fill(
     storage: &mut dyn Storage,
     env: &Env,
@@ -106,7 +106,8 @@ pub(crate) fn fill(
     }))
 }
 
-/// Action of a decision opened in that block: puts a seat into a role, or makes it a representative.
+/// Action: appoints a seat to a role, or as a representative. `opened_height` is the block in which the proposal
+/// opened.
 pub(crate) fn appoint(
     deps: &mut DepsMut,
     env: &Env,
@@ -138,7 +139,7 @@ pub(crate) fn appoint(
         .called_since(opened_height, moment(env))
         .any(|one| one == id)
     {
-        // it holds meanwhile what it was to learn
+        // The seat has since gained the role itself, so it needs no apprenticeship.
         return Ok(response);
     }
     check_apprentice(&roster, &role, id, now)?;
@@ -151,7 +152,8 @@ pub(crate) fn appoint(
     }))
 }
 
-/// Nobody's call, made since a decision was opened, keeps it from filling a place: whoever came in by it gives way.
+/// Makes room for an appointment by removing holders who came in by rotation or acclamation after the proposal opened.
+/// Otherwise anybody could block the decision by filling the place first.
 fn give_way(
     env: &Env,
     mut response: Response,
@@ -170,7 +172,7 @@ fn give_way(
     response
 }
 
-/// Action: takes a seat out of a role, or lets it be a representative no longer. What it gave up itself is not missed.
+/// Action: removes a seat from a role, or as a representative. It is not an error if the seat has already resigned.
 pub(crate) fn release(
     deps: &mut DepsMut,
     env: &Env,
@@ -193,7 +195,7 @@ pub(crate) fn release(
     })
 }
 
-/// Refuses at the door a release from what the seat has nothing to do with.
+/// Rejects a proposed release if the seat neither holds the role nor is an apprentice.
 pub(crate) fn check_release(
     storage: &dyn Storage,
     now: u64,
@@ -224,7 +226,7 @@ fn not_held(seat: SeatId, role: Option<&str>) -> RoleError {
     }
 }
 
-/// Takes a seat that ends out of whatever office it is in.
+/// Removes an ending seat from all its offices.
 pub(crate) fn leave_all(
     storage: &mut dyn Storage,
     env: &Env,
@@ -241,7 +243,7 @@ pub(crate) fn leave_all(
     forget_nominations(storage, charter, seat)
 }
 
-/// A nomination is of a person: it ends with the seat, and with its holder.
+/// Removes a seat's nominations. A nomination is personal, so it ends when the seat ends or changes holder.
 pub(crate) fn forget_nominations(
     storage: &mut dyn Storage,
     charter: &CharterSpec,
@@ -258,7 +260,7 @@ pub(crate) fn forget_nominations(
     Ok(())
 }
 
-/// Lets the roles end that an amended charter no longer has.
+/// Ends the roles that an amendment removed from the charter.
 pub(crate) fn end_missing(
     storage: &mut dyn Storage,
     env: &Env,
@@ -273,17 +275,18 @@ pub(crate) fn end_missing(
     Ok(())
 }
 
-/// Whose turn it is, as far as one call looks.
+/// The result of one bounded search for the next seat in a rotation.
 pub(crate) enum Turn {
-    /// This seat's.
+    /// It is this seat's turn.
     Of(SeatId),
-    /// Nobody's up to this seat; whoever asks again looks behind it.
+    /// No seat up to this one qualifies. The next call continues after it.
     Behind(SeatId),
-    /// Nobody's at all.
+    /// No seat qualifies.
     Nobody,
 }
 
-/// Who is next in turn: the first core seat behind the last that is a person's or contract's and does not hold the role.
+/// Finds the next seat in the rotation: the first core seat after the previous one that is not a group and doesn't hold
+/// the role.
 pub(crate) fn turn(
     storage: &dyn Storage,
     roster: &Roster,
@@ -320,10 +323,10 @@ fn check_rotation(role: &Role) -> Result<(), RoleError> {
     }
 }
 
-/// Message of anybody: gives a free place of a role to the core seat that is next in turn.
+/// Message from anybody: gives a free place in a role to the next core seat in the rotation.
 ///
 /// # Errors
-/// The role does not rotate, all places are held, or no core seat is free.
+/// The role doesn't rotate, all places are taken, or no core seat is available.
 #[inline(never)]
 pub fn rotate(mut deps: DepsMut, env: &Env, name: &str) -> Result<Response, ContractError> {
     Group::ready(&mut deps, env)?;
@@ -353,11 +356,11 @@ pub fn rotate(mut deps: DepsMut, env: &Env, name: &str) -> Result<Response, Cont
     }
 }
 
-/// Message of a seat: gives up a role that it holds or learns, or a nomination, or passes its turn; without a role, it is
-/// a representative no longer.
+/// Message from a seat: gives up a role, an apprenticeship or a nomination, or passes the seat's turn. Without a role
+/// name, the seat resigns as a representative.
 ///
 /// # Errors
-/// It has nothing to give up.
+/// The seat has nothing to give up.
 #[inline(never)]
 pub fn resign(
     deps: DepsMut,

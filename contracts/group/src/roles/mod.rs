@@ -1,6 +1,6 @@
-//! Offices: who holds them, how they are filled, and when they turn.
+//! Offices, which are the charter's roles and the position of representative.
 //!
-//! Stored: [`roster`]. Messages and actions: [`filling`], [`nominating`]. Answers: [`queries`].
+//! [`roster`] stores the holders, [`filling`] and [`nominating`] change them, and [`queries`] answers queries.
 
 pub(crate) mod filling;
 pub(crate) mod nominating;

@@ -1,4 +1,4 @@
-//! Roles that are filled by acclamation: who is nominated, and to whom nobody objects.
+//! Fills roles by acclamation: a nominated seat gets the role if nobody objects in time.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
 use folkmoot_rules::check_lines;
@@ -13,7 +13,7 @@ use crate::permission::Caller;
 use crate::roles::filling::{check_place, fill, persons_seat, role};
 use crate::roles::roster::{Desk, Nomination, Roster, nomination};
 
-/// The window of a role that is filled by acclamation.
+/// Returns the role's objection window. Fails if the role is not filled by acclamation.
 fn window(role: &Role) -> Result<folkmoot_rules::Seconds, RoleError> {
     match role.filling {
         Filling::Acclamation { window } => Ok(window),
@@ -25,10 +25,11 @@ fn window(role: &Role) -> Result<folkmoot_rules::Seconds, RoleError> {
     }
 }
 
-/// Message of a core seat: nominates a seat for a role that is filled by acclamation.
+/// Message from a core seat: nominates a seat for a role that is filled by acclamation.
 ///
 /// # Errors
-/// The role is filled otherwise, the seat is nominated already or was objected to a window ago, or others have all places.
+/// The role is filled another way, the seat is already nominated or was objected to within the last window, or there is
+/// no room for another nomination.
 #[inline(never)]
 pub fn nominate(
     mut deps: DepsMut,
@@ -83,8 +84,9 @@ pub fn nominate(
     }))
 }
 
-/// Makes room for a nomination where all places are taken: the newest of the seat that made the most goes, if it made more than the sender's would be. So nobody takes all places; every core seat finds one
-/// until each of those who nominate has an equal part. Which nominated seat gave way, if one did.
+/// Makes room when the list of nominations is full, and returns the nominee who was displaced. It drops the newest
+/// nomination of the seat that made the most, provided that seat has more than the sender is about to have. One seat
+/// therefore can't fill the list: every core seat can nominate until all nominators have an equal share.
 fn make_room(role: &str, desk: &mut Desk, by: SeatId) -> Result<Option<SeatId>, RoleError> {
     if desk.open().count() < MAX_NOMINATIONS {
         return Ok(None);
@@ -102,10 +104,10 @@ fn make_room(role: &str, desk: &mut Desk, by: SeatId) -> Result<Option<SeatId>, 
     }
 }
 
-/// Message of a core seat: stops a nomination. The seat can be nominated again one window later.
+/// Message from a core seat: objects to a nomination, which stops it. The seat can be nominated again one window later.
 ///
 /// # Errors
-/// There is none, its window is over, or no reason is given.
+/// The nomination doesn't exist, its window is over, or no reason is given.
 #[inline(never)]
 pub fn object_nomination(
     deps: DepsMut,
@@ -154,10 +156,10 @@ pub(crate) fn check_reason(reason: &str) -> Result<(), ContractError> {
     Ok(check_lines("reason", reason)?)
 }
 
-/// Message of anybody: fills a place by a nomination that nobody has objected to within its window.
+/// Message from anybody: gives the role to a nominee whose window ended without an objection.
 ///
 /// # Errors
-/// There is none, its window runs, somebody objected, or no place is free.
+/// The nomination doesn't exist, its window is still open, somebody objected, or no place is free.
 #[inline(never)]
 pub fn acclaim(
     deps: DepsMut,

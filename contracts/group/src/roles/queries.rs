@@ -1,4 +1,4 @@
-//! Roles and who holds them.
+//! Queries for roles, their holders and their allowance payments.
 
 use cosmwasm_std::{Coin, Deps, Env};
 

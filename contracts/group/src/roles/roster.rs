@@ -1,8 +1,7 @@
-//! Who holds an office: a role of the charter, or that of the representatives. What votes need is one record an office;
-//! nominations and what an allowance paid, which no vote needs, are kept apart.
+//! Storage for offices: the charter's roles and the position of representative. Each office has one record with
+//! everything that a vote needs. Nominations and allowance payments are stored separately.
 //!
-//! Who decided as the holder of an office is written into the proposal when it opens, so no past is kept here beyond the
-//! block in the making.
+//! A proposal copies the office holders when it opens, so the only history kept here is that of the current block.
 
 use cosmwasm_std::{Coin, StdResult, Storage, Uint256};
 use folkmoot_rules::{Height, Moment};
@@ -19,35 +18,33 @@ const ROSTERS: Table<&str, Roster> = Table::new("R");
 const DESKS: Table<&str, Desk> = Table::new("Q");
 const SPENDS: Table<(&str, u64), AllowanceSpend> = Table::new("A");
 
-/// The key of an office: a role's name, which is never empty, or that of the representatives.
+/// Returns an office's storage key: the role's name, which is never empty, or the empty string for representatives.
 fn key(role: Option<&str>) -> &str {
     role.unwrap_or_default()
 }
 
-/// Who holds an office, and who learns it.
+/// The holders and apprentices of an office.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug, Default)]
 pub struct Roster {
     holdings: Vec<Holding>,
-    /// Who learns it.
     pub apprentices: Vec<SeatId>,
-    /// The seat whose turn it was last, once it was somebody's.
+    /// The seat that had the most recent turn in the rotation.
     pub last: Option<SeatId>,
-    /// Who held it at the start of a block and lost it in that block.
+    /// The seats that held the office at the start of a block and lost it during that block.
     lost: Vec<(SeatId, Height)>,
 }
 
-/// One holder.
+/// One seat's tenure in an office.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug)]
 pub struct Holding {
-    /// The seat.
     pub seat: SeatId,
-    /// Since when, unix seconds.
+    /// When the tenure began, in Unix seconds.
     pub since: u64,
-    /// From when it holds it no longer, unix seconds.
+    /// When the term expires, in Unix seconds.
     pub until: Option<u64>,
-    /// In which block it came to it.
+    /// The block in which the tenure began.
     since_height: Height,
-    /// Whether it came to it by a call, in turn or acclaimed, and no decision said so since.
+    /// Whether the seat came in by rotation or acclamation, and no decision has confirmed it since.
     #[serde(default)]
     called: bool,
 }
@@ -59,38 +56,37 @@ impl Holding {
 }
 
 impl Roster {
-    /// An office's; of nobody unless somebody came to it.
+    /// Loads an office's roster, which is empty if the office was never filled.
     ///
     /// # Errors
-    /// Only where the store is damaged.
+    /// Fails only if storage is corrupt.
     pub fn load(storage: &dyn Storage, role: Option<&str>) -> StdResult<Self> {
         Ok(ROSTERS.may_load(storage, key(role))?.unwrap_or_default())
     }
 
-    /// Keeps it.
     pub fn save(&self, storage: &mut dyn Storage, role: Option<&str>) {
         ROSTERS.save(storage, key(role), self);
     }
 
-    /// Who holds it now, in the order in which they came to it.
+    /// Returns the current holders, in the order in which they took office.
     pub fn holders(&self, now: u64) -> impl Iterator<Item = &Holding> {
         self.holdings.iter().filter(move |one| one.lasts(now))
     }
 
-    /// Whether a seat holds it now.
+    /// Whether the seat currently holds the office.
     #[must_use]
     pub fn is_held_by(&self, seat: SeatId, now: u64) -> bool {
         self.holders(now).any(|one| one.seat == seat)
     }
 
-    /// How many hold it now beside this seat; all, if none is named.
+    /// Counts the current holders, excluding `seat` if given.
     #[must_use]
     pub fn others(&self, seat: Option<SeatId>, now: u64) -> usize {
         let others = self.holders(now).filter(|one| Some(one.seat) != seat);
         others.count()
     }
 
-    /// Who held it at the start of this block.
+    /// Returns the holders at the start of this block.
     #[must_use]
     pub fn at_block_start(&self, Moment { at, height }: Moment) -> Vec<SeatId> {
         let stayed = self.holders(at).filter(|one| one.since_height < height);
@@ -102,7 +98,8 @@ impl Roster {
         seats
     }
 
-    /// Gives it to a seat, by a call or by a decision, or lets its term begin anew.
+    /// Gives the office to a seat, or renews its term. `called` is true for rotation and acclamation, and false for a
+    /// decision.
     pub fn fill(&mut self, seat: SeatId, now: Moment, until: Option<u64>, called: bool) {
         self.holdings.retain(|one| one.lasts(now.at));
         self.apprentices.retain(|one| *one != seat);
@@ -121,14 +118,14 @@ impl Roster {
         }
     }
 
-    /// Who came to it by a call, in this block or a later one.
+    /// Returns the holders who came in by rotation or acclamation at or after `height`.
     pub fn called_since(&self, height: Height, now: Moment) -> impl Iterator<Item = SeatId> {
         let called = self.holders(now.at).filter(move |one| one.called);
         let called = called.filter(move |one| one.since_height >= height);
         called.map(|one| one.seat)
     }
 
-    /// Takes it from a seat; whether that held or learned it.
+    /// Removes a seat from the office. Returns whether it was a holder or an apprentice.
     pub fn vacate(&mut self, seat: SeatId, Moment { at, height }: Moment) -> bool {
         self.holdings.retain(|one| one.lasts(at));
         self.lost.retain(|(_, when)| *when == height);
@@ -145,74 +142,70 @@ impl Roster {
     }
 }
 
-/// What waits about a role, and how much of its allowance is used.
+/// A role's nominations and its use of the allowance.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug, Default)]
 pub struct Desk {
-    /// Who is nominated.
     pub nominations: Vec<Nomination>,
-    /// How much of the allowance is used; none before the first spend.
+    /// `None` before the first payment.
     pub used: Option<AllowanceUse>,
 }
 
-/// A nomination as stored.
+/// A seat's nomination for a role.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub struct Nomination {
-    /// Who is nominated.
+    /// The nominee.
     pub seat: SeatId,
-    /// By whom.
+    /// The nominator.
     pub by: SeatId,
-    /// When, unix seconds.
+    /// When the nomination was made, in Unix seconds.
     pub at: u64,
-    /// Until when objections are taken, unix seconds.
+    /// The deadline for objections, in Unix seconds.
     pub until: u64,
-    /// From when it is as if it had never been, unix seconds.
+    /// When the nomination expires and is treated as never made, in Unix seconds.
     pub lapses: u64,
-    /// Who objected, and why.
+    /// The objecting seat and its reason.
     pub objection: Option<(SeatId, String)>,
 }
 
-/// How much of an allowance is used.
+/// How much of an allowance has been spent.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug)]
 pub struct AllowanceUse {
-    /// When the period began in which it was last used, unix seconds.
+    /// The start of the period of the latest payment, in Unix seconds.
     pub since: u64,
-    /// How much was spent in it.
+    /// The amount spent in that period.
     pub spent: Uint256,
-    /// How often it was ever used.
+    /// The number of payments in all periods.
     pub spends: u64,
 }
 
-/// What a holder spent.
+/// A payment from a role's allowance.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub struct AllowanceSpend {
-    /// The holder.
+    /// The holder who made the payment.
     pub seat: SeatId,
-    /// Who was paid.
     pub to: String,
-    /// How much.
     pub amount: Coin,
-    /// What for.
     pub reason: String,
-    /// When, unix seconds.
+    /// When the payment was made, in Unix seconds.
     pub at: u64,
 }
 
 impl Desk {
-    /// A role's.
+    /// Loads a role's record, which is empty by default.
     ///
     /// # Errors
-    /// Only where the store is damaged.
+    /// Fails only if storage is corrupt.
     pub fn load(storage: &dyn Storage, role: &str) -> StdResult<Self> {
         Ok(DESKS.may_load(storage, role)?.unwrap_or_default())
     }
 
-    /// Nominations that nobody has stopped.
+    /// Returns the nominations that nobody has objected to.
     pub fn open(&self) -> impl Iterator<Item = &Nomination> {
         let all = self.nominations.iter();
         all.filter(|one| one.objection.is_none())
     }
 
-    /// Of those that were stopped, forgets the ones that lapse first where there are too many.
+    /// Caps the number of stopped nominations by removing those that expire first.
     pub fn forget_stopped(&mut self) {
         let open = self.open().count();
         while self.nominations.len().saturating_sub(open) > MAX_NOMINATIONS {
@@ -225,14 +218,13 @@ impl Desk {
         }
     }
 
-    /// Keeps it.
     pub fn save(&self, storage: &mut dyn Storage, role: &str) {
         DESKS.save(storage, role, self);
     }
 }
 
-/// Lets a role that the charter no longer has end, with its nominations. What its allowance paid stays, and so does, to the
-/// end of the block, who held it at the block's start: they decide what opens in it.
+/// Ends a role that was removed from the charter, along with its nominations. Its allowance payments are kept. Its
+/// holders at the start of this block are remembered until the block ends, because they vote on proposals opened in it.
 pub(crate) fn end_role(storage: &mut dyn Storage, role: &str, now: Moment) -> StdResult<()> {
     let lost = Roster::load(storage, Some(role))?.at_block_start(now);
     if lost.is_empty() {
@@ -260,7 +252,7 @@ pub(crate) fn save_spend(
     SPENDS.save(storage, (role, number), spend);
 }
 
-/// What the holders of a role spent, in order.
+/// Returns a page of a role's allowance payments, oldest first.
 pub(crate) fn spends(
     storage: &dyn Storage,
     role: &str,
@@ -273,7 +265,7 @@ pub(crate) fn spends(
         .collect()
 }
 
-/// The nomination of a seat that nobody has objected to.
+/// Finds a seat's nomination. Fails if it has expired or somebody has objected.
 pub(crate) fn nomination<'a>(
     desk: &'a mut Desk,
     role: &str,

@@ -1,4 +1,4 @@
-//! The group as cw4 sees one: a member is a seat, under one of its addresses, with its weight.
+//! Presents the group as a cw4 group. Each seat is a member, listed under one of its addresses with its weight.
 
 use cosmwasm_std::{Deps, Env};
 
@@ -41,8 +41,8 @@ pub(crate) fn member(
     let weight = match (seat, at_height) {
         (None, _) => None,
         (Some((_, seat)), None) => Some(seat.weight),
-        // whoever asks so counts votes: of a seat's wallets the one that is shown has its weight, from the block on in which
-        // it came to be shown
+        // A query by height is used to count votes, so only the seat's listed address has weight, and only after the
+        // block in which it became the listed address.
         (Some((_, seat)), Some(height))
             if seat.address() != key
                 || Some(seat.since_height).max(seat.shown_height) >= Some(height) =>
@@ -74,12 +74,12 @@ pub(crate) fn members(deps: Deps, asked: &MemberPage) -> Result<Vec<Member>, Con
     )
 }
 
-/// Whether the seat is held; a group holds its seat once it has joined.
+/// Whether the seat is occupied. A group occupies its seat once it has joined.
 const fn is_member(seat: &Seat) -> bool {
     !seat.has_left() && seat.has_joined()
 }
 
-/// The seat of an address; one that was left since then is searched for, so that a list can be read on.
+/// Finds the seat of an address. Seats that have ended are searched too, so that pagination can continue after them.
 fn seat_shown_by(deps: Deps, addr: &str) -> Result<SeatId, ContractError> {
     let key = addr.to_ascii_lowercase();
     if let Some((id, _)) = find_seat(deps.storage, &key)? {

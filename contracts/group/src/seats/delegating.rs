@@ -1,6 +1,6 @@
-//! Delegation: a seat lets another one of the group carry its weight. What is written here counts for what opens from the
-//! next block on; a delegate's ballot then carries what was given to it when the proposal opened, one level and no further,
-//! and the seat's own ballot always takes that one's place.
+//! Delegation: a seat lets another seat in the group vote for it. A change applies to proposals that open from the next
+//! block on. A delegate's ballot counts for the seats that delegated to it when the proposal opened. Delegation is not
+//! transitive, and a seat's own ballot always overrides its delegate's.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, StdResult, Storage};
 use folkmoot_rules::{BallotOptions, Choice, Counted, Phase, next_revision};
@@ -21,10 +21,11 @@ use crate::seats::keys::KeyChange;
 use crate::seats::live::live;
 use crate::seats::{pending, registry};
 
-/// Message: lets another seat carry the sender's weight in the place of what was said before, or ends that.
+/// Message: delegates the sender's vote, replacing any earlier delegation, or ends the delegation.
 ///
 /// # Errors
-/// The sender's seat has no vote, the charter has no delegation, no such procedure, or the delegate is none, is full, or would be one for too long.
+/// The sender has no vote, the charter forbids delegation, a procedure is unknown, the delegate is ineligible or has
+/// too many delegators, or the end time is out of range.
 #[inline(never)]
 pub fn delegate(
     deps: DepsMut,
@@ -99,7 +100,7 @@ fn give(
     Ok(())
 }
 
-/// Makes sure that the charter knows the procedures, each named once.
+/// Deduplicates the procedure names, and checks that the charter allows delegation and has these procedures.
 fn check_procedures(spec: &CharterSpec, names: &mut Vec<String>) -> Result<(), DelegationError> {
     if spec.delegation == Delegating::Nowhere {
         return Err(DelegationError::NotAllowed);
@@ -114,18 +115,18 @@ fn check_procedures(spec: &CharterSpec, names: &mut Vec<String>) -> Result<(), D
     }
 }
 
-/// A seat for which a delegate speaks in an open proposal.
+/// A seat that a delegate votes for in an open proposal.
 pub(crate) struct SpokenFor {
     pub seat: SeatId,
     pub weight: u64,
-    /// What its delegate said for it before.
+    /// The vote previously cast for this seat by its delegate.
     pub before: Option<Counted>,
-    /// The number of its own next ballot, which is what it would be without a delegate.
+    /// The revision of the seat's own next ballot, which a delegate's vote doesn't change.
     next: u32,
 }
 
 impl OpenProposal {
-    /// Lets a delegate's choice count for the seats that it speaks for, and says for how many.
+    /// Counts a delegate's choice for each seat that it votes for, and returns the number of those seats.
     pub(crate) fn carry(
         &mut self,
         storage: &mut dyn Storage,
@@ -149,7 +150,7 @@ impl OpenProposal {
         Ok(seats.len())
     }
 
-    /// The seats for which a delegate's ballot counts now.
+    /// Returns the seats that a delegate's ballot currently counts for.
     pub(crate) fn spoken_for(
         &self,
         storage: &dyn Storage,
@@ -171,7 +172,7 @@ impl OpenProposal {
         Ok(seats)
     }
 
-    /// Whether a seat's weight was the delegate's to carry when the proposal opened.
+    /// Whether the seat had delegated to this delegate when the proposal opened.
     fn was_given(
         &self,
         storage: &dyn Storage,
@@ -183,7 +184,8 @@ impl OpenProposal {
         Ok(given.is_some_and(|given| given.covers(delegate, procedure, proposal.opened_at())))
     }
 
-    /// A seat as its delegate may speak for it: none if it has spoken itself, or is none any more.
+    /// Returns the seat's details if a delegate may vote for it, or `None` if it has voted itself, has no weight or has
+    /// left.
     fn silent(
         &self,
         storage: &dyn Storage,

@@ -1,5 +1,5 @@
-//! Who lets whom carry its weight: now, and at the start of any block, as the past of weights is kept. Beside that a list
-//! of those for whom a delegate speaks, because it is walked when the delegate votes.
+//! Storage for delegations. Like weights, they can be read as of the start of any block. Each delegate also has a list
+//! of its delegators, which is read when the delegate votes.
 
 use cosmwasm_std::{Order, StdResult, Storage};
 use cw_storage_plus::Bound;
@@ -15,26 +15,26 @@ use crate::storage::{after, page};
 use crate::table::Table;
 
 const DELEGATIONS: Table<u32, Delegation> = Table::new("V");
-/// What stood at the start of a block in which it changed.
+/// The delegation at the start of each block in which it changed.
 const BEFORE: Table<(u64, u64), Delegation> = Table::new("W");
-/// By the delegate: each seat that lets it, or let it, and until when, unix seconds.
+/// Each delegate's current and former delegators, with the end of each delegation in Unix seconds.
 const DELEGATORS: Table<u32, Vec<(SeatId, u64)>> = Table::new("X");
 
-/// A delegation as stored, by the seat that gave it.
+/// A delegation, stored under the delegating seat.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub struct Delegation {
     /// The delegate.
     pub to: SeatId,
-    /// For proposals of these procedures; none names all but mirrors.
+    /// The procedures that the delegation covers. An empty list covers everything except mirrors.
     pub procedures: Vec<String>,
-    /// Until when, unix seconds.
+    /// When the delegation expires, in Unix seconds.
     pub until: u64,
-    /// The block in which it was given.
+    /// The block in which the delegation was made.
     pub since_height: Height,
 }
 
 impl Delegation {
-    /// Whether the delegate carries the weight in a proposal of this procedure that opened at this time.
+    /// Whether `delegate` votes for the seat in a proposal of this procedure that opened at `opened_at`.
     pub(crate) fn covers(&self, delegate: SeatId, procedure: &str, opened_at: u64) -> bool {
         let named = self.procedures.iter().any(|name| name == procedure);
         let all = self.procedures.is_empty() && procedure != UPSTREAM;
@@ -42,7 +42,7 @@ impl Delegation {
     }
 }
 
-/// The delegation that a seat had given at the start of a block.
+/// Returns a seat's delegation as of the start of a block.
 pub(crate) fn at(
     storage: &dyn Storage,
     seat: SeatId,
@@ -61,19 +61,19 @@ pub(crate) fn at(
     Ok(changed.map(|(_, found)| found).filter(is_older))
 }
 
-/// Those for whom a delegate may speak, or might have spoken.
+/// Returns a delegate's current and former delegators.
 pub(crate) fn delegators(storage: &dyn Storage, delegate: SeatId) -> StdResult<Vec<(SeatId, u64)>> {
     Ok(DELEGATORS
         .may_load(storage, delegate.0)?
         .unwrap_or_default())
 }
 
-/// Takes back what a seat gave, from the next block on.
+/// Removes and returns a seat's delegation, with effect from the next block.
 fn take(storage: &mut dyn Storage, height: Height, seat: SeatId) -> StdResult<Option<Delegation>> {
     let before = DELEGATIONS.may_load(storage, seat.0)?;
     if let Some(before) = &before {
         DELEGATIONS.remove(storage, seat.0);
-        // what was given in this block stood at no block's start
+        // A delegation made in this block was never in force at the start of a block, so it needs no history.
         if before.since_height != height {
             BEFORE.save(storage, (seat.0.into(), height.0), before);
         }
@@ -81,8 +81,8 @@ fn take(storage: &mut dyn Storage, height: Height, seat: SeatId) -> StdResult<Op
     Ok(before)
 }
 
-/// Takes back what a seat gave. What opened before stays as it is, so the delegate's list keeps the seat for as long as that
-/// may take. Says whether there was something.
+/// Ends a seat's delegation, and returns whether there was one. Proposals that are already open are unaffected, so the
+/// seat stays in the delegate's list for as long as they may run.
 pub(crate) fn end(storage: &mut dyn Storage, now: Moment, seat: SeatId) -> StdResult<bool> {
     let Some(before) = take(storage, now.height, seat)? else {
         return Ok(false);
@@ -95,7 +95,7 @@ pub(crate) fn end(storage: &mut dyn Storage, now: Moment, seat: SeatId) -> StdRe
     Ok(true)
 }
 
-/// Writes what a seat gives in the place of what it gave before. Says whether the delegate has room for it.
+/// Replaces a seat's delegation. Returns `false` if the new delegate has no room for it.
 pub(crate) fn give(
     storage: &mut dyn Storage,
     now: u64,
@@ -121,7 +121,7 @@ pub(crate) fn give(
     Ok(fits)
 }
 
-/// For how many of these a delegate speaks in what opens now: what has ended takes nobody's place.
+/// Counts the delegators that apply to a proposal opened now. Ended delegations don't count towards the limit.
 fn living(storage: &dyn Storage, now: u64, list: &[(SeatId, u64)]) -> StdResult<usize> {
     let mut count: usize = 0;
     for (seat, until) in list {
@@ -132,8 +132,8 @@ fn living(storage: &dyn Storage, now: u64, list: &[(SeatId, u64)]) -> StdResult<
     Ok(count)
 }
 
-/// Makes room among those for whom a delegate spoke: every proposal that opened a whole year before is over, and of the
-/// rest those go that ended longest ago.
+/// Prunes a delegate's list. It first removes delegations that ended over a year ago, whose proposals must be over, and
+/// then those that ended earliest.
 fn forget_ended(list: &mut Vec<(SeatId, u64)>, now: u64) {
     list.retain(|(_, until)| now < until.saturating_add(MAX_PERIOD_SECONDS));
     while list.len() >= MAX_REMEMBERED_DELEGATORS {
@@ -145,8 +145,7 @@ fn forget_ended(list: &mut Vec<(SeatId, u64)>, now: u64) {
     }
 }
 
-/// A seat ends or goes to another holder: nobody speaks for it any more, and it for nobody, because that was trust in
-/// somebody else.
+/// Ends all delegations from and to a seat that ends or changes holder, because the trust was personal.
 pub(crate) fn cut_off(storage: &mut dyn Storage, height: Height, seat: SeatId) -> StdResult<()> {
     if let Some(before) = take(storage, height, seat)? {
         let mut list = delegators(storage, before.to)?;
@@ -163,7 +162,7 @@ pub(crate) fn cut_off(storage: &mut dyn Storage, height: Height, seat: SeatId) -
     Ok(())
 }
 
-/// What seats have given, in order of the seats.
+/// Returns a page of delegations, ordered by delegating seat.
 pub(crate) fn list(
     storage: &dyn Storage,
     start_after: Option<SeatId>,

@@ -1,4 +1,4 @@
-//! Seats that still are some.
+//! Loads seats that have not ended.
 
 use cosmwasm_std::{Response, Storage};
 
@@ -8,18 +8,19 @@ use crate::msg::SeatId;
 use crate::seats::registry;
 use crate::seats::seat::Seat;
 
-/// A seat that still is one.
+/// Loads a seat, and fails if it has ended.
 pub(crate) fn live(storage: &dyn Storage, id: SeatId) -> Result<Seat, SeatError> {
     still_there(storage, id)?.ok_or(SeatError::Gone { seat: id })
 }
 
-/// The seat that a decision is about, unless it was given up or removed since: nobody makes a decision void by leaving.
+/// Loads the seat that a decision refers to, or `None` if it has ended. That is not an error, so that a member can't
+/// void a decision by leaving.
 pub(crate) fn still_there(storage: &dyn Storage, id: SeatId) -> Result<Option<Seat>, SeatError> {
     let seat = registry::load(storage, id)?;
     Ok((!seat.has_left()).then_some(seat))
 }
 
-/// Nothing is left to do about a seat; the rest of the decision is done.
+/// Reports that an action was skipped because its seat has ended. The rest of the decision still executes.
 pub(crate) fn gone(response: Response, id: SeatId) -> Response {
     response.add_event(Event::AttentionNeeded {
         what: Attention::SeatGone,

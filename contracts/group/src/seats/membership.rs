@@ -1,4 +1,4 @@
-//! Seats: admission, removal, change, leaving, and the weight of group seats.
+//! Admits, removes and changes seats, and lets members leave.
 
 use cosmwasm_std::{Deps, DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_rules::Moment;
@@ -26,13 +26,13 @@ use crate::treasury::clock::clock;
 use crate::treasury::{ledger, payouts, stakes};
 use crate::wallet::{Holder, Wallet, compact};
 
-/// What every admission is checked against and counted in, read once and written once.
+/// The state shared by a batch of admissions, which is read once and written once.
 pub(crate) struct Admission {
     charter: Charter,
     totals: Totals,
-    /// What a newcomer weighs by contribution.
+    /// A new seat's weight under weighting by contribution.
     contributed: Option<u64>,
-    /// The keys taken so far, where that was nobody's seat before: then nothing has to be read for each.
+    /// The keys admitted so far, if the group had no seats before this batch. This saves a storage read per key.
     first: Option<Vec<(Vec<u8>, SeatId)>>,
 }
 
@@ -55,7 +55,7 @@ impl Admission {
         Ok(())
     }
 
-    /// Makes sure that nobody else holds a key.
+    /// Checks that no other seat holds the key.
     fn take(&mut self, storage: &mut dyn Storage, key: &str, now: Moment) -> Result<(), SeatError> {
         let Some(first) = &mut self.first else {
             return registry::make_free(storage, key, now);
@@ -71,7 +71,7 @@ impl Admission {
         Ok(())
     }
 
-    /// Checks and writes a seat. A group's is offered until that group has joined.
+    /// Validates and stores a new seat. A group seat is only an offer until that group has joined.
     pub(crate) fn admit(
         &mut self,
         deps: &mut DepsMut,
@@ -121,7 +121,7 @@ impl Admission {
     }
 }
 
-/// Makes sure that a holder may sit here under a charter.
+/// Checks that the holder is eligible for a seat under this charter.
 pub(crate) fn check_holder(
     charter: &Charter,
     deps: Deps,
@@ -169,7 +169,7 @@ fn too_many(limit: u32, what: &'static str) -> ContractError {
     .into()
 }
 
-/// Action: admits a seat; a group is offered a link.
+/// Action: admits a seat. If the holder is a group, this also offers it a link.
 pub(crate) fn admit(
     deps: &mut DepsMut,
     env: &Env,
@@ -210,7 +210,7 @@ pub(crate) fn remove(
     }))
 }
 
-/// Ends a seat: it weighs nothing from now on, and its holder's keys are free.
+/// Ends a seat. It has no weight from now on, and its holder's keys become free.
 pub(crate) fn end(
     storage: &mut dyn Storage,
     env: &Env,
@@ -230,7 +230,7 @@ pub(crate) fn end(
     Ok(())
 }
 
-/// What a change of a seat names; what it does not name stays.
+/// A change to a seat. Fields that are `None` stay as they are.
 pub(crate) struct Change {
     pub seat: SeatId,
     pub revision: u32,
@@ -278,7 +278,8 @@ pub(crate) fn change(
         delegations::cut_off(deps.storage, height, id)?;
         stakes::change_holder(deps.storage, height, id)?;
         seat.delegate = false;
-        // what the one before committed is not theirs: as a newcomer they weigh from the next cycle on
+        // The new holder doesn't inherit the previous holder's contribution, and has weight only from the next cycle
+        // on.
         seat.contributed = seat.contributed.map(|_| 0);
         seat.occupant = holder.into();
     }
@@ -297,7 +298,7 @@ pub(crate) fn change(
     })
 }
 
-/// Ends a seat's offers, announced removals and announced pay-out address.
+/// Cancels a seat's wallet offers, announced removals and announced pay-out address.
 pub(crate) fn cancel_pending(
     storage: &mut dyn Storage,
     env: &Env,
@@ -334,8 +335,8 @@ pub(crate) fn owns_something(storage: &dyn Storage, id: SeatId) -> Result<bool, 
         || ledger::is_claimant(storage, &Claimant::Seat(id)))
 }
 
-/// What a seat staked, and what is due to it, is its holder's: when the group gives the seat to another, it goes with the
-/// former holder, as the claims of a seat that has ended. Its number, where there was something.
+/// Moves the outgoing holder's stakes and claims to a new, already ended seat, because the money belongs to the holder.
+/// Returns that seat's id, or `None` if the holder owned nothing.
 fn part_with(
     storage: &mut dyn Storage,
     env: &Env,
@@ -383,10 +384,10 @@ fn new_holder(
     Ok(holder)
 }
 
-/// Message: the sender gives up its seat, at once and whatever is open.
+/// Message: gives up the sender's seat immediately, even while proposals are open.
 ///
 /// # Errors
-/// The sender holds no seat of its own.
+/// The sender has no seat of its own.
 #[inline(never)]
 pub fn leave(
     deps: DepsMut,

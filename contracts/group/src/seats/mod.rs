@@ -1,7 +1,8 @@
-//! Who belongs: seats, their wallets, what they weigh, and whom they delegate to.
+//! Membership: seats, their wallets, their weights and their delegations.
 //!
-//! A [`seat`] and its [`own_wallets`] change in this folder alone. Stored: [`registry`], [`delegations`], [`keys`]. Messages and actions: [`membership`], [`wallets`], [`weights`], [`delegating`], [`pending`]; [`live`] finds a
-//! seat that still is one. Answers: [`queries`], [`cw4`].
+//! Only this module changes a [`seat`] or its [`own_wallets`]. [`registry`], [`delegations`] and [`keys`] hold the
+//! records, and [`live`] loads seats that have not ended. [`membership`], [`wallets`], [`weights`], [`delegating`] and
+//! [`pending`] handle messages and actions. [`queries`] and [`cw4`] answer queries.
 
 pub(crate) mod cw4;
 pub(crate) mod delegating;

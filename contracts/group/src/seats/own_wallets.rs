@@ -1,4 +1,4 @@
-//! The wallets of a seat of keys: those that sign, those that will be dropped, and those that it offers a place.
+//! The wallets of a seat that is held by keys: active wallets, announced removals and offers.
 
 use crate::error::SeatError;
 use crate::limits::MAX_WALLETS;
@@ -8,13 +8,13 @@ use crate::wallet::{Wallet, WalletError};
 /// A seat's wallets.
 #[derive(Clone, Debug)]
 pub struct OwnWallets {
-    /// Those that act for it, and those whose dropping is announced.
+    /// The active wallets, including those whose removal is announced.
     pub(super) wallets: Vec<Wallet>,
-    /// How many of them must sign.
+    /// How many wallets must sign.
     pub(super) signatures: u8,
-    /// Which will be dropped, and from when, unix seconds.
+    /// The announced removals, each with the time at which it takes effect, in Unix seconds.
     pub(super) dropping: Vec<(Wallet, u64)>,
-    /// Which may come to the seat by their own word. Until then they are nobody's: the register does not know them.
+    /// The wallets that may join the seat by confirming. Until then they are not in the registry and belong to no seat.
     pub(super) offered: Vec<Wallet>,
 }
 
@@ -28,13 +28,13 @@ impl OwnWallets {
         }
     }
 
-    /// How many must sign.
+    /// Returns how many wallets must sign.
     #[must_use]
     pub const fn signatures(&self) -> u8 {
         self.signatures
     }
 
-    /// The first account of this chain that still acts for the seat.
+    /// Returns the first Cosmos account that still acts for the seat.
     #[must_use]
     pub fn first_account(&self, now: u64) -> Option<&str> {
         let mut left = self.wallets.iter();
@@ -44,13 +44,13 @@ impl OwnWallets {
         })
     }
 
-    /// The wallet under that key, if it is offered a place.
+    /// Returns the offered wallet with this key.
     #[must_use]
     pub fn offered(&self, key: &str) -> Option<&Wallet> {
         self.offered.iter().find(|wallet| wallet.key() == key)
     }
 
-    /// Those that are left once all have gone whose dropping is announced, and this one.
+    /// Returns the wallets that would remain after all announced removals and the removal of `gone`.
     #[must_use]
     pub fn without(&self, gone: Option<&Wallet>) -> Self {
         let mut left = self.wallets.clone();
@@ -58,7 +58,7 @@ impl OwnWallets {
         Self::new(left, self.signatures)
     }
 
-    /// Whether a wallet's dropping has taken effect.
+    /// Whether the removal of the wallet with this key has taken effect.
     pub(super) fn is_dropped(&self, key: &str, now: u64) -> bool {
         let mut dropping = self.dropping.iter();
         dropping.any(|(wallet, from)| wallet.key() == key && *from <= now)
@@ -69,19 +69,19 @@ impl OwnWallets {
         self.dropping.iter().any(|(gone, _)| gone.key() == key)
     }
 
-    /// What was only announced or offered ends with the seat.
+    /// Cancels all offers, and all removals that have not taken effect.
     pub(super) fn cut_off(&mut self, now: u64) {
         self.dropping.retain(|(_, from)| *from <= now);
         self.offered.clear();
     }
 
-    /// Takes a wallet out that another seat takes.
+    /// Deletes a wallet that another seat is taking.
     pub(super) fn forget(&mut self, key: &str) {
         self.dropping.retain(|(wallet, _)| wallet.key() != key);
         self.wallets.retain(|wallet| wallet.key() != key);
     }
 
-    /// Takes wallets out whose dropping has taken effect.
+    /// Deletes the wallets whose removal has taken effect.
     pub(super) fn forget_dropped(&mut self, now: u64) {
         let dropping = std::mem::take(&mut self.dropping);
         for (wallet, from) in dropping {
@@ -93,7 +93,7 @@ impl OwnWallets {
         }
     }
 
-    /// Writes an offer down, once.
+    /// Records an offer, unless it already exists.
     pub(super) fn offer(&mut self, wallet: &Wallet) -> Result<(), WalletError> {
         if self.offered.contains(wallet) {
             return Ok(());
@@ -109,23 +109,23 @@ impl OwnWallets {
         Ok(())
     }
 
-    /// Takes an offer back, if there was one.
+    /// Withdraws an offer, and returns the wallet if there was one.
     pub(super) fn withdraw(&mut self, wallet: &Wallet) -> Option<Wallet> {
         let mut offered = self.offered.iter();
         let place = offered.position(|one| one.key().eq_ignore_ascii_case(wallet.key()))?;
         Some(self.offered.remove(place))
     }
 
-    /// A wallet takes the place that it was offered.
+    /// Adds a wallet that has confirmed its offer.
     pub(super) fn accept(&mut self, wallet: &Wallet, now: u64) {
         self.offered.retain(|one| one != wallet);
-        // it may have been this seat's own before
+        // The wallet may have belonged to this seat before, so clear any earlier removal first.
         self.forget_dropped(now);
         self.wallets.push(wallet.clone());
     }
 
-    /// Announces that a wallet will be dropped. Its own word holds at once, whatever was announced; another's makes no
-    /// notice longer.
+    /// Announces a wallet's removal. If one is already announced, the earlier time wins: a wallet can always remove
+    /// itself immediately, and another wallet can't extend the notice.
     pub(super) fn drop_from(&mut self, wallet: &Wallet, from: u64) {
         match self.dropping.iter_mut().find(|(other, _)| other == wallet) {
             Some((_, announced)) => *announced = from.min(*announced),
@@ -133,14 +133,14 @@ impl OwnWallets {
         }
     }
 
-    /// Takes an announced dropping back; whether there was one.
+    /// Cancels an announced removal. Returns whether there was one.
     pub(super) fn keep(&mut self, wallet: &Wallet) -> bool {
         let before = self.dropping.len();
         self.dropping.retain(|(other, _)| other != wallet);
         self.dropping.len() < before
     }
 
-    /// The seat's wallet under that key, however it was written.
+    /// Finds the seat's wallet with the same key, ignoring case.
     pub(super) fn find(&self, id: SeatId, wallet: &Wallet) -> Result<Wallet, SeatError> {
         let mut own = self.wallets.iter();
         let found = own.find(|own| own.key().eq_ignore_ascii_case(wallet.key()));
@@ -150,7 +150,7 @@ impl OwnWallets {
         })
     }
 
-    /// Makes sure that the seat can still act without this wallet, and without all whose dropping is announced.
+    /// Checks that the seat can still act without this wallet and those whose removal is announced.
     pub(super) fn check_left(&self, id: SeatId, without: &Wallet) -> Result<(), SeatError> {
         let left = self.without(Some(without)).wallets.len();
         let needed = usize::from(self.signatures);

@@ -1,4 +1,4 @@
-//! The seats and who sits in them.
+//! Queries for seats, representatives, delegations and pending key changes.
 
 use cosmwasm_std::{Deps, Env};
 

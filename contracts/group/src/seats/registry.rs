@@ -1,6 +1,6 @@
-//! The seats, the keys under which they are found, and what each weighed at the start of any block.
+//! Storage for seats, the index from keys to seats, and each seat's weight as of the start of any block.
 //!
-//! A weight's past is written only when it changes: a founding seat is two entries, its record and its wallet's key.
+//! Weight history is written only on a change, so a founding seat takes two entries: its record and its wallet's key.
 
 use cosmwasm_std::{Order, StdResult, Storage};
 use cw_storage_plus::{Bound, Map};
@@ -23,29 +23,29 @@ const TOTALS_BEFORE: Table<u64, Totals> = Table::new("u");
 const GROUP_SEATS: Map<u32, ()> = Map::new("g");
 const FORMER_GROUPS: Map<&str, SeatId> = Map::new("f");
 
-/// What all seats weigh together.
+/// The totals over all seats.
 #[derive(Encode, Decode, Clone, Copy, Debug, Default)]
 pub struct Totals {
     /// All voting seats.
     pub all: Electorate,
     /// The group seats among them.
     pub groups: Electorate,
-    /// Core seats, whatever they weigh; a group's counts once it has joined.
+    /// The number of core seats, regardless of weight. A group seat counts once the group has joined.
     pub core: u64,
-    /// How many seats there ever were. They are numbered from 1 in the order in which they came.
+    /// The number of seats ever created. Seats are numbered from 1 in order of admission.
     pub ever: u32,
-    /// The block in which they last changed.
+    /// The block in which the totals last changed.
     pub changed_height: Height,
-    /// Whether there ever was a seat that votes.
+    /// Whether the group has ever had a voting seat.
     #[serde(default)]
     pub voted: bool,
-    /// Seats of any standing that were not given up or removed, also those that are only offered.
+    /// The number of seats that have not ended, of any standing, including offered ones.
     #[serde(default)]
     pub held: u32,
 }
 
 impl Totals {
-    /// Those who decide by what their seats weigh.
+    /// Returns the totals for an electorate that votes by seat weight.
     #[must_use]
     pub const fn electorate(&self, kind: &ElectorateKind) -> Electorate {
         match kind {
@@ -54,7 +54,7 @@ impl Totals {
         }
     }
 
-    /// The number that the next seat gets.
+    /// Returns the id that the next seat will get.
     #[must_use]
     pub const fn next_seat(&self) -> SeatId {
         SeatId(self.ever).next()
@@ -72,17 +72,17 @@ pub(crate) fn load(storage: &dyn Storage, id: SeatId) -> Result<Seat, SeatError>
         .ok_or(SeatError::Unknown { seat: id })
 }
 
-/// Whether a seat votes now.
+/// Whether the seat is currently a core seat.
 pub(crate) fn votes(storage: &dyn Storage, id: SeatId) -> StdResult<bool> {
     Ok(SEATS
         .may_load(storage, id.0)?
         .is_some_and(|seat| seat.is_core()))
 }
 
-/// The seat that a wallet or contract holds, whether or not it still acts.
+/// Finds the seat indexed under a wallet or contract, even if that key no longer acts for it.
 ///
 /// # Errors
-/// Only where the store is damaged.
+/// Fails only if storage is corrupt.
 pub fn find_seat(storage: &dyn Storage, key: &str) -> StdResult<Option<(SeatId, Seat)>> {
     match HOLDERS.may_load(storage, &compact(key))? {
         Some(id) => Ok(Some((id, SEATS.load(storage, id.0)?))),
@@ -90,10 +90,10 @@ pub fn find_seat(storage: &dyn Storage, key: &str) -> StdResult<Option<(SeatId, 
     }
 }
 
-/// Whether a contract once held a group seat here.
+/// Whether a contract used to hold a group seat here.
 ///
 /// # Errors
-/// Only where the store is damaged.
+/// Fails only if storage is corrupt.
 pub fn is_former_group(storage: &dyn Storage, address: &str) -> StdResult<bool> {
     Ok(FORMER_GROUPS.may_load(storage, address)?.is_some())
 }
@@ -102,7 +102,7 @@ pub(crate) fn totals(storage: &dyn Storage) -> StdResult<Totals> {
     Ok(TOTALS.may_load(storage)?.unwrap_or_default())
 }
 
-/// The totals at the start of a block.
+/// Returns the totals as of the start of a block.
 pub(crate) fn totals_at(storage: &dyn Storage, height: Height) -> StdResult<Totals> {
     let now = totals(storage)?;
     if now.changed_height < height {
@@ -120,7 +120,7 @@ pub(crate) fn totals_at(storage: &dyn Storage, height: Height) -> StdResult<Tota
     Ok(before.map_or_else(Totals::default, |(_, totals)| totals))
 }
 
-/// What a seat weighed at the start of a block.
+/// Returns a seat's weight as of the start of a block.
 pub(crate) fn weight_at(
     storage: &dyn Storage,
     id: SeatId,
@@ -146,7 +146,7 @@ pub(crate) fn weight_at(
     Ok(before.map_or(0, |(_, weight)| weight))
 }
 
-/// Notes that a seat may have to speak for others; nothing else of it changes.
+/// Marks a seat as a delegate, without changing anything else.
 pub(crate) fn make_delegate(storage: &mut dyn Storage, id: SeatId, seat: &mut Seat) {
     if seat.delegate {
         return;
@@ -155,7 +155,7 @@ pub(crate) fn make_delegate(storage: &mut dyn Storage, id: SeatId, seat: &mut Se
     SEATS.save(storage, id.0, seat);
 }
 
-/// Writes a new seat and the keys of its holder, which are free, and counts it in the totals.
+/// Stores a new seat, indexes its keys and adds it to the totals. The caller must have checked that the keys are free.
 pub(crate) fn admit(
     storage: &mut dyn Storage,
     totals: &mut Totals,
@@ -177,7 +177,7 @@ pub(crate) fn admit(
     Ok(id)
 }
 
-/// Writes down who held a seat as a seat of their own that has ended, and is in nobody's way.
+/// Stores a seat's former holder as a new, already ended seat with no weight and no indexed keys.
 pub(crate) fn keep_former(
     storage: &mut dyn Storage,
     height: Height,
@@ -194,7 +194,7 @@ pub(crate) fn keep_former(
     Ok(id)
 }
 
-/// Puts the keys of a seat's holder into the register.
+/// Indexes the keys of a seat's holder. Fails if another seat has one of them.
 fn claim(storage: &mut dyn Storage, id: SeatId, seat: &Seat) -> Result<(), SeatError> {
     for key in seat.keys() {
         if let Some(other) = HOLDERS.may_load(storage, &compact(key))?
@@ -210,7 +210,7 @@ fn claim(storage: &mut dyn Storage, id: SeatId, seat: &Seat) -> Result<(), SeatE
     Ok(())
 }
 
-/// Writes a change of a seat: its record, keys, weight and the totals.
+/// Stores a changed seat, and updates the key index, the weight history and the totals.
 pub(crate) fn change(
     storage: &mut dyn Storage,
     height: Height,
@@ -228,7 +228,8 @@ pub(crate) fn change(
         .saturating_sub(u64::from(before.is_core()))
         .saturating_add(u64::from(seat.is_core()));
     if seat.weight != before.weight {
-        // The first change in a block keeps what was there at the block's start; an admission in it means 0.
+        // The first change in a block records the weight at the block's start. For a seat admitted in this block, that
+        // is 0.
         if before.changed_height != height {
             WEIGHTS.save(storage, (id.0, height.0), &before.weight)?;
         }
@@ -258,10 +259,10 @@ pub(crate) fn change(
     Ok(seat)
 }
 
-/// The totals to change, after keeping what they were at the block's start.
+/// Loads the totals for updating, after saving their value at the start of the block.
 pub(crate) fn begin(storage: &mut dyn Storage, height: Height) -> StdResult<Totals> {
     let Some(mut totals) = TOTALS.may_load(storage)? else {
-        // nobody was there before the founding
+        // There are no earlier totals to save before the first seat is admitted.
         return Ok(Totals {
             changed_height: height,
             ..Totals::default()
@@ -301,18 +302,18 @@ fn subtract(totals: &mut Totals, seat: &Seat) -> Result<(), SeatError> {
     Ok(())
 }
 
-/// Writes the changed totals.
+/// Stores the updated totals.
 pub(crate) fn finish(storage: &mut dyn Storage, totals: &Totals) {
     TOTALS.save(storage, totals);
 }
 
-/// The seat for which a key acts, so that no other may take it.
+/// Returns the seat that a key currently acts for. No other seat may take that key.
 pub(crate) fn taken(storage: &dyn Storage, key: &str, now: u64) -> StdResult<Option<SeatId>> {
     let found = find_seat(storage, key)?.filter(|(_, seat)| seat.acts(key, now));
     Ok(found.map(|(id, _)| id))
 }
 
-/// Makes sure that a seat may take a key: a wallet whose dropping has taken effect is freed.
+/// Checks that a key is available, and releases it if its removal from another seat has taken effect.
 pub(crate) fn make_free(
     storage: &mut dyn Storage,
     key: &str,
@@ -329,7 +330,7 @@ pub(crate) fn make_free(
     }
     if let Ok(own) = seat.wallets_mut(id) {
         own.forget(key);
-        // it may have been the one that stood for the seat
+        // The wallet may have been the seat's listed address.
         seat.shown_height = Some(now.height);
     }
     HOLDERS.remove(storage, &compact(key));
@@ -348,12 +349,12 @@ pub(crate) fn list(
         .collect()
 }
 
-/// The numbers of all seats, also of those that were given up or removed.
+/// Returns the ids of all seats, including ended ones.
 pub(crate) fn all_ids(storage: &dyn Storage) -> StdResult<Vec<SeatId>> {
     SEATS.keys(storage).map(|id| Ok(SeatId(id?))).collect()
 }
 
-/// The group seats in order; their number is bounded.
+/// Returns group seats in id order. Their number is bounded.
 pub(crate) fn group_seats(
     storage: &dyn Storage,
     start_after: Option<SeatId>,

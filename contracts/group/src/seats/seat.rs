@@ -1,4 +1,4 @@
-//! A seat: who sits in it, and what only such a holder has.
+//! The seat type, with the data specific to each kind of holder.
 
 use folkmoot_rules::Seconds;
 use folkmoot_wire::{Decode, Encode, Sink, Source};
@@ -9,46 +9,44 @@ use crate::msg::{AnnouncedWeight, Height, SeatId, Standing};
 use crate::seats::own_wallets::OwnWallets;
 use crate::wallet::{Holder, Wallet};
 
-/// A seat. Only this folder changes it.
+/// A membership in the group. Only code in this folder changes it.
 #[derive(Clone, Debug)]
 pub struct Seat {
     /// Display name.
     pub(super) name: String,
-    /// Who sits in it.
     pub(super) occupant: Occupant,
-    /// What it may do.
     pub(super) standing: Standing,
-    /// What it weighs now.
+    /// The current voting weight.
     pub(super) weight: u64,
-    /// What it weighs where weights are fixed.
+    /// The weight to use under fixed weighting.
     pub(super) fixed: u64,
-    /// Since when, unix seconds.
+    /// When the seat was admitted, in Unix seconds.
     pub(super) since: u64,
-    /// The block in which it was admitted.
+    /// The block in which the seat was admitted.
     pub(super) since_height: Height,
     /// The block in which its weight last changed.
     pub(super) changed_height: Height,
-    /// Counted up at each change by a decision, and by nothing else: whoever writes a decision about the seat names it.
+    /// Increases only when a decision changes the seat. A proposed change must name the revision that it is based on.
     pub(super) revision: u32,
-    /// When it was given up or removed, unix seconds.
+    /// When the seat was given up or removed, in Unix seconds.
     pub(super) left_at: Option<u64>,
-    /// What its part of the last cycle weighs; none where seats weigh equally until the next.
+    /// The weight from the seat's contribution to the last cycle. `None` if seats weigh equally until the next cycle.
     pub(super) contributed: Option<u64>,
-    /// Whether other seats let it carry their weight, or did: then its ballot looks for them.
+    /// Whether any seat has delegated to this one. If so, its ballots look up the delegators.
     pub(super) delegate: bool,
-    /// The block in which it came to be shown by another address, if it ever did.
+    /// The block in which the seat's listed address last changed.
     pub(super) shown_height: Option<Height>,
 }
 
-/// Who sits in a seat, with what only such a holder has.
+/// A seat's holder, with the data specific to that kind of holder.
 #[derive(Clone, Debug)]
 pub(super) enum Occupant {
-    /// A person, or whoever signs with several wallets.
+    /// A person, or several people who sign together.
     Keys(OwnWallets),
-    /// A group of this chain.
+    /// A group on this chain.
     Group {
         address: String,
-        /// As agreed, or offered.
+        /// The agreed or offered lead time.
         lead_time: Seconds,
         link: Link,
     },
@@ -56,26 +54,26 @@ pub(super) enum Occupant {
     Contract { address: String },
 }
 
-/// How far the link with the group in a seat is.
+/// The state of the link with the group that holds a seat.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Link {
-    /// This side has decided.
+    /// Only this group has agreed.
     Offered,
-    /// Both have.
+    /// Both groups have agreed.
     Linked(Members),
 }
 
-/// How many core seats a linked group has.
+/// The number of core seats in a linked group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Members {
-    /// By which its seat is weighed.
+    /// The count that currently determines the seat's weight.
     pub counted: u64,
-    /// A rise that is announced.
+    /// An increase that has been announced but not applied.
     pub announced: Option<AnnouncedWeight>,
 }
 
 impl From<Holder> for Occupant {
-    /// Whoever takes a seat now: a group is offered its link.
+    /// Creates the occupant for a new holder. A group starts with an offered link.
     fn from(holder: Holder) -> Self {
         match holder {
             Holder::Keys {
@@ -92,14 +90,14 @@ impl From<Holder> for Occupant {
     }
 }
 
-/// What any holder may have, side by side.
+/// An occupant flattened into the fields that any kind of holder can have.
 pub(super) struct Parts {
     pub holder: Holder,
-    /// Of a linked group.
+    /// Set for a linked group.
     pub members: Option<Members>,
-    /// Which wallets will be dropped, and from when, unix seconds.
+    /// The announced removals, each with the time at which it takes effect, in Unix seconds.
     pub dropping: Vec<(Wallet, u64)>,
-    /// Which wallets are offered a place.
+    /// The wallets that have been offered a place.
     pub offered: Vec<Wallet>,
 }
 
@@ -137,7 +135,7 @@ impl From<Occupant> for Parts {
 }
 
 impl Seat {
-    /// The keys under which it is found: its wallets, or the contract in it.
+    /// Returns the keys under which the seat is indexed: its wallets, or its contract's address.
     #[must_use]
     pub fn keys(&self) -> Vec<&str> {
         match &self.occupant {
@@ -146,7 +144,7 @@ impl Seat {
         }
     }
 
-    /// The address by which others know it: its first wallet on this chain, else its first wallet.
+    /// Returns the seat's listed address: its first Cosmos wallet, or otherwise its first key.
     #[must_use]
     pub fn address(&self) -> &str {
         let on_chain = self.wallets().and_then(|own| {
@@ -159,7 +157,7 @@ impl Seat {
         }
     }
 
-    /// The group or other contract in it.
+    /// Returns the address of the group or other contract that holds the seat.
     #[must_use]
     pub fn contract(&self) -> Option<&str> {
         match &self.occupant {
@@ -168,7 +166,7 @@ impl Seat {
         }
     }
 
-    /// The group in it, linked or not.
+    /// Returns the address of the group that holds the seat, whether linked or only offered.
     #[must_use]
     pub fn group(&self) -> Option<&str> {
         match &self.occupant {
@@ -177,13 +175,14 @@ impl Seat {
         }
     }
 
-    /// Whether a group of this chain sits here, linked or not.
+    /// Whether this is a group seat, linked or only offered.
     #[must_use]
     pub const fn is_group(&self) -> bool {
         matches!(self.occupant, Occupant::Group { .. })
     }
 
-    /// Whether its holder has come to it: a group has once both sides decided, anybody else at once.
+    /// Whether the holder has taken up the seat. A group does so once both sides agree, and any other holder
+    /// immediately.
     #[must_use]
     pub const fn has_joined(&self) -> bool {
         !matches!(
@@ -195,7 +194,7 @@ impl Seat {
         )
     }
 
-    /// The lead time agreed with or offered to the group in it.
+    /// Returns the agreed or offered lead time of a group seat.
     #[must_use]
     pub const fn lead_time(&self) -> Option<Seconds> {
         match &self.occupant {
@@ -204,7 +203,7 @@ impl Seat {
         }
     }
 
-    /// Both sides have decided that a group sits here, which has so many core seats.
+    /// Marks a group seat as linked. `members` is that group's number of core seats.
     pub(crate) fn join(&mut self, members: u64) {
         if let Occupant::Group { link, .. } = &mut self.occupant {
             *link = Link::Linked(Members {
@@ -214,7 +213,7 @@ impl Seat {
         }
     }
 
-    /// The wallets of a seat of keys.
+    /// Returns the wallets, unless a group or another contract holds the seat.
     #[must_use]
     pub const fn wallets(&self) -> Option<&OwnWallets> {
         match &self.occupant {
@@ -223,7 +222,7 @@ impl Seat {
         }
     }
 
-    /// The wallets of a seat of keys, to be changed.
+    /// Returns the wallets for updating. Fails if a group or another contract holds the seat.
     pub(super) const fn wallets_mut(&mut self, id: SeatId) -> Result<&mut OwnWallets, SeatError> {
         match &mut self.occupant {
             Occupant::Keys(own) => Ok(own),
@@ -244,13 +243,13 @@ impl Seat {
         self.acts(key, now) && !self.wallets().is_some_and(|own| own.is_leaving(key))
     }
 
-    /// Whether it was given up or removed.
+    /// Whether the seat was given up or removed.
     #[must_use]
     pub const fn has_left(&self) -> bool {
         self.left_at.is_some()
     }
 
-    /// Ends it. What was only announced or offered ends with it, because nobody could cancel it any more.
+    /// Ends the seat. Offers and announced changes end too, because nobody could cancel them any more.
     pub(super) fn end(&mut self, now: u64) {
         self.left_at = Some(now);
         match &mut self.occupant {
@@ -263,31 +262,31 @@ impl Seat {
         }
     }
 
-    /// What it may do.
+    /// Returns whether the holder is a core member, a contributor or an observer.
     #[must_use]
     pub const fn standing(&self) -> Standing {
         self.standing
     }
 
-    /// How often a decision has changed it, from 1.
+    /// Returns the revision, which starts at 1 and increases with each change by a decision.
     #[must_use]
     pub const fn revision(&self) -> u32 {
         self.revision
     }
 
-    /// Whether its ballot looks for those who let it carry their weight.
+    /// Whether the seat's ballots need to look up delegators.
     #[must_use]
     pub const fn is_delegate(&self) -> bool {
         self.delegate
     }
 
-    /// Whether the seat is a member's: core, not given up, and a group's only once it has joined.
+    /// Whether this is an active core seat: it has not ended, and if it is a group seat, the group has joined.
     #[must_use]
     pub fn is_core(&self) -> bool {
         self.standing == Standing::Core && !self.has_left() && self.has_joined()
     }
 
-    /// What the seat weighs under a weighting.
+    /// Computes the seat's weight under a weighting.
     pub(super) fn weighed(&self, weighting: Weighting) -> u64 {
         if !self.is_core() {
             return 0;
@@ -308,7 +307,7 @@ impl Seat {
     }
 }
 
-/// Refuses what only a seat of keys can do.
+/// Builds the error for an operation that needs a seat with wallets.
 pub(crate) const fn no_wallets(id: SeatId) -> SeatError {
     SeatError::Change {
         seat: id,
@@ -316,7 +315,7 @@ pub(crate) const fn no_wallets(id: SeatId) -> SeatError {
     }
 }
 
-/// A seat's record: in a row what any holder may have.
+/// The stored layout of a seat, with the fields of every kind of holder flattened.
 #[derive(Encode, Decode)]
 struct Stored {
     name: String,

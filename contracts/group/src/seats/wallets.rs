@@ -1,5 +1,5 @@
-//! A seat's own wallets. A wallet comes to a seat by the word of both, so nobody holds it who hasn't got its key; dropping
-//! another than one's own is announced, so that one stolen wallet does not take the seat.
+//! Adds and removes a seat's wallets. Both the seat and the new wallet must agree to an addition, so a seat can't claim
+//! a wallet without its key. Removing another wallet needs notice, so that one stolen wallet can't take over the seat.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 
@@ -20,11 +20,11 @@ use crate::seats::weights::rewrite;
 use crate::treasury::payouts;
 use crate::wallet::Wallet;
 
-/// Message: offers a wallet a place in the sender's seat. One that is its own and was to be dropped is kept instead: it has
-/// given its word.
+/// Message: offers a wallet a place in the sender's seat. If the wallet is already in the seat and its removal is
+/// announced, this cancels the removal instead, with no need to confirm again.
 ///
 /// # Errors
-/// A malformed, taken or excess wallet.
+/// The wallet is invalid or taken, or the seat has too many wallets.
 #[inline(never)]
 pub fn add(
     deps: DepsMut,
@@ -65,7 +65,7 @@ pub fn add(
     Ok(response)
 }
 
-/// Makes sure that a wallet is no group account and acts for no seat.
+/// Checks that a wallet is not a group account and doesn't act for any seat.
 fn check_free(storage: &dyn Storage, now: u64, key: &str) -> Result<(), ContractError> {
     let (_, charter) = charter_in_force(storage)?;
     let mut accounts = charter.spec().group_accounts.iter();
@@ -85,10 +85,10 @@ fn check_free(storage: &dyn Storage, now: u64, key: &str) -> Result<(), Contract
     }
 }
 
-/// Message of the wallet itself: takes the place that a seat offers it.
+/// Message from the offered wallet: accepts the place in a seat.
 ///
 /// # Errors
-/// The seat offers it none, or is none any more; the wallet acts for a seat, or is a group account.
+/// There is no such offer, the seat has ended, or the wallet acts for a seat or is a group account.
 #[inline(never)]
 pub fn confirm_sender(
     deps: DepsMut,
@@ -100,10 +100,10 @@ pub fn confirm_sender(
     confirm(deps.storage, env, id, &wallet)
 }
 
-/// Completes an offer to a wallet that has given its word, however that came here.
+/// Completes an offer that the wallet has confirmed, by transaction or by signed order.
 ///
 /// # Errors
-/// As [`confirm_sender`].
+/// See [`confirm_sender`].
 pub(crate) fn confirm(
     storage: &mut dyn Storage,
     env: &Env,
@@ -131,11 +131,12 @@ pub(crate) fn confirm(
     }))
 }
 
-/// Message: drops a wallet of the sender's seat; its own, one that was only offered a place, and one whose notice has run
-/// out, at once, another after the key notice. The changes that the wallet began end at once.
+/// Message: removes a wallet from the sender's seat. The removal is immediate for the sender itself, an offered wallet,
+/// or a wallet whose notice has ended. Otherwise it waits for the key notice. Changes that the wallet began end
+/// immediately.
 ///
 /// # Errors
-/// It is no wallet of the seat, or too few would be left.
+/// The wallet doesn't belong to the seat, or too few wallets would remain.
 #[inline(never)]
 pub fn drop(
     deps: DepsMut,
@@ -186,10 +187,10 @@ pub fn drop(
     }))
 }
 
-/// Message: cancels an announced dropping.
+/// Message: cancels the announced removal of a wallet.
 ///
 /// # Errors
-/// None is announced.
+/// No removal is announced.
 #[inline(never)]
 pub fn keep(
     deps: DepsMut,
@@ -217,7 +218,7 @@ pub fn keep(
     }))
 }
 
-/// A seat that owns something here keeps a wallet to which it can be paid.
+/// Checks that a seat with stakes or claims can still be paid after losing this wallet.
 fn check_payable(
     storage: &dyn Storage,
     now: u64,

@@ -1,5 +1,5 @@
-//! What seats weigh: by the members that a group has now, by what they committed to the last cycle, and anew where the
-//! charter's weighting changes.
+//! Recomputes seat weights: from a member group's size, from contributions to the last cycle, or after the charter's
+//! weighting changes.
 
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
 use folkmoot_rules::contribution_weight;
@@ -18,10 +18,11 @@ use crate::seats::registry;
 use crate::seats::seat::{Link, Members, Occupant, Seat};
 use crate::treasury::{ledger, stakes};
 
-/// Message: weighs a group seat by the members it has now. A fall holds at once, a rise after the charter's notice.
+/// Message: updates a group seat's weight from that group's current size. A decrease applies immediately, and an
+/// increase after the charter's notice.
 ///
 /// # Errors
-/// It is no linked group's seat, or the group has not shrunk and its code is no longer trusted.
+/// The seat is not a linked group's, or the group has not shrunk and its code is no longer trusted.
 #[inline(never)]
 pub fn refresh_weight(deps: DepsMut, env: &Env, id: SeatId) -> Result<Response, ContractError> {
     let mut seat = live(deps.storage, id)?;
@@ -32,7 +33,7 @@ pub fn refresh_weight(deps: DepsMut, env: &Env, id: SeatId) -> Result<Response, 
         return Err(PermissionError::NotLinked { seat: id }.into());
     };
     let found = querier::members(&deps.querier, address);
-    // Any code may lower its own weight. That keeps falls working while linked groups upgrade at different times.
+    // Any code may lower its own weight, so that decreases still work while linked groups upgrade at different times.
     if !found.as_ref().is_ok_and(|found| *found < members.counted) {
         trust::check_trusted(deps.as_ref(), env, address)?;
     }
@@ -61,8 +62,7 @@ pub fn refresh_weight(deps: DepsMut, env: &Env, id: SeatId) -> Result<Response, 
     })
 }
 
-/// What a group seat counts after a look at its group, in which so many were found: members in force, and a rise that is
-/// announced.
+/// Returns a group seat's effective member count and announced increase, given that the group now has `found` members.
 fn refreshed(before: Members, found: u64, notice_end: u64, now: u64) -> Members {
     let Members { counted, announced } = before;
     let rise_to = |weight, from| Some(AnnouncedWeight { weight, from });
@@ -91,7 +91,7 @@ fn refreshed(before: Members, found: u64, notice_end: u64, now: u64) -> Members 
     }
 }
 
-/// Weighs every seat anew, where a charter changes the weighting, or a cycle what seats have committed.
+/// Recomputes every seat's weight, after the charter's weighting changes or a cycle opens.
 pub(crate) fn weigh_all(
     storage: &mut dyn Storage,
     env: &Env,
@@ -119,12 +119,12 @@ pub(crate) fn weigh_all(
     Ok(())
 }
 
-/// Whether a charter weighs seats otherwise than the one before.
+/// Whether an amendment changes how seats are weighted.
 pub(crate) fn are_moved(before: &CharterSpec, after: &CharterSpec) -> bool {
     after.weighting != before.weighting || after.contribution_denom != before.contribution_denom
 }
 
-/// Makes sure that so many seats can be weighed anew in one transaction.
+/// Checks that this many seats can be reweighted in one transaction.
 pub(crate) fn check_countable(seats: u32) -> Result<(), SeatError> {
     if seats > MAX_REWEIGHED_SEATS {
         return Err(SeatError::TooManyToWeigh {
@@ -135,8 +135,8 @@ pub(crate) fn check_countable(seats: u32) -> Result<(), SeatError> {
     Ok(())
 }
 
-/// Writes into seats what each committed to the last cycle; where that moves no weight, what was there stays. Where no core
-/// seat did, all weigh equally, because somebody must be able to decide.
+/// Sets each seat's contribution weight from the last cycle. A cycle that doesn't affect weights leaves the proportions
+/// as they were. If no core seat contributed, all seats weigh equally, so that the group can still decide.
 fn measure(
     storage: &mut dyn Storage,
     denom: &str,
@@ -162,8 +162,8 @@ fn measure(
     Ok(())
 }
 
-/// Where seats weigh by what they committed, and who did has left: the others weigh equally until the next cycle. Whether
-/// that was so.
+/// Falls back to equal weights until the next cycle if seats are weighted by contribution and every contributor has
+/// left. Returns whether it did.
 pub(crate) fn keep_an_electorate(
     storage: &mut dyn Storage,
     env: &Env,
@@ -180,7 +180,7 @@ pub(crate) fn keep_an_electorate(
     Ok(nobody)
 }
 
-/// What a seat weighs that was not there when the last cycle opened.
+/// Returns the contribution weight of a seat admitted after the last cycle opened.
 pub(crate) fn newcomer(
     storage: &dyn Storage,
     charter: &CharterSpec,
@@ -191,7 +191,7 @@ pub(crate) fn newcomer(
     }
 }
 
-/// Writes a changed seat, weighed by the charter in force.
+/// Stores a changed seat, with its weight under the current charter.
 pub(crate) fn rewrite(
     storage: &mut dyn Storage,
     env: &Env,

@@ -1,4 +1,4 @@
-//! What the holders of a role spend without a vote: up to an amount a period, each with its reason.
+//! Allowances, which let a role's holders spend up to an amount per period without a vote. Each payment needs a reason.
 
 use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Uint256};
 
@@ -13,10 +13,10 @@ use crate::roles::nominating::check_reason;
 use crate::roles::roster::{AllowanceSpend, AllowanceUse, Desk, Roster, save_spend};
 use crate::treasury::funds;
 
-/// Message of a role's holder: pays from the common fund, within the role's allowance.
+/// Message from a role holder: pays from the common fund, within the role's allowance.
 ///
 /// # Errors
-/// The sender does not hold the role, the role has no allowance, or less of it is left.
+/// The sender doesn't hold the role, the role has no allowance, or too little of it is left.
 #[inline(never)]
 pub fn spend(
     mut deps: DepsMut,
@@ -82,8 +82,8 @@ fn check_holds(deps: &DepsMut, name: &str, seat: SeatId, now: u64) -> Result<(),
     .into())
 }
 
-/// How much of an allowance is used in the period that runs now. Periods follow each other without a gap from the first
-/// spend on, so that nobody gains by the moment of a spend; new holders go on where the old ones stopped.
+/// Returns how much of an allowance is used in the current period. Periods run back to back from the first payment, so
+/// timing a payment gains nothing. New holders continue where the previous ones stopped.
 pub(crate) fn used(before: Option<AllowanceUse>, allowance: &Allowance, now: u64) -> AllowanceUse {
     let Some(before) = before else {
         return AllowanceUse {

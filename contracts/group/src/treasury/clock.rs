@@ -1,4 +1,4 @@
-//! The moment by which cycles are read.
+//! The time against which cycle ends are compared.
 
 use cosmwasm_std::{Env, Storage};
 use folkmoot_rules::Moment;
@@ -7,8 +7,8 @@ use crate::cells::group::Group;
 use crate::error::ContractError;
 use crate::proposals::decision::moment;
 
-/// The moment by which cycles are read: the block's, and the end of all times once the group's own sunset has come, because
-/// its cycles end with it.
+/// Returns the current block's moment, or the maximum time once the group's sunset has passed, because all cycles end
+/// with the group.
 pub(crate) fn clock(storage: &dyn Storage, env: &Env) -> Result<Moment, ContractError> {
     let now = moment(env);
     Ok(match Group::load(storage)?.is_over(env) {

@@ -1,5 +1,5 @@
-//! Deposits of those who propose without a seat of their own in the core team: kept apart while their proposal lives, and
-//! then theirs again whatever became of it. A deposit makes many proposals dear, and no single one.
+//! Deposits from proposers without a core seat. A deposit is reserved while its proposal is live, and is then returned
+//! whatever the outcome. Flooding a group with proposals ties up money, but a single proposal costs nothing.
 
 use cosmwasm_std::{Addr, Coin, DepsMut, Env, Response, Storage};
 
@@ -12,7 +12,7 @@ use crate::proposals::proposal::StoredOrigin;
 use crate::treasury::ledger;
 use crate::wallet::written;
 
-/// Keeps what came in with a proposal.
+/// Reserves the deposit that came with a proposal.
 pub(crate) fn take(
     storage: &mut dyn Storage,
     response: Response,
@@ -30,10 +30,10 @@ pub(crate) fn take(
     }))
 }
 
-/// Message of anybody: makes the deposit of a proposal that has ended a claim of who left it.
+/// Message from anybody: turns the deposit of an ended proposal into a claim of its payer.
 ///
 /// # Errors
-/// There is none, it was given back, or the proposal has not ended.
+/// There is no deposit, it was already returned, or the proposal has not ended.
 #[inline(never)]
 pub fn give_back(deps: DepsMut, env: &Env, id: ProposalId) -> Result<Response, ContractError> {
     let proposal = book::load(deps.storage, id)?;

@@ -1,4 +1,4 @@
-//! Coins: gifts in, decided payments out, and what is due to somebody paid.
+//! Moves coins: receives gifts, makes decided payments and pays claims.
 
 use cosmwasm_std::{
     Addr, BankMsg, Coin, Deps, DepsMut, Env, MessageInfo, QuerierWrapper, Response, Storage,
@@ -18,10 +18,10 @@ use crate::seats::registry::{self, find_seat};
 use crate::treasury::clock::clock;
 use crate::treasury::{ledger, payouts, stakes};
 
-/// Message: a gift to the common fund.
+/// Message: accepts a gift to the common fund.
 ///
 /// # Errors
-/// The group is not founded, or unsealed.
+/// The group is not founded, is not sealed, or is past its sunset.
 #[inline(never)]
 pub fn contribute(
     mut deps: DepsMut,
@@ -40,7 +40,7 @@ pub fn contribute(
     }))
 }
 
-/// Whether a giver is neither the founder nor a seat, neighbour or relayer's account of the group.
+/// Whether the giver is not the founder, a seat holder, a linked group or a group account.
 fn is_stranger(storage: &dyn Storage, group: &Group, giver: &str) -> Result<bool, ContractError> {
     let near = group.founder.as_str() == giver
         || find_seat(storage, giver)?.is_some()
@@ -54,11 +54,11 @@ fn is_stranger(storage: &dyn Storage, group: &Group, giver: &str) -> Result<bool
     Ok(!near)
 }
 
-/// Takes coins that a decision moves out off the common fund, or off the pool of the cycle that it names. What else is
-/// on its way out in the same execution is seen by [`check_funds`] at its end.
+/// Debits a decision's outgoing coins from the common fund, or from the pool of the named cycle. [`check_funds`]
+/// accounts for the other payments of the same execution at its end.
 ///
 /// # Errors
-/// The fund has less; the cycle is none, or has ended.
+/// The fund has too little, or the cycle doesn't exist or has ended.
 pub(crate) fn draw(
     deps: &mut DepsMut,
     env: &Env,
@@ -85,7 +85,7 @@ fn check_common_fund(
     coin: &Coin,
     reserved: u128,
 ) -> Result<(), ContractError> {
-    // Nothing of this denomination is anybody's own: the bank refuses what is not there.
+    // Nothing in this denomination is reserved, so the bank's own balance check is enough.
     if reserved == 0 {
         return Ok(());
     }
@@ -103,7 +103,7 @@ fn check_common_fund(
     Ok(())
 }
 
-/// What the common fund has in a denomination.
+/// Returns the common fund's balance in a denomination.
 pub(crate) fn common_fund(deps: Deps, env: &Env, denom: &str) -> Result<Uint256, ContractError> {
     let reserved = ledger::reserved_total(deps.storage, denom)?;
     Ok(balance(deps.querier, env, denom)?.saturating_sub(Uint256::from(reserved)))
@@ -114,9 +114,9 @@ fn balance(querier: QuerierWrapper, env: &Env, denom: &str) -> Result<Uint256, C
     Ok(querier.query_balance(own, denom)?.amount)
 }
 
-/// The denominations whose funds an execution must be held against at its end. One payment alone is held against the
-/// balance as it is made, and where nothing is anybody's own the bank refuses what is not there; unless a called contract
-/// may bring that about in between.
+/// Returns the denominations whose reserves must be checked at the end of an execution. A single action is checked as
+/// it runs. A denomination with no reserves needs only the bank's check, unless a called contract could create some
+/// meanwhile.
 pub(crate) fn denoms_at_risk(
     storage: &dyn Storage,
     actions: &[Action],
@@ -137,11 +137,12 @@ pub(crate) fn denoms_at_risk(
     Ok(denoms)
 }
 
-/// Message to itself, the last of an execution with several actions: what is due to others is still there. Each action
-/// saw the balance before the others had been paid, and a called contract may have made the group pay once more.
+/// Message from the contract itself, sent last in an execution with several actions: checks that the balance still
+/// covers the reserves. Each action saw the balance before the others were paid, and a called contract may have made
+/// the group pay again.
 ///
 /// # Errors
-/// It is not, so nothing of the execution happens.
+/// The balance is below the reserves, which reverts the whole execution.
 #[inline(never)]
 pub fn check_funds(
     deps: DepsMut,
@@ -163,7 +164,7 @@ pub fn check_funds(
     Ok(Response::new())
 }
 
-/// Coins that stay where they are are no payment, though the books would count them as one.
+/// Rejects a payment to the group itself, which would move no coins but would be recorded in the ledger.
 fn not_itself(env: &Env, payee: &Addr) -> Result<(), TreasuryError> {
     match *payee == env.contract.address {
         true => Err(TreasuryError::PaysItself),
@@ -193,11 +194,11 @@ pub(crate) fn spend(
     }))
 }
 
-/// Writes a payment of one coin out of the common fund into the books, and gives the transfer.
+/// Records a payment of one coin from the common fund, and returns the bank transfer.
 ///
 /// # Errors
-/// As of [`spend`], or the coin is [shelved](ledger::record_payment), from where a payment takes it for good. Nothing is
-/// written then.
+/// As for [`spend`], or the denomination is [shelved](ledger::record_payment), since a payment unshelves it
+/// irreversibly. Nothing is written on an error.
 pub(crate) fn transfer_alone(
     deps: &mut DepsMut,
     env: &Env,
@@ -239,11 +240,11 @@ pub(crate) fn give(
     Ok(response.add_message(msg))
 }
 
-/// Message: pays what is due to somebody in one denomination. One payee and one denomination a call, so that a payee or
-/// a coin that refuses stops nothing else.
+/// Message: pays one claim. Each call covers one payee and one denomination, so a failing transfer blocks no other
+/// claim.
 ///
 /// # Errors
-/// Nothing is due, or the seat has nowhere to be paid to. A refusal of the bank leaves the claim as it was.
+/// Nothing is due, or the seat has no pay-out address. If the bank rejects the transfer, the claim stays.
 #[inline(never)]
 pub fn pay_claim(
     deps: DepsMut,
@@ -278,11 +279,11 @@ pub fn pay_claim(
     }))
 }
 
-/// Makes the common fund of these denominations due to whoever inherits it. What is somebody's own stays theirs; what
-/// becomes common fund later can be bequeathed later, and so can what is more than the books hold at a time.
+/// Turns the common fund in these denominations into claims of the heir. Reserved money stays with its owners. A later
+/// call can bequeath money that arrives afterwards or that exceeded what the ledger can hold at once.
 ///
 /// # Errors
-/// Nothing is there.
+/// The common fund is empty in all these denominations.
 pub(crate) fn bequeath(
     deps: &mut DepsMut,
     env: &Env,

@@ -1,11 +1,11 @@
-//! The books: what went through the treasury, and what in it is not the common fund. What is in it the bank module knows;
-//! the common fund is the rest.
+//! The ledger: totals that have passed through the treasury, and the reserved part of its balance. The bank module
+//! knows the balance, and the common fund is whatever is not reserved.
 //!
-//! Every move between funds is one call of [`shift`]: where records change, the sums change with them.
+//! Every move between funds is one call to [`shift`], which keeps the totals in step with the records.
 //!
-//! A denomination is **known** once a seat or a neighbour brought it in, or the group did something with it. What only
-//! others gave is on a shelf of its own until then, in the order in which it came: anybody can make denominations by the
-//! thousand, and none of them may hide what the group lives on.
+//! A denomination is **known** once a seat or a linked group has paid it in, or the group has used it. Until then it is
+//! **shelved**: kept in a separate list, in order of arrival. Anybody can create thousands of denominations, and these
+//! must not crowd out the ones that the group relies on.
 
 use cosmwasm_std::{Coin, Order, StdResult, Storage, Uint128, Uint256};
 use cw_storage_plus::{Bound, Map};
@@ -19,53 +19,53 @@ use crate::table::Table;
 use crate::wallet::compact;
 
 const SUMS: Table<&str, TreasurySums> = Table::new("y");
-/// Of denominations that are not known: the place on the shelf, and the sums.
+/// The shelf position and totals of each shelved denomination.
 const GIFTS: Table<&str, (u32, TreasurySums)> = Table::new("Y");
 const SHELF: Map<u32, String> = Map::new("G");
-/// Where the places begin of denominations whose names say that anybody may have made them (`factory/…`, `ibc/…`): the
-/// chain's own come before.
+/// The first shelf position for denominations that anybody can create (`factory/…`, `ibc/…`). Native ones sort before
+/// it.
 const MADE: u32 = 1 << 31;
 const CLAIMS: Table<(&[u8], &str), u128> = Table::new("L");
 
-/// Sums in one denomination.
+/// The totals for one denomination.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug, Default)]
 pub struct TreasurySums {
-    /// Gifts so far.
+    /// The total received as gifts.
     pub given: Uint256,
-    /// Paid so far by decisions.
+    /// The total paid out by decisions.
     pub paid: Uint256,
-    /// What is not the common fund; none where nothing ever was.
+    /// `None` if nothing was ever reserved.
     #[serde(default)]
     pub reserved: Option<Reserved>,
 }
 
-/// What in one denomination is not the common fund, and where its cycles stand.
+/// The part of one denomination's balance that is not the common fund, and the state of its cycles.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug, Default)]
 pub struct Reserved {
-    /// Stakes that may be taken back, pledged or not.
+    /// Stakes that can be withdrawn, whether pledged or not.
     pub stakes: u128,
-    /// What cycles have left.
+    /// The money left in cycle pools.
     pub pools: u128,
-    /// What is due and not paid yet.
+    /// Claims that have not been paid yet.
     pub claims: u128,
-    /// What open proposals were secured with.
+    /// Proposal deposits that have not been returned yet.
     pub deposits: u128,
     /// The part of the stakes that is pledged for the next cycle.
     pub pledges: u128,
-    /// How many cycles were opened. They are numbered from 1.
+    /// The number of cycles opened. Cycles are numbered from 1.
     pub cycles: u32,
-    /// Whether seats weigh by what they pledged for the last of them.
+    /// Whether seats are weighted by their pledges to the last cycle.
     pub weighs: bool,
 }
 
 impl TreasurySums {
-    /// Whether nothing was ever written of it.
+    /// Whether nothing has been recorded for the denomination.
     const fn is_empty(&self) -> bool {
         self.given.is_zero() && self.paid.is_zero() && self.reserved.is_none()
     }
 }
 
-/// A part of the balance that is not the common fund.
+/// A reserved part of the balance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Fund {
     Stakes,
@@ -84,12 +84,12 @@ impl Reserved {
         }
     }
 
-    /// The number that the next cycle gets.
+    /// Returns the number that the next cycle will get.
     pub(crate) const fn next_cycle(&self) -> u32 {
         self.cycles.saturating_add(1)
     }
 
-    /// All of it; none where no balance could hold it.
+    /// Returns the total reserved amount, or `None` on overflow.
     pub(crate) fn total(&self) -> Option<u128> {
         [self.pools, self.claims, self.deposits]
             .into_iter()
@@ -97,18 +97,18 @@ impl Reserved {
     }
 }
 
-/// The sums of a denomination, and where they stand.
+/// A denomination's totals, and where they are stored.
 struct Row {
     sums: TreasurySums,
     place: Place,
 }
 
 enum Place {
-    /// Among the known ones.
+    /// In the table of known denominations.
     Known,
-    /// On the shelf.
+    /// On the shelf, at this position.
     Shelf(u32),
-    /// Nothing was written yet.
+    /// Not stored yet.
     Nowhere,
 }
 
@@ -130,7 +130,7 @@ impl Row {
         })
     }
 
-    /// Writes it among the known ones.
+    /// Stores the row as a known denomination, removing it from the shelf if needed.
     fn save(self, storage: &mut dyn Storage, denom: &str) {
         if let Place::Shelf(place) = self.place {
             GIFTS.remove(storage, denom);
@@ -139,7 +139,7 @@ impl Row {
         SUMS.save(storage, denom, &self.sums);
     }
 
-    /// Writes it where it is, or on the shelf.
+    /// Stores the row where it already is, or on the shelf if it is new.
     fn put_by(self, storage: &mut dyn Storage, denom: &str) -> StdResult<()> {
         let place = match self.place {
             Place::Known => {
@@ -158,7 +158,7 @@ impl Row {
     }
 }
 
-/// The next free place on the shelf.
+/// Returns the next free shelf position for a denomination.
 fn next_place(storage: &dyn Storage, denom: &str) -> StdResult<u32> {
     let (first, end) = match denom.contains('/') {
         true => (MADE, Bound::inclusive(u32::MAX)),
@@ -173,12 +173,12 @@ fn next_place(storage: &dyn Storage, denom: &str) -> StdResult<u32> {
         .map_or(first, |last| last.saturating_add(1)))
 }
 
-/// Whether the group knows a denomination.
+/// Whether the denomination is known, as opposed to shelved or never seen.
 pub(crate) fn is_known(storage: &dyn Storage, denom: &str) -> StdResult<bool> {
     Ok(SUMS.may_load(storage, denom)?.is_some())
 }
 
-/// Writes down a gift. What a stranger brings that the group has nothing to do with is put by.
+/// Records a gift. A stranger's gift in an unknown denomination is shelved.
 pub(crate) fn record_gift(storage: &mut dyn Storage, coin: &Coin, stranger: bool) -> StdResult<()> {
     let mut row = Row::load(storage, &coin.denom)?;
     row.sums.given = row.sums.given.checked_add(coin.amount)?;
@@ -189,8 +189,8 @@ pub(crate) fn record_gift(storage: &mut dyn Storage, coin: &Coin, stranger: bool
     Ok(())
 }
 
-/// Writes down a payment by decision, once it is checked against what in its denomination is not the common fund, and
-/// whether the denomination is on the shelf.
+/// Records a decided payment if `check` accepts it. `check` receives the reserved total and whether the denomination is
+/// shelved.
 pub(crate) fn record_payment(
     storage: &mut dyn Storage,
     coin: &Coin,
@@ -205,7 +205,7 @@ pub(crate) fn record_payment(
     Ok(())
 }
 
-/// Strikes out a payment that was not made, of a denomination that was not on the shelf before.
+/// Reverses the record of a failed payment. The denomination must not have been shelved before the payment.
 pub(crate) fn take_payment_back(
     storage: &mut dyn Storage,
     coin: &Coin,
@@ -221,7 +221,7 @@ pub(crate) fn take_payment_back(
     Ok(())
 }
 
-/// The sums of a denomination; none that nothing was ever written of.
+/// Returns a denomination's totals, which are zero if nothing was recorded.
 pub(crate) fn sums_of(storage: &dyn Storage, denom: &str) -> StdResult<TreasurySums> {
     Ok(Row::load(storage, denom)?.sums)
 }
@@ -231,17 +231,17 @@ fn total(sums: &TreasurySums, denom: &str) -> Result<u128, TreasuryError> {
     total.ok_or_else(|| books(denom))
 }
 
-/// What in a denomination is not the common fund.
+/// Returns the total reserved in a denomination.
 pub(crate) fn reserved_total(storage: &dyn Storage, denom: &str) -> Result<u128, TreasuryError> {
     total(&sums_of(storage, denom)?, denom)
 }
 
-/// The parts of it, and where the denomination's cycles stand.
+/// Returns a denomination's reserves and the state of its cycles.
 pub(crate) fn reserved(storage: &dyn Storage, denom: &str) -> StdResult<Reserved> {
     Ok(sums_of(storage, denom)?.reserved.unwrap_or_default())
 }
 
-/// Changes what is written of a denomination besides the funds.
+/// Updates a denomination's pledge and cycle data, and marks it as known. Use [`shift`] to change the funds.
 pub(crate) fn change(
     storage: &mut dyn Storage,
     denom: &str,
@@ -253,8 +253,8 @@ pub(crate) fn change(
     Ok(())
 }
 
-/// Moves an amount from one fund to another. None is the common fund, or the world outside: to the books they are one. A
-/// denomination stays where it is, because anybody may name what is staked for a seat, bequeathed and paid out.
+/// Moves an amount between funds. `None` is the common fund or the outside world, which the ledger treats alike. This
+/// never makes a denomination known, because anybody can choose which one to stake for a seat, bequeath or pay out.
 pub(crate) fn shift(
     storage: &mut dyn Storage,
     denom: &str,
@@ -265,7 +265,7 @@ pub(crate) fn shift(
     Ok(moved(storage, denom, from, to, amount)?.put_by(storage, denom)?)
 }
 
-/// Takes in what a seat stakes itself, so that its denomination is known.
+/// Records a stake from the seat itself, which makes the denomination known.
 pub(crate) fn stake(
     storage: &mut dyn Storage,
     denom: &str,
@@ -302,7 +302,7 @@ pub(crate) fn books(denom: &str) -> TreasuryError {
     }
 }
 
-/// An amount as the books hold it, above 0.
+/// Converts a coin's amount to the ledger's type. Fails if it is zero or too large.
 pub(crate) fn amount_of(coin: &Coin) -> Result<u128, TreasuryError> {
     match Uint128::try_from(coin.amount) {
         Ok(amount) if amount.is_zero() => Err(TreasuryError::Zero {
@@ -316,7 +316,7 @@ pub(crate) fn amount_of(coin: &Coin) -> Result<u128, TreasuryError> {
     }
 }
 
-/// The known denominations in order of their names.
+/// Iterates over the known denominations in name order.
 pub(crate) fn known<'a>(
     storage: &'a dyn Storage,
     start_after: Option<&'a str>,
@@ -329,8 +329,8 @@ pub(crate) fn known<'a>(
     )
 }
 
-/// What is looked at first, each once: the denominations that are named, the known ones, and those on the shelf, as many
-/// as go on a page; and whether there are more.
+/// Returns the first page of denominations, and whether more exist. The named ones come first, then known ones, then
+/// shelved ones, without duplicates.
 pub(crate) fn first(storage: &dyn Storage, named: Vec<String>) -> StdResult<(Vec<String>, bool)> {
     let full = page(Some(u32::MAX));
     let mut found = named;
@@ -362,7 +362,7 @@ pub(crate) fn first(storage: &dyn Storage, named: Vec<String>) -> StdResult<(Vec
     Ok((found, more))
 }
 
-/// The denominations on the shelf in order, behind this one if it is there.
+/// Iterates over the shelved denominations in order, starting after `start_after` if that is shelved.
 pub(crate) fn shelf<'a>(
     storage: &'a dyn Storage,
     start_after: Option<&str>,
@@ -376,7 +376,7 @@ pub(crate) fn shelf<'a>(
     Ok(places.map(|entry| entry.map(|(_, denom)| denom)))
 }
 
-/// Keeps coins that came in with a proposal apart until it has ended.
+/// Reserves a proposal's deposit until the proposal ends.
 pub(crate) fn deposit(storage: &mut dyn Storage, coins: &[Coin]) -> Result<(), TreasuryError> {
     coins.iter().try_for_each(|coin| {
         let amount = amount_of(coin)?;
@@ -384,7 +384,7 @@ pub(crate) fn deposit(storage: &mut dyn Storage, coins: &[Coin]) -> Result<(), T
     })
 }
 
-/// Makes a deposit due to who paid it, once its proposal has ended.
+/// Turns a deposit into a claim of its payer, once the proposal has ended.
 pub(crate) fn release_deposit(
     storage: &mut dyn Storage,
     payer: &Claimant,
@@ -396,7 +396,7 @@ pub(crate) fn release_deposit(
     })
 }
 
-/// Makes coins of the common fund due to somebody. That they are there is the caller's to know.
+/// Turns coins from the common fund into a claim. The caller must check that the fund has them.
 pub(crate) fn claim(
     storage: &mut dyn Storage,
     claimant: &Claimant,
@@ -408,7 +408,7 @@ pub(crate) fn claim(
     })
 }
 
-/// Makes an amount of a fund due to somebody.
+/// Moves an amount from a fund into a claim.
 pub(crate) fn make_claim(
     storage: &mut dyn Storage,
     from: Option<Fund>,
@@ -427,7 +427,7 @@ pub(crate) fn make_claim(
     Ok(())
 }
 
-/// Strikes out a claim that is paid now, and gives its amount.
+/// Removes a claim that is being paid, and returns its amount.
 pub(crate) fn take_claim(
     storage: &mut dyn Storage,
     claimant: &Claimant,
@@ -444,7 +444,7 @@ pub(crate) fn take_claim(
     Ok(due)
 }
 
-/// All that is due to a claimant is due to another, to whom nothing was.
+/// Transfers all of one claimant's claims to another claimant, who must have none.
 pub(crate) fn hand_over(
     storage: &mut dyn Storage,
     from: &Claimant,
@@ -461,16 +461,16 @@ pub(crate) fn hand_over(
     Ok(())
 }
 
-/// Whether anything is due to somebody.
+/// Whether the claimant has any claims.
 pub(crate) fn is_claimant(storage: &dyn Storage, claimant: &Claimant) -> bool {
     let key = claim_key(claimant);
     CLAIMS.under::<String>(storage, &key, None).next().is_some()
 }
 
-/// A claim: whose, in which denomination, how much.
+/// A claim's claimant key, denomination and amount.
 pub(crate) type Due = ((Vec<u8>, String), u128);
 
-/// Claims in order.
+/// Returns a page of claims in key order.
 pub(crate) fn claims(
     storage: &dyn Storage,
     start_after: Option<(&Claimant, &str)>,
@@ -486,10 +486,10 @@ pub(crate) fn claims(
         .collect()
 }
 
-/// What marks a seat's key apart from an account's.
+/// The first byte of a seat's claimant key, which distinguishes it from an address.
 pub(crate) const SEAT_TAG: u8 = 3;
 
-/// A claimant in few bytes.
+/// Encodes a claimant as a compact storage key.
 fn claim_key(claimant: &Claimant) -> Vec<u8> {
     match claimant {
         Claimant::Seat(seat) => [SEAT_TAG].into_iter().chain(seat.0.to_be_bytes()).collect(),

@@ -1,7 +1,7 @@
-//! The treasury: funds and claims, stakes and cycles, deposits, allowances, and where seats are paid.
+//! The treasury: funds, claims, stakes, cycles, deposits, allowances and pay-out addresses.
 //!
-//! Stored: [`ledger`], [`stakes`], [`payouts`]. Messages and actions: [`funds`], [`staking`], [`paying_out`], [`deposits`], [`allowance`], by the
-//! [`clock`] that cycles go by. Answers: [`queries`].
+//! [`ledger`], [`stakes`] and [`payouts`] hold the records. [`funds`], [`staking`], [`paying_out`], [`deposits`] and
+//! [`allowance`] handle messages and actions. [`clock`] gives the time for cycles, and [`queries`] answers queries.
 
 pub(crate) mod allowance;
 pub(crate) mod clock;

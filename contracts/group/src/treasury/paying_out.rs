@@ -1,4 +1,4 @@
-//! Where a seat of keys is paid to. Another address is announced, so that one stolen wallet does not take the money.
+//! Changes a seat's pay-out address. A change needs notice, so that one stolen wallet can't take the money.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
 
@@ -10,11 +10,11 @@ use crate::seats::keys::KeyChange;
 use crate::seats::pending;
 use crate::treasury::payouts;
 
-/// Message: names a pay-out address for the sender's seat, in force after the key notice. It replaces one that is only
-/// announced.
+/// Message: announces a pay-out address for the sender's seat, effective after the key notice. It replaces any
+/// announced address.
 ///
 /// # Errors
-/// A malformed address, or the group's own.
+/// The address is invalid, or is the group's own.
 #[inline(never)]
 pub fn name_pay_out(
     deps: DepsMut,
@@ -54,7 +54,7 @@ pub fn name_pay_out(
 /// Message: cancels an announced change of the pay-out address.
 ///
 /// # Errors
-/// None is announced.
+/// No change is announced.
 #[inline(never)]
 pub fn keep_pay_out(
     deps: DepsMut,

@@ -1,4 +1,4 @@
-//! Where seats of keys are paid to, and what was announced about it.
+//! Storage for seats' pay-out addresses and announced changes to them.
 
 use cosmwasm_std::{StdResult, Storage};
 use folkmoot_wire::{Decode, Encode};
@@ -15,13 +15,13 @@ const PAY_OUTS: Table<u32, PayOut> = Table::new("P");
 /// A seat's pay-out address.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug, Default)]
 pub struct PayOut {
-    /// The one in force, if one was named.
+    /// The current address, if the seat has named one.
     pub named: Option<String>,
-    /// The next one, and from when, unix seconds.
+    /// The announced address and when it takes effect, in Unix seconds.
     pub next: Option<(String, u64)>,
 }
 
-/// What was named, a notice that has run out taken into it.
+/// Loads the record as of `now`, applying an announced address whose notice has ended.
 pub(crate) fn load(storage: &dyn Storage, now: u64, seat: SeatId) -> StdResult<PayOut> {
     let mut found = PAY_OUTS.may_load(storage, seat.0)?.unwrap_or_default();
     if let Some((address, from)) = found.next.take() {
@@ -42,8 +42,8 @@ pub(crate) fn save(storage: &mut dyn Storage, seat: SeatId, pay_out: &PayOut) {
     PAY_OUTS.save(storage, seat.0, pay_out);
 }
 
-/// The seat ends or goes to another holder: what was only announced never takes effect, because nobody could cancel it
-/// any more, and with a new holder what was named is forgotten.
+/// Cancels an announced address, such as when the seat ends and nobody could cancel it any more. `forget` also clears
+/// the current address, for a seat that changes holder.
 pub(crate) fn cut_off(
     storage: &mut dyn Storage,
     now: u64,
@@ -62,7 +62,7 @@ pub(crate) fn cut_off(
     Ok(())
 }
 
-/// What a seat named goes to another number, with its holder.
+/// Moves a seat's pay-out address to the seat that records its former holder.
 pub(crate) fn hand_over(
     storage: &mut dyn Storage,
     now: u64,
@@ -75,8 +75,8 @@ pub(crate) fn hand_over(
     Ok(())
 }
 
-/// Where a seat is paid to: what it named, else its first Cosmos wallet; a contract is paid itself. None where several
-/// must sign, or where there is no such wallet.
+/// Returns where to pay a seat: its named address, or else its first Cosmos wallet. A contract is paid directly.
+/// Without a named address, returns `None` if the seat needs several signatures or has no Cosmos wallet.
 pub(crate) fn address(
     storage: &dyn Storage,
     now: u64,
@@ -86,7 +86,7 @@ pub(crate) fn address(
     paid_to(storage, now, id, seat, seat.wallets())
 }
 
-/// Where a seat is paid to once the wallets have gone whose dropping is announced, and this one.
+/// Returns where a seat would be paid after all announced removals and the removal of `without`.
 pub(crate) fn lasting_address(
     storage: &dyn Storage,
     now: u64,

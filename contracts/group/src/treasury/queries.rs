@@ -1,4 +1,4 @@
-//! The treasury: sums, stakes, cycles, claims.
+//! Queries for the treasury's totals, stakes, cycles and claims.
 
 use cosmwasm_std::{Coin, Deps, Env, StdResult, Uint256};
 use folkmoot_rules::share;
@@ -21,7 +21,7 @@ pub(crate) fn treasury(deps: Deps, env: &Env) -> Result<TreasuryView, ContractEr
     let (_, charter) = charter_in_force(deps.storage)?;
     let (denoms, more) = ledger::first(deps.storage, charter.spec().denoms())?;
     let mut sums = listed(deps, env, denoms.into_iter().map(Ok))?;
-    // a charter may name what never came
+    // The charter may name a denomination that the group has never held.
     sums.retain(|sum| {
         let all = [&sum.balance, &sum.given, &sum.paid];
         all.iter().any(|coin| !coin.amount.is_zero())
@@ -29,7 +29,7 @@ pub(crate) fn treasury(deps: Deps, env: &Env) -> Result<TreasuryView, ContractEr
     Ok(TreasuryView { sums, more })
 }
 
-/// The known denominations, page by page.
+/// Returns a page of known denominations.
 pub(crate) fn sums(
     deps: Deps,
     env: &Env,
@@ -40,7 +40,7 @@ pub(crate) fn sums(
     listed(deps, env, known.take(page(limit)))
 }
 
-/// What strangers gave that the group has nothing to do with, page by page.
+/// Returns a page of shelved denominations, which only strangers have given.
 pub(crate) fn gifts(
     deps: Deps,
     env: &Env,
@@ -96,7 +96,7 @@ pub(crate) fn stakes(deps: Deps, seat: SeatId) -> Result<Vec<StakeView>, Contrac
         .collect()
 }
 
-/// A stake as it is, though its record may not have learned yet that its cycle was opened.
+/// Describes a stake's current state, even if its record predates the opening of its cycle.
 fn stake_view(deps: Deps, denom: String, stake: &Stake) -> Result<StakeView, ContractError> {
     let last = ledger::reserved(deps.storage, &denom)?.cycles;
     let (waiting, opened) = match stake.pledge {
@@ -171,7 +171,7 @@ pub(crate) fn claims(
         .collect()
 }
 
-/// What a seat would be paid if it ended now and nothing more were spent: free stakes, shares of cycles and claims.
+/// Returns what a seat would be paid if it ended now and nothing more were spent: free stakes, cycle shares and claims.
 pub(crate) fn owned(deps: Deps, seat: SeatId) -> Result<Vec<Coin>, ContractError> {
     let mut coins: Vec<Coin> = Vec::new();
     let mut add =

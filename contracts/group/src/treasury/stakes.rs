@@ -1,5 +1,5 @@
-//! Stakes and cycles. No list of seats is ever walked: a cycle holds sums, and a seat's own record learns what happened
-//! since, when somebody touches it.
+//! Storage for stakes and funding cycles. Nothing here iterates over all seats: a cycle stores only totals, and each
+//! seat's record is updated lazily when it is next used.
 
 mod pledges;
 
@@ -19,63 +19,60 @@ pub(crate) use pledges::{change_holder, changed_holder_since, cut_pledges, weigh
 
 const STAKES: Table<(u32, &str), Stake> = Table::new("S");
 const CYCLES: Table<(&str, u32), Cycle> = Table::new("C");
-/// What a seat had pledged when a block began in which it changed that.
+/// A seat's pledge at the start of each block in which it changed.
 const PLEDGED: Table<(u32, &str, u64), Option<Pledge>> = Table::new("n");
 
-/// What a seat has in the treasury in one denomination, as of when it was last touched.
+/// A seat's money in one denomination, as of the record's last update.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Stake {
-    /// What it may take back, the pledge included until its cycle opens.
+    /// The amount that the seat can withdraw. It includes the pledge until the pledge's cycle opens.
     pub free: u128,
-    /// What goes into the next cycle.
+    /// The pledge for the next cycle.
     pub pledge: Option<Pledge>,
-    /// What went into the last one.
+    /// The contribution to the last cycle that the seat took part in.
     pub committed: Option<Committed>,
 }
 
-/// What a seat pledged for a cycle that had not been opened then.
+/// A seat's pledge for a cycle that had not opened at the time.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pledge {
-    /// The cycle.
     pub cycle: u32,
-    /// How much.
     pub amount: u128,
 }
 
-/// What of a seat's went into a cycle.
+/// A seat's contribution to a cycle that has opened.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Committed {
-    /// The cycle.
     pub cycle: u32,
-    /// How much.
     pub amount: u128,
-    /// Whether its share at the end has become a claim.
+    /// Whether the seat's share of the remaining pool has become a claim.
     pub settled: bool,
 }
 
-/// A cycle.
+/// A funding cycle in one denomination.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cycle {
-    /// When it was opened, unix seconds.
+    /// When the cycle opened, in Unix seconds.
     pub opened_at: u64,
-    /// When it ends, unix seconds.
+    /// When the cycle ends, in Unix seconds.
     pub ends_at: u64,
-    /// All pledges at its opening.
+    /// The total pledged at opening.
     pub pledges: u128,
-    /// What decisions have left of them.
+    /// The amount that decisions have not spent.
     pub pool: u128,
-    /// Pledges whose shares are not claims yet.
+    /// The total of the pledges whose shares have not become claims yet.
     pub unsettled: u128,
-    /// Shares that became claims.
+    /// The total of the shares that have become claims.
     pub shared: u128,
-    /// The block in which its opening was proposed: what was pledged for it later weighs nothing. None if an office opened
-    /// it: then nothing in it moves a weight.
+    /// The block in which the cycle was proposed. Pledges made from that block on give no weight. `None` if an office
+    /// opened the cycle, in which case it doesn't affect weights.
     #[serde(default)]
     pub proposed_height: Option<Height>,
 }
 
 impl Stake {
-    /// What is left of the record once nobody needs it: its last cycle tells what the seat weighs.
+    /// Whether the record can be deleted. A contribution to the last cycle is still needed, because it determines the
+    /// seat's weight.
     const fn is_spent(&self, last_cycle: u32) -> bool {
         let settled = match self.committed {
             None => true,
@@ -84,12 +81,12 @@ impl Stake {
         self.free == 0 && self.pledge.is_none() && settled
     }
 
-    /// Whether anything in it is the holder's.
+    /// Whether the holder still owns anything in this record.
     pub(crate) fn is_owed(&self) -> bool {
         self.free > 0 || self.committed.is_some_and(|committed| !committed.settled)
     }
 
-    /// What the seat pledged last.
+    /// Returns the seat's most recent pledge, whether or not its cycle has opened.
     fn last_pledge(&self) -> Option<Pledge> {
         self.pledge.or(self.committed.map(|committed| Pledge {
             cycle: committed.cycle,
@@ -97,7 +94,7 @@ impl Stake {
         }))
     }
 
-    /// What of it went into a cycle, whether or not the record has learned of that.
+    /// Returns the seat's contribution to a cycle, even if the record predates the cycle's opening.
     fn contribution(&self, cycle: u32) -> u128 {
         let pledged = self.pledge.filter(|pledge| pledge.cycle == cycle);
         let committed = self.committed.filter(|committed| committed.cycle == cycle);
@@ -109,8 +106,8 @@ impl Stake {
     }
 }
 
-/// Tells a seat's record what happened since: a cycle has opened, or one has ended and its share is due. The record, and
-/// what became due if a share did.
+/// Loads a stake and applies any cycle that has opened or ended since its last update. Also returns the amount that
+/// became a claim, if a share was settled.
 pub(crate) fn catch_up(
     storage: &mut dyn Storage,
     now: Moment,
@@ -121,7 +118,7 @@ pub(crate) fn catch_up(
     let last = ledger::reserved(storage, denom)?.cycles;
     let mut due = settle(storage, now.at, seat, denom, &mut stake)?;
     if let Some(pledge) = stake.pledge.filter(|pledge| pledge.cycle <= last) {
-        // The one before has ended, else this one could not have opened: its share is settled.
+        // The previous cycle must have ended for this one to open, so its share is already settled.
         stake.pledge = None;
         stake.free = stake
             .free
@@ -140,7 +137,8 @@ pub(crate) fn catch_up(
     Ok((stake, due))
 }
 
-/// Turns a seat's share of an ended cycle into its claim. With the last share the dust becomes common fund.
+/// Turns a seat's share of an ended cycle into a claim. After the last share, the rounding remainder goes to the common
+/// fund.
 fn settle(
     storage: &mut dyn Storage,
     now: u64,
@@ -176,14 +174,14 @@ fn settle(
     Ok(Some(due))
 }
 
-/// The record as it was last written.
+/// Loads the record as last written, without catching up.
 pub(crate) fn load(storage: &dyn Storage, seat: SeatId, denom: &str) -> StdResult<Stake> {
     Ok(STAKES
         .may_load(storage, (seat.0, denom))?
         .unwrap_or_default())
 }
 
-/// Keeps a record, or forgets it where nothing is left of it.
+/// Stores a record, or deletes it if it is no longer needed.
 pub(crate) fn save(
     storage: &mut dyn Storage,
     seat: SeatId,
@@ -198,7 +196,8 @@ pub(crate) fn save(
     Ok(())
 }
 
-/// Takes a stake in, which the seat itself or somebody else brings, if the seat then has no more than so many denominations.
+/// Adds to a seat's stake, provided that the seat then has at most `most` denominations. `itself` says whether the seat
+/// paid.
 pub(crate) fn put(
     storage: &mut dyn Storage,
     now: Moment,
@@ -220,7 +219,7 @@ pub(crate) fn put(
     Ok(save(storage, seat, denom, &stake)?)
 }
 
-/// Gives a stake back; a pledge for a cycle that has not opened gives way.
+/// Withdraws from a seat's stake, and reduces a pending pledge if too little remains to cover it.
 pub(crate) fn take(
     storage: &mut dyn Storage,
     now: Moment,
@@ -250,7 +249,7 @@ fn too_little(seat: SeatId, there: u128, asked: u128, denom: &str) -> TreasuryEr
     }
 }
 
-/// Writes a pledge into a record that is caught up, and into the sum of all pledges.
+/// Sets the pledge in an up-to-date record, and updates the total of all pledges.
 fn set_pledge(
     storage: &mut dyn Storage,
     now: Moment,
@@ -276,7 +275,7 @@ fn set_pledge(
     Ok(cycle)
 }
 
-/// Sets what of a seat's free stake goes into the next cycle, and gives that cycle's number.
+/// Sets how much of a seat's free stake goes into the next cycle, and returns that cycle's number.
 pub(crate) fn pledge(
     storage: &mut dyn Storage,
     now: Moment,
@@ -293,7 +292,7 @@ pub(crate) fn pledge(
     Ok(cycle)
 }
 
-/// Whether a cycle may be opened now, with the books of its denomination.
+/// Checks that a cycle can open now, and returns the denomination's reserves.
 pub(crate) fn may_open(
     storage: &dyn Storage,
     now: u64,
@@ -317,8 +316,8 @@ pub(crate) fn may_open(
     Ok(reserved)
 }
 
-/// Opens a cycle with all that is pledged, and gives its number and its pool. Its end, and the block in which it was known
-/// that it might open.
+/// Opens a cycle with all current pledges, and returns its number and pool. The tuple holds the end time and the block
+/// in which the cycle was proposed.
 pub(crate) fn open(
     storage: &mut dyn Storage,
     now: u64,
@@ -352,7 +351,7 @@ pub(crate) fn open(
     Ok((number, pledges))
 }
 
-/// Takes an amount out of a running cycle's pool.
+/// Debits an amount from the pool of a running cycle.
 pub(crate) fn spend(
     storage: &mut dyn Storage,
     now: u64,
@@ -383,7 +382,7 @@ pub(crate) fn spend(
     shift(storage, denom, Some(Fund::Pools), None, amount)
 }
 
-/// A cycle.
+/// Loads a cycle, and fails if it doesn't exist.
 pub(crate) fn cycle(
     storage: &dyn Storage,
     denom: &str,
@@ -396,7 +395,7 @@ pub(crate) fn cycle(
     })
 }
 
-/// Brings a record up to date. What became due, if a share did.
+/// Brings a stake up to date. Returns the amount that became a claim, if a share was settled.
 pub(crate) fn settle_one(
     storage: &mut dyn Storage,
     now: Moment,
@@ -408,7 +407,7 @@ pub(crate) fn settle_one(
     Ok(due)
 }
 
-/// All that a seat staked goes to another number, with its holder.
+/// Moves all of a seat's stakes to the seat that records its former holder.
 pub(crate) fn hand_over(storage: &mut dyn Storage, from: SeatId, to: SeatId) -> StdResult<()> {
     for (denom, stake) in of_seat(storage, from)? {
         STAKES.remove(storage, (from.0, &denom));
@@ -417,7 +416,8 @@ pub(crate) fn hand_over(storage: &mut dyn Storage, from: SeatId, to: SeatId) -> 
     Ok(())
 }
 
-/// The seat ends: what it may take back becomes its claim at once, its part of a running cycle when that ends.
+/// Releases the stakes of an ending seat. Its free stake becomes a claim now, and its share of a running cycle does
+/// when that ends.
 pub(crate) fn release(
     storage: &mut dyn Storage,
     now: Moment,
@@ -429,7 +429,7 @@ pub(crate) fn release(
     Ok(())
 }
 
-/// The same in one denomination. What became due, if anything did.
+/// Releases a seat's stake in one denomination. Returns the amount that became a claim, if any.
 pub(crate) fn release_one(
     storage: &mut dyn Storage,
     now: Moment,
@@ -448,12 +448,12 @@ pub(crate) fn release_one(
     Ok(Some(due.unwrap_or_default().saturating_add(free)))
 }
 
-/// All records of a seat; their number is bounded.
+/// Returns all of a seat's stakes. Their number is bounded.
 pub(crate) fn of_seat(storage: &dyn Storage, seat: SeatId) -> StdResult<Vec<(String, Stake)>> {
     STAKES.under(storage, seat.0, None).collect()
 }
 
-/// The cycles of a denomination in order.
+/// Returns a page of a denomination's cycles, oldest first.
 pub(crate) fn cycles(
     storage: &dyn Storage,
     denom: &str,

@@ -1,4 +1,4 @@
-//! A seat's own money in the group: staked, pledged for a cycle, taken back, settled at a cycle's end.
+//! Messages and actions for a seat's own money: staking, pledging, withdrawing, and settling after a cycle.
 
 use cosmwasm_std::{BankMsg, Coin, DepsMut, Env, MessageInfo, Response, Storage};
 
@@ -22,10 +22,10 @@ use crate::seats::weights;
 use crate::treasury::clock::clock;
 use crate::treasury::{funds, ledger, payouts, stakes};
 
-/// Message: puts the attached coins in as a stake of the sender's seat.
+/// Message: adds the attached coins to the stake of the sender's seat.
 ///
 /// # Errors
-/// The group is not founded or unsealed, the seat stakes too many denominations, or will have nowhere to be paid to.
+/// The group is not founded or not sealed, the seat has too many denominations, or it would have no pay-out address.
 #[inline(never)]
 pub fn stake(
     mut deps: DepsMut,
@@ -45,7 +45,7 @@ fn put(
     (id, seat): (SeatId, &Seat),
     itself: bool,
 ) -> Result<Response, ContractError> {
-    // what it could never take back would be nobody's
+    // Without a pay-out address, the stake could never be withdrawn.
     let now = env.block.time.seconds();
     if payouts::lasting_address(deps.storage, now, id, seat, None)?.is_none() {
         return Err(TreasuryError::NoPayOut { seat: id }.into());
@@ -66,18 +66,18 @@ fn put(
     }))
 }
 
-/// Whether the group has to do with a denomination: it came otherwise than by strangers, or the charter names it.
+/// Whether the denomination is known to the ledger or named in the charter.
 fn is_ours(storage: &dyn Storage, denom: &str) -> Result<bool, ContractError> {
     let (_, charter) = charter_in_force(storage)?;
     let named = charter.spec().denoms().iter().any(|one| one == denom);
     Ok(named || ledger::is_known(storage, denom)?)
 }
 
-/// Message: puts the attached coins in as a stake of a seat, whoever brings them.
+/// Message from anybody: adds the attached coins to a seat's stake.
 ///
 /// # Errors
-/// The group is not founded or unsealed, the seat was given up or will have nowhere to be paid to, or others brought it as
-/// many denominations as they may.
+/// The group is not founded or not sealed, the seat has ended or would have no pay-out address, or it has reached the
+/// limit on denominations that others may add.
 #[inline(never)]
 pub fn stake_for(
     mut deps: DepsMut,
@@ -90,10 +90,10 @@ pub fn stake_for(
     put(deps, env, info, (id, &seat), false)
 }
 
-/// Message: takes a free stake of the sender's seat back, at once, to its pay-out address.
+/// Message: withdraws free stake of the sender's seat to its pay-out address, immediately.
 ///
 /// # Errors
-/// So much is not free, or the seat has nowhere to be paid to.
+/// The free stake is too small, or the seat has no pay-out address.
 #[inline(never)]
 pub fn take_stake(
     deps: DepsMut,
@@ -121,10 +121,10 @@ pub fn take_stake(
     }))
 }
 
-/// Message: sets what of the free stake of the sender's seat goes into the next cycle; 0 takes the pledge back.
+/// Message: sets how much of the sender's free stake goes into the next cycle. Zero cancels the pledge.
 ///
 /// # Errors
-/// So much is not free.
+/// The free stake is too small.
 #[inline(never)]
 pub fn pledge(
     deps: DepsMut,
@@ -147,9 +147,11 @@ pub fn pledge(
     }))
 }
 
-/// Action: opens a cycle with all that is pledged in a denomination. Where seats weigh by it, of each seat no more than it
-/// had pledged when the block began in which the decision was proposed: who pledges once that is known has staked, and
-/// decides nothing by it. What an office opens moves no weight, because no office decides over the seats.
+/// Action: opens a cycle with all pledges in a denomination.
+///
+/// If that denomination determines weights, each pledge is capped at its value at the start of the block in which the
+/// cycle was proposed. Later pledges remain stakes and buy no votes. A cycle opened by an office doesn't affect
+/// weights, because an office can't decide on seats.
 pub(crate) fn open_cycle(
     deps: &mut DepsMut,
     env: &Env,
@@ -188,7 +190,8 @@ pub(crate) fn open_cycle(
     }))
 }
 
-/// Message: turns a seat's share of an ended cycle into its claim; where the group has ended, its free stake too.
+/// Message: turns a seat's share of an ended cycle into a claim. If the group has ended, the free stake becomes a claim
+/// too.
 ///
 /// # Errors
 /// The seat has no share of an ended cycle, and no free stake in an ended group.
@@ -214,7 +217,7 @@ pub fn settle(
     }))
 }
 
-/// Action: puts a stake into a group above, whose code may have changed since the link was made.
+/// Action: stakes coins in a parent group. It checks the parent's code again, which may have changed since they linked.
 pub(crate) fn stake_above(
     deps: &mut DepsMut,
     env: &Env,
@@ -233,7 +236,7 @@ pub(crate) fn stake_above(
     Ok(response.add_message(msg))
 }
 
-/// Action: sets what of the stake in a group above goes into the next cycle there.
+/// Action: sets how much of this group's stake in a parent group goes into the next cycle there.
 pub(crate) fn pledge_above(
     deps: &mut DepsMut,
     response: Response,
@@ -244,7 +247,7 @@ pub(crate) fn pledge_above(
     Ok(response.add_submessage(msg))
 }
 
-/// Action: takes a free stake back from a group above.
+/// Action: withdraws free stake from a parent group.
 pub(crate) fn take_stake_above(
     deps: &mut DepsMut,
     response: Response,
@@ -255,11 +258,11 @@ pub(crate) fn take_stake_above(
     Ok(response.add_submessage(msg))
 }
 
-/// Message of anybody: the same once this group has ended and can decide it no more, also where it still has the seat and
-/// no link any longer.
+/// Message from anybody: withdraws free stake from a parent group once this group has ended and can't decide to. It
+/// also works if this group still has a seat there but no link.
 ///
 /// # Errors
-/// It has not ended, or the other is neither linked nor a group of trusted code.
+/// This group has not ended, or the other group is neither linked nor trusted.
 #[inline(never)]
 pub fn take_back(
     deps: &DepsMut,

@@ -1,4 +1,4 @@
-//! The rule as told in cw3's words decides as the rule does, by the published crate's own arithmetic.
+//! Checks that a rule translated to cw3 gives the same outcomes, using the published cw3 crate's own arithmetic.
 
 use ::cw3::Proposal;
 use folkmoot_rules::{
@@ -10,10 +10,10 @@ use crate::proposals::cw3::in_words_of_cw3;
 
 const CHOICES: [Choice; 3] = [Choice::Yes, Choice::No, Choice::Abstain];
 
-/// What cw3 makes of these votes once the proposal's time is over.
+/// Whether cw3 passes these votes once the proposal has expired.
 fn passes_in_cw3(rule: &Rule, electorate: Electorate, [yes, no, abstain]: [u64; 3]) -> bool {
     let mut threshold = serde_json::to_value(in_words_of_cw3(rule, electorate)).unwrap();
-    // a stored proposal keeps the total beside its threshold
+    // A stored cw3 proposal keeps the total weight outside its threshold.
     for (_, parts) in threshold.as_object_mut().unwrap() {
         let total = parts.as_object_mut().unwrap().remove("total_weight");
         assert_eq!(total, Some(json!(electorate.weight)));
@@ -63,7 +63,7 @@ fn cw3_reckons_as_the_rules_do() {
                     weight: total,
                     seats: 3,
                 };
-                // around the bar, with and without abstentions
+                // Test around the threshold, with and without abstentions.
                 for abstain in [0, total / 3] {
                     let bar = (total - abstain) * part / whole;
                     for yes in bar.saturating_sub(1).max(1)..=(bar + 1).min(total - abstain) {
@@ -75,7 +75,7 @@ fn cw3_reckons_as_the_rules_do() {
                         );
                     }
                 }
-                // around the quorum
+                // Test around the quorum.
                 for present in (total / 2).saturating_sub(1).max(1)..=(total / 2 + 1).min(total) {
                     let votes = [present, 0, 0];
                     assert_eq!(

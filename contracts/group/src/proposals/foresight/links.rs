@@ -1,4 +1,4 @@
-//! What links, and what goes through them, would find.
+//! Predicts obstacles for actions that create or use links.
 
 use folkmoot_rules::Seconds;
 
@@ -11,7 +11,8 @@ use crate::reviews::houses;
 use crate::reviews::linking::{check_fits, check_room};
 
 impl Outlook<'_> {
-    /// A group above, where this one sits: else nothing can be said there. What is only offered may be complete by then.
+    /// Checks that this group is linked to the parent group. An offer only warns, because it may be accepted before
+    /// execution.
     pub(crate) fn above(&self, group: &str) -> Seen {
         let link = uplinks::load(self.deps.storage, group).map_err(never)?;
         let link = link.ok_or_else(|| never(no_link(group)))?;
@@ -42,7 +43,7 @@ impl Outlook<'_> {
         self.trusted(group)
     }
 
-    /// Asking for a house, or becoming one.
+    /// Checks an action that appoints a house or makes this group one.
     pub(crate) fn house(&self, place: usize, group: &str, action: &Action) -> Seen {
         let twice = self.earlier(place).any(|other| other == action);
         if twice || self.is_linked(group, action)? {

@@ -1,4 +1,4 @@
-//! What admissions, changes of seats and appointments would find.
+//! Predicts obstacles for admissions, seat changes and appointments.
 
 use crate::action::{Action, ActionError};
 use crate::checks::check_core_limit;
@@ -15,13 +15,13 @@ use crate::seats::registry;
 use crate::seats::seat::Seat;
 use crate::wallet::Holder;
 
-/// Whether a new seat is a core one from the first; a group's is once that has joined.
+/// Whether a new seat counts as core immediately. A group seat counts only once the group has joined.
 fn takes_place(spec: &SeatSpec) -> bool {
     spec.standing == Standing::Core && !spec.holder.is_group()
 }
 
 impl Outlook<'_> {
-    /// A seat that is there; none if the proposal admits it first, or it has gone.
+    /// Loads a seat. Returns `None` if an earlier action admits the seat, or if it has ended.
     pub(crate) fn seat(&self, place: usize, id: SeatId) -> Result<Option<Seat>, Obstacle> {
         let storage = self.deps.storage;
         let next = registry::totals(storage).map_err(never)?.next_seat();
@@ -32,7 +32,7 @@ impl Outlook<'_> {
         if matches!(newcomer, Some(Ok(newcomer)) if newcomer < admitted.count()) {
             return Ok(None);
         }
-        // that a seat has gone is told at the door, and does no harm later
+        // An ended seat is rejected when the proposal opens, and is skipped at execution.
         still_there(storage, id).map_err(never)
     }
 
@@ -44,7 +44,7 @@ impl Outlook<'_> {
         }
     }
 
-    /// A holder whose keys are free, and who could sit here.
+    /// Checks that the holder's keys are free and that the holder is eligible for a seat.
     fn holder(&self, place: usize, holder: &Holder, own: Option<SeatId>) -> Seen {
         let checked = holder.clone().checked(self.deps.api).map_err(never)?;
         let freed = |id: SeatId| {
@@ -77,7 +77,7 @@ impl Outlook<'_> {
             .map_err(today(Hindrance::Rules))
     }
 
-    /// The number of the seat to which an action before this one brings a key.
+    /// Returns the id that an earlier action would give to a new seat with this key.
     fn admitted_before(&self, place: usize, key: &str) -> Result<Option<SeatId>, Obstacle> {
         let totals = registry::totals(self.deps.storage).map_err(never)?;
         let mut seat = totals.next_seat();
@@ -92,7 +92,7 @@ impl Outlook<'_> {
         Ok(None)
     }
 
-    /// Room for one more core seat.
+    /// Checks that there is room for one more core seat.
     fn core_place(&self, place: usize) -> Seen {
         let Some(limit) = self.charter_now()?.spec().core_limit else {
             return Ok(());
@@ -159,7 +159,7 @@ impl Outlook<'_> {
         }
     }
 
-    /// A person's seat, and a role of the charter in force or of one that the proposal brings.
+    /// Checks that the seat is not a group's, and that the role exists or that the proposal amends the charter.
     pub(crate) fn office(&self, place: usize, id: SeatId, role: Option<&str>) -> Seen {
         let seat = self.seat(place, id)?;
         if seat.is_some_and(|seat| seat.is_group()) {
@@ -217,7 +217,7 @@ impl Outlook<'_> {
         }
     }
 
-    /// Whether the proposal itself makes room in the role before.
+    /// Whether an earlier action may free a place in the role.
     fn turns_over(&self, place: usize, role: Option<&str>) -> bool {
         self.earlier(place).any(|action| match action {
             Action::Release { role: other, .. } => other.as_deref() == role,

@@ -1,4 +1,4 @@
-//! What seats have pledged, and since when: a pledge weighs as it stood before anybody knew that it would count.
+//! The history of pledges. A pledge gives weight only as far as it existed before the cycle was proposed.
 
 use cosmwasm_std::{StdResult, Storage};
 use cw_storage_plus::{Bound, Map};
@@ -9,10 +9,10 @@ use crate::msg::SeatId;
 use crate::treasury::ledger::{self};
 use crate::treasury::stakes::{CYCLES, PLEDGED, load, pledge};
 
-/// The block in which a decision gave a seat to another holder. What it had pledged until then is not its holder's.
+/// The block in which a decision last gave each seat to another holder. Earlier pledges were not the new holder's.
 const HANDED: Map<u32, Height> = Map::new("j");
 
-/// A decision gives a seat to another holder.
+/// Records that a decision gives the seat to another holder.
 pub(crate) fn change_holder(
     storage: &mut dyn Storage,
     height: Height,
@@ -21,7 +21,7 @@ pub(crate) fn change_holder(
     HANDED.save(storage, seat.0, &height)
 }
 
-/// Whether a decision gave a seat to another holder in this block or a later one.
+/// Whether a decision gave the seat to another holder at or after `height`.
 pub(crate) fn changed_holder_since(
     storage: &dyn Storage,
     seat: SeatId,
@@ -31,7 +31,7 @@ pub(crate) fn changed_holder_since(
     Ok(handed.is_some_and(|handed| height <= handed))
 }
 
-/// What of a seat's part of a cycle its holder had pledged already when a block began.
+/// Returns how much of a seat's contribution to a cycle its current holder had pledged by the start of a block.
 fn pledged_before(
     storage: &dyn Storage,
     (seat, denom): (SeatId, &str),
@@ -51,7 +51,7 @@ fn pledged_before(
     Ok(before.map_or(0, |pledge| pledge.amount.min(now)))
 }
 
-/// Takes back of each pledge for the next cycle what was not pledged yet when a block began; it stays free stake.
+/// Reduces each pledge for the next cycle to what was pledged by the start of a block. The rest remains free stake.
 pub(crate) fn cut_pledges(
     storage: &mut dyn Storage,
     now: Moment,
@@ -73,7 +73,7 @@ pub(crate) fn cut_pledges(
     Ok(())
 }
 
-/// What of the last cycle a seat weighs by; none where that cycle moves no weight.
+/// Returns the part of a seat's contribution that gives weight, or `None` if the cycle doesn't affect weights.
 pub(crate) fn weighing(
     storage: &dyn Storage,
     seat: SeatId,

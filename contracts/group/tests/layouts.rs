@@ -82,7 +82,7 @@ impl Sources {
         found.unwrap()
     }
 
-    /// `outer` lists the types that contain this one, so that a recursive type ends.
+    /// `outer` lists the types that contain this one, so that recursion stops at a recursive type.
     fn layout(&self, ty: &Type, file: &Path, outer: &[&str]) -> String {
         let inner = |ty| self.layout(ty, file, outer);
         match ty {

@@ -1,4 +1,4 @@
-//! The values of the chain's own library, in the forms that it gives them.
+//! The chain library's types encode as that library encodes them.
 #![cfg(feature = "cosmwasm")]
 #![expect(clippy::unwrap_used, reason = "tests")]
 
@@ -8,7 +8,7 @@ use cosmwasm_std::{Addr, Binary, Coin, Decimal, HexBinary, Timestamp, Uint128, U
 use folkmoot_wire::{Decode, Encode, from_json, from_record, to_json, to_record};
 use serde::Serialize;
 
-/// The value comes back out of both forms, and JSON is the library's.
+/// Asserts that a value round-trips through both formats, and that its JSON matches the library's.
 fn travels<T: Encode + Decode + Serialize + PartialEq + Debug>(value: &T, length: usize) {
     let json = to_json(value);
     assert_eq!(json, serde_json::to_vec(value).unwrap());

@@ -1,4 +1,4 @@
-//! Both forms are the ones that serde's libraries write.
+//! Both formats match what serde's libraries write.
 
 use folkmoot_wire::{Decode, Encode, Source, Tree, from_json, from_record, to_json, to_record};
 use proptest::prelude::*;
@@ -81,7 +81,7 @@ fn everything() -> impl Strategy<Value = Everything> {
         )
 }
 
-/// A value with something changed, taken away, doubled or put in.
+/// Mutates a JSON value by changing, removing, duplicating or inserting something.
 fn bent(value: Value, at: usize, how: usize) -> Value {
     fn walk(value: &mut Value, at: &mut usize, how: usize) {
         if *at == 0 {
@@ -124,7 +124,7 @@ fn bent(value: Value, at: usize, how: usize) -> Value {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 2_000, ..ProptestConfig::default() })]
 
-    /// What one reader takes the other takes, for the same value: serde's derives stand for the rest of the world.
+    /// Both decoders accept the same inputs and produce the same values. serde stands in for all other clients.
     #[test]
     fn bent_json_is_read_or_refused_as_by_serde_json(value in everything(), at in 0_usize..24, how in 0_usize..9) {
         let json = bent(serde_json::to_value(&value).unwrap(), at, how).to_string();
@@ -133,7 +133,7 @@ proptest! {
         prop_assert_eq!(ours.ok(), theirs.ok(), "{}", json);
     }
 
-    /// Any bytes are refused or read; what is read says all that stands there, so that it is written the same, but for zeros at the end.
+    /// Any bytes that decode must encode back to the same bytes, apart from trailing zeros.
     #[test]
     fn any_bytes_are_a_record_or_none(bytes in proptest::collection::vec(0_u8..8, 0..40)) {
         if let Ok(value) = from_record::<Everything>(&bytes, 1) {
@@ -144,7 +144,7 @@ proptest! {
         let _ = from_json::<Everything>(&bytes);
     }
 
-    /// A record with one byte changed is refused, or is another value; it is never the same one.
+    /// A record with one byte changed is rejected or decodes to a different value.
     #[test]
     fn a_changed_byte_is_never_passed_over(value in everything(), at in any::<proptest::sample::Index>(), by in 1_u8..) {
         let record = to_record(&value, vec![]);
@@ -193,7 +193,7 @@ proptest! {
     }
 }
 
-/// What was written by an earlier version of the code, and what the next one makes of it.
+/// A record as an earlier version of the code wrote it.
 #[derive(Encode, Decode, Clone, Debug, PartialEq)]
 struct Before {
     one: Kind,
@@ -229,7 +229,7 @@ proptest! {
         prop_assert_eq!(from_record::<Vec<After>>(&to_record(&next, vec![]), 2).unwrap(), next);
     }
 
-    /// JSON that is read says all that is written again, whatever stood between its signs and in which order.
+    /// Accepted JSON encodes back to the same content, regardless of whitespace and key order.
     #[test]
     fn json_that_is_read_is_written_as_it_was_meant(value in everything(), at in 0_usize..24, how in 0_usize..9) {
         let json = bent(serde_json::to_value(&value).unwrap(), at, how);
@@ -258,7 +258,7 @@ fn zeros_that_a_record_needs_stay() {
 fn numbers_and_texts_of_other_types_are_refused() {
     assert!(from_record::<u32>(&[0xff, 0xff, 0xff, 0xff, 0x7f], 1).is_err());
     assert!(from_record::<u64>(&[0xff; 11], 1).is_err());
-    // each number has one form, and 128 bits
+    // Each number has exactly one encoding, and at most 128 bits.
     assert!(from_record::<u64>(&[0x80, 0x00, 1], 1).is_err());
     assert!(from_record::<u64>(&[0x80], 1).is_err());
     let most = to_record(&u128::MAX, vec![]);
@@ -268,7 +268,7 @@ fn numbers_and_texts_of_other_types_are_refused() {
     assert!(from_record::<(bool, bool)>(&[2, 1], 1).is_err());
     assert!(from_record::<Kind>(&[5], 1).is_err());
     assert!(from_record::<String>(&[2, 0xff, 0xfe], 1).is_err());
-    // as many items as no record has
+    // The claimed length exceeds any real record.
     assert!(from_record::<Vec<u64>>(&[0xff, 0xff, 0xff, 0xff, 0x0f], 1).is_err());
 }
 
@@ -406,7 +406,7 @@ fn a_field_is_read_from_the_version_that_it_came_with() {
         two: two.to_vec(),
         three,
     };
-    // twice, so that what comes behind stands where it stood
+    // Use two records, to check that the second one starts at the right offset.
     let first = to_record(&[First { one: 3 }, First { one: 4 }], vec![]);
     let second = |one| Second { one, two: vec![9] };
     let second = to_record(&[second(3), second(4)], vec![]);

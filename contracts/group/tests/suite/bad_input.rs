@@ -1,6 +1,6 @@
-//! Bad input: every message and every class of it is refused by name, and changes nothing.
+//! Bad input of every kind is rejected with a specific error, and changes nothing.
 //!
-//! `Attempt::refused` compares all that the chain stores before and after; a panic of the contract fails the test.
+//! `Attempt::refused` compares the chain's whole storage before and after. A panic in the contract fails the test.
 
 mod ballots;
 mod founding;
@@ -15,7 +15,7 @@ use folkmoot_group::msg::{BallotResult, SignedBallot};
 
 use crate::world::{Group, Person, Proposal, World};
 
-/// Joe with an account, Bob with an Ethereum wallet, their group, and an open proposal.
+/// A group with an open proposal and two members: Joe has an account, and Bob has an Ethereum wallet.
 struct Pair {
     world: World,
     joe: Person,
@@ -40,7 +40,7 @@ impl Pair {
         }
     }
 
-    /// A ballot is refused for this reason, and nothing has changed.
+    /// Asserts that a ballot is rejected for this reason and changes nothing.
     #[track_caller]
     fn refuses(&self, ballot: SignedBallot, reason: &str) {
         let response = self

@@ -1,5 +1,4 @@
-//! Cells and layers: what some of a group's groups decide alone, the documents that a group adopts, and the groups that
-//! it founds.
+//! Agreements between member groups, adopted documents, and subgroups.
 
 mod admission;
 mod committee;
@@ -16,7 +15,7 @@ use crate::world::{CharterBuilder, Group, Person, Proposal, World, actions, char
 const LEAD: Seconds = Seconds::days(3);
 const FIVE_DAYS: Seconds = Seconds::days(5);
 
-/// Groups of one person each, whose representative that person is, and the union of them.
+/// A union of one-person groups, each with that person as its representative.
 struct Union {
     world: World,
     cells: Vec<(Group, Person)>,
@@ -55,7 +54,7 @@ impl Union {
         }
     }
 
-    /// A cell, from 1.
+    /// Returns a cell by its number, starting at 1.
     fn cell(&self, number: usize) -> &Group {
         &self.cells[number - 1].0
     }
@@ -64,13 +63,13 @@ impl Union {
         &self.cells[number - 1].1
     }
 
-    /// A cell's seats in the union, in order.
+    /// Returns the given cells' seats in the union, in order.
     fn seats<const N: usize>(&self, numbers: [usize; N]) -> Vec<SeatId> {
         let seat = |number| self.union.seat_of_group(self.cell(number)).seat;
         numbers.map(seat).to_vec()
     }
 
-    /// The first cell opens a proposal in the union.
+    /// Opens a proposal in the union on behalf of the first cell.
     #[track_caller]
     fn opens(&self, proposal: ProposalSpec) -> Proposal {
         self.tries_to_open(proposal).ok();
@@ -82,7 +81,7 @@ impl Union {
             .tries_to_propose_upstream(self.cell(1), &self.union, proposal)
     }
 
-    /// These cells, asked before, say this.
+    /// Casts this choice for each of these cells, which must already have been asked.
     #[track_caller]
     fn say<const N: usize>(&self, joint: &Proposal, numbers: [usize; N], choice: Choice) {
         for number in numbers {
@@ -92,7 +91,7 @@ impl Union {
         }
     }
 
-    /// All cells agree, and it is executed.
+    /// Passes a proposal with the votes of all cells, and executes it.
     #[track_caller]
     fn decides(&self, title: &str, actions: Vec<Action>) -> Proposal {
         let joint = self.opens(spec(title, actions));
@@ -113,14 +112,14 @@ impl Union {
     }
 }
 
-/// A majority of the group seats within five days.
+/// A charter that decides by a majority of the group seats within five days.
 fn union_charter() -> CharterBuilder {
     charter()
         .decides(Rule::majority(), FIVE_DAYS)
         .upstream(Rule::majority(), FIVE_DAYS)
 }
 
-/// A proposal between parties.
+/// Builds a proposal between parties.
 fn between(parties: Vec<SeatId>, title: &str, actions: Vec<Action>) -> ProposalSpec {
     ProposalSpec {
         parties,

@@ -1,4 +1,4 @@
-//! Consent: ballots and presets, resolving, versions, the fallback round, joint groups that decide by it, and that it ends.
+//! Consent rules: ballots, presets, resolving, amendments, the fallback round, joint groups, and termination.
 
 mod above;
 mod absent;
@@ -14,7 +14,7 @@ use crate::world::{CharterBuilder, Group, Person, World, charter};
 
 const DAY: Seconds = Seconds::days(1);
 
-/// Three days of deciding and two of resolving.
+/// A round with three days for deciding and two for resolving.
 fn round(rule: Rule, fallback: Fallback) -> Round {
     Round {
         resolving: Some(Resolving {
@@ -36,7 +36,7 @@ fn deciding(rule: Rule, fallback: Fallback) -> CharterBuilder {
     charter().decides_in(round(rule, fallback))
 }
 
-/// Five people: Eve has an Ethereum wallet, the others accounts.
+/// A group of five. Eve has an Ethereum wallet, and the others have accounts.
 struct Five {
     world: World,
     ann: Person,

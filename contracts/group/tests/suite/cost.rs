@@ -1,4 +1,4 @@
-//! What a vote costs, in keys and bytes of the contract's storage: the same at any text, membership and number of votes.
+//! The storage cost of a vote, in keys and bytes. It doesn't depend on the text or the number of members or votes.
 //!
 //! `cargo test --workspace --test suite cost -- --nocapture` prints the table for docs/performance.md.
 
@@ -9,9 +9,10 @@ use crate::world::{Group, Person, Proposal, Touched, World, spec};
 
 const TEXTS: [usize; 3] = [0, 10_000, 25_000];
 const MEMBERS: [usize; 3] = [3, 50, 5_000];
-/// Founding takes as many messages as it needs.
+/// Large groups are founded in several messages of this size.
 const SEATS_A_MESSAGE: usize = 200;
-/// Numbers in keys are of fixed length; in values they have their digits: of a seat, a proposal, a tally's eight parts.
+/// The tolerance in bytes. Numbers in keys have a fixed length, but those in values vary: a seat, a proposal and a
+/// tally's eight parts.
 const DIGITS: usize = 16;
 
 /// What one message read and wrote.
@@ -28,7 +29,7 @@ fn cost_of(world: &World) -> Cost {
     }
 }
 
-/// A group of so many: the first signs, the others send.
+/// Founds a group of `count` members. The first signs ballots, and the others send transactions.
 fn group_of(world: &World, count: usize) -> (Group, Vec<Person>) {
     let mut people = vec![world.ethereum("a signer")];
     people.extend(world.crowd("member", count - 1));
@@ -58,7 +59,7 @@ fn proposal_of(person: &Person, group: &Group, bytes: usize) -> Proposal {
     )
 }
 
-/// The cost of one step of a proposal, at each text and membership.
+/// The cost of each step of a proposal, for one text length and group size.
 struct Row {
     text: usize,
     members: usize,
@@ -66,13 +67,13 @@ struct Row {
     first: Cost,
     last: Cost,
     signed: Cost,
-    /// Where it passed.
+    /// Set if the proposal passed.
     execute: Option<Cost>,
 }
 
 fn measured(world: &World, group: &Group, people: &[Person], text: usize) -> Row {
     let proposal = proposal_of(&people[1], group, text);
-    // opening is what was metered last
+    // Open another proposal, so that opening is the last thing metered.
     let propose = {
         let again = proposal_of(&people[1], group, text);
         assert_ne!(again.id, proposal.id);
@@ -137,7 +138,7 @@ fn a_vote_costs_the_same_at_any_text_and_membership() {
                     "{at}: {bytes} bytes, {base} at least"
                 );
             }
-            // text alone changes nothing at all
+            // The text length makes no difference at all.
             let same_group = rows
                 .iter()
                 .find(|other| other.members == row.members)
@@ -151,14 +152,14 @@ fn a_vote_costs_the_same_at_any_text_and_membership() {
             );
         }
     }
-    // house rule: a vote never costs more than opening the proposal did
+    // A vote must never cost more than opening the proposal.
     for row in &rows {
         assert!(row.first.writes.keys <= row.propose.writes.keys);
         assert!(row.first.writes.bytes <= row.propose.writes.bytes);
     }
 }
 
-/// A step whose cost a row knows.
+/// Selects one step's cost from a row.
 type Step = fn(&Row) -> Cost;
 
 fn step(row: &Row, name: &str) -> Cost {
@@ -169,7 +170,7 @@ fn step(row: &Row, name: &str) -> Cost {
     }
 }
 
-/// The hundredth vote costs what the second does.
+/// The hundredth vote costs the same as the second.
 #[test]
 fn a_vote_costs_the_same_after_any_number_of_votes() {
     let world = World::new().without_dumps();
@@ -189,13 +190,12 @@ fn a_vote_costs_the_same_after_any_number_of_votes() {
             (cost.reads.keys, cost.writes.keys),
             (costs[0].reads.keys, costs[0].writes.keys)
         );
-        // the tally is there from the first vote on
+        // The tally is stored from the first vote on.
         assert!(cost.reads.bytes.abs_diff(costs[1].reads.bytes) <= 2 * DIGITS);
         assert!(cost.writes.bytes.abs_diff(costs[1].writes.bytes) <= DIGITS);
     }
 }
 
-/// Executing never reads the text.
 #[test]
 fn executing_never_reads_the_text() {
     let world = World::new().without_dumps();
@@ -210,7 +210,6 @@ fn executing_never_reads_the_text() {
     }
 }
 
-/// A ballot in a large batch costs what it costs alone, and no more.
 #[test]
 fn a_ballot_in_a_batch_costs_no_more_than_alone() {
     let world = World::new().without_dumps();

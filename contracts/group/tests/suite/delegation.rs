@@ -1,4 +1,4 @@
-//! Delegation: who lets whom carry its weight, what that counts for, and what it decides.
+//! Delegation: who can delegate to whom, what a delegate's ballot counts for, and how it affects outcomes.
 
 mod carrying;
 mod deciding;
@@ -12,12 +12,12 @@ use crate::world::{CharterBuilder, Group, Person, World, charter};
 
 const DAY: Seconds = Seconds::days(1);
 
-/// A majority of three days, in which delegates speak for others.
+/// A charter with a three-day majority vote and delegation.
 fn in_votes() -> CharterBuilder {
     charter().delegation(Delegating::InVotes)
 }
 
-/// The same, and ballots may change.
+/// Like `in_votes`, with revoting.
 fn revoting() -> CharterBuilder {
     in_votes().decides_in(Round {
         early_finish: false,
@@ -26,7 +26,7 @@ fn revoting() -> CharterBuilder {
     })
 }
 
-/// Five days for a joint proposal, in which a group seat takes three.
+/// A charter with five days for a joint proposal, of which a member group needs three.
 fn joint() -> CharterBuilder {
     let five_days = Seconds::days(5);
     in_votes()
@@ -34,7 +34,7 @@ fn joint() -> CharterBuilder {
         .upstream(Rule::majority(), five_days)
 }
 
-/// Five people with accounts, seats 1 to 5, and their group.
+/// A group of five people with accounts, in seats 1 to 5.
 struct Five {
     world: World,
     ann: Person,

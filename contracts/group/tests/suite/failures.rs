@@ -50,7 +50,7 @@ impl Parent {
     }
 }
 
-/// The contracts that were called.
+/// Returns the contracts that were called.
 fn called(response: &AppResponse) -> Vec<&str> {
     let executed = response.events.iter().filter(|event| event.ty == "execute");
     let attributes = executed.flat_map(|event| &event.attributes);
@@ -60,7 +60,7 @@ fn called(response: &AppResponse) -> Vec<&str> {
         .collect()
 }
 
-/// Two neighbours that can do nothing any more: opening, voting, moving on and executing neither call nor ask them.
+/// Opening, voting, advancing and executing never call or query a linked group, so broken ones can't interfere.
 #[test]
 fn two_broken_neighbours_stop_no_vote() {
     let parent = Parent::new();
@@ -86,14 +86,14 @@ fn two_broken_neighbours_stop_no_vote() {
     };
     own(ann.sends(group, &propose));
     let proposal = group.newest();
-    // asking them fails for each of them alone
+    // Asking each of them fails separately.
     proposal.fan_out().ok();
     own(ann.tries_to_vote(&proposal, Choice::Yes));
     own(proposal.moves_on());
     own(proposal.execution());
     assert_eq!(proposal.status(), Status::Executed);
     assert_eq!(world.balance(&payee), 10);
-    // and they can be removed
+    // They can also be removed.
     let removal = |child: &Group| Action::RemoveSeat {
         seat: group.seat_of_group(child).seat,
     };
@@ -101,7 +101,8 @@ fn two_broken_neighbours_stop_no_vote() {
     group.decides(&[ann], "Without them", removals);
 }
 
-/// A group that another founded, pays and sits in has no say in it: no seat, no proposal, no vote and no circle.
+/// A subgroup has no say in the group that founded it, funds it and holds a seat in it. It can't get a seat there,
+/// propose or vote.
 #[test]
 fn a_subordinate_group_has_no_vote_in_its_founder() {
     let world = World::new();
@@ -124,7 +125,7 @@ fn a_subordinate_group_has_no_vote_in_its_founder() {
     let open = ann.proposes(&founder, "Ours", vec![actions::spend(&ann.address, 1)]);
     let before = (founder.view().electorate, founder.balance());
 
-    // by its own word, by a decision, and by a call
+    // Try a direct message, a decision and a call action.
     let no = ExecuteMsg::Vote {
         proposal: open.id,
         choice: Choice::No,
@@ -145,19 +146,19 @@ fn a_subordinate_group_has_no_vote_in_its_founder() {
         proposal: Box::new(spec("Pay us", vec![])),
     };
     orchard.can_not_do(&[&ben], vec![upstream], "there is no link");
-    // the founder's seat in it is the founder's: nobody there votes for it
+    // Nobody in the subgroup can vote for the founder's seat.
     let joint = ben.proposes(&orchard, "Prune", vec![]);
     world
         .attempt(&founder.address, &orchard.address, &no)
         .refused("it votes by the roll-up");
     assert_eq!(joint.weights(), [0; 4]);
-    // and a seat in the founder would be a circle, even if the founder wanted it
+    // A seat in the founder would form a cycle, so even the founder can't grant one.
     let seat = actions::admit(orchard.seat_spec(FIVE_DAYS));
     founder.can_not_do(&[&ann], vec![seat], "3 d < internal 5 d + relay buffer 1 d");
     assert_eq!((founder.view().electorate, founder.balance()), before);
 }
 
-/// What has passed waits for its execution: no message of anybody closes it before its time.
+/// No message from anybody can close a passed proposal before its execution window ends.
 #[test]
 fn nobody_closes_what_has_passed() {
     let world = World::new();
@@ -201,8 +202,8 @@ fn nobody_closes_what_has_passed() {
     assert_eq!(world.balance(&payee), 10);
 }
 
-/// A ballot is bound to its proposal and not to a count of all that the seat signs: others may be carried before it, after
-/// it, or never.
+/// A ballot is bound to its proposal, not to a sequence number, so other ballots can be submitted before it, after it
+/// or never.
 #[test]
 fn pending_ballots_do_not_wait_for_each_other() {
     let world = World::new();
@@ -222,7 +223,7 @@ fn pending_ballots_do_not_wait_for_each_other() {
     assert_eq!(proposals[1].weights(), [0; 4]);
 }
 
-/// A seat of several signers, of whom two must agree.
+/// A seat with several signers, two of whom must agree.
 struct Attested {
     world: World,
     signers: Vec<Person>,
@@ -230,7 +231,7 @@ struct Attested {
 }
 
 impl Attested {
-    /// In a group where ballots may be changed.
+    /// Sets the seat up in a group that allows revoting.
     fn new() -> Self {
         let world = World::new();
         let ann = world.cosmos("Ann");
@@ -265,7 +266,7 @@ impl Attested {
         self.signers[0].draft(&self.proposal, choice)
     }
 
-    /// One signs this, another that: whichever ballot the two signatures are put under is refused.
+    /// Has two signers sign different drafts, and asserts that their signatures are rejected under either one.
     fn refuses_halves(&self, one: &Draft, other: &Draft) {
         let [first, second] = [&self.signers[0], &self.signers[1]];
         for content in [one, other] {
@@ -283,8 +284,7 @@ impl Attested {
     }
 }
 
-/// Signatures that were given for one ballot count for no other, however many there are: not for another choice, and not
-/// for the seat's next ballot.
+/// Signatures for one ballot never count for another, such as a different choice or the seat's next revision.
 #[test]
 fn parts_of_two_ballots_make_no_ballot() {
     let attested = Attested::new();
@@ -299,15 +299,15 @@ fn parts_of_two_ballots_make_no_ballot() {
     let both = [&signers[0], &signers[1]];
     world.carries(proposal, vec![yes.signed_by(&both)]);
     assert_eq!(proposal.weights(), [1, 0, 0, 0]);
-    // the first's signature under the ballot before, and the second's under the next
+    // The first signer signs the previous ballot, and the second signs the next one.
     let next = attested.draft(Choice::Yes);
     assert_eq!((yes.revision, next.revision), (1, 2));
     attested.refuses_halves(&yes, &next);
     assert_eq!(proposal.weights(), [1, 0, 0, 0]);
 }
 
-/// Whoever carries a ballot is nobody to the group: a member who carries another's adds nothing of their own to it, and
-/// the group's own account may not vote.
+/// The submitter of a ballot is irrelevant. A member who submits one adds none of their own rights, and a group account
+/// can't vote.
 #[test]
 fn a_carriers_own_rights_are_not_its_ballots() {
     let world = World::new();

@@ -1,5 +1,5 @@
-//! How a group decides: procedures, content, deciding, executing, members, weights, wallets, lists, upgrades, and what tools
-//! for other systems read.
+//! How a group decides: procedures, content, voting, execution, members, weights, wallets, lists, upgrades, and cw3 and
+//! cw4 compatibility.
 
 mod above;
 mod content;

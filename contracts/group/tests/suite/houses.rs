@@ -1,4 +1,4 @@
-//! Two houses: stakeholders who look at what a cell decides, may stop it, and can't force it.
+//! Oversight: a house of stakeholders reviews a cell's decisions. It can stop them, but can't force any.
 
 mod broken;
 mod ending;
@@ -23,15 +23,14 @@ use crate::world::{CharterBuilder, Group, Person, Proposal, World, actions, char
 
 /// The agreed response time.
 const WEEK: Seconds = Seconds::days(7);
-/// The window of a budget.
+/// The review window for a budget.
 const FORTNIGHT: Seconds = Seconds::days(14);
-/// The period of a veto.
+/// The voting period for a veto.
 const VETO: Seconds = Seconds::days(5);
-/// The window in which a statement of the cell is ratified.
+/// The window for ratifying the cell's state document.
 const TEN_DAYS: Seconds = Seconds::days(10);
 
-/// Everybody of the story: five stakeholders, and the seven people of the top level cell, whose budgets the stakeholders
-/// may stop within a fortnight.
+/// Five stakeholders, and a top-level cell of seven people whose budgets the stakeholders can veto within a fortnight.
 struct Partners {
     world: World,
     holders: Vec<Person>,
@@ -41,7 +40,7 @@ struct Partners {
     builder: Addr,
 }
 
-/// The stakeholders' charter: a veto takes five days and the yes of most of all seats.
+/// The stakeholders' charter, under which a veto takes five days and a majority of all seats.
 fn shg_charter() -> CharterBuilder {
     charter().procedure(
         "veto",
@@ -51,8 +50,8 @@ fn shg_charter() -> CharterBuilder {
     )
 }
 
-/// The cell's charter before it has a house: budgets above 10,000 are decided by themselves, and so is what it says of
-/// itself.
+/// The cell's charter without a house. Budgets above 10,000 and the cell's state document each have their own
+/// procedure.
 fn bare_charter() -> CharterBuilder {
     charter()
         .procedure(
@@ -69,7 +68,7 @@ fn bare_charter() -> CharterBuilder {
         )
 }
 
-/// The cell's charter: the stakeholders may stop a budget, and ratify what the cell says of itself.
+/// The cell's charter, under which the stakeholders can veto a budget and must ratify the cell's state document.
 fn tlc_charter(shg: &Group) -> CharterBuilder {
     bare_charter()
         .then("budget", refer(shg, ReviewMode::Optimistic, FORTNIGHT))
@@ -81,7 +80,7 @@ impl Partners {
         Self::with(tlc_charter, &shg_charter())
     }
 
-    /// Founds both groups, links them, and gives the cell its charter with a house.
+    /// Founds and links both groups, and amends the cell's charter to name the house.
     fn with(tlc: impl Fn(&Group) -> CharterBuilder, shg: &CharterBuilder) -> Self {
         let partners = Self::founded(shg);
         partners.link();
@@ -92,7 +91,7 @@ impl Partners {
         partners
     }
 
-    /// Both groups, without a link.
+    /// Founds both groups without linking them.
     fn founded(shg: &CharterBuilder) -> Self {
         let world = World::new();
         let holders = world.crowd("stakeholder", 5);
@@ -113,7 +112,7 @@ impl Partners {
         }
     }
 
-    /// Both decide on the link.
+    /// Has both groups decide on the link.
     fn link(&self) {
         let appoint = vec![appoint_house(&self.shg, WEEK)];
         self.tlc.decides(&self.everybody(), "Our house", appoint);
@@ -129,7 +128,7 @@ impl Partners {
         self.holders.iter().collect()
     }
 
-    /// The cell passes a budget that its house may stop.
+    /// Passes a budget that the house can veto.
     fn budget(&self, amount: u128) -> Proposal {
         let spend = vec![actions::spend(&self.builder, amount)];
         let proposal = self.tlc.passes(&self.everybody(), "A budget", spend);
@@ -137,21 +136,21 @@ impl Partners {
         proposal
     }
 
-    /// The cell passes a budget, and the notice of it is taken.
+    /// Passes a budget, and sends its notice to the house.
     fn noticed_budget(&self, amount: u128) -> Proposal {
         let proposal = self.budget(amount);
         proposal.refer().ok();
         proposal
     }
 
-    /// So many stakeholders say yes to a veto, which is then decided.
+    /// Has `count` stakeholders vote yes on a veto.
     fn agree(&self, veto: &Proposal, count: usize) {
         for holder in self.holders.iter().take(count) {
             holder.votes(veto, folkmoot_rules::Choice::Yes);
         }
     }
 
-    /// The cell passes a cell state, which its house must ratify.
+    /// Passes a cell state document, which the house must ratify.
     fn cell_state(&self, title: &str) -> Proposal {
         let adopt = vec![actions::adopt(DocumentKind::CellState, title)];
         let proposal = self.tlc.passes(&self.everybody(), title, adopt);
@@ -163,7 +162,7 @@ impl Partners {
         self.world.balance(&self.builder)
     }
 
-    /// What the cell does by its ordinary procedure.
+    /// Passes and executes actions under the cell's ordinary procedure.
     fn cell_decides(&self, actions: Vec<Action>) -> Proposal {
         self.tlc.decides(&self.everybody(), "Something", actions)
     }

@@ -1,4 +1,4 @@
-//! S1, the joint venture, figure by figure, and its variations a to m.
+//! The joint venture scenario (S1) with its exact figures, and its variations a to m.
 
 mod relaying;
 mod story;
@@ -11,13 +11,14 @@ use folkmoot_rules::{Choice, Outcome, Rule, Seconds, Signal, Status, UpstreamBal
 
 use crate::world::{CharterBuilder, Founding, Group, Person, Proposal, World, actions, charter};
 
-/// The period of a mirror in both groups, and the lead time they promise.
+/// The period of a mirror in both groups, which is also the lead time that they promise.
 const THREE_DAYS: Seconds = Seconds::days(3);
 
-/// Everybody of the story, with the joint venture founded and its treasury filled.
+/// Everybody in the scenario, with the joint venture founded and funded.
 struct Venture {
     world: World,
-    /// Of Outdoor Enthusiasts of Maine: ten with accounts, thirty with Ethereum wallets, ten who never vote here.
+    /// The members of Outdoor Enthusiasts of Maine (OEM): ten with accounts, thirty with Ethereum wallets, and ten who
+    /// never vote here.
     members: Vec<Person>,
     joe: Person,
     sam: Person,
@@ -31,7 +32,7 @@ struct Venture {
     buddies_relayer: Addr,
 }
 
-/// The charters of the story; a variation changes one.
+/// The scenario's charters. A variation changes one of them.
 struct Terms {
     oem: CharterBuilder,
     buddies: CharterBuilder,
@@ -58,7 +59,7 @@ impl Venture {
         Self::on(Terms::of_the_story())
     }
 
-    /// Founds the two groups and their committee; each decides to join and to give to it.
+    /// Founds the two groups and their committee. Each group decides to join it and contribute.
     fn on(terms: Terms) -> Self {
         let venture = Self::founded(terms);
         let Self {
@@ -68,7 +69,7 @@ impl Venture {
             ..
         } = &venture;
         let electors = venture.oem_electors();
-        // two procedures, two decisions
+        // The two actions fall under different procedures, so they need two decisions.
         oem.decides(
             &electors,
             "Join the Summer Event Committee",
@@ -79,7 +80,7 @@ impl Venture {
             "400 for the committee",
             vec![actions::contribute(committee, 400)],
         );
-        // one procedure, one decision
+        // Here one procedure covers everything, so one decision is enough.
         let [joe, sam, tony] = [&venture.joe, &venture.sam, &venture.tony];
         let joes_seat = joe.seat_in(buddies);
         let together = vec![
@@ -95,7 +96,7 @@ impl Venture {
         venture
     }
 
-    /// The groups exist, nobody has joined.
+    /// Founds the groups, without any of them joining.
     fn founded(terms: Terms) -> Self {
         let world = World::new();
         let members: Vec<Person> = (1..=50)
@@ -144,9 +145,9 @@ impl Venture {
         }
     }
 
-    /// As many of OEM as carry a decision with all fifty in mind.
+    /// Returns enough OEM members to pass a decision that counts all fifty.
     fn oem_electors(&self) -> Vec<&Person> {
-        // those with accounts first: their ballots are cheaper to make
+        // Take members with accounts first, because their ballots are cheaper to produce.
         let (cosmos, ethereum) = (self.members.iter().take(10), self.members.iter().skip(40));
         cosmos
             .chain(ethereum)
@@ -154,7 +155,7 @@ impl Venture {
             .collect()
     }
 
-    /// Joe opens the joint proposal.
+    /// Has Joe open the joint proposal.
     fn proposes_bbq(&self) -> Proposal {
         let spend = vec![actions::spend(&self.caterer, 500)];
         self.joe.proposes_upstream(
@@ -165,7 +166,7 @@ impl Venture {
         )
     }
 
-    /// Both groups agree to something, which is not executed yet.
+    /// Passes a joint proposal in both groups, without executing it.
     fn agrees(&self, title: &str, actions: Vec<folkmoot_group::action::Action>) -> Proposal {
         let joint = self
             .joe
@@ -178,17 +179,17 @@ impl Venture {
         joint
     }
 
-    /// Both groups are asked.
+    /// Asks both groups, and returns their mirrors.
     fn fans_out(&self, joint: &Proposal) -> (Proposal, Proposal) {
         joint.fan_out().ok();
         (self.oem.mirror_of(joint), self.buddies.mirror_of(joint))
     }
 
-    /// OEM votes: first those with accounts, then the signed ballots in batches of ten.
+    /// Casts OEM's votes: first from accounts, then as signed ballots in batches of ten.
     fn oem_votes(&self, mirror: &Proposal, yes: usize, no: usize) {
         let choices =
             std::iter::repeat_n(Choice::Yes, yes).chain(std::iter::repeat_n(Choice::No, no));
-        // spread, so that each kind of wallet says both
+        // Shuffle the voters, so that each kind of wallet casts both choices.
         let voters: Vec<_> = (0..self.members.len())
             .map(|place| &self.members[place * 7 % 50])
             .collect();
@@ -223,7 +224,7 @@ impl Venture {
             .unwrap()
     }
 
-    /// Swim Buddies vote in this order: Joe, Bob, Sam, Tony.
+    /// Casts the Swim Buddies' votes in this order: Joe, Bob, Sam, Tony.
     fn buddies_vote(&self, mirror: &Proposal, choices: &[Choice]) {
         let order = [&self.joe, &self.bob, &self.sam, &self.tony];
         for (person, choice) in order.into_iter().zip(choices) {
@@ -231,7 +232,7 @@ impl Venture {
         }
     }
 
-    /// What the treasuries hold: committee, OEM, Swim Buddies, and the caterer.
+    /// Returns the balances of the committee, OEM, Swim Buddies and the caterer.
     fn purses(&self) -> [u128; 4] {
         let caterer = self.world.balance(&self.caterer);
         [
@@ -250,7 +251,7 @@ fn committee_of(world: &World, oem: &Group, buddies: &Group) -> Founding {
         .group_seat(buddies, THREE_DAYS)
 }
 
-/// What a group's vote came to in the joint proposal.
+/// Returns a group's vote as recorded in the joint proposal.
 fn upstream_vote(joint: &Proposal, group: &Group) -> Option<(UpstreamBallot, bool)> {
     let seat = joint.group.seat_of_group(group).seat;
     match joint.ballot_of(seat)?.cast {

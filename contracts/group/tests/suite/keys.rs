@@ -1,9 +1,9 @@
-//! The keys of the contract's records.
+//! The storage keys of the contract's records.
 
 use std::fs;
 use std::path::Path;
 
-/// The keys that the sources of a folder give to records.
+/// Collects the one-letter storage keys declared in a source folder.
 fn keys(folder: &Path, found: &mut Vec<char>) {
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
@@ -21,7 +21,7 @@ fn keys(folder: &Path, found: &mut Vec<char>) {
     }
 }
 
-/// Two kinds of records under one key would be read as each other.
+/// Two kinds of record under one key would be decoded as each other. The table in `storage.rs` must list each key once.
 #[test]
 fn no_two_records_have_the_same_key_and_the_table_has_all() {
     let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");

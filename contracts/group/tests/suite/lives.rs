@@ -1,9 +1,9 @@
-//! Random lives of a cell that decides by consent, has a house, offices, an allowance, subgroups and perhaps a sunset, and
-//! sits and stakes with a sister in a union whose groups may agree as parties. Nothing is foretold here, unlike in
-//! `machine`: anybody tries anything, and after each step what must hold whatever happened is held against what the
-//! contracts say.
+//! Random scenarios for a cell that decides by consent and has a house, offices, an allowance, subgroups and perhaps a
+//! sunset. With a sister group, it has a seat and a stake in a union whose members can make agreements as parties.
+//! Unlike `machine`, this predicts nothing: anybody tries anything, and the invariants are checked after each step.
 //!
-//! Deterministic. `FOLKMOOT_MACHINE_SEED` and `FOLKMOOT_MACHINE_CASES` choose other lives and more of them.
+//! The scenarios are deterministic. `FOLKMOOT_MACHINE_SEED` and `FOLKMOOT_MACHINE_CASES` change the seed and their
+//! number.
 
 mod check;
 mod founding;
@@ -28,13 +28,13 @@ const PLAYS: Plays = Plays {
     shrinks: 200,
 };
 
-/// The groups, by their places.
+/// Indexes into the list of groups.
 const CELL: usize = 0;
 const HOUSE: usize = 1;
 const SISTER: usize = 2;
 const UNION: usize = 3;
 
-/// A payment that a proposal makes if it is executed, to an account of its own.
+/// A payment that a proposal makes if it is executed, to an account used for nothing else.
 struct Payment {
     group: usize,
     proposal: ProposalId,
@@ -44,31 +44,31 @@ struct Payment {
 
 type Tale = crate::world::Tale<String>;
 
-/// Everybody, and what has been seen.
+/// The state of one scenario: its people and groups, and what has been observed.
 struct Lives {
     world: World,
     people: Vec<Person>,
     groups: Vec<Group>,
     payments: Vec<Payment>,
-    /// Proposals that may take the guard away, and were opened while the house looked at the cell.
+    /// Proposals that could remove the guard, and that opened while the house reviewed the cell.
     unguarding: Vec<ProposalId>,
     /// Whether the cell had a house after the last step.
     linked: bool,
-    /// Whether a house let somebody go in this step.
+    /// Whether a house released a group in this step.
     let_go: bool,
-    /// The codes that it may move between, and the one that its last executed upgrade named.
+    /// The code ids that the cell can upgrade between. `code` is the one from its latest executed upgrade.
     codes: [u64; 2],
     code: u64,
-    /// What calls sent, to a contract that takes coins.
+    /// A contract that accepts coins. `sent` is the total that call actions sent to it.
     shop: Addr,
     sent: u128,
-    /// What was spent without a vote: when, and how much.
+    /// The time and amount of each allowance payment.
     allowed: Vec<(u64, u128)>,
     soup: Addr,
     heir: Addr,
     minted: u128,
     sunset: Option<u64>,
-    /// Where each proposal ended.
+    /// The final status of each ended proposal.
     ended: BTreeMap<(usize, ProposalId), Status>,
     tale: Tale,
 }
@@ -79,7 +79,7 @@ impl Lives {
     }
 }
 
-/// How a tale tells that a proposal did something.
+/// Returns the coverage label for an executed action.
 fn did(action: &str) -> String {
     format!("did {action}")
 }
@@ -100,7 +100,7 @@ fn random_lives_keep_what_must_hold() {
     let plays = PLAYS.or_as_chosen();
     let story = (proptest::bool::ANY, vec(step(), STEPS));
     let tale = plays.play(&story, |(ends, steps)| live_through(ends, &steps));
-    // a property that nothing reaches proves nothing
+    // The property proves nothing unless the scenarios reach each of these cases.
     let seen = steps::REACHED.into_iter().chain(check::REACHED);
     let done = proposing::to_be_done().into_iter().map(|name| did(&name));
     for what in seen.map(String::from).chain(done) {

@@ -1,9 +1,9 @@
-//! The state machine: random groups over groups of groups, with random charters, live through random stories. Each step
-//! is played on the real contract and in a slow model that adds nothing up; both must refuse the same things, and after
-//! each step the invariants in docs/development/invariants.md must hold.
+//! Model-based tests: random hierarchies of groups with random charters run random scenarios. Each step runs on the
+//! real contract and in a slow model that keeps no running totals. Both must reject the same steps, and the invariants
+//! in docs/development/invariants.md must hold after each one.
 //!
-//! Deterministic. `FOLKMOOT_MACHINE_SEED` and `FOLKMOOT_MACHINE_CASES` choose other stories and more of them; the seed
-//! is printed, and a failing story is shrunk.
+//! The scenarios are deterministic. `FOLKMOOT_MACHINE_SEED` and `FOLKMOOT_MACHINE_CASES` change the seed and their
+//! number. The seed is printed, and a failing scenario is shrunk.
 
 mod acting;
 mod ballots;
@@ -36,7 +36,7 @@ fn random_stories_keep_every_invariant() {
     let plays = PLAYS.or_as_chosen();
     let story = (setup(), vec(step(), STEPS));
     let tale = plays.play(&story, |(setup, steps)| live_through(&setup, &steps));
-    // a property that nothing reaches proves nothing
+    // The property proves nothing unless the scenarios reach each of these cases.
     for what in [
         "opened",
         "voted",
@@ -69,7 +69,7 @@ fn random_stories_keep_every_invariant() {
     }
 }
 
-/// The model's own counting, on a case that can be checked by hand.
+/// Checks the model's own counting on a case small enough to verify by hand.
 #[test]
 fn the_model_counts_by_the_book() {
     let mut play = Play::new();

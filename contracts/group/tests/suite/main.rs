@@ -1,6 +1,7 @@
-//! The group contract, told from outside: groups, people and joint groups on a chain in memory.
+//! Black-box tests of the group contract, with people, groups and joint groups on an in-memory chain.
 //!
-//! One binary, so that linking happens once. `world` speaks in verbs, so that a test reads as its story does.
+//! They form one binary, so that it is linked only once. `world` provides helpers that let a test read like its
+//! scenario.
 
 #![expect(
     clippy::unwrap_used,

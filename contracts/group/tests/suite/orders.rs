@@ -1,4 +1,4 @@
-//! Orders: whatever a seat may do by transaction, it may do by a signed order that anybody carries.
+//! Orders: a seat can sign anything that it could send by transaction, and anybody can submit it.
 
 mod acts;
 mod concerns;
@@ -14,7 +14,7 @@ use crate::world::{CharterBuilder, Group, Person, World, charter, spec};
 
 const LEAD: Seconds = Seconds::days(3);
 
-/// A member with a key that sends no transactions, seat 1, and two with accounts.
+/// A group of three. The member in seat 1 has a key that only signs, and the other two have accounts.
 struct Lodge {
     world: World,
     key: Key,

@@ -1,4 +1,5 @@
-//! Records as they stand in the store. Groups keep theirs for years: what this code writes, the next must read.
+//! The exact bytes of stored records. Groups keep their records for years, so later code must read what this code
+//! writes.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -13,7 +14,7 @@ use crate::world::{Group, World, actions, charter, spec};
 
 const DAY: Seconds = Seconds::days(1);
 
-/// Two groups in which most kinds of seats, links, proposals and ballots are found.
+/// Builds two groups that contain most kinds of seats, links, proposals and ballots.
 fn story() -> [Group; 2] {
     let world = World::new();
     let [ann, ben, cleo, dan, phone, tablet] =
@@ -94,7 +95,7 @@ fn story() -> [Group; 2] {
     [town, union]
 }
 
-/// A group's records, one a line: its key, and what it holds in hexadecimal digits.
+/// Returns a group's records, one per line: the key, then the value in hex.
 fn records(group: &Group) -> String {
     let mut lines = String::new();
     group.world().app(|app| {
@@ -106,8 +107,8 @@ fn records(group: &Group) -> String {
     lines
 }
 
-/// A record that is written otherwise is one that groups have already, and that is read wrongly. What is new comes last in
-/// its record and says since which version, `#[wire(since = 3)]`.
+/// If a record's encoding changes, existing groups' records would be misread. Append new fields at the end, and mark
+/// them with their version, as in `#[wire(since = 3)]`.
 #[test]
 fn records_are_written_as_they_were() {
     let found: String = story().iter().map(records).collect();

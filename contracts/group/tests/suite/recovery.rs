@@ -69,7 +69,7 @@ impl Club {
         self.group.can_not_do(&self.voters(), vec![action], reason);
     }
 
-    /// Ann names her code, and these guardians, and the notice passes.
+    /// Sets Ann's recovery code and these guardians, and waits out the notice.
     fn with_plan(self, guardians: &[u32]) -> Self {
         let plan = plan(guardians, Some(&self.code));
         self.old.sends(&self.group, &plan).ok();

@@ -1,5 +1,5 @@
-//! Roles: who holds them and for how long, by decision, acclamation and in turn; what they decide, propose and spend; and
-//! what seats of each standing may do.
+//! Roles: how they are filled and for how long, what their holders can decide, propose and spend, and what each
+//! standing allows.
 
 mod acclaiming;
 mod charters;

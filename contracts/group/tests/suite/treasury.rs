@@ -1,5 +1,5 @@
-//! The treasury: whose money is where. A balance is the common fund, free stakes, pools of cycles, claims and deposits, at
-//! every step; nothing is created, lost or moved by accounting.
+//! The treasury. The balance always equals the common fund plus free stakes, cycle pools, claims and deposits.
+//! Accounting never creates, loses or moves money.
 
 mod claims;
 mod cycles;
@@ -18,7 +18,7 @@ use folkmoot_rules::Seconds;
 
 use crate::world::{Group, Person, World, charter, open_cycle};
 
-/// A cell of three people, in which five stakeholders have observer seats with a stake.
+/// A cell of three people, with five stakeholders in observer seats.
 struct Cell {
     world: World,
     team: Vec<Person>,
@@ -50,7 +50,7 @@ impl Cell {
         }
     }
 
-    /// Each stakeholder has put 10,000 in and pledged 6,000 of it.
+    /// Sets up a cell in which each stakeholder has staked 10,000 and pledged 6,000 of it.
     fn pledged() -> Self {
         let cell = Self::new();
         for person in &cell.stakeholders {
@@ -60,7 +60,7 @@ impl Cell {
         cell
     }
 
-    /// The pledges are the pool of cycle 1; its end.
+    /// Opens cycle 1 with those pledges, and also returns when it ends.
     fn in_a_cycle() -> (Self, u64) {
         let cell = Self::pledged();
         let ends_at = cell.opens_cycle();

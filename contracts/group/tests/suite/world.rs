@@ -1,4 +1,4 @@
-//! A chain in memory with people and groups on it. Each message has a block of its own unless a test says otherwise.
+//! An in-memory chain with people and groups. Each message gets its own block unless a test says otherwise.
 
 mod charters;
 mod delegations;
@@ -39,26 +39,25 @@ pub use puppet::{PuppetMsg, puppet};
 pub use treasury::{Funds, open_cycle, spend_from_pool};
 pub use trio::Trio;
 
-/// The chain's id.
 pub const CHAIN: &str = "folkmoot-local-1";
-/// The chain's coin.
+/// The chain's native denomination.
 pub const DENOM: &str = "ustake";
-/// When the world begins, unix seconds.
+/// The time of the first block, in Unix seconds.
 pub const GENESIS: u64 = 1_800_000_000;
-/// The bytes that the group's code is known by.
+/// The bytes from which the group code's checksum is computed.
 pub const CODE: &[u8] = b"folkmoot-group";
 
-/// The coins of a sum.
+/// Returns an amount as coins of the native denomination.
 pub fn money(amount: u128) -> Vec<Coin> {
     coins(amount, DENOM)
 }
 
-/// The amount of a coin.
+/// Returns a coin's amount.
 pub fn units(coin: &Coin) -> u128 {
     Uint128::try_from(coin.amount).unwrap().u128()
 }
 
-/// A chain in memory. Clones are handles of the same chain.
+/// An in-memory chain. Clones are handles to the same chain.
 #[derive(Clone)]
 pub struct World(Rc<Inner>);
 
@@ -72,11 +71,11 @@ struct Inner {
     founded: Cell<u64>,
 }
 
-/// All that the chain stores.
+/// A snapshot of the chain's whole storage.
 pub type Dump = Vec<Record>;
 
 impl World {
-    /// A chain on which nothing has happened yet.
+    /// Creates an empty chain.
     pub fn new() -> Self {
         let mut app = AppBuilder::new()
             .with_api(MockApi::default().with_prefix("wasm"))
@@ -100,44 +99,44 @@ impl World {
         }))
     }
 
-    /// The code that groups run.
+    /// Returns the code id that groups run.
     pub fn code(&self) -> u64 {
         self.0.code
     }
 
-    /// Stores the group's code once more, under a checksum made of these bytes.
+    /// Stores another copy of the group code, with a checksum computed from these bytes.
     pub fn store_group_code(&self, checksum_of: &[u8]) -> u64 {
         let code = Metered::new(group_code(checksum_of), self.0.meter.clone());
         self.0.app.borrow_mut().store_code(Box::new(code))
     }
 
-    /// What the group contracts read and wrote.
+    /// Returns the meter of the group contracts' storage accesses.
     pub fn meter(&self) -> &Meter {
         &self.0.meter
     }
 
-    /// Compares no dumps from here on: for tests that make thousands of steps or seats.
+    /// Turns off storage snapshots, which are too slow for tests with thousands of steps or seats.
     pub fn without_dumps(self) -> Self {
         self.0.dumps.set(false);
         self
     }
 
-    /// The chain's application, for what has no verb.
+    /// Gives direct access to the app, for anything that has no helper.
     pub fn app<T>(&self, use_it: impl FnOnce(&mut App) -> T) -> T {
         use_it(&mut self.0.app.borrow_mut())
     }
 
-    /// Unix seconds of the block in the making.
+    /// Returns the current block's time, in Unix seconds.
     pub fn now(&self) -> u64 {
         self.0.app.borrow().block_info().time.seconds()
     }
 
-    /// Height of the block in the making.
+    /// Returns the current block's height.
     pub fn height(&self) -> Height {
         Height(self.0.app.borrow().block_info().height)
     }
 
-    /// Both.
+    /// Returns the current block's time and height.
     pub fn moment(&self) -> Moment {
         Moment {
             at: self.now(),
@@ -145,7 +144,7 @@ impl World {
         }
     }
 
-    /// Lets time pass, and begins a block.
+    /// Advances the time, and starts a new block.
     pub fn advance(&self, time: Seconds) {
         self.app(|app| {
             app.update_block(|block| {
@@ -155,7 +154,7 @@ impl World {
         });
     }
 
-    /// Lets time pass until an instant, and begins a block.
+    /// Advances the time to an instant, and starts a new block.
     pub fn advance_to(&self, instant: u64) {
         let now = self.now();
         assert!(
@@ -165,7 +164,7 @@ impl World {
         self.advance(Seconds(instant - now));
     }
 
-    /// Does all of this in the block in the making.
+    /// Runs all messages of `story` in the current block.
     pub fn in_one_block<T>(&self, story: impl FnOnce() -> T) -> T {
         self.begin_block();
         let told = story();
@@ -173,34 +172,34 @@ impl World {
         told
     }
 
-    /// From here on all messages go into the block in the making.
+    /// Puts all following messages into the current block.
     pub fn begin_block(&self) {
         self.0.one_block.set(true);
     }
 
-    /// The block is made; from here on each message has its own again.
+    /// Ends the block. Each following message gets its own block again.
     pub fn end_block(&self) {
         self.0.one_block.set(false);
         self.advance(Seconds::ZERO);
     }
 
-    /// A new account without a person, by its name.
+    /// Returns the address of a named account that has no `Person`.
     pub fn account(&self, name: &str) -> Addr {
         account_address(name)
     }
 
-    /// The number of the next group, which makes its address.
+    /// Returns the next group's number, which determines its address.
     fn next_salt(&self) -> u64 {
         self.0.founded.set(self.0.founded.get() + 1);
         self.0.founded.get()
     }
 
-    /// Creates coins.
+    /// Mints coins of the native denomination.
     pub fn mint(&self, to: &Addr, amount: u128) {
         self.mint_coins(to, money(amount));
     }
 
-    /// Creates coins of any kind.
+    /// Mints coins of any denomination.
     pub fn mint_coins(&self, to: &Addr, amount: Vec<Coin>) {
         let mint = BankSudo::Mint {
             to_address: to.to_string(),
@@ -209,12 +208,12 @@ impl World {
         self.app(|app| app.sudo(SudoMsg::Bank(mint))).unwrap();
     }
 
-    /// What an account holds of the chain's coin.
+    /// Returns an account's balance in the native denomination.
     pub fn balance(&self, of: &Addr) -> u128 {
         units(&self.0.app.borrow().wrap().query_balance(of, DENOM).unwrap())
     }
 
-    /// Sends coins past every contract.
+    /// Sends coins directly through the bank.
     pub fn send_coins(&self, from: &Addr, to: &Addr, amount: u128) -> Attempt {
         self.attempt_msg(
             from,
@@ -226,7 +225,7 @@ impl World {
         )
     }
 
-    /// All that the chain stores.
+    /// Takes a snapshot of the chain's whole storage.
     pub fn dump(&self) -> Dump {
         self.0
             .app
@@ -274,7 +273,7 @@ impl World {
         }
     }
 
-    /// Instantiates a contract that is not a group: it does what it is told to.
+    /// Instantiates a contract that is not a group, and that sends whatever it is told to.
     pub fn puppet(&self, name: &str) -> Addr {
         let code = self.0.puppet_code;
         let creator = self.account("puppeteer");
@@ -285,7 +284,7 @@ impl World {
         made.unwrap()
     }
 
-    /// Lets a puppet send messages.
+    /// Has a puppet send messages.
     pub fn puppet_sends(&self, puppet: &Addr, messages: Vec<CosmosMsg>) -> Attempt {
         self.attempt_raw(
             &self.account("puppeteer"),
@@ -295,13 +294,13 @@ impl World {
         )
     }
 
-    /// Lets a puppet call a group.
+    /// Has a puppet call a group.
     pub fn puppet_calls(&self, puppet: &Addr, group: &Addr, msg: &ExecuteMsg) -> Attempt {
         self.puppet_sends(puppet, vec![call(group, msg)])
     }
 }
 
-/// A call as a message.
+/// Builds a message that calls a contract.
 pub fn call<M: Serialize>(contract: &Addr, msg: &M) -> CosmosMsg {
     WasmMsg::Execute {
         contract_addr: contract.to_string(),
@@ -311,7 +310,7 @@ pub fn call<M: Serialize>(contract: &Addr, msg: &M) -> CosmosMsg {
     .into()
 }
 
-/// The group's code under a checksum made of these bytes.
+/// Wraps the group code, with a checksum computed from these bytes.
 fn group_code(checksum_of: &[u8]) -> Box<dyn cw_multi_test::Contract<cosmwasm_std::Empty>> {
     Box::new(
         ContractWrapper::new(contract::execute, contract::instantiate, contract::query)
@@ -321,12 +320,12 @@ fn group_code(checksum_of: &[u8]) -> Box<dyn cw_multi_test::Contract<cosmwasm_st
     )
 }
 
-/// The checksum of code.
+/// Returns the checksum computed from these bytes.
 pub fn checksum(of: &[u8]) -> HexBinary {
     HexBinary::from(Checksum::generate(of).as_slice())
 }
 
-/// A message that was sent: it may have been refused.
+/// The result of sending a message, which may have been rejected.
 #[must_use = "say whether it goes well"]
 pub struct Attempt {
     result: Result<AppResponse, String>,
@@ -334,7 +333,7 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    /// It goes well.
+    /// Asserts that the message succeeded.
     #[track_caller]
     pub fn ok(self) -> AppResponse {
         match self.result {
@@ -343,7 +342,7 @@ impl Attempt {
         }
     }
 
-    /// It is refused for this reason, and nothing has changed anywhere.
+    /// Asserts that the message was rejected for this reason and changed nothing.
     #[track_caller]
     pub fn refused(self, reason: &str) {
         match self.result {
@@ -358,20 +357,20 @@ impl Attempt {
         }
     }
 
-    /// It goes well and changes nothing.
+    /// Asserts that the message succeeded and changed nothing.
     #[track_caller]
     pub fn ok_without_change(self) -> AppResponse {
         assert!(!self.changed, "changed something");
         self.ok()
     }
 
-    /// The outcome, for a test that expects either.
+    /// Returns the result, for a test that accepts either.
     pub fn outcome(self) -> Result<AppResponse, String> {
         self.result
     }
 }
 
-/// What the contract itself said, without the layers that the test chain wraps around it.
+/// Extracts the contract's own error from the layers that the test chain wraps around it.
 fn innermost(error: &str) -> String {
     let mut told = String::new();
     for line in error.lines() {
@@ -388,9 +387,9 @@ fn innermost(error: &str) -> String {
     told
 }
 
-/// The response with the contract's own data.
+/// Replaces the response's protobuf-wrapped data with the contract's own data.
 fn unwrapped_data(mut response: AppResponse) -> AppResponse {
-    // a field of bytes with number 1: tag, length as a varint, content
+    // The data is in field 1: a tag, a varint length, and the bytes.
     response.data = response.data.and_then(|data| {
         let bytes = data.as_slice();
         let (tag, mut rest) = bytes.split_first()?;

@@ -1,5 +1,5 @@
-//! What a group tells above, for every pair of a rule below and a rule above: a table written by hand from the words of the
-//! design, and a tiny model of them that every small group is held against.
+//! How a parent counts a member group's vote, for every pair of their rules. This checks a table of expected results,
+//! and compares every small group with a tiny model.
 
 use folkmoot_rules::{
     BallotOptions, Base, Choice, Consent, Count, Counted, Electorate, Measure, Outcome,
@@ -8,7 +8,7 @@ use folkmoot_rules::{
 };
 
 const SPLIT: Translation = Translation::Split {};
-/// What the seat weighs in the group above: no multiple of any group's size, so that remainders matter.
+/// The seat's weight in the parent. It is not a multiple of any group's size, so that remainders matter.
 const WEIGHT: u64 = 7;
 
 const fn spoken(threshold_missed: ThresholdMissed, no_quorum: QuorumMissed) -> Translation {
@@ -18,7 +18,8 @@ const fn spoken(threshold_missed: ThresholdMissed, no_quorum: QuorumMissed) -> T
     }
 }
 
-/// A group's ballots, a seat a letter: yes, no, abstain, aside, block, x left, - silent. The first opened the proposal.
+/// A group's ballots, one letter per seat: `y` yes, `n` no, `a` abstain, `s` stand aside, `b` block, `x` left, `-`
+/// silent. The first seat is the proposer.
 #[derive(Clone, Debug)]
 struct Below {
     seats: Vec<(u64, char)>,
@@ -67,7 +68,7 @@ impl Below {
         tally
     }
 
-    /// What these letters weigh, or how many seats they are.
+    /// Sums the weights of the seats with these letters, or counts the seats.
     fn sum(&self, letters: &str, in_seats: bool) -> u128 {
         let these = self.seats.iter().filter(|seat| letters.contains(seat.1));
         these
@@ -75,7 +76,7 @@ impl Below {
             .sum()
     }
 
-    /// What the group above counts for it, as (weight, seats), in parts of yes, no, abstain, not cast, block.
+    /// Returns what the parent counts, as (weight, seats), each split into yes, no, abstain, not cast and block.
     fn counted(
         &self,
         rule: &Rule,
@@ -105,7 +106,7 @@ impl Below {
     }
 }
 
-/// The place of a word among the parts: of a threshold as it is, of a consent a no blocks.
+/// Returns a signal's index among the parts. Under a consent rule, a no is a block.
 fn place(signal: Signal, above: BallotOptions) -> usize {
     match (signal, above) {
         (Signal::Yes, _) => 0,
@@ -136,7 +137,7 @@ fn three_quarters_of(count: Count) -> Rule {
     })
 }
 
-/// A consent that all must answer, without blocks, and with abstaining or without.
+/// Builds a consent rule that everybody must answer and that tolerates no block, with or without abstentions.
 fn all_answer(abstain: bool) -> Rule {
     Rule::Consent(Consent {
         max_objections: 0,
@@ -149,8 +150,8 @@ fn all_answer(abstain: bool) -> Rule {
     })
 }
 
-/// By hand. Each row: the rule below, the ballots, and then what is counted above: by consensus, in a circle, by a
-/// threshold of seats; first of a group that speaks with one voice, then of one that splits.
+/// Each row has the member group's rule, its ballots, and what the parent counts under consensus, a circle and a
+/// threshold of seats. The first result is for a group that votes as one, and the second for a group that splits.
 #[test]
 fn every_pair_of_rules_by_hand() {
     let majority = Rule::majority();
@@ -158,13 +159,13 @@ fn every_pair_of_rules_by_hand() {
     let circle = Rule::sociocratic_circles();
     let quarters = three_quarters_of(Count::Weight);
     let table = [
-        // passed: yes everywhere
+        // A passed mirror is a yes everywhere.
         (majority, "yyn", ["yes yes yes", "yes yes yes"]),
         (quarters, "yyyn", ["yes yes yes", "yes yes yes"]),
         (circle, "yyy-", ["yes yes yes", "yes yes yes"]),
-        // passed over one block: more said yes than no
+        // Passed over one block, with more yes than no.
         (minus_one, "yyyb", ["yes yes yes", "yes yes yes"]),
-        // blocked: a no, and so a block, however many said yes; only a count of seats asks where they stand
+        // A blocked mirror is a no, and so a block, however many said yes. Only a count of seats looks at the shares.
         (circle, "yyyb", ["block block no", "block block yes"]),
         (
             Rule::consensus(),
@@ -193,7 +194,7 @@ fn every_pair_of_rules_by_hand() {
             "yyyb",
             ["block block no", "block block yes"],
         ),
-        // the threshold missed: abstaining, and not cast where nobody can abstain
+        // A missed threshold is an abstention, or not cast where abstaining isn't possible.
         (
             quarters,
             "yyn",
@@ -219,13 +220,13 @@ fn every_pair_of_rules_by_hand() {
             "yss",
             ["abstain not_cast abstain", "abstain not_cast yes"],
         ),
-        // rejected with yes ≤ no: a no
+        // A rejection with yes ≤ no is a no.
         (majority, "ynn", ["block block no", "block block no"]),
         (majority, "yn", ["block block no", "block block abstain"]),
         (quarters, "yynn", ["block block no", "block block abstain"]),
         (minus_one, "yaab", ["block block no", "block block abstain"]),
         (minus_one, "aaab", ["block block no", "block block no"]),
-        // rejected with neither yes nor no: abstaining
+        // A rejection with neither yes nor no is an abstention.
         (
             majority,
             "aaa",
@@ -236,7 +237,7 @@ fn every_pair_of_rules_by_hand() {
             "aas",
             ["abstain not_cast abstain", "abstain not_cast abstain"],
         ),
-        // no quorum: not cast, whatever was said
+        // Without a quorum, the vote is not cast, whatever the ballots say.
         (
             majority,
             "y--",
@@ -280,7 +281,7 @@ fn every_pair_of_rules_by_hand() {
     }
 }
 
-/// Weight is split by how the members voted, whatever the outcome; with the quorum missed none of it is cast.
+/// The weight is split as the members voted, whatever the outcome. Without a quorum, none of it is cast.
 #[test]
 fn a_threshold_above_splits_the_weight_by_hand() {
     let table = [
@@ -313,7 +314,8 @@ fn a_threshold_above_splits_the_weight_by_hand() {
     }
 }
 
-/// The rules below: thresholds on both bases in all counts, consents with and without what they can ask.
+/// Returns the member group's rules: thresholds for every base and count, and consent rules with and without each
+/// option.
 fn rules_below() -> Vec<Rule> {
     let mut rules = vec![
         Rule::consensus(),
@@ -338,7 +340,7 @@ fn rules_below() -> Vec<Rule> {
     rules
 }
 
-/// All ballots of so many seats.
+/// Returns every combination of ballots for this many seats.
 fn all_ballots(letters: &str, seats: usize) -> Vec<String> {
     let mut all = vec![String::new()];
     for _ in 0..seats {
@@ -348,7 +350,7 @@ fn all_ballots(letters: &str, seats: usize) -> Vec<String> {
     all
 }
 
-/// The design's words on an outcome, by a group that does not split.
+/// The model's signal for an outcome, from a group that doesn't split.
 fn word(
     below: &Below,
     rule: &Rule,
@@ -380,7 +382,7 @@ fn word(
     }
 }
 
-/// Largest remainder; equal remainders to not cast, abstain, no, yes in this order.
+/// Divides by largest remainder. Ties go to not cast, abstain, no and yes, in that order.
 fn divided(below: &Below) -> [u128; 5] {
     let all = below.sum("ynasbx-", false);
     let shares = ["x-", "as", "nb", "y"].map(|letters| below.sum(letters, false));
@@ -396,7 +398,7 @@ fn divided(below: &Below) -> [u128; 5] {
     [parts[3], parts[2], parts[1], parts[0], 0]
 }
 
-/// Where a split seat stands in a count of seats.
+/// Returns the side that a split seat takes in a count of seats.
 fn stand(below: &Below) -> Signal {
     match below.sum("y", false).cmp(&below.sum("nb", false)) {
         std::cmp::Ordering::Greater => Signal::Yes,

@@ -1,4 +1,4 @@
-//! Who is not waited for, every case of it.
+//! Every case of whether a seat can be counted as absent.
 
 use folkmoot_rules::{
     Choice, Counted, Electorate, Heard, NotAbsent, Outcome, Place, Rule, Tally, Voter,
@@ -33,7 +33,7 @@ fn only_who_left_and_is_still_waited_for_is_absent() {
     assert_eq!(NotAbsent::StillASeat.as_str(), "it is still a seat");
 }
 
-/// What a delegate said for a seat that left counts as it is, and is waited for no more.
+/// A delegate's vote for a departed seat becomes final, and the seat is no longer waited for.
 #[test]
 fn a_carried_word_becomes_the_last() {
     let electorate = Electorate {

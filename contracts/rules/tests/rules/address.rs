@@ -2,7 +2,7 @@
 
 use folkmoot_rules::{AddressError, ethereum_account};
 
-/// The examples of EIP-55.
+/// The examples from EIP-55.
 const CHECKED: [&str; 8] = [
     "0x52908400098527886E0F7030069857D2E4169EE7",
     "0x8617E340B3D01FA5F11F306F4090FD50E238070D",
@@ -25,7 +25,7 @@ fn letters_of_both_cases_are_a_checksum() {
     }
 }
 
-/// Whichever letter's case is changed, it is noticed and the right form is told.
+/// Changing the case of any letter is detected, and the error gives the correct form.
 #[test]
 fn every_letter_is_checked() {
     for text in &CHECKED[4..] {

@@ -108,7 +108,7 @@ fn what_javascript_reads_inexactly_is_refused() {
     }
 }
 
-/// A map that says the same key twice.
+/// A map that serialises the same key twice.
 struct Twice;
 
 impl Serialize for Twice {
@@ -157,7 +157,6 @@ proptest! {
         prop_assert_eq!(canonical_json(&read).unwrap(), once);
     }
 
-    /// The order in which members are given does not matter.
     #[test]
     fn order_does_not_matter(members in prop::collection::vec((any::<String>(), 0_u8..9), 0..8)) {
         struct Given(Vec<(String, u8)>);

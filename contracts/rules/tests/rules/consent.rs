@@ -1,4 +1,4 @@
-//! Consent rules: told as a table, and held against the slow model.
+//! Consent rules, checked with a table and against the slow model.
 
 use folkmoot_rules::{
     BallotOptions, Choice, Consent, Counted, Electorate, Outcome, Preset, QuorumMissed, Ratio,
@@ -12,8 +12,8 @@ use serde_json::json;
 use crate::model::consent::{self as model, Did, Seat};
 use crate::properties::config;
 
-/// A seat a letter: yes, abstain, aside, block, B the block of a seat that is to be expelled, x absent, - silent. The
-/// first opened the proposal.
+/// Parses one letter per seat: `y` yes, `a` abstain, `s` stand aside, `b` block, `B` a block by a seat being expelled,
+/// `x` absent, `-` silent. The first seat is the proposer.
 fn seats(told: &str) -> Vec<Seat> {
     let seat = |letter| {
         let chose = |choice| Some(Did::Chose(choice));
@@ -50,7 +50,7 @@ fn at_end(rule: Consent, told: &str) -> Outcome {
 fn presets_decide_as_their_words_say() {
     use Outcome::{Blocked, NoQuorum, Passed, Rejected};
     let table = [
-        // consensus: quorum, somebody says yes, nobody blocks
+        // Consensus needs a quorum, at least one yes, and no block.
         (Preset::Consensus, "yyy--", Passed),
         (Preset::Consensus, "yy---", NoQuorum),
         (Preset::Consensus, "yaa--", Passed),
@@ -60,9 +60,9 @@ fn presets_decide_as_their_words_say() {
         (Preset::Consensus, "sssss", Rejected),
         (Preset::Consensus, "-----", NoQuorum),
         (Preset::Consensus, "xxxxx", NoQuorum),
-        // quorum first: a block of one among silence blocks nothing
+        // The quorum comes first, so a lone block among silent seats blocks nothing.
         (Preset::Consensus, "b----", NoQuorum),
-        // consensus minus one: more than half of all say yes, at least four seats
+        // Consensus minus one needs a yes from more than half of all seats, and at least four seats.
         (Preset::ConsensusMinusOne, "yyyb-", Passed),
         (Preset::ConsensusMinusOne, "yyyyb", Passed),
         (Preset::ConsensusMinusOne, "yyybb", Blocked),
@@ -71,7 +71,7 @@ fn presets_decide_as_their_words_say() {
         (Preset::ConsensusMinusOne, "yyb", Blocked),
         (Preset::ConsensusMinusOne, "yyyb", Passed),
         (Preset::ConsensusMinusOne, "yyab", Rejected),
-        // circles: silence consents once somebody besides the proposer has said so
+        // In circles, silence is consent once somebody other than the proposer has agreed.
         (Preset::SociocraticCircles, "yy", Passed),
         (Preset::SociocraticCircles, "yyy---", Passed),
         (Preset::SociocraticCircles, "y-", NoQuorum),
@@ -172,7 +172,7 @@ fn a_groups_signal_becomes_a_ballot_of_the_parents_rule() {
             "{ballot_options:?} {signal}"
         );
     }
-    // of a split vote the decision counts, not where its shares stand
+    // For a split vote, the group's decision counts and its shares don't.
     let shares = Shares {
         yes: 3,
         no: 1,
@@ -277,7 +277,7 @@ fn consent_rules_speak_plainly() {
     for (preset, words) in table {
         assert_eq!(preset.rule().describe(), words);
     }
-    // every electorate has a seat: a least number of one says nothing
+    // Every electorate has a seat, so a minimum of one has no effect.
     let Rule::Consent(always) = Rule::consensus_minus_one() else {
         panic!("no consent");
     };
@@ -414,7 +414,7 @@ proptest! {
         prop_assert_eq!(early_outcome(&of, &electorate, &tally), early);
     }
 
-    /// A ballot that is taken back leaves nothing behind.
+    /// Removing a ballot restores the tally exactly.
     #[test]
     fn consent_ballots_can_be_taken_back(
         rule in rule(),
@@ -448,7 +448,7 @@ fn rule_choices(rule: &Consent) -> Vec<Choice> {
     Rule::Consent(*rule).ballot_options().choices().to_vec()
 }
 
-/// Whoever is spoken for may still block: a consent round with carried seats is not decided before its end.
+/// A delegator can still block, so the round isn't decided before its deadline.
 #[test]
 fn a_carried_seat_keeps_a_consent_round_open() {
     let rule = Rule::consensus();
@@ -473,7 +473,7 @@ fn a_carried_seat_keeps_a_consent_round_open() {
     assert_eq!(early_outcome(&rule, &electorate, &carried), Outcome::Passed);
 }
 
-/// A ballot's words are the choices that it knows, in the order in which they are offered.
+/// Ballot options display as their choices, in the order in which they are offered.
 #[test]
 fn a_slate_is_told_by_its_choices() {
     for ballot_options in [

@@ -1,11 +1,11 @@
-//! Shares of a cycle and weights of contributions.
+//! Cycle shares and contribution weights.
 
 use folkmoot_rules::{contribution_weight, share};
 use proptest::prelude::*;
 
 use crate::properties::config;
 
-/// A product of two numbers, written out in four digits of 64 bits, the greatest first.
+/// Multiplies two numbers into four 64-bit digits, most significant first.
 fn product(one: u128, other: u128) -> [u128; 4] {
     let mut digits = [0_u128; 4];
     let halves = |number: u128| [number & u128::from(u64::MAX), number >> 64];
@@ -22,7 +22,7 @@ fn product(one: u128, other: u128) -> [u128; 4] {
     digits
 }
 
-/// pledge · rest, less than one pledges above share · pledges.
+/// Whether `found` is `pledge * rest / pledges`, rounded down.
 fn is_the_share(found: u128, pledge: u128, rest: u128, pledges: u128) -> bool {
     let whole = product(pledge, rest);
     let above = found
@@ -71,7 +71,7 @@ fn contributions_weigh_their_amount_or_their_part() {
         contribution_weight(million_million, 4 * million_million),
         250_000_000_000
     );
-    // a crumb beside a mountain still weighs something
+    // A tiny contribution next to a huge one still has some weight.
     assert_eq!(contribution_weight(1, u128::MAX), 1);
     assert_eq!(contribution_weight(0, u128::MAX), 0);
 }
@@ -95,7 +95,7 @@ proptest! {
         prop_assert!(is_the_share(share(pledge, rest, pledges), pledge, rest, pledges));
     }
 
-    /// No coin that nobody has: all shares together are within the rest, and the dust is less than a coin a pledge.
+    /// The shares never exceed the pool, and the remainder is less than one coin per pledge.
     #[test]
     fn shares_never_lend_a_coin(pledged in prop::collection::vec(0_u128..=1_000_000_000, 1..12), rest in size()) {
         let pledges: u128 = pledged.iter().sum();

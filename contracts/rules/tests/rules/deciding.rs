@@ -1,4 +1,4 @@
-//! Deciding, resolving, fallback: what follows blocks, and that it always ends.
+//! The deciding, resolving and fallback phases: what follows a block, and that the phases always end.
 
 use folkmoot_rules::{
     Choice, Electorate, Facts, Fallback, Height, Later, Moment, Moved, Outcome, Phase, Resolving,
@@ -21,7 +21,7 @@ fn tally(ballots: &[(Choice, u64)]) -> Tally {
     tally
 }
 
-/// Five seats, three days of deciding, two of resolving.
+/// Builds rounds for five seats, with three days for deciding and two for resolving.
 fn rounds(rule: Rule, fallback: Fallback, ballots: &[(Choice, u64)]) -> Rounds {
     Rounds {
         rule,
@@ -48,7 +48,7 @@ fn by_majority() -> Fallback {
     }
 }
 
-/// Where a proposal stands, as the contract tells it.
+/// A proposal's state, as the contract would report it.
 struct At {
     status: Status,
     phase: Phase,
@@ -104,7 +104,7 @@ fn blocks_lead_to_resolving_and_then_to_the_end() {
     assert_eq!(at(&dropped, until - 1).status, Status::Resolving { until });
     assert_eq!(at(&dropped, until - 1).outcome, Outcome::Undecided);
     assert_eq!(at(&dropped, until).status, Status::Blocked);
-    // without a resolving round it is blocked at once
+    // Without a resolving phase, the proposal is blocked immediately.
     let plain = Rounds {
         resolving: None,
         ..dropped
@@ -122,7 +122,7 @@ fn what_is_escalated_stays_blocked_for_its_own_group() {
     );
     let later = at(&escalated, until);
     assert_eq!((later.outcome, later.ends), (Outcome::Blocked, until));
-    // what another group takes is a stage of its own
+    // Escalation is a separate stage, so it doesn't add to the rounds' length.
     let resolving = escalated.resolving.unwrap();
     assert_eq!(resolving.longest(), Seconds::days(2));
     assert_eq!(resolving.check(&Rule::consensus()), Ok(()));
@@ -152,7 +152,7 @@ fn a_rule_that_passes_over_a_block_resolves_first() {
         at(&rounds, 3 * DAY).status,
         Status::Resolving { until: 5 * DAY }
     );
-    // passed over, without a fallback round, and counted from the end of resolving
+    // The block is overridden at the end of resolving, without a fallback round.
     let later = at(&rounds, 5 * DAY);
     assert_eq!((later.status, later.ends), (Status::Passed, 5 * DAY));
     let mut expelled = rounds;
@@ -160,7 +160,7 @@ fn a_rule_that_passes_over_a_block_resolves_first() {
     assert_eq!(at(&expelled, 5 * DAY).phase, Phase::Fallback);
 }
 
-/// Wherever a block stands when a round that was heard ends it is looked into: also with too few yes, or too many aside.
+/// Any block in a round with a quorum leads to resolving, even with too few yes votes or too many stand-asides.
 #[test]
 fn a_block_is_looked_into_whatever_else_stands_in_the_way() {
     let minus_one = Rule::consensus_minus_one();
@@ -201,18 +201,18 @@ fn a_block_is_looked_into_whatever_else_stands_in_the_way() {
             "{ballots:?}"
         );
         assert_eq!(at(&dropped, 5 * DAY).status, Status::Rejected);
-        // all have answered: the round may be closed before its time
+        // Everybody has answered, so the round can close early.
         assert!(at(&dropped, DAY).may_resolve);
-        // taken back, it is decided by what is left
+        // Once the block is lifted, the remaining ballots decide.
         let mut resolved = dropped;
         resolved.resolved_at = Some(4 * DAY);
         assert_eq!(at(&resolved, 4 * DAY).ends, 4 * DAY);
-        // a block that stands is what the fallback is for
+        // A remaining block triggers the fallback.
         assert_eq!(at(&with(by_majority()), 5 * DAY).phase, Phase::Fallback);
         let escalated = reached(&with(Fallback::Escalate), 5 * DAY);
         assert_eq!(escalated.outcome, Outcome::Blocked);
     }
-    // a round that was not heard has decided nothing
+    // A round without a quorum doesn't go on to resolving.
     let unheard = rounds(minus_one, by_majority(), &[(block, 1)]);
     assert_eq!(at(&unheard, 3 * DAY).phase, Phase::Deciding);
 }
@@ -254,14 +254,14 @@ fn when_all_have_answered_resolving_may_begin_before_the_deadline() {
     assert_eq!(at(&rounds, 3 * DAY).status, Status::Blocked);
 }
 
-/// All have answered and nobody blocks: there is nothing to resolve, and nothing to wait for.
+/// There is nothing to resolve and nobody to wait for.
 #[test]
 fn what_nobody_blocks_is_decided_when_all_have_answered() {
     let all = rounds(Rule::consensus(), by_majority(), &[(Choice::Yes, 5)]);
     let early = at(&all, DAY);
     assert_eq!((early.outcome, early.ripe), (Outcome::Passed, true));
     assert!(!early.may_resolve);
-    // and without a resolving round a block decides it
+    // Without a resolving phase, a block decides the proposal.
     let ballots = [(Choice::Yes, 4), (Choice::Block, 1)];
     let plain = Rounds {
         resolving: None,
@@ -272,7 +272,7 @@ fn what_nobody_blocks_is_decided_when_all_have_answered() {
     assert!(!early.may_resolve);
 }
 
-/// A mirror may be decided while its vote is not: then it waits.
+/// A mirror's outcome can be certain while its translated vote isn't, and then it waits.
 #[test]
 fn a_mirrors_vote_is_ripe_when_nobody_can_change_it() {
     let ripe = |ballots: &[(Choice, u64)], translation: Option<Translation>| {
@@ -284,7 +284,7 @@ fn a_mirrors_vote_is_ripe_when_nobody_can_change_it() {
         assert_eq!(stand.outcome, Outcome::Rejected);
         stand.ripe
     };
-    // two of five against: never three quarters, but there may be more yes than no in the end
+    // With two of five against, three quarters is impossible, but yes may still outnumber no.
     let refused = [(Choice::Yes, 1), (Choice::No, 2)];
     assert!(ripe(&refused, None));
     assert!(!ripe(&refused, Some(Translation::default())));
@@ -303,7 +303,7 @@ fn once_the_last_block_is_taken_back_it_is_decided() {
         later: vec![Later::Delay(Seconds::days(1))],
         ..facts()
     };
-    // what follows runs from that moment, not from the round's end
+    // Later stages start at that moment, not at the end of the round.
     let stand = at_with(&rounds, &delayed, 4 * DAY);
     assert_eq!(stand.status, Status::Delayed { until: 5 * DAY });
     assert_eq!((stand.outcome, stand.ripe), (Outcome::Passed, true));
@@ -345,7 +345,7 @@ fn a_lead_time_covers_resolving_and_fallback() {
 fn a_ballot_signed_for_one_round_is_none_of_the_next() {
     assert_eq!(next_revision(0, false), 1);
     assert_eq!(next_revision(1, false), 2);
-    // 1, or 2 after a first ballot, may have been signed for the deciding round and not carried
+    // Revision 1, or 2 after a first ballot, may have been signed for the deciding round and never submitted.
     assert_eq!(next_revision(0, true), 2);
     assert_eq!(next_revision(1, true), 3);
 }
@@ -397,7 +397,7 @@ fn some_rounds() -> impl Strategy<Value = Rounds> {
 proptest! {
     #![proptest_config(config(4_000))]
 
-    /// Silence ends every course: phases follow each other, each ends when it said, and then it is decided.
+    /// With no further ballots, each phase ends when it said it would, and the proposal is then decided.
     #[test]
     fn every_course_ends_by_itself(rounds in some_rounds()) {
         let most = rounds.resolving.as_ref().map_or(0, |found| found.longest().0);
@@ -414,7 +414,7 @@ proptest! {
             now = here.ends;
         };
         prop_assert!(phases <= 3 && now <= end);
-        // and nothing is ever decided anew
+        // The result never changes afterwards.
         for later in [now + 1, end, end + DAY, u64::MAX] {
             prop_assert_eq!(reached(&rounds, later), decided);
         }
@@ -422,7 +422,7 @@ proptest! {
         prop_assert!(!nobody || decided.outcome != Outcome::Passed);
     }
 
-    /// Status, outcome and ripeness tell the same story at every moment.
+    /// The status, the outcome and `ripe` are consistent at every moment.
     #[test]
     fn standing_agrees_with_the_course(rounds in some_rounds(), now in 0_u64..=9 * DAY) {
         let here = reached(&rounds, now);
@@ -432,7 +432,7 @@ proptest! {
         prop_assert_eq!(open, here.outcome == Outcome::Undecided);
         prop_assert_eq!(open, now < here.ends);
         prop_assert!(open || stand.outcome == here.outcome && stand.ripe);
-        // whoever moves it on when it is ripe records what stands
+        // Advancing a ripe proposal records its current outcome.
         if stand.ripe && open {
             let moved = Some(Moved { at: now, outcome: stand.outcome });
             let after = at_with(&rounds, &Facts { moved, ..facts() }, now);

@@ -1,4 +1,4 @@
-//! Failures of other systems that concern the threshold rule, each shown impossible.
+//! Shows that other systems' known failures with threshold rules can't happen here.
 
 use folkmoot_rules::{
     Electorate, Outcome, Ratio, RatioError, Tally, UNITS_PER_WEIGHT, early_outcome, outcome,
@@ -154,12 +154,12 @@ fn the_heaviest_electorate_is_counted_exactly() {
             expected
         );
     }
-    // Beyond any electorate the comparison stays exact too.
+    // The comparison stays exact even beyond any real electorate.
     assert!(Ratio::HALF.reached_by(u128::MAX / 2 + 1, u128::MAX));
     assert!(!Ratio::HALF.reached_by(u128::MAX / 2, u128::MAX));
     assert!(!Ratio::ONE.exceeded_by(u128::MAX, u128::MAX));
     assert!(Ratio::ONE.reached_by(u128::MAX, u128::MAX));
-    // A tally that says more than its electorate holds panics nowhere.
+    // A tally that exceeds its electorate causes no panic.
     let mut tally = Tally::default();
     tally.weight.yes = u128::MAX / 4;
     tally.weight.no = u128::MAX / 4;

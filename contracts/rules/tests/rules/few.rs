@@ -1,12 +1,11 @@
-//! Every rule that a charter may have still decides with three, two and one seats: everybody's yes passes, and whatever
-//! they say it ends.
+//! Every valid rule still works with three, two or one seats: a unanimous yes passes, and any vote ends.
 
 use folkmoot_rules::{
     Base, Choice, Consent, Count, Counted, Electorate, Outcome, Preset, Ratio, Rule, Silence,
     Tally, Threshold, Voter, early_outcome, outcome,
 };
 
-/// All that a threshold can ask, and all that a consent can, at its edges.
+/// Returns threshold and consent rules with every option at its extremes.
 fn rules() -> Vec<Rule> {
     let ratio = |part, whole| Ratio::new(part, whole).unwrap();
     let shares = [
@@ -95,7 +94,7 @@ fn few_seats_can_still_decide_everything() {
                 "{weights:?} {rule:?}"
             );
             assert_eq!(early_outcome(&rule, &electorate, &tally), Outcome::Passed);
-            // and nobody's silence holds it open
+            // Silence can't keep the proposal open.
             let nobody = outcome(&rule, &electorate, &Tally::default());
             assert_eq!(nobody, Outcome::NoQuorum, "{weights:?} {rule:?}");
             let mut gone = Tally::default();

@@ -1,4 +1,4 @@
-//! The rules told as tables and stories, held against a slow model, and their wire formats against golden vectors.
+//! Tests the rules with tables, scenarios and a slow model, and their wire formats with golden vectors.
 #![expect(clippy::unwrap_used, reason = "helpers of tests")]
 
 mod above;

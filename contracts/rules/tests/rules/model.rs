@@ -1,4 +1,4 @@
-//! A slow model of the threshold rule: seat by seat, from the words of the design, sharing no code with the crate.
+//! A slow model of the threshold rule. It works seat by seat, and shares no code with the crate.
 
 use folkmoot_rules::{
     Base, Choice, Count, Counted, Electorate, Outcome, Ratio, Rule, Shares, Signal, Tally,
@@ -13,11 +13,11 @@ pub enum Did {
     Yes,
     No,
     Abstain,
-    /// A delegate says this for it; it may still speak for itself.
+    /// A delegate chose this for the seat, which can still vote itself.
     Carried(Choice),
-    /// Left, was not asked in time, or is told not cast.
+    /// The seat left, wasn't asked in time, or signalled not cast.
     Absent,
-    /// Its group voted in these twelfths: yes, no, abstain; the rest is not cast.
+    /// The seat's group voted yes, no and abstain in these twelfths. The rest is not cast.
     Split(u8, u8, u8),
 }
 
@@ -28,7 +28,7 @@ pub struct Seat {
     pub did: Did,
 }
 
-/// The tally as the crate keeps it.
+/// Builds the crate's electorate and tally for these seats.
 pub fn tally(seats: &[Seat]) -> (Electorate, Tally) {
     let mut tally = Tally::default();
     for seat in seats {
@@ -67,10 +67,10 @@ pub fn tally(seats: &[Seat]) -> (Electorate, Tally) {
     )
 }
 
-/// Amounts of yes, no and abstain, and of all, in one measure.
+/// The amounts of yes, no, abstain and the total, in one measure.
 type Sums = (u128, u128, u128, u128);
 
-/// Weight in twelfths, so that the parts of a split seat are whole.
+/// Sums the weight in twelfths, so that the parts of a split seat are integers.
 fn by_weight(seats: &[Seat]) -> Sums {
     let mut sums = (0, 0, 0, 0);
     for seat in seats {
@@ -108,12 +108,12 @@ fn by_seats(seats: &[Seat]) -> Sums {
     sums
 }
 
-/// part ÷ whole ≥ ratio, by asking for each side how many times it holds the other's denominator.
+/// Whether `part / whole >= ratio`, by cross-multiplying.
 fn at_least(part: u128, whole: u128, ratio: Ratio) -> bool {
     part * u128::from(ratio.denominator()) >= whole * u128::from(ratio.numerator())
 }
 
-/// The outcome at the deadline.
+/// Returns the outcome at the deadline.
 pub fn outcome(rule: &Threshold, seats: &[Seat]) -> Outcome {
     let measures = match rule.count {
         Count::Weight => vec![(by_weight(seats), rule.base)],
@@ -134,7 +134,7 @@ pub fn outcome(rule: &Threshold, seats: &[Seat]) -> Outcome {
             Base::Eligible => all,
         };
         let reached = at_least(yes, base, rule.threshold);
-        // Not strict and no tie is the same as: the others do not reach the rest.
+        // A strict threshold also excludes an exact tie.
         let tie = yes * u128::from(rule.threshold.denominator())
             == base * u128::from(rule.threshold.numerator());
         passes &= yes > 0 && reached && !(rule.strict && tie);
@@ -146,7 +146,7 @@ pub fn outcome(rule: &Threshold, seats: &[Seat]) -> Outcome {
     }
 }
 
-/// What a seat may have done in the end: a silent one anything, one that is spoken for any choice.
+/// Returns a seat's possible final states. A silent seat can do anything, and a delegator can make any choice.
 pub fn ends(did: Did) -> Vec<Did> {
     match did {
         Did::Silent => vec![Did::Absent, Did::Yes, Did::No, Did::Abstain],
@@ -155,7 +155,7 @@ pub fn ends(did: Did) -> Vec<Did> {
     }
 }
 
-/// All completions, one by one; the first is the one in which all who are silent stay so.
+/// Enumerates all completions. In the first one, every silent seat stays silent.
 pub fn completions(seats: &[Seat]) -> Vec<Vec<Seat>> {
     let mut all = vec![Vec::new()];
     for seat in seats {
@@ -172,7 +172,7 @@ pub fn completions(seats: &[Seat]) -> Vec<Vec<Seat>> {
     all
 }
 
-/// The outcome that all completions share, by trying each of them.
+/// Returns the outcome that all completions share, by trying each one.
 pub fn early_outcome(rule: &Threshold, seats: &[Seat]) -> Outcome {
     let mut outcomes = completions(seats)
         .into_iter()
@@ -184,7 +184,7 @@ pub fn early_outcome(rule: &Threshold, seats: &[Seat]) -> Outcome {
     }
 }
 
-/// The crate's answers for the same seats: (early, at the deadline).
+/// Returns the crate's outcomes for the same seats, as (early, at the deadline).
 pub fn answers(rule: &Threshold, seats: &[Seat]) -> (Outcome, Outcome) {
     let (electorate, tally) = tally(seats);
     let rule = Rule::Threshold(*rule);
@@ -194,7 +194,7 @@ pub fn answers(rule: &Threshold, seats: &[Seat]) -> (Outcome, Outcome) {
     )
 }
 
-/// Every rule with these ratios: counts × bases × strictness, without those that can't be met.
+/// Returns every satisfiable rule with these ratios, for each count, base and strictness.
 pub fn rules(quorum: Ratio, threshold: Ratio) -> Vec<Threshold> {
     let mut rules = Vec::new();
     for count in [Count::Weight, Count::Seats, Count::Both] {
@@ -216,7 +216,7 @@ pub fn rules(quorum: Ratio, threshold: Ratio) -> Vec<Threshold> {
     rules
 }
 
-/// Consent as the design's words have it, counting ballots one by one. The first seat opened the proposal.
+/// A model of consent rules that counts ballots one by one. The first seat is the proposer.
 pub mod consent {
     use folkmoot_rules::{
         Choice, Consent, Counted, Electorate, Outcome, Silence, Tally, UpstreamBallot, Voter,
@@ -227,20 +227,20 @@ pub mod consent {
     pub struct Seat {
         pub weight: u64,
         pub concerned: bool,
-        /// Its ballot; none while it is silent.
+        /// The seat's ballot, or `None` while it is silent.
         pub did: Option<Did>,
     }
 
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Did {
         Chose(Choice),
-        /// A group's vote, read by the round's ballot_options.
+        /// A group's vote, interpreted under the round's ballot options.
         Told(UpstreamBallot),
         Absent,
     }
 
     impl Seat {
-        /// The choice that counts.
+        /// Returns the choice that counts.
         fn choice(&self, rule: &Consent) -> Option<Choice> {
             match self.did? {
                 Did::Chose(choice) => Some(choice),
@@ -252,7 +252,7 @@ pub mod consent {
         }
     }
 
-    /// The tally as the crate keeps it.
+    /// Builds the crate's electorate and tally for these seats.
     pub fn tally(rule: &Consent, seats: &[Seat]) -> (Electorate, Tally) {
         let ballot_options = folkmoot_rules::Rule::Consent(*rule).ballot_options();
         let mut tally = Tally::default();
@@ -282,7 +282,7 @@ pub mod consent {
         (electorate, tally)
     }
 
-    /// The outcome at the deadline.
+    /// Returns the outcome at the deadline.
     pub fn outcome(rule: &Consent, seats: &[Seat]) -> Outcome {
         let choices: Vec<(usize, &Seat, Choice)> = seats
             .iter()

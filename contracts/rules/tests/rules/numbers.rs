@@ -1,4 +1,4 @@
-//! Numbers of seats and proposals: in JSON, in records and in words those of the plain integers, and nobody's by mistake.
+//! Seat and proposal ids appear as plain integers in JSON, records and text, but are distinct types.
 
 use folkmoot_rules::{ProposalId, SeatId};
 use folkmoot_wire::{from_record, to_record};

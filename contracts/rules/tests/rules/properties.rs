@@ -1,4 +1,4 @@
-//! The rules against the slow model, over random and over all small electorates.
+//! Compares the rules with the slow model, on random electorates and on all small ones.
 
 use folkmoot_rules::{
     Choice, Count, Counted, Outcome, QuorumMissed, Ratio, Rule, Tally, ThresholdMissed,
@@ -11,7 +11,7 @@ use proptest::{
 
 use crate::model::{Did, Seat, answers, completions, early_outcome, ends, outcome, rules, tally};
 
-/// The same cases on every run, unless PROPTEST_RNG_SEED or PROPTEST_CASES say otherwise.
+/// Uses the same cases on every run, unless `PROPTEST_RNG_SEED` or `PROPTEST_CASES` is set.
 pub fn config(cases: u32) -> Config {
     let mut config = Config::default();
     if config.rng_seed == RngSeed::Random {
@@ -52,13 +52,13 @@ fn did() -> impl Strategy<Value = Did> {
     ]
 }
 
-/// Weights are multiples of three: a twelfth of such a seat is a whole number of millionths.
+/// Weights are multiples of three, so that a twelfth of a seat is a whole number of millionths.
 fn seat() -> impl Strategy<Value = Seat> {
     (prop_oneof![Just(1_u64), 1_u64..=4, 1_u64..=100], did())
         .prop_map(|(w, did)| Seat { weight: w * 3, did })
 }
 
-/// Every electorate of up to three seats with weights of 1 or 2, every state of theirs, every kind of rule.
+/// Covers every electorate of up to three seats with weights of 1 or 2, in every state, under every kind of rule.
 #[test]
 fn all_small_electorates_agree_with_the_model() {
     let ratios =
@@ -114,7 +114,7 @@ proptest! {
     }
 }
 
-/// The crate's votes upstream of all completions.
+/// Returns the crate's upstream vote for each completion.
 fn votes_of_completions(
     rule: &Rule,
     translation: &Translation,
@@ -131,8 +131,8 @@ fn votes_of_completions(
 proptest! {
     #![proptest_config(config(96))]
 
-    /// A vote upstream is carried before the deadline only if no missing ballot can change it; and in a single measure
-    /// of whole seats it waits for nothing else.
+    /// An upstream vote is final early only if no missing ballot can change it. With a single measure and whole seats,
+    /// that is also sufficient.
     #[test]
     fn a_vote_upstream_is_final_when_all_completions_share_it(
         seats in prop::collection::vec(seat(), 1..=6),
@@ -163,8 +163,8 @@ proptest! {
 proptest! {
     #![proptest_config(config(512))]
 
-    /// Larger electorates: the outcome agrees, no sampled completion contradicts an early decision, and where there
-    /// is none two completions do differ.
+    /// The final outcomes agree, and no sampled completion contradicts an early decision. Without an early decision,
+    /// two completions differ.
     #[test]
     fn larger_electorates_agree_with_sampled_completions(
         seats in prop::collection::vec(seat(), 8..=60),
@@ -179,7 +179,7 @@ proptest! {
             .map(|sample| {
                 let complete = |(seat, choice): (&Seat, usize)| {
                     let ends = ends(seat.did);
-                    // the same number is the same choice, where there is one for it
+                    // Map the same number to the same choice where possible.
                     let at = (choice + ends.len()).saturating_sub(4).min(ends.len() - 1);
                     Seat { did: ends[at], ..*seat }
                 };
@@ -198,7 +198,7 @@ proptest! {
         }
     }
 
-    /// Abstaining is taking part and nothing else: besides the quorum it moves nothing.
+    /// An abstention counts as taking part, and affects nothing else.
     #[test]
     fn abstaining_moves_only_the_quorum(
         seats in prop::collection::vec(seat(), 1..=9),
@@ -216,7 +216,7 @@ proptest! {
         }
     }
 
-    /// What is added can be taken back, in any order, and leaves nothing behind.
+    /// Ballots can be removed in any order, which restores the tally exactly.
     #[test]
     fn revoting_leaves_no_trace(
         kept in prop::collection::vec(seat(), 0..=9),
@@ -250,7 +250,7 @@ proptest! {
         );
         prop_assert_eq!(ratio.reached_by(part.into(), whole.into()), left >= right);
         prop_assert_eq!(ratio.exceeded_by(part.into(), whole.into()), left > right);
-        // The same scaled up beyond 128 bits of product.
+        // Repeat with values whose products exceed 128 bits.
         let scale = 1_u128 << 64;
         let (part, whole) = (u128::from(part) * scale, u128::from(whole) * scale);
         prop_assert_eq!(ratio.reached_by(part, whole), left >= right);
@@ -275,7 +275,7 @@ fn a_refused_ballot_changes_nothing() {
     assert!(replace(Counted::own(Choice::Yes, 4)).is_err());
     assert!(replace(Counted::carried(Choice::Yes, 3)).is_err());
     assert_eq!(tally, before);
-    // Weight enough, but no such seat.
+    // The tally has enough weight to remove, but no such seat.
     tally.seats.yes = 0;
     let own = Counted::own(Choice::Yes, 3);
     assert!(tally.cast(Voter::default(), Some(own), own).is_err());

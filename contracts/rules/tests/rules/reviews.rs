@@ -1,4 +1,4 @@
-//! Stages behind the deciding round, against a slow model that lives through each second.
+//! The stages after the deciding round, compared with a slow model that steps through each second.
 
 use folkmoot_rules::{
     Facts, Height, HouseWord, Later, Moment, Moved, Outcome, Review, ReviewFacts, ReviewMode,
@@ -11,7 +11,7 @@ use crate::properties::config;
 const DAY: u64 = 86_400;
 const WEEK: u64 = 7 * DAY;
 
-/// A review of fourteen days, asked about in time.
+/// Builds a fourteen-day review whose notice was accepted in time.
 fn notice_taken(at: u64) -> Review {
     Review {
         facts: ReviewFacts {
@@ -35,7 +35,7 @@ fn review(mode: ReviewMode) -> Review {
     }
 }
 
-/// Passed at the beginning of time.
+/// Builds the facts of a proposal that passed at time zero.
 fn passed(later: Vec<Later>) -> Facts {
     Facts {
         deadline: 0,
@@ -104,7 +104,7 @@ fn a_house_that_does_not_answer_gets_one_more_window() {
     let until = 4 * WEEK;
     assert_eq!(stands(review, until - 1), Status::Referred { until });
     assert_eq!(stands(review, until), Status::Passed);
-    // once taken, the window runs from there
+    // The window starts when the notice is accepted.
     review.facts.asked = Some(Moment {
         at: WEEK,
         height: Height(20),
@@ -122,10 +122,10 @@ fn a_chain_that_stands_still_takes_nothing_from_a_window() {
         status(&facts, Outcome::Passed, Moment { at, height })
     };
     let until = 2 * WEEK;
-    // twenty blocks were made, then the chain stood still for eight weeks
+    // The chain produced twenty blocks, then halted for eight weeks.
     assert_eq!(stands(8 * WEEK, 30), Status::Referred { until });
     assert_eq!(stands(8 * WEEK, 109), Status::Referred { until });
-    // the execution window is over by time, and has as many blocks left
+    // The execution window's time is over, but it also lasts the same number of blocks.
     assert_eq!(stands(8 * WEEK, 110), Status::Passed);
     assert_eq!(stands(8 * WEEK, 209), Status::Passed);
     assert_eq!(stands(8 * WEEK, 210), Status::Expired);
@@ -147,7 +147,7 @@ fn what_must_be_ratified_goes_on_only_with_a_yes() {
     }
     review.facts.word = Some(HouseWord::Yes { at: 3 * DAY });
     assert_eq!(stands(review, 3 * DAY), Status::Passed);
-    // later stages run from the yes
+    // Later stages start at the approval.
     let rests = passed(vec![Later::Refer(review), Later::Delay(Seconds(DAY))]);
     let now = Moment {
         at: 3 * DAY,
@@ -158,7 +158,7 @@ fn what_must_be_ratified_goes_on_only_with_a_yes() {
     assert_eq!(found.begun, [0, 3 * DAY]);
 }
 
-/// A chain that stood still takes nothing from the time for a yes either.
+/// A chain halt doesn't shorten the time for ratifying either.
 #[test]
 fn what_must_be_ratified_waits_for_its_blocks() {
     let mut review = review(ReviewMode::Ratify);
@@ -182,7 +182,7 @@ fn what_must_be_ratified_waits_for_its_blocks() {
     }
 }
 
-/// While a proposal is referred the last stage that has begun is the review that runs; else none does.
+/// While a proposal is referred, the last stage that has begun is the running review. Otherwise no review is running.
 #[test]
 fn the_review_that_runs_is_the_one_that_is_waited_for() {
     let mut first = notice_taken(0);
@@ -246,11 +246,11 @@ fn what_stays_blocked_goes_on_only_with_the_yes_of_whom_it_was_escalated_to() {
         )
     };
     let blocked = |review, at| stands(review, Outcome::Blocked, at);
-    // nobody asked in time
+    // Nobody asked in time.
     let until = 2 * DAY;
     assert_eq!(blocked(review, until - 1), Status::Referred { until });
     assert_eq!(blocked(review, until), Status::Blocked);
-    // no answer in time
+    // The house didn't answer in time.
     review.facts.asked = Some(Moment {
         at: DAY,
         height: Height(1),
@@ -258,7 +258,7 @@ fn what_stays_blocked_goes_on_only_with_the_yes_of_whom_it_was_escalated_to() {
     let until = 2 * WEEK;
     assert_eq!(blocked(review, until - 1), Status::Referred { until });
     assert_eq!(blocked(review, until), Status::Blocked);
-    // a no, silence, or nobody there to decide
+    // The house said no, stayed silent, or released the group.
     for word in [
         HouseWord::No,
         HouseWord::Silent,
@@ -267,12 +267,12 @@ fn what_stays_blocked_goes_on_only_with_the_yes_of_whom_it_was_escalated_to() {
         review.facts.word = Some(word);
         assert_eq!(blocked(review, 2 * DAY), Status::Blocked, "{word:?}");
     }
-    // later stages run from the yes
+    // Later stages start at the approval.
     review.facts.word = Some(HouseWord::Yes { at: 3 * DAY });
     let until = 4 * DAY;
     assert_eq!(blocked(review, 3 * DAY), Status::Delayed { until });
     assert_eq!(blocked(review, until), Status::Passed);
-    // what was not blocked is not escalated
+    // A proposal that wasn't blocked isn't escalated.
     review.facts = ReviewFacts::default();
     assert_eq!(
         stands(review, Outcome::Passed, 0),
@@ -320,7 +320,7 @@ fn lapsed(review: &Review) -> Status {
     }
 }
 
-/// What a proposal that was decided is at `now`: each second is lived through, and only then are the blocks counted.
+/// Computes a decided proposal's status at `now` by stepping through each second, and only then counting blocks.
 fn lived(facts: &Facts, decided: Moved, now: Moment) -> Status {
     let blocked = decided.outcome == Outcome::Blocked;
     if blocked && !facts.later.first().is_some_and(escalates) {
@@ -334,7 +334,7 @@ fn lived(facts: &Facts, decided: Moved, now: Moment) -> Status {
     let mut begun = decided.at;
     let mut expires_at_height = Height::default();
     for second in decided.at..=now.at {
-        // several stages may end in one second
+        // Several stages may end in the same second.
         while let Some(running) = stage {
             let ends = match running {
                 Later::Delay(length) => second >= begun + length.0,
@@ -376,7 +376,7 @@ fn lived(facts: &Facts, decided: Moved, now: Moment) -> Status {
     }
     match stage {
         Some(Later::Delay(length)) => {
-            // delays that follow each other are one rest
+            // Consecutive delays count as one.
             let rest = stages.map_while(|next| match next {
                 Later::Delay(length) => Some(length.0),
                 Later::Refer(_) => None,
@@ -395,7 +395,7 @@ fn lived(facts: &Facts, decided: Moved, now: Moment) -> Status {
     }
 }
 
-/// Whether a review without a word has ended by this second; an error if the proposal ends with it.
+/// Whether an unanswered review has ended by this second. Returns an error if that also ends the proposal.
 fn lived_review(review: &Review, begun: u64, second: u64, now: Moment) -> Result<bool, Status> {
     let silence_is_yes = review.mode == ReviewMode::Optimistic || review.facts.asleep;
     let asked = match silence_is_yes {
@@ -425,7 +425,7 @@ fn waits_until(review: &Review, begun: u64) -> u64 {
     }
 }
 
-/// A word is never from the future.
+/// Generates a house's answer, which is never in the future.
 fn word() -> impl Strategy<Value = Option<HouseWord>> {
     prop_oneof![
         5 => Just(None),
@@ -462,7 +462,7 @@ prop_compose! {
                 extension: Seconds(extension),
                 held_until,
                 word,
-                // only what must be ratified is told by notice instead
+                // Only a ratification can turn into a notice.
                 asleep: asleep && mode == ReviewMode::Ratify,
             },
         }
@@ -496,7 +496,7 @@ prop_compose! {
     }
 }
 
-/// How far along a proposal is, with the stage that runs.
+/// Returns how far a proposal has progressed, including its current stage.
 fn far(facts: &Facts, now: Moment) -> (usize, u8) {
     let found = course(facts, Outcome::Passed, now);
     let rank = match found.status {
@@ -510,7 +510,7 @@ fn far(facts: &Facts, now: Moment) -> (usize, u8) {
 proptest! {
     #![proptest_config(config(1024))]
 
-    /// The closed form says what living through each second says.
+    /// The closed form agrees with stepping through each second.
     #[test]
     fn stages_are_what_living_through_them_gives(facts in any_facts(), at in 10_u64..200, height in 0_u64..12) {
         let now = Moment { at, height: Height(height) };
@@ -520,7 +520,7 @@ proptest! {
         prop_assert_eq!(found, expected);
     }
 
-    /// With time and blocks a proposal moves on, never back, and comes to its end.
+    /// As time and blocks pass, a proposal only moves forward, and it ends.
     #[test]
     fn stages_only_move_forward_and_end(facts in any_facts(), steps in prop::collection::vec((0_u64..20, any::<bool>()), 60)) {
         let mut now = Moment { at: 10, height: Height(0) };
@@ -536,7 +536,7 @@ proptest! {
         prop_assert!(status(&facts, Outcome::Passed, end).is_final());
     }
 
-    /// Nothing that a house has not answered, and nothing it holds, is executed before its window's end.
+    /// An unanswered or held proposal is never executable before its window ends.
     #[test]
     fn no_window_is_cut_short(facts in any_facts(), at in 10_u64..200, height in 0_u64..12) {
         let now = Moment { at, height: Height(height) };

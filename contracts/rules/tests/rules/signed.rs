@@ -1,5 +1,5 @@
-//! Orders and ballots as the project itself signs them in all four forms, `schema/vectors/orders.json`, and the worked
-//! examples of `docs/wallets.md`, which are taken from there.
+//! Checks the project's own signed orders and ballots in all four formats (`schema/vectors/orders.json`), and the
+//! worked examples in `docs/wallets.md`, which come from them.
 
 use base64::{
     Engine as _, engine::general_purpose::STANDARD, engine::general_purpose::URL_SAFE_NO_PAD,
@@ -41,7 +41,7 @@ fn hash(value: &Value, name: &str) -> [u8; 32] {
     bytes(word(value, name)).try_into().expect("32 bytes")
 }
 
-/// What the rules make of a vector's fields.
+/// The values that the rules compute from a vector's fields.
 struct Made {
     digest: [u8; 32],
     typed_data: Value,
@@ -97,7 +97,7 @@ fn everything() -> Vec<(Value, Made)> {
     orders.chain(ballots).collect()
 }
 
-/// What the rules say of a signature as it is carried.
+/// Returns the rules' verdict on a signature in its submitted form.
 fn told(wallet: &Value, carried: &str, made: &Made) -> &'static str {
     let proof = STANDARD.decode(carried).expect("base64");
     let (kind, key) = wallet
@@ -183,7 +183,7 @@ fn what_is_carried_is_made_of_the_answer_and_fits() {
             );
         }
     }
-    // good signatures of something else
+    // These are valid signatures of something else.
     let vectors = vectors();
     let (_, ballot) = everything().pop().expect("a ballot");
     for one in all(&vectors, "other_signer") {
@@ -192,7 +192,7 @@ fn what_is_carried_is_made_of_the_answer_and_fits() {
     }
 }
 
-/// r and s of a DER signature, s in the lower half.
+/// Returns r and s of a DER signature, with s normalised to the lower half.
 fn low_rs(der: &[u8]) -> Vec<u8> {
     let signature = p256::ecdsa::Signature::from_der(der).expect("DER");
     signature
@@ -202,7 +202,7 @@ fn low_rs(der: &[u8]) -> Vec<u8> {
         .to_vec()
 }
 
-/// Whoever builds a wallet reads the page, not the code: it says what the code does.
+/// Wallet authors read the page and not the code, so the two must match.
 #[test]
 fn the_pages_worked_examples_are_the_vectors() {
     let vectors = vectors();

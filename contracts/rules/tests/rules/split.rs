@@ -1,4 +1,4 @@
-//! Splitting a seat's weight: exact, fair, and never in favour of a proposal.
+//! Splitting a seat's weight is exact and fair, and never rounds in favour of a proposal.
 
 use folkmoot_rules::{
     Choice, Shares, SharesError, Signal, Tally, UNITS_PER_WEIGHT, UpstreamBallot, split,
@@ -7,7 +7,7 @@ use proptest::prelude::*;
 
 use crate::{properties::config, table::shares};
 
-/// yes, no, abstain, not cast
+/// Returns the parts as yes, no, abstain and not cast.
 fn parts(text: &str, weight: u64) -> [u128; 4] {
     let units = split(&shares(text), weight).expect("shares of a whole");
     [units.yes, units.no, units.abstain, units.not_cast]
@@ -18,14 +18,14 @@ fn largest_remainder_and_equal_remainders_in_order() {
     let table = [
         ("24/16/0/10", 50, [24_000_000, 16_000_000, 0, 10_000_000]),
         ("3/1/0/0", 4, [3_000_000, 1_000_000, 0, 0]),
-        // Thirds: one unit over, to not cast first, then abstain, no, and to yes last.
+        // Thirds leave one unit over. It goes to not cast first, then abstain, then no, and to yes last.
         ("1/1/0/1", 1, [333_333, 333_333, 0, 333_334]),
         ("1/1/1/0", 1, [333_333, 333_333, 333_334, 0]),
         ("2/1/0/0", 1, [666_667, 333_333, 0, 0]),
         ("1/2/0/0", 1, [333_333, 666_667, 0, 0]),
         // Sixths and thirds: 166,666.67 has the larger remainder twice, 333,333.33 does not.
         ("1/1/2/2", 1, [166_667, 166_667, 333_333, 333_333]),
-        // Two units over among four equal remainders.
+        // Two units are left over among four equal remainders.
         ("1/1/1/4", 1, [142_857, 142_857, 142_857, 571_429]),
         ("3/3/3/3", 1, [250_000; 4]),
         ("9/9/9/5", 1, [281_250, 281_250, 281_250, 156_250]),
@@ -41,10 +41,10 @@ fn largest_remainder_and_equal_remainders_in_order() {
 
 #[test]
 fn equal_halves_of_a_unit_go_to_the_cautious_side() {
-    // Of 2,000,000 · 2 shares each share is half a unit: n of them in each part.
+    // With 2,000,000 shares, each share is half a unit.
     let of = 2_000_000;
     let table = [
-        // yes, no, abstain, not cast → units
+        // Each row maps the shares of yes, no and abstain to their units. The rest is not cast.
         ([1, 1, 0], [0, 1, 0]),
         ([1, 0, 1], [0, 0, 1]),
         ([0, 1, 1], [0, 0, 1]),
@@ -163,7 +163,7 @@ proptest! {
         for (part, share) in
             [(units.yes, yes), (units.no, no), (units.abstain, abstain), (units.not_cast, not_cast)]
         {
-            // |part − share · whole / of| < 1, multiplied out in 256 bits.
+            // Check |part − share · whole / of| < 1, multiplied out in 256 bits.
             prop_assert!(below(wide(part, of), add(wide(share, whole), of)), "{} too large", part);
             prop_assert!(below(wide(share, whole), add(wide(part, of), of)), "{} too small", part);
             prop_assert!(share > 0 || part == 0, "nobody's vote got weight");
@@ -172,7 +172,7 @@ proptest! {
         prop_assert!(no < yes || units.no >= units.yes, "no rounding helps the yes");
     }
 
-    /// Exact where it can be exact: no unit moves when the shares divide the weight.
+    /// No unit moves when the shares divide the weight evenly.
     #[test]
     fn whole_members_stay_whole(votes in prop::array::uniform4(0_u64..=1_000)) {
         let members: u64 = votes.iter().sum();
@@ -187,11 +187,11 @@ proptest! {
     }
 }
 
-/// A number of 256 bits as (high, low).
+/// A 256-bit number as (high, low).
 type Wide = (u128, u128);
 
 fn wide(a: u128, b: u128) -> Wide {
-    // b in two halves of 64 bits, a likewise: schoolbook.
+    // Long multiplication, with each factor split into two 64-bit halves.
     let (a1, a0, b1, b0) = (
         a >> 64,
         a & u128::from(u64::MAX),

@@ -1,4 +1,4 @@
-//! S1, the joint venture, and those of its variations that are pure.
+//! The joint venture scenario (S1), and those of its variations that need only the pure rules.
 
 use folkmoot_rules::{
     Electorate, LeadTimeError, Outcome, QuorumMissed, Seconds, Shares, Signal, Tally,
@@ -8,7 +8,7 @@ use folkmoot_rules::{
 
 use crate::table::{check, count, rule, weights};
 
-/// A group's decided mirror: its vote upstream.
+/// Returns the upstream vote of a group's decided mirror.
 fn decided(
     rule_cell: &str,
     weights_cell: &str,
@@ -27,7 +27,7 @@ fn signal(rule_cell: &str, weights_cell: &str, ballots: &str) -> Signal {
     }
 }
 
-/// The joint proposal's outcome from its group seats' votes.
+/// Computes the joint proposal's outcome from its group seats' votes.
 fn joint(rule_cell: &str, seats: &[(u64, UpstreamBallot)]) -> (Outcome, Tally) {
     let mut tally = Tally::default();
     for (weight, ballot) in seats {
@@ -165,9 +165,9 @@ fn d_split_as_the_members_voted() {
         (0, million(54))
     );
     assert_eq!(at_end, Outcome::Passed);
-    // As seats each stands with its own majority.
+    // Counted by seats, each group sides with its own majority.
     assert_eq!((tally.seats.yes, tally.seats.no), (2, 0));
-    // Of all 54, 27 is a tie.
+    // Out of all 54, 27 is a tie.
     assert_eq!(joint("equal_partners", &seats).0, Outcome::Rejected);
 }
 
@@ -190,17 +190,17 @@ fn e_the_joint_period_is_too_short() {
         check_period(Seconds::days(7), lead, Seconds::ZERO),
         Err(LeadTimeError::NoBuffer)
     );
-    // Figures that have no sum fit nowhere.
+    // Periods whose sum overflows never fit.
     assert!(check_period(Seconds(u64::MAX), Seconds(u64::MAX), buffer).is_err());
 }
 
 #[test]
 fn g_three_levels() {
-    // The committee's upstream period of 7 d and a buffer of 4 d: the federation's proposals take 11 d.
+    // The committee's upstream period is 7 days and the buffer is 4, so the federation's proposals take 11.
     let (lead, buffer) = (lead_time(Seconds::days(7), None), Seconds::days(4));
     assert_eq!(check_period(Seconds::days(11), lead, buffer), Ok(()));
     assert!(check_period(Seconds(11 * 86_400 - 1), lead, buffer).is_err());
-    // The signals of the groups become the committee's, and those the federation's.
+    // The groups' signals determine the committee's, which in turn counts in the federation.
     for (oem, committee) in [
         (Signal::Yes, Signal::Yes),
         (Signal::No, Signal::No),
@@ -265,7 +265,7 @@ fn translations_other_than_the_default() {
     assert_eq!(strict(Outcome::Rejected, "4*abstain"), Signal::Abstain);
     assert_eq!(strict(Outcome::Blocked, "4*yes"), Signal::No);
     assert_eq!(strict(Outcome::Undecided, "4*yes"), Signal::NotCast);
-    // As many no as yes is a no; in double majority one measure is enough for it.
+    // A tie is a no. Under a double majority, a tie in one measure is enough.
     assert_eq!(signal("three_quarters", "4*1", "yes yes no no"), Signal::No);
     assert_eq!(signal("majority", "4*1", "4*abstain"), Signal::Abstain);
     assert_eq!(signal("majority", "4*1", "4*no"), Signal::No);
@@ -326,7 +326,7 @@ fn a_signal_is_final_when_decided_and_a_split_when_all_have_answered() {
     }
 }
 
-/// Where only abstentions came, one yes or no would make it a no, and without any it stays an abstention.
+/// With only abstentions so far, one yes or no would make the signal a no. Without any, it stays an abstention.
 #[test]
 fn a_refusal_by_abstaining_waits_for_the_silent() {
     let all = rule("> 1/2 eligible weight quorum 1/2");
@@ -375,7 +375,7 @@ fn a_refusal_is_final_when_no_and_abstaining_can_not_change_places_any_more() {
     let rejected = |is_final| (Outcome::Rejected, is_final);
     let three_quarters = ">= 3/4 cast weight quorum 1/2";
     for (ballots, abstains, says_no) in [
-        // three of eight against: never three quarters, but the others may still be more
+        // With three of eight against, three quarters is impossible, but yes may still outnumber no.
         ("no no no yes", false, true),
         ("no no no yes yes yes", false, true),
         ("no no no yes yes yes yes", false, true),

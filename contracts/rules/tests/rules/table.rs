@@ -1,12 +1,12 @@
-//! Text tables: `rule | weights | ballots | time | status`.
+//! Runs tests written as text tables with the columns `rule | weights | ballots | time | status`.
 //!
-//! - rule: a preset's name, or `> 1/2 cast weight quorum 1/2` (`>` or `>=`, ratio, base, count, quorum)
-//! - weights: one a seat, `50*1` for fifty seats of 1
-//! - ballots: in the order of the seats: `yes no abstain`, `told` (told not cast), `gone` (left, or not asked),
-//!   `split:24/16/0/10` (yes/no/abstain/not cast), `-` (silent); `24*yes` for many; seats without one are silent
-//! - time: `early` or `end` for the outcome before and at the deadline; else seconds since opening like `3d -1s`,
-//!   for the status of a path of 3 d period, no delay, 7 d execution window, changed by `delay=1d`, `moved=1d`
-//!   (moved on when decided early, or closed), `failed=1`, `mirror`, `ended=executed`
+//! - rule: a preset's name, or `> 1/2 cast weight quorum 1/2` (`>` or `>=`, ratio, base, count, quorum).
+//! - weights: one per seat. `50*1` means fifty seats of weight 1.
+//! - ballots: in seat order, from `yes`, `no`, `abstain`, `told` (signalled not cast), `gone` (left or not asked),
+//!   `split:24/16/0/10` (yes/no/abstain/not cast) and `-` (silent). `24*yes` repeats one. Remaining seats are silent.
+//! - time: `early` or `end` checks the outcome before or at the deadline. A time since opening, like `3d -1s`, checks
+//!   the status instead, with a 3-day period, no delay and a 7-day execution window. The modifiers are `delay=1d`,
+//!   `moved=1d` (advanced early, or closed), `failed=1`, `mirror` and `ended=executed`.
 
 use folkmoot_rules::{
     Base, Count, Electorate, Ended, Facts, Height, Later, Moment, Moved, Outcome, Preset, Ratio,
@@ -42,7 +42,7 @@ fn check_row(row: &str) -> Option<String> {
     (actual != expected).then(|| format!("{row}\n    but it is {actual}"))
 }
 
-/// The electorate of these seats and the tally of their ballots.
+/// Builds the electorate of these seats and the tally of their ballots.
 pub fn count(weights: &[u64], ballots: &str) -> (Electorate, Tally) {
     let mut tally = Tally::default();
     let words: Vec<&str> = repeated(ballots);
@@ -74,7 +74,7 @@ pub fn count(weights: &[u64], ballots: &str) -> (Electorate, Tally) {
     )
 }
 
-/// `50 4` or `50*1`.
+/// Parses weights such as `50 4` or `50*1`.
 pub fn weights(cell: &str) -> Vec<u64> {
     repeated(cell)
         .into_iter()
@@ -82,7 +82,7 @@ pub fn weights(cell: &str) -> Vec<u64> {
         .collect()
 }
 
-/// `24/16/0/10` as yes/no/abstain/not cast.
+/// Parses `24/16/0/10` as yes/no/abstain/not cast.
 pub fn shares(text: &str) -> Shares {
     let parts: Vec<u128> = text
         .split('/')
@@ -100,7 +100,7 @@ pub fn shares(text: &str) -> Shares {
     }
 }
 
-/// `1/2`
+/// Parses a ratio such as `1/2`.
 pub fn ratio(text: &str) -> Ratio {
     let (numerator, denominator) = text.split_once('/').expect("a ratio");
     Ratio::new(
@@ -110,7 +110,7 @@ pub fn ratio(text: &str) -> Ratio {
     .expect("a ratio in (0, 1]")
 }
 
-/// A preset's name, or `> 1/2 cast weight quorum 1/2`.
+/// Parses a preset's name, or a rule such as `> 1/2 cast weight quorum 1/2`.
 pub fn rule(cell: &str) -> Rule {
     if let Ok(preset) = cell.parse::<Preset>() {
         return preset.rule();

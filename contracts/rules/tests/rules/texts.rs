@@ -1,4 +1,4 @@
-//! What names, titles and texts may hold.
+//! The characters allowed in names, titles and texts.
 
 use folkmoot_rules::{TextFault, check_line, check_lines, visible};
 
@@ -79,7 +79,7 @@ fn what_can_not_be_seen_is_refused_with_its_place() {
         refused.to_string(),
         "the seat's name has U+000A as character 4, which is invisible, can't be printed, reverses the text around it, or is stacked on it"
     );
-    // what joins pictures joins nothing else
+    // Emoji joiners are allowed only between emoji.
     for (text, place) in [
         ("a\u{fe0f}", 2),
         ("🛶\u{200d}", 2),
@@ -96,8 +96,7 @@ fn what_can_not_be_seen_is_refused_with_its_place() {
     }
 }
 
-/// A mark that stands on nothing would stand on what a program wrote before the text, and a heap of them covers the lines
-/// around it.
+/// A leading combining mark would attach to the program's own preceding text, and a pile of marks covers nearby lines.
 #[test]
 fn marks_stand_on_a_letter_and_are_few() {
     for name in [

@@ -1,4 +1,4 @@
-//! The rows of the rules table that concern the threshold rule, and ballots × rule × time → status.
+//! Table tests of the threshold rule: the status for each set of ballots, rule and time.
 
 use folkmoot_rules::{Base, Count, Preset, Ratio, Rule, RuleError, Threshold};
 
@@ -146,7 +146,7 @@ fn decided_early_is_what_no_open_seat_can_change() {
 
 #[test]
 fn one_no_of_two_equal_partners_waits_only_for_the_quorum() {
-    // One ballot of two is a quorum of one half, but nothing can pass any more once a partner said no.
+    // One ballot of two meets a quorum of one half, but the proposal can't pass once a partner has said no.
     check(
         "
         > 1/2 eligible weight quorum 1/2 | 1 1 | no - | end | rejected

@@ -1,4 +1,4 @@
-//! Lengths of time, lead times, and status over time.
+//! Durations, lead times, and status over time.
 
 use folkmoot_rules::{
     Ended, Facts, Height, Later, Moment, Moved, Outcome, Seconds, Status, ask_deadline,
@@ -75,7 +75,7 @@ fn an_undecided_round_that_is_over_ends_without_passing() {
     assert_eq!(status(&facts, Outcome::Undecided, at(9)), Status::Open);
     assert_eq!(status(&facts, Outcome::Undecided, at(10)), Status::Rejected);
     assert_eq!(status(&facts, Outcome::Blocked, at(10)), Status::Blocked);
-    // Without an execution window a passed proposal has expired; at the end of time nothing overflows.
+    // With no execution window, a passed proposal expires immediately. Nothing overflows at the maximum time.
     assert_eq!(status(&facts, Outcome::Passed, at(10)), Status::Expired);
     let endless = Facts {
         later: vec![Later::Delay(Seconds(u64::MAX))],
@@ -87,7 +87,7 @@ fn an_undecided_round_that_is_over_ends_without_passing() {
     );
 }
 
-/// From its group's sunset on a proposal has expired that was not done with, and what had ended stays as it was.
+/// At the group's sunset, an unfinished proposal expires, and an ended one keeps its status.
 #[test]
 fn what_is_not_done_with_expires_at_the_sunset() {
     let facts = Facts {
@@ -196,7 +196,7 @@ fn facts() -> impl Strategy<Value = Facts> {
         )
 }
 
-/// How far along a proposal is: it never goes back.
+/// Ranks a status by progress, which must never decrease.
 fn stage(status: Status) -> u8 {
     match status {
         Status::Open => 0,
@@ -228,11 +228,11 @@ proptest! {
         prop_assert!(rests, "no end: {}", last);
     }
 
-    /// Closing after the deadline records what was so anyway.
+    /// Closing after the deadline only records the existing outcome.
     #[test]
     fn closing_late_changes_nothing(facts in facts(), outcome in any_outcome(), late in 0_u64..60, now in 0_u64..120) {
         let then = facts.deadline + late;
-        // nothing is closed after the sunset
+        // Nothing can be closed after the sunset.
         let sunset = facts.sunset.filter(|sunset| *sunset > then);
         let open = Facts { moved: None, sunset, ..facts.clone() };
         let closed = Facts { moved: Some(Moved { at: then, outcome }), sunset, ..facts };
@@ -241,7 +241,7 @@ proptest! {
         }
     }
 
-    /// Upstream periods strictly grow going up: whatever fits around a group is longer than the group's own.
+    /// Upstream periods strictly increase with each level, because a parent's period must exceed its member's.
     #[test]
     fn a_circle_of_groups_fits_no_figures(period in any::<u64>(), lead in any::<u64>(), buffer in any::<u64>()) {
         let fits = check_period(Seconds(period), Seconds(lead), Seconds(buffer)).is_ok();

@@ -1,4 +1,4 @@
-//! The golden vectors in `schema/vectors`, made by other implementations.
+//! Checks the golden vectors in `schema/vectors`, which other implementations produced.
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use folkmoot_rules::{
@@ -93,7 +93,7 @@ fn bytes<const N: usize>(text: &str) -> [u8; N] {
         .expect("its length")
 }
 
-/// The address that signed a digest, as the contract recovers it, whatever half s is in.
+/// Recovers the address that signed a digest as the contract does, for either a low or a high s.
 fn recovered(digest: &[u8; 32], signature: &[u8; 65]) -> [u8; 20] {
     let rs = Signature::from_slice(&signature[..64]).expect("r and s");
     let id = RecoveryId::from_byte(signature[64] - 27).expect("v is 27 or 28");
@@ -205,7 +205,7 @@ fn a_ballot_that_json_can_not_carry_exactly_is_refused() {
     ));
 }
 
-/// Each field of a ballot is signed: change any one and both digests change.
+/// Changing any one field changes both digests.
 #[test]
 fn every_field_is_signed() {
     let fields = read::<Ballots>(BALLOTS).eip712.remove(0).fields;
@@ -280,7 +280,7 @@ fn public_keys_and_signatures_of_other_forms_are_refused() {
     assert!(!is_low_s(&signature(half)[1..]));
     assert!(!is_low_s(&[signature(half), vec![27]].concat()));
     assert!(!is_low_s(&[]));
-    // a shorter one is none, though a shorter s is a smaller one
+    // A truncated signature is rejected, even though its s would be smaller.
     assert!(!is_low_s(&signature(half)[..63]));
 }
 

@@ -1,4 +1,4 @@
-//! What wallets make, in all four forms: the vectors of `schema/vectors/wallets.json`, by the libraries that wallets use.
+//! Checks signatures in all four formats against `schema/vectors/wallets.json`, which real wallet libraries produced.
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use cosmwasm_crypto::{secp256k1_recover_pubkey, secp256k1_verify, secp256r1_verify};
@@ -12,7 +12,7 @@ use sha2::{Digest, Sha256};
 
 const WALLETS: &str = include_str!("../../../../schema/vectors/wallets.json");
 
-/// The curves as a chain's host functions compute them.
+/// The curve operations, as a chain's host functions compute them.
 struct Host;
 
 impl Curves for Host {
@@ -141,7 +141,7 @@ fn cosmos_wallets_sign_texts() {
     }
 }
 
-/// The 20 bytes behind a bech32 address, whose checksum was checked when the seat was admitted.
+/// Decodes the 20 bytes of a bech32 address, without verifying its checksum.
 pub fn account(address: &str) -> Vec<u8> {
     const LETTERS: &str = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
     let (_, data) = address.rsplit_once('1').expect("a separator");
@@ -196,9 +196,9 @@ fn ethereum_wallets_sign_typed_ballots() {
     }
 }
 
-/// The vectors sign any challenge, where a passkey of a member signs the text's sha-256: so the check is made here with
-/// the challenge in place of the text's hash. Type and challenge are put in by the check itself: what was signed with
-/// others of them fits nothing.
+/// The vectors sign arbitrary challenges, whereas a member's passkey signs the text's SHA-256 hash, so this test passes
+/// the challenge in place of that hash. The check inserts the type and challenge itself, so a signature over other
+/// values fails.
 #[test]
 fn passkeys_sign_challenges() {
     use folkmoot_rules::wallet_formats::check_passkey;
@@ -261,7 +261,7 @@ fn order() -> OrderFields<'static> {
     }
 }
 
-/// The text of an order, to the letter: it is a signed format.
+/// The text is a signed format, so it must never change.
 #[test]
 fn the_text_of_an_order_is_exactly_this() {
     let expected = [
@@ -288,7 +288,6 @@ fn the_text_of_an_order_is_exactly_this() {
     assert!(!bare.text().contains("On:") && !bare.text().contains("Content:"));
 }
 
-/// The text of a ballot, to the letter.
 #[test]
 fn the_text_of_a_ballot_is_exactly_this() {
     let ballot = BallotFields {
@@ -317,7 +316,7 @@ fn the_text_of_a_ballot_is_exactly_this() {
     assert_eq!(ballot.text("Grill Club"), expected.join("\n"));
 }
 
-/// Each field of an order is signed: change any one and both forms change.
+/// Changing any one field changes both formats.
 #[test]
 fn every_field_of_an_order_is_signed() {
     let order = order();

@@ -1,4 +1,4 @@
-//! How the types travel in messages, and what is refused on arrival.
+//! How the types are encoded in messages, and which input is rejected.
 
 use folkmoot_rules::{
     Choice, Facts, Outcome, Preset, Ratio, Rule, Seconds, Shares, Signal, Tally, Translation,
@@ -12,7 +12,7 @@ fn travels<T: Serialize + Encode + DeserializeOwned + Decode + PartialEq + std::
     value: &T,
     expected: Value,
 ) {
-    // into the contract and out of it as everywhere else
+    // The contract's encoder and decoder must agree with serde's.
     let told = to_json(value);
     assert_eq!(
         serde_json::from_slice::<Value>(&told).expect("JSON"),

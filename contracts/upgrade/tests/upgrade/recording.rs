@@ -14,7 +14,7 @@ use serde_json::Value;
 pub struct Recording {
     /// The name of the release's test.
     pub name: String,
-    /// The checksums of the codes, from id 1 on.
+    /// The checksums of the stored code, starting with id 1.
     pub codes: Vec<Checksum>,
     /// The chain's storage where the recording starts.
     pub storage: Vec<(Binary, Binary)>,

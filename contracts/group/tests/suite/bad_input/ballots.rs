@@ -1,4 +1,4 @@
-//! Signed ballots that are worth nothing.
+//! Invalid signed ballots.
 
 use folkmoot_group::charter::Round;
 use folkmoot_group::msg::{BallotResult, ExecuteMsg, SignedBallot};
@@ -11,20 +11,19 @@ use crate::world::{Person, charter};
 
 const YES: Choice = Choice::Yes;
 
-/// The other form of the same signature, which verifies as well.
+/// Converts a signature to its high-S form, which is mathematically just as valid.
 fn high_s(mut ballot: SignedBallot) -> SignedBallot {
     let bytes = ballot.signatures[0].signature.to_vec();
     let signature = Signature::from_slice(&bytes[..64]).unwrap();
     let (r, s) = signature.split_scalars();
     let flipped = Signature::from_scalars(r.to_bytes(), (-*s).to_bytes()).unwrap();
     let mut other = flipped.to_bytes().to_vec();
-    // the other root
+    // Flip the recovery id to match.
     other.push(if bytes[64] == 27 { 28 } else { 27 });
     ballot.signatures[0].signature = other.into();
     ballot
 }
 
-/// A ballot whose content was signed for something else.
 #[test]
 fn a_ballot_signed_for_something_else_is_refused() {
     let pair = Pair::new();
@@ -38,7 +37,7 @@ fn a_ballot_signed_for_something_else_is_refused() {
     let mut spoil = |name: &'static str, change: &dyn Fn(&mut crate::world::Draft)| {
         let mut draft = good();
         change(&mut draft);
-        // handed in as if it were for this proposal
+        // Submit it as if it were for this proposal.
         let mut ballot = draft.signed_by(&[&pair.bob]);
         let right = good();
         (ballot.choice, ballot.reason) = (right.choice, right.reason);
@@ -60,11 +59,11 @@ fn a_ballot_signed_for_something_else_is_refused() {
         println!("{name}");
         pair.refuses(ballot, "does not match");
     }
-    // the same ballot, unspoiled, counts
+    // The unaltered ballot counts.
     pair.bob.votes(&pair.proposal, YES);
 }
 
-/// The signature of somebody else, under the voter's wallet.
+/// The ballot names the voter's wallet but has somebody else's signature.
 #[test]
 fn a_ballot_of_another_signer_is_refused() {
     let pair = Pair::new();
@@ -78,7 +77,7 @@ fn a_ballot_of_another_signer_is_refused() {
     );
 }
 
-/// A signature has one written form: its high-S twin is refused.
+/// Each signature has exactly one accepted encoding.
 #[test]
 fn a_high_s_signature_is_refused() {
     let pair = Pair::new();
@@ -126,13 +125,13 @@ fn a_malformed_signature_is_refused() {
     for (bytes, reason) in cases {
         pair.refuses(with(bytes), reason);
     }
-    // wallets write the recovery id as 0 and 1, or as 27 and 28
+    // Wallets write the recovery id as either 0 and 1, or 27 and 28.
     let raw = [bytes[..64].to_vec(), vec![bytes[64] - 27]].concat();
     let results = pair.world.carries(&pair.proposal, vec![with(raw)]);
     assert_eq!(results, [BallotResult::Cast { seat: SeatId(2) }]);
 }
 
-/// The same ballot again, in the same batch or later.
+/// Covers a replay in the same batch and in a later one.
 #[test]
 fn a_replayed_ballot_is_refused() {
     let pair = Pair::new();
@@ -154,7 +153,7 @@ fn a_replayed_ballot_is_refused() {
     assert_eq!(pair.proposal.weights(), [1, 0, 0, 0]);
 }
 
-/// A ballot for one proposal is worth nothing on the next one, whatever they have in common.
+/// This holds even if both proposals have the same content hash.
 #[test]
 fn a_ballot_is_worth_nothing_on_another_proposal() {
     let pair = Pair::new();
@@ -175,7 +174,7 @@ fn a_ballot_out_of_turn_is_refused() {
             &format!("is revision {revision} of seat 2, the next is 1"),
         );
     }
-    // where ballots may change, an older one comes too late
+    // Where revoting is allowed, an older revision is rejected.
     let revoting = Round {
         early_finish: false,
         revoting: true,
@@ -218,7 +217,6 @@ fn an_expired_ballot_is_refused() {
     );
 }
 
-/// After the deadline no ballot is taken, however good its signature.
 #[test]
 fn a_ballot_after_the_deadline_is_refused() {
     let pair = Pair::new();
@@ -234,7 +232,7 @@ fn a_ballot_after_the_deadline_is_refused() {
         .refused("past its deadline, not open");
 }
 
-/// Signatures that stand for no seat: none, too many, of a kind that does not sign.
+/// Covers no signatures, too many, and a kind of wallet that can't sign.
 #[test]
 fn a_ballot_without_its_signatures_is_refused() {
     let pair = Pair::new();
@@ -276,7 +274,6 @@ fn a_ballot_without_its_signatures_is_refused() {
     }
 }
 
-/// Two members' signatures don't make one ballot.
 #[test]
 fn signatures_of_two_seats_make_no_ballot() {
     let pair = Pair::new();
@@ -300,7 +297,7 @@ fn signatures_of_two_seats_make_no_ballot() {
     );
 }
 
-/// A member who was not there when it opened has no vote by signature either.
+/// A member admitted after the proposal opened can't vote by signature either.
 #[test]
 fn a_ballot_of_a_later_member_is_refused() {
     let pair = Pair::new();
@@ -313,7 +310,6 @@ fn a_ballot_of_a_later_member_is_refused() {
     );
 }
 
-/// Somebody who left signs for nobody.
 #[test]
 fn a_ballot_of_somebody_who_left_is_refused() {
     let pair = Pair::new();
@@ -324,7 +320,6 @@ fn a_ballot_of_somebody_who_left_is_refused() {
     pair.refuses(ballot, "does not belong to the seat");
 }
 
-/// Batches of none or too many.
 #[test]
 fn batches_of_none_or_too_many_are_refused() {
     let pair = Pair::new();
@@ -337,7 +332,7 @@ fn batches_of_none_or_too_many_are_refused() {
         .refused("1 to 100 ballots, not 101");
 }
 
-/// A reason has its limit, by transaction and by signature.
+/// The length limit applies to both transactions and signed ballots.
 #[test]
 fn a_reason_of_100_kb_is_refused() {
     let pair = Pair::new();

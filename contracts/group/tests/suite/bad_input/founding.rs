@@ -1,4 +1,4 @@
-//! Foundings that are none: names, seats, wallets, weights.
+//! Invalid names, seats, wallets and weights at founding.
 
 use folkmoot_group::msg::{ExecuteMsg, SeatSpec, Standing};
 use folkmoot_group::wallet::{Holder, Wallet};
@@ -29,7 +29,7 @@ fn a_group_needs_a_name() {
         ),
         ("x".repeat(100_000), "not 100000"),
     ] {
-        // the chain's label is another matter
+        // Use a valid label, because the chain checks that separately.
         let (_, founding) = world.group(&name).label("bad").try_found();
         founding.refused(reason);
     }
@@ -130,7 +130,7 @@ fn malformed_seats_are_refused() {
     }
 }
 
-/// One holder has at most one seat: wallet, address and key alike, within a message and across messages.
+/// A holder can have only one seat. This covers every kind of wallet, within one message and across messages.
 #[test]
 fn duplicate_wallets_are_refused() {
     let world = World::new();
@@ -170,7 +170,7 @@ fn duplicate_wallets_are_refused() {
             .attempt(&founder, &group.address, &add)
             .refused("already holds seat 1");
     }
-    // the same wallet twice in one seat would make one signature count as two
+    // Listing a wallet twice in one seat would count one signature as two.
     for wallets in [
         vec![ann.wallet(), ann.wallet()],
         vec![bob.wallet(), shouted],
@@ -183,7 +183,6 @@ fn duplicate_wallets_are_refused() {
     }
 }
 
-/// A group account holds no seat.
 #[test]
 fn a_group_account_holds_no_seat() {
     let world = World::new();
@@ -204,7 +203,7 @@ fn a_group_account_holds_no_seat() {
     );
 }
 
-/// A founding message has its limit, and founding goes on in the next.
+/// A message holds a limited number of seats, and the founding continues in the next one.
 #[test]
 fn founding_takes_several_messages() {
     let world = World::new();
@@ -253,7 +252,6 @@ fn founding_takes_several_messages() {
     assert_eq!(proposal.view().electorate.seats, 401);
 }
 
-/// A founding seat is at most two stored entries.
 #[test]
 fn a_founding_seat_is_at_most_two_entries() {
     let world = World::new();
@@ -273,7 +271,6 @@ fn a_founding_seat_is_at_most_two_entries() {
     );
 }
 
-/// A group nobody votes in opens nothing.
 #[test]
 fn an_empty_electorate_opens_nothing() {
     let world = World::new();

@@ -1,4 +1,4 @@
-//! Mirrors and votes of groups that are none: forged, too deep, from another time, twice.
+//! Invalid mirrors and group votes: forged, nested too deeply, outside the link's lifetime, or repeated.
 
 use cosmwasm_std::HexBinary;
 use folkmoot_group::charter::Basis;
@@ -9,7 +9,7 @@ use crate::world::{Attempt, Group, Person, World, actions, charter, checksum};
 
 const LEAD: Seconds = Seconds::days(3);
 
-/// A child of a parent, with Ann in both; the parent's messages are forged by sending them in its name.
+/// A member group and its parent, with Ann in both. Tests forge the parent's messages by sending them from its address.
 struct Family {
     world: World,
     ann: Person,
@@ -62,7 +62,6 @@ impl Family {
     }
 }
 
-/// Even a linked group can't open just any mirror.
 #[test]
 fn a_linked_group_can_not_open_just_any_mirror() {
     let family = Family::new();
@@ -124,7 +123,7 @@ fn a_linked_group_can_not_open_just_any_mirror() {
         ),
     ];
     for (place, (change, reason)) in cases.into_iter().enumerate() {
-        // each attempt has a block of its own, so the height named above has come by the second
+        // Each attempt gets its own block, so by the second attempt the chain has reached the height named above.
         let mut spec = MirrorSpec {
             fallback: false,
             origin_height: height,
@@ -145,7 +144,7 @@ fn a_linked_group_can_not_open_just_any_mirror() {
         .ok();
 }
 
-/// A mirror is asked for once: what comes second changes nothing, whatever it says.
+/// The second request is ignored even if its content differs.
 #[test]
 fn a_second_mirror_of_the_same_proposal_changes_nothing() {
     let family = Family::new();
@@ -161,7 +160,7 @@ fn a_second_mirror_of_the_same_proposal_changes_nothing() {
     assert_eq!(family.child.newest().view().title, "A mirror");
 }
 
-/// Votes of groups for what was never there, or by a group that has no vote in it.
+/// Covers an unknown proposal, an unknown version, and a group that was not asked.
 #[test]
 fn a_groups_vote_on_unknown_things_is_refused() {
     let family = Family::new();
@@ -189,9 +188,9 @@ fn a_groups_vote_on_unknown_things_is_refused() {
         )
     };
     signal(ProposalId(99), 1).refused("there is no proposal 99");
-    // another version than the one that is open: told as moot, and not counted
+    // A vote on a version that isn't open is moot, and is not counted.
     signal(early.id, 2).ok_without_change();
-    // it was not asked, and will stand as not cast once it can't be asked any more: it is not counted besides
+    // The group was not asked, so it will count as not cast when the time for asking ends. It must not count twice.
     signal(early.id, 1).ok_without_change();
     assert_eq!(early.weights(), [0, 0, 0, 0]);
     world.advance_to(early.view().ask_until);
@@ -201,7 +200,7 @@ fn a_groups_vote_on_unknown_things_is_refused() {
     assert_eq!(early.view().outcome, Outcome::Undecided);
 }
 
-/// A split vote must be a split of something.
+/// The shares of a split vote must add up to a valid whole.
 #[test]
 fn shares_that_are_none_are_refused() {
     let family = Family::new();
@@ -247,7 +246,7 @@ fn shares_that_are_none_are_refused() {
     }
 }
 
-/// A group's vote is counted once, whatever it says the second time.
+/// A second vote is ignored even if it differs.
 #[test]
 fn a_groups_vote_is_counted_once() {
     let family = Family::new();
@@ -281,7 +280,7 @@ fn a_groups_vote_is_counted_once() {
         )
         .ok_without_change();
     assert_eq!(joint.view().tally, tally);
-    // and nobody votes for the group by hand
+    // Nobody can vote for the group directly.
     let vote = ExecuteMsg::Vote {
         proposal: joint.id,
         choice: Choice::No,
@@ -295,7 +294,7 @@ fn a_groups_vote_is_counted_once() {
         .refused("leaves by its group's decision");
 }
 
-/// A mirror is only rolled up: nobody executes, moves on, withdraws or rescinds it.
+/// A mirror can't be executed, advanced, withdrawn or rescinded.
 #[test]
 fn a_mirror_is_only_rolled_up() {
     let family = Family::new();
@@ -329,7 +328,7 @@ fn a_mirror_is_only_rolled_up() {
         .refused("is not a mirror, there is nothing to roll up");
 }
 
-/// Seats that are named to be asked and can't be.
+/// A fan-out that names ineligible seats doesn't ask them.
 #[test]
 fn only_group_seats_of_the_electorate_are_asked() {
     let family = Family::new();
@@ -354,7 +353,7 @@ fn only_group_seats_of_the_electorate_are_asked() {
     ask(vec![2]).refused("has no group seat left to ask");
 }
 
-/// A joint proposal is handed down eight levels, the ninth is refused with an error of its own.
+/// A joint proposal can pass down eight levels. The ninth gets a specific error.
 #[test]
 fn the_ninth_level_is_refused() {
     let world = World::new();
@@ -369,7 +368,7 @@ fn the_ninth_level_is_refused() {
     ];
     for level in 1..=9_u32 {
         let period = Seconds::days(2 * level + 1);
-        // Ann outweighs the group below, so that she can decide to join by herself
+        // Ann outweighs the member group, so that she can decide to join by herself.
         let rules = charter()
             .decides(Rule::majority(), period)
             .upstream(Rule::majority(), period)
@@ -405,7 +404,7 @@ fn the_ninth_level_is_refused() {
     assert!(matches!(asked.asks()[0].state, AskState::Failed { .. }));
 }
 
-/// A group that can't answer does not spoil the asking of the others.
+/// A group that fails to answer doesn't stop the others from being asked.
 #[test]
 fn a_group_that_refuses_spoils_no_others_asking() {
     let world = World::new();
@@ -425,7 +424,7 @@ fn a_group_that_refuses_spoils_no_others_asking() {
         child.decides(&[&ann], "Join", vec![actions::join(&parent, LEAD)]);
     }
     let joint = ann.proposes(&parent, "For both", vec![]);
-    // everybody leaves the bad one before the origin's block: it has no electorate; here by an empty store
+    // Simulate a group that everybody has left by deleting its seat totals.
     world.app(|app| {
         let mut storage = app.contract_storage_mut(&bad.address);
         storage.remove(b"t");

@@ -1,4 +1,4 @@
-//! Messages that are no messages: not JSON of ours, unknown fields, wrong types, ratios that are none.
+//! Malformed messages: invalid JSON, unknown fields, wrong types and invalid ratios.
 
 use cosmwasm_std::{Binary, WasmMsg};
 use serde_json::{Value, json};
@@ -106,7 +106,7 @@ fn messages_with_unknown_or_wrong_parts_are_refused() {
     }
 }
 
-/// A charter as JSON, with one of its ratios replaced.
+/// Returns a charter as JSON, with one of its ratios replaced.
 fn charter_with_ratio(part: &str, ratio: &Value) -> Value {
     let mut spec = serde_json::to_value(charter().spec()).unwrap();
     let rule = &mut spec["procedures"][0]["stages"][0]["decide"]["rule"]["threshold"];
@@ -115,7 +115,7 @@ fn charter_with_ratio(part: &str, ratio: &Value) -> Value {
     spec
 }
 
-/// Ratios lie above 0 and up to 1, and a denominator of 0 is none.
+/// A ratio must be above 0 and at most 1, with a non-zero denominator.
 #[test]
 fn ratios_that_are_none_are_refused() {
     let pair = Pair::new();
@@ -175,7 +175,7 @@ fn ratios_that_are_none_are_refused() {
     }
 }
 
-/// More than all can't say yes: a strict threshold of 1 is refused.
+/// A strict threshold of 1 could never be met.
 #[test]
 fn a_strict_threshold_of_all_is_refused() {
     let pair = Pair::new();

@@ -1,4 +1,4 @@
-//! Every message: from strangers, with coins, on unknown things, before the founding, unsealed.
+//! Sends every message from a stranger, with coins, about unknown items, before the founding, and to an unsealed group.
 
 use cosmwasm_std::{Coin, HexBinary};
 use folkmoot_group::msg::*;
@@ -7,7 +7,7 @@ use folkmoot_rules::{Choice, ReviewMode, Seconds, Signal, UpstreamBallot};
 use super::Pair;
 use crate::world::{DENOM, World, money, spec};
 
-/// One of each message, about proposal and seat of this number.
+/// Returns one of each message, using `number` as both the proposal id and the seat id.
 fn every_message(world: &World, number: u64) -> Vec<ExecuteMsg> {
     let seat = SeatId(u32::try_from(number).unwrap());
     let stranger = world.cosmos("a stranger");
@@ -252,9 +252,10 @@ fn every_message(world: &World, number: u64) -> Vec<ExecuteMsg> {
     ]
 }
 
-/// What the message says to a stranger about an open proposal; none where it goes well and changes nothing.
+/// Returns the error that a stranger gets for a message about an open proposal, or `None` if it succeeds with no
+/// effect.
 ///
-/// Without a wildcard: a new message does not compile until it is decided here what a stranger may do with it.
+/// The match has no wildcard, so a new message doesn't compile until its behaviour for strangers is listed here.
 fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
     let no_seat = Some("holds no seat in this group");
     match msg {
@@ -290,7 +291,7 @@ fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
         ExecuteMsg::RecoverWithCode { .. } => Some("is not the recovery code of seat"),
         ExecuteMsg::CompleteRecovery { .. } => Some("no recovery of seat"),
         ExecuteMsg::ConfirmWallet { .. } => Some("a place: one of its wallets must add it first"),
-        // the batch is taken, its one ballot or order is not
+        // The batch succeeds, but its only ballot or order is rejected.
         ExecuteMsg::CastBallots { .. } | ExecuteMsg::CarryOrders { .. } => None,
         ExecuteMsg::FanOut { .. } => Some("has no group seat left to ask"),
         ExecuteMsg::OpenMirror(_) | ExecuteMsg::CountSignal(_) => Some("there is no link with"),
@@ -319,7 +320,7 @@ fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
         ExecuteMsg::Acclaim { .. } | ExecuteMsg::Rotate { .. } => {
             Some("the charter in force has no role 'host'")
         }
-        // a word that nobody waits for
+        // An unexpected handshake or farewell is ignored.
         ExecuteMsg::Link(_) | ExecuteMsg::Unlink { .. } => None,
     }
 }
@@ -338,7 +339,6 @@ fn a_stranger_changes_nothing_with_any_message() {
     }
 }
 
-/// The founder is nobody special once the group is founded.
 #[test]
 fn a_founder_has_no_power_after_the_founding() {
     let pair = Pair::new();
@@ -356,7 +356,7 @@ fn a_founder_has_no_power_after_the_founding() {
     }
 }
 
-/// Coins are taken by `contribute` and `stake` alone; with any other message they would be lost.
+/// Coins attached to a message that doesn't use them would be lost.
 #[test]
 fn coins_on_a_message_that_takes_none_are_refused() {
     let pair = Pair::new();
@@ -376,7 +376,6 @@ fn coins_on_a_message_that_takes_none_are_refused() {
     assert_eq!((pair.joe.balance(), pair.group.balance()), (100, 0));
 }
 
-/// Unknown proposals and seats are named in the refusal.
 #[test]
 fn unknown_proposals_and_seats_are_refused_by_number() {
     let pair = Pair::new();
@@ -404,7 +403,6 @@ fn unknown_proposals_and_seats_are_refused_by_number() {
     }
 }
 
-/// What is asked of unknown things names them.
 #[test]
 fn queries_of_unknown_things_name_them() {
     let pair = Pair::new();
@@ -496,7 +494,7 @@ fn queries_of_unknown_things_name_them() {
             .expect_err(reason);
         assert!(error.contains(reason), "{query:?}: {error}");
     }
-    // what may be missing is answered with nothing
+    // A query for something optional returns null.
     let nothing = serde_json::Value::Null;
     for query in [
         QueryMsg::SeatOf {
@@ -519,7 +517,7 @@ fn queries_of_unknown_things_name_them() {
     }
 }
 
-/// Before its founding is complete a group opens, takes and links nothing.
+/// Until its founding is complete, a group can't open proposals, accept coins or form links.
 #[test]
 fn an_unfounded_group_takes_no_part() {
     let world = World::new();
@@ -545,7 +543,7 @@ fn an_unfounded_group_takes_no_part() {
         .refused("is not founded yet");
 }
 
-/// A group whose admin is somebody else opens no proposal, takes no contribution, gets no link.
+/// A group with an outside admin can't open proposals, accept coins or form links.
 #[test]
 fn an_unsealed_group_takes_no_part() {
     let world = World::new();
@@ -576,9 +574,9 @@ fn an_unsealed_group_takes_no_part() {
     };
     joe.sends(&group, &ExecuteMsg::Link(handshake))
         .refused(&reason);
-    // leaving is always free
+    // Leaving is always allowed.
     joe.sends(&group, &ExecuteMsg::Leave {}).ok();
-    // without an admin, and as its own admin, a group is sealed
+    // A group is sealed if it has no admin or is its own admin.
     for founding in [world.group("Nobody's"), world.group("Its own")] {
         let ann = world.cosmos("Ann");
         let group = founding.people([&ann]).without_admin().found();

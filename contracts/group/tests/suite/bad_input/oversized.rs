@@ -1,4 +1,4 @@
-//! Too long, too many, too much, and amounts that are none.
+//! Input that is too long or too large, and invalid amounts.
 
 use cosmwasm_std::{Binary, Coin, Uint256, coin};
 use folkmoot_group::action::Action;
@@ -8,7 +8,7 @@ use folkmoot_rules::{SeatId, Status};
 use super::Pair;
 use crate::world::{DENOM, actions, checksum, spec};
 
-/// Titles, texts and links have their limits.
+/// Titles, texts and links each have a length limit.
 #[test]
 fn texts_of_100_kb_are_refused() {
     let pair = Pair::new();
@@ -31,7 +31,7 @@ fn texts_of_100_kb_are_refused() {
         (titled(String::new()), "a proposal needs a title"),
         (titled(long(201)), "a title has at most 200 bytes, not 201"),
         (titled(long(100_000)), "not 100000"),
-        // bytes are counted, not letters
+        // The limit counts bytes, not characters.
         (
             titled("ü".repeat(101)),
             "a title has at most 200 bytes, not 202",
@@ -75,7 +75,7 @@ fn texts_of_100_kb_are_refused() {
             .tries_to_propose(&pair.group, proposal)
             .refused(reason);
     }
-    // at the limit they are taken
+    // Input exactly at the limit is accepted.
     for proposal in [
         titled(long(200)),
         texted(Text::Stored(long(65_536))),
@@ -86,7 +86,7 @@ fn texts_of_100_kb_are_refused() {
     }
 }
 
-/// Actions are counted, and weighed in bytes.
+/// Both the number of actions and their size in bytes are limited.
 #[test]
 fn too_many_and_too_large_actions_are_refused() {
     let pair = Pair::new();
@@ -106,12 +106,11 @@ fn too_many_and_too_large_actions_are_refused() {
     propose(vec![actions::spend(&payee, 1); 20]).ok();
     propose(vec![call(65_537)]).refused("have at most 65536 bytes");
     propose(vec![call(100_000)]).refused("have at most 65536 bytes");
-    // each within the limit, together above it
+    // Each action is within the limit, but together they exceed it.
     propose(vec![call(40_000)]).ok();
     propose(vec![call(40_000); 2]).refused("have at most 65536 bytes");
 }
 
-/// Whatever else an action carries has its limit as well.
 #[test]
 fn long_parts_of_actions_are_refused() {
     let pair = Pair::new();
@@ -163,7 +162,7 @@ fn long_parts_of_actions_are_refused() {
     assert_eq!(pair.group.seat(1).name, "Joe");
 }
 
-/// Amounts of zero, none, twice, too many, or beyond what can be held.
+/// Covers zero amounts, empty lists, repeated denominations, too many coins and overflow.
 #[test]
 fn zero_and_overflowing_amounts_are_refused() {
     let pair = Pair::new();
@@ -239,7 +238,7 @@ fn zero_and_overflowing_amounts_are_refused() {
     pair.joe
         .tries_to_propose(&pair.group, spec("Call", call(vec![coin(0, DENOM)])))
         .refused("must be above 0");
-    // the largest amount there is may be proposed, and fails for want of it
+    // The maximum amount can be proposed, and fails for lack of funds.
     let most = pair.group.passes(
         &[&pair.joe, &pair.bob],
         "All there is",
@@ -249,7 +248,6 @@ fn zero_and_overflowing_amounts_are_refused() {
     assert_eq!(most.status(), Status::ExecutionFailed);
 }
 
-/// Denominations that are none move nothing.
 #[test]
 fn coins_that_do_not_exist_move_nothing() {
     let pair = Pair::new();
@@ -266,7 +264,6 @@ fn coins_that_do_not_exist_move_nothing() {
     assert_eq!(pair.group.treasury(), (10, 10, 0));
 }
 
-/// Payees that are no addresses of this chain.
 #[test]
 fn malformed_payees_are_refused() {
     let pair = Pair::new();
@@ -287,7 +284,6 @@ fn malformed_payees_are_refused() {
     assert_eq!(pair.group.balance(), 10);
 }
 
-/// A gift of nothing.
 #[test]
 fn a_contribution_of_nothing_is_refused() {
     let pair = Pair::new();

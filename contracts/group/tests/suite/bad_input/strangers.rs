@@ -1,4 +1,4 @@
-//! Contracts that look like groups, groups that are unsealed or run other code, links that nobody decided.
+//! Attempts to link with look-alike contracts, unsealed groups, untrusted code, or without both sides' agreement.
 
 use cosmwasm_std::Addr;
 use folkmoot_group::action::Action;
@@ -11,7 +11,7 @@ use crate::world::{Group, Person, World, actions, charter, checksum, money};
 const LEAD: Seconds = Seconds::days(3);
 const LONG: Seconds = Seconds::days(7);
 
-/// Ann with a group that would join anything, and what is offered to her.
+/// Ann and her group, which is willing to link with anything.
 struct Lonely {
     world: World,
     ann: Person,
@@ -55,7 +55,7 @@ impl Lonely {
     }
 }
 
-/// A contract that answers like a group and runs other code gets no link, no seat and no contribution.
+/// A contract that answers like a group but runs other code gets no link, seat or contribution.
 #[test]
 fn a_look_alike_gets_no_link() {
     let lonely = Lonely::new();
@@ -66,7 +66,7 @@ fn a_look_alike_gets_no_link() {
     group.can_not_do(&[ann], lonely.join(&alike), reason);
     group.can_not_do(&[ann], lonely.admit(&alike), reason);
     group.can_not_do(&[ann], lonely.give(&alike), reason);
-    // nor by its own word, claiming that it has decided
+    // It can't get a link by sending a handshake itself, either.
     for sender in [LinkSide::Above, LinkSide::Below] {
         let word = ExecuteMsg::Link(Handshake {
             sender,
@@ -89,7 +89,6 @@ fn a_look_alike_gets_no_link() {
     assert_eq!((group.balance(), world.balance(&alike)), (10, 0));
 }
 
-/// An account is no contract.
 #[test]
 fn an_account_gets_no_link() {
     let lonely = Lonely::new();
@@ -105,7 +104,6 @@ fn an_account_gets_no_link() {
     }
 }
 
-/// A real group whose admin is somebody else gets no link either.
 #[test]
 fn an_unsealed_group_gets_no_link() {
     let lonely = Lonely::new();
@@ -124,7 +122,7 @@ fn an_unsealed_group_gets_no_link() {
     assert_eq!(group.balance(), 10);
 }
 
-/// Groups of other code are trusted if the charter names its checksum, and not otherwise.
+/// A group that runs other code is trusted only if the charter lists its checksum.
 #[test]
 fn other_code_needs_the_charters_trust() {
     let world = World::new();
@@ -167,7 +165,7 @@ fn other_code_needs_the_charters_trust() {
     }
 }
 
-/// A seat for a group is an offer until that group has decided, whichever of both is first.
+/// A link is only an offer until both groups have decided, whichever goes first.
 #[test]
 fn a_link_needs_both_sides_in_either_order() {
     for joins_first in [true, false] {
@@ -200,7 +198,7 @@ fn a_link_needs_both_sides_in_either_order() {
             (LinkState::Linked, LEAD)
         );
         assert!(links[0].since_height.is_some());
-        // and is made once
+        // The same link can't be made twice.
         child.can_not_do(
             &[ann],
             vec![actions::join(group, LEAD)],
@@ -209,7 +207,7 @@ fn a_link_needs_both_sides_in_either_order() {
     }
 }
 
-/// Both sides must have decided on the same figure, and on one that fits.
+/// Both sides must decide on the same lead time, and it must fit the charter.
 #[test]
 fn a_link_with_other_figures_is_refused() {
     let lonely = Lonely::new();
@@ -228,7 +226,7 @@ fn a_link_with_other_figures_is_refused() {
         "a lead time of 2 d is shorter than this group needs: 3 d",
     );
     assert_eq!(group.seat_of_group(&child).link, Some(LinkState::Offered));
-    // an endless promise would bind nobody
+    // An unlimited lead time would promise nothing.
     let endless = Seconds(u64::MAX);
     let other = world.group("Endless").people([ann]).found();
     let holder = Holder::Group {
@@ -242,7 +240,6 @@ fn a_link_with_other_figures_is_refused() {
     group.can_not_do(&[ann], vec![actions::admit(seat)], "");
 }
 
-/// An offered figure binds like an agreed one until it is withdrawn.
 #[test]
 fn an_offered_figure_binds_until_it_is_withdrawn() {
     let lonely = Lonely::new();
@@ -257,7 +254,7 @@ fn an_offered_figure_binds_until_it_is_withdrawn() {
     );
     child.decides(&[ann], "Rather not", vec![actions::leave(group)]);
     child.decides(&[ann], "Slower", vec![actions::amend(1, slower.spec())]);
-    // the group above can't make a link of the withdrawn offer
+    // The parent can't complete a link from the withdrawn offer.
     group.decides(&[ann], "Admit", lonely.admit(&child.address));
     assert_eq!(group.seat_of_group(&child).link, Some(LinkState::Offered));
     let too_short = charter();
@@ -268,7 +265,6 @@ fn an_offered_figure_binds_until_it_is_withdrawn() {
     );
 }
 
-/// A link ends by either side's decision.
 #[test]
 fn a_link_ends_by_either_sides_decision() {
     for by_child in [true, false] {
@@ -283,7 +279,7 @@ fn a_link_ends_by_either_sides_decision() {
         if by_child {
             child.decides(&[ann], "Leave", vec![actions::leave(group)]);
         } else {
-            // of two seats both decide, the one that goes included
+            // Both seats vote, including the one being removed.
             let removal = ann.proposes(group, "Remove", vec![Action::RemoveSeat { seat }]);
             removal.fan_out().ok();
             let mirror = child.mirror_of(&removal);
@@ -299,12 +295,12 @@ fn a_link_ends_by_either_sides_decision() {
             limit: None,
         });
         assert!(links.is_empty());
-        // the mirror that was open is moot
+        // The open mirror is now moot.
         let mirror = child.mirror_of(&proposal);
         ann.votes(&mirror, folkmoot_rules::Choice::Yes);
         mirror.roll_up().ok();
         assert_eq!(mirror.rolled_up().1, Verdict::Moot);
-        // and a new link does not revive it
+        // A new link doesn't revive it.
         group.decides(&[ann], "Admit again", lonely.admit(&child.address));
         child.decides(&[ann], "Join again", vec![actions::join(group, LEAD)]);
         proposal.fan_out_to(&[&child]).refused("");
@@ -312,7 +308,7 @@ fn a_link_ends_by_either_sides_decision() {
     }
 }
 
-/// A link has a direction: an offer in the other one, and its withdrawal, leave it alone.
+/// Links are directional, so making or withdrawing an offer in the other direction doesn't affect one.
 #[test]
 fn withdrawing_an_offer_leaves_the_opposite_link_alone() {
     let lonely = Lonely::new();
@@ -336,22 +332,22 @@ fn withdrawing_an_offer_leaves_the_opposite_link_alone() {
         joint.executes();
         joint.status()
     };
-    // the group above offers to sit in the one below, which can never be completed, and takes the offer back
+    // The parent offers to join its member group, which can never complete, and then withdraws the offer.
     assert_eq!(decides(vec![actions::join(&child, LONG)]), Status::Executed);
     assert_eq!(links(group)[0].state, LinkState::Offered);
     assert_eq!(decides(vec![actions::leave(&child)]), Status::Executed);
     assert!(links(group).is_empty());
     assert_eq!(links(&child)[0].state, LinkState::Linked);
     assert_eq!(group.seat_of_group(&child).link, Some(LinkState::Linked));
-    // and the child's leaving takes only its own seat away
+    // When the member group leaves, only its own seat ends.
     assert_eq!(decides(vec![actions::join(&child, LONG)]), Status::Executed);
     child.decides(&[ann], "Leave", vec![actions::leave(group)]);
     assert!(group.seat_of(child.address.as_str()).is_none());
     assert_eq!(links(group)[0].state, LinkState::Offered);
 }
 
-/// What groups tell each other is true because only their own code says it. By a call one would take a seat without having
-/// decided to join, with as many members as it likes.
+/// Groups trust each other's messages because only their own code sends them. With a call action, a group could take a
+/// seat without deciding to join, and claim any number of members.
 #[test]
 fn no_call_speaks_for_a_groups_code() {
     let lonely = Lonely::new();

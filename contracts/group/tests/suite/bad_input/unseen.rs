@@ -1,5 +1,5 @@
-//! Words that deceive: what can't be seen, turns the rest round or forges a line is refused at every door, with the field,
-//! the sign and its place.
+//! Deceptive text. Characters that are invisible, reverse the text direction or forge a line are rejected in every
+//! input. The error names the field, the character and its position.
 
 use cosmwasm_std::coin;
 use folkmoot_group::action::Action;
@@ -11,7 +11,7 @@ use folkmoot_rules::{Choice, ProposalId, Rule, SeatId, Seconds};
 use crate::world::roles::{acclaimed, appoint, role};
 use crate::world::{Trio, World, actions, charter, checksum, spec};
 
-/// Signs that no line may hold, and how each is told.
+/// Characters that are forbidden in a single line, each with its name in the error.
 const UNSEEN: [(char, &str); 9] = [
     ('\n', "U+000A"),
     ('\r', "U+000D"),
@@ -24,7 +24,7 @@ const UNSEEN: [(char, &str); 9] = [
     ('\u{2028}', "U+2028"),
 ];
 
-/// Every action that has words of its own, with these for all of them.
+/// Returns every action that has free text, with `words` as that text.
 fn wording(trio: &Trio, words: &str) -> Vec<(&'static str, Action)> {
     let named = || words.to_owned();
     let adopt = |change: &dyn Fn(&mut DocumentSpec)| {
@@ -159,7 +159,7 @@ fn names_and_titles_are_one_line_that_can_be_seen() {
             refused(spec("A title", vec![action]), what, why);
         }
     }
-    // what is seen is taken, in any script
+    // Visible text is accepted in any script.
     for title in [
         "José",
         "می\u{200c}خواهم",
@@ -191,7 +191,7 @@ fn nobody_founds_a_group_by_a_name_that_deceives() {
     }
 }
 
-/// What may have several lines has no other sign that can't be seen; a tab and a line break of any system are taken.
+/// Multi-line text may contain tabs and any platform's line breaks, but no other invisible characters.
 #[test]
 fn texts_and_reasons_have_line_breaks_and_nothing_else_unseen() {
     let trio = Trio::with_role(acclaimed("speaker", Seconds::days(3)));
@@ -251,7 +251,6 @@ fn texts_and_reasons_have_line_breaks_and_nothing_else_unseen() {
     ben.objects(group, "speaker", 2, "too\nyoung").ok();
 }
 
-/// A signed ballot is refused for itself alone.
 #[test]
 fn a_ballot_whose_reason_deceives_spoils_no_other() {
     let world = World::new();
@@ -277,7 +276,7 @@ fn a_ballot_whose_reason_deceives_spoils_no_other() {
     assert_eq!(open.ballot_of(3).unwrap().reason, "too\ndear");
 }
 
-/// Nothing that is decided on holds a sign that hides or turns others round, however deep it stands.
+/// Invisible and direction-changing characters are rejected at any depth within an action.
 #[test]
 fn no_word_of_an_action_deceives() {
     let trio = Trio::new();

@@ -1,4 +1,4 @@
-//! What a group asks of another before it admits it: anybody can check it, and it decides nothing.
+//! Admission conditions. Anybody can check a group against them, and they don't restrict decisions.
 
 use folkmoot_group::charter::{Admission, RequiredDocument};
 use folkmoot_group::document::DocumentKind;
@@ -12,7 +12,7 @@ fn asks(group: &Group, of: &str) -> AdmissionView {
     group.ask(&QueryMsg::Admission { group: of.into() })
 }
 
-/// A federation that asks for two documents and at most three days.
+/// A federation that requires two documents and a lead time of at most three days.
 fn federation() -> (World, Person, Group) {
     let world = World::new();
     let ann = world.cosmos("Ann");
@@ -50,10 +50,10 @@ fn conditions_of_admission_are_shown_and_enforce_nothing() {
     let met: Vec<bool> = before.conditions.iter().map(|one| one.met).collect();
     assert_eq!(met, [true, false, false, false]);
     assert_eq!(before.conditions[3].found.as_deref(), Some("4 d"));
-    // it is admitted where its members decide so
+    // The members can admit the group anyway.
     let admit = vec![actions::admit(cell.seat_spec(LEAD))];
     federation.decides(&[&ann], "All the same", admit);
-    // and fulfils them step by step
+    // The group then meets the conditions one by one.
     let adopt = |kind, title: &str| vec![actions::adopt(kind, title)];
     let books = || DocumentKind::Other("open books".into());
     cell.decides(
@@ -72,7 +72,7 @@ fn conditions_of_admission_are_shown_and_enforce_nothing() {
     assert!(asks(&federation, address).met);
 }
 
-/// A contract that is no trusted group is not believed.
+/// The answers of an untrusted contract are ignored.
 #[test]
 fn a_look_alike_fulfils_no_condition() {
     let (world, _, federation) = federation();
@@ -86,7 +86,7 @@ fn a_look_alike_fulfils_no_condition() {
     );
 }
 
-/// Where nothing is asked only the code counts, as for every link.
+/// With no conditions, only the code is checked, as it is for every link.
 #[test]
 fn a_group_that_asks_for_nothing_still_checks_the_code() {
     let world = World::new();

@@ -1,5 +1,5 @@
-//! A committee is a group with a sunset: then what is open has expired, and what is left goes to the heir. So it does
-//! where no seat votes any more.
+//! Committees, which are groups with a sunset. At the sunset, open proposals expire and the remaining money goes to the
+//! heir. The money also goes to the heir when no voting seat is left.
 
 use cosmwasm_std::{Addr, Coin};
 use folkmoot_group::msg::*;
@@ -11,7 +11,7 @@ use crate::world::{Attempt, CharterBuilder, DENOM, Group, Person, World, actions
 
 const TEN_DAYS: Seconds = Seconds::days(10);
 
-/// A cooperative and its committee, which ends in ten days and has 40.
+/// A cooperative and its committee, which holds 40 coins and ends in ten days.
 struct Committee {
     world: World,
     ann: Person,
@@ -51,7 +51,7 @@ impl Committee {
             .attempt(&anybody, &group.address, &ExecuteMsg::WindUp { denoms })
     }
 
-    /// Anybody winds the group up, and has the heir paid.
+    /// Winds the group up and pays the heir.
     #[track_caller]
     fn settles(&self, group: &Group, denoms: &[&str], heir: &Addr) {
         self.winds_up(group, denoms).ok();
@@ -64,7 +64,6 @@ impl Committee {
     }
 }
 
-/// On its date it dissolves, and its rest goes to its founder.
 #[test]
 fn a_committee_dissolves_on_its_date_and_its_rest_goes_to_its_founder() {
     let story = Committee::new();
@@ -94,13 +93,13 @@ fn a_committee_dissolves_on_its_date_and_its_rest_goes_to_its_founder() {
     story
         .winds_up(committee, &[])
         .refused("nothing is left for the heir");
-    // coins that come later go the same way
+    // Coins that arrive later also go to the heir.
     world.mint(&committee.address, 3);
     story.settles(committee, &[DENOM], &founder.address);
     assert_eq!((committee.balance(), founder.balance()), (0, 88));
 }
 
-/// What is somebody's own stays theirs, and is paid whether or not the group has been wound up.
+/// Stakes are paid to their owners whether or not the group has been wound up.
 #[test]
 fn stakes_of_a_committee_go_to_their_owners_and_not_to_the_heir() {
     let story = Committee::new();
@@ -132,7 +131,7 @@ fn from_its_sunset_on_a_group_opens_and_takes_nothing() {
         sunset,
         ..
     } = &story;
-    // its groups below and above
+    // Set up a member group and a parent group for the committee.
     let cell = world.group("Cell").people([ann]).found();
     let above = world
         .group("Union")
@@ -160,7 +159,7 @@ fn from_its_sunset_on_a_group_opens_and_takes_nothing() {
     joint.fan_out().ok();
     assert!(committee.mirror(&joint).is_none());
     cell.can_not_do(&[ann], vec![actions::join(committee, LEAD)], told);
-    // leaving it is never refused
+    // Leaving is always allowed.
     ann.sends(committee, &ExecuteMsg::Leave {}).ok();
 }
 
@@ -194,7 +193,8 @@ fn what_is_open_at_the_sunset_has_expired() {
     assert_eq!(world.balance(&payee), 0);
 }
 
-/// A mirror is the matter of the group above: its vote is carried up, and nobody's call ends the link before.
+/// A mirror belongs to the parent group's decision, so its vote is still rolled up, and nobody can end the link before
+/// that.
 #[test]
 fn a_vote_for_a_group_above_is_carried_up_after_the_sunset() {
     let story = Committee::new();
@@ -231,7 +231,7 @@ fn a_vote_for_a_group_above_is_carried_up_after_the_sunset() {
     assert_eq!(joint.weights(), [1, 0, 0, 0]);
 }
 
-/// What would come too late anyway holds nothing up.
+/// A vote that would be late anyway doesn't keep the link from ending.
 #[test]
 fn a_vote_that_comes_too_late_keeps_no_link() {
     let story = Committee::new();
@@ -258,7 +258,7 @@ fn a_vote_that_comes_too_late_keeps_no_link() {
     assert!(above.seat_of(committee.address.as_str()).is_none());
 }
 
-/// A later charter may move the sunset, and none brings it back once it has come.
+/// An amendment can move the sunset, but can't revive a group once the sunset has passed.
 #[test]
 fn a_sunset_is_moved_by_a_decision_before_it() {
     let story = Committee::new();
@@ -279,7 +279,7 @@ fn a_sunset_is_moved_by_a_decision_before_it() {
     committee.decides(&[ann], "Later", vec![actions::amend(1, rules(later))]);
     world.advance_to(*sunset);
     let open = ann.proposes(committee, "Goes on", vec![]);
-    // brought forward, it ends what is open
+    // Bringing the sunset forward ends open proposals.
     committee.can_not_do(
         &[ann],
         vec![actions::amend(2, rules(*sunset))],
@@ -321,7 +321,7 @@ fn a_charter_with_a_sunset_names_an_heir_and_lies_ahead() {
     group.can_not_do(&[&ann], vec![actions::amend(1, own.spec())], "its own heir");
 }
 
-/// The last seat gone with money inside: nothing is stuck, and nobody but the heir gets it.
+/// When the last seat leaves, the money isn't stuck and only the heir can get it.
 #[test]
 fn coins_of_a_deserted_group_go_to_its_heir() {
     let story = Committee::new();
@@ -349,7 +349,7 @@ fn coins_of_a_deserted_group_go_to_its_heir() {
     }
 }
 
-/// A group whose seats are all still offered has not been deserted: it has not begun.
+/// A group whose seats are all still offers hasn't been deserted. It hasn't started yet.
 #[test]
 fn a_group_that_nobody_has_joined_yet_is_not_wound_up() {
     let story = Committee::new();
@@ -372,7 +372,7 @@ fn a_group_that_nobody_has_joined_yet_is_not_wound_up() {
     story.winds_up(&union, &[]).ok();
 }
 
-/// Somebody may send any number of kinds of coins: a winding-up names those that matter.
+/// Anybody can send a group any number of denominations, so winding up names the ones that matter.
 #[test]
 fn a_flood_of_denominations_does_not_stop_a_winding_up() {
     let story = Committee::new();
@@ -408,7 +408,7 @@ fn a_flood_of_denominations_does_not_stop_a_winding_up() {
         .refused("nothing is left");
 }
 
-/// What all decided before they left is done, and nobody's call takes the coins for it away.
+/// A decision made before everybody left is still executed. Winding up can't take the coins that it needs.
 #[test]
 fn what_was_decided_is_paid_before_the_heir() {
     let world = World::new();

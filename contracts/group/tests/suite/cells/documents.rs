@@ -1,4 +1,4 @@
-//! Documents: each kind has versions, with the hash, the link and the decision that adopted each.
+//! Documents. Each kind has versions, each with a hash, a link and the decision that adopted it.
 
 use cosmwasm_std::HexBinary;
 use folkmoot_group::action::{Action, ActionKind};
@@ -168,7 +168,7 @@ fn malformed_documents_are_refused() {
     );
 }
 
-/// A charter may let documents be decided by a procedure of their own.
+/// A charter can give documents their own procedure.
 #[test]
 fn documents_and_subgroups_are_kinds_that_procedures_name() {
     let world = World::new();
@@ -186,7 +186,7 @@ fn documents_and_subgroups_are_kinds_that_procedures_name() {
             "papers"
         );
     }
-    // with coins it is a spend
+    // Founding a subgroup with coins counts as a spend.
     let paid = actions::found_subgroup("Below", charter().spec(), seats(), 1);
     assert_eq!(
         ann.proposes(&group, "x", vec![paid]).view().procedure,

@@ -1,5 +1,4 @@
-//! A proposal between some of a group's groups: they alone decide, each must say yes, and it touches nothing of the
-//! others.
+//! Proposals between some member groups. These parties decide alone, all must agree, and the others are unaffected.
 
 use cosmwasm_std::Empty;
 use folkmoot_group::action::{Action, ActionKind};
@@ -28,7 +27,7 @@ fn parties_alone_decide_and_each_must_say_yes() {
     assert_eq!(view.parties, five.seats([2, 4]));
     assert_eq!(view.rule, Rule::unanimity());
     assert_eq!(view.electorate.seats, 2);
-    // only they are asked
+    // Only the parties are asked.
     deal.fan_out().ok();
     assert_eq!(deal.asks().len(), 2);
     for stranger in [1, 3, 5] {
@@ -42,7 +41,7 @@ fn parties_alone_decide_and_each_must_say_yes() {
     five.say(&deal, [4], Choice::Yes);
     deal.executes();
     assert_eq!(deal.status(), Status::Executed);
-    // what they act on
+    // The receipt is what the parties act on.
     let receipt = deal.receipt();
     assert_eq!(receipt.parties, five.seats([2, 4]));
     assert_eq!(receipt.outcome, Outcome::Passed);
@@ -67,7 +66,7 @@ fn one_partys_no_or_silence_is_no_agreement() {
     assert_eq!(silent.status(), Status::NoQuorum);
 }
 
-/// Two of five may not spend what belongs to five, nor change anything else of theirs.
+/// Nor can they change anything else that belongs to the whole group.
 #[test]
 fn two_parties_can_not_spend_what_belongs_to_five() {
     let five = Union::of(5);
@@ -103,7 +102,7 @@ fn two_parties_can_not_spend_what_belongs_to_five() {
     assert_eq!(five.union.balance(), 500);
 }
 
-/// A document of all is replaced by all, and that of parties by the same parties.
+/// The whole group's document can be replaced only by the whole group, and the parties' only by the same parties.
 #[test]
 fn parties_replace_only_a_document_of_theirs() {
     let five = Union::of(3);
@@ -161,7 +160,7 @@ fn parties_are_two_or_more_linked_groups_with_a_vote() {
     }
 }
 
-/// What two agreed on is not taken back by the others, nor what all agreed on by two.
+/// The others can't rescind the parties' agreement, and parties can't rescind the whole group's decision.
 #[test]
 fn only_the_parties_take_their_decision_back() {
     let rules = union_charter().delayed("ordinary", Seconds::days(2));
@@ -192,8 +191,8 @@ fn only_the_parties_take_their_decision_back() {
     take_back(vec![], of_all.id).ok();
 }
 
-/// A party that leaves before it answered is not waited for, and without it there is no agreement.
-/// What is between parties of which one has left nobody could replace any more: then it is for all, and no name is lost.
+/// If a party leaves before answering, nobody waits for it and the agreement fails. Once a party has left, nobody could
+/// replace the parties' document, so it passes to the whole group and its name can be reused.
 #[test]
 fn a_document_of_parties_is_for_all_once_one_has_left() {
     let five = Union::of(3);
@@ -231,7 +230,7 @@ fn a_document_of_parties_is_for_all_once_one_has_left() {
     assert_eq!((latest.version, latest.parties), (2, vec![]));
 }
 
-/// Nor do two of them take a name from what all are deciding on, by being faster.
+/// Parties can't claim a document name by being faster than the whole group's vote on it.
 #[test]
 fn no_parties_take_a_name_from_what_all_decide() {
     let three = Union::of(3);
@@ -273,13 +272,13 @@ fn without_a_party_there_is_no_agreement() {
     assert_ne!(deal.view().outcome, Outcome::Undecided);
     deal.moves_on().ok();
     assert_ne!(deal.status(), Status::Passed);
-    // others are decided as ever
+    // Other proposals are decided as usual.
     let joint = five.opens(spec("For all", vec![]));
     assert_eq!(joint.view().electorate.seats, 2);
 }
 
-/// Documents are an office's matter within half a day. Parties are groups, and have the time that groups need: the last
-/// procedure's; whether the office has a holder is no matter of theirs.
+/// An office decides on documents within half a day. Parties are groups and need longer, so they get the last
+/// procedure's period, whether or not the office has a holder.
 #[test]
 fn parties_have_their_time_where_an_office_decides_documents() {
     let world = World::new();
@@ -322,7 +321,7 @@ fn parties_have_their_time_where_an_office_decides_documents() {
     }
     pact.executes();
     assert_eq!(pact.status(), Status::Executed);
-    // what all adopt stays the office's matter
+    // The office still decides on documents for the whole group.
     let adopt = actions::adopt(DocumentKind::Other("minutes".into()), "Minutes");
     clerk
         .tries_to_propose(&joint, spec("Minutes", vec![adopt]))

@@ -1,4 +1,4 @@
-//! Groups that a group founds by a decision: each is a contract of its own that nobody but itself can change.
+//! Subgroups founded by a decision. Each is a separate contract that only it can change.
 
 use cosmwasm_std::{WasmMsg, to_json_binary};
 use folkmoot_group::action::Action;
@@ -21,7 +21,7 @@ pub(super) fn newest_subgroup(world: &World, group: &Group) -> Group {
     world.group_at(&found.name, &found.group)
 }
 
-/// Its admin is itself, so not even the group that founded it can change its code.
+/// The subgroup is its own admin, so not even its founder can change its code.
 #[test]
 fn a_subgroup_founded_by_a_decision_is_sealed() {
     let world = World::new();
@@ -42,7 +42,7 @@ fn a_subgroup_founded_by_a_decision_is_sealed() {
         .unwrap();
     assert_eq!(data.admin.as_ref(), Some(&orchard.address));
     assert_eq!(data.code_id, world.code());
-    // a gift out of the common fund, told on both sides
+    // The coins are a gift from the common fund, which both treasuries record.
     assert_eq!(orchard.treasury(), (40, 40, 0));
     assert_eq!(group.treasury(), (50, 90, 40));
     for sender in [&group.address, &ann.address, &ben.address] {
@@ -55,7 +55,7 @@ fn a_subgroup_founded_by_a_decision_is_sealed() {
             .attempt_msg(sender, migrate.into())
             .refused("Only admin can migrate");
     }
-    // it decides by itself
+    // The subgroup makes its own decisions.
     orchard.decides(&[&ben], "Buy trees", vec![actions::spend(&ben.address, 40)]);
     assert_eq!(ben.balance(), 40);
 }
@@ -68,7 +68,7 @@ fn a_decision_may_found_several_and_its_failure_founds_none() {
     let found = |name: &str, coins| {
         actions::found_subgroup(name, charter().spec(), vec![ann.seat()], coins)
     };
-    // the coins are not there
+    // The group doesn't have the coins.
     let failing = group.passes(&[&ann], "Three", vec![found("One", 0), found("Two", 5)]);
     failing.executes();
     assert_eq!(failing.status(), Status::ExecutionFailed);
@@ -76,7 +76,7 @@ fn a_decision_may_found_several_and_its_failure_founds_none() {
     group.receives(5);
     failing.executes();
     assert_eq!(failing.status(), Status::Executed);
-    // names need not differ
+    // Names don't have to be unique.
     group.decides(&[&ann], "One more", vec![found("One", 0)]);
     let names: Vec<String> = subgroups(&group)
         .into_iter()
@@ -132,7 +132,7 @@ fn what_could_never_be_founded_is_refused_at_the_door() {
             found("Orchard", plain(), vec![nameless]),
             "a seat's name has 1 to 100 bytes, not 0",
         ),
-        // this group would sit in it, and promises more time than it leaves
+        // This group would hold a seat in the subgroup, with a lead time that the subgroup's charter doesn't allow for.
         (
             found("Orchard", plain(), vec![group.seat_spec(LEAD)]),
             "3 d < internal 3 d + relay buffer 1 d",
@@ -142,13 +142,13 @@ fn what_could_never_be_founded_is_refused_at_the_door() {
         ann.tries_to_propose(&group, spec("Orchard", vec![action]))
             .refused(reason);
     }
-    // a wallet twice is found out by the subgroup itself, when it is founded
+    // The subgroup itself detects a duplicate wallet when it is founded.
     let twice = found("Orchard", plain(), vec![ann.seat(), ann.seat()]);
     group.can_not_do(&[&ann], vec![twice], "");
     assert!(subgroups(&group).is_empty());
 }
 
-/// Its coins count as a spend, so the procedure for large sums decides.
+/// The subgroup's coins count as a spend, so the procedure for large sums applies.
 #[test]
 fn a_subgroups_coins_do_not_go_round_the_stricter_procedure() {
     let world = World::new();
@@ -176,7 +176,7 @@ fn a_subgroups_coins_do_not_go_round_the_stricter_procedure() {
     assert_eq!(found(31).view().procedure, "budget");
 }
 
-/// A cell that coordinates others: founded by the union, with seats for two cells, which decide to sit there.
+/// The union founds a coordinating cell with seats for two cells, which then decide to join it.
 #[test]
 fn a_coordinating_cell_is_linked_over_two_cells() {
     let union = Union::of(3);
@@ -192,7 +192,7 @@ fn a_coordinating_cell_is_linked_over_two_cells() {
     let found = actions::found_subgroup("Logistics", longer.spec(), seats, 0);
     union.decides("A cell for logistics", vec![found]);
     let cell = newest_subgroup(world, &union.union);
-    // offers until each has decided
+    // The seats are only offers until each cell has decided.
     assert_eq!(cell.view().electorate.seats, 0);
     for number in [1, 2] {
         let join = vec![actions::join(&cell, LEAD)];
@@ -211,7 +211,7 @@ fn a_coordinating_cell_is_linked_over_two_cells() {
         mirror.roll_up().ok();
     }
     joint.executes();
-    // and the union itself sits there once it has decided to
+    // The union also gets a seat once it decides to join.
     union.decides(
         "Sit with logistics",
         vec![actions::join(&cell, super::FIVE_DAYS)],
@@ -219,7 +219,7 @@ fn a_coordinating_cell_is_linked_over_two_cells() {
     assert_eq!(cell.view().electorate.seats, 3);
 }
 
-/// Who contributes in one cell may have a vote in another: standing is of a seat, and changes only by decision.
+/// Standing belongs to a seat, not to a person, and changes only by a decision.
 #[test]
 fn a_contributor_of_one_cell_has_a_core_seat_in_another() {
     let union = Union::of(2);
@@ -238,7 +238,7 @@ fn a_contributor_of_one_cell_has_a_core_seat_in_another() {
         .refused("has standing contributor, only core seats may do this");
     let here = mover.proposes(union.cell(2), "Mine", vec![]);
     mover.votes(&here, Choice::Yes);
-    // and from contributor to core by a decision
+    // A decision can promote the contributor to core.
     let seat = mover.seat_in(union.cell(1));
     let promote = Action::ChangeSeat {
         seat,

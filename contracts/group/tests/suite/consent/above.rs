@@ -1,5 +1,5 @@
-//! What a group that splits its weight tells above: where the group above decides by consent, or needs the yes of each
-//! party, it is what the group decided, at every depth; a threshold splits the weight.
+//! How a parent counts a group that splits its weight. If the parent decides by consent or needs every party's yes, it
+//! counts the group's decision, at any depth. Under a threshold rule it splits the weight.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::Round;
@@ -15,7 +15,7 @@ const LEAD: Seconds = Seconds::days(3);
 const WEEK: Seconds = Seconds::days(7);
 const LONG: Seconds = Seconds::days(14);
 
-/// A circle in which all must answer and nobody may object.
+/// A consent rule under which everybody must answer and nobody may object.
 const fn all_answer() -> Rule {
     Rule::Consent(Consent {
         max_objections: 0,
@@ -41,7 +41,7 @@ fn above(rule: Rule, period: Seconds) -> CharterBuilder {
         .buffer(Seconds::days(4))
 }
 
-/// A group of four that splits, and one of one person, in the seats of a joint group.
+/// A joint group with two members: a group of four that splits its weight, and a one-person group.
 struct Joint {
     world: World,
     four: Vec<Person>,
@@ -91,7 +91,7 @@ impl Joint {
         joint
     }
 
-    /// The four say so, a letter each, and it is told above when it is final.
+    /// Casts the four members' ballots, one letter each, and rolls the result up once it is final.
     fn say(&self, joint: &Proposal, told: &str) -> Proposal {
         let mirror = self.splits.mirror_of(joint);
         for (person, letter) in self.four.iter().zip(told.chars()) {
@@ -114,7 +114,7 @@ impl Joint {
     }
 }
 
-/// Told above as the outcome is translated: rule below, ballots, the word, and what the consensus above comes to.
+/// Each row has the member group's rule, its ballots, its translated signal, and the parent's outcome under consensus.
 #[test]
 fn a_consent_above_counts_what_a_split_group_decided() {
     let table = [
@@ -137,7 +137,7 @@ fn a_consent_above_counts_what_a_split_group_decided() {
         (Rule::majority(), "n---", Signal::NotCast, Outcome::Passed),
     ];
     for (below, told, word, outcome) in table {
-        // a rule that passes over a block needs its resolving, which nobody uses here
+        // A rule that overrides a block needs a resolving phase, which this test doesn't use.
         let below_it = match below == Rule::consensus_minus_one() {
             true => Rule::Consent(Consent {
                 max_objections: 0,
@@ -164,7 +164,7 @@ fn consent(rule: Rule) -> Consent {
     }
 }
 
-/// By a threshold the same votes are split, and the seat stands with the larger side.
+/// The seat itself counts for the larger side.
 #[test]
 fn a_threshold_above_splits_the_same_votes() {
     let venture = Joint::of(all_answer(), Rule::double_majority());
@@ -178,7 +178,7 @@ fn a_threshold_above_splits_the_same_votes() {
     assert_eq!(joint.view().outcome, Outcome::Passed);
 }
 
-/// Each party must say yes: one whose own rule was not met has not, wherever its members' shares stand.
+/// A party whose own rule was not met hasn't said yes, however its members' shares are split.
 #[test]
 fn a_party_says_yes_by_its_decision() {
     for (below, told, outcome) in [
@@ -199,7 +199,7 @@ fn a_party_says_yes_by_its_decision() {
     }
 }
 
-/// Three levels, the middle one splits: two of its three groups agree, which is too few for it.
+/// There are three levels, and the middle one splits. Two of its three groups agree, which is too few for its rule.
 #[test]
 fn a_split_in_the_middle_tells_the_top_what_the_middle_decided() {
     let world = World::new();

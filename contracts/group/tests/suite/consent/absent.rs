@@ -1,4 +1,4 @@
-//! Who can't vote any more is waited for nowhere.
+//! No round waits for a seat that can no longer vote.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Delegating, Round};
@@ -19,7 +19,7 @@ fn count_absent(proposal: &Proposal, seats: &[SeatId]) -> Attempt {
     world.attempt(&world.account("anybody"), &proposal.group.address, &msg)
 }
 
-/// Three groups of one person each in the seats of a joint one.
+/// Founds a joint group of three one-person groups.
 fn three_groups(consent: bool) -> (World, Vec<(Group, Person)>, Group) {
     let world = World::new();
     let cells: Vec<(Group, Person)> = (1..=3)
@@ -61,7 +61,7 @@ fn say(joint: &Proposal, cells: &[(Group, Person)], choice: Choice) {
     }
 }
 
-/// A group that leaves before it was asked is counted at once, and once: not again when the time for asking is over.
+/// The group is counted immediately, and is not counted again when the time for asking ends.
 #[test]
 fn a_group_that_leaves_unasked_is_not_waited_for() {
     for consent in [false, true] {
@@ -89,7 +89,7 @@ fn a_group_that_leaves_unasked_is_not_waited_for() {
     }
 }
 
-/// Once the time for asking is over it is counted with those that were not asked, and not once more.
+/// After the time for asking, the group already counts among the unasked, so it isn't counted again.
 #[test]
 fn a_group_that_was_never_asked_is_counted_with_those() {
     let (world, cells, joint) = three_groups(true);
@@ -107,7 +107,7 @@ fn a_group_that_was_never_asked_is_counted_with_those() {
     assert_eq!(proposal.view().outcome, Outcome::Passed);
 }
 
-/// A party that left ends the agreement at once: it can't say yes any more.
+/// The agreement fails immediately, because that party can no longer say yes.
 #[test]
 fn a_party_that_left_unasked_ends_the_agreement() {
     let (_, cells, joint) = three_groups(false);
@@ -130,7 +130,7 @@ fn a_party_that_left_unasked_ends_the_agreement() {
     deal.moves_on().ok();
 }
 
-/// A ballot that lapsed with its version is none: who left is counted in the new one, and the round is decided.
+/// A ballot lapses with its version, so the departed seat counts as absent in the new version, which decides the round.
 #[test]
 fn who_left_after_its_ballot_lapsed_is_counted_once() {
     let five = Five::deciding(Rule::consensus(), by_majority());
@@ -153,7 +153,7 @@ fn who_left_after_its_ballot_lapsed_is_counted_once() {
     assert_eq!(proposal.view().outcome, Outcome::Passed);
 }
 
-/// Who voted in the first round and leaves in the fallback is counted there, and before its ballots alone.
+/// A seat that voted in the first round and leaves during the fallback counts as absent in the fallback only.
 #[test]
 fn who_leaves_in_the_fallback_round_is_counted_there() {
     let fallback = Fallback::Rule {
@@ -179,7 +179,7 @@ fn who_leaves_in_the_fallback_round_is_counted_there() {
     );
 }
 
-/// What a delegate said for a seat that left is its last word, and the delegate's own leaving changes nothing of it.
+/// A delegate's vote for a departed seat becomes final, even if the delegate then leaves too.
 #[test]
 fn what_was_carried_for_who_left_is_waited_for_no_more() {
     let five =
@@ -212,7 +212,7 @@ fn what_was_carried_for_who_left_is_waited_for_no_more() {
     assert_eq!(proposal.view().outcome, Outcome::Passed);
 }
 
-/// A seat made an observer keeps the vote that it had when the proposal opened: it is waited for, and heard.
+/// A seat keeps the vote that it had when the proposal opened, so the round waits for it and counts it.
 #[test]
 fn who_became_an_observer_still_votes_on_what_was_open() {
     let five = Five::deciding(Rule::consensus(), by_majority());
@@ -235,7 +235,7 @@ fn who_became_an_observer_still_votes_on_what_was_open() {
     assert_eq!(proposal.view().outcome, Outcome::Passed);
 }
 
-/// With one seat left in a circle everybody's yes is its own.
+/// When only one seat is left in a circle, its own yes is enough.
 #[test]
 fn the_last_seats_of_a_circle_can_decide() {
     let five = Five::deciding(Rule::sociocratic_circles(), Fallback::Drop);

@@ -1,4 +1,4 @@
-//! The deciding round: the ballots that each preset knows, reasons, and what is decided when.
+//! The deciding round: the choices that each preset allows, reasons, and when the outcome is certain.
 
 use folkmoot_group::msg::ObjectionState;
 use folkmoot_rules::{
@@ -8,7 +8,7 @@ use folkmoot_rules::{
 use super::{DAY, Five, by_majority, deciding, round};
 use crate::world::{actions, charter};
 
-/// A ballot that the round's rule does not know is refused with those that it knows.
+/// The error for an invalid choice lists the valid ones.
 #[test]
 fn a_rule_takes_the_choices_that_it_knows() {
     let table = [
@@ -122,7 +122,7 @@ fn all_abstaining_passes_nothing() {
     }
 }
 
-/// Silence is consent, but not that of the proposer alone.
+/// Silence counts as consent, but not if only the proposer has spoken.
 #[test]
 fn lazy_consent_of_nobody_pays_no_proposer() {
     let Rule::Consent(circles) = Rule::sociocratic_circles() else {
@@ -178,7 +178,7 @@ fn where_ballots_may_change_a_block_may_too() {
     assert_eq!(proposal.objections(), [(ben, 1, ObjectionState::Withdrawn)]);
 }
 
-/// Consensus minus one passes over one block, but not before resolving, and never over that of the seat it is about.
+/// Consensus minus one overrides one block, but only after resolving, and never the block of the seat being expelled.
 #[test]
 fn one_block_is_passed_over_after_resolving_unless_its_seat_is_expelled() {
     let five = Five::deciding(Rule::consensus_minus_one(), Fallback::Drop);
@@ -209,7 +209,7 @@ fn one_block_is_passed_over_after_resolving_unless_its_seat_is_expelled() {
     expel.execution().refused("blocked");
 }
 
-/// Below four seats consensus minus one is consensus.
+/// With fewer than four seats, consensus minus one is plain consensus.
 #[test]
 fn three_seats_pass_over_no_block() {
     let world = crate::world::World::new();
@@ -228,7 +228,7 @@ fn three_seats_pass_over_no_block() {
     assert_eq!(proposal.status(), Status::Blocked);
 }
 
-/// When all have answered and somebody blocks, anybody may begin the resolving before the deadline.
+/// If everybody has answered and somebody blocks, anybody may start the resolving phase before the deadline.
 #[test]
 fn resolving_may_begin_once_all_have_answered() {
     let five = Five::deciding(Rule::consensus(), Fallback::Drop);
@@ -253,7 +253,7 @@ fn resolving_may_begin_once_all_have_answered() {
     proposal.moves_on().refused("resolving");
 }
 
-/// The charter's door.
+/// Charter validation rejects impossible rounds.
 #[test]
 fn rounds_that_could_not_be_are_refused() {
     let world = crate::world::World::new();
@@ -288,7 +288,7 @@ fn rounds_that_could_not_be_are_refused() {
         period: Seconds::ZERO,
     };
     refused(round(Rule::consensus(), no_time), "above 0 seconds");
-    // three versions of 65 days with 60 of resolving are more than a year, though one is not
+    // Three versions of 65 days with 60 days of resolving exceed a year, although one version doesn't.
     let mut long = round(Rule::consensus(), Fallback::Drop);
     long.period = Seconds::days(65);
     let resolving = long.resolving.as_mut().unwrap();

@@ -1,4 +1,4 @@
-//! Nothing that anybody does or leaves undone keeps a proposal from ending.
+//! No action or inaction can keep a proposal from ending.
 
 use folkmoot_group::msg::Resolution;
 use folkmoot_rules::{Choice, Fallback, Rule, Status};
@@ -29,7 +29,7 @@ fn nobody_amends_for_ever() {
     assert_eq!(proposal.status(), Status::Blocked);
 }
 
-/// An action that can't be done keeps nobody else's from being done: there is no queue.
+/// Executions aren't queued, so a failing one doesn't block the others.
 #[test]
 fn a_failed_action_holds_up_nothing_behind_it() {
     let five = Five::with(&deciding(Rule::consensus(), Fallback::Drop));
@@ -50,12 +50,12 @@ fn a_failed_action_holds_up_nothing_behind_it() {
     fine.executes();
     assert_eq!(fine.status(), Status::Executed);
     assert_eq!(five.world.balance(&to), 10);
-    // and the failed one ends by itself
+    // The failed proposal expires by itself.
     five.world.advance(folkmoot_rules::Seconds::days(31));
     assert_eq!(too_much.status(), Status::Expired);
 }
 
-/// What somebody may do next.
+/// One random action.
 #[derive(Clone, Copy, Debug)]
 enum Step {
     Votes(usize, usize),
@@ -80,7 +80,7 @@ fn step() -> impl Strategy<Value = Step> {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 24, rng_seed: proptest::test_runner::RngSeed::Fixed(5), ..ProptestConfig::default() })]
 
-    /// Whatever is done and whenever, after three versions with their resolving and the fallback it is decided.
+    /// Whatever happens, a proposal is decided after three versions, their resolving phases and the fallback round.
     #[test]
     fn every_sequence_of_calls_ends(
         steps in prop::collection::vec(step(), 0..40),

@@ -1,4 +1,4 @@
-//! Groups in the seats of a group that decides by consent, and groups that decide their votes above by it.
+//! Joint groups that decide by consent, and member groups that decide their mirrors by consent.
 
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::{Cast, ObjectionState, Origin, Verdict};
@@ -12,7 +12,7 @@ use crate::world::{CharterBuilder, Group, Person, Proposal, World, actions, char
 
 const WEEK: Seconds = Seconds::days(7);
 
-/// Two groups of three in the seats of a joint one.
+/// A joint group with two member groups of three people each.
 struct Joint {
     world: World,
     ours: Vec<Person>,
@@ -22,7 +22,7 @@ struct Joint {
     joint: Group,
 }
 
-/// By consensus in a week, with another for resolving, then by a majority of all in a week.
+/// A week for consensus, a week for resolving, and then a week for a majority of all seats.
 fn by_consensus() -> CharterBuilder {
     charter()
         .decides_in(folkmoot_group::charter::Round {
@@ -82,7 +82,7 @@ impl Joint {
         self.ours[0].proposes_upstream(&self.we, &self.joint, "Party", spend)
     }
 
-    /// Both groups are asked, decide so, and tell.
+    /// Asks both groups, casts these choices in them, and rolls up both results.
     fn vote(&self, joint: &Proposal, we: Choice, they: Choice) -> (Proposal, Proposal) {
         joint.fan_out().ok();
         let mirrors = (self.we.mirror_of(joint), self.they.mirror_of(joint));
@@ -108,7 +108,7 @@ fn signals_become_ballots_of_the_parents_consent() {
     let they = venture.joint.seat_of_group(&venture.they).seat;
     let objection = joint.objection_views().remove(0);
     assert_eq!((objection.seat, objection.mirror), (they, Some(in_they.id)));
-    // it ends by a new version or by the fallback, never by the proposer or a member's word
+    // A group's block ends only through a new version or the fallback. Neither the proposer nor a member can lift it.
     joint.moves_on().ok();
     assert!(matches!(joint.status(), Status::Resolving { .. }));
     venture.theirs[0]
@@ -124,7 +124,7 @@ fn abstaining_and_not_cast_block_nothing() {
     assert_eq!(joint.view().tally.seats.abstain, 1);
     assert_eq!(joint.view().outcome, Outcome::Passed);
 
-    // a circle has no word for abstaining: it is not cast, and no longer waited for
+    // A circle has no abstain choice, so an abstention counts as not cast and is no longer waited for.
     let circle = by_consensus().with(|charter| rule_of(charter, Rule::sociocratic_circles()));
     let child = charter().upstream(Rule::majority(), Seconds::days(3));
     let venture = Joint::with(&child, &circle, Seconds::days(3));
@@ -180,7 +180,7 @@ fn what_a_split_group_refused_is_a_block() {
     assert_eq!(tally.weight.block, folkmoot_rules::UNITS_PER_WEIGHT);
 }
 
-/// A new version of a joint proposal: its mirrors close as superseded, groups are asked anew for a whole period.
+/// The old mirrors close as superseded, and the groups are asked again with a full period.
 #[test]
 fn an_amended_joint_proposal_asks_its_groups_anew() {
     let venture = Joint::of_majorities();
@@ -225,7 +225,7 @@ fn an_amended_joint_proposal_asks_its_groups_anew() {
     joint.executes();
 }
 
-/// The mirror of an old version closes when the next one is asked; its vote counts for nothing, and that is on record.
+/// The old mirror closes when the new version is asked. Its vote doesn't count, and that is recorded.
 #[test]
 fn the_mirror_of_an_old_version_is_superseded() {
     let venture = Joint::of_majorities();
@@ -254,7 +254,6 @@ fn the_mirror_of_an_old_version_is_superseded() {
     assert_eq!(joint.view().tally, Default::default());
 }
 
-/// The fallback round asks the groups anew, with mirrors of its own.
 #[test]
 fn the_fallback_round_of_a_joint_proposal_has_its_own_mirrors() {
     let venture = Joint::of_majorities();
@@ -278,7 +277,7 @@ fn the_fallback_round_of_a_joint_proposal_has_its_own_mirrors() {
     joint.executes();
 }
 
-/// A seat that is not asked in the fallback round stands as not cast there.
+/// A seat that isn't asked in the fallback round counts as not cast there.
 #[test]
 fn who_is_not_asked_in_the_fallback_is_not_waited_for() {
     let venture = Joint::of_majorities();
@@ -292,7 +291,7 @@ fn who_is_not_asked_in_the_fallback_is_not_waited_for() {
     assert_eq!(joint.view().outcome, Outcome::NoQuorum);
 }
 
-/// A group may decide its votes above by consent; its lead time then covers resolving and fallback.
+/// If a group decides its mirrors by consent, its lead time must cover resolving and the fallback too.
 #[test]
 fn a_lead_time_covers_the_whole_upstream_course() {
     let upstream = |fallback| {
@@ -345,7 +344,7 @@ fn a_mirror_resolves_within_its_group_before_it_is_told() {
         people[1].votes(mirror, Choice::Yes);
         people[2].blocks(mirror, "too loud");
         mirror.roll_up().refused("undecided");
-        // of a mirror too the resolving may begin once all have answered
+        // A mirror can also start resolving once everybody has answered.
         mirror.moves_on().ok();
         mirror.roll_up().refused("undecided");
         people[0]

@@ -1,4 +1,4 @@
-//! Resolving: objections end, versions follow each other, the fallback holds once.
+//! The resolving phase: ending objections, amending, and the single fallback round.
 
 use folkmoot_group::msg::{BallotResult, ObjectionState, ProposalSpec, Resolution, Text};
 use folkmoot_rules::{Choice, Fallback, Outcome, Phase, Rule, Status};
@@ -6,7 +6,7 @@ use folkmoot_rules::{Choice, Fallback, Outcome, Phase, Rule, Status};
 use super::{DAY, Five, by_majority, deciding};
 use crate::world::{Proposal, actions, charter, money, spec};
 
-/// Ann's proposal, which Ben and Cleo agree to and Dan and Eve block; its round has ended.
+/// Opens Ann's proposal and ends its round, with Ben and Cleo in favour and Dan and Eve blocking.
 fn blocked(five: &Five) -> Proposal {
     let spend = vec![actions::spend(&five.world.account("a baker"), 10)];
     let proposal = five.ann.proposes(&five.group, "Bread", spend);
@@ -45,7 +45,7 @@ fn once_no_objection_stands_it_passes_at_once() {
     five.dan
         .resolves(&proposal, Resolution::Integrated)
         .refused("has no open objection");
-    // who only signs ballots ends an objection with one
+    // A member who can only sign ballots ends an objection with a ballot.
     five.world.advance(DAY);
     let no = five.eve.draft(&proposal, Choice::StandAside);
     let refused = five
@@ -71,7 +71,6 @@ fn once_no_objection_stands_it_passes_at_once() {
     assert_eq!(proposal.status(), Status::Executed);
 }
 
-/// What rests after a decision rests from the moment at which the last objection went.
 #[test]
 fn a_delay_runs_from_the_end_of_the_last_objection() {
     let five = Five::with(&deciding(Rule::consensus(), Fallback::Drop).delayed("ordinary", DAY));
@@ -83,7 +82,7 @@ fn a_delay_runs_from_the_end_of_the_last_objection() {
     assert_eq!(proposal.status(), Status::Delayed { until });
 }
 
-/// While resolving no vote is taken; then blocks that stand drop the proposal.
+/// No votes are accepted during the resolving phase, and any remaining block then ends the proposal.
 #[test]
 fn objections_that_stand_drop_it_at_the_resolving_deadline() {
     let five = Five::deciding(Rule::consensus(), Fallback::Drop);
@@ -162,7 +161,7 @@ fn a_new_version_starts_anew_and_keeps_what_was() {
     assert_eq!(five.world.balance(&five.world.account("a baker")), 0);
 }
 
-/// A version without text and actions leaves none of the old ones behind.
+/// A version with no text or actions keeps none of the previous version's.
 #[test]
 fn a_new_version_takes_the_place_of_text_and_actions() {
     let five = Five::deciding(Rule::consensus(), Fallback::Drop);
@@ -199,7 +198,7 @@ fn a_ballot_signed_for_one_version_is_no_ballot_of_the_next() {
     );
 }
 
-/// Version 2 is decided as version 1 was: by the procedure that took it, under the charter that it opened under.
+/// Version 2 must fall under the same procedure as version 1, in the charter that version 1 opened under.
 #[test]
 fn a_version_of_another_procedure_is_refused() {
     let terms = deciding(Rule::consensus(), Fallback::Drop).procedure(
@@ -315,7 +314,8 @@ fn only_what_is_blocked_is_amended() {
         .refused("is open: a new version can replace only a blocked one");
 }
 
-/// A block is looked into also where one is allowed and the yes are too few: whoever objected may come to say yes.
+/// Resolving happens even if the block is tolerated and there are too few yes votes, because the objector may switch to
+/// yes.
 #[test]
 fn a_block_that_is_allowed_is_resolved_where_the_yes_are_too_few() {
     for early in [true, false] {

@@ -1,4 +1,4 @@
-//! What a delegate's ballot carries: what was given when the proposal opened, of those who have not spoken themselves.
+//! A delegate's ballot counts for the seats that had delegated when the proposal opened and have not voted themselves.
 
 use folkmoot_group::action::{Action, ActionKind};
 use folkmoot_group::charter::{Basis, Covers, ElectorateKind, Role};
@@ -32,11 +32,11 @@ fn a_delegates_ballot_counts_for_those_who_let_it() {
     );
     assert_eq!(proposal.view().tally.seats.no, 3);
     assert_eq!(proposal.view().tally.carried.seats.no, 2);
-    // nobody speaks for the others
+    // Nobody votes for the other seats.
     assert_eq!(proposal.ballot_of(2), None);
 }
 
-/// It counts for what opens from the next block on, and taking it back does as well.
+/// Both making and ending a delegation apply to proposals that open from the next block on.
 #[test]
 fn it_is_resolved_at_the_start_of_the_block_of_opening() {
     let five = Five::delegating();
@@ -56,7 +56,7 @@ fn it_is_resolved_at_the_start_of_the_block_of_opening() {
     eve.delegates_for(group, ann, &["ordinary"]);
     let again = ann.proposes(group, "Again", vec![]);
     eve.delegates(group, &five.ben);
-    // a change and its end within a block leave no trace
+    // A change that is undone within the same block has no effect.
     five.world.in_one_block(|| {
         eve.delegates(group, &five.cleo);
         eve.ends_delegation(group).ok();
@@ -95,7 +95,7 @@ fn ones_own_ballot_comes_first_whenever_it_comes() {
     }
 }
 
-/// A signed ballot's number is what it would be without a delegate: the delegate's vote makes none worthless.
+/// A delegate's vote doesn't change the seat's next revision, so it doesn't invalidate a signed ballot.
 #[test]
 fn a_ballot_signed_before_the_delegate_voted_is_good() {
     let world = World::new();
@@ -125,7 +125,7 @@ fn a_ballot_signed_before_the_delegate_voted_is_good() {
     assert_eq!(proposal.weights(), [1, 1, 0, 0]);
 }
 
-/// What was given to a delegate is not passed on with its own weight.
+/// Delegation is not transitive.
 #[test]
 fn it_goes_one_level_and_no_further() {
     let five = Five::delegating();
@@ -138,10 +138,10 @@ fn it_goes_one_level_and_no_further() {
     ann.votes(&proposal, Choice::Yes);
     assert_eq!(proposal.weights(), [2, 0, 0, 0]);
     assert_eq!(proposal.ballot_of(3), None);
-    // who was spoken for and speaks carries what was given to them
+    // A delegator who votes also votes for their own delegators.
     five.ben.votes(&proposal, Choice::No);
     assert_eq!(proposal.weights(), [1, 2, 0, 0]);
-    // of two who trust each other the first to speak speaks for both
+    // If two seats delegate to each other, the first to vote votes for both.
     five.dan.votes(&proposal, Choice::Abstain);
     assert_eq!(
         proposal.carried_for(&five.eve),
@@ -170,7 +170,7 @@ fn it_may_be_for_named_procedures_and_ends_on_its_day() {
     };
     assert_eq!(carried("Spend", spend()), 4);
     assert_eq!(carried("Say", vec![]), 3);
-    // what opens before its day counts, though the ballot comes later
+    // A delegation covers a proposal that opened before it expired, even if the ballot comes later.
     let open = ann.proposes(group, "Open", vec![]);
     five.world.advance(DAY);
     assert_eq!(carried("Spend", spend()), 3);
@@ -178,7 +178,7 @@ fn it_may_be_for_named_procedures_and_ends_on_its_day() {
     assert_eq!(open.weights(), [3, 0, 0, 0]);
 }
 
-/// A mirror is carried only where it was named.
+/// A delegation covers mirrors only if it names them.
 #[test]
 fn for_what_a_group_above_asks_it_must_be_named() {
     let world = World::new();
@@ -201,13 +201,13 @@ fn for_what_a_group_above_asks_it_must_be_named() {
     crew[1].delegates_for(&below, &crew[0], &["upstream", "ordinary"]);
     crew[2].delegates(&below, &crew[0]);
     let joint = dora.proposes(&above, "Together", vec![]);
-    // what is said after the joint proposal opened is no part of who decides
+    // A delegation made after the joint proposal opened doesn't count.
     crew[3].delegates_for(&below, &crew[0], &["upstream"]);
     joint.fan_out().ok();
     let mirror = below.mirror_of(&joint);
     crew[0].votes(&mirror, Choice::Yes);
     assert_eq!(mirror.weights(), [2, 0, 0, 0]);
-    // half of all are with it, and one of them might turn: its vote is not final
+    // Half of the seats are in favour, but a delegator could still change that, so the group's vote isn't final.
     crew[2].votes(&mirror, Choice::Yes);
     assert_eq!(mirror.weights(), [3, 0, 0, 0]);
     mirror.roll_up().refused("undecided");
@@ -215,7 +215,7 @@ fn for_what_a_group_above_asks_it_must_be_named() {
     mirror.roll_up().ok();
 }
 
-/// The missing ballot of who left counts as not cast; what a delegate cast before stands.
+/// A departed seat without a ballot counts as not cast. A vote that its delegate cast earlier still counts.
 #[test]
 fn nobody_speaks_for_who_has_left() {
     let five = Five::delegating();
@@ -233,19 +233,19 @@ fn nobody_speaks_for_who_has_left() {
         proposal: proposal.id,
         seats,
     };
-    // what was said for her is her last word: nobody waits for another
+    // The delegate's vote for her becomes final, so nobody waits for another.
     ann.sends(group, &count(vec![SeatId(4), SeatId(5)])).ok();
     ann.sends(group, &count(vec![SeatId(5)]))
         .refused("its ballot is counted");
     assert_eq!(proposal.weights(), [2, 0, 0, 1]);
     assert!(proposal.view().tally.carried.is_nothing());
-    // who trusted somebody who left speaks for themselves
+    // A member whose delegate has left votes for themselves.
     leave(&five.cleo);
     five.ben.votes(&proposal, Choice::No);
     assert_eq!(proposal.weights(), [2, 1, 0, 1]);
 }
 
-/// Where ballots may change, what is carried changes with the delegate's, and one's own stays one's own.
+/// With revoting, delegated votes follow the delegate's ballot, and a seat's own ballot is unaffected.
 #[test]
 fn what_is_carried_follows_the_delegate() {
     let five = Five::with(&revoting());
@@ -266,7 +266,7 @@ fn what_is_carried_follows_the_delegate() {
     assert_eq!((own.cast, own.revision), (Cast::Choice(Choice::Yes), 1));
 }
 
-/// It is the weight at the opening that is carried.
+/// A delegated vote has the seat's weight at the time the proposal opened.
 #[test]
 fn a_later_weight_moves_nothing() {
     let world = World::new();
@@ -296,7 +296,7 @@ fn a_later_weight_moves_nothing() {
     assert_eq!(proposal.weights(), [8, 0, 0, 0]);
 }
 
-/// In an office each holder weighs 1, and speaks for other holders only.
+/// In an office, each holder weighs 1 and can vote only for other holders.
 #[test]
 fn holders_of_a_role_speak_for_each_other() {
     let planner = Role {
@@ -328,7 +328,7 @@ fn holders_of_a_role_speak_for_each_other() {
         .refused("not in the electorate");
 }
 
-/// A delegate's ballot touches what each of those needs and nothing else; nobody else's costs more than without.
+/// A delegate's ballot touches only the records of each delegator. Delegation adds no cost to anybody else's ballot.
 #[test]
 fn the_cost_is_the_delegates_and_bounded() {
     let world = World::new().without_dumps();
@@ -349,10 +349,10 @@ fn the_cost_is_the_delegates_and_bounded() {
     }
     let second = crowd[0].proposes(&group, "With", vec![]);
     assert_eq!(touched(&second, &crowd[52]), alone);
-    // the list and the charter; of each its delegation, seat and ballot
+    // It reads the list and the charter, and each delegator's delegation, seat and ballot.
     let (reads, writes) = touched(&second, &crowd[0]);
     assert!(reads <= alone.0 + 3 + 3 * 50, "{reads} {alone:?}");
     assert_eq!(writes, alone.1 + 50);
-    // their own ballots cost what they cost without
+    // A delegator's own ballot costs the same as without delegation.
     assert_eq!(touched(&second, &crowd[1]), alone);
 }

@@ -1,4 +1,4 @@
-//! What a carried weight decides: it takes part and counts, and until the end it may still turn.
+//! Delegated votes count towards the quorum and the threshold, but can be overridden until the deadline.
 
 use folkmoot_group::charter::{Delegating, Round};
 use folkmoot_group::msg::{ObjectionState, Resolution};
@@ -9,7 +9,7 @@ use folkmoot_rules::{
 use super::{DAY, Five, in_votes};
 use crate::world::CharterBuilder;
 
-/// Decided early means that no ballot can change it, and whoever is spoken for may still cast one.
+/// An early decision requires that no ballot can change the outcome, and a delegator can still vote.
 #[test]
 fn what_is_carried_decides_nothing_before_the_end() {
     let five = Five::delegating();
@@ -25,10 +25,10 @@ fn what_is_carried_decides_nothing_before_the_end() {
     five.cleo.votes(&proposal, Choice::Yes);
     assert_eq!(proposal.view().outcome, Outcome::Undecided);
     five.dan.votes(&proposal, Choice::Yes);
-    // three of five for good
+    // Three of five have now voted themselves, which is final.
     assert_eq!(proposal.view().outcome, Outcome::Passed);
     proposal.moves_on().ok();
-    // and at the deadline it counts like any other
+    // At the deadline, a delegated vote counts like any other.
     let other = ann.proposes(group, "Butter", vec![]);
     ann.votes(&other, Choice::Yes);
     five.world.advance_to(other.deadline());
@@ -36,7 +36,7 @@ fn what_is_carried_decides_nothing_before_the_end() {
     assert_eq!(other.receipt().tally.carried.seats.yes, 3);
 }
 
-/// Seats count as seats: who is spoken for takes part, in a quorum and in a count of heads.
+/// A delegator counts as a seat, both in the quorum and in a head count.
 #[test]
 fn who_is_spoken_for_takes_part() {
     let rules = in_votes().decides(Rule::double_majority(), Seconds::days(3));
@@ -68,7 +68,7 @@ fn by_consent(rule: Rule, delegation: Delegating) -> CharterBuilder {
     in_votes().decides_in(round).delegation(delegation)
 }
 
-/// A consent round asks each seat itself; the vote that follows it does not.
+/// Delegation doesn't apply in the consent round, but does in the fallback vote.
 #[test]
 fn in_consent_rounds_each_speaks_for_itself() {
     let five = Five::with(&by_consent(Rule::consensus(), Delegating::InVotes));
@@ -85,14 +85,14 @@ fn in_consent_rounds_each_speaks_for_itself() {
     assert_eq!(proposal.view().consent.unwrap().phase, Phase::Fallback);
     ann.votes(&proposal, Choice::Yes);
     assert_eq!(proposal.weights(), [2, 0, 0, 0]);
-    // the number of Eve's next ballot leaves one out, as it would without Ann's
+    // Eve's next revision skips one, just as it would without Ann's vote.
     assert_eq!(proposal.ballot_of(5).unwrap().revision, 2);
     five.eve.votes(&proposal, Choice::No);
     assert_eq!(proposal.weights(), [1, 1, 0, 0]);
     assert_eq!(proposal.ballot_of(5).unwrap().revision, 3);
 }
 
-/// Where the charter lets delegates consent, they answer for those who let them, and block for them too.
+/// If the charter allows delegation everywhere, delegates also consent and block for their delegators.
 #[test]
 fn everywhere_is_in_consent_rounds_as_well() {
     let mut rule = Rule::consensus();
@@ -109,7 +109,7 @@ fn everywhere_is_in_consent_rounds_as_well() {
     ben.blocks(&proposal, "no flour");
     let seats = proposal.view().tally.seats;
     assert_eq!((seats.yes, seats.block), (2, 3));
-    // all have answered, and those who are spoken for may still do so themselves
+    // Everybody has answered, but delegators can still vote themselves.
     proposal.moves_on().refused("is undecided");
     five.dan.votes(&proposal, Choice::Yes);
     assert_eq!(proposal.view().tally.seats.block, 2);
@@ -120,7 +120,7 @@ fn everywhere_is_in_consent_rounds_as_well() {
         [(SeatId(2), 1, ObjectionState::Raised)]
     );
     five.world.advance(DAY);
-    // Eve is spoken for, and takes her part back alone; Ben his with what is left
+    // Eve lifts only the block cast for her. Ben then lifts his own and the rest.
     five.eve.resolves(&proposal, Resolution::Withdrawn).ok();
     assert!(matches!(proposal.status(), Status::Resolving { .. }));
     ben.resolves(&proposal, Resolution::Integrated).ok();
@@ -133,7 +133,7 @@ fn everywhere_is_in_consent_rounds_as_well() {
     );
 }
 
-/// A delegate's word to those who object carries those who let it speak.
+/// When a delegate resolves an objection, that also lifts the delegators' blocks.
 #[test]
 fn a_carried_block_goes_with_the_delegates() {
     let five = Five::with(&by_consent(Rule::consensus(), Delegating::Everywhere));

@@ -1,4 +1,4 @@
-//! Giving and taking back: who may, to whom, for what and how long; and that all of it is public.
+//! Making and ending delegations: who may delegate, to whom, for what and for how long. All of it is public.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::limits::{MAX_DELEGATORS, MAX_PERIOD_SECONDS, MAX_REMEMBERED_DELEGATORS};
@@ -26,7 +26,7 @@ fn who_lets_whom_speak_is_public() {
     assert!(all[1].until > five.world.now());
     assert_eq!(page(None, Some(1)), all[..1]);
     assert_eq!(page(Some(SeatId(2)), None), all[1..]);
-    // one at a time: another one takes its place
+    // A seat has one delegation at a time, so a new one replaces the old one.
     five.ben.delegates(group, &five.dan);
     assert_eq!(group.delegations(), [(2, 4), (3, 1)]);
     five.ben.ends_delegation(group).ok();
@@ -62,7 +62,7 @@ fn without_the_charters_word_every_seat_speaks_for_itself() {
         .refused("the charter in force lets no seat carry another's weight");
 }
 
-/// What a group says is its own decision: it neither gives its weight away nor carries others'.
+/// A group votes by its own decision, so it can neither delegate nor be a delegate.
 #[test]
 fn a_group_seat_has_no_part_in_it() {
     let world = World::new();
@@ -80,7 +80,7 @@ fn a_group_seat_has_no_part_in_it() {
         .refused("seat 2 can't carry the weight of seat 1: a group's vote is its own decision");
 }
 
-/// A charter that no longer allows it moves nothing that is open, and lets nobody speak for others in what opens later.
+/// A charter that forbids delegation affects only the proposals that open under it.
 #[test]
 fn a_charter_ends_it_for_what_opens_under_it() {
     let five = Five::delegating();
@@ -97,7 +97,7 @@ fn a_charter_ends_it_for_what_opens_under_it() {
     five.eve.ends_delegation(group).ok();
 }
 
-/// Trust is in a person: it ends where either seat ends or goes to somebody else.
+/// Trust is personal, so a delegation ends when either seat ends or changes holder.
 #[test]
 fn it_ends_with_either_seat_or_its_holder() {
     let five = Five::delegating();
@@ -138,7 +138,8 @@ fn it_ends_with_either_seat_or_its_holder() {
     assert_eq!(group.delegations(), []);
 }
 
-/// Who ended it, has left or has no vote any more takes no place, though the delegate still speaks for them in what opened before.
+/// A delegator who ended the delegation, left or lost their vote doesn't count towards the limit. The delegate still
+/// votes for them on earlier proposals.
 #[test]
 fn one_seat_speaks_for_fifty_at_most() {
     let world = World::new();
@@ -156,7 +157,7 @@ fn one_seat_speaks_for_fifty_at_most() {
     }
     gone.tries_to_delegate(&group, 1, &[], DAY.0)
         .refused("seat 1 carries the weight of 50 seats, which is as many as it may");
-    // who has a place changes what they said without needing another
+    // An existing delegator can change the delegation without needing another slot.
     others[1].delegates_for(&group, delegate, &["ordinary"]);
     let before = delegate.proposes(&group, "Before", vec![]);
     others[0].ends_delegation(&group).ok();
@@ -174,7 +175,7 @@ fn one_seat_speaks_for_fifty_at_most() {
     assert_eq!(proposal.weights(), [2, 0, 0, 0]);
 }
 
-/// However often seats come and go, those who ended longest ago are forgotten first and nobody is kept out.
+/// The delegations that ended earliest are pruned first, so turnover never blocks a new one.
 #[test]
 fn those_who_ended_keep_nobody_out() {
     let world = World::new().without_dumps();
@@ -196,7 +197,7 @@ fn those_who_ended_keep_nobody_out() {
     assert_eq!(proposal.weights(), [2, 0, 0, 0]);
 }
 
-/// Who has no vote can't fill a delegate's list.
+/// Seats without a vote can't fill up a delegate's list.
 #[test]
 fn only_who_votes_lets_another_speak() {
     let five = Five::delegating();
@@ -209,7 +210,7 @@ fn only_who_votes_lets_another_speak() {
     );
     fay.tries_to_delegate(group, 1, &[], DAY.0)
         .refused("seat 6 has no vote that another one could carry");
-    // what was given while there was a vote can still be taken back
+    // A seat that has lost its vote can still end its delegation.
     five.ben.delegates(group, &five.ann);
     let looks_on = Action::ChangeSeat {
         seat: SeatId(2),

@@ -1,5 +1,5 @@
-//! Random stories of five people who give, take back, open, vote and leave, within blocks and between them: after each step
-//! the contract's ballots, tally and outcome are those of a model that keeps everything and adds nothing up.
+//! Random scenarios in which five people delegate, propose, vote and leave, within and across blocks. After each step,
+//! the contract's ballots, tally and outcome must match a model that keeps the full history and no running totals.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +17,7 @@ const PEOPLE: u32 = 5;
 const HOUR: u64 = 3_600;
 const CHOICES: [Choice; 3] = [Choice::Yes, Choice::No, Choice::Abstain];
 
-/// The model numbers its seats plainly.
+/// The model uses plain integers as seat ids.
 type SeatId = u32;
 
 #[derive(Clone, Debug)]
@@ -44,10 +44,10 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// What a seat said of its weight: for which procedures, to whom, until when; none where it took it back.
+/// A seat's delegate, procedures and expiry, or `None` if it ended the delegation.
 type Given = Option<(SeatId, u8, u64)>;
 
-/// A proposal, its ballots with whether each is the seat's own.
+/// A proposal and its ballots, each marked with whether the seat cast it itself.
 struct Open {
     proposal: Proposal,
     electorate: BTreeSet<SeatId>,
@@ -62,9 +62,9 @@ struct Play {
     group: Group,
     rule: Rule,
     revoting: bool,
-    /// Everything that was ever said, with the height.
+    /// Every change of delegation, with its height.
     said: Vec<(Height, SeatId, Given)>,
-    /// In which block who left.
+    /// The block in which each seat left.
     left: BTreeMap<SeatId, Height>,
     open: Vec<Open>,
     in_block: bool,
@@ -116,7 +116,7 @@ impl Play {
         !self.left.contains_key(&seat)
     }
 
-    /// What a seat had said before a block.
+    /// Returns a seat's delegation as of the start of a block.
     fn given(&self, seat: SeatId, height: Height) -> Given {
         let mut said = self.said.iter().rev();
         said.find(|(at, who, _)| *who == seat && *at < height)?.2
@@ -285,7 +285,8 @@ impl Play {
         *self.tale.entry("decided early").or_default() += early;
     }
 
-    /// What all completions come to, if it is the same; or what stands comes to.
+    /// Returns the outcome that all possible completions share, or the outcome of the current ballots if voting is
+    /// over.
     fn decided(&self, open: &Open, may_go_on: bool) -> Outcome {
         let electorate = Electorate {
             weight: open.electorate.iter().map(|seat| weight(*seat)).sum(),
@@ -323,7 +324,7 @@ impl Play {
     }
 }
 
-/// The tally that a ballot would make, from what the group tells of it before; none where it can't be counted.
+/// Predicts the tally after a ballot from the group's queries. Returns `None` if the ballot can't be counted.
 fn foretell(proposal: &Proposal, by: SeatId, choice: Choice) -> Option<Tally> {
     let weighs = proposal.weight_view(by);
     let view = proposal.view();
@@ -369,7 +370,7 @@ fn random_stories_agree_with_a_model_that_keeps_everything() {
     if let Err(failure) = result {
         panic!("{failure}");
     }
-    // a property that nothing reaches proves nothing
+    // The property proves nothing unless the scenarios reach each of these cases.
     let all = [
         "given",
         "ended",

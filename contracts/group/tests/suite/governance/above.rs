@@ -1,4 +1,5 @@
-//! What a group says in a group above: by its representatives, and by its decisions, which no representative undoes.
+//! How a group acts in a parent group: through its representatives, or through decisions that no representative can
+//! undo.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::Round;
@@ -16,7 +17,7 @@ const LEAD: Seconds = Seconds::days(3);
 const LONGER: Seconds = Seconds::days(5);
 const DECIDED: &str = "this group decided to open proposal";
 
-/// The trio, of which Ann is the representative, in a union that looks into blocks.
+/// The trio, with Ann as its representative, in a union that has a resolving phase.
 struct Below {
     trio: Trio,
     union: Group,
@@ -32,7 +33,7 @@ impl Below {
         Self { trio, union }
     }
 
-    /// The group decides to do this.
+    /// Passes and executes these actions in the group.
     #[track_caller]
     fn decides(&self, all: Vec<Action>) {
         self.trio
@@ -51,7 +52,7 @@ impl Below {
     }
 }
 
-/// A group over another, which has that time to be heard.
+/// Founds a parent group that gives `below` this lead time.
 fn union_over(world: &World, below: &Group, people: &[&Person], lead: Seconds) -> Group {
     let period = Seconds(lead.0 + Seconds::days(2).0);
     let round = Round {
@@ -90,7 +91,7 @@ fn withdraws(person: &Person, through: &Group, proposal: &Proposal) -> Attempt {
     person.sends(through, &msg)
 }
 
-/// What the group decided to propose stands until it decides otherwise.
+/// A proposal that the group decided on stays until the group decides otherwise.
 #[test]
 fn a_representative_takes_back_nothing_that_the_group_decided() {
     let below = Below::new();
@@ -99,11 +100,11 @@ fn a_representative_takes_back_nothing_that_the_group_decided() {
     assert_eq!(joint.status(), Status::Open);
     below.decides(vec![withdraw(&joint)]);
     assert_eq!(joint.status(), Status::Withdrawn);
-    // it is the group above that refuses what has ended
+    // The parent group is the one that rejects withdrawing an ended proposal.
     below.withdraws(&joint).refused("withdrawn");
 }
 
-/// Nor is it amended by one, when it is blocked above. The group takes it back and proposes another in one decision.
+/// If the proposal is blocked, the group instead withdraws it and proposes another in one decision.
 #[test]
 fn a_representative_amends_nothing_that_the_group_decided() {
     let below = Below::new();
@@ -129,7 +130,8 @@ fn a_representative_amends_nothing_that_the_group_decided() {
     assert_eq!((joint.view().version, said.view().version), (1, 2));
 }
 
-/// Each of several proposals of one decision is remembered, in whichever groups, also behind what it withdraws.
+/// Every proposal that a decision opens is recorded, in any parent group, and also after a withdrawal in the same
+/// decision.
 #[test]
 fn all_that_one_decision_opens_is_the_groups() {
     let below = Below::new();
@@ -160,12 +162,11 @@ fn all_that_one_decision_opens_is_the_groups() {
         below.withdraws(&above.proposal(id)).refused(DECIDED);
     }
     assert_eq!(first.status(), Status::Withdrawn);
-    // the same number elsewhere is another proposal
+    // The same id in another group is a different proposal.
     below.withdraws(&said).ok();
     assert_eq!(said.status(), Status::Withdrawn);
 }
 
-/// What a representative said, a representative takes back, and so does a decision.
 #[test]
 fn a_representative_and_a_decision_take_back_what_a_representative_said() {
     let below = Below::new();
@@ -181,7 +182,7 @@ fn a_representative_and_a_decision_take_back_what_a_representative_said() {
     );
 }
 
-/// A decision that fails as a whole has opened nothing, and leaves no trace by which a later proposal would be taken for it.
+/// A failed decision opens nothing, and leaves no record that a later proposal could be mistaken for.
 #[test]
 fn a_decision_that_fails_remembers_nothing() {
     let below = Below::new();
@@ -204,7 +205,7 @@ fn a_decision_that_fails_remembers_nothing() {
     below.withdraws(&below.union.newest()).refused(DECIDED);
 }
 
-/// A union's decision about a group above it is its own as well, at each depth.
+/// The same protection applies at every depth.
 #[test]
 fn what_a_union_decides_to_propose_is_the_unions() {
     let below = Below::new();
@@ -233,7 +234,7 @@ fn what_a_union_decides_to_propose_is_the_unions() {
     assert_eq!(highest.status(), Status::Open);
 }
 
-/// Orders go the same way.
+/// The same rule applies to signed orders.
 #[test]
 fn an_order_takes_back_nothing_that_the_group_decided() {
     let world = World::new();
@@ -283,7 +284,7 @@ fn an_order_takes_back_nothing_that_the_group_decided() {
     assert_eq!(joint.status(), Status::Open);
 }
 
-/// What could never be done above is refused below, before the vote, at each depth.
+/// An action that could never succeed in the parent is rejected before the member group votes, at any depth.
 #[test]
 fn what_can_never_work_above_is_refused_below() {
     let below = Below::new();
@@ -348,7 +349,7 @@ fn what_can_never_work_above_is_refused_below() {
         ..spec("Hidden", vec![])
     };
     refuses(hidden, "text");
-    // what depends on how things are above is decided above
+    // Checks that depend on the parent's state are left to the parent.
     let may_be = vec![Action::RemoveSeat { seat: SeatId(9) }, Action::appoint(9)];
     let stake = Action::Stake {
         group: itself,
@@ -357,7 +358,7 @@ fn what_can_never_work_above_is_refused_below() {
     ann.proposes(group, "Up", vec![propose(union, spec("Up", may_be)), stake]);
 }
 
-/// What has ended above undone needs no withdrawing, so nobody keeps another from taking its place by moving it on.
+/// Withdrawing a proposal that ended unexecuted does nothing, so nobody can block its replacement by ending it first.
 #[test]
 fn what_has_ended_above_is_replaced_all_the_same() {
     let below = Below::new();
@@ -377,7 +378,7 @@ fn what_has_ended_above_is_replaced_all_the_same() {
         assert_eq!(first.status() == Status::Withdrawn, !ends);
         assert_eq!(union.newest().view().title, "Better paddles");
     }
-    // what was done there can't be taken back
+    // An executed proposal can't be withdrawn.
     let done = below.decides_to_propose("Done");
     done.fan_out().ok();
     let mirror = group.mirror_of(&done);

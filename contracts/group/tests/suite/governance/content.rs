@@ -1,4 +1,4 @@
-//! Content: it does not change, its hash is what is voted on, and texts may stay elsewhere.
+//! Proposal content. It never changes, ballots apply to its hash, and its text can be stored elsewhere.
 
 use cosmwasm_std::{Checksum, HexBinary};
 use folkmoot_group::msg::{ProposalSpec, Text, TextView};
@@ -16,7 +16,7 @@ fn with_text(trio: &Trio, text: Text) -> Proposal {
     )
 }
 
-/// sha-256 of the canonical JSON, written out by hand here.
+/// The hash is the SHA-256 of the canonical JSON, which this test spells out.
 #[test]
 fn the_content_hash_is_of_the_canonical_json() {
     let trio = Trio::new();
@@ -45,7 +45,7 @@ fn the_content_hash_is_of_the_canonical_json() {
             ..spec("A proposal", vec![actions::spend(&payee, 5)])
         };
         let proposal = trio.ann.proposes_spec(&trio.group, proposal);
-        // keys in order; an amount is a string, as the chain writes it
+        // Keys are sorted, and an amount is a string, as on the chain.
         let canonical = format!(
             r#"{{"actions":[{{"spend":{{"amount":[{{"amount":"5","denom":"ustake"}}],"to":"{payee}"}}}}],{json_of_text},"title":"A proposal","version":1}}"#
         );
@@ -58,7 +58,7 @@ fn the_content_hash_is_of_the_canonical_json() {
     }
 }
 
-/// The hash that other implementations must find as well.
+/// Other implementations must compute the same hash.
 #[test]
 fn the_golden_hash_of_a_plain_proposal() {
     let trio = Trio::new();
@@ -109,7 +109,7 @@ fn a_text_is_stored_carried_or_linked() {
     }
 }
 
-/// A carried text is in the transaction only.
+/// The text exists only in the transaction.
 #[test]
 fn a_carried_text_takes_no_room_in_the_state() {
     let trio = Trio::new();
@@ -131,7 +131,6 @@ fn a_carried_text_takes_no_room_in_the_state() {
     assert!(grows_by(Text::Stored(long)) > plain + 25_000);
 }
 
-/// Nothing that happens to a proposal changes its content.
 #[test]
 fn nothing_changes_the_content() {
     let trio = Trio::new();

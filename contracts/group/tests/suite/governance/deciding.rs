@@ -1,4 +1,4 @@
-//! Deciding: early and at the deadline, revoting, withdrawing, signed ballots, seats that need several signatures.
+//! Voting: early and final outcomes, revoting, withdrawing, signed ballots, and seats that need several signatures.
 
 use folkmoot_group::charter::Round;
 use folkmoot_group::msg::{BallotResult, Cast, ExecuteMsg, SeatSpec, Standing};
@@ -10,7 +10,7 @@ use crate::world::{World, actions, charter, spec};
 
 const DAY: Seconds = Seconds::days(1);
 
-/// Decided is not closed: ballots are taken until it is moved on, and can't change it.
+/// A decided proposal accepts ballots until it is advanced, but they can't change the outcome.
 #[test]
 fn late_ballots_of_a_decided_proposal_are_taken_and_change_nothing() {
     let trio = Trio::new();
@@ -36,7 +36,6 @@ fn late_ballots_of_a_decided_proposal_are_taken_and_change_nothing() {
     assert_eq!(proposal.status(), Status::Passed);
 }
 
-/// Once it is moved on, ballots are over.
 #[test]
 fn a_proposal_that_moved_on_takes_no_ballot() {
     let trio = Trio::new();
@@ -62,7 +61,7 @@ fn a_proposal_that_moved_on_takes_no_ballot() {
     }
 }
 
-/// At the deadline itself no ballot is taken and the outcome stands.
+/// At the exact deadline, ballots are rejected and the outcome is final.
 #[test]
 fn a_period_runs_to_before_its_last_instant() {
     let trio = Trio::new();
@@ -86,11 +85,11 @@ fn a_period_runs_to_before_its_last_instant() {
     assert_eq!(proposal.status(), Status::Rejected, "a tie does not pass");
 }
 
-/// Rules × ballots → outcome, at once and at the deadline.
+/// Checks the outcome of each rule and set of ballots, both early and at the deadline.
 #[test]
 fn outcomes_follow_the_rule() {
     use Outcome::{NoQuorum, Passed, Rejected, Undecided};
-    // of ten: yes, no, abstain → while open, at the deadline
+    // Columns: name, rule, votes out of ten (yes, no, abstain), outcome while open, outcome at the deadline.
     let cases = [
         ("majority", Rule::majority(), [0, 0, 0], Undecided, NoQuorum),
         ("majority", Rule::majority(), [4, 0, 0], Undecided, NoQuorum),
@@ -192,7 +191,7 @@ fn outcomes_follow_the_rule() {
     }
 }
 
-/// 66/100 and 2/3 differ: 66 to 34 of a hundred passes the one and not the other.
+/// A vote of 66 to 34 meets 66/100 but not 2/3.
 #[test]
 fn ratios_are_exact() {
     let world = World::new();
@@ -216,7 +215,6 @@ fn ratios_are_exact() {
     }
 }
 
-/// With revoting a seat's last ballot counts, and nothing is decided before the deadline.
 #[test]
 fn revoting_replaces_the_ballot_and_decides_nothing_early() {
     let revoting = Round {
@@ -252,7 +250,7 @@ fn revoting_replaces_the_ballot_and_decides_nothing_early() {
     assert_eq!(proposal.status(), Status::Rejected);
 }
 
-/// Without revoting a seat votes once, and not the same again either.
+/// Even an identical second ballot is rejected.
 #[test]
 fn without_revoting_a_seat_votes_once() {
     let trio = Trio::new();
@@ -266,7 +264,6 @@ fn without_revoting_a_seat_votes_once() {
     assert_eq!(proposal.weights(), [1, 0, 0, 0]);
 }
 
-/// The proposer may withdraw until it is decided; nobody else may.
 #[test]
 fn only_the_proposer_withdraws_and_only_what_is_undecided() {
     let trio = Trio::new();
@@ -303,7 +300,7 @@ fn only_the_proposer_withdraws_and_only_what_is_undecided() {
     ann.sends(group, &withdraw(&over)).refused("no_quorum");
 }
 
-/// In a batch each ballot has its own result: bad ones are reported and spoil no other.
+/// Each ballot in a batch gets its own result.
 #[test]
 fn one_bad_ballot_spoils_no_other_of_its_batch() {
     let world = World::new();
@@ -351,7 +348,7 @@ fn one_bad_ballot_spoils_no_other_of_its_batch() {
     assert_eq!(proposal.weights(), [2, 1, 1, 0]);
 }
 
-/// Revising a signed ballot raises its revision; the older signature is then worth nothing.
+/// A new ballot raises the revision, which invalidates the older signature.
 #[test]
 fn a_signed_ballot_is_bound_to_its_revision() {
     let revoting = Round {
@@ -389,7 +386,7 @@ fn a_signed_ballot_is_bound_to_its_revision() {
     assert_eq!(proposal.weights(), [0, 1, 0, 0]);
 }
 
-/// A seat of several keys votes when enough of them have signed the same ballot.
+/// A seat with several wallets votes when enough of them sign the same ballot.
 #[test]
 fn a_seat_of_keys_needs_its_signatures() {
     let world = World::new();
@@ -428,7 +425,7 @@ fn a_seat_of_keys_needs_its_signatures() {
     assert_eq!(proposal.weights(), [1, 0, 0, 0]);
 }
 
-/// One transaction carries one signature: a seat that needs two can't vote, propose or leave by it.
+/// A transaction has one sender, so such a seat can't vote, propose or leave with one.
 #[test]
 fn a_seat_that_needs_two_signatures_acts_by_no_single_transaction() {
     let world = World::new();
@@ -461,7 +458,6 @@ fn a_seat_that_needs_two_signatures_acts_by_no_single_transaction() {
         .refused("needs 2 signatures");
 }
 
-/// A contract in a seat votes, proposes and leaves by sending messages itself.
 #[test]
 fn a_contract_seat_acts_by_its_own_messages() {
     let world = World::new();
@@ -508,7 +504,6 @@ fn a_contract_seat_acts_by_its_own_messages() {
     assert_eq!(proposal.weights(), [1, 0, 0, 0]);
 }
 
-/// Reasons are kept with the ballot, for all to read.
 #[test]
 fn reasons_are_kept_with_the_ballot() {
     let trio = Trio::new();
@@ -564,7 +559,7 @@ fn a_receipt_says_what_was_decided() {
         (receipt.height, receipt.decided_at, receipt.by_group_account),
         (Some(height), at, false)
     );
-    // where only time has passed, there is no such block
+    // A proposal decided by its deadline alone has no deciding block.
     let silent = ann.proposes(group, "Nobody cared", vec![actions::spend(&ann.address, 1)]);
     world.advance_to(silent.deadline() + 50);
     let receipt = silent.receipt();
@@ -572,7 +567,6 @@ fn a_receipt_says_what_was_decided() {
     assert_eq!(receipt.decided_at, silent.deadline());
 }
 
-/// What was decided stays as it was decided: the receipt does not change with time.
 #[test]
 fn a_receipt_does_not_change_afterwards() {
     let world = World::new();
@@ -602,7 +596,7 @@ fn a_receipt_does_not_change_afterwards() {
     assert_eq!(proposal.weights(), [3, 0, 0, 0]);
 }
 
-/// What was taken back was not decided: it has no receipt, whatever its ballots said.
+/// A withdrawn proposal was never decided, whatever its ballots said.
 #[test]
 fn a_withdrawn_proposal_has_no_receipt() {
     let revoting = Round {

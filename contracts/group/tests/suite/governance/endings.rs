@@ -1,5 +1,5 @@
-//! No charter without bounds, and no proposal without an end: whatever a charter that is taken says, everything that opens
-//! under it ends, though nobody calls anything any more.
+//! Every charter is bounded and every proposal ends. Under any valid charter, a proposal ends even if nobody sends
+//! another message.
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_group::action::ActionKind;
@@ -142,7 +142,6 @@ fn with_every_figure(figure: u64) -> Vec<(&'static str, CharterBuilder)> {
     ]
 }
 
-/// Each figure that a charter may set has an upper bound; none is taken at its greatest.
 #[test]
 fn every_figure_of_a_charter_has_a_bound() {
     let world = World::new();
@@ -169,7 +168,7 @@ fn every_figure_of_a_charter_has_a_bound() {
     attempt.refused("the time to the sunset: ");
 }
 
-/// So has each figure of a link, from whichever side it is offered.
+/// The bound applies whichever side makes the offer.
 #[test]
 fn every_figure_of_a_link_has_a_bound() {
     let trio = Trio::new();
@@ -198,7 +197,7 @@ fn every_figure_of_a_link_has_a_bound() {
     }
 }
 
-/// A window waits for no more blocks than a chain makes in some weeks.
+/// A window can wait for at most a few weeks' worth of blocks.
 #[test]
 fn a_window_waits_for_a_bounded_number_of_blocks() {
     let two = Reviewed::founded(WEEK);
@@ -230,7 +229,7 @@ fn a_window_waits_for_a_bounded_number_of_blocks() {
     );
 }
 
-/// A number of concerns above the house's seats is all of them.
+/// If the charter asks for more concerns than the house has seats, one from every seat is enough.
 #[test]
 fn more_concerns_than_there_are_seats_are_all_seats() {
     let two = Reviewed::founded_with(WEEK, &charter().with(|spec| spec.concerns_to_extend = 100));
@@ -269,7 +268,7 @@ impl Cell {
     }
 }
 
-/// A cell of four and its house of three.
+/// A cell of four people and its house of three.
 struct Reviewed {
     world: World,
     holders: Vec<Person>,
@@ -310,7 +309,7 @@ impl Reviewed {
     }
 }
 
-/// What a random charter says of its ordinary procedure, and what is done under it.
+/// A random ordinary procedure, and the actions taken under it.
 #[derive(Clone, Debug)]
 struct Life {
     rule: u8,
@@ -429,7 +428,7 @@ impl Life {
     }
 }
 
-/// Whatever can be done to an open proposal, by whom it is due or not; what is refused is refused.
+/// Tries an arbitrary action on an open proposal, authorised or not, and ignores any error.
 fn act(two: &Reviewed, proposal: &Proposal, kind: u8, time: u64) {
     let choices = [Choice::Yes, Choice::No, Choice::Block, Choice::Abstain];
     let choice = choices[usize::try_from(time % 4).unwrap()];
@@ -465,7 +464,7 @@ fn act(two: &Reviewed, proposal: &Proposal, kind: u8, time: u64) {
     };
 }
 
-/// Ten years and as many blocks as windows may wait for end whatever is open, though nobody does anything in them.
+/// Ten years, plus the most blocks that a window can wait for, end every proposal without any message.
 #[test]
 fn whatever_opens_under_a_charter_that_is_taken_ends() {
     let plays = Plays {

@@ -1,4 +1,4 @@
-//! Executing: after the last stage, once, all or nothing, again after a failure, and not for ever.
+//! Execution happens after the last stage, once and atomically. It can be retried after a failure, until it expires.
 
 use cosmwasm_std::{Addr, Binary, coin};
 use folkmoot_group::action::{Action, ActionKind};
@@ -11,7 +11,7 @@ use crate::world::{DENOM, PuppetMsg, actions, call, charter, spec};
 
 const DAY: Seconds = Seconds::days(1);
 
-/// A delay stage: nothing is executed before its last instant has passed.
+/// Nothing is executed until the delay has fully passed.
 #[test]
 fn a_decision_rests_through_its_delay_stages() {
     let resting = charter()
@@ -37,7 +37,7 @@ fn a_decision_rests_through_its_delay_stages() {
     assert_eq!(world.balance(&payee), 10);
 }
 
-/// What nobody moved on rests from its deadline, not from the call.
+/// If nobody advanced the proposal early, the delay starts at the deadline, not at the call.
 #[test]
 fn a_delay_runs_from_the_deadline_where_nobody_moved_it_on() {
     let trio = Trio::with(&charter().delayed("ordinary", DAY));
@@ -59,7 +59,6 @@ fn a_delay_runs_from_the_deadline_where_nobody_moved_it_on() {
     assert_eq!(proposal.status(), Status::Executed);
 }
 
-/// A passed proposal expires when nobody executes it in time.
 #[test]
 fn a_passed_proposal_expires() {
     let trio = Trio::with(&charter().with(|charter| charter.execution_window = Seconds::days(5)));
@@ -83,7 +82,7 @@ fn a_passed_proposal_expires() {
     assert_eq!(world.balance(&payee), 5);
 }
 
-/// All actions or none: a failure moves nothing, leaves its reason, and can be tried again.
+/// A failure moves nothing and records its reason.
 #[test]
 fn execution_is_all_or_nothing_and_can_be_tried_again() {
     let trio = Trio::new();
@@ -113,7 +112,6 @@ fn execution_is_all_or_nothing_and_can_be_tried_again() {
     proposal.execution().refused("executed");
 }
 
-/// A failed execution can be tried until the execution deadline, and then no more.
 #[test]
 fn a_failed_execution_expires_as_well() {
     let trio = Trio::with(&charter().with(|charter| charter.execution_window = DAY));
@@ -130,7 +128,7 @@ fn a_failed_execution_expires_as_well() {
     proposal.execution().refused("expired");
 }
 
-/// Executing within a call of the same execution: once is once.
+/// A re-entrant call can't execute the proposal a second time.
 #[test]
 fn a_called_contract_can_not_execute_again() {
     let trio = Trio::new();
@@ -171,7 +169,7 @@ fn only_the_group_itself_performs_actions() {
         proposal: undecided.id,
     };
     ann.sends(group, &perform).refused("only the group itself");
-    // nor by a decision's own call to itself
+    // A call action addressed to the group itself can't do it either.
     group.can_not_do(
         &trio.everybody(),
         vec![actions::call(&group.address, &perform, 0)],
@@ -181,7 +179,7 @@ fn only_the_group_itself_performs_actions() {
     assert_eq!(world.balance(&ann.address), 0);
 }
 
-/// `call` reaches other contracts, with coins as a spend, and neither the group nor a linked group.
+/// A call action can reach any contract except the group and its linked groups. Attached coins count as a spend.
 #[test]
 fn calls_reach_other_contracts_and_fail_as_a_whole() {
     let trio = Trio::new();
@@ -213,7 +211,7 @@ fn calls_reach_other_contracts_and_fail_as_a_whole() {
         .refused("the message of a call is no JSON");
 }
 
-/// A passed proposal can be rescinded before it is executed, by the procedure that passed it.
+/// A proposal can be rescinded until it is executed, under the procedure that passed it.
 #[test]
 fn a_passed_proposal_can_be_rescinded() {
     let trio = Trio::with(
@@ -242,7 +240,7 @@ fn a_passed_proposal_can_be_rescinded() {
     );
     rescind.is_voted(trio.everybody(), []);
     rescind.moves_on().ok();
-    // the rescission rests as long as what it takes back
+    // The rescission has the same delay as the proposal that it cancels.
     rescind.execution().refused("rests until");
     world.advance(DAY);
     rescind.executes();
@@ -252,7 +250,7 @@ fn a_passed_proposal_can_be_rescinded() {
     assert_eq!(group.balance(), 100);
 }
 
-/// What is open, executed or unknown can't be rescinded.
+/// An open, executed or unknown proposal can't be rescinded.
 #[test]
 fn only_a_passed_proposal_can_be_rescinded() {
     let trio = Trio::new();
@@ -271,7 +269,7 @@ fn only_a_passed_proposal_can_be_rescinded() {
         .refused("is executed");
 }
 
-/// Who could not pass a budget can't take one back by hiding the rescission among other actions.
+/// Members who couldn't pass a budget can't rescind one by bundling the rescission with other actions.
 #[test]
 fn a_rescission_can_not_hide_behind_an_easier_procedure() {
     let strict = Rule::majority_of_all();
@@ -316,7 +314,6 @@ fn a_rescission_can_not_hide_behind_an_easier_procedure() {
     }
 }
 
-/// A statement has no actions and is executed like any other decision.
 #[test]
 fn a_statement_is_executed_without_doing_anything() {
     let trio = Trio::new();
@@ -326,7 +323,6 @@ fn a_statement_is_executed_without_doing_anything() {
     assert_eq!((trio.group.view().electorate, trio.group.balance()), before);
 }
 
-/// Coins sent unasked land in the common fund and can be spent.
 #[test]
 fn coins_sent_unasked_land_in_the_common_fund() {
     let trio = Trio::new();
@@ -344,8 +340,8 @@ fn coins_sent_unasked_land_in_the_common_fund() {
     assert_eq!((group.balance(), ann.balance()), (0, 7));
 }
 
-/// A payment that stands alone is all or none by itself: where the bank refuses it nothing is written but the failure, of
-/// coins that a member brought, that strangers gave, and that never were there.
+/// If the bank rejects a single payment, only the failure is stored. This covers a denomination from a member, one from
+/// strangers, and one that the group never held.
 #[test]
 fn a_payment_that_is_refused_leaves_its_reason_and_nothing_else() {
     let trio = Trio::new();
@@ -361,7 +357,7 @@ fn a_payment_that_is_refused_leaves_its_reason_and_nothing_else() {
         world.attempt_raw(from, &group.address, &gift, &coins).ok();
     };
     given(&world.account("a stranger"), "ibc/gift");
-    // more than is there, until somebody adds to it
+    // Each payment exceeds the balance until somebody adds to it.
     for denom in [DENOM, "ibc/gift", "never"] {
         let payment = Action::Spend {
             to: payee.to_string(),
@@ -393,7 +389,7 @@ fn a_payment_that_is_refused_leaves_its_reason_and_nothing_else() {
     }
 }
 
-/// It takes one call of the group, where more than one action takes another, which can be undone.
+/// Several actions need a second call that can be reverted, but a single payment doesn't.
 #[test]
 fn a_payment_that_stands_alone_takes_one_call() {
     let trio = Trio::new();

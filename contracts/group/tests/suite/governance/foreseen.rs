@@ -1,5 +1,5 @@
-//! What is told before the vote, action by action: what no execution could ever do is refused, what the rules of today do not
-//! allow is opened with a warning.
+//! Checks before the vote, action by action. An impossible action is rejected, and one that today's rules forbid opens
+//! with a warning.
 
 use cosmwasm_std::{Binary, HexBinary};
 use folkmoot_group::action::Action;
@@ -31,7 +31,7 @@ fn with_text(text: Text) -> ProposalSpec {
     }
 }
 
-/// What the new group would refuse of itself.
+/// The parent rejects anything that the new group itself would reject.
 #[test]
 fn a_subgroup_that_could_never_be_founded_is_refused() {
     let trio = Trio::new();
@@ -66,7 +66,7 @@ fn a_subgroup_that_could_never_be_founded_is_refused() {
     assert_eq!(opens(ann, &trio.group, found(small, vec![ann.seat()])), []);
 }
 
-/// Two actions of one proposal of which the second undoes what it needs.
+/// Covers pairs of actions in which one makes the other impossible.
 #[test]
 fn actions_that_bar_each_other_are_refused() {
     let trio = Trio::new();
@@ -105,7 +105,7 @@ fn actions_that_bar_each_other_are_refused() {
     assert_eq!(opens(&trio.ann, &trio.group, vec![pay(200), pay(100)]), []);
 }
 
-/// What goes to others is looked at as far as it can be here.
+/// Messages for other groups are validated as far as this group can.
 #[test]
 fn words_to_others_that_nobody_takes_are_refused() {
     let trio = Trio::new();
@@ -136,7 +136,7 @@ fn words_to_others_that_nobody_takes_are_refused() {
     assert_eq!(opens(&trio.ann, group, fine), []);
 }
 
-/// What the charter in force, or what is agreed with others, does not allow.
+/// Covers actions that the current charter or an agreement with another group forbids.
 #[test]
 fn what_the_rules_do_not_allow_today_is_warned_of() {
     let world_account = "relayer";
@@ -194,13 +194,13 @@ fn what_the_rules_do_not_allow_today_is_warned_of() {
         opens(&trio.ann, group, vec![change(2, 1, Some(person), None)]),
         []
     );
-    // a charter that comes before it in the same decision may allow it
+    // An earlier amendment in the same proposal can allow the action.
     let open = charter().role(role("host")).spec();
     let both = vec![actions::amend(1, open), actions::admit(relayer.seat())];
     assert_eq!(opens(&trio.ann, group, both), []);
 }
 
-/// A new weighting weighs every seat in one transaction.
+/// A new weighting must reweight every seat in one transaction.
 #[test]
 fn more_seats_than_can_be_weighed_are_told() {
     use folkmoot_group::limits::MAX_REWEIGHED_SEATS;
@@ -235,7 +235,7 @@ fn more_seats_than_can_be_weighed_are_told() {
     );
 }
 
-/// What a proposal does before leaves less room for what it does later, and some things can be done once.
+/// Earlier actions leave less room for later ones, and some actions can happen only once.
 #[test]
 fn what_a_proposal_does_twice_is_told() {
     let scribe = Role {
@@ -283,7 +283,6 @@ fn what_a_proposal_does_twice_is_told() {
     }
 }
 
-/// What this group can never do, whoever decides it.
 #[test]
 fn what_such_a_group_can_never_do_is_refused() {
     let trio = Trio::new();

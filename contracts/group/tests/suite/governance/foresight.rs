@@ -1,5 +1,5 @@
-//! Told before the vote: what could never be done is refused at its opening, what could not be done today is opened with a
-//! warning, and an execution that failed says why in words.
+//! Predicting obstacles. An impossible action is rejected when the proposal opens, one that would fail today gets a
+//! warning, and a failed execution gives a readable reason.
 
 use cosmwasm_std::{
     Binary, Checksum, Deps, DepsMut, Empty, Env, MessageInfo, Response, StdResult, coin,
@@ -21,7 +21,7 @@ use crate::world::{
 const THREE_DAYS: Seconds = Seconds::days(3);
 const WEEK: Seconds = Seconds::days(7);
 
-/// The warnings of an opening, as its data and its events tell them.
+/// Returns the warnings of a new proposal, from its response data and events.
 pub(super) fn warned(response: &AppResponse) -> Vec<Warning> {
     let told = response.data.as_ref();
     let told: Vec<Warning> =
@@ -46,7 +46,7 @@ pub(super) fn refuses(trio: &Trio, all: Vec<Action>, reason: &str) {
         .refused(reason);
 }
 
-/// It opens, and says of its only action what stands in the way.
+/// Asserts that a proposal with this single action opens with this warning.
 #[track_caller]
 pub(super) fn warns(trio: &Trio, action: Action, what: Hindrance, reason: &str) {
     let warnings = opens(&trio.ann, &trio.group, vec![action]);
@@ -86,7 +86,6 @@ pub(super) fn change(
     }
 }
 
-/// Nothing that the group would pay to itself is a payment.
 #[test]
 fn a_group_pays_nothing_to_itself() {
     let trio = hosts();
@@ -138,7 +137,7 @@ fn a_group_pays_nothing_to_itself() {
     assert_eq!((group.funds().common, group.funds().pools), (1_000, 500));
 }
 
-/// Seats, roles, links, code and times that aren't there.
+/// Covers seats, roles, links and code that don't exist, and invalid times.
 #[test]
 fn what_can_never_work_is_refused_at_its_opening() {
     let trio = hosts();
@@ -268,7 +267,7 @@ fn what_can_never_work_is_refused_at_its_opening() {
     assert_eq!(group.view().proposals, before);
 }
 
-/// What could be there by then is opened and says so.
+/// The obstacle may be gone by the time of execution.
 #[test]
 fn what_can_not_work_today_is_opened_with_a_warning() {
     let trio = Trio::with(&charter().role(role("host")).core_limit(3));
@@ -371,7 +370,7 @@ fn what_can_not_work_today_is_opened_with_a_warning() {
         code_id: world.code(),
     };
     warns(&trio, same, Hindrance::Contract, "is this group's already");
-    // what its holder owns goes with them, and stands in no new holder's way
+    // The holder's money goes with them, so it doesn't block a new holder.
     let handed = change(1, 1, Some(dan.seat().holder), None);
     warns(&trio, handed, Hindrance::Stake, "seat 1 owns 300ustake");
     for (action, what, reason) in cases {
@@ -404,7 +403,7 @@ fn what_can_not_work_today_is_opened_with_a_warning() {
     );
 }
 
-/// What all actions together draw on the common fund counts, and what others are due is not in it.
+/// The warning sums all payments from the common fund, which excludes money due to others.
 #[test]
 fn a_warning_counts_what_all_actions_draw() {
     let trio = Trio::new();
@@ -428,7 +427,7 @@ fn a_warning_counts_what_all_actions_draw() {
     );
 }
 
-/// An action is looked at in the light of those before it, and what can be done is opened without a word.
+/// Each action is checked with the earlier ones taken into account, and a feasible proposal gets no warning.
 #[test]
 fn what_earlier_actions_bring_about_is_there() {
     let trio = Trio::with(&charter().role(role("host")).core_limit(3));
@@ -468,7 +467,7 @@ fn what_earlier_actions_bring_about_is_there() {
     }
 }
 
-/// A new version is looked at like a first one.
+/// A new version gets the same checks as the first.
 #[test]
 fn an_amended_proposal_is_looked_at_again() {
     let consent = folkmoot_group::charter::Round {
@@ -505,7 +504,7 @@ fn an_amended_proposal_is_looked_at_again() {
     assert_eq!(warned(&amended)[0].what, Hindrance::TooLittle);
 }
 
-/// An execution that failed says why, whatever the chain tells of it; with the money there it goes through.
+/// The reason doesn't depend on what the chain reports. Once the money is there, a retry succeeds.
 #[test]
 fn a_failed_execution_says_what_was_missing() {
     let trio = Trio::new();
@@ -527,7 +526,7 @@ fn a_failed_execution_says_what_was_missing() {
     assert_eq!((pay.status(), dan.balance()), (Status::Executed, 40_000));
 }
 
-/// Code of another contract, though its migration takes anything, does not answer as a group: nothing changes.
+/// Other code may accept the migration, but it doesn't answer as a group, so the upgrade is reverted.
 #[test]
 fn a_group_is_moved_to_no_other_contracts_code() {
     fn made(_: DepsMut, _: Env, _: MessageInfo, _: Empty) -> StdResult<Response> {
@@ -565,7 +564,7 @@ fn a_group_is_moved_to_no_other_contracts_code() {
     let data = world.app(|app| app.contract_data(&group.address)).unwrap();
     assert_eq!(data.code_id, world.code());
     ann.votes(&ann.proposes(group, "Still here", vec![]), Choice::Yes);
-    // the same code under another number changes nothing
+    // Upgrading to the same code under another id changes nothing.
     let same = world.store_group_code(crate::world::CODE);
     let before = group.charter();
     group.decides(

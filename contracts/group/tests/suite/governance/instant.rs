@@ -1,5 +1,5 @@
-//! Rules, electorate, weights and offices of a proposal are those of one instant: the start of the block in which it opens,
-//! whatever that block did before and does after. Who may open one is a question of now.
+//! A proposal's rules, electorate, weights and offices all come from one instant: the start of the block in which it
+//! opens. Nothing else in that block affects them. Only the right to propose depends on the current state.
 
 use folkmoot_group::action::{Action, ActionKind};
 use folkmoot_group::charter::{Basis, Covers, ElectorateKind, Round};
@@ -17,12 +17,12 @@ const DAY: Seconds = Seconds::days(1);
 const THREE_DAYS: Seconds = Seconds::days(3);
 const WEEK: Seconds = Seconds::days(7);
 
-/// Of two partners both must say yes.
+/// A charter under which both of two partners must vote yes.
 fn partners() -> CharterBuilder {
     charter().decides(Rule::majority_of_all(), THREE_DAYS)
 }
 
-/// What fixes who decides a proposal and how.
+/// Returns the facts that determine who decides a proposal, and how.
 fn terms(proposal: &Proposal) -> (Rule, Seconds, u32, u64) {
     let view = proposal.view();
     let period = Seconds(view.deadline - view.opened_at);
@@ -34,8 +34,8 @@ fn terms(proposal: &Proposal) -> (Rule, Seconds, u32, u64) {
     )
 }
 
-/// The case of an audit: eight are admitted and the rules loosened in the block in which somebody asks for all the money.
-/// Neither the old members under the new rules nor the new ones under the old decide it.
+/// In one block, eight members are admitted, the rules are loosened, and somebody proposes to take all the money. The
+/// old members under the new rules must not decide it, and nor must the new members under the old rules.
 #[test]
 fn rules_and_members_that_change_in_a_block_count_from_the_next_one_on() {
     let world = World::new();
@@ -74,7 +74,7 @@ fn rules_and_members_that_change_in_a_block_count_from_the_next_one_on() {
     assert_eq!(terms(&next), (Rule::majority(), DAY, 10, 10));
 }
 
-/// The procedure that covers an action is the one of the block's start too, with all that stands in it.
+/// The procedure that covers an action, and all its settings, also come from the start of the block.
 #[test]
 fn the_procedure_is_the_one_of_the_blocks_start() {
     let strict = charter()
@@ -105,7 +105,7 @@ fn the_procedure_is_the_one_of_the_blocks_start() {
     assert_eq!((view.delay, view.stages.len()), (DAY, 1));
 }
 
-/// Who may open one is a question of now: a member of this block opens and has no vote in it, who left opens nothing.
+/// A member admitted in this block can propose but not vote. A member who left in it can't propose.
 #[test]
 fn who_may_propose_is_a_question_of_now() {
     let trio = Trio::new();
@@ -152,8 +152,7 @@ fn planned() -> CharterBuilder {
         .electorate("plans", ElectorateKind::Role("planner".into()))
 }
 
-/// Who held an office at the block's start decides what opens in it, though the same block ended the office, or gave it to
-/// somebody else, or dropped and made it anew.
+/// The holders at the start of the block decide, even if that block ends, reassigns or recreates the office.
 #[test]
 fn an_office_is_the_one_of_the_blocks_start() {
     let orders: [&dyn Fn() -> Vec<Action>; 2] =
@@ -183,7 +182,7 @@ fn an_office_is_the_one_of_the_blocks_start() {
     }
 }
 
-/// A weighting that changes in a block weighs nothing of what opens in it.
+/// A change of weighting doesn't affect proposals that open in the same block.
 #[test]
 fn weights_are_those_of_the_blocks_start() {
     let world = World::new();
@@ -210,8 +209,8 @@ fn weights_are_those_of_the_blocks_start() {
     assert_eq!(terms(&next), (Rule::three_quarters(), WEEK, 3, 7));
 }
 
-/// A group that is founded in several blocks is there once the founding is complete: what opens in that block would be
-/// decided by those alone who came in the blocks before.
+/// A group founded over several blocks exists only once the founding is complete. Otherwise the seats from earlier
+/// blocks would decide alone on a proposal opened in the last one.
 #[test]
 fn nobody_decides_what_opens_in_the_block_of_the_founding() {
     let world = World::new();
@@ -235,7 +234,7 @@ fn nobody_decides_what_opens_in_the_block_of_the_founding() {
     assert_eq!(terms(&ann.proposes(&group, "Hello", vec![])).2, 3);
 }
 
-/// A joint group that a group joins in a block asks it nothing that opens in that block, also if it asks for it itself.
+/// A group isn't asked about proposals that open in the block in which it joins, even its own.
 #[test]
 fn a_group_that_joins_in_a_block_may_ask_and_is_not_asked() {
     let world = World::new();
@@ -266,7 +265,7 @@ fn a_group_that_joins_in_a_block_may_ask_and_is_not_asked() {
     asked.fan_out().refused("");
 }
 
-/// A mirror has the rules and the electorate of one instant, whatever the child's block did; at every depth.
+/// This holds at every depth, whatever the member group did in that block.
 #[test]
 fn mirrors_have_the_rules_of_the_instant_of_their_electorate() {
     let world = World::new();
@@ -313,7 +312,7 @@ fn mirrors_have_the_rules_of_the_instant_of_their_electorate() {
     assert_eq!(terms(&lows), (Rule::three_quarters(), THREE_DAYS, 2, 2));
 }
 
-/// A house ratifies by the rules and the electorate of the start of the block in which it was asked.
+/// The instant is the start of the block in which the house is asked.
 #[test]
 fn a_house_ratifies_by_the_rules_of_one_instant() {
     let world = World::new();
@@ -344,7 +343,7 @@ fn a_house_ratifies_by_the_rules_of_one_instant() {
     assert_eq!(terms(&mirror), (Rule::three_quarters(), THREE_DAYS, 2, 2));
 }
 
-/// A new version and a fallback round are decided by whom and by what the first version was.
+/// A new version and a fallback round use the first version's rules and electorate.
 #[test]
 fn a_new_version_keeps_the_instant_of_the_opening() {
     let fallback = Fallback::Rule {
@@ -395,7 +394,7 @@ fn a_new_version_keeps_the_instant_of_the_opening() {
     assert_eq!(open.view().outcome, Outcome::Passed);
 }
 
-/// A seat that becomes an observer in a block keeps its vote in what opens in it.
+/// A seat that becomes an observer keeps its vote on proposals that open in the same block.
 #[test]
 fn a_standing_counts_from_the_next_block_on() {
     let trio = Trio::new();
@@ -422,14 +421,14 @@ fn a_standing_counts_from_the_next_block_on() {
 }
 
 impl Group {
-    /// Passes each of these as a proposal of its own, and executes none.
+    /// Passes each action as a separate proposal, without executing any.
     fn passes_all(&self, people: &[&Person], all: Vec<Action>) -> Vec<Proposal> {
         let each = all.into_iter();
         each.map(|action| self.passes(people, "One of several", vec![action]))
             .collect()
     }
 
-    /// Decides something with a group below.
+    /// Passes and executes a proposal together with a member group.
     fn decides_jointly(
         &self,
         person: &Person,

@@ -1,4 +1,4 @@
-//! What a tool written for cw3 and cw4 reads from a group: every answer is taken by the published crates' own types.
+//! cw3 and cw4 compatibility. Every answer must deserialise into the published crates' own types.
 
 use ::{cw3, cw4};
 use cosmwasm_std::to_json_vec;
@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::Trio;
 use crate::world::{Group, Person, World, actions, charter, spec};
 
-/// Asks as a tool does, with the published question, and reads with the published answer: nothing more, nothing less.
+/// Sends a published query type and parses the published answer type, asserting that no field is extra or missing.
 #[track_caller]
 fn read<T: DeserializeOwned + Serialize>(group: &Group, question: &impl Serialize) -> T {
     let sent: QueryMsg =
@@ -62,7 +62,7 @@ fn threshold(group: &Group) -> Value {
     let opened: Value = group.ask(&QueryMsg::Proposal {
         proposal_id: ProposalId(1),
     });
-    // the published type of a threshold is not exported on its own: it is read in a proposal's place for it
+    // The published threshold type isn't exported, so parse it as part of a proposal.
     let mut in_place = opened;
     in_place["threshold"] = answer.clone();
     let read: cw3::ProposalResponse = serde_json::from_value(in_place).expect("published");
@@ -111,7 +111,7 @@ fn members_are_seats_with_their_weights_of_any_block() {
     let hooks: cw4::HooksResponse = read(&group, &cw4::Cw4QueryMsg::Hooks {});
     assert!(hooks.hooks.is_empty());
 
-    // one member a seat, shown by its first wallet on this chain; any of its wallets finds it
+    // Each seat is one member, listed under its first Cosmos wallet. Any of its wallets finds it.
     let cleo = world.cosmos("Cleo").address.to_string();
     let all = vec![(ann_addr.clone(), 5), (ben_addr.clone(), 2), (cleo, 0)];
     assert_eq!(members(&group, None, None), all);
@@ -150,13 +150,13 @@ fn members_are_seats_with_their_weights_of_any_block() {
         (total(&group, None), weight(&group, &ben_addr, None)),
         (14, Some(9))
     );
-    // a height is the start of that block, as in cw4
+    // As in cw4, a height means the start of that block.
     assert_eq!(total(&group, Some(founded)), 7);
     assert_eq!(weight(&group, &ben_addr, Some(founded)), Some(2));
     assert_eq!(weight(&group, &ben_addr, Some(changed)), Some(9));
     assert_eq!(weight(&group, &ben_addr, Some(Height(founded.0 - 1))), None);
 
-    // who leaves is no member any more, and the list can be read on behind them
+    // A member who leaves is no longer listed, but pagination can continue after them.
     ann.sends(&group, &ExecuteMsg::Leave {}).ok();
     assert_eq!(weight(&group, &ann_addr, None), None);
     let voters: cw3::VoterListResponse = read(
@@ -229,7 +229,7 @@ fn a_proposal_is_shown_through_its_life() {
     trio.ann.votes(&group.proposal(1), Choice::Yes);
     assert_eq!(proposal(group, 1).status, cw3::Status::Open);
     trio.ben.votes(&group.proposal(1), Choice::Yes);
-    // decided early counts as passed in cw3, and whoever then executes is let in
+    // cw3 shows an early decision as passed, and executing it then succeeds.
     assert_eq!(proposal(group, 1).status, cw3::Status::Passed);
     group.proposal(1).executes();
     assert_eq!(proposal(group, 1).status, cw3::Status::Executed);
@@ -362,7 +362,7 @@ fn votes_can_be_read_page_by_page_though_seats_are_left() {
     assert_eq!(voters, expected);
     assert_eq!(read[35].vote, cw3::Vote::No);
     assert_eq!(read[35].weight, 1);
-    // a ballot stands when its voter has left, and can be found; who left without one has cast none
+    // A departed voter's ballot can still be found. A member who left without voting has none.
     let left = vote_of(&group, people[9].address.as_str()).expect("a ballot that stands");
     assert_eq!(left.vote, cw3::Vote::Abstain);
     assert_eq!(vote_of(&group, people[38].address.as_str()), None);
@@ -392,7 +392,7 @@ fn a_group_seat_and_a_mirror_have_their_place() {
                 .upstream(Rule::majority(), Seconds::days(5)),
         )
         .found();
-    // offered is no member yet
+    // A group that was only offered a seat isn't a member yet.
     assert_eq!(members(&above, None, None).len(), 1);
     assert_eq!(weight(&above, below.address.as_str(), None), None);
     below.decides(&[&dora, &ed], "Join", vec![actions::join(&above, lead)]);
@@ -436,8 +436,8 @@ fn a_group_seat_and_a_mirror_have_their_place() {
     assert!(told.votes.is_empty(), "what is not cast is no vote");
 }
 
-/// A DAO that takes the group for its members counts votes by the block in which its proposal opened. Whatever wallets a seat
-/// has, had or takes later, one of them has its weight there.
+/// A DAO that uses the group as its member list counts votes at the height where its proposal opened. However a seat's
+/// wallets change, at most one of them has its weight at that height.
 #[test]
 fn a_seat_votes_once_in_a_dao() {
     for taken_by_another in [false, true] {
@@ -456,12 +456,12 @@ fn a_seat_votes_once_in_a_dao() {
         let first = world.height();
         ann.adds(&group, &tablet);
         assert_eq!(voting(first), [Some(1), None, None, Some(1), None]);
-        // who may have voted there gives way to the next wallet, which votes on what opens from then on
+        // The first wallet may have voted already, so the next one has weight only for later proposals.
         ann.sends(&group, &drop(&ann)).ok();
         let second = world.height();
         assert_eq!(voting(first), [None, None, None, Some(1), None]);
         assert_eq!(voting(second), [None, Some(1), None, Some(1), None]);
-        // the same where another wallet announced it, once the seat takes it out, or another seat takes it
+        // The same holds for an announced removal, once the seat clears the wallet or another seat takes it.
         tablet.sends(&group, &drop(&phone)).ok();
         world.advance(Seconds::days(7));
         assert_eq!(voting(second), [None, None, None, Some(1), None]);
@@ -472,7 +472,7 @@ fn a_seat_votes_once_in_a_dao() {
         let third = world.height();
         assert_eq!(voting(second), [None, None, None, Some(1), None]);
         assert_eq!(voting(third), [None, None, Some(1), Some(1), None]);
-        // and where a decision gives the seat to somebody else
+        // It also holds when a decision gives the seat to somebody else.
         let change = folkmoot_group::action::Action::ChangeSeat {
             seat: SeatId(1),
             revision: group.seat(1).revision,

@@ -1,11 +1,11 @@
-//! Every list comes in pages: thirty items unless told, a hundred at most, nothing twice and nothing left out.
+//! Every list is paginated, with 30 items by default and 100 at most, and without duplicates or gaps.
 
 use folkmoot_group::msg::*;
 use folkmoot_rules::{Choice, Rule, Seconds};
 
 use crate::world::{Group, Person, World, actions, charter, spec};
 
-/// Walks a list page by page and gives the keys, with the length of each page.
+/// Reads a list page by page, and returns the keys and the length of each page.
 fn walk<T: serde::de::DeserializeOwned, K: Clone>(
     group: &Group,
     limit: Option<u32>,
@@ -82,7 +82,7 @@ fn seats_proposals_and_ballots_come_in_pages() {
     assert!(none.is_empty());
 }
 
-/// However many there are: no list is walked whole.
+/// No query reads a whole list, however long it is.
 #[test]
 fn six_thousand_members_are_listed_to_the_last() {
     let world = World::new().without_dumps();
@@ -120,7 +120,7 @@ fn asks_and_uplinks_come_in_pages() {
     let rules = charter()
         .decides(Rule::majority(), Seconds::days(5))
         .upstream(Rule::majority(), Seconds::days(5));
-    // seven groups in one, and one group in seven
+    // Put seven groups in one group, and one group in seven.
     let below: Vec<Group> = (1..=7)
         .map(|number| {
             world

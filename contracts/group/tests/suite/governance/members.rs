@@ -1,4 +1,5 @@
-//! Members come, change and go; electorates are those of the start of the block in which a proposal opens.
+//! Admitting, changing and removing members. An electorate is fixed at the start of the block in which its proposal
+//! opens.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{Cast, ExecuteMsg, Standing};
@@ -8,7 +9,7 @@ use folkmoot_rules::{Choice, Outcome, Rule, SeatId, Seconds, Status};
 use super::Trio;
 use crate::world::{actions, charter, spec};
 
-/// Whoever is admitted votes on what opens in a later block, not on what is open or opens in the same.
+/// A new member can't vote on proposals that are already open or that open in the same block.
 #[test]
 fn a_newcomer_votes_from_the_next_block_on() {
     let trio = Trio::new();
@@ -34,7 +35,7 @@ fn a_newcomer_votes_from_the_next_block_on() {
     dan.votes(&after, Choice::No);
 }
 
-/// In the block of its founding a group has no electorate yet.
+/// A group has no electorate in the block in which it is founded.
 #[test]
 fn a_group_opens_proposals_from_the_block_after_its_founding() {
     let trio = Trio::new();
@@ -48,7 +49,7 @@ fn a_group_opens_proposals_from_the_block_after_its_founding() {
     ann.proposes(&young, "Now", vec![]);
 }
 
-/// Leaving needs nobody: at once, in the midst of open proposals, with or without a ballot.
+/// Leaving needs no approval. It is immediate, even during open proposals, with or without a ballot.
 #[test]
 fn leaving_is_at_once_and_whatever_is_open() {
     let trio = Trio::new();
@@ -67,7 +68,7 @@ fn leaving_is_at_once_and_whatever_is_open() {
     assert!(group.seat_of(ben.address.as_str()).is_none());
     assert_eq!(group.seat(2).left_at, Some(world.now()));
     assert_eq!(group.view().electorate.seats, 2);
-    // the ballot stands, the base is unchanged, and whoever left votes no more
+    // The ballot still counts and the electorate is unchanged, but the member can't vote again.
     assert_eq!(voted.weights(), [1, 0, 0, 0]);
     assert_eq!(voted.view().electorate.seats, 3);
     ben.tries_to_vote(&silent, Choice::Yes)
@@ -76,7 +77,7 @@ fn leaving_is_at_once_and_whatever_is_open() {
         .refused("holds no seat");
     ben.sends(group, &ExecuteMsg::Leave {})
         .refused("holds no seat");
-    // the missing ballot: the weight stays in the base and is no longer waited for
+    // Without a ballot, the weight stays in the electorate but is no longer waited for.
     assert_eq!(silent.weight_of(2), 1);
     ann.votes(&silent, Choice::Yes);
     cleo.votes(&silent, Choice::No);
@@ -132,7 +133,6 @@ fn nobody_present_is_counted_as_absent() {
     absent(vec![2]).refused("not open");
 }
 
-/// Removal is a decision; the removed seat's ballot stands.
 #[test]
 fn removal_is_a_decision_and_leaves_ballots_standing() {
     let trio = Trio::new();
@@ -154,7 +154,7 @@ fn removal_is_a_decision_and_leaves_ballots_standing() {
         vec![Action::RemoveSeat { seat: SeatId(3) }],
         "seat 3 was given up or removed",
     );
-    // who left may come back, with a new seat and no second vote
+    // A former member can return in a new seat, but gets no second vote.
     let back = vec![actions::admit(cleo.seat())];
     group.decides(&[ann, &trio.ben], "Cleo again", back);
     assert_eq!(cleo.seat_in(group), 4);
@@ -162,7 +162,7 @@ fn removal_is_a_decision_and_leaves_ballots_standing() {
         .refused("seat 4 is not in the electorate");
 }
 
-/// Only core seats vote and propose; the others weigh nothing.
+/// Only core seats vote and propose. The others have no weight.
 #[test]
 fn contributors_and_observers_have_no_vote() {
     let trio = Trio::new();
@@ -199,7 +199,7 @@ fn contributors_and_observers_have_no_vote() {
     );
 }
 
-/// Standing, name and holder change by a decision that names the revision it was written on.
+/// A decision that changes a seat's standing, name or holder must name the revision that it is based on.
 #[test]
 fn a_seat_changes_by_decision_and_revision() {
     let trio = Trio::new();
@@ -240,7 +240,7 @@ fn a_seat_changes_by_decision_and_revision() {
         ("C.", Standing::Observer, 0, 2)
     );
     assert_eq!(group.view().electorate.seats, 2);
-    // what was open when she was core she still votes on … with the weight of its opening
+    // She can still vote on proposals that opened while she was core, with the weight she had then.
     assert_eq!(open.weight_of(3), 1);
     group.can_not_do(
         &[ann, ben],
@@ -255,7 +255,7 @@ fn a_seat_changes_by_decision_and_revision() {
     );
     assert_eq!(dora.seat_in(group), 3);
     assert!(group.seat_of(cleo.address.as_str()).is_none());
-    // one holder has at most one seat
+    // A holder can have only one seat.
     let taken = Some(Holder::person(vec![ann.wallet()]));
     group.can_not_do(
         &[ann, ben],
@@ -270,7 +270,7 @@ fn a_seat_changes_by_decision_and_revision() {
     );
 }
 
-/// A new holder does not get the old one's vote a second time.
+/// A new holder can't cast the previous holder's vote again.
 #[test]
 fn a_seat_votes_once_whoever_holds_it() {
     let trio = Trio::new();
@@ -301,7 +301,7 @@ fn a_seat_votes_once_whoever_holds_it() {
         .refused("holds no seat");
 }
 
-/// When the last voting seat has left, nothing can be opened, and what is open ends.
+/// Once the last voting seat has left, no proposal can open, and the open ones still end.
 #[test]
 fn a_group_without_voting_seats_opens_nothing() {
     let trio = Trio::new();
@@ -320,7 +320,7 @@ fn a_group_without_voting_seats_opens_nothing() {
     open.execution().refused("no_quorum");
 }
 
-/// Several seats admitted, changed and removed in one block count as they stood at its start.
+/// Seats that are admitted, changed or removed in a block count as they were at its start.
 #[test]
 fn a_blocks_electorate_is_that_of_its_start_whatever_happens_in_it() {
     let trio = Trio::with(&charter().decides(Rule::majority_of_all(), Seconds::days(3)));
@@ -363,7 +363,7 @@ fn a_blocks_electorate_is_that_of_its_start_whatever_happens_in_it() {
     eve.votes(&after, Choice::Yes);
 }
 
-/// The electorate is frozen at the opening: who was core then votes on it, by transaction and by signature alike.
+/// This holds for both transactions and signed ballots.
 #[test]
 fn who_was_core_at_the_opening_votes_on_it_either_way() {
     let trio = Trio::new();

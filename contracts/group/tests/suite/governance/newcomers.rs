@@ -1,4 +1,5 @@
-//! A decision that admits somebody and says more of them means them, whoever else has taken their number meanwhile.
+//! A proposal that admits somebody and refers to their seat means that person, even if another admission takes the id
+//! first.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::Round;
@@ -13,7 +14,7 @@ fn treasurers() -> Trio {
     Trio::with_role(role("treasurer"))
 }
 
-/// Eve is to be seat 4 and the treasurer.
+/// Returns actions that admit Eve, expected as seat 4, and make her the treasurer.
 fn eve_keeps_the_money(eve: &Person) -> Vec<Action> {
     vec![actions::admit(eve.seat()), appoint(4, "treasurer")]
 }
@@ -26,7 +27,7 @@ fn is_treasurer(trio: &Trio, decision: &Proposal, person: &Person, seat: u32) {
     assert_eq!(trio.group.holders("treasurer"), [seat]);
 }
 
-/// Anybody chooses in which order two decisions are executed, and nobody comes to an office by it.
+/// Anybody can choose the order in which two decisions are executed, so that order must not decide who gets an office.
 #[test]
 fn an_office_goes_to_whom_the_decision_admits() {
     let trio = treasurers();
@@ -41,7 +42,7 @@ fn an_office_goes_to_whom_the_decision_admits() {
     is_treasurer(&trio, &decision, &eve, 5);
 }
 
-/// Whose seat goes to somebody else keeps what is theirs under a number of its own, which anybody can bring about.
+/// A former holder with money gets a new seat id, and anybody can cause that by staking for the seat.
 #[test]
 fn what_strangers_stake_moves_no_office() {
     let trio = treasurers();
@@ -66,7 +67,7 @@ fn what_strangers_stake_moves_no_office() {
     is_treasurer(&trio, &decision, &eve, 5);
 }
 
-/// Each of several newcomers, and all that can be said of one.
+/// Covers several new seats, and every action that can refer to one.
 #[test]
 fn several_newcomers_are_told_apart() {
     let trio = treasurers();
@@ -99,7 +100,7 @@ fn several_newcomers_are_told_apart() {
     assert_eq!(group.seat(4).standing, Standing::Core);
 }
 
-/// A new version names numbers as they are by then.
+/// A new version uses the seat ids as they are when it opens.
 #[test]
 fn a_new_version_counts_from_its_own_opening() {
     let round = Round {

@@ -1,5 +1,5 @@
-//! A reader who knows nothing of the contract walks each of its lists to the end: a page is as long as was asked for, and
-//! only the last is shorter, whatever a list leaves out.
+//! A generic client can read every list to its end. Each page has the requested length and only the last is shorter,
+//! even if the list filters entries out.
 
 use std::collections::BTreeSet;
 
@@ -15,12 +15,13 @@ use crate::world::houses::{appoint_house, become_house, refer};
 use crate::world::roles::{allowance, appoint, role};
 use crate::world::{Group, Person, World, actions, charter, open_cycle, spec};
 
-/// Entries of a page, fewer than any list has.
+/// The page size, which is smaller than every list.
 const LIMIT: usize = 2;
 const DAY: Seconds = Seconds::days(1);
 const WEEK: Seconds = Seconds::days(7);
 
-/// A list: its group, the question without a page, how many it has, and the part of an entry behind which one reads on.
+/// A list to test: its group, its query without pagination, its length, and the field of an entry that serves as the
+/// cursor.
 struct List {
     group: Group,
     query: &'static str,
@@ -50,7 +51,7 @@ impl List {
         entries.as_array().unwrap().clone()
     }
 
-    /// Reads until a page is short, as anybody would.
+    /// Reads pages until one is short, as a client would.
     fn walk(&self) -> Vec<Value> {
         let mut read: Vec<Value> = vec![];
         for _ in 0..100 {
@@ -101,7 +102,7 @@ fn version(entry: &Value) -> Value {
     entry["version"].clone()
 }
 
-/// A club of four whose second seat has left, with three who look on.
+/// Founds a club of four whose second seat has left, with three observers.
 fn members(world: &World) -> Vec<List> {
     let (people, onlookers) = (world.crowd("member", 4), world.crowd("onlooker", 3));
     let cook = Role {
@@ -183,7 +184,7 @@ fn members(world: &World) -> Vec<List> {
     ]
 }
 
-/// A cell that adopted documents and founded groups.
+/// Founds a cell that has adopted documents and founded subgroups.
 fn cells(world: &World) -> Vec<List> {
     let ann = world.cosmos("Ann");
     let cell = world.group("Cell").people([&ann]).found();
@@ -208,7 +209,7 @@ fn cells(world: &World) -> Vec<List> {
     ]
 }
 
-/// A circle in which three block, each version anew.
+/// Founds a circle in which three members block each version.
 fn objections(world: &World) -> List {
     let people = world.crowd("circle member", 5);
     let circle = world
@@ -230,7 +231,8 @@ fn objections(world: &World) -> List {
     )
 }
 
-/// One group of eight, of which those in seats 2, 3, 5 and 7 never joined, and one group in three.
+/// Founds a group with eight seats, of which the groups in seats 2, 3, 5 and 7 never joined, and a group with three
+/// parents.
 fn levels(world: &World) -> Vec<List> {
     let dora = world.cosmos("Dora");
     let rules = charter()
@@ -270,7 +272,8 @@ fn levels(world: &World) -> Vec<List> {
     ]
 }
 
-/// A house that reviews three groups and has three notices of one, about the first of which three are concerned.
+/// Founds a house that reviews three groups. One of them has sent three notices, and the first notice has three
+/// concerns.
 fn houses(world: &World) -> Vec<List> {
     let (stakeholders, ann) = (world.crowd("stakeholder", 3), world.cosmos("Anna"));
     let all: Vec<&Person> = stakeholders.iter().collect();
@@ -314,7 +317,7 @@ fn houses(world: &World) -> Vec<List> {
     ]
 }
 
-/// Three denominations that a member staked, and three that a stranger gave.
+/// Founds a group with three denominations staked by a member and three given by a stranger.
 fn treasuries(world: &World) -> Vec<List> {
     let (ann, stranger) = (world.cosmos("Ann"), world.account("a stranger"));
     let till = world.group("Till").people([&ann]).found();
@@ -354,7 +357,7 @@ fn only_the_last_page_of_a_list_is_short() {
     assert_eq!(tried, lists_of_the_schema());
 }
 
-/// Every question that takes a limit; what each says of it.
+/// Returns every query in the schema that takes a limit, and checks that its description explains pagination.
 fn lists_of_the_schema() -> BTreeSet<&'static str> {
     let schema = serde_json::to_value(schema_for!(QueryMsg)).unwrap();
     let page = &schema["definitions"]["MemberPage"]["properties"]["limit"];
@@ -383,7 +386,7 @@ fn lists_of_the_schema() -> BTreeSet<&'static str> {
     found
 }
 
-/// Whoever reads on behind a vote that several wallets signed, or behind nobody known, does not begin anew.
+/// Paginating after a ballot with several signers, or after an unknown voter, must not restart the list.
 #[test]
 fn votes_of_several_wallets_are_read_past() {
     let world = World::new();

@@ -1,4 +1,4 @@
-//! What a wallet began ends when the wallet is removed, and the member can see it until then.
+//! A wallet's pending changes end when the wallet is removed, and the member can see them until then.
 
 use folkmoot_group::charter::Delegating;
 use folkmoot_group::msg::{ExecuteMsg, PendingChange};

@@ -1,4 +1,4 @@
-//! Charter procedures: which one decides what.
+//! Which of a charter's procedures decides a proposal.
 
 use cosmwasm_std::coin;
 use folkmoot_group::action::{Action, ActionKind};
@@ -14,7 +14,6 @@ fn four() -> Trio {
     Trio::with(&charter().four_procedures(100, Rule::supermajority(), DAY))
 }
 
-/// Each action belongs to the first procedure that covers it.
 #[test]
 fn the_first_procedure_that_covers_an_action_decides_it() {
     let trio = four();
@@ -82,7 +81,7 @@ fn the_first_procedure_that_covers_an_action_decides_it() {
     }
 }
 
-/// Ten small spends weigh as one large one.
+/// Ten small spends count as one large one.
 #[test]
 fn spends_are_summed_over_the_proposal() {
     let trio = four();
@@ -104,7 +103,7 @@ fn spends_are_summed_over_the_proposal() {
     );
 }
 
-/// The sum is per denomination; one that the bar does not name is above it with its first coin.
+/// Spends are summed per denomination. Any amount of a denomination that the limit doesn't name exceeds it.
 #[test]
 fn the_bar_is_per_denomination() {
     let trio = four();
@@ -134,7 +133,6 @@ fn the_bar_is_per_denomination() {
     }
 }
 
-/// Actions of two procedures in one proposal are refused, with both names.
 #[test]
 fn actions_of_two_procedures_are_refused_with_both_names() {
     let trio = four();
@@ -151,7 +149,7 @@ fn actions_of_two_procedures_are_refused_with_both_names() {
         .refused("'membership' and 'ordinary'");
 }
 
-/// A supermajority for budgets: two of three are 66.7 % and enough, 2/3 of five to three is not.
+/// Budgets need a supermajority, which two votes out of three (66.7%) meet.
 #[test]
 fn a_budget_above_the_bar_needs_its_supermajority() {
     let trio = four();
@@ -173,7 +171,7 @@ fn a_budget_above_the_bar_needs_its_supermajority() {
         assert_eq!(proposal.status(), Status::Executed);
     }
     assert_eq!(world.balance(&payee), 300);
-    // 6:4 is a majority and no supermajority
+    // A vote of 6 to 4 is a majority but not a supermajority.
     let people = world.crowd("member", 10);
     let ten = world
         .group("Ten")
@@ -189,7 +187,7 @@ fn a_budget_above_the_bar_needs_its_supermajority() {
     assert_eq!(large.view().outcome, folkmoot_rules::Outcome::Rejected);
 }
 
-/// A later charter never moves an open proposal's bar, period, or electorate.
+/// A later charter never changes an open proposal's threshold, period or electorate.
 #[test]
 fn an_open_proposal_keeps_the_rules_it_opened_under() {
     let trio = Trio::with(&charter().decides(Rule::majority(), Seconds::days(10)));
@@ -215,7 +213,7 @@ fn an_open_proposal_keeps_the_rules_it_opened_under() {
     );
     assert_eq!(open.view(), before);
     assert_eq!(group.charter().version, 2);
-    // one yes of two cast would not do under the new charter
+    // One yes out of two votes would not be enough under the new charter.
     ann.votes(&open, Choice::Yes);
     ben.votes(&open, Choice::Abstain);
     world.advance_to(before.deadline);
@@ -224,7 +222,6 @@ fn an_open_proposal_keeps_the_rules_it_opened_under() {
     assert_eq!(open.status(), Status::Executed);
 }
 
-/// An amendment written on an older version is refused.
 #[test]
 fn an_amendment_of_an_outdated_charter_is_refused() {
     let trio = Trio::new();
@@ -250,7 +247,7 @@ fn an_amendment_of_an_outdated_charter_is_refused() {
     assert_eq!(group.charter().version, 2);
 }
 
-/// Two amendments race: the second fails, whatever it says.
+/// The second amendment fails regardless of its content.
 #[test]
 fn of_two_racing_amendments_the_first_holds() {
     let trio = Trio::new();
@@ -268,7 +265,6 @@ fn of_two_racing_amendments_the_first_holds() {
     assert_eq!(group.charter().charter, first);
 }
 
-/// Older charters stay readable.
 #[test]
 fn older_charters_stay_readable() {
     let trio = Trio::new();
@@ -289,7 +285,7 @@ fn older_charters_stay_readable() {
     );
 }
 
-/// A procedure whose electorate is the group seats: people may speak, they don't decide.
+/// People can propose under this procedure, but only group seats vote.
 #[test]
 fn a_procedure_of_group_seats_alone_leaves_people_out() {
     let trio = Trio::new();
@@ -332,7 +328,7 @@ fn a_procedure_of_group_seats_alone_leaves_people_out() {
     assert_eq!(joint.status(), Status::Executed);
 }
 
-/// Charters that could lock themselves, never end, or hide a procedure.
+/// Covers charters that could lock the group out, never end a proposal, or make a procedure unreachable.
 #[test]
 fn charters_that_could_lock_or_never_end_are_refused() {
     use folkmoot_group::charter::{CharterSpec, Procedure};
@@ -582,7 +578,8 @@ fn charters_that_could_lock_or_never_end_are_refused() {
             .try_found();
         let error = founding.outcome().expect_err(name);
         assert!(error.contains(reason), "{name}: {error}");
-        // and no group can get there by amending; what JavaScript can't read has no hash to vote on
+        // An amendment can't introduce it either. Numbers too large for JavaScript fail earlier, because they can't be
+        // hashed.
         let reason = if name.contains("endless") { "" } else { reason };
         trio.group.can_not_do(
             &trio.everybody(),

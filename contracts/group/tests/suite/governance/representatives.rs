@@ -1,4 +1,4 @@
-//! Representatives propose upstream, through their group's seat, and never vote for it.
+//! Representatives propose in a parent group through their group's seat, but never vote for it.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, Origin, QueryMsg, SeatView};
@@ -33,7 +33,7 @@ fn representatives(group: &Group) -> Vec<SeatId> {
         .collect()
 }
 
-/// A representative's proposal is the group's: its seat is the proposer.
+/// The proposer is the group's seat, not the representative.
 #[test]
 fn a_representative_proposes_through_the_groups_seat() {
     let (trio, union) = in_a_union();
@@ -57,17 +57,16 @@ fn a_representative_proposes_through_the_groups_seat() {
     );
     ben.tries_to_propose_upstream(group, &union, spec("Me too", vec![]))
         .refused("seat 2 is not a representative");
-    // she speaks and never votes for the group
+    // She can propose for the group, but never vote for it.
     ann.tries_to_vote(&joint, Choice::Yes)
         .refused("holds no seat");
-    // until she is released
+    // That ends when she is released.
     group.decides(&trio.everybody(), "Thank you", vec![Action::release(1)]);
     assert_eq!(representatives(group), [] as [u32; 0]);
     ann.tries_to_propose_upstream(group, &union, spec("Late", vec![]))
         .refused("seat 1 is not a representative");
 }
 
-/// Who leaves is no representative any more.
 #[test]
 fn a_representatives_term_ends_with_the_seat() {
     let (trio, union) = in_a_union();
@@ -83,7 +82,6 @@ fn a_representatives_term_ends_with_the_seat() {
         .refused("holds no seat");
 }
 
-/// Only where the group has a seat.
 #[test]
 fn a_representative_proposes_only_where_the_group_has_a_seat() {
     let (trio, _) = in_a_union();
@@ -102,7 +100,6 @@ fn a_representative_proposes_only_where_the_group_has_a_seat() {
         .refused("there is no link with");
 }
 
-/// A group may decide as a whole to propose upstream.
 #[test]
 fn a_group_proposes_upstream_by_its_own_decision() {
     let (trio, union) = in_a_union();
@@ -118,7 +115,7 @@ fn a_group_proposes_upstream_by_its_own_decision() {
     assert_eq!(joint.status(), Status::Open);
 }
 
-/// Seats that are none can't be appointed.
+/// A seat that doesn't exist can't be appointed.
 #[test]
 fn only_seats_are_appointed() {
     let (trio, union) = in_a_union();

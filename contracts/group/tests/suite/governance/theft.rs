@@ -1,4 +1,5 @@
-//! One stolen wallet takes no seat and no money: what is announced with it ends with the seat, or can be cancelled.
+//! One stolen wallet can't take a seat or its money. Anything that it announces can be cancelled, or ends with the
+//! seat.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{Claimant, ExecuteMsg};
@@ -11,7 +12,7 @@ use crate::world::{Group, Person, World, charter, open_cycle};
 const NOTICE: Seconds = Seconds::days(7);
 const WINDOW: Seconds = Seconds::days(3);
 
-/// Ann's seat has two wallets, of which the second was stolen; 4,000 are free and 6,000 in a cycle.
+/// Ann's seat has two wallets, and the second is stolen. She has 4,000 free and 6,000 in a cycle.
 struct Stolen {
     world: World,
     ann: Person,
@@ -59,7 +60,7 @@ impl Stolen {
             .ok();
     }
 
-    /// Whatever was announced, and however late it is asked for: all of it is Ann's.
+    /// Asserts that all the money goes to Ann, whatever was announced and however late it is claimed.
     #[track_caller]
     fn all_is_anns(&self, seat: impl Into<SeatId>) {
         let seat = seat.into();
@@ -120,7 +121,7 @@ fn nor_does_one_whose_seat_goes_to_somebody_else() {
     let anew = change(group, 1, dora.seat().holder);
     group.decides(&stolen.others(), "Dora instead", vec![anew]);
     assert!(group.seat(1).dropping.is_empty());
-    // what Ann owned is that of a seat that has ended, and nothing of it is Dora's
+    // Ann's money now belongs to an ended seat, and none of it is Dora's.
     assert!(group.seat(4).left_at.is_some());
     assert!(group.stakes(1).is_empty());
     world.advance(NOTICE);
@@ -129,14 +130,14 @@ fn nor_does_one_whose_seat_goes_to_somebody_else() {
     assert_eq!(dora.balance(), 0);
 }
 
-/// What has taken effect is no announcement any more.
+/// A removal that has taken effect isn't undone when the seat ends.
 #[test]
 fn a_dropping_in_effect_outlives_the_seat() {
     let stolen = Stolen::new();
     let Stolen {
         world, ann, group, ..
     } = &stolen;
-    // here it is Ann's first wallet that was lost, and dropped by the other
+    // Here Ann's first wallet is the lost one, and the other wallet removes it.
     stolen.thief.sends(group, &drop(ann.wallet())).ok();
     world.advance(NOTICE);
     stolen.thief.leaves(group).ok();
@@ -144,7 +145,7 @@ fn a_dropping_in_effect_outlives_the_seat() {
     assert_eq!(told, Some(stolen.thief.address.to_string()));
 }
 
-/// Who is nominated is a person: not who comes after them, and nobody once the seat is gone.
+/// A nomination is personal, so it doesn't pass to a later holder.
 #[test]
 fn a_nomination_ends_with_the_seat_and_its_holder() {
     let stolen = Stolen::new();
@@ -163,7 +164,7 @@ fn a_nomination_ends_with_the_seat_and_its_holder() {
     group.acclaims("speaker", 1).refused("is not nominated");
 }
 
-/// A wallet drops itself at once, also where another announced it: whoever answers a theft so may rely on it.
+/// A wallet can remove itself immediately, even if its removal was already announced. A theft victim can rely on that.
 #[test]
 fn ones_own_dropping_replaces_an_announced_one() {
     let stolen = Stolen::new();
@@ -178,12 +179,12 @@ fn ones_own_dropping_replaces_an_announced_one() {
     assert!(group.seat_of(thief.address.as_str()).is_none());
     assert!(group.seat(1).dropping.is_empty());
     thief.leaves(group).refused("holds no seat");
-    // the last one stays, and is counted once
+    // The last wallet can't be removed, and is counted only once.
     ann.sends(group, &drop(ann.wallet()))
         .refused("seat 1 needs 1 wallets, it would have 0");
 }
 
-/// A wallet whose dropping is announced is none of those that are left.
+/// A wallet whose removal is announced doesn't count as remaining.
 #[test]
 fn wallets_that_go_are_counted_once() {
     let stolen = Stolen::new();

@@ -1,4 +1,4 @@
-//! Upgrades: only by the group's own decision, and only of the state that the code knows.
+//! Upgrades need the group's own decision, and state that the new code can read.
 
 use cosmwasm_std::{WasmMsg, to_json_binary};
 use folkmoot_group::action::Action;
@@ -9,7 +9,7 @@ use folkmoot_rules::{Choice, Rule, SeatId, Seconds, Status};
 use super::Trio;
 use crate::world::{Group, World, actions, charter};
 
-/// Where the contract keeps which code wrote its state, as cw2 does.
+/// The cw2 key that records which code wrote the state.
 const VERSION_KEY: &[u8] = b"contract_info";
 
 fn stored_version(world: &World, group: &Group) -> String {
@@ -26,7 +26,7 @@ fn store_version(world: &World, group: &Group, version: &str) {
     });
 }
 
-/// The group migrates itself by a decision; nothing of its state changes.
+/// The upgrade leaves the group's state unchanged.
 #[test]
 fn a_group_upgrades_itself_by_its_own_decision() {
     let trio = Trio::new();
@@ -58,7 +58,7 @@ fn a_group_upgrades_itself_by_its_own_decision() {
     assert_eq!(group.balance(), 9);
 }
 
-/// Nobody else can: the group is its own admin.
+/// The group is its own admin.
 #[test]
 fn nobody_else_can_migrate_a_sealed_group() {
     let trio = Trio::new();
@@ -75,7 +75,8 @@ fn nobody_else_can_migrate_a_sealed_group() {
     }
 }
 
-/// State of a version that this code reads is taken, of an unreleased, a newer one or another contract not.
+/// State from a supported version is accepted. State from an unreleased version, a newer one or another contract is
+/// not.
 #[test]
 fn migration_checks_the_stored_version() {
     let own = env!("CARGO_PKG_VERSION");
@@ -110,7 +111,6 @@ fn migration_checks_the_stored_version() {
     }
 }
 
-/// Code that isn't there moves nothing.
 #[test]
 fn an_upgrade_to_unknown_code_fails() {
     let trio = Trio::new();

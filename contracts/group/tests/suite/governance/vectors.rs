@@ -1,4 +1,4 @@
-//! The golden vectors in `schema/vectors`, which other implementations made, hold on the chain as well.
+//! Checks the contract against the golden vectors in `schema/vectors`, which other implementations produced.
 
 use cosmwasm_std::{Api, HexBinary};
 use folkmoot_group::msg::{ProposalSpec, Text};
@@ -48,7 +48,7 @@ struct Content {
     version: u32,
 }
 
-/// The chain's own recovery gives the signers that the wallets had, and refuses what they did not sign.
+/// The chain recovers the original signers, and rejects content that they didn't sign.
 #[test]
 fn the_chain_recovers_the_signers_of_the_golden_ballots() {
     let trio = Trio::new();
@@ -78,7 +78,7 @@ fn the_chain_recovers_the_signers_of_the_golden_ballots() {
     }
 }
 
-/// The contract gives content the hash that other implementations give it.
+/// The contract computes the same content hashes as other implementations.
 #[test]
 fn the_contract_hashes_the_golden_content() {
     let trio = Trio::new();
@@ -90,7 +90,7 @@ fn the_contract_hashes_the_golden_content() {
         sha256,
     } in vectors.content
     {
-        // actions in vectors need not be the contract's
+        // The vectors may contain actions that the contract doesn't know.
         if !content.actions.is_empty() || content.version != 1 {
             continue;
         }

@@ -1,4 +1,4 @@
-//! Nobody makes a decision about themselves void, or somebody else's by a call that anybody may make.
+//! Nobody can void a decision about themselves, or void any decision with a call that anybody may make.
 
 use cosmwasm_std::Addr;
 use folkmoot_group::action::Action;
@@ -26,14 +26,14 @@ fn changes(group: &Group, seat: impl Into<SeatId>, holder: Option<Holder>) -> Ac
     }
 }
 
-/// Whatever is decided with it: a payment that must be made.
+/// Adds a payment to an action, to show that the rest of the decision executes.
 fn and_pay(world: &World, group: &Group, action: Action) -> (Vec<Action>, Addr) {
     group.receives(7);
     let payee = world.account("a payee");
     (vec![action, actions::spend(&payee, 7)], payee)
 }
 
-/// A trio whose first two decide something about the third and pay somebody.
+/// Has the trio's first two members pass an action about the third, together with a payment.
 fn passed(trio: &Trio, action: Action) -> (Proposal, Addr) {
     let (actions, payee) = and_pay(&trio.world, &trio.group, action);
     let two = [&trio.ann, &trio.ben];
@@ -48,7 +48,7 @@ fn is_done(world: &World, (proposal, payee): &(Proposal, Addr)) {
     assert_eq!(world.balance(payee), 7);
 }
 
-/// What a holder does with its wallets, its money and its weight is no change by a decision.
+/// Changes that the holder makes to wallets, money or weight don't raise the seat's revision.
 #[test]
 fn a_change_holds_whatever_the_holder_does_meanwhile() {
     let trio = Trio::new();
@@ -74,7 +74,7 @@ fn a_change_holds_whatever_the_holder_does_meanwhile() {
     is_done(world, &two);
     assert_eq!(group.seat(3).standing, Standing::Observer);
     assert_eq!(group.seat(3).revision, 2);
-    // another decision still is one
+    // Another decision does raise the revision.
     let outdated = Action::ChangeSeat {
         seat: SeatId(3),
         revision: 1,
@@ -87,7 +87,7 @@ fn a_change_holds_whatever_the_holder_does_meanwhile() {
     group.can_not_do(&both, vec![outdated], "written on revision 1, but 2");
 }
 
-/// One grain staked, or a coin that is due, keeps no holder in the seat.
+/// A tiny stake or claim can't keep a holder in the seat.
 #[test]
 fn a_new_holder_comes_whatever_the_old_one_owns() {
     let trio = Trio::new();
@@ -100,20 +100,20 @@ fn a_new_holder_comes_whatever_the_old_one_owns() {
     is_done(world, &two);
     assert_eq!(dora.seat_in(group), 3);
     assert!(group.seat_of(cleo.address.as_str()).is_none());
-    // the grain is Cleo's, as if the seat had been removed
+    // The stake remains Cleo's, as if her seat had been removed.
     let former = group.seat(4);
     assert_eq!((former.weight, former.left_at), (0, Some(world.now())));
     assert_eq!(former.holder, cleo.seat().holder);
     group.pays(world, &Claimant::Seat(SeatId(4))).ok();
     assert_eq!((cleo.balance(), dora.balance()), (1, 0));
     assert_eq!(group.view().core_seats, 3);
-    // and Cleo may come back like anybody
+    // Cleo can return like anybody else.
     let back = vec![actions::admit(cleo.seat())];
     group.decides(&[&trio.ann, &trio.ben], "Cleo again", back);
     assert_eq!(cleo.seat_in(group), 5);
 }
 
-/// Whoever is gone needs no removing, changing, appointing or releasing: the rest of the decision is done.
+/// Removing, changing, appointing or releasing a departed seat is skipped, and the rest of the decision executes.
 #[test]
 fn who_leaves_voids_nothing() {
     for about in 0..5 {
@@ -144,7 +144,7 @@ fn who_leaves_voids_nothing() {
     }
 }
 
-/// What can never be done is told before the vote: the seat is gone already.
+/// If the seat has already ended, the proposal is rejected before the vote.
 #[test]
 fn a_decision_about_who_is_gone_is_not_opened() {
     let trio = Trio::new();
@@ -165,7 +165,6 @@ fn a_decision_about_who_is_gone_is_not_opened() {
     }
 }
 
-/// Resigning is not a veto of being released.
 #[test]
 fn who_resigns_voids_no_release() {
     let trio = Trio::with_role(Role {
@@ -186,7 +185,7 @@ fn who_resigns_voids_no_release() {
     }
 }
 
-/// Whoever comes to a role by anybody's call while a decision about it is open gives way to that.
+/// A holder who came in by rotation or acclamation during the vote gives way to the appointee.
 #[test]
 fn no_call_fills_the_place_of_whom_a_decision_appoints() {
     let rules = charter()
@@ -196,7 +195,7 @@ fn no_call_fills_the_place_of_whom_a_decision_appoints() {
     let Trio {
         world, ben, group, ..
     } = &trio;
-    // acclaimed, and in turn
+    // Test acclamation, then rotation.
     let speaks = passed(&trio, appoint(3, "speaker"));
     ben.nominates(group, "speaker", 2).ok();
     world.advance(WINDOW);
@@ -209,7 +208,7 @@ fn no_call_fills_the_place_of_whom_a_decision_appoints() {
     hosts.executes();
     assert_eq!(hosts.status(), Status::Executed);
     assert_eq!(group.holders("host"), [3]);
-    // who held it before the decision was opened is released by one, as ever
+    // A holder from before the proposal opened must still be released by a decision.
     group.can_not_do(
         &trio.everybody(),
         vec![appoint(1, "host")],
@@ -217,7 +216,6 @@ fn no_call_fills_the_place_of_whom_a_decision_appoints() {
     );
 }
 
-/// Nor is an apprenticeship void because the seat was acclaimed meanwhile.
 #[test]
 fn who_is_acclaimed_voids_no_apprenticeship() {
     let trio = Trio::with_role(Role {
@@ -235,7 +233,7 @@ fn who_is_acclaimed_voids_no_apprenticeship() {
     assert_eq!(group.holders("speaker"), [3]);
 }
 
-/// Nor because it came to the seat in turn, and to others after it.
+/// An apprenticeship still succeeds if the rotation reached that seat, and then others, during the vote.
 #[test]
 fn turns_void_no_apprenticeship() {
     let trio = Trio::with_role(Role {
@@ -251,7 +249,7 @@ fn turns_void_no_apprenticeship() {
     is_done(world, &two);
 }
 
-/// A decision is open from its first version on.
+/// A proposal counts as open from its first version.
 #[test]
 fn a_call_before_a_new_version_gives_way_too() {
     let round = Round {
@@ -284,7 +282,7 @@ fn a_call_before_a_new_version_gives_way_too() {
     assert_eq!(group.holders("host"), [3]);
 }
 
-/// A union of Ben and a child group, which has joined.
+/// A union of Ben and a member group that has joined.
 struct Union {
     world: World,
     ann: Person,
@@ -324,7 +322,7 @@ impl Union {
         self.child.decides(&[&self.ann], "Our seat", vec![action]);
     }
 
-    /// Ben decides something about the child's seat, for which a quorum of the two is enough.
+    /// Has Ben pass an action about the member group's seat. One of the two seats is a quorum.
     fn passed(&self, action: Action) -> (Proposal, Addr) {
         let (actions, payee) = and_pay(&self.world, &self.above, action);
         let proposal = self.ben.proposes(&self.above, "The child", actions);
@@ -335,7 +333,7 @@ impl Union {
     }
 }
 
-/// An outsider who weighs a group seat anew changes nothing that a decision names.
+/// Refreshing a group seat's weight doesn't raise its revision.
 #[test]
 fn a_change_holds_when_anybody_weighs_the_seat_anew() {
     let union = Union::new(true);
@@ -350,7 +348,7 @@ fn a_change_holds_when_anybody_weighs_the_seat_anew() {
     assert_eq!(union.above.seat(2).standing, Standing::Observer);
 }
 
-/// Nor does the group in it by joining, by leaving, or by leaving and asking to join again.
+/// The member group can't void the decision by joining, leaving, or leaving and offering to join again.
 #[test]
 fn a_decision_about_a_group_seat_holds_whatever_that_group_does() {
     let late = Union::new(false);
@@ -373,7 +371,7 @@ fn a_decision_about_a_group_seat_holds_whatever_that_group_does() {
     }
 }
 
-/// A group that decides to leave has left, also where it was removed before.
+/// A decision to leave succeeds even if the group was removed first.
 #[test]
 fn a_removal_does_not_void_the_decision_to_leave() {
     let union = Union::new(true);

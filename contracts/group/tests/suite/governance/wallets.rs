@@ -1,4 +1,5 @@
-//! A seat's wallets: adding takes the word of both, dropping another its notice, so that a stolen one doesn't take the seat.
+//! A seat's wallets. Adding one needs both sides' agreement and removing another needs notice, so a stolen wallet can't
+//! take the seat.
 
 use folkmoot_group::msg::{BallotResult, ExecuteMsg};
 use folkmoot_group::wallet::{Holder, Wallet};
@@ -21,7 +22,7 @@ fn keep(wallet: Wallet) -> ExecuteMsg {
     ExecuteMsg::KeepWallet { wallet }
 }
 
-/// Ann with a second wallet, which may have been stolen.
+/// Gives Ann a second wallet, which some tests treat as stolen.
 fn with_second() -> (Trio, Person) {
     let trio = Trio::new();
     let second = trio.world.cosmos("Ann's phone");
@@ -29,7 +30,7 @@ fn with_second() -> (Trio, Person) {
     (trio, second)
 }
 
-/// Any of a person's wallets acts for the seat, and the seat still has one vote.
+/// Any of a person's wallets can act for the seat, which still has one vote.
 #[test]
 fn wallets_share_one_vote() {
     let mut trio = Trio::new();
@@ -63,7 +64,6 @@ fn wallets_share_one_vote() {
     assert_eq!(second.weights(), [1, 0, 0, 0]);
 }
 
-/// One wallet has at most one seat in a group.
 #[test]
 fn a_wallet_has_one_seat() {
     let (trio, phone) = with_second();
@@ -81,7 +81,6 @@ fn a_wallet_has_one_seat() {
         .can_not_do(&trio.everybody(), admit, "already holds seat 1");
 }
 
-/// Dropping another wallet takes the key notice.
 #[test]
 fn dropping_another_wallet_takes_its_notice() {
     let (trio, phone) = with_second();
@@ -103,12 +102,11 @@ fn dropping_another_wallet_takes_its_notice() {
         .refused("holds no seat");
     assert!(group.seat_of(phone.address.as_str()).is_none());
     assert_eq!(ann.seat_in(group), 1);
-    // and is then free for another seat
+    // The wallet is then free for another seat.
     trio.ben.adds(group, &phone);
     assert_eq!(phone.seat_in(group), 2);
 }
 
-/// Its own wallet a holder drops at once.
 #[test]
 fn dropping_ones_own_wallet_is_at_once() {
     let (trio, phone) = with_second();
@@ -120,7 +118,7 @@ fn dropping_ones_own_wallet_is_at_once() {
     assert_eq!(trio.ann.seat_in(&trio.group), 1);
 }
 
-/// A thief with one wallet announces the dropping of the other: it is cancelled, and the seat is safe.
+/// A thief with one wallet announces the removal of the other, and the owner cancels it.
 #[test]
 fn a_stolen_wallet_does_not_take_the_seat() {
     let (trio, thief) = with_second();
@@ -136,7 +134,7 @@ fn a_stolen_wallet_does_not_take_the_seat() {
     assert_eq!(ann.seat_in(group), 1);
     ann.sends(group, &keep(ann.wallet()))
         .refused("its removal has not been announced");
-    // asking twice does not shorten the notice
+    // Announcing twice doesn't shorten the notice.
     thief.sends(group, &drop(ann.wallet())).ok();
     let from = group.seat(1).dropping[0].from;
     world.advance(Seconds::days(3));
@@ -144,7 +142,6 @@ fn a_stolen_wallet_does_not_take_the_seat() {
     assert_eq!(group.seat(1).dropping[0].from, from);
 }
 
-/// Wallets of others are none of one's business.
 #[test]
 fn nobody_touches_anothers_wallets() {
     let (trio, phone) = with_second();
@@ -168,7 +165,7 @@ fn nobody_touches_anothers_wallets() {
         .refused("holds no seat");
 }
 
-/// A seat has at most ten wallets, and none that is a contract, a group account, or malformed.
+/// A seat has at most ten wallets, and none can be a contract, a group account or malformed.
 #[test]
 fn only_good_wallets_are_added() {
     let trio = Trio::new();
@@ -223,7 +220,6 @@ fn only_good_wallets_are_added() {
         .refused("1 to 10 wallets, not 11");
 }
 
-/// An Ethereum address is one whatever the case it is written in.
 #[test]
 fn the_case_of_an_ethereum_address_does_not_matter() {
     let trio = Trio::new();
@@ -251,7 +247,7 @@ fn the_case_of_an_ethereum_address_does_not_matter() {
     assert_eq!(results, [BallotResult::Cast { seat: SeatId(1) }]);
 }
 
-/// A claim without proof holds nothing: the wallet acts for nobody, and its owner is admitted whoever claimed it.
+/// An unconfirmed offer reserves nothing. The wallet acts for no seat, and its owner can still be admitted.
 #[test]
 fn a_claim_without_proof_keeps_nobody_out() {
     let trio = Trio::new();
@@ -282,7 +278,7 @@ fn a_claim_without_proof_keeps_nobody_out() {
         assert_eq!(decided.status(), Status::Executed);
     }
     assert_eq!([&eve, dan].map(|one| one.seat_in(group)), [4, 5]);
-    // what was offered is no more than an offer, and who has a seat or is a group account does not take it
+    // A wallet that has a seat or is a group account can't accept the offer.
     dan.confirms(group, 3).refused("already holds seat 5");
     relayer.confirms(group, 3).refused("is a group account");
     dan.leaves(group).ok();
@@ -290,7 +286,7 @@ fn a_claim_without_proof_keeps_nobody_out() {
     assert_eq!(dan.seat_in(group), 3);
 }
 
-/// Nor does it keep a holder out of the seat that a decision gives them.
+/// An unconfirmed offer doesn't stop a decision from giving its owner an existing seat.
 #[test]
 fn a_claim_without_proof_keeps_no_new_holder_out() {
     let trio = Trio::new();
@@ -318,7 +314,7 @@ fn a_claim_without_proof_keeps_no_new_holder_out() {
     passed.executes();
     assert_eq!(passed.status(), Status::Executed);
     assert_eq!(dora.seat_in(group), 2);
-    // what Ben offered ended with him
+    // Ben's offers ended with his tenure.
     assert!(group.seat(2).offered.is_empty());
     world
         .cosmos("Ben's phone")
@@ -326,7 +322,7 @@ fn a_claim_without_proof_keeps_no_new_holder_out() {
         .refused("seat 2 has not offered");
 }
 
-/// An offer is the seat's to take back, ends with it, and is good for one wallet, once.
+/// The seat can withdraw an offer. An offer ends with the seat, and is valid once for one wallet.
 #[test]
 fn an_offer_lasts_until_it_is_taken_or_taken_back() {
     let (trio, phone) = with_second();
@@ -353,7 +349,7 @@ fn an_offer_lasts_until_it_is_taken_or_taken_back() {
     ann.adds(group, dan);
     assert_eq!((dan.seat_in(group).0, group.seat(1).offered.len()), (1, 0));
     dan.confirms(group, 1).refused("seat 1 has not offered");
-    // its own wallet it needs not ask again before it is dropped, and must after
+    // A wallet doesn't need to confirm again before its removal takes effect, but does afterwards.
     ann.sends(group, &drop(dan.wallet())).ok();
     ann.sends(group, &add(dan.wallet())).ok();
     assert!(group.seat(1).dropping.is_empty() && group.seat(1).offered.is_empty());
@@ -370,7 +366,6 @@ fn an_offer_lasts_until_it_is_taken_or_taken_back() {
     eve.confirms(group, 3).refused("seat 3 was given up");
 }
 
-/// What was dropped is free for anything, also for being a group account.
 #[test]
 fn a_dropped_wallet_may_be_a_group_account() {
     let (trio, phone) = with_second();
@@ -384,7 +379,7 @@ fn a_dropped_wallet_may_be_a_group_account() {
     group.decides(&trio.everybody(), "A relayer", amend);
 }
 
-/// A mixed-case address with a wrong checksum is a typing error; one case alone says nothing.
+/// A mixed-case address with a wrong checksum is a typo. An address in a single case has no checksum.
 #[test]
 fn a_mistyped_ethereum_address_is_refused() {
     let trio = Trio::new();
@@ -417,7 +412,7 @@ fn a_mistyped_ethereum_address_is_refused() {
     }
 }
 
-/// A wallet whose notice has run out is none of the seat's any more, for whoever looks at the seat too.
+/// Once a wallet's notice has ended, queries no longer list it in the seat.
 #[test]
 fn a_dropped_wallet_is_not_shown() {
     let (trio, phone) = with_second();

@@ -1,4 +1,5 @@
-//! Weights: equal, fixed, by members, capped; a fall holds at once, a rise after its notice, never for what is open.
+//! Equal, fixed, per-member and capped weights. A decrease is immediate, an increase needs notice, and neither affects
+//! open proposals.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::Basis;
@@ -10,7 +11,7 @@ use crate::world::{Group, Person, World, actions, charter};
 
 const LEAD: Seconds = Seconds::days(3);
 
-/// A union whose seats weigh as many members as their groups have, with Dora in a seat of her own.
+/// A union whose group seats are weighted by member count, with Dora in her own seat.
 struct Union {
     world: World,
     dora: Person,
@@ -92,7 +93,6 @@ fn a_group_seat_weighs_as_its_weighting_says() {
     }
 }
 
-/// A fall holds at once.
 #[test]
 fn a_fall_of_members_holds_at_the_next_refresh() {
     let union = Union::new(Basis::ByMembers, None);
@@ -118,7 +118,7 @@ fn a_fall_of_members_holds_at_the_next_refresh() {
     assert_eq!(open.weights(), [4, 0, 0, 0]);
 }
 
-/// A rise holds after the charter's notice, from the refresh that ends it, and never for what is open.
+/// An increase applies at the first refresh after the charter's notice, and never to open proposals.
 #[test]
 fn a_rise_of_members_waits_for_its_notice() {
     let union = Union::new(Basis::ByMembers, None);
@@ -132,7 +132,7 @@ fn a_rise_of_members_waits_for_its_notice() {
         from: announced,
     });
     assert_eq!(union.union.seat(2).announced_weight, notice);
-    // asking again does not move the notice
+    // Refreshing again doesn't move the notice.
     union.world.advance(Seconds::days(2));
     union.refresh();
     assert_eq!(union.union.seat(2).announced_weight, notice);
@@ -158,7 +158,7 @@ fn a_rise_of_members_waits_for_its_notice() {
     assert_eq!((after.weight_of(2), after.view().electorate.weight), (6, 7));
 }
 
-/// A rise that is gone before its notice ends never held.
+/// An increase that is reversed during its notice never applies.
 #[test]
 fn a_rise_that_goes_away_never_holds() {
     let union = Union::new(Basis::ByMembers, None);
@@ -177,7 +177,7 @@ fn a_rise_that_goes_away_never_holds() {
     assert_eq!(union.weight(), 4);
 }
 
-/// A second wave of members gets a notice of its own.
+/// A second increase gets its own notice.
 #[test]
 fn members_on_top_of_an_announced_rise_wait_as_well() {
     let union = Union::new(Basis::ByMembers, None);
@@ -204,7 +204,6 @@ fn members_on_top_of_an_announced_rise_wait_as_well() {
     assert_eq!(union.weight(), 6);
 }
 
-/// Only linked group seats are refreshed.
 #[test]
 fn only_linked_group_seats_are_refreshed() {
     let union = Union::new(Basis::ByMembers, None);
@@ -232,7 +231,7 @@ fn only_linked_group_seats_are_refreshed() {
         .refused("has not joined yet");
 }
 
-/// Fixed weights are named with the seat and changed by decision; a cap bounds them.
+/// A fixed weight is set with the seat, changed by decision, and limited by the cap.
 #[test]
 fn fixed_weights_are_named_and_changed_by_decision() {
     let world = World::new();
@@ -263,7 +262,7 @@ fn fixed_weights_are_named_and_changed_by_decision() {
     assert_eq!(open.weights(), [40, 1, 0, 0]);
 }
 
-/// A charter that changes the weighting weighs all seats anew, for what opens later.
+/// The new weights apply to proposals that open later.
 #[test]
 fn a_new_weighting_weighs_every_seat_anew() {
     let trio = Trio::new();

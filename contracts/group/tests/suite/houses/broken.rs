@@ -1,4 +1,4 @@
-//! A house whose contract is broken can't freeze the group that it looks at.
+//! A house with a broken contract can't freeze the group that it reviews.
 
 use folkmoot_group::msg::{ExecuteMsg, HouseSays, LinkSide, LinkState};
 use folkmoot_rules::Status;
@@ -6,7 +6,7 @@ use folkmoot_rules::Status;
 use super::*;
 use crate::world::checksum;
 
-/// A cell whose house is a contract that answers every notice with nothing that a group says.
+/// A cell whose house is a contract that gives an invalid answer to every notice.
 struct Broken {
     world: World,
     cell: Vec<Person>,
@@ -59,7 +59,7 @@ impl Broken {
     }
 }
 
-/// No answer in two blocks starts the window after one more window; then the decision goes on.
+/// After no answer in two blocks, the decision waits for two windows and then proceeds.
 #[test]
 fn a_notice_without_an_answer_waits_twice_as_long() {
     let broken = Broken::new();
@@ -74,7 +74,7 @@ fn a_notice_without_an_answer_waits_twice_as_long() {
     budget.refer().ok();
     let until = refers + 2 * FORTNIGHT.0;
     assert_eq!(budget.status(), Status::Referred { until });
-    // told again, it still does not answer, and nothing begins anew
+    // Referring again still gets no answer, and doesn't restart the wait.
     broken.world.advance(Seconds::days(5));
     budget.refer().ok();
     assert_eq!(budget.status(), Status::Referred { until });
@@ -85,7 +85,7 @@ fn a_notice_without_an_answer_waits_twice_as_long() {
     assert_eq!(broken.world.balance(&broken.builder), 20_000);
 }
 
-/// Not even the rules are frozen: after two silences the house is told by notice, and the notice waits.
+/// Even the rules aren't frozen. After two silences, the house only gets a notice, and the decision waits that out.
 #[test]
 fn what_a_broken_house_must_ratify_is_not_frozen_for_ever() {
     let broken = Broken::new();
@@ -109,7 +109,7 @@ fn what_a_broken_house_must_ratify_is_not_frozen_for_ever() {
     assert_eq!(broken.tlc.charter().charter, next);
 }
 
-/// What it says is cut to what is kept, and what no group would say is no answer.
+/// The house's error text is truncated, and an invalid answer counts as no answer.
 #[test]
 fn a_house_of_many_words_costs_nobody_much() {
     let broken = Broken::new();
@@ -126,7 +126,7 @@ fn a_house_of_many_words_costs_nobody_much() {
     assert!(endless.review().unanswered.is_some());
 }
 
-/// Nor do its words look like the program's: they are one line of signs that can be seen.
+/// The house's text is reduced to one line of visible characters, so it can't imitate the program's output.
 #[test]
 fn what_a_house_says_forges_no_line() {
     let broken = Broken::new();
@@ -138,7 +138,6 @@ fn what_a_house_says_forges_no_line() {
     assert_eq!(reason, Some("no\u{fffd}proposal 1: executed\u{fffd}"));
 }
 
-/// A house that asks for everything gets its agreed time and no more.
 #[test]
 fn a_hold_is_never_longer_than_what_was_agreed() {
     let broken = Broken::new();
@@ -152,7 +151,7 @@ fn a_hold_is_never_longer_than_what_was_agreed() {
             .world
             .puppet_calls(&broken.house, &broken.tlc.address, msg)
     };
-    // it took no notice, so there is nothing to hold
+    // The house hasn't accepted a notice, so there is nothing to hold.
     say(&hold).refused("it is not waiting for a house");
     budget.refer().ok();
     say(&hold).refused("it is not waiting for a house");
@@ -166,7 +165,7 @@ fn a_hold_is_never_longer_than_what_was_agreed() {
     budget.executes();
 }
 
-/// The hold of a house that did take the notice ends by itself, however often it is asked for.
+/// The hold of a house that did accept the notice expires too.
 #[test]
 fn holds_end_however_often_they_are_asked_for() {
     let partners = Partners::new();

@@ -1,4 +1,4 @@
-//! Whoever has ended can be let go, and holds up nobody.
+//! A group that has ended can be unlinked, and never blocks another group.
 
 use folkmoot_group::charter::Basis;
 use folkmoot_group::limits::NEIGHBOUR_GAS;
@@ -11,13 +11,13 @@ use crate::world::{Attempt, DENOM, open_cycle};
 
 const NOTHING: &str = "there is nothing to let go of";
 
-/// Long enough for groups in its seats.
+/// A charter with periods long enough for member groups.
 fn slow() -> CharterBuilder {
     let rules = charter().decides(Rule::majority(), WEEK);
     rules.upstream(Rule::three_quarters(), WEEK)
 }
 
-/// Anybody has a group let go of another.
+/// Sends `let_go` to a group, about its link with another.
 fn lets_go(group: &Group, of: &Group) -> Attempt {
     let world = group.world();
     let let_go = ExecuteMsg::LetGo {
@@ -26,7 +26,7 @@ fn lets_go(group: &Group, of: &Group) -> Attempt {
     world.attempt(&world.account("anybody"), &group.address, &let_go)
 }
 
-/// A charter with an end.
+/// Adds a sunset to a charter.
 fn until(world: &World, days: u32, charter: CharterBuilder) -> (u64, CharterBuilder) {
     let sunset = world.now() + Seconds::days(days).0;
     let heir = world.account("heir").to_string();
@@ -37,7 +37,7 @@ fn until(world: &World, days: u32, charter: CharterBuilder) -> (u64, CharterBuil
     (sunset, ends)
 }
 
-/// Partners whose house, or whose cell, has an end.
+/// Founds partners of which either the house or the cell has a sunset.
 fn with_an_end(of_the_house: bool) -> (u64, Partners) {
     let partners = Partners::new();
     let Partners {
@@ -78,7 +78,7 @@ fn a_house_whose_sunset_has_come_is_dismissed() {
     assert_eq!((tlc.houses(), shg.reviewed()), (vec![], vec![]));
 }
 
-/// Nobody has to decide on it: what waits for the house goes on, asked or not.
+/// No decision is needed, and proposals waiting for the house proceed whether or not it was asked.
 #[test]
 fn a_house_that_is_over_lets_go_by_anybodys_call() {
     let (sunset, partners) = with_an_end(true);
@@ -100,7 +100,6 @@ fn a_house_that_is_over_lets_go_by_anybodys_call() {
     lets_go(shg, tlc).refused(NOTHING);
 }
 
-/// Also where nobody with a vote is left.
 #[test]
 fn a_house_that_everybody_left_lets_go() {
     let partners = Partners::new();
@@ -123,7 +122,6 @@ fn a_reviewed_group_that_is_over_is_let_go() {
     assert_eq!((tlc.houses(), shg.reviewed()), (vec![], vec![]));
 }
 
-/// Offers to who is over are taken back like any.
 #[test]
 fn offers_to_a_group_that_is_over_are_taken_back() {
     let world = World::new();
@@ -163,7 +161,7 @@ fn offers_to_a_group_that_is_over_are_taken_back() {
     assert_eq!((house.houses(), house.reviewed()), (vec![], vec![]));
 }
 
-/// A group that sits in another, with an end of one of the two.
+/// A member group and its parent, one of which has a sunset.
 struct Seated {
     world: World,
     ann: Person,
@@ -252,7 +250,7 @@ fn a_group_above_that_is_over_gives_up_the_seat_by_anybodys_call() {
     seated.is_apart();
 }
 
-/// Whoever is not over decides as ever.
+/// The group that hasn't ended can end the link by a normal decision.
 #[test]
 fn who_goes_on_lets_go_of_who_is_over_by_decision() {
     let seated = Seated::new(false, true);
@@ -275,7 +273,7 @@ fn who_goes_on_lets_go_of_who_is_over_by_decision() {
     seated.is_apart();
 }
 
-/// A farewell that was not heard is said again by anybody, until it is heard.
+/// Anybody can retry an undelivered farewell until it is delivered.
 #[test]
 fn a_farewell_is_said_again() {
     let seated = Seated::new(false, false);
@@ -293,8 +291,8 @@ fn a_farewell_is_said_again() {
     lets_go(child, above).refused(NOTHING);
 }
 
-/// A group in which only one seat weighs anything weighs all others anew when that leaves. Where they are many, this takes
-/// more than a neighbour gets; said again, the farewell has what its caller brings. Until then nobody there can decide.
+/// When the only seat with weight leaves, all others are reweighted. With many seats, that exceeds the gas limit for a
+/// linked group, so the retry uses the caller's gas. Until then, nobody in that group can decide.
 #[test]
 fn a_farewell_that_takes_much_is_said_again_without_a_limit() {
     let world = World::new().without_dumps();
@@ -329,7 +327,7 @@ fn a_farewell_that_takes_much_is_said_again_without_a_limit() {
     assert_eq!(club.view().electorate.weight, 100);
 
     let leave = sponsor.passes(&[&ann], "Leave", vec![actions::leave(&club)]);
-    // a chain stops the farewell at its limit
+    // Simulate the chain stopping the farewell at its gas limit.
     club.out_of_reach(|| leave.executes());
     assert!(world.meter().gas_limits().contains(&Some(NEIGHBOUR_GAS)));
     lets_go(&sponsor, &club).ok();
@@ -339,7 +337,7 @@ fn a_farewell_that_takes_much_is_said_again_without_a_limit() {
     assert_eq!(club.view().electorate.seats, 100);
 }
 
-/// Whoever is linked again is not told of the end of an earlier link.
+/// A farewell for an earlier link is dropped once the groups have linked again.
 #[test]
 fn a_farewell_ends_no_later_link() {
     let partners = Partners::new();
@@ -348,7 +346,7 @@ fn a_farewell_ends_no_later_link() {
     let end = shg.passes(&all, "No more", vec![end_review(tlc)]);
     tlc.out_of_reach(|| end.executes());
     assert_eq!((tlc.houses().len(), shg.reviewed()), (1, vec![]));
-    // the cell still has it as its house, and takes its word for an end at any time
+    // The cell still lists the house, and accepts its farewell at any time.
     lets_go(shg, tlc).ok();
     assert_eq!(tlc.houses(), []);
     partners.link();

@@ -1,4 +1,5 @@
-//! Escalation: what a group could not resolve is decided by a group that it is linked with, once and in time, or dropped.
+//! Escalation: a linked group decides an unresolved proposal, once and within a deadline. Otherwise the proposal is
+//! dropped.
 
 use folkmoot_group::charter::{CharterSpec, Procedure, Round, Stage};
 use folkmoot_group::msg::{ObjectionState, QueryMsg, Verdict};
@@ -7,7 +8,7 @@ use folkmoot_rules::{Choice, Fallback, HouseWord, Outcome, Resolving, Status};
 use super::*;
 use crate::world::houses::{dismiss_house, end_review};
 
-/// Budgets are decided by consent: three days, two of resolving, and then the stakeholders decide.
+/// Budgets need consent within three days, then have two days for resolving, and then go to the stakeholders.
 fn escalating(shg: &Group) -> CharterBuilder {
     bare_charter()
         .with(|charter| {
@@ -21,7 +22,7 @@ fn escalating(shg: &Group) -> CharterBuilder {
         .then("budget", refer(shg, ReviewMode::Escalate, TEN_DAYS))
 }
 
-/// The procedure that decides budgets.
+/// Returns the procedure that decides budgets.
 fn budgets(charter: &mut CharterSpec) -> &mut Procedure {
     let mut procedures = charter.procedures.iter_mut();
     procedures
@@ -41,7 +42,7 @@ impl Partners {
         Self::with(escalating, &shg_charter())
     }
 
-    /// A budget that one of the seven blocks, to the end of its resolving.
+    /// Opens a budget that one of the seven members blocks until the resolving phase ends.
     fn blocked_budget(&self) -> Proposal {
         let spend = vec![actions::spend(&self.builder, 20_000)];
         let proposal = self.cell[0].proposes(&self.tlc, "A budget", spend);
@@ -55,7 +56,7 @@ impl Partners {
         proposal
     }
 
-    /// The same, and the stakeholders have been asked.
+    /// Like `blocked_budget`, and also refers it to the stakeholders.
     fn escalated_budget(&self) -> (Proposal, Proposal) {
         let budget = self.blocked_budget();
         budget.refer().ok();
@@ -75,7 +76,7 @@ fn the_linked_group_carries_what_one_seat_blocked() {
             until: half_of_the_buffer
         }
     );
-    // it is over for the group itself, and tools of cw3 are not told that it passed
+    // The group's own part is over, and cw3 queries don't show the proposal as passed.
     let asked = QueryMsg::Proposal {
         proposal_id: budget.id,
     };
@@ -101,14 +102,14 @@ fn the_linked_group_carries_what_one_seat_blocked() {
     assert_eq!(budget.status(), Status::Passed);
     budget.executes();
     assert_eq!(partners.paid(), 20_000);
-    // the block stands in the books, and was not upheld
+    // The block is on record as not upheld.
     assert_eq!(budget.receipt().outcome, Outcome::Blocked);
     assert_eq!(budget.objections()[0].2, ObjectionState::NotUpheld);
 }
 
 #[test]
 fn without_its_yes_in_time_it_is_dropped() {
-    // a no
+    // The house says no.
     let partners = Partners::escalating();
     let (budget, mirror) = partners.escalated_budget();
     mirror.is_voted([], &partners.holders);
@@ -117,7 +118,7 @@ fn without_its_yes_in_time_it_is_dropped() {
     assert_eq!(budget.review().word, Some(HouseWord::No));
     assert_eq!(budget.objections()[0].2, ObjectionState::Raised);
     budget.execution().refused("is blocked");
-    // an answer that comes too late
+    // The house answers too late.
     let (budget, mirror) = partners.escalated_budget();
     mirror.is_voted(&partners.holders, []);
     let over = budget.view().stages[0].until.unwrap();
@@ -128,7 +129,7 @@ fn without_its_yes_in_time_it_is_dropped() {
     mirror.roll_up().ok();
     assert_eq!(mirror.rolled_up().1, Verdict::Superseded);
     assert_eq!(budget.status(), Status::Blocked);
-    // nobody asked it
+    // Nobody asks the house.
     let budget = partners.blocked_budget();
     partners.world.advance(Seconds::hours(12));
     assert_eq!(budget.status(), Status::Blocked);
@@ -136,7 +137,7 @@ fn without_its_yes_in_time_it_is_dropped() {
     assert_eq!(partners.paid(), 0);
 }
 
-/// Where a link is gone, what would have been ratified goes on; what was blocked does not.
+/// Without the link, a proposal awaiting ratification proceeds, but a blocked one doesn't.
 #[test]
 fn where_the_link_is_gone_it_is_dropped() {
     let partners = Partners::escalating();
@@ -150,7 +151,7 @@ fn where_the_link_is_gone_it_is_dropped() {
     assert_eq!(budget.status(), Status::Blocked);
 }
 
-/// A house owes no answer about what others could not resolve: it is not taken for asleep where it must ratify.
+/// A house isn't obliged to answer escalations, so ignoring them doesn't count as silence on ratifications.
 #[test]
 fn silence_about_what_is_escalated_is_no_sleep() {
     let partners = Partners::escalating();
@@ -187,7 +188,7 @@ fn what_passes_is_not_asked_about_and_what_is_escalated_not_vetoed() {
         .refused("there is nothing to veto");
 }
 
-/// Who decides what others could not resolve is no guard: changes of the charter do not pass it.
+/// A house that only handles escalations doesn't review changes to the charter.
 #[test]
 fn it_guards_nothing() {
     let partners = Partners::escalating();
@@ -203,7 +204,7 @@ fn it_guards_nothing() {
         .can_not_do(&partners.everybody(), dismiss, refused);
 }
 
-/// Of a house that guards another procedure, whatever amends the charter gets the look, blocked or not.
+/// If the house also guards another procedure, it reviews every charter amendment, blocked or not.
 #[test]
 fn where_it_guards_as_well_it_guards() {
     let partners = Partners::with(
@@ -229,7 +230,7 @@ fn where_it_guards_as_well_it_guards() {
         partners.shg.notice_of(&proposal).mode,
         ReviewMode::Optimistic
     );
-    // and what is blocked there is dropped
+    // A blocked amendment is dropped.
     let proposal = partners.cell[0].proposes(&partners.tlc, "As it is", vec![next]);
     for person in &partners.cell[..5] {
         person.votes(&proposal, Choice::Yes);
@@ -253,7 +254,7 @@ fn a_charter_escalates_where_it_says_to_whom() {
         let resolving = round_of(charter).resolving.as_mut();
         resolving.unwrap().fallback = Fallback::Drop;
     };
-    // one without the other, not right behind the round, or where a group was asked: nothing is escalated twice
+    // Escalation needs both the fallback and its stage, directly after the round, and isn't allowed for mirrors.
     refused(
         escalating(shg).with(|it| _ = budgets(it).stages.pop()),
         alone,
@@ -273,7 +274,7 @@ fn a_charter_escalates_where_it_says_to_whom() {
         escalating(shg).with(upstream),
         "upstream: the fallback 'escalate'",
     );
-    // the linked group must have agreed, and have its time
+    // The house must have agreed, and must get its response time.
     let mut stranger = shg.clone();
     stranger.address = partners.world.account("somebody");
     refused(escalating(&stranger), "has not agreed to review this group");

@@ -1,4 +1,4 @@
-//! A call that fails once is no silence of a house, and one whose failing a caller could choose counts for nothing.
+//! One failed call doesn't make a house silent, and a failure that the caller could cause never counts.
 
 use folkmoot_group::action::Ground;
 use folkmoot_group::msg::ExecuteMsg;
@@ -8,7 +8,7 @@ use super::*;
 use crate::world::Attempt;
 
 impl Partners {
-    /// A contract refers a proposal, as one does that has called itself until no call goes deeper.
+    /// Refers a proposal from a contract, which could have exhausted the call depth first.
     fn refers_by_contract(&self, contract: &Addr, proposal: &Proposal) -> Attempt {
         let refer = ExecuteMsg::Refer {
             proposal: proposal.id,
@@ -47,7 +47,7 @@ fn of_what_a_house_never_heard_nothing_goes_on() {
     assert_eq!(budget.status(), Status::Lapsed);
 }
 
-/// Not even that of another block, and not to be ratified.
+/// This holds across blocks, and for ratifications too.
 #[test]
 fn a_contract_can_not_make_a_house_silent() {
     let partners = Partners::new();
@@ -65,7 +65,7 @@ fn a_contract_can_not_make_a_house_silent() {
             });
         }
         assert_eq!(proposal.view(), before);
-        // nor does it add to what an account has found
+        // A contract's failure doesn't add to an account's failure either.
         shg.out_of_reach(|| {
             proposal.refer().ok();
             assert!(
@@ -77,12 +77,12 @@ fn a_contract_can_not_make_a_house_silent() {
         });
         assert_eq!(proposal.view(), before);
     }
-    // where the house is reached, whoever refers is welcome
+    // If the house answers, a contract can refer like anybody else.
     partners.refers_by_contract(&contract, &budget).ok();
     assert!(shg.notice(&budget).is_some());
 }
 
-/// Two proposals of which the house never heard make no sleeping house of it.
+/// Proposals that never reached the house don't make it count as asleep.
 #[test]
 fn a_ratification_passes_in_silence_only_after_two_tries() {
     let partners = Partners::new();
@@ -98,7 +98,7 @@ fn a_ratification_passes_in_silence_only_after_two_tries() {
     assert!(shg.notice_of(&state).mirror.is_some());
 }
 
-/// After a silence as well: what was written of it stops no telling, and from there the window runs.
+/// A recorded silence doesn't prevent another notice, and the window runs from that notice.
 #[test]
 fn a_house_can_be_told_after_it_was_silent() {
     let partners = Partners::new();

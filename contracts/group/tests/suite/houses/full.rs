@@ -1,4 +1,5 @@
-//! Nothing that is merely full keeps a house from being asked, and what has ended makes room at once.
+//! A full list of notices never permanently stops a house from being asked, and an ended notice frees its slot
+//! immediately.
 
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{HouseWord, Status};
@@ -8,12 +9,12 @@ use super::*;
 const FULL: usize = 5;
 
 impl Partners {
-    /// As many notices are open as a link takes.
+    /// Opens as many notices as a link allows.
     fn filled(&self) -> Vec<Proposal> {
         (0..FULL).map(|_| self.noticed_budget(20_000)).collect()
     }
 
-    /// One more is refused.
+    /// Asserts that the house refuses one more notice.
     fn is_full(&self, proposal: &Proposal) {
         proposal.refer().ok();
         assert_eq!(self.shg.notice(proposal), None);
@@ -38,7 +39,6 @@ fn what_needs_a_yes_is_asked_for_however_many_notices_are_open() {
     }
 }
 
-/// Nor do ratifications take the place of notices.
 #[test]
 fn ratifications_leave_room_for_notices() {
     let partners = Partners::new();
@@ -50,7 +50,7 @@ fn ratifications_leave_room_for_notices() {
     partners.filled();
 }
 
-/// What a sleeping house should have ratified waits for room as long as any notice.
+/// A ratification that became a notice because the house is asleep waits for a slot like any other notice.
 #[test]
 fn a_sleeping_house_that_is_full_is_told_when_there_is_room() {
     let partners = Partners::new();
@@ -86,21 +86,21 @@ fn a_decision_that_was_taken_back_makes_room_at_once() {
     assert!(!shg.notice_of(&open[2]).runs);
     next.refer().ok();
     assert!(shg.notice_of(&next).runs);
-    // a house that is out of reach keeps nobody from taking back
+    // An unreachable house can't prevent a rescission.
     let rescind = vec![Action::Rescind {
         proposal: open[3].id,
     }];
     let passed = tlc.passes(&partners.everybody(), "Nor that one", rescind);
     shg.out_of_reach(|| passed.executes());
     assert_eq!(open[3].status(), Status::Rescinded);
-    // and anybody tells it again
+    // Anybody can notify the house again.
     assert!(shg.notice_of(&open[3]).runs);
     shg.out_of_reach(|| open[3].refer().ok());
     assert!(shg.notice_of(&open[3]).runs);
     open[3].refer().ok();
     assert!(!shg.notice_of(&open[3]).runs);
     partners.noticed_budget(30_000);
-    // nobody else drops a notice
+    // Nobody else can drop a notice.
     let drop = ExecuteMsg::DropNotice {
         proposal: open[0].id,
     };

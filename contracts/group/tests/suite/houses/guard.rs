@@ -1,4 +1,4 @@
-//! The guarded can't remove the guard: who changes the rules or the code passes every house.
+//! A group can't escape its houses: a change to the rules or the code goes through every one of them.
 
 use folkmoot_group::charter::{CharterSpec, LaterStage, Procedure, Stage};
 use folkmoot_rules::Status;
@@ -6,13 +6,13 @@ use folkmoot_rules::Status;
 use super::*;
 
 impl Partners {
-    /// The cell agrees on another charter, or on other code.
+    /// Passes a charter amendment or an upgrade in the cell.
     fn agrees_on(&self, action: Action) -> Proposal {
         self.tlc
             .passes(&self.everybody(), "Other rules", vec![action])
     }
 
-    /// The charter in force, changed.
+    /// Builds an amendment that applies `change` to the current charter.
     fn changed(&self, change: impl FnOnce(&mut CharterSpec)) -> Action {
         let mut next = self.tlc.charter().charter;
         change(&mut next);
@@ -20,7 +20,7 @@ impl Partners {
     }
 }
 
-/// The modes and windows in which the house looks at a proposal.
+/// Returns the mode and window of each of a proposal's reviews.
 fn guards(proposal: &Proposal) -> Vec<(ReviewMode, Seconds)> {
     let stages = proposal.view().stages;
     let refers = stages.into_iter().filter_map(|stage| match stage.stage {
@@ -38,7 +38,7 @@ fn refer_of(procedure: &mut Procedure) -> &mut folkmoot_group::charter::Refer {
     found.unwrap()
 }
 
-/// Every way to remove, shorten or go round a review needs the house's yes.
+/// Any change that removes, shortens or bypasses a review needs the house's approval.
 #[test]
 fn no_charter_that_weakens_the_guard_passes_without_a_yes() {
     let partners = Partners::new();
@@ -119,7 +119,6 @@ fn no_charter_that_weakens_the_guard_passes_without_a_yes() {
     assert_eq!(partners.tlc.charter().version, 2);
 }
 
-/// With the house's yes even the guard goes.
 #[test]
 fn a_house_may_agree_to_its_own_end() {
     let partners = Partners::new();
@@ -145,8 +144,7 @@ fn an_upgrade_needs_a_yes() {
     assert_eq!(upgrade.status(), Status::Lapsed);
 }
 
-/// A charter that keeps every review passes the house as well; it may stop it as it may any other decision, with the
-/// strongest stage that the charter has for it.
+/// An amendment that keeps every review is still reviewed, under the strongest stage that the charter gives the house.
 #[test]
 fn other_changes_pass_the_house_as_its_stages_say() {
     let optimistic =
@@ -164,15 +162,15 @@ fn other_changes_pass_the_house_as_its_stages_say() {
         .advance_to(partners.shg.notice_of(&proposal).ends.at);
     proposal.executes();
     assert_eq!(partners.tlc.charter().version, 3);
-    // what is not about the rules is not looked at
+    // A proposal that doesn't change the rules isn't reviewed.
     partners.cell_decides(vec![actions::spend(&partners.builder, 10)]);
-    // weakened, the house needs its time: response time and buffer
+    // For a weaker charter, the house gets its response time plus the relay buffer.
     let weak = partners.changed(|charter| *charter = bare_charter().spec());
     let proposal = partners.agrees_on(weak);
     assert_eq!(guards(&proposal), [(ReviewMode::Ratify, Seconds::days(21))]);
 }
 
-/// The path of a proposal is that of its opening: a charter that comes into force later moves nothing.
+/// A proposal's stages are fixed when it opens.
 #[test]
 fn a_later_charter_moves_no_open_proposals_guard() {
     let partners = Partners::new();
@@ -186,13 +184,13 @@ fn a_later_charter_moves_no_open_proposals_guard() {
     mirror.roll_up().ok();
     first.executes();
     assert_eq!(partners.tlc.charter().charter, bare_charter().spec());
-    // both opened under the charter with the house
+    // Both proposals opened under the charter that names the house.
     assert!(matches!(budget.status(), Status::Referred { .. }));
     assert!(matches!(second.status(), Status::Referred { .. }));
     budget.execution().refused("is under review by a house");
 }
 
-/// The guard's own path is guarded too: a weaker window can't be smuggled in beside another action.
+/// A weaker review can't be smuggled in next to another action.
 #[test]
 fn a_mixed_proposal_is_guarded_as_a_whole() {
     let partners = Partners::new();

@@ -1,5 +1,5 @@
-//! A guard holds for what opened before it came: in no order of opening, amending, passing and executing does it go
-//! without the house.
+//! A guard also applies to proposals that opened before it was added. No order of opening, amending, passing and
+//! executing bypasses the house.
 
 use folkmoot_group::charter::{CharterSpec, LaterStage, Round, Stage};
 use folkmoot_rules::{Choice, Fallback, Resolving, Status};
@@ -10,7 +10,7 @@ use crate::world::spec;
 
 const REFUSED: &str = "open it again";
 
-/// The cell decides by consent, so that what was blocked may be amended.
+/// A consent charter for the cell, so that a blocked proposal can be amended.
 fn by_consent() -> CharterBuilder {
     let consent = Round {
         resolving: Some(Resolving {
@@ -22,7 +22,7 @@ fn by_consent() -> CharterBuilder {
     bare_charter().decides_in(consent)
 }
 
-/// The houses that look at a proposal, with their modes and windows.
+/// Returns the mode and window of each of a proposal's reviews.
 fn reviews(proposal: &Proposal) -> Vec<(ReviewMode, Seconds)> {
     let stages = proposal.view().stages;
     let refers = stages.into_iter().filter_map(|stage| match stage.stage {
@@ -32,7 +32,7 @@ fn reviews(proposal: &Proposal) -> Vec<(ReviewMode, Seconds)> {
     refers.collect()
 }
 
-/// A cell with a linked house that no stage names yet.
+/// A cell with a linked house that its charter doesn't name yet.
 struct Before {
     partners: Partners,
     bare: CharterSpec,
@@ -73,13 +73,13 @@ impl Before {
         next
     }
 
-    /// The cell agrees on something and leaves it there.
+    /// Passes an action in the cell without executing it.
     fn passes(&self, action: Action) -> Proposal {
         let everybody = self.partners.everybody();
         self.partners.tlc.passes(&everybody, "Before", vec![action])
     }
 
-    /// It was passed, and its execution fails because a house did not look at it.
+    /// Asserts that a passed proposal fails to execute because a house hasn't reviewed it.
     fn does_nothing(&self, proposal: &Proposal) {
         let before = self.partners.tlc.charter();
         proposal.executes();
@@ -95,7 +95,7 @@ impl Before {
         }
     }
 
-    /// A proposal of the first member is blocked and amended into these actions, and everybody agrees.
+    /// Blocks the first member's proposal, amends it to these actions, and has everybody agree.
     fn amended(&self, proposal: &Proposal, actions: Vec<Action>) {
         let [first, second, ..] = self.partners.cell.as_slice() else {
             panic!("a cell of seven");
@@ -145,7 +145,7 @@ fn an_upgrade_that_passed_before_a_guard_came_is_opened_anew() {
     assert_eq!(upgrade.status(), Status::Passed);
     before.puts_in_force(before.with(ReviewMode::Optimistic, FORTNIGHT));
     before.does_nothing(&upgrade);
-    // however often
+    // Retrying doesn't help.
     before.does_nothing(&upgrade);
     let anew = before.passes(Action::Upgrade { code_id: code });
     before.ratifies(&anew);
@@ -153,7 +153,7 @@ fn an_upgrade_that_passed_before_a_guard_came_is_opened_anew() {
     assert_eq!(anew.status(), Status::Executed);
 }
 
-/// Stronger than it was: with a longer window, or more blocks.
+/// A guard is stronger if it has a longer window or waits for more blocks.
 #[test]
 fn a_guard_that_became_stronger_is_passed_as_it_is_now() {
     for (window, min_height_delta) in [(Seconds::days(21), 0), (FORTNIGHT, 5)] {
@@ -178,7 +178,7 @@ fn a_guard_that_became_stronger_is_passed_as_it_is_now() {
     }
 }
 
-/// Whoever is let go and becomes a house again guards what was passed in between.
+/// A house that was released and then reappointed guards proposals that passed in between.
 #[test]
 fn a_house_that_comes_back_was_not_asked_in_between() {
     let before = Before::new(&bare_charter());
@@ -197,7 +197,7 @@ fn a_house_that_comes_back_was_not_asked_in_between() {
     before.does_nothing(&in_between);
 }
 
-/// What lay open was a harmless text; its new version passes the guard that came in between.
+/// The proposal opened as a harmless text. Its new version must pass the guard that was added meanwhile.
 #[test]
 fn an_amended_proposal_passes_the_houses_of_both_charters() {
     for upgrades in [false, true] {
@@ -224,10 +224,10 @@ fn an_amended_proposal_passes_the_houses_of_both_charters() {
     }
 }
 
-/// Nor does a budget that nobody could see coming go round the house.
+/// A budget introduced by an amendment can't bypass the house either.
 #[test]
 fn an_amended_proposal_is_looked_at_as_its_new_actions_are_now() {
-    // one procedure decides over all, so that a text may become a budget
+    // Use one procedure for everything, so that a text can be amended into a budget.
     let before = Before::new(&by_consent().with(|charter| {
         charter
             .procedures
@@ -248,7 +248,7 @@ fn an_amended_proposal_is_looked_at_as_its_new_actions_are_now() {
     harmless.execution().refused("is under review by a house");
 }
 
-/// Two houses: one that came later is passed as well, whatever the other said.
+/// A house added later must review the change too, whatever the first house said.
 #[test]
 fn a_second_house_guards_what_the_first_one_ratified() {
     let before = Before::new(&bare_charter());
@@ -274,7 +274,7 @@ fn a_second_house_guards_what_the_first_one_ratified() {
     before.ratifies(&upgrade);
     assert_eq!(upgrade.status(), Status::Passed);
     before.does_nothing(&upgrade);
-    // once the second has let go, the first one's yes is enough
+    // Once the second house has ended its link, the first one's approval is enough.
     second.decides(&all, "No more", vec![end_review(tlc)]);
     upgrade.executes();
     assert_eq!(upgrade.status(), Status::Executed);

@@ -1,4 +1,4 @@
-//! A group is another's house only when both have decided it, and ends it only of its own accord.
+//! A group becomes another's house only when both agree, and only the house can end the link.
 
 use folkmoot_group::msg::{ExecuteMsg, LinkSide, LinkState};
 
@@ -12,7 +12,7 @@ fn a_house_link_needs_both() {
     partners.cell_decides(vec![appoint_house(shg, WEEK)]);
     assert_eq!(tlc.houses()[0].state, LinkState::Offered);
     assert_eq!(shg.reviewed(), []);
-    // before both agree no stage can name the house
+    // Until both agree, no stage can name the house.
     let next = tlc_charter(shg).spec();
     tlc.can_not_do(
         &partners.everybody(),
@@ -29,7 +29,6 @@ fn a_house_link_needs_both() {
     partners.cell_decides(vec![actions::amend(1, next)]);
 }
 
-/// The other order does as well.
 #[test]
 fn a_house_may_decide_first() {
     let partners = Partners::founded(&shg_charter());
@@ -37,7 +36,7 @@ fn a_house_may_decide_first() {
     let agree = vec![become_house(tlc, WEEK)];
     shg.decides(&partners.stakeholders(), "Look at it", agree.clone());
     shg.can_not_do(&partners.stakeholders(), agree, "there is already a link");
-    // both sides name the same time
+    // Both sides must name the same response time.
     tlc.can_not_do(
         &partners.everybody(),
         vec![appoint_house(shg, FORTNIGHT)],
@@ -66,7 +65,7 @@ fn nobody_is_their_own_house_or_a_strangers() {
     refused(vec![look_alike], "which the charter does not trust");
 }
 
-/// The figure that was agreed limits what the house may later decide for itself, an offer likewise.
+/// An agreed or offered response time limits the house's later charters.
 #[test]
 fn the_response_time_limits_the_houses_later_charters() {
     let partners = Partners::founded(&shg_charter());
@@ -81,7 +80,7 @@ fn the_response_time_limits_the_houses_later_charters() {
     let late = shg_charter().upstream(Rule::majority(), Seconds::days(8));
     let dreams = shg_charter().delayed("veto", Seconds::days(3));
     let all = partners.stakeholders();
-    // a promise that the charter in force does not keep is none
+    // The house can't promise a response time that its current charter doesn't meet.
     shg.can_not_do(
         &all,
         vec![become_house(tlc, Seconds::days(4))],
@@ -117,7 +116,7 @@ fn a_window_leaves_the_house_its_response_time() {
         short,
         "shorter than the house needs: 7 d",
     );
-    // a yes also has to be asked for and carried
+    // A ratification also needs time for relaying the request and the answer.
     refused(
         ReviewMode::Ratify,
         WEEK,
@@ -132,7 +131,7 @@ fn a_window_leaves_the_house_its_response_time() {
     tlc.can_not_do(&partners.everybody(), amend, "reviews a decision only once");
 }
 
-/// Neither by dismissing it nor by a message of its own does a group get rid of its house.
+/// Neither a dismissal nor a direct message works.
 #[test]
 fn a_reviewed_group_can_not_drop_its_house() {
     let partners = Partners::new();
@@ -151,7 +150,7 @@ fn a_reviewed_group_can_not_drop_its_house() {
     world
         .attempt(&tlc.address, &shg.address, &unlink)
         .refused("5 seats have");
-    // with nobody in it, there is nobody to ask
+    // A house with no members can be dismissed.
     for holder in &partners.holders {
         holder.sends(shg, &ExecuteMsg::Leave {}).ok();
     }
@@ -169,11 +168,11 @@ fn a_house_ends_its_review_on_both_sides() {
     let end = vec![end_review(tlc)];
     shg.decides(&partners.stakeholders(), "No more", end);
     assert_eq!((tlc.houses(), shg.reviewed()), (vec![], vec![]));
-    // a decision that waited to be looked at waits no longer
+    // A decision that was waiting for review now proceeds.
     budget.refer().ok();
     budget.executes();
     assert_eq!(partners.paid(), 20_000);
-    // what was never told can't be stopped, nor can anybody pretend to
+    // The former house can't stop a decision that it was never notified of.
     world
         .attempt(
             &shg.address,
@@ -201,8 +200,8 @@ fn an_offer_is_taken_back_by_who_made_it() {
     shg.can_not_do(&all, vec![end_review(tlc)], refused);
 }
 
-/// A house that comes back with a longer response time fits no window that the charter gave it before: neither may the
-/// group ask for it, nor is the link completed.
+/// A longer response time doesn't fit the windows in the charter, so the group can't offer the link and it can't be
+/// completed.
 #[test]
 fn a_house_comes_back_only_with_a_time_that_the_charter_leaves_it() {
     let partners = Partners::new();
@@ -219,7 +218,7 @@ fn a_house_comes_back_only_with_a_time_that_the_charter_leaves_it() {
         "shorter than the house needs: 21 d",
     );
     assert_eq!(tlc.houses(), []);
-    // the other way round it is refused before anybody is told
+    // In the other order, the offer is rejected before any handshake is sent.
     shg.decides(&partners.stakeholders(), "No more", vec![end_review(tlc)]);
     tlc.can_not_do(
         &everybody,

@@ -1,4 +1,4 @@
-//! What a house must agree to: by a mirror of its own, in time, or not at all.
+//! Ratification: the house must approve in its own mirror before the deadline, or the decision fails.
 
 use folkmoot_group::msg::Origin;
 use folkmoot_rules::{Choice, HouseWord, Signal, Status, UpstreamBallot};
@@ -7,7 +7,7 @@ use super::*;
 use folkmoot_group::msg::Verdict;
 
 impl Partners {
-    /// Lets the house sleep over a cell state: it is asked, nobody votes, and the silence is told.
+    /// Refers a cell state document, lets the house's mirror end without votes, and rolls up the silence.
     fn sleeps_over(&self, title: &str) -> Proposal {
         let state = self.cell_state(title);
         state.refer().ok();
@@ -34,7 +34,7 @@ fn a_mirror_in_the_house_is_decided_by_its_upstream_policy() {
         matches!(&view.origin, Origin::Review { group, proposal, .. }
         if group == partners.tlc.address.as_str() && *proposal == state.id)
     );
-    // three of five is 60 %: no
+    // Three of five is 60%, which is not enough.
     mirror.is_voted(&partners.holders[..3], &partners.holders[3..]);
     mirror.roll_up().ok();
     assert_eq!(
@@ -46,7 +46,7 @@ fn a_mirror_in_the_house_is_decided_by_its_upstream_policy() {
     let _ = mirror.roll_up().ok_without_change();
 }
 
-/// Those decide who were in the house at the start of the block in which it is asked.
+/// The electorate is the house's members at the start of the block in which it is asked.
 #[test]
 fn the_electorate_is_the_houses_own_when_it_is_asked() {
     let partners = Partners::new();
@@ -89,7 +89,6 @@ fn a_yes_that_comes_too_late_ratifies_nothing() {
     assert_eq!(state.status(), Status::Lapsed);
 }
 
-/// What must be agreed to is not vetoed.
 #[test]
 fn there_is_nothing_to_veto_in_a_ratification() {
     let partners = Partners::new();
@@ -98,7 +97,7 @@ fn there_is_nothing_to_veto_in_a_ratification() {
     partners.holders[0]
         .tries_to_veto(&partners.shg, &state)
         .refused("there is nothing to veto");
-    // a concern is heard, and makes nothing longer
+    // A concern is recorded, but doesn't extend the window.
     let before = state.status();
     partners.holders[0]
         .raises_concern(&partners.shg, &state, "Hm.")
@@ -106,13 +105,13 @@ fn there_is_nothing_to_veto_in_a_ratification() {
     assert_eq!(state.status(), before);
 }
 
-/// A sleeping house freezes nothing for ever: the third time it is told, with three windows to wake up.
+/// A silent house can't freeze the group. The third time, it only gets a notice, with three windows to react.
 #[test]
 fn a_house_that_sleeps_twice_is_told_the_third_time() {
     let partners = Partners::new();
     let Partners { world, shg, .. } = &partners;
     let first = partners.sleeps_over("Our cell");
-    // at once does not count: it had no time to wake up
+    // Wait first, because a second silence within the response time wouldn't count.
     world.advance(Seconds::days(8));
     let second = partners.sleeps_over("Our cell");
     assert_eq!(first.view().content_hash, second.view().content_hash);
@@ -129,7 +128,7 @@ fn a_house_that_sleeps_twice_is_told_the_third_time() {
     world.advance_to(noticed.ends.at);
     third.executes();
     assert_eq!(third.status(), Status::Executed);
-    // it begins anew
+    // The count starts again.
     let fourth = partners.cell_state("Our cell");
     fourth.refer().ok();
     assert!(shg.notice_of(&fourth).mirror.is_some());
@@ -150,7 +149,7 @@ fn a_house_that_wakes_up_may_still_stop_what_it_is_told() {
     assert_eq!(third.status(), Status::Vetoed);
 }
 
-/// Two silences right after each other are one: the house had no response time in between.
+/// The house's response time must pass between two silences.
 #[test]
 fn silences_right_after_each_other_count_once() {
     let partners = Partners::new();
@@ -161,8 +160,8 @@ fn silences_right_after_each_other_count_once() {
     assert!(partners.shg.notice_of(&third).mirror.is_some());
 }
 
-/// Nobody votes on what was taken back, and nobody has slept over it: or a cell could ask, take back, and be believed that
-/// its house sleeps.
+/// Nobody votes on a rescinded decision. If that counted as silence, a cell could refer and rescind until its house
+/// seemed asleep.
 #[test]
 fn what_was_taken_back_is_no_silence() {
     let partners = Partners::new();
@@ -187,7 +186,7 @@ fn what_was_taken_back_is_no_silence() {
     assert!(shg.notice_of(&third).mirror.is_some());
 }
 
-/// Other content is another matter, and a house that answers is awake.
+/// Silences are counted per content hash, and an answer resets the count.
 #[test]
 fn an_answer_or_other_content_begins_anew() {
     let partners = Partners::new();
@@ -208,7 +207,7 @@ fn an_answer_or_other_content_begins_anew() {
     assert!(partners.shg.notice_of(&third).mirror.is_some());
 }
 
-/// A house that decides by consensus minus one: its block is looked into and stands, and four of five ratify.
+/// The house decides by consensus minus one. One block survives the resolving phase, and four of five ratify.
 #[test]
 fn four_ratify_over_a_block_that_stood_through_its_resolving() {
     let shg = shg_charter().with(|charter| {
@@ -244,7 +243,7 @@ fn four_ratify_over_a_block_that_stood_through_its_resolving() {
     }
 }
 
-/// How a house's vote would become a signal does not matter: it has said yes or no as soon as it is decided.
+/// The house's translation is irrelevant: its answer is yes or no as soon as the mirror is decided.
 #[test]
 fn a_house_that_splits_ratifies_once_it_has_decided() {
     let shg = shg_charter().translation(folkmoot_rules::Translation::Split {});

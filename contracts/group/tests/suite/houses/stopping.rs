@@ -1,4 +1,4 @@
-//! Notices, concerns and vetoes, and how others have failed with them.
+//! Notices, concerns and vetoes, including ways in which they have failed in other systems.
 
 use folkmoot_group::action::Ground;
 use folkmoot_group::limits::MAX_CONCERNS;
@@ -8,7 +8,7 @@ use folkmoot_rules::{Choice, Status};
 use super::*;
 use crate::world::Attempt;
 
-/// Passing in the last second, or all at once, leaves the whole window to stop it.
+/// However late or quickly a proposal passes, the house gets the whole window to stop it.
 #[test]
 fn what_passes_in_the_last_second_is_not_executed_at_once() {
     let partners = Partners::new();
@@ -20,7 +20,7 @@ fn what_passes_in_the_last_second_is_not_executed_at_once() {
     budget.execution().refused("is under review by a house");
     world.advance_to(budget.deadline());
     budget.execution().refused("is under review by a house");
-    // without a notice no window runs out
+    // The window doesn't start until the notice is sent.
     world.advance(Seconds::days(20));
     budget.execution().refused("is under review by a house");
     budget.refer().ok();
@@ -36,7 +36,6 @@ fn what_passes_in_the_last_second_is_not_executed_at_once() {
     assert_eq!(partners.paid(), 20_000);
 }
 
-/// Nobody waits for ever: a decision that nobody refers ends.
 #[test]
 fn a_decision_that_is_never_referred_lapses() {
     let partners = Partners::new();
@@ -59,7 +58,7 @@ fn anybody_refers_and_a_second_changes_nothing() {
     partners.world.advance(Seconds::days(2));
     let _ = budget.refer().ok_without_change();
     assert_eq!(partners.shg.notice_of(&budget), noticed);
-    // only what is in such a stage is referred
+    // Only a proposal in a review stage can be referred.
     let small = partners.tlc.passes(
         &partners.everybody(),
         "Pens",
@@ -68,7 +67,7 @@ fn anybody_refers_and_a_second_changes_nothing() {
     small.refer().refused("it is not waiting for a house");
 }
 
-/// A veto counts those who can veto, and nobody else: seats without a vote raise no bar.
+/// Seats without a vote don't raise the threshold for a veto.
 #[test]
 fn a_veto_counts_only_who_can_veto() {
     let partners = Partners::new();
@@ -88,13 +87,13 @@ fn a_veto_counts_only_who_can_veto() {
     onlookers[0]
         .tries_to_vote(&stop, Choice::No)
         .refused("is not in the electorate");
-    // three of five, not three of fourteen
+    // The veto needs three of five, not three of fourteen.
     partners.agree(&stop, 3);
     stop.executes();
     assert_eq!(budget.status(), Status::Vetoed);
 }
 
-/// Who may stop a decision executes it no earlier than anybody else: not by a seat of the house, not as its contract.
+/// Neither a member of the house nor the house's contract can execute early.
 #[test]
 fn who_may_veto_executes_no_earlier_than_others() {
     let partners = Partners::new();
@@ -115,7 +114,7 @@ fn who_may_veto_executes_no_earlier_than_others() {
         to_cell(&ExecuteMsg::Execute { proposal }).refused("is under review by a house");
         to_cell(&ExecuteMsg::MoveOn { proposal }).refused("not open");
         to_cell(&ExecuteMsg::PerformActions { proposal }).refused("only the group itself");
-        // letting go of what was never held makes no window shorter
+        // Releasing a hold that never existed doesn't shorten the window.
         let _ = to_cell(&release).outcome();
         assert_eq!(budget.status(), Status::Referred { until });
     }
@@ -123,7 +122,7 @@ fn who_may_veto_executes_no_earlier_than_others() {
     budget.execution().refused("is under review by a house");
 }
 
-/// A veto that was opened to fail bars no other.
+/// A veto opened in order to fail doesn't prevent another.
 #[test]
 fn a_sham_veto_uses_nothing_up() {
     let partners = Partners::new();
@@ -149,7 +148,7 @@ fn a_sham_veto_uses_nothing_up() {
     sham.report_veto().ok();
     let _ = sham.report_veto().ok_without_change();
     assert_eq!(budget.status(), Status::Referred { until });
-    // within the window the next may be opened, and passes
+    // Another veto can open within the window, and pass.
     world.advance_to(until - 1);
     let real = holders[0].vetoes(shg, &budget, Ground::BreachOfAgreement);
     let _ = sham.report_veto().ok_without_change();
@@ -180,13 +179,13 @@ fn a_failed_veto_lets_the_decision_go_on() {
     stop.report_veto().ok();
     budget.executes();
     assert_eq!(partners.paid(), 20_000);
-    // after the window nobody can stop anything
+    // After the window, nobody can stop the decision.
     holders[0]
         .tries_to_veto(shg, &budget)
         .refused("its window has ended");
 }
 
-/// Without a report the hold ends by itself: its decision's end, and the time for telling.
+/// Without a report, the hold expires after the veto's period plus the relay buffer.
 #[test]
 fn an_unreported_veto_holds_no_longer_than_it_could_be_delivered() {
     let partners = Partners::new();
@@ -199,12 +198,12 @@ fn an_unreported_veto_holds_no_longer_than_it_could_be_delivered() {
     assert_eq!(budget.status(), Status::Referred { until: released });
     partners.world.advance_to(released);
     budget.executes();
-    // too late: nothing is undone
+    // A veto that comes too late undoes nothing.
     partners.agree(&stop, 0);
     assert_eq!(budget.status(), Status::Executed);
 }
 
-/// A passed veto is not outrun: until it could be delivered nothing is executed.
+/// The decision can't be executed until the veto has had time to be delivered.
 #[test]
 fn a_passed_veto_is_not_outrun_by_execution() {
     let partners = Partners::new();
@@ -228,7 +227,7 @@ fn a_passed_veto_is_not_outrun_by_execution() {
     assert_eq!(budget.status(), Status::Vetoed);
 }
 
-/// At most five notices are open: a sixth starts nothing, so none hides behind the others.
+/// At most five notices can be open. A sixth starts no window, so it can't hide behind the others.
 #[test]
 fn five_dummies_do_not_hide_the_sixth() {
     let partners = Partners::new();
@@ -242,12 +241,12 @@ fn five_dummies_do_not_hide_the_sixth() {
     sixth.refer().ok();
     assert!(shg.notice(&sixth).is_none());
     assert_eq!(sixth.review().asked, None);
-    // its window has not begun: time alone never lets it through
+    // Its window hasn't started, so waiting alone never lets it through.
     world.advance(Seconds::days(13));
     sixth.execution().refused("is under review by a house");
     sixth.refer().ok();
     assert!(shg.notice(&sixth).is_none());
-    // once there is room it is taken, and has its whole window
+    // Once there is room, the notice is accepted and gets its whole window.
     world.advance(Seconds::days(2));
     sixth.refer().ok();
     let noticed = shg.notice_of(&sixth);
@@ -255,7 +254,7 @@ fn five_dummies_do_not_hide_the_sixth() {
     assert!(noticed.runs);
 }
 
-/// What was just vetoed is not taken again.
+/// Recently vetoed content is refused.
 #[test]
 fn the_same_is_not_asked_again_after_a_veto() {
     let partners = Partners::new();
@@ -274,7 +273,7 @@ fn the_same_is_not_asked_again_after_a_veto() {
     assert_eq!(again.view().content_hash, budget.view().content_hash);
     again.refer().ok();
     assert!(shg.notice(&again).is_none());
-    // another is another, and after a window so is the same
+    // Different content is accepted, and so is the same content after one window.
     let other = partners.noticed_budget(20_001);
     assert!(shg.notice(&other).is_some());
     world.advance_to(vetoed + FORTNIGHT.0);
@@ -282,7 +281,7 @@ fn the_same_is_not_asked_again_after_a_veto() {
     assert!(shg.notice(&again).is_some());
 }
 
-/// A chain that stands still takes nothing from a window that counts blocks as well.
+/// A window that also counts blocks isn't shortened by a chain halt.
 #[test]
 fn a_halted_chain_does_not_eat_the_window() {
     let counted = |shg: &Group| {
@@ -304,7 +303,7 @@ fn a_halted_chain_does_not_eat_the_window() {
     } = &partners;
     let budget = partners.noticed_budget(20_000);
     let begun = world.height();
-    // nothing happens for half a year: no block, no way to stop it
+    // The chain halts for half a year, so nobody can veto.
     world.advance(Seconds::days(180));
     assert!(matches!(budget.status(), Status::Referred { .. }));
     budget.execution().refused("is under review by a house");
@@ -314,7 +313,7 @@ fn a_halted_chain_does_not_eat_the_window() {
     partners.agree(&stop, 3);
     stop.executes();
     assert_eq!(budget.status(), Status::Vetoed);
-    // and without a veto the blocks let it through
+    // Without a veto, the decision proceeds once the blocks have passed.
     let other = partners.noticed_budget(20_001);
     world.advance(Seconds::days(180));
     while world.height() < partners.shg.notice_of(&other).ends.height {
@@ -323,7 +322,7 @@ fn a_halted_chain_does_not_eat_the_window() {
     other.executes();
 }
 
-/// The decision rests for a time above zero, and so does a window.
+/// Both a delay and a review window must be longer than zero.
 #[test]
 fn a_timelock_of_zero_is_refused() {
     let partners = Partners::founded(&shg_charter());
@@ -335,7 +334,7 @@ fn a_timelock_of_zero_is_refused() {
     );
 }
 
-/// Taking a decision back needs no house, and is no way to stop a veto.
+/// A rescission needs no review, and can't be used to stop a veto.
 #[test]
 fn who_takes_a_decision_back_waits_for_nobody() {
     let partners = Partners::new();
@@ -345,12 +344,12 @@ fn who_takes_a_decision_back_waits_for_nobody() {
     }];
     partners.cell_decides(rescind);
     assert_eq!(budget.status(), Status::Rescinded);
-    // a third party that closes what overrules it leaves nothing stuck: a veto about it fails, and ends
+    // Nothing is left stuck: a veto of the rescinded decision is rejected.
     let stop = partners.holders[0].tries_to_veto(&partners.shg, &budget);
     stop.refused("its window has ended");
 }
 
-/// A veto that a third party moves on, executes or reports: whatever the order, the decision it is about has an end.
+/// A third party can advance, execute or report a veto. In any order, the target decision still ends.
 #[test]
 fn a_veto_closed_by_a_third_party_leaves_nothing_stuck() {
     let partners = Partners::new();
@@ -370,7 +369,7 @@ fn a_veto_closed_by_a_third_party_leaves_nothing_stuck() {
     stop.report_veto().ok();
     world.advance_to(until);
     assert_eq!(budget.status(), Status::Passed);
-    // a veto that passed and that nobody executed in time holds no longer than it could have been
+    // A passed veto that nobody executes holds the decision only until it could have been delivered.
     let other = partners.noticed_budget(20_001);
     let stop = holders[0].vetoes(shg, &other, Ground::BreachOfAgreement);
     partners.agree(&stop, 3);
@@ -410,7 +409,7 @@ fn concerns_are_bounded_and_each_seats_own() {
     raise(&holders[2], "Too late?").refused("its window has ended");
 }
 
-/// As many seats as the house's charter says make the window longer; one seat alone is one, however often it speaks.
+/// A seat counts once, however many concerns it raises.
 #[test]
 fn a_window_is_extended_by_as_many_seats_as_the_charter_says() {
     let two = shg_charter().with(|charter| charter.concerns_to_extend = 2);
@@ -430,7 +429,8 @@ fn a_window_is_extended_by_as_many_seats_as_the_charter_says() {
     assert_eq!(shg.notice_of(&budget).ends.at, until);
 }
 
-/// As many concerns stand as can be read; one taken back makes room at once, and is raised again only where there is.
+/// The number of open concerns is limited. Withdrawing one frees its slot immediately, and raising it again needs a
+/// free slot.
 #[test]
 fn a_concern_taken_back_makes_room() {
     let world = World::new().without_dumps();

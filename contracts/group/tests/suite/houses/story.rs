@@ -1,4 +1,4 @@
-//! S2, as far as it is about deciding: figures are those of the story.
+//! The decisions in the two-houses scenario (S2), with that scenario's figures.
 
 use folkmoot_group::action::Ground;
 use folkmoot_group::msg::{ExecuteMsg, HouseSays, Standing};
@@ -7,8 +7,8 @@ use folkmoot_rules::{Choice, HouseWord, Signal, Status};
 use super::*;
 use crate::world::houses::veto;
 
-/// A budget of 20,000 with a window of 14 days: one stakeholder is concerned (k = 1, 21 days), is answered, the window
-/// ends, and it is paid.
+/// A budget of 20,000 has a 14-day window. One stakeholder's concern extends it to 21 days and is answered. The window
+/// then ends and the budget is paid.
 #[test]
 fn a_budget_that_nobody_stops_is_paid_when_its_window_ends() {
     let partners = Partners::new();
@@ -34,7 +34,7 @@ fn a_budget_that_nobody_stops_is_paid_when_its_window_ends() {
     let until = until + WEEK.0;
     assert_eq!(budget.status(), Status::Referred { until });
     assert_eq!(shg.notice_of(&budget).ends.at, until);
-    // a second concern makes nothing longer
+    // A second concern doesn't extend the window again.
     holders[1].raises_concern(shg, &budget, "And when?").ok();
     assert_eq!(budget.status(), Status::Referred { until });
 
@@ -60,7 +60,7 @@ fn a_budget_that_nobody_stops_is_paid_when_its_window_ends() {
     assert_eq!((partners.paid(), tlc.balance()), (20_000, 30_000));
 }
 
-/// A second proposal is vetoed, ground "breach of agreement".
+/// A second budget is vetoed on the ground of breach of agreement.
 #[test]
 fn a_vetoed_budget_is_never_paid() {
     let partners = Partners::new();
@@ -76,7 +76,7 @@ fn a_vetoed_budget_is_never_paid() {
     let stop = holders[0].vetoes(shg, &budget, Ground::BreachOfAgreement);
     let decided = stop.deadline();
     assert_eq!(decided, stop.view().opened_at + VETO.0);
-    // the window is over, the hold is not
+    // The window is over, but the hold is not.
     world.advance_to(until);
     assert!(matches!(budget.status(), Status::Referred { until } if until > decided));
     budget.execution().refused("is under review by a house");
@@ -90,7 +90,7 @@ fn a_vetoed_budget_is_never_paid() {
     assert_eq!(partners.paid(), 0);
 }
 
-/// The stakeholders can stop; they open nothing in the cell and pay nothing from it, whatever they decide.
+/// The stakeholders can stop a decision, but can't open a proposal in the cell or spend its money.
 #[test]
 fn a_house_stops_and_never_forces() {
     let partners = Partners::new();
@@ -108,7 +108,7 @@ fn a_house_stops_and_never_forces() {
     holders[0]
         .tries_to_propose(tlc, crate::world::spec("Pay", spend.clone()))
         .refused("holds no seat");
-    // not by a decision, and not by a call either
+    // Neither a decision nor a call action works.
     let upstream = Action::ProposeUpstream {
         group: tlc.address.to_string(),
         proposal: Box::new(crate::world::spec("Pay", spend)),
@@ -126,7 +126,7 @@ fn a_house_stops_and_never_forces() {
         vec![call],
         "which is linked with this group",
     );
-    // every word that the contract of a house can send
+    // Try every response that a house's contract can send.
     for says in [
         HouseSays::Extend {},
         HouseSays::Hold { until: u64::MAX },
@@ -149,7 +149,6 @@ fn a_house_stops_and_never_forces() {
     assert_eq!(budget.status(), Status::Vetoed);
 }
 
-/// What the cell says of itself is only in force with the stakeholders' yes.
 #[test]
 fn a_cell_state_needs_the_houses_yes() {
     let partners = Partners::new();
@@ -185,8 +184,7 @@ fn only_a_veto_with_a_ground_stops() {
         .refused("is a veto, which can't be withdrawn");
 }
 
-/// Who sits in both houses speaks in each by its own rules: as core member of the cell with a vote there, as contributor
-/// without one, and as stakeholder in either case.
+/// A core member of the cell votes there and a contributor doesn't. Both have a stakeholder's rights in the house.
 #[test]
 fn who_sits_in_both_houses_has_the_rights_of_each() {
     let partners = Partners::new();
@@ -210,7 +208,7 @@ fn who_sits_in_both_houses_has_the_rights_of_each() {
     budget.is_voted(partners.cell.iter().take(4), []);
     budget.moves_on().ok();
     budget.refer().ok();
-    // the same wallets in the house: both may be concerned, stop, and say no to what they said yes to
+    // In the house, both can raise concerns, open a veto, and oppose what they supported in the cell.
     for person in [core, contributor] {
         person.raises_concern(shg, &budget, "Is it ours?").ok();
     }

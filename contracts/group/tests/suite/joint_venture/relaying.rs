@@ -5,7 +5,7 @@ use folkmoot_group::msg::*;
 
 use super::*;
 
-/// f) the roll-up comes after day 7.
+/// Variation f: the roll-up comes after day 7.
 #[test]
 fn f_a_late_roll_up_is_recorded_and_not_counted() {
     let venture = Venture::of_the_story();
@@ -26,7 +26,7 @@ fn f_a_late_roll_up_is_recorded_and_not_counted() {
     assert_eq!(venture.purses(), [500, 2_600, 300, 0]);
 }
 
-/// f) one second before day 7 it still counts.
+/// Variation f: one second before day 7, the roll-up still counts.
 #[test]
 fn f_a_roll_up_in_the_last_second_counts() {
     let venture = Venture::of_the_story();
@@ -49,7 +49,7 @@ fn f_a_roll_up_in_the_last_second_counts() {
     assert_eq!(venture.purses(), [0, 2_600, 300, 500]);
 }
 
-/// h) without a relayer any member makes every call.
+/// Variation h: without a relayer, any member can make every call.
 #[test]
 fn h_members_make_every_call_themselves() {
     let venture = Venture::of_the_story();
@@ -92,7 +92,7 @@ fn h_members_make_every_call_themselves() {
     assert_eq!(venture.purses(), [0, 2_600, 300, 500]);
 }
 
-/// i) a relayer can neither cast the opposite, nor twice, nor from outside.
+/// Variation i: a relayer can't reverse a vote, cast it twice, or cast it from outside.
 #[test]
 fn i_a_relayer_can_not_forge_or_double_a_vote() {
     let venture = Venture::of_the_story();
@@ -116,7 +116,7 @@ fn i_a_relayer_can_not_forge_or_double_a_vote() {
             by_group_account: true,
         })
     };
-    // the opposite, with the group's account, by itself and as a member would vote
+    // Try to cast the opposite vote from the group account, both as a signal and as a member's ballot.
     world
         .attempt(
             &venture.buddies_relayer,
@@ -135,16 +135,16 @@ fn i_a_relayer_can_not_forge_or_double_a_vote() {
     world
         .attempt(&venture.buddies_relayer, &buddies.address, &vote)
         .refused("holds no seat");
-    // a representative speaks and never votes
+    // A representative can propose but never vote.
     venture.joe.sends(committee, &vote).refused("holds no seat");
-    // from outside
+    // Try it from an outside contract.
     let stranger = world.puppet("a stranger");
     world
         .puppet_calls(&stranger, &committee.address, &opposite(&in_buddies))
         .refused("there is no link with");
-    // before it is decided
+    // Try it before the mirror is decided.
     in_oem.roll_up_by(&venture.oem_relayer).refused("undecided");
-    // twice
+    // Try it twice.
     in_buddies.roll_up_by(&venture.buddies_relayer).ok();
     let tally = joint.view().tally;
     let again = in_buddies.roll_up_by(&venture.buddies_relayer).outcome();
@@ -153,7 +153,7 @@ fn i_a_relayer_can_not_forge_or_double_a_vote() {
         upstream_vote(&joint, buddies),
         Some((signal(Signal::Yes), true))
     );
-    // the group next door can't speak for it either
+    // The other group's relayer can't act for this group either.
     venture.oem_votes(&in_oem, 0, 26);
     in_oem.roll_up_by(&venture.buddies_relayer).ok();
     assert_eq!(
@@ -163,7 +163,7 @@ fn i_a_relayer_can_not_forge_or_double_a_vote() {
     assert_eq!(joint.weights(), [1, 1, 0, 0]);
 }
 
-/// k) OEM is to be asked on day 3 only: too late, it stands as not asked.
+/// Variation k: OEM is asked only on day 3, which is too late, so it counts as not asked.
 #[test]
 fn k_a_group_that_was_not_asked_in_time_stands_as_not_asked() {
     let venture = Venture::of_the_story();
@@ -186,7 +186,7 @@ fn k_a_group_that_was_not_asked_in_time_stands_as_not_asked() {
         ),
         "{asks:?}"
     );
-    // the first half of the buffer of 4 days ends with day 2
+    // The first half of the four-day buffer ends on day 2.
     let day_2 = joint.view().opened_at + Seconds::days(2).0;
     assert_eq!(joint.view().ask_until, day_2);
     world.advance_to(day_2 + Seconds::days(1).0);
@@ -212,7 +212,7 @@ fn k_a_group_that_was_not_asked_in_time_stands_as_not_asked() {
     assert_eq!(venture.purses(), [500, 2_600, 300, 0]);
 }
 
-/// k) at the end of the half it is too late, one second before it is not.
+/// Variation k: asking fails at the exact midpoint of the buffer, and succeeds one second earlier.
 #[test]
 fn k_the_half_of_the_buffer_ends_at_its_instant() {
     let venture = Venture::of_the_story();
@@ -230,11 +230,11 @@ fn k_the_half_of_the_buffer_ends_at_its_instant() {
         .fan_out_to(&[buddies])
         .refused("the first half of the relay buffer ended");
     assert!(buddies.mirror(&joint).is_none());
-    // asked in the last second, the group still has its three days before the joint deadline
+    // A group asked in the last second still gets its three days before the joint deadline.
     assert!(oem.mirror_of(&joint).deadline() < joint.deadline());
 }
 
-/// k) nobody is asked.
+/// Variation k: nobody is asked.
 #[test]
 fn k_nobody_asked_is_no_quorum() {
     let venture = Venture::of_the_story();
@@ -247,7 +247,6 @@ fn k_nobody_asked_is_no_quorum() {
     assert_eq!(venture.purses(), [500, 2_600, 300, 0]);
 }
 
-/// Asking twice changes nothing.
 #[test]
 fn a_second_fan_out_changes_nothing() {
     let venture = Venture::of_the_story();
@@ -270,7 +269,7 @@ fn a_second_fan_out_changes_nothing() {
     );
 }
 
-/// l) Swim Buddies leave the committee mid-vote: their missing ballot is not cast, the base is unchanged.
+/// Variation l: Swim Buddies leave during the vote. They count as not cast, and the electorate is unchanged.
 #[test]
 fn l_a_group_that_leaves_mid_vote_counts_as_not_cast() {
     let venture = Venture::of_the_story();
@@ -313,7 +312,7 @@ fn l_a_group_that_leaves_mid_vote_counts_as_not_cast() {
         Outcome::Rejected,
         "one of two is no majority of all"
     );
-    // what they decide afterwards is told as moot and counts for nothing
+    // Their later decision is moot and doesn't count.
     venture.buddies_vote(&in_buddies, &[Choice::Yes; 4]);
     in_buddies.roll_up().ok();
     assert_eq!(in_buddies.rolled_up().1, Verdict::Moot);
@@ -323,7 +322,7 @@ fn l_a_group_that_leaves_mid_vote_counts_as_not_cast() {
     assert_eq!(venture.purses(), [500, 2_600, 300, 0]);
 }
 
-/// l) a ballot cast before leaving stands.
+/// Variation l: a ballot cast before leaving still counts.
 #[test]
 fn l_a_vote_cast_before_leaving_stands() {
     let venture = Venture::of_the_story();
@@ -351,7 +350,7 @@ fn l_a_vote_cast_before_leaving_stands() {
     assert_eq!(venture.purses(), [0, 2_600, 300, 500]);
 }
 
-/// A representative proposes for the group and can't take the group's proposal back as a person.
+/// A representative proposes for the group, and can't withdraw the proposal in their own name.
 #[test]
 fn a_representative_does_not_hold_the_groups_seat() {
     let venture = Venture::of_the_story();
@@ -377,7 +376,7 @@ fn a_representative_does_not_hold_the_groups_seat() {
     assert_eq!(joint.status(), Status::Open);
 }
 
-/// A group takes its joint proposal back; votes on it are told as superseded.
+/// Votes on a withdrawn joint proposal get the verdict "superseded".
 #[test]
 fn a_group_takes_back_what_it_proposed() {
     let venture = Venture::of_the_story();
@@ -400,7 +399,7 @@ fn a_group_takes_back_what_it_proposed() {
         };
         person.sends(group, &msg)
     };
-    // a member who represents nobody, and the group that did not propose it
+    // Neither an ordinary member nor the other group can withdraw it.
     withdraw(buddies, bob).refused("holds no seat");
     withdraw(oem, &venture.members[0]).refused("seat 1 is not a representative");
     withdraw(buddies, joe).ok();
@@ -420,7 +419,7 @@ fn a_group_takes_back_what_it_proposed() {
     assert_eq!(venture.purses(), [500, 2_600, 300, 0]);
 }
 
-/// What is decided can't be taken back, by the group that proposed it or any other.
+/// No group can withdraw a decided proposal, not even the proposer.
 #[test]
 fn a_group_takes_back_neither_what_is_decided_nor_anothers() {
     let venture = Venture::of_the_story();
@@ -449,7 +448,6 @@ fn a_group_takes_back_neither_what_is_decided_nor_anothers() {
     joe.sends(buddies, &msg).refused("is decided: passed");
 }
 
-/// A joint proposal that ended before: the vote is told as superseded.
 #[test]
 fn a_vote_on_a_proposal_that_ended_before_is_superseded() {
     let venture = Venture::of_the_story();
@@ -458,7 +456,7 @@ fn a_vote_on_a_proposal_that_ended_before_is_superseded() {
     let (in_oem, _) = venture.fans_out(&joint);
     venture.oem_votes(&in_oem, 0, 26);
     in_oem.roll_up().ok();
-    // decided: one of two said no
+    // One of the two groups said no, which decides the proposal.
     assert_eq!(joint.view().outcome, Outcome::Rejected);
     joint.moves_on().ok();
     let in_buddies = buddies.mirror_of(&joint);
@@ -471,7 +469,7 @@ fn a_vote_on_a_proposal_that_ended_before_is_superseded() {
     assert_eq!(joint.weights(), [0, 1, 0, 0]);
 }
 
-/// m) a stranger's contract asks OEM to open a mirror, or claims a seat for it.
+/// Variation m: a stranger's contract asks OEM to open a mirror, or claims to have given it a seat.
 #[test]
 fn m_strangers_can_neither_ask_nor_seat_a_group() {
     let venture = Venture::of_the_story();
@@ -493,7 +491,7 @@ fn m_strangers_can_neither_ask_nor_seat_a_group() {
     world
         .attempt(&venture.joe.address, &oem.address, &mirror)
         .refused("there is no link with");
-    // a link needs both sides: a stranger's word alone is stored nowhere
+    // A link needs both sides, so a stranger's handshake alone stores nothing.
     for sender in [LinkSide::Above, LinkSide::Below] {
         let link = ExecuteMsg::Link(Handshake {
             sender,
@@ -512,7 +510,8 @@ fn m_strangers_can_neither_ask_nor_seat_a_group() {
     assert_eq!(uplinks.len(), 1, "the committee alone");
 }
 
-/// m) a real group that seats OEM without asking it has an offered seat, without a vote, and can't ask it.
+/// Variation m: a real group admits OEM without its agreement. The seat is only an offer, has no vote and can't be
+/// asked.
 #[test]
 fn m_a_seat_without_consent_is_only_an_offer() {
     let venture = Venture::of_the_story();

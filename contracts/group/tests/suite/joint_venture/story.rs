@@ -1,9 +1,9 @@
-//! The story itself, with its figures.
+//! The main scenario, with its exact figures.
 
 use super::*;
 use folkmoot_rules::ProposalId;
 
-/// Two groups decide to found a joint one, give to it, and are linked.
+/// Two groups decide to found a joint group, contribute to it, and are linked.
 #[test]
 fn both_groups_join_and_give() {
     let venture = Venture::founded(Terms::of_the_story());
@@ -59,7 +59,6 @@ fn both_groups_join_and_give() {
     assert_eq!(committee.view().max_lead_time, Some(THREE_DAYS));
 }
 
-/// S1 as it is told.
 #[test]
 fn s1_two_groups_pay_for_their_barbecue() {
     let venture = Venture::of_the_story();
@@ -72,7 +71,7 @@ fn s1_two_groups_pay_for_their_barbecue() {
     } = &venture;
     let day_0 = world.now();
 
-    // 1. Joe, for Swim Buddies, opens Prop #1, 7 days
+    // Step 1: Joe opens proposal 1 for Swim Buddies, with a period of 7 days.
     let joint = venture.proposes_bbq();
     assert_eq!(joint.id, 1);
     assert_eq!(joint.deadline(), day_0 + Seconds::days(7).0);
@@ -82,7 +81,7 @@ fn s1_two_groups_pay_for_their_barbecue() {
     );
     assert_eq!((weight, seats), (2, 2));
 
-    // 2. a mirror in each group, 3 days, linked to Prop #1
+    // Step 2: each group opens a three-day mirror of proposal 1.
     let (in_oem, in_buddies) = venture.fans_out(&joint);
     for (mirror, seats) in [(&in_oem, 50), (&in_buddies, 4)] {
         let view = mirror.view();
@@ -96,7 +95,7 @@ fn s1_two_groups_pay_for_their_barbecue() {
         ));
     }
 
-    // 3. Swim Buddies: 75 %, decided before the deadline
+    // Step 3: Swim Buddies reach 75% before the deadline.
     venture.buddies_vote(&in_buddies, &[Choice::Yes, Choice::No, Choice::Yes]);
     assert_eq!(in_buddies.view().outcome, Outcome::Undecided);
     in_buddies.roll_up().refused("undecided");
@@ -104,14 +103,14 @@ fn s1_two_groups_pay_for_their_barbecue() {
     assert_eq!(in_buddies.weights(), [3, 1, 0, 0]);
     assert_eq!(in_buddies.view().outcome, Outcome::Passed);
 
-    // 4. rolled up when decided, by a transaction signed with the group's account
+    // Step 4: their group account rolls up the result as soon as it is decided.
     in_buddies.roll_up_by(&venture.buddies_relayer).ok();
     assert_eq!(
         upstream_vote(&joint, buddies),
         Some((signal(Signal::Yes), true))
     );
 
-    // 3. OEM: 24 yes and 16 no of 40 are 60 %, decided at the deadline on day 3
+    // Step 3 for OEM: 24 yes and 16 no is 60%, decided at the deadline on day 3.
     venture.oem_votes(&in_oem, 24, 16);
     assert_eq!(in_oem.weights(), [24, 16, 0, 0]);
     assert_eq!(in_oem.view().outcome, Outcome::Undecided);
@@ -124,7 +123,7 @@ fn s1_two_groups_pay_for_their_barbecue() {
         Some((signal(Signal::Yes), true))
     );
 
-    // 5. 2 of 2: the caterer is paid, once
+    // Step 5: both groups said yes, so the caterer is paid, once.
     assert_eq!(joint.weights(), [2, 0, 0, 0]);
     joint.executes();
     assert_eq!(joint.status(), Status::Executed);

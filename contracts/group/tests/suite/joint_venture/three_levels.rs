@@ -1,4 +1,4 @@
-//! g) the committee sits in a National Park Federation: three levels, signals carried through.
+//! Variation g: the committee joins a National Park Federation, so votes pass through three levels.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::Verdict;
@@ -8,7 +8,7 @@ use super::*;
 const SEVEN_DAYS: Seconds = Seconds::days(7);
 const ELEVEN_DAYS: Seconds = Seconds::days(11);
 
-/// The venture, its federation, and the other group in it.
+/// The venture, its federation, and the federation's other member group.
 struct Federated {
     venture: Venture,
     federation: Group,
@@ -39,7 +39,7 @@ fn federated() -> Federated {
         Action::appoint(seat),
     ];
     rangers.decides(&[&ranger], "Join the federation", join);
-    // the committee joins as it decides everything: by its groups
+    // The committee's member groups decide to join, as they decide everything.
     let join = vec![actions::join(&federation, SEVEN_DAYS)];
     let joint = venture.agrees("Join the federation", join);
     joint.executes();
@@ -77,7 +77,7 @@ fn g_signals_are_carried_through_three_levels() {
     let day_0 = trail.view().opened_at;
     assert_eq!(trail.deadline(), day_0 + ELEVEN_DAYS.0);
 
-    // down: the federation asks the committee, the committee its groups
+    // Fan-out: the federation asks the committee, and the committee asks its groups.
     trail.fan_out().ok();
     let in_committee = committee.mirror_of(&trail);
     assert_eq!(in_committee.deadline(), day_0 + SEVEN_DAYS.0);
@@ -91,7 +91,7 @@ fn g_signals_are_carried_through_three_levels() {
         assert_eq!(mirror.view().content_hash, trail.view().content_hash);
     }
 
-    // up: the members decide, each level by its own rule
+    // Roll-up: the members vote, and each level applies its own rule.
     ranger.votes(&rangers.mirror_of(&trail), Choice::Yes);
     rangers.mirror_of(&trail).roll_up().ok();
     venture.buddies_vote(
@@ -118,7 +118,7 @@ fn g_signals_are_carried_through_three_levels() {
     assert_eq!(trail.status(), Status::Executed);
 }
 
-/// A no at the bottom is a no at the top: one of two partners.
+/// A no from one of the two partners at the bottom becomes a no at the top.
 #[test]
 fn g_a_group_below_decides_for_the_committee_above() {
     let Federated {
@@ -143,14 +143,14 @@ fn g_a_group_below_decides_for_the_committee_above() {
     );
     venture.buddies_vote(&in_buddies, &[Choice::No; 4]);
     in_buddies.roll_up().ok();
-    // equal partners: the other can't make up for it, the committee's no is told at once
+    // The partners are equal, so the other can't outvote it, and the committee's no is rolled up immediately.
     assert_eq!(in_committee.view().outcome, Outcome::Rejected);
     in_committee.roll_up().ok();
     assert_eq!(
         upstream_vote(&trail, committee),
         Some((signal(Signal::No), false))
     );
-    // OEM's vote comes when the committee's mirror has ended
+    // OEM's vote arrives after the committee's mirror has ended.
     venture.oem_votes(&in_oem, 26, 0);
     in_oem.roll_up().ok();
     assert_eq!(
@@ -159,7 +159,7 @@ fn g_a_group_below_decides_for_the_committee_above() {
     );
 }
 
-/// Electorates are those of the block in which the first joint proposal of the chain opened, on every level.
+/// On every level, the electorate comes from the block in which the topmost proposal opened.
 #[test]
 fn g_electorates_are_of_the_first_opening_on_every_level() {
     let Federated {
@@ -179,7 +179,7 @@ fn g_electorates_are_of_the_first_opening_on_every_level() {
         ..
     } = &venture;
     let trail = ranger.proposes_upstream(&rangers, &federation, "Close the north trail", vec![]);
-    // somebody joins Swim Buddies after the federation's proposal opened and before they are asked
+    // Ann joins Swim Buddies after the federation's proposal opens but before they are asked.
     let ann = world.cosmos("Ann");
     buddies.decides(&[joe, sam, tony], "Ann", vec![actions::admit(ann.seat())]);
     trail.fan_out().ok();
@@ -193,7 +193,7 @@ fn g_electorates_are_of_the_first_opening_on_every_level() {
     assert_eq!(oem.mirror_of(&in_committee).view().electorate.seats, 50);
 }
 
-/// A circle of groups is impossible: upstream periods strictly grow going up.
+/// Groups can't form a cycle, because upstream periods must strictly increase with each level.
 #[test]
 fn g_a_circle_of_groups_is_impossible() {
     let Federated {
@@ -209,14 +209,14 @@ fn g_a_circle_of_groups_is_impossible() {
         ..
     } = &venture;
     let everybody = [joe, sam, tony];
-    // Swim Buddies would take the federation in: their three days can't hold its eleven
+    // Swim Buddies can't admit the federation, because its eleven days don't fit in their three.
     let seat = actions::admit(federation.seat_spec(ELEVEN_DAYS));
     buddies.can_not_do(
         &everybody,
         vec![seat],
         "3 d < internal 11 d + relay buffer 1 d",
     );
-    // with a lead time that would fit, the federation could not promise it
+    // The federation can't promise a lead time short enough to fit.
     let terms = charter()
         .decides(Rule::majority(), Seconds::days(12))
         .with(|charter| {
@@ -227,7 +227,7 @@ fn g_a_circle_of_groups_is_impossible() {
         vec![actions::amend(1, terms.spec())],
         "12 d is longer than the 3 d promised",
     );
-    // nor can a group sit in itself
+    // A group can't hold a seat in itself either.
     buddies.can_not_do(
         &everybody,
         vec![actions::admit(buddies.seat_spec(THREE_DAYS))],
@@ -240,7 +240,7 @@ fn g_a_circle_of_groups_is_impossible() {
     );
 }
 
-/// A mirror is decided by the charter that its group had when the first joint proposal opened, not by a later one.
+/// A mirror uses the charter that its group had when the topmost proposal opened.
 #[test]
 fn g_charters_are_of_the_first_opening_as_well() {
     let Federated {
@@ -272,7 +272,7 @@ fn g_charters_are_of_the_first_opening_as_well() {
     };
     let everybody = [joe, sam, tony];
     let passed = buddies.passes(&everybody, "Stricter", stricter(1));
-    // the charter changes in the very block in which the federation's proposal opens: the one of its start holds
+    // The charter changes in the block in which the federation's proposal opens, so the earlier one applies.
     let trail = world.in_one_block(|| {
         passed.executes();
         ranger.proposes_upstream(&rangers, &federation, "Close the north trail", vec![])
@@ -284,13 +284,13 @@ fn g_charters_are_of_the_first_opening_as_well() {
     in_committee.fan_out().ok();
     let mirror = buddies.mirror_of(&in_committee).view();
     assert_eq!(mirror.rule, Rule::three_quarters());
-    // asked directly, about what opens now, it is decided by the charter of now
+    // A mirror of a proposal that opens now uses the current charter.
     let joint = venture.proposes_bbq();
     joint.fan_out().ok();
     assert_eq!(buddies.mirror_of(&joint).view().rule, Rule::majority());
 }
 
-/// A group in which nobody voted when the first joint proposal opened can't be asked; the others can.
+/// A group that had no voters when the topmost proposal opened can't be asked. The others can.
 #[test]
 fn g_a_group_without_an_electorate_is_not_asked() {
     let Federated {
@@ -309,10 +309,10 @@ fn g_a_group_without_an_electorate_is_not_asked() {
         ranger.sends(&rangers, &leave).ok();
         trail.clone()
     });
-    // she was there at its opening: her group is asked, and stands without a ballot
+    // She was a member when the proposal opened, so her group is asked, and has no ballot.
     later.fan_out_to(&[&rangers]).ok();
     assert_eq!(rangers.mirror_of(&later).view().electorate.seats, 1);
-    // what the committee opens from now on finds nobody there
+    // The group has no voters for any proposal that opens from now on.
     let action = Action::ProposeUpstream {
         group: federation.address.to_string(),
         proposal: Box::new(crate::world::spec("Nobody is there", vec![])),
@@ -338,12 +338,12 @@ fn g_a_group_without_an_electorate_is_not_asked() {
         folkmoot_group::msg::AskState::Failed { .. }
     ));
     assert!(committee.mirror(&empty).is_some());
-    // it stays in the base and is not waited for once the asking is over
+    // It stays in the electorate, and isn't waited for once the time for asking is over.
     world.advance_to(empty.view().ask_until);
     assert_eq!(empty.weights(), [0, 0, 0, 1]);
 }
 
-/// The committee has 7 days for what the federation asks, and the relays 4: ten are one too few, eleven will do.
+/// The committee needs 7 days and relaying needs 4, so the federation's period must be at least 11.
 #[test]
 fn g_ten_days_are_too_short_for_seven_and_four() {
     let venture = Venture::of_the_story();
@@ -360,7 +360,7 @@ fn g_ten_days_are_too_short_for_seven_and_four() {
     founding.refused("10 d < internal 7 d + relay buffer 4 d");
 }
 
-/// On both levels a group is asked up to the last moment of half the buffer, and no later.
+/// On both levels, a group can be asked until the midpoint of the buffer and no later.
 #[test]
 fn g_the_last_moment_of_asking_is_the_same_on_two_levels() {
     let told = federated();

@@ -1,28 +1,28 @@
-//! Variations in what is voted and by which rules.
+//! Variations in the ballots and the rules.
 
 use folkmoot_group::charter::Basis;
 use folkmoot_rules::{ProposalId, QuorumMissed, ThresholdMissed, Translation};
 
 use super::*;
 
-/// One variation: who votes what by which terms, and what comes of it.
+/// One variation: its charters, its ballots and the expected result.
 struct Case {
     name: &'static str,
     terms: Terms,
-    /// Yes and no in OEM.
+    /// The number of yes and no votes in OEM.
     oem: (usize, usize),
-    /// Joe, Bob, Sam, Tony.
+    /// The choices of Joe, Bob, Sam and Tony.
     buddies: &'static [Choice],
-    /// OEM's and Swim Buddies' signals; none where a seat's weight is split.
+    /// The signals of OEM and Swim Buddies. `None` if the weight is split.
     signals: Option<[Signal; 2]>,
-    /// Yes, no, abstaining, not cast in the committee.
+    /// The committee's tally: yes, no, abstain and not cast.
     weights: [u128; 4],
     status: Status,
 }
 
 const YES: Choice = Choice::Yes;
 const NO: Choice = Choice::No;
-/// Joe, Bob, Sam, Tony in the story.
+/// The choices of Joe, Bob, Sam and Tony in the main scenario.
 const AS_TOLD: &[Choice] = &[YES, NO, YES, YES];
 
 #[test]
@@ -204,7 +204,7 @@ fn plays_out(case: Case) {
     assert_eq!(venture.purses(), purses, "{name}");
 }
 
-/// e) a joint period of 6 days does not leave the groups their 3 days and the relays their 4.
+/// Variation e: a six-day joint period doesn't leave three days for the groups and four for relaying.
 #[test]
 fn e_a_joint_period_too_short_for_its_groups_is_refused() {
     let venture = Venture::founded(Terms::of_the_story());
@@ -230,7 +230,7 @@ fn e_a_joint_period_too_short_for_its_groups_is_refused() {
     founding.refused("6 d < internal 3 d + relay buffer 4 d");
 }
 
-/// e) nor can a committee at work amend its charter to that.
+/// Variation e: an existing committee can't amend its charter to such a period either.
 #[test]
 fn e_a_charter_that_breaks_an_agreed_lead_time_is_refused() {
     let venture = Venture::of_the_story();
@@ -250,7 +250,7 @@ fn e_a_charter_that_breaks_an_agreed_lead_time_is_refused() {
     joe.tries_to_propose_upstream(buddies, committee, amend)
         .refused("6 d < internal 3 d + relay buffer 4 d");
     assert_eq!(committee.charter(), before);
-    // and a group may not take longer than it promised
+    // A member group can't take longer than it promised.
     let four_days = charter().upstream(Rule::three_quarters(), Seconds::days(4));
     let amend = vec![actions::amend(1, four_days.spec())];
     buddies.can_not_do(
@@ -260,7 +260,7 @@ fn e_a_charter_that_breaks_an_agreed_lead_time_is_refused() {
     );
 }
 
-/// j) the event is a disaster: all of the joint treasury is gone, the groups' own treasuries are untouched.
+/// Variation j: the event is a disaster and empties the joint treasury. The groups' own treasuries are untouched.
 #[test]
 fn j_a_joint_group_never_reaches_its_members_treasuries() {
     let venture = Venture::of_the_story();
@@ -270,14 +270,14 @@ fn j_a_joint_group_never_reaches_its_members_treasuries() {
         .executes();
     assert_eq!(venture.purses(), [0, 2_600, 300, 500]);
 
-    // the damages can't be paid: nothing moves, the reason is kept, and nobody else's purse is touched
+    // The damages can't be paid. Nothing moves, the reason is stored, and no other treasury is touched.
     let damages = venture.agrees("Damages", vec![actions::spend(&venture.caterer, 100)]);
     damages.executes();
     assert_eq!(damages.status(), Status::ExecutionFailed);
     assert!(damages.view().failure.is_some());
     assert_eq!(venture.purses(), [0, 2_600, 300, 500]);
 
-    // and a decision of the committee can't call its groups
+    // The committee can't call its member groups either.
     let reach = folkmoot_group::msg::ExecuteMsg::Execute {
         proposal: ProposalId(1),
     };

@@ -1,4 +1,4 @@
-//! What must hold whatever happened.
+//! The invariants that must hold after any sequence of steps.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use super::founding::{ALLOWANCE, ALLOWED_EVERY};
 use super::proposing::{is_linked, name_of, sent_by};
 use super::*;
 
-/// What is seen at least once.
+/// The states that the scenarios must reach at least once.
 pub(super) const REACHED: [&str; 12] = [
     "a second version",
     "blocked",
@@ -28,13 +28,13 @@ pub(super) const REACHED: [&str; 12] = [
 ];
 
 impl Lives {
-    /// Before the first step: what was decided to get this far is not part of the life.
+    /// Runs before the first step, so that the setup doesn't count towards coverage.
     pub(super) fn begin(&mut self) {
         self.check();
         self.tale.clear();
     }
 
-    /// After each step.
+    /// Checks the invariants after a step.
     pub(super) fn check(&mut self) {
         let had_a_house = self.linked;
         for group in 0..self.groups.len() {
@@ -45,7 +45,7 @@ impl Lives {
             }
         }
         self.linked = is_linked(&self.groups[CELL]);
-        // what a step executed has said so by now
+        // Any execution in this step has set the flag by now.
         let let_go = std::mem::take(&mut self.let_go);
         assert!(self.linked || !had_a_house || let_go, "a house vanished");
         self.check_payments();
@@ -53,7 +53,7 @@ impl Lives {
         self.check_offices();
     }
 
-    /// Nobody does anything any more: all ends, and nothing that had ended has changed.
+    /// Lets time pass with no messages, and checks that every proposal ends and that no ended one changes.
     pub(super) fn check_the_end(&mut self) {
         let before = self.told();
         self.world.advance(Seconds::days(400));
@@ -72,7 +72,7 @@ impl Lives {
         }
     }
 
-    /// All that is told of proposals whose ballots only seats can change.
+    /// Returns the views of the proposals whose ballots only seats can change.
     fn told(&self) -> Vec<(usize, ProposalView)> {
         let mut told = Vec::new();
         for group in 0..self.groups.len() {
@@ -86,7 +86,7 @@ impl Lives {
         told
     }
 
-    /// What was told before has come true by time alone.
+    /// Checks that the earlier views predicted what time alone has brought about.
     fn check_foretold(&self, before: &[(usize, ProposalView)]) {
         let now = self.world.moment();
         for (group, told) in before {
@@ -115,7 +115,7 @@ impl Lives {
         }
     }
 
-    /// What an execution did, once.
+    /// Checks the effects of an execution, once per proposal.
     fn check_deeds(&mut self, group: usize, view: &ProposalView) {
         if !view.parties.is_empty() {
             self.note("parties agreed");
@@ -127,7 +127,7 @@ impl Lives {
                 Action::Upgrade { code_id } if group == CELL => self.code = *code_id,
                 Action::EndReview { .. } => self.let_go = true,
                 Action::DismissHouse { .. } => {
-                    // whoever is left in a house has a say in it
+                    // A house can be dismissed only if it has no voters.
                     let electorate = self.groups[HOUSE].view().electorate;
                     assert!(!self.linked || electorate.seats == 0, "{electorate:?}");
                     self.let_go = true;
@@ -143,21 +143,21 @@ impl Lives {
         }
     }
 
-    /// The cell runs the code that it decided on last, and nobody else has moved it.
+    /// Checks that the cell runs the code that it last decided on.
     fn check_code(&self) {
         let address = &self.groups[CELL].address;
         let data = self.world.app(|app| app.contract_data(address)).unwrap();
         assert_eq!(data.code_id, self.code);
     }
 
-    /// The tally is its ballots, one a seat, whoever carried them; there is no more of them than of the electorate.
+    /// Checks that the tally is the sum of the ballots, one per seat, and doesn't exceed the electorate.
     fn check_ballots(&mut self, group: usize, view: &ProposalView) {
         let cast = view.tally.weight.answered();
         let whole = u128::from(view.electorate.weight) * folkmoot_rules::UNITS_PER_WEIGHT;
         assert!(cast <= whole, "more ballots than weight: {view:?}");
         assert!(view.tally.seats.answered() <= u128::from(view.electorate.seats));
         if group == UNION {
-            // seats that can't be asked any more are counted without a ballot
+            // Seats that can no longer be asked are counted without a ballot.
             return;
         }
         let ballots: Vec<BallotView> = self.groups[group].ask(&QueryMsg::Ballots {
@@ -176,7 +176,7 @@ impl Lives {
         }
     }
 
-    /// From its sunset on nothing of a group is open but its vote for a group above.
+    /// Checks that only mirrors stay open after a group's sunset.
     fn check_sunset(&mut self, group: usize, view: &ProposalView) {
         let over = self.sunset.is_some_and(|sunset| self.world.now() >= sunset);
         let ends = self.groups[CELL].charter().charter.sunset == self.sunset;
@@ -186,8 +186,8 @@ impl Lives {
         }
     }
 
-    /// What was executed had each of its reviews: silent for the whole window, or with a yes. What a house stopped is
-    /// stopped, and nobody takes the house away without its word.
+    /// Checks that an executed proposal passed each review, by approval or a full window without a veto. A vetoed
+    /// proposal must stay stopped, and the house can't be removed without its approval.
     fn check_reviews(&mut self, group: usize, view: &ProposalView) {
         let now = self.world.now();
         let executed = view.status == Status::Executed;
@@ -226,13 +226,13 @@ impl Lives {
             self.note(what);
         }
         if executed && group == CELL && self.unguarding.contains(&view.proposal) {
-            // an amended version does something else
+            // An amended version may have different actions.
             let acts = self.groups[CELL].proposal(view.proposal).content().actions;
             assert!(ratified || acts.is_empty(), "without a guard: {view:?}");
         }
     }
 
-    /// Each payment is made once, by an execution; no coin is made or lost.
+    /// Checks that each payment is made once, by an execution, and that no coin is created or lost.
     fn check_payments(&mut self) {
         let mut paid_now = 0;
         for payment in &self.payments {
@@ -259,11 +259,11 @@ impl Lives {
         assert_eq!(of(&self.shop), self.sent);
         let held = in_groups + paid + of(&self.soup) + of(&self.heir) + of(&self.shop);
         assert_eq!(held, self.minted);
-        // the parts of each treasury are the whole
+        // `funds` asserts that each treasury's parts add up to its balance.
         for group in &self.groups {
             let _ = group.funds();
         }
-        // two periods may touch, and no more than two
+        // A span of one period can overlap at most two allowance periods.
         for (from, _) in &self.allowed {
             let until = ALLOWED_EVERY.after(*from);
             let within = self
@@ -277,7 +277,7 @@ impl Lives {
         assert_eq!(spent, of(&self.soup));
     }
 
-    /// Offices are held by seats that are there, no more of them than there are places.
+    /// Checks that office holders have live seats, and don't exceed the number of places.
     fn check_offices(&self) {
         let cell = &self.groups[CELL];
         for held in cell.roles() {

@@ -1,4 +1,4 @@
-//! Founding and linking everybody.
+//! Founds and links the groups.
 
 use folkmoot_group::action::{Action, ActionKind};
 use folkmoot_group::charter::{Covers, Delegating, Round};
@@ -11,15 +11,15 @@ use crate::world::{CharterBuilder, actions, charter, money};
 
 const DAY: Seconds = Seconds::days(1);
 const TWO_DAYS: Seconds = Seconds::days(2);
-/// How long the house may stop a budget, or ratify a document of a cell without a sunset.
+/// How long the house has to veto a budget, or to ratify a document of a cell without a sunset.
 pub(super) const WINDOW: Seconds = Seconds::days(6);
-/// A seat without a vote may spend so much in so long.
+/// How much the role can spend without a vote in each `ALLOWED_EVERY`.
 pub(super) const ALLOWANCE: u128 = 10;
 pub(super) const ALLOWED_EVERY: Seconds = Seconds::days(5);
-/// A spend above this passes the house.
+/// The house reviews any spend above this amount.
 pub(super) const BAR: u128 = 50;
 
-/// The cell's charter before it has a house: consent, unless it is about a budget or a document.
+/// The cell's charter without a house. It decides by consent, except on budgets and documents.
 pub(super) fn bare(sunset: Option<u64>, heir: &Addr) -> CharterBuilder {
     let circle = Round {
         resolving: Some(Resolving {
@@ -64,14 +64,15 @@ pub(super) fn guarded(sunset: Option<u64>, heir: &Addr, house: &Group) -> Charte
     let stops = refer(house, ReviewMode::Optimistic, WINDOW);
     let charter = bare(sunset, heir).then("budget", stops);
     match sunset {
-        // whose stages are all optimistic is guarded no less
+        // A charter with only optimistic stages is guarded just the same.
         Some(_) => charter,
         None => charter.then("state", refer(house, ReviewMode::Ratify, WINDOW)),
     }
 }
 
 impl Lives {
-    /// People 0 to 3 are the cell, 3 to 5 its house, 6 and 7 the sister; the first of each group speaks for it.
+    /// People 0 to 3 are the cell, 3 to 5 its house, and 6 and 7 the sister group. The first in each group is its
+    /// representative.
     pub(super) fn founded(ends: bool) -> Self {
         let world = World::new().without_dumps();
         let people = world.crowd("person", 8);

@@ -1,4 +1,4 @@
-//! What is proposed in the cell, in its house and in the union.
+//! The random proposals in the cell, its house and the union.
 
 use std::collections::BTreeSet;
 
@@ -17,14 +17,14 @@ use crate::world::houses::{appoint_house, become_house, dismiss_house, end_revie
 use crate::world::roles::{appoint, release, teach};
 use crate::world::{DENOM, Proposal, PuppetMsg, actions, charter, money, open_cycle, spec, units};
 
-/// How many ideas the cell has.
+/// The number of different proposals that the cell can make.
 const IDEAS: u8 = 30;
-/// Who comes and who goes is played by `machine`; here the groups keep their seats, but for those that give them up.
+/// `machine` covers membership changes. Here seats change only when their holders leave.
 const PLAYED_BY_MACHINE: [&str; 5] = ["admit_seat", "change_seat", "join", "leave", "remove_seat"];
 /// The people in these stories keep their keys. `recovery` tests these actions.
 const ABOUT_KEYS: [&str; 2] = ["recover_seat", "settle_recovery"];
 
-/// The name that an action has in messages.
+/// Returns an action's name in JSON.
 pub(super) fn name_of(action: &Action) -> String {
     match serde_json::to_value(action) {
         Ok(serde_json::Value::Object(named)) => named.keys().cloned().collect(),
@@ -32,7 +32,7 @@ pub(super) fn name_of(action: &Action) -> String {
     }
 }
 
-/// What of all that a proposal can do is to be executed in some life.
+/// Returns the actions that at least one scenario must execute.
 pub(super) fn to_be_done() -> BTreeSet<String> {
     let schema = serde_json::to_value(schema_for!(Action)).unwrap();
     let kinds = schema["oneOf"].as_array().unwrap();
@@ -48,7 +48,7 @@ pub(super) fn to_be_done() -> BTreeSet<String> {
 }
 
 impl Lives {
-    /// Somebody of the cell has an idea.
+    /// Opens a random proposal in the cell.
     pub(super) fn propose(&mut self, who: &Person, which: u8, how: u8) -> Option<Proposal> {
         let cell = self.groups[CELL].clone();
         let guarded = is_guarded(&cell);
@@ -132,7 +132,7 @@ impl Lives {
                 proposal: ProposalId(cell.view().proposals.saturating_sub(u64::from(how % 4))),
             }],
             16 | 17 => {
-                // nobody links with a code that no charter trusts
+                // Other groups won't link with code that their charters don't trust.
                 let code_id = match how.is_multiple_of(7) {
                     true => self.codes[1],
                     false => self.world.store_group_code(crate::world::CODE),
@@ -177,7 +177,7 @@ impl Lives {
         }
     }
 
-    /// Something is proposed in the cell, and nobody and no house has anything against it.
+    /// Opens a proposal in the cell that no member or house opposes.
     pub(super) fn decide(&mut self, who: u8, which: u8, how: u8) {
         let who = self.people[usize::from(who % 4)].clone();
         let Some(proposal) = self.propose(&who, which, how) else {
@@ -203,7 +203,7 @@ impl Lives {
         self.tried(Some(told), "executed by somebody");
     }
 
-    /// The house agrees on whether it looks at the cell's decisions.
+    /// Has the house decide whether to review the cell.
     pub(super) fn decide_in_house(&mut self, which: u8, how: u8) {
         let (cell, house) = (self.groups[CELL].clone(), self.groups[HOUSE].clone());
         let act = match which % 7 {
@@ -235,7 +235,7 @@ impl Lives {
         let ends_at = Seconds::days(u32::from(which % 5) + 8).after(self.world.now());
         let (actions, parties) = match which % 6 {
             0 | 3 => (deal, parties),
-            // what belongs to all is not for parties to spend
+            // Parties can't spend the whole group's money.
             1 => (spend, parties),
             2 => (spend, vec![]),
             _ => (vec![open_cycle(ends_at)], vec![]),
@@ -261,7 +261,7 @@ impl Lives {
         }
     }
 
-    /// An account that nobody else pays.
+    /// Returns a fresh account that nobody else pays.
     fn payee(&self) -> Addr {
         let number = self.payments.len();
         self.world.account(&format!("payee {number}"))
@@ -277,7 +277,7 @@ impl Lives {
     }
 }
 
-/// Whether an action could do without the house.
+/// Whether an action could remove the house's guard.
 fn weakens(action: &Action) -> bool {
     match action {
         Action::AmendCharter { charter, .. } => !names_a_house(charter),
@@ -286,7 +286,7 @@ fn weakens(action: &Action) -> bool {
     }
 }
 
-/// Whom an action pays, and how much.
+/// Returns an action's payee and amount.
 fn payment(action: &Action) -> Option<(Addr, u128)> {
     let Action::Spend { to, amount, .. } = action else {
         return None;
@@ -294,7 +294,7 @@ fn payment(action: &Action) -> Option<(Addr, u128)> {
     Some((Addr::unchecked(to), in_units(amount)))
 }
 
-/// What leaves a group's treasury by its own decision, and counts as spent.
+/// Returns the amount that these actions count as spending.
 fn spent_by(actions: &[Action]) -> u128 {
     let spent = actions.iter().map(|action| match action {
         Action::Spend { amount, .. }
@@ -306,7 +306,7 @@ fn spent_by(actions: &[Action]) -> u128 {
     spent.sum()
 }
 
-/// How much is sent along with calls.
+/// Returns the amount attached to call actions.
 pub(super) fn sent_by(actions: &[Action]) -> u128 {
     let sent = actions.iter().map(|action| match action {
         Action::Call { funds, .. } => in_units(funds),
@@ -328,13 +328,13 @@ fn names_a_house(charter: &folkmoot_group::charter::CharterSpec) -> bool {
     stages.any(|stage| matches!(stage, Stage::Refer(_)))
 }
 
-/// Whether a house's link stands.
+/// Whether the group is linked with a house.
 pub(super) fn is_linked(group: &Group) -> bool {
     let mut houses = group.houses().into_iter();
     houses.any(|house| house.state == LinkState::Linked)
 }
 
-/// Whether a house, whose link stands, looks at something by the charter in force.
+/// Whether the group has a linked house that its current charter names.
 fn is_guarded(group: &Group) -> bool {
     is_linked(group) && names_a_house(&group.charter().charter)
 }

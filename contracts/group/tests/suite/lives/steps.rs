@@ -1,4 +1,4 @@
-//! What somebody tries next. Numbers are taken modulo what there is; most attempts are refused, and that is fine.
+//! The random steps. Numbers are taken modulo the available options. Most attempts are rejected, which is expected.
 
 use folkmoot_group::action::Ground;
 use folkmoot_group::msg::{Claimant, ExecuteMsg, HouseSays, Resolution};
@@ -10,7 +10,7 @@ use super::*;
 use crate::world::houses::veto;
 use crate::world::{Attempt, Proposal, spec};
 
-/// What somebody does.
+/// The kind of a step.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Deed {
     Propose,
@@ -44,7 +44,7 @@ pub(super) enum Deed {
     Wait,
 }
 
-/// One thing that somebody tries.
+/// One attempted action.
 #[derive(Clone, Debug)]
 pub(super) struct Step {
     deed: Deed,
@@ -53,7 +53,7 @@ pub(super) struct Step {
     how: u8,
 }
 
-/// What happens at least once.
+/// The events that the scenarios must reach at least once.
 pub(super) const REACHED: [&str; 17] = [
     "amended",
     "blocked by somebody",
@@ -128,7 +128,7 @@ impl Lives {
         let choice = choices[usize::from(step.how) % choices.len()];
         match step.deed {
             Deed::Propose => {
-                // mostly somebody who may
+                // Usually pick somebody who is allowed to propose.
                 let who = self.people[usize::from(step.who % 5)].clone();
                 self.propose(&who, step.which, step.how);
             }
@@ -201,7 +201,7 @@ impl Lives {
             Deed::Spend => self.spend(&who, step.how),
             Deed::Delegate => self.delegate(step.who, step.which, step.how),
             Deed::Leave => {
-                // not often: a group without anybody does nothing any more
+                // Leave rarely, because an empty group can't do anything.
                 if step.how.is_multiple_of(4) {
                     let group = &self.groups[usize::from(step.which) % UNION];
                     let told = who.leaves(group);
@@ -229,7 +229,7 @@ impl Lives {
         went
     }
 
-    /// One of the group's last proposals.
+    /// Picks one of the group's recent proposals.
     pub(super) fn recent(&self, group: usize, which: u8) -> Option<Proposal> {
         self.recent_of(group, u64::from(which % 4))
     }
@@ -240,14 +240,14 @@ impl Lives {
         Some(self.groups[group].proposal(id))
     }
 
-    /// One that a house looks at, if there is one.
+    /// Picks a proposal that is under review, if there is one.
     pub(super) fn looked_at(&self, which: u8) -> Option<Proposal> {
         let last = (0..8).filter_map(|back| self.recent_of(CELL, back));
         let mut referred = last.filter(|one| matches!(one.status(), Status::Referred { .. }));
         referred.next().or_else(|| self.recent(CELL, which))
     }
 
-    /// One of anybody's.
+    /// Picks a recent proposal of any group.
     fn any(&self, step: &Step) -> Option<Proposal> {
         let group = [CELL, CELL, HOUSE, UNION][usize::from(step.how % 4)];
         self.recent(group, step.which)
@@ -265,7 +265,7 @@ impl Lives {
         }
     }
 
-    /// All who can, say yes; or all but one, who says no.
+    /// Has everybody vote yes, or everybody except one who votes no.
     fn everybody(&mut self, which: u8, how: u8) {
         let group = [CELL, CELL, HOUSE, SISTER][usize::from(how % 4)];
         let Some(proposal) = self.recent(group, which) else {
@@ -286,7 +286,7 @@ impl Lives {
         }
     }
 
-    /// The cell agrees, but for somebody at times, and what it agreed to is referred.
+    /// Has the cell agree, sometimes with one dissenter, and refers the result.
     fn carry(&mut self, which: u8, how: u8) {
         let Some(proposal) = self.recent(CELL, which) else {
             return;
@@ -329,7 +329,7 @@ impl Lives {
         }
     }
 
-    /// One proposal, or whatever may be executed.
+    /// Executes one proposal, or all that can be executed.
     fn execute(&mut self, step: &Step) {
         if step.how.is_multiple_of(2) {
             let told = self.any(step).map(|one| one.execution());
@@ -345,7 +345,7 @@ impl Lives {
         }
     }
 
-    /// The groups of the union are asked, and answer; what they agree to is done.
+    /// Asks the union's groups, has them vote, and executes the result.
     fn join(&mut self, which: u8, how: u8) {
         let Some(joint) = self.recent(UNION, which) else {
             return;
@@ -365,7 +365,7 @@ impl Lives {
         self.tried(Some(told), "executed by somebody");
     }
 
-    /// The house answers what it was asked last.
+    /// Has the house answer a recent request.
     fn answer(&mut self, which: u8, how: u8) {
         let Some(asked) = self.recent(HOUSE, which) else {
             return;
@@ -402,7 +402,7 @@ impl Lives {
         }
     }
 
-    /// Nobody speaks for a house, a group above or the group itself but their contracts.
+    /// Tries to forge messages that only a house, a parent group or the group itself can send.
     fn forge(&mut self, who: &Person, which: u8, how: u8) {
         let cell = self.groups[CELL].clone();
         let Some(one) = self.recent(CELL, which) else {
@@ -458,7 +458,7 @@ impl Lives {
         }
     }
 
-    /// Somebody of the cell lets another speak, who has something to say at times; or no longer.
+    /// Makes or ends a delegation in the cell. The delegate sometimes votes.
     fn delegate(&mut self, who: u8, which: u8, how: u8) {
         let cell = self.groups[CELL].clone();
         let days = u32::from(how % 16);
@@ -480,7 +480,7 @@ impl Lives {
         }
     }
 
-    /// Whoever is bursar spends; others try.
+    /// Has the bursar spend from the allowance. Others try too.
     fn spend(&mut self, who: &Person, how: u8) {
         let cell = self.groups[CELL].clone();
         let amount = u128::from(how) % (ALLOWANCE + 2) + 1;

@@ -1,4 +1,4 @@
-//! Moving on, executing, withdrawing, leaving, giving, and what strangers try.
+//! Steps that advance, execute or withdraw proposals, leave, give coins, or come from strangers.
 
 use folkmoot_group::msg::*;
 use folkmoot_rules::{Choice, Ended, Outcome, Status};
@@ -44,7 +44,7 @@ impl Play {
         if !self.agree("tried to execute", told, expected) {
             return;
         }
-        // the record says executed before the first act, so that no act can reach it
+        // The proposal is marked as executed before its first action, so that no action can affect it.
         let before = self.model.clone();
         moved.ended = Some(Ended::Executed);
         let acts = moved.acts.clone();
@@ -96,7 +96,7 @@ impl Play {
         }
     }
 
-    /// Somebody leaves: nobody and nothing keeps them.
+    /// Has somebody leave, which nothing can prevent.
     pub fn leave(&mut self, group: GroupIndex, person: usize) {
         let height = self.world.height();
         let seat = self.model.groups[group].seat_of(Who::Person(person));
@@ -118,7 +118,7 @@ impl Play {
         }
     }
 
-    /// Somebody gives to a group, or just sends it coins.
+    /// Contributes to a group, or just sends it coins.
     pub fn give(&mut self, group: GroupIndex, amount: u128) {
         let donor = self.world.account("a donor");
         self.world.mint(&donor, amount);
@@ -136,7 +136,7 @@ impl Play {
         self.count("given");
     }
 
-    /// Somebody outside tries what only the group, or a linked one, may do.
+    /// Has an outsider try a message that only the group or a linked group may send.
     pub fn stranger(&mut self, group: GroupIndex, id: ProposalId, what: u8) {
         let ballot = folkmoot_rules::UpstreamBallot::Signal(folkmoot_rules::Signal::Yes);
         let signal = SignalSpec {
@@ -169,7 +169,7 @@ impl Play {
                 proposal: spec("From outside", vec![]),
             },
         };
-        // a group's own relayer is a stranger to all of this as well
+        // A group's own relayer has no more rights here than a stranger.
         let sender = if what.is_multiple_of(2) {
             self.account(group)
         } else {

@@ -1,4 +1,4 @@
-//! Ballots: by transaction, by signature, twice, and of seats that left.
+//! Steps that cast ballots by transaction or signature, replay them, or count departed seats.
 
 use folkmoot_group::msg::*;
 use folkmoot_rules::{Choice, Status};
@@ -7,7 +7,7 @@ use super::model::{GroupIndex, Refusal, Who};
 use super::play::Play;
 
 impl Play {
-    /// Somebody votes, each with their own kind of wallet.
+    /// Casts a person's vote with their own kind of wallet.
     pub fn vote(&mut self, group: GroupIndex, id: ProposalId, person: usize, choice: Choice) {
         let now = self.world.now();
         let Some(decision) = self.decision(group, id) else {
@@ -72,7 +72,7 @@ impl Play {
         taken
     }
 
-    /// A ballot that was taken is carried once more, and refused.
+    /// Submits an accepted ballot again, which must be rejected.
     pub fn replay(&mut self, which: usize) {
         let Some((group, id, ballot)) = self.taken.get(which).cloned() else {
             return;
@@ -91,7 +91,7 @@ impl Play {
         self.count("replayed");
     }
 
-    /// A seat that left is counted as not cast.
+    /// Counts a departed seat as not cast.
     pub fn count_absent(&mut self, group: GroupIndex, id: ProposalId, seat: SeatId) {
         let now = self.world.now();
         let Some(decision) = self.decision(group, id) else {

@@ -1,4 +1,4 @@
-//! The invariants of the domain, each asked of the real contract and answered by the model.
+//! The domain invariants, each checked by comparing the real contract with the model.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +10,7 @@ use super::model::{Decision, From, GroupIndex, Votes, Who};
 use super::play::Play;
 
 impl Play {
-    /// What holds of a proposal at any time.
+    /// Checks the invariants of one proposal.
     pub fn check_decision(&self, group: GroupIndex, id: ProposalId) {
         let Some(decision) = self.decision(group, id) else {
             return;
@@ -18,7 +18,7 @@ impl Play {
         let now = self.world.now();
         let view = self.proposal(group, id).view();
         let at = format!("proposal {id} of group {group}: {decision:?}");
-        // no change of content, no bar moved by a later charter
+        // The content never changes, and a later charter doesn't change the rule.
         let (hash, title, _) = &decision.content;
         assert_eq!(
             (view.content_hash.as_slice(), &view.title, view.version),
@@ -44,7 +44,7 @@ impl Play {
             (decision.opened_at, decision.ask_until),
             "{at}"
         );
-        // no weight counted that was not there at the opening
+        // Only weight that existed at the opening counts.
         assert_eq!(view.electorate, total(&decision.electorate), "{at}");
         let asked = decision
             .asked
@@ -52,7 +52,7 @@ impl Play {
             .map(|seat| (*seat, (decision.groups[seat], true)))
             .collect();
         assert_eq!(view.asked, total(&asked), "{at}");
-        // no vote twice, none after the deadline: the tally is that of the ballots that were taken
+        // The tally matches the accepted ballots, so no vote counts twice or after the deadline.
         if !decision.is_withdrawn() {
             let sums = count::tally(decision, now);
             let told = [view.tally.weight, view.tally.seats];
@@ -90,7 +90,7 @@ impl Play {
         assert_eq!(*told, expected, "{at}");
     }
 
-    /// The ballots, weights and content of a proposal, one by one.
+    /// Checks a proposal's ballots, weights and content, one by one.
     pub fn check_ballots(&self, group: GroupIndex, id: ProposalId) {
         let decision = self.decision(group, id).unwrap();
         let proposal = self.proposal(group, id);
@@ -125,7 +125,8 @@ impl Play {
         assert_eq!(told, expected, "ballots of proposal {id} of group {group}");
     }
 
-    /// No coins move but by decisions, so a joint group never reaches its members' treasuries; none are made or lost.
+    /// Checks that coins move only by decisions and are never created or lost, so a joint group can't reach its
+    /// members' treasuries.
     pub fn check_coins(&self) {
         let mut held = 0;
         for (index, (model, group)) in self.model.groups.iter().zip(&self.groups).enumerate() {
@@ -140,7 +141,7 @@ impl Play {
         assert_eq!(held + self.model.paid_out, self.minted);
     }
 
-    /// What holds of all groups at any time.
+    /// Checks the invariants of all groups.
     pub fn check_groups(&self) {
         self.check_coins();
         for (index, (model, group)) in self.model.groups.iter().zip(&self.groups).enumerate() {
@@ -168,7 +169,7 @@ impl Play {
         }
     }
 
-    /// Links have two sides that both decided, and make no circle.
+    /// Checks that both sides decided on each link, and that the links form no cycle.
     pub fn check_links(&self) {
         let mut above: Vec<BTreeSet<GroupIndex>> = vec![];
         for (index, (model, group)) in self.model.groups.iter().zip(&self.groups).enumerate() {
@@ -233,7 +234,7 @@ impl Play {
         }
     }
 
-    /// Everything, one by one.
+    /// Runs every check.
     pub fn check_all(&self) {
         self.check_groups();
         self.check_links();
@@ -247,7 +248,7 @@ impl Play {
         }
     }
 
-    /// Time passes over everything: every proposal has ended, every mirror has its vote recorded, nobody is kept.
+    /// Lets time pass, and checks that every proposal ends, every mirror's vote is recorded and every member can leave.
     pub fn ends_well(&mut self) {
         self.world.advance(Seconds::days(60));
         let now = self.world.now();

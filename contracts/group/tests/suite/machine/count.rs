@@ -1,4 +1,4 @@
-//! Counting by the book: sums over all ballots, outcomes over completions, shares by hand.
+//! The model's naive counting: it sums all ballots, enumerates completions, and divides shares unit by unit.
 
 use folkmoot_group::msg::{Cast, SeatId};
 use folkmoot_rules::{
@@ -10,7 +10,7 @@ use super::model::Decision;
 
 const UNIT: u128 = 1_000_000;
 
-/// Yes, no, abstaining, not cast: in units of weight, and in seats.
+/// Yes, no, abstain and not cast, by weight and by seats.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Sums {
     pub weight: [u128; 4],
@@ -58,7 +58,7 @@ fn signal_of(choice: Choice) -> Signal {
     }
 }
 
-/// Largest remainder, unit by unit; equal remainders go to not cast, abstain, no, yes in this order.
+/// Divides by largest remainder, one unit at a time. Ties go to not cast, abstain, no and yes, in that order.
 fn divided(shares: &Shares, whole: u128) -> [u128; 4] {
     let parts = [shares.yes, shares.no, shares.abstain, shares.not_cast];
     let mut floors = parts.map(|part| part * whole / shares.of);
@@ -71,7 +71,7 @@ fn divided(shares: &Shares, whole: u128) -> [u128; 4] {
     floors
 }
 
-/// The ballots of a decision as they count now; group seats that can't be asked any more are not cast.
+/// Sums a decision's ballots. Group seats that can no longer be asked count as not cast.
 pub fn tally(decision: &Decision, now: u64) -> Sums {
     let mut sums = Sums::default();
     for (seat, (cast, _)) in &decision.ballots {
@@ -97,7 +97,7 @@ pub fn tally(decision: &Decision, now: u64) -> Sums {
     sums
 }
 
-/// Group seats that were not asked in time, once that time is over; what was decided before stays as it was.
+/// Returns the group seats that weren't asked in time, unless the proposal was decided before that deadline.
 fn unasked(decision: &Decision, now: u64) -> Vec<SeatId> {
     let counted_at = decision.moved.map_or(now, |(at, _)| at);
     if counted_at < decision.ask_until {
@@ -111,7 +111,7 @@ fn unasked(decision: &Decision, now: u64) -> Vec<SeatId> {
         .collect()
 }
 
-/// Seats that may still say something.
+/// Returns the seats that can still vote.
 fn silent(decision: &Decision, now: u64) -> Vec<SeatId> {
     let unasked = unasked(decision, now);
     let voiceless = |seat: &SeatId| decision.ballots.contains_key(seat) || unasked.contains(seat);
@@ -123,7 +123,7 @@ fn silent(decision: &Decision, now: u64) -> Vec<SeatId> {
         .collect()
 }
 
-/// The outcome if nobody said anything more.
+/// Returns the outcome if nobody else votes.
 pub fn outcome(decision: &Decision, now: u64) -> Outcome {
     decided(decision, &tally(decision, now))
 }
@@ -175,11 +175,11 @@ fn decided(decision: &Decision, sums: &Sums) -> Outcome {
     }
 }
 
-/// What every completion comes to, if it is the same.
+/// Returns the outcome that every completion shares, if there is one.
 pub fn early(decision: &Decision, now: u64) -> Outcome {
     let silent = silent(decision, now);
     let base = tally(decision, now);
-    // up to three silent seats: all completions; more: all of one mind, which bound the others
+    // With up to three silent seats, try all completions. With more, try the unanimous ones, which bound the rest.
     let completions: Vec<Vec<usize>> = if silent.len() <= 3 {
         let count = 4_usize.pow(u32::try_from(silent.len()).unwrap());
         (0..count)
@@ -209,7 +209,7 @@ pub fn early(decision: &Decision, now: u64) -> Outcome {
     }
 }
 
-/// What a mirror says above, once it is final; none before.
+/// Returns a mirror's vote in the parent group, or `None` until it is final.
 pub fn upstream(decision: &Decision, now: u64) -> Option<UpstreamBallot> {
     let sums = tally(decision, now);
     let over = decision.moved.is_some() || now >= decision.deadline();

@@ -1,4 +1,4 @@
-//! A slow model of groups: everything is kept, nothing is added up, every question is answered from the whole history.
+//! A slow model of groups. It keeps no running totals, and computes every answer from the full history.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,18 +11,18 @@ use folkmoot_rules::{Ended, Outcome, Seconds, Status, Translation, UpstreamBallo
 
 use super::count;
 
-/// The place of a group in the model.
+/// A group's index in the model.
 pub type GroupIndex = usize;
-/// Why something does not go.
+/// The reason why a step is rejected.
 pub type Refusal = &'static str;
-/// Who decides: what each voting seat weighs, and whether a group sits in it.
+/// An electorate: each voting seat's weight, and whether it is a group seat.
 pub type Votes = BTreeMap<SeatId, (u64, bool)>;
 
 /// All groups and all coins.
 #[derive(Clone, Default)]
 pub struct Model {
     pub groups: Vec<GroupModel>,
-    /// What all groups together paid out of the world of groups.
+    /// The total that all groups have paid to outside accounts.
     pub paid_out: u128,
 }
 
@@ -56,9 +56,9 @@ pub struct GroupModel {
     pub level: u8,
     pub seats: Vec<SeatModel>,
     pub uplinks: BTreeMap<GroupIndex, Uplink>,
-    /// Each with the height in which it was decided.
+    /// Each charter, with the height at which it was adopted.
     pub charters: Vec<(Height, CharterSpec)>,
-    /// Who weighed what at the end of which block, where that changed.
+    /// The seat weights at the end of each block in which they changed.
     pub history: Vec<(Height, Votes)>,
     pub decisions: Vec<Decision>,
     pub mirrors: BTreeMap<(GroupIndex, ProposalId), ProposalId>,
@@ -66,7 +66,7 @@ pub struct GroupModel {
     pub balance: u128,
 }
 
-/// What a proposal does.
+/// An action of a proposal.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Act {
     Spend(u128),
@@ -107,11 +107,11 @@ pub struct Decision {
     pub window: Seconds,
     pub opened_at: u64,
     pub ask_until: u64,
-    /// Electorates are of this block's start, here and in every mirror of it.
+    /// The start of this block fixes the electorate, here and in every mirror.
     pub origin_height: Height,
     pub kind: ElectorateKind,
     pub electorate: Votes,
-    /// All group seats, whichever kind decides.
+    /// All group seats, regardless of the kind of electorate.
     pub groups: BTreeMap<SeatId, u64>,
     pub ballots: BTreeMap<SeatId, (Cast, u32)>,
     pub asked: BTreeSet<SeatId>,
@@ -120,7 +120,7 @@ pub struct Decision {
     pub failed: u32,
     pub rolled: Option<(UpstreamBallot, Verdict)>,
     pub acts: Vec<Act>,
-    /// Hash, title and content as they were at the opening.
+    /// The hash, title and content at the time of opening.
     pub content: (Vec<u8>, String, ContentView),
 }
 
@@ -168,7 +168,7 @@ impl GroupModel {
             .get(usize::try_from(id.0).unwrap().checked_sub(1)?)
     }
 
-    /// Whether a seat was one and is none any more.
+    /// Whether a seat existed and has ended.
     pub fn is_gone(&self, id: SeatId) -> bool {
         let index = usize::try_from(id.0).unwrap().checked_sub(1);
         index
@@ -189,7 +189,7 @@ impl GroupModel {
         }
     }
 
-    /// Numbers and seats that are held.
+    /// Returns the seats that have not ended, with their ids.
     pub fn live(&self) -> impl Iterator<Item = (SeatId, &SeatModel)> {
         let numbered = self.seats.iter().enumerate();
         numbered
@@ -211,25 +211,25 @@ impl GroupModel {
         weighed.filter(|(_, (weight, _))| *weight > 0).collect()
     }
 
-    /// Members: core seats, a group's once it has joined.
+    /// Counts the core seats. A group seat counts once the group has joined.
     pub fn core_seats(&self) -> u64 {
         let member =
             |seat: &SeatModel| seat.standing == Standing::Core && (seat.linked || !seat.is_group());
         u64::try_from(self.live().filter(|(_, seat)| member(seat)).count()).unwrap()
     }
 
-    /// Who weighed what at the start of a block.
+    /// Returns the seat weights at the start of a block.
     pub fn electorate_at(&self, height: Height) -> Votes {
         let before = self.history.iter().rev().find(|(at, _)| *at < height);
         before.map(|(_, votes)| votes.clone()).unwrap_or_default()
     }
 
-    /// The charter in force at the start of a block.
+    /// Returns the index of the charter in force at the start of a block.
     pub fn charter_at(&self, height: Height) -> Option<usize> {
         self.charters.iter().rposition(|(since, _)| *since < height)
     }
 
-    /// Writes down what has changed in this block.
+    /// Records the weights at the end of this block.
     pub fn settle(&mut self, height: Height) {
         let now = self.weights();
         match self.history.last_mut() {
@@ -239,7 +239,7 @@ impl GroupModel {
         }
     }
 
-    /// The procedure that decides these acts: the first that covers each of them, if it is one for all.
+    /// Returns the procedure for these actions. The first one that covers each action must be the same for all.
     pub fn procedure_for(&self, acts: &[Act]) -> Result<usize, Refusal> {
         let sum: u128 = acts.iter().map(Act::coins).sum();
         let covers = |procedure: &Procedure, kind: Option<ActionKind>| match &procedure.covers {
@@ -267,7 +267,7 @@ impl GroupModel {
         }
     }
 
-    /// Whether a charter fits what was agreed and offered.
+    /// Checks a charter against the agreed and offered lead times.
     fn fits(&self, charter: &CharterSpec) -> Result<(), Refusal> {
         let below = self.live().filter_map(|(_, seat)| seat.lead).max();
         let rounds = charter
@@ -323,7 +323,7 @@ impl Decision {
         self.ended == Some(Ended::Withdrawn)
     }
 
-    /// What is decided now.
+    /// Returns the current outcome.
     pub fn outcome(&self, now: u64) -> Outcome {
         match self.moved {
             Some((_, outcome)) => outcome,
@@ -333,7 +333,7 @@ impl Decision {
         }
     }
 
-    /// Where it stands now.
+    /// Returns the current status.
     pub fn status(&self, now: u64) -> Status {
         match self.ended {
             Some(Ended::Withdrawn) => return Status::Withdrawn,
@@ -369,13 +369,13 @@ impl Decision {
         }
     }
 
-    /// Whether it still takes ballots.
+    /// Whether the proposal still accepts ballots.
     pub fn takes_ballots(&self, now: u64) -> bool {
         self.ended.is_none() && self.moved.is_none() && now < self.deadline()
     }
 }
 
-/// The rules of a procedure as a decision freezes them.
+/// Returns the round and the delay that a proposal copies from its procedure.
 pub fn path(procedure: &Procedure) -> (Round, Seconds) {
     let mut delay = 0;
     let mut round = None;
@@ -390,7 +390,7 @@ pub fn path(procedure: &Procedure) -> (Round, Seconds) {
 }
 
 impl Model {
-    /// Does all of it, or nothing and says why.
+    /// Executes all actions, or none and returns the reason.
     pub fn perform(
         &mut self,
         group: GroupIndex,
@@ -432,7 +432,7 @@ impl Model {
                 }
                 group.seats.push(SeatModel::new(Who::Person(*person), 1));
             }
-            // whoever is gone since the opening needs no changing
+            // An action on a seat that has ended since the opening is skipped.
             Act::Remove(seat) | Act::Standing(seat, ..) | Act::Appoint(seat)
                 if group.is_gone(*seat) => {}
             Act::Remove(seat) => self.remove(index, *seat)?,
@@ -537,7 +537,7 @@ impl Model {
         Ok(())
     }
 
-    /// Both have decided: the link exists if they decided the same.
+    /// Completes a link that both sides have decided on, if their terms match.
     fn complete(
         &mut self,
         above: GroupIndex,
@@ -561,7 +561,7 @@ impl Model {
         Ok(())
     }
 
-    /// Looks at how many members a group seat has.
+    /// Refreshes a group seat's member count.
     pub fn refresh(&mut self, index: GroupIndex, seat: SeatId, now: u64) -> Result<(), Refusal> {
         let notice = self.groups[index].charter().weight_notice.0;
         let Who::Group(below) = self.groups[index].seat_mut(seat)?.who else {
@@ -601,7 +601,7 @@ fn amend(
     Ok(())
 }
 
-/// A decision by its number.
+/// Looks up a decision by its id.
 pub fn decision_mut(group: &mut GroupModel, id: ProposalId) -> Result<&mut Decision, Refusal> {
     let index = usize::try_from(id.0)
         .unwrap()
@@ -610,7 +610,7 @@ pub fn decision_mut(group: &mut GroupModel, id: ProposalId) -> Result<&mut Decis
     group.decisions.get_mut(index).ok_or("no such proposal")
 }
 
-/// Whether a decision can be taken back.
+/// Checks that a decision can be rescinded.
 pub fn rescindable(target: &Decision, now: u64) -> Result<(), Refusal> {
     match target.status(now) {
         Status::Passed | Status::Delayed { .. } | Status::ExecutionFailed

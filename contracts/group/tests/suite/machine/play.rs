@@ -1,4 +1,4 @@
-//! Plays a story on the real contract and in the model at once: what one refuses the other must refuse.
+//! Runs a scenario on the real contract and the model together. Both must reject the same steps.
 
 use std::collections::BTreeMap;
 
@@ -15,25 +15,25 @@ use super::model::{
 };
 use crate::world::{Attempt, Group, Person, Proposal, World, actions, spec};
 
-/// People who may sit in groups; of four one has an Ethereum wallet.
+/// The number of people available. One in four has an Ethereum wallet.
 const POOL: usize = 12;
 
-/// Contract and model side by side.
+/// The contract and the model, side by side.
 pub struct Play {
     pub world: World,
     pub model: Model,
     pub groups: Vec<Group>,
     pub people: Vec<Person>,
     pub payee: Addr,
-    /// Signed ballots that were taken.
+    /// The signed ballots that were accepted.
     pub taken: Vec<(GroupIndex, ProposalId, SignedBallot)>,
-    /// How many coins were ever made.
+    /// The total number of coins minted.
     pub minted: u128,
-    /// How often what happened: a story in which nothing happens proves nothing.
+    /// How often each event happened. A scenario in which nothing happens proves nothing.
     pub tale: BTreeMap<&'static str, u32>,
 }
 
-/// How a procedure and electorate are named in the model before they are written down.
+/// The model's description of a proposal that is about to open.
 pub(super) struct Opening {
     pub(super) from: From,
     pub(super) charter: usize,
@@ -73,7 +73,7 @@ impl Play {
         *self.tale.entry(what).or_default() += 1;
     }
 
-    /// Contract and model agree on whether it goes.
+    /// Asserts that the contract and the model agree on whether a step succeeds.
     #[track_caller]
     pub(super) fn agree(
         &mut self,
@@ -111,7 +111,7 @@ impl Play {
         self.sent(&self.world.account("anybody"), group, msg)
     }
 
-    /// The account that a relayer operates for a group.
+    /// Returns the account that a relayer operates for a group.
     pub fn account(&self, group: GroupIndex) -> Addr {
         self.world.account(&format!("relayer of {group}"))
     }
@@ -137,7 +137,7 @@ impl Play {
         self.groups[group].proposal(id)
     }
 
-    /// Founds a group of these people and, once they join, groups.
+    /// Founds a group of these people, with seats offered to these groups.
     pub fn found(
         &mut self,
         level: u8,
@@ -179,7 +179,7 @@ impl Play {
         index
     }
 
-    /// The actions of these acts as the contract reads them.
+    /// Converts the model's actions to the contract's.
     fn actions(&self, acts: &[Act]) -> Vec<Action> {
         let address = |group: &GroupIndex| self.groups[*group].address.to_string();
         let action = |act: &Act| match act {
@@ -215,7 +215,7 @@ impl Play {
         acts.iter().map(action).collect()
     }
 
-    /// Whether a seat may open a proposal of these acts, and how it is then decided.
+    /// Checks that a seat may propose these actions, and returns how the proposal will be decided.
     fn opening(
         &self,
         group: GroupIndex,
@@ -281,7 +281,7 @@ impl Play {
         votes
     }
 
-    /// Writes an opened proposal down.
+    /// Records an opened proposal in the model.
     pub(super) fn write(&mut self, group: GroupIndex, opening: Opening, now: u64) -> ProposalId {
         let model = &self.model.groups[group];
         let charter = &model.charters[opening.charter].1;
@@ -330,7 +330,7 @@ impl Play {
         id
     }
 
-    /// Somebody opens a proposal.
+    /// Has a person open a proposal.
     pub fn open(&mut self, group: GroupIndex, person: usize, acts: &[Act]) -> Option<ProposalId> {
         let (now, height) = (self.world.now(), self.world.height());
         let seat = self.model.groups[group]
@@ -342,7 +342,7 @@ impl Play {
         self.opened(group, told, expected, now)
     }
 
-    /// A representative opens a proposal of the group in a group above.
+    /// Has a representative open a proposal in a parent group.
     pub fn open_above(
         &mut self,
         group: GroupIndex,
@@ -398,7 +398,7 @@ impl Play {
     }
 }
 
-/// What could never be done is refused at its opening; the model finds out when it is executed.
+/// Whether the contract rejected an impossible action at opening. The model notices these only at execution.
 fn is_hopeless(refusal: &str) -> bool {
     let never = [
         "there is no seat",

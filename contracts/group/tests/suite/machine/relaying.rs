@@ -1,4 +1,4 @@
-//! Asking groups and carrying their votes up.
+//! Fan-out and roll-up steps.
 
 use folkmoot_group::charter::ElectorateKind;
 use folkmoot_group::msg::*;
@@ -9,7 +9,7 @@ use super::model::{Decision, From, GroupIndex, Who};
 use super::play::{Opening, Play};
 
 impl Play {
-    /// Group seats of a proposal are asked: these, or all.
+    /// Asks one named group seat of a proposal, or all of them.
     pub fn fan_out(&mut self, group: GroupIndex, id: ProposalId, named: Option<SeatId>) {
         let (now, height) = (self.world.now(), self.world.height());
         let Some(decision) = self.decision(group, id) else {
@@ -47,7 +47,7 @@ impl Play {
         }
     }
 
-    /// A group seat was asked: its group has a mirror, or had a reason not to open one.
+    /// Models asking one group seat, whose group either opens a mirror or has a reason not to.
     fn ask(&mut self, group: GroupIndex, id: ProposalId, seat: SeatId, now: u64, height: Height) {
         let Who::Group(below) = self.model.groups[group].seat(seat).unwrap().who else {
             unreachable!()
@@ -109,7 +109,7 @@ impl Play {
         self.decision_mut(group, id).asked.insert(seat);
     }
 
-    /// A mirror's vote is carried up, by its group's account or anybody.
+    /// Rolls up a mirror's vote, from its group account or from anybody.
     pub fn roll_up(&mut self, group: GroupIndex, id: ProposalId, by_account: bool) {
         let now = self.world.now();
         let Some(decision) = self.decision(group, id) else {
@@ -149,7 +149,7 @@ impl Play {
         });
     }
 
-    /// What the group above makes of a vote.
+    /// Models how the parent group handles a vote.
     fn cast_above(
         &mut self,
         group: GroupIndex,
@@ -200,7 +200,7 @@ impl Play {
     }
 }
 
-/// What a mirror is closed with: what was decided early, or what its ballots come to.
+/// Returns a mirror's final outcome: the early one if it has one, and otherwise that of its ballots.
 fn named_or_counted(decision: &Decision, now: u64) -> Outcome {
     match decision.outcome(now) {
         Outcome::Undecided => count::outcome(decision, now),

@@ -1,4 +1,4 @@
-//! What may happen, in random and shrinkable form. Numbers are taken modulo what there is.
+//! The random, shrinkable steps. Numbers are taken modulo the available options.
 
 use folkmoot_group::action::ActionKind;
 use folkmoot_group::charter::{Basis, CharterSpec, Covers, Round};
@@ -10,7 +10,7 @@ use proptest::prelude::*;
 
 use crate::world::{charter, money};
 
-/// How a charter differs from the plainest.
+/// How a charter differs from the default one.
 #[derive(Clone, Debug)]
 pub struct CharterPick {
     pub rule: u8,
@@ -22,18 +22,18 @@ pub struct CharterPick {
     pub times: u8,
 }
 
-/// Groups over groups.
+/// A hierarchy of groups.
 #[derive(Clone, Debug)]
 pub struct Setup {
-    /// For each group of people: how many, from which person on, and its charter.
+    /// For each group of people: its size, its first person and its charter.
     pub leaves: Vec<(u8, u8, CharterPick)>,
-    /// For each joint group: which of the groups of people sit in it, and its charter.
+    /// For each joint group: which groups of people are its members, and its charter.
     pub joints: Vec<(u8, CharterPick)>,
-    /// The group over joint groups, if there is one.
+    /// The parent of the joint groups, if there is one.
     pub top: Option<(u8, CharterPick)>,
 }
 
-/// One thing that happens.
+/// One step of a scenario.
 #[derive(Clone, Debug)]
 pub enum Step {
     Open {
@@ -72,7 +72,7 @@ pub enum Step {
         proposal: u8,
         by_account: bool,
     },
-    /// Opened, agreed to by everybody down to the last member, and executed unless it is to be left there.
+    /// Opens a proposal that everybody at every level approves, and usually executes it.
     Decide {
         group: u8,
         what: u8,
@@ -80,7 +80,7 @@ pub enum Step {
         charter: CharterPick,
         execute: bool,
     },
-    /// In one block a group changes, opens a proposal, and changes again.
+    /// Changes a group, opens a proposal and changes the group again, all in one block.
     Within {
         group: u8,
         by: u8,
@@ -220,7 +220,7 @@ fn rule(pick: u8) -> Rule {
 }
 
 impl CharterPick {
-    /// A charter that fits the level of its group: of people, of groups, of groups of groups.
+    /// Builds a charter for a group's level: of people, of groups, or of joint groups.
     pub fn charter(&self, level: u8) -> CharterSpec {
         let (decide, upstream, buffer) = [(2, 1, 1), (3, 3, 1), (6, 6, 2)][usize::from(level)];
         let finishing = |rule: Rule, period: Seconds, finish: u8| Round {

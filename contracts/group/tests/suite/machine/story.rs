@@ -1,4 +1,4 @@
-//! Turns random steps into a story: numbers into groups, people and proposals that are there.
+//! Turns random steps into a scenario by mapping numbers to existing groups, people and proposals.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use super::play::Play;
 use super::steps::{CharterPick, Setup, Step};
 use super::{STEPS, count};
 
-/// Founds the groups, takes the steps, and lets everything end.
+/// Founds the groups, runs the steps, and lets everything end.
 pub fn live_through(setup: &Setup, steps: &[Step]) -> BTreeMap<&'static str, u32> {
     let mut story = Story::begin(setup);
     for (number, step) in steps.iter().enumerate() {
@@ -29,15 +29,15 @@ pub fn live_through(setup: &Setup, steps: &[Step]) -> BTreeMap<&'static str, u32
     story.play.tale
 }
 
-/// A story being told.
+/// A running scenario.
 struct Story {
     play: Play,
-    /// For how many more steps the block stays the same.
+    /// How many more steps stay in the current block.
     held: u8,
 }
 
 impl Story {
-    /// Founds the groups; each decides to join those above it.
+    /// Founds the groups, and has each decide to join its parents.
     fn begin(setup: &Setup) -> Self {
         let mut play = Play::new();
         let pool = play.people.len();
@@ -59,7 +59,7 @@ impl Story {
             if below.is_empty() {
                 below.push(leaves[place % leaves.len()]);
             }
-            // a person who founds it, and may open proposals in it
+            // Include one person, who founds the group and can open proposals in it.
             joints.push((play.found(1, &[place % 3], &below, pick.charter(1)), below));
         }
         let mut story = Self { play, held: 0 };
@@ -89,13 +89,13 @@ impl Story {
             below.push(leaves[0]);
         }
         let top = self.play.found(2, &[4], &below, pick.charter(2));
-        // a joint group's founder decides alone, before its groups have joined
+        // A joint group's founder decides alone, before its groups have joined.
         for group in below {
             self.joins(group, top);
         }
     }
 
-    /// A group decides to join another, with its first person as representative, all of its people agreeing.
+    /// Has a group unanimously decide to join another, with its first person as representative.
     fn joins(&mut self, group: GroupIndex, above: GroupIndex) {
         self.play.world.advance(Seconds::ZERO);
         let model = &self.play.model.groups[group];
@@ -134,7 +134,7 @@ impl Story {
         usize::from(number) % self.play.groups.len()
     }
 
-    /// A proposal that can be moved or executed now, or one of the last ones.
+    /// Picks a proposal that can be advanced or executed now, or else a recent one.
     fn ripe_or_recent(&self, group: GroupIndex, number: u8) -> (GroupIndex, ProposalId) {
         let now = self.play.world.now();
         let mut ripe = vec![];
@@ -157,7 +157,7 @@ impl Story {
         ripe[usize::from(number) % ripe.len()]
     }
 
-    /// Somebody who left without a ballot on something that is open.
+    /// Finds a seat that left without voting on an open proposal.
     fn absentee(&self) -> Option<(GroupIndex, ProposalId, SeatId)> {
         let now = self.play.world.now();
         let groups = self.play.model.groups.iter().enumerate();
@@ -175,7 +175,7 @@ impl Story {
         found.next()
     }
 
-    /// The person who opened a proposal.
+    /// Returns the person who opened a proposal.
     fn proposer_of(&self, group: GroupIndex, id: ProposalId) -> Option<usize> {
         let model::From::Own { seat, .. } = self.play.decision(group, id)?.from else {
             return None;
@@ -186,7 +186,7 @@ impl Story {
         }
     }
 
-    /// One of the last proposals of a group.
+    /// Picks one of a group's recent proposals.
     fn recent(&self, group: GroupIndex, number: u8) -> ProposalId {
         let count = self.play.model.groups[group].decisions.len();
         let back = usize::from(number) % count.clamp(1, 4);
@@ -198,7 +198,7 @@ impl Story {
         SeatId(u32::try_from(usize::from(number) % (count + 1)).unwrap())
     }
 
-    /// A person with a seat in the group, or now and then one without.
+    /// Picks a member of the group, or occasionally a non-member.
     fn person(&self, group: GroupIndex, number: u8) -> usize {
         let people = self.people_in(group);
         let stranger = usize::from(number) % self.play.people.len();
@@ -364,7 +364,7 @@ impl Story {
         u32::try_from(rescinded.count()).unwrap()
     }
 
-    /// Who is there at a block's start decides what opens in it, whatever else happens in the block.
+    /// Checks that the members at the start of a block decide a proposal opened in it, whatever else the block does.
     fn within(
         &mut self,
         group: GroupIndex,
@@ -411,7 +411,7 @@ impl Story {
         Some((group, id))
     }
 
-    /// A decision that everybody carries.
+    /// Opens a proposal that everybody approves.
     fn decide(
         &mut self,
         group: u8,
@@ -439,7 +439,7 @@ impl Story {
         Some((group, id))
     }
 
-    /// Everybody says yes, down to the last member, and every vote is carried up; in haste only as many as it takes.
+    /// Has everybody at every level vote yes, and rolls up the votes. If `hasty`, rolls up only as many as needed.
     fn agree(&mut self, group: GroupIndex, id: ProposalId, hasty: bool) {
         for person in self.people_in(group) {
             self.play.vote(group, id, person, Choice::Yes);
@@ -493,7 +493,7 @@ impl Story {
             .collect()
     }
 
-    /// All people of a group vote, each as two bits say.
+    /// Has everybody in a group vote, with each choice taken from the bits of `choices`.
     fn everybody(&mut self, group: GroupIndex, id: ProposalId, choices: u32) {
         let people = self.people_in(group);
         for (place, person) in people.into_iter().enumerate() {
@@ -504,7 +504,7 @@ impl Story {
         }
     }
 
-    /// A relayer's round: everything that can be asked is asked, everything that is final is carried up.
+    /// Acts as a relayer: asks every group that can be asked, and rolls up every final vote.
     fn relay(&mut self) {
         for group in (0..self.play.groups.len()).rev() {
             for id in (1..=u64::try_from(self.play.model.groups[group].decisions.len()).unwrap())
@@ -567,7 +567,7 @@ impl Story {
         self.play.world.advance_to(to);
     }
 
-    /// What a proposal may be about; `size` says how much or which.
+    /// Picks a proposal's actions. `size` selects an amount or a target.
     fn acts_of(
         &self,
         group: GroupIndex,
@@ -601,7 +601,7 @@ impl Story {
                 vec![Act::Standing(seat, revision, standing)]
             }
             (9 | 10, Some(pick)) => {
-                // now and then written on a version that is not in force
+                // Occasionally base the amendment on a version that isn't current.
                 let written = if size.is_multiple_of(8) {
                     version + 1
                 } else {
@@ -668,7 +668,7 @@ impl Story {
         Some((group, self.play.open(group, person, &acts)?))
     }
 
-    /// A representative of some group opens a proposal above it.
+    /// Has a representative of some group open a proposal in its parent.
     fn open_above(&mut self, group: u8, what: u8, size: u8) -> Option<(GroupIndex, ProposalId)> {
         let linked = |group: &GroupIndex| !self.play.model.groups[*group].uplinks.is_empty();
         let below: Vec<GroupIndex> = (0..self.play.groups.len()).filter(linked).collect();
@@ -690,7 +690,7 @@ impl Story {
     }
 }
 
-/// Three of eight words say yes, more than say no.
+/// Maps a random number to a choice, with yes more likely than no.
 fn choice_of(word: u32) -> Choice {
     match word % 8 {
         0..=3 => Choice::Yes,

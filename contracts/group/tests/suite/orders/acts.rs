@@ -1,4 +1,4 @@
-//! Each act, by order.
+//! Each kind of action, sent as an order.
 
 use cosmwasm_std::coin;
 use folkmoot_group::action::Action;
@@ -12,7 +12,7 @@ use crate::world::orders::{KINDS, another_content, seat_of};
 use crate::world::roles::{acclaimed, appoint, role};
 use crate::world::{DENOM, actions, money};
 
-/// A key of any kind is a member's only wallet from the founding on: it proposes, withdraws, votes, is paid, and leaves.
+/// A member whose only wallet is a signing key of any kind can propose, withdraw, vote, be paid and leave.
 #[test]
 fn a_life_with_one_key_of_any_kind() {
     for kind in KINDS {
@@ -46,7 +46,7 @@ fn a_life_with_one_key_of_any_kind() {
     }
 }
 
-/// A ballot of the key's seat, in the key's own form.
+/// Signs a ballot for the key's seat, in the key's own format.
 fn ballot(lodge: &Lodge, proposal: &crate::world::Proposal, choice: Choice) -> SignedBallot {
     let mut draft = lodge.ann.draft(proposal, choice);
     draft.revision = 1;
@@ -55,7 +55,7 @@ fn ballot(lodge: &Lodge, proposal: &crate::world::Proposal, choice: Choice) -> S
         .signed_by_keys(&lodge.world, &[&lodge.key])
 }
 
-/// Money: what others bring for a seat is its own, and it pledges and takes it by order.
+/// Coins that others stake for a seat belong to it, and it can pledge and withdraw them by order.
 #[test]
 fn others_stake_for_a_seat_and_it_takes_its_stake_by_order() {
     let lodge = Lodge::new(Kind::Passkey);
@@ -82,7 +82,7 @@ fn others_stake_for_a_seat_and_it_takes_its_stake_by_order() {
     let amount = coin(30, DENOM);
     group.by_order(key, 3, ExecuteMsg::TakeStake { amount });
     assert_eq!((world.balance(&payee), group.balance()), (30, 20));
-    // others bring new denominations up to a bound, and the seat has the rest of its list
+    // Others can add only a limited number of denominations, which leaves the remaining slots to the seat.
     for number in 1..=5 {
         let coins = vec![coin(1, format!("junk{number}"))];
         world.mint_coins(&ann.address, coins.clone());
@@ -99,7 +99,7 @@ fn others_stake_for_a_seat_and_it_takes_its_stake_by_order() {
     attempt.refused("there is no seat 9");
 }
 
-/// Wallets: added, dropped and kept by order, its own at once.
+/// Orders can add, remove and keep wallets. Removing the signing wallet is immediate.
 #[test]
 fn a_seat_changes_its_wallets_by_order() {
     let lodge = Lodge::new(Kind::Text);
@@ -122,7 +122,7 @@ fn a_seat_changes_its_wallets_by_order() {
     phone.proposes(group, "By phone", vec![]);
 }
 
-/// A wallet of any kind comes to a seat by its own signature, and none without the seat's offer.
+/// Joining a seat needs both the seat's offer and the wallet's own signature.
 #[test]
 fn a_wallet_of_any_kind_takes_its_place_by_its_own_order() {
     for kind in KINDS {
@@ -134,7 +134,7 @@ fn a_wallet_of_any_kind_takes_its_place_by_its_own_order() {
         group.refuses_order(confirm(1).signed_by(&[&new]), "a place");
         let wallet = new.wallet();
         group.by_order(key, 1, ExecuteMsg::AddWallet { wallet });
-        // the seat's own wallet can't give the word for it, nor anybody else
+        // Neither the seat's existing wallet nor anybody else can confirm for it.
         group.refuses_order(confirm(2).signed_by(&[key]), "a place");
         let mut forged = confirm(2).signed_by(&[&Key::new(kind, "Eve")]);
         forged.signatures[0].wallet = new.wallet();
@@ -147,7 +147,7 @@ fn a_wallet_of_any_kind_takes_its_place_by_its_own_order() {
     }
 }
 
-/// Offices: nominated, objected to, taken up and given up, an allowance spent, and the weight lent.
+/// Covers nominating, objecting, taking and resigning a role, spending an allowance, and delegating.
 #[test]
 fn offices_and_delegations_go_by_order() {
     let mut purse = role("purse");
@@ -209,7 +209,7 @@ fn offices_and_delegations_go_by_order() {
     assert_eq!(proposal.weights(), [2, 0, 0, 0]);
 }
 
-/// Blocked, amended, taken back: all by order, each about the version that it was signed for.
+/// Blocking, amending and withdrawing all work by order, and each order applies only to the version that was signed.
 #[test]
 fn consent_goes_by_order() {
     let rules = charter().decides_in(Round {
@@ -247,7 +247,7 @@ fn consent_goes_by_order() {
         stale,
         "another version of proposal 1, which is now version 2",
     );
-    // and Kim takes back an objection of hers
+    // Kim withdraws her own objection.
     let mut block = ann.draft(&proposal, Choice::Block).because("no");
     block.revision = 2;
     let blocked = lodge
@@ -265,7 +265,7 @@ fn consent_goes_by_order() {
     assert_eq!(proposal.status(), Status::Passed);
 }
 
-/// A representative proposes, and takes back, in a group above by order.
+/// A representative can open and withdraw a proposal in a parent group by order.
 #[test]
 fn a_representative_acts_above_by_order() {
     let lodge = Lodge::new(Kind::Typed);
@@ -310,7 +310,7 @@ fn a_representative_acts_above_by_order() {
         proposal: joint.id,
         spec: spec(title, vec![]),
     };
-    // each is signed for the version above that it is about
+    // Each order is signed for a specific version of the parent's proposal.
     for act in [withdraws.clone(), amends("Again")] {
         let with = |hash| {
             let mut draft = group.order(1, 7, act.clone());
@@ -327,7 +327,7 @@ fn a_representative_acts_above_by_order() {
     }
     group.by_order(key, 2, withdraws.clone());
     assert_eq!(joint.status(), Status::Withdrawn);
-    // what the group above refuses is refused, and could be carried again
+    // An order that the parent group rejects is rejected, and can be submitted again.
     let order = group.order(1, 3, withdraws).signed_by(&[key]);
     for _ in 0..2 {
         group.refuses_order(order.clone(), "withdrawn");
@@ -336,7 +336,7 @@ fn a_representative_acts_above_by_order() {
     group.refuses_order(late, "withdrawn");
 }
 
-/// A seat of several keys of any mix acts by as many signatures as it needs.
+/// A seat with several keys of different kinds acts once enough of them sign.
 #[test]
 fn several_keys_of_any_mix_sign_one_order() {
     let world = World::new();
@@ -368,8 +368,8 @@ fn several_keys_of_any_mix_sign_one_order() {
     assert!(group.seat(1).left_at.is_some());
 }
 
-/// Whoever carries an order chooses in which order its signatures stand, and nothing by it: a wallet that signs its own
-/// dropping is dropped at once, wherever it stands.
+/// The submitter controls the order of the signatures but gains nothing from it. A wallet that signs its own removal is
+/// removed immediately, wherever its signature appears.
 #[test]
 fn the_order_of_signatures_means_nothing() {
     let world = World::new();
@@ -391,7 +391,7 @@ fn the_order_of_signatures_means_nothing() {
     }
 }
 
-/// An observer's order does what an observer may, and no more.
+/// An observer's order can do only what an observer can.
 #[test]
 fn an_order_gives_no_right_that_a_transaction_would_not() {
     let world = World::new();

@@ -1,4 +1,4 @@
-//! Concerns of a house's seats, by order.
+//! Concerns raised by order in a house.
 
 use folkmoot_group::action::ActionKind;
 use folkmoot_group::charter::Covers;
@@ -11,7 +11,7 @@ use crate::world::{Proposal, actions};
 
 const WEEK: Seconds = Seconds::days(7);
 
-/// A house in which a key has a seat, and a cell whose payments it looks at.
+/// Founds a house in which a key has a seat, and a cell whose payments it reviews.
 fn noticed(kind: Kind) -> (Lodge, Proposal) {
     let lodge = Lodge::new(kind);
     let Lodge {
@@ -43,7 +43,7 @@ fn noticed(kind: Kind) -> (Lodge, Proposal) {
     (lodge, budget)
 }
 
-/// Raised and taken back, by a key of any kind, about the decision that was noticed and no other.
+/// This works with every kind of key, and only for the decision in the notice.
 #[test]
 fn concerns_are_raised_and_taken_back_by_order() {
     for kind in KINDS {
@@ -78,7 +78,7 @@ fn concerns_are_raised_and_taken_back_by_order() {
     }
 }
 
-/// Another group's order is none here: group, seat and chain are what was signed.
+/// An order for one group is invalid in another, because the signature covers the group, the seat and the chain.
 #[test]
 fn an_order_counts_in_its_own_group_alone() {
     let (lodge, budget) = noticed(Kind::Passkey);

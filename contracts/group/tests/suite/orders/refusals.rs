@@ -1,4 +1,4 @@
-//! Orders that are worth nothing, and that they spoil nothing.
+//! Invalid orders, and their effect on the rest of a batch.
 
 use cosmwasm_std::{Event, coin};
 use folkmoot_group::limits::MAX_BATCH;
@@ -11,7 +11,7 @@ use crate::world::{DENOM, money};
 
 type Spoil = fn(&mut OrderDraft);
 
-/// Signed for something else, in each form.
+/// Covers every signature format.
 #[test]
 fn an_order_signed_for_something_else_is_refused() {
     for kind in KINDS {
@@ -54,7 +54,7 @@ fn an_order_signed_for_something_else_is_refused() {
     }
 }
 
-/// What it says itself is not so.
+/// The order's own fields are wrong.
 #[test]
 fn an_order_that_names_the_wrong_things_is_refused_by_name() {
     let lodge = Lodge::new(Kind::Typed);
@@ -95,7 +95,7 @@ fn an_order_that_names_the_wrong_things_is_refused_by_name() {
     );
 }
 
-/// What is no act of a seat can't be hidden in an order.
+/// An order can't contain a message that isn't a seat's action.
 #[test]
 fn no_order_carries_what_is_no_act_of_a_seat() {
     let lodge = Lodge::new(Kind::Typed);
@@ -129,7 +129,7 @@ fn no_order_carries_what_is_no_act_of_a_seat() {
         };
         group.refuses_order(order, "an order can't carry this message");
     }
-    // and nobody but the group itself says that an order's signatures are good
+    // Only the group itself can vouch for an order's signatures.
     let forged = ExecuteMsg::PerformOrder { order: template };
     lodge
         .ann
@@ -137,7 +137,7 @@ fn no_order_carries_what_is_no_act_of_a_seat() {
         .refused("only the group itself");
 }
 
-/// Several signed at once count in any order, each once; a refused one spoils no other and can come again.
+/// A rejected order doesn't affect the others, and can be submitted again.
 #[test]
 fn orders_count_in_any_order_each_once() {
     let lodge = Lodge::new(Kind::Passkey);
@@ -164,14 +164,14 @@ fn orders_count_in_any_order_each_once() {
     assert_eq!(titles(), ["Number 3", "Number 1"]);
     group.refuses_order(first.clone(), "order 1 of seat 1 was carried already");
     assert_eq!(group.carry_orders(vec![second.clone()]), []);
-    // remembered to the last second, and then it has expired
+    // A used order is remembered until the second at which it expires.
     world.advance_to(first.expires - 1);
     group.refuses_order(first.clone(), "was carried already");
     world.advance_to(first.expires);
     group.refuses_order(first, "expired");
 }
 
-/// An order that comes behind one that changed what it stands on.
+/// An earlier order in the batch can invalidate a later one.
 #[test]
 fn an_order_before_it_may_end_what_it_stands_on() {
     let lodge = Lodge::new(Kind::Typed);
@@ -188,7 +188,7 @@ fn an_order_before_it_may_end_what_it_stands_on() {
     group.refuses_order(leave, "order 1 of seat 1 was carried already");
 }
 
-/// What is remembered of orders is forgotten as others come.
+/// New orders clear out the records of expired ones.
 #[test]
 fn expired_orders_are_forgotten() {
     let lodge = Lodge::new(Kind::Typed);
@@ -211,7 +211,6 @@ fn expired_orders_are_forgotten() {
     assert_eq!(remembered(), 4);
 }
 
-/// A batch has its bounds.
 #[test]
 fn a_batch_of_none_or_too_many_is_refused() {
     let lodge = Lodge::new(Kind::Typed);
@@ -226,7 +225,7 @@ fn a_batch_of_none_or_too_many_is_refused() {
         .refused("1 to 100 orders, not 101");
 }
 
-/// A passkey that only felt a touch, and one in its other written forms.
+/// Covers a passkey that checked only presence, and other encodings of its proof.
 #[test]
 fn a_passkey_verifies_its_user() {
     let lodge = Lodge::new(Kind::Passkey);
@@ -249,12 +248,12 @@ fn a_passkey_verifies_its_user() {
     group.refuses_order(with(key.asserts(&text, 0x04)), "did not verify its user");
     group.refuses_order(with(vec![0; 64]), "a passkey's signature is");
     group.refuses_order(with(vec![0; 3_000]), "2048 bytes at most; this has 3000");
-    // a synced one has more flags
+    // A synced passkey sets more flags.
     assert_eq!(group.carry_orders(vec![with(key.asserts(&text, 0x1d))]), []);
     assert_eq!(group.newest().status(), Status::Open);
 }
 
-/// A smart account's signatures and other lengths, by name.
+/// A smart account's signature, or one of any other length, gets a specific error.
 #[test]
 fn a_smart_accounts_signature_is_refused_by_name() {
     let lodge = Lodge::new(Kind::Typed);
@@ -270,7 +269,7 @@ fn a_smart_accounts_signature_is_refused_by_name() {
     }
 }
 
-/// A refused act is told in the contract's own words: done in a call of its own, a chain would keep them back.
+/// If the action ran in a submessage, the chain would hide the contract's error text.
 #[test]
 fn a_refused_act_is_told_in_the_contracts_own_words() {
     let lodge = Lodge::new(Kind::Typed);
@@ -311,8 +310,8 @@ fn attributes<'a>(events: &'a [Event], ty: &str, key: &str) -> Vec<&'a str> {
     named.map(|one| one.value.as_str()).collect()
 }
 
-/// What sends coins or words to others is done in a call of its own, which is undone where they refuse, and so is what stands
-/// behind it in the batch: orders are done in turn.
+/// An order that sends coins or messages runs in a submessage, which is reverted if the recipient rejects it. Later
+/// orders in the batch do too, so that all run in sequence.
 #[test]
 fn what_others_refuse_is_undone_and_orders_are_done_in_turn() {
     let lodge = Lodge::new(Kind::Typed);
@@ -340,7 +339,7 @@ fn what_others_refuse_is_undone_and_orders_are_done_in_turn() {
     let pledge = ExecuteMsg::Pledge {
         amount: coin(20, DENOM),
     };
-    // the pledge is good only behind the take that leaves enough, and the last take only without the first
+    // The first withdrawal leaves enough for the pledge, but not for the second withdrawal.
     let batch = vec![
         take(2, 30),
         order(3, pledge),

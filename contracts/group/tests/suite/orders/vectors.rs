@@ -1,4 +1,5 @@
-//! The vectors of `schema/vectors/wallets.json` on the chain's own curves: a key is admitted, and none that is no point.
+//! Checks `schema/vectors/wallets.json` with the chain's own curves. Valid keys are admitted, and keys that aren't
+//! curve points are not.
 
 use cosmwasm_std::Api;
 use folkmoot_group::wallet::{Holder, Wallet};

@@ -1,4 +1,4 @@
-//! Acclamation: somebody is nominated, and nobody objects within the window.
+//! Acclamation: a nominee gets the role if nobody objects within the window.
 
 use folkmoot_group::charter::Role;
 use folkmoot_group::limits::MAX_NOMINATIONS;
@@ -18,7 +18,7 @@ fn trio() -> Trio {
     })
 }
 
-/// Nobody objects until the window's last second: from its end on anybody may say so, and no vote is taken.
+/// Once the window ends without an objection, anybody can confirm the nominee, with no vote.
 #[test]
 fn nobody_objects_and_the_role_is_filled() {
     let trio = trio();
@@ -38,14 +38,13 @@ fn nobody_objects_and_the_role_is_filled() {
     group.acclaims("speaker", 2).ok();
     assert_eq!(group.holders("speaker"), [2]);
     assert_eq!(group.role("speaker").nominations, []);
-    // and not twice
+    // It can't be confirmed twice.
     group
         .acclaims("speaker", 2)
         .refused("seat 2 is not nominated for role 'speaker'");
 }
 
-/// One objection with a reason stops it, and the same seat can be nominated again only a window later: nobody has to object
-/// day after day.
+/// The seat can't be nominated again for one window, so nobody has to object every day.
 #[test]
 fn one_objection_stops_a_nomination() {
     let trio = trio();
@@ -79,7 +78,7 @@ fn one_objection_stops_a_nomination() {
     trio.ann.nominates(group, "speaker", 1).ok();
 }
 
-/// A nomination that nobody acclaims is forgotten one window after its own.
+/// An unconfirmed nomination expires one window after its own window ends.
 #[test]
 fn a_nomination_does_not_last_for_ever() {
     let trio = trio();
@@ -93,7 +92,7 @@ fn a_nomination_does_not_last_for_ever() {
     trio.ann.nominates(&trio.group, "speaker", 2).ok();
 }
 
-/// Only core seats nominate and object; neither a member without a vote nor whoever carries others' ballots.
+/// Neither a member without a vote nor an account that submits others' ballots can do so.
 #[test]
 fn only_core_seats_nominate_and_object() {
     let trio = trio();
@@ -117,13 +116,13 @@ fn only_core_seats_nominate_and_object() {
     relayer
         .objects(group, "speaker", 4, "I can")
         .refused("holds no seat");
-    // but nobody is made to: who is nominated may decline
+    // A nominee can decline.
     trio.dan.resigns(group, "speaker").ok();
     trio.world.advance(WINDOW);
     group.acclaims("speaker", 4).refused("is not nominated");
 }
 
-/// The place that somebody was nominated for may be taken by the time, and the nominated gone.
+/// By the end of the window, the place may be taken or the nominee may have left.
 #[test]
 fn a_place_is_filled_once() {
     let trio = trio();
@@ -143,8 +142,8 @@ fn a_place_is_filled_once() {
     group.acclaims("speaker", 1).refused("seat 1 was given up");
 }
 
-/// One seat, however eager, leaves the others room: of whoever nominated the most the newest gives way. What was stopped, and
-/// whoever has left, takes no place.
+/// When the list is full, the busiest nominator's newest nomination gives way. Stopped nominations and departed
+/// nominees take no slot.
 #[test]
 fn one_seat_does_not_take_all_places() {
     let trio = trio();
@@ -173,7 +172,7 @@ fn one_seat_does_not_take_all_places() {
         now.contains(&(SeatId(2), SeatId(2)))
             && !now.contains(&(seat(MAX_NOMINATIONS - 1), SeatId(1)))
     );
-    // stopped, it takes no place, and it still can't be made again
+    // A stopped nomination takes no slot, but still can't be repeated.
     trio.cleo
         .objects(group, "speaker", seat(0), "too young")
         .ok();
@@ -183,7 +182,7 @@ fn one_seat_does_not_take_all_places() {
     trio.ann
         .nominates(group, "speaker", seat(MAX_NOMINATIONS))
         .ok();
-    // neither does who has left
+    // A nominee who has left takes no slot either.
     onlookers[1].sends(group, &ExecuteMsg::Leave {}).ok();
     trio.ann
         .nominates(group, "speaker", seat(MAX_NOMINATIONS + 1))
@@ -191,7 +190,7 @@ fn one_seat_does_not_take_all_places() {
     assert_eq!(nominated().len(), MAX_NOMINATIONS);
 }
 
-/// The bars of stopped nominations are as many as nominations at most; those that end first go.
+/// Stopped nominations have the same limit as open ones. Those that expire first are dropped.
 #[test]
 fn stopped_nominations_do_not_grow_without_end() {
     let trio = trio();
@@ -211,7 +210,7 @@ fn stopped_nominations_do_not_grow_without_end() {
     assert_eq!(kept[0].seat, 6);
 }
 
-/// A decision fills it all the same, and what is filled otherwise is not acclaimed.
+/// A decision can fill any role, but acclamation works only for roles that use it.
 #[test]
 fn each_role_is_filled_in_its_own_way_or_by_a_decision() {
     let rules = charter()
@@ -237,7 +236,6 @@ fn each_role_is_filled_in_its_own_way_or_by_a_decision() {
     }
 }
 
-/// The list of nominations is bounded.
 #[test]
 fn nominations_are_bounded() {
     let world = crate::world::World::new().without_dumps();

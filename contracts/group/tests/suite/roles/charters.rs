@@ -1,4 +1,4 @@
-//! Charters that are refused: those that would lock themselves, move coins on silence, or have no bounds.
+//! Invalid charters: those that could lock the group out, move coins through silence, or have no bounds.
 
 use folkmoot_group::action::ActionKind;
 use folkmoot_group::charter::{Covers, ElectorateKind, Filling, Proposers, Role};
@@ -22,11 +22,11 @@ fn taken(rules: &CharterBuilder) {
     let world = World::new();
     let ann = world.cosmos("Ann");
     let group = world.group("Good").people([&ann]).charter(rules).found();
-    // what is stored is what was handed in
+    // The stored charter is exactly the submitted one.
     assert_eq!(group.charter().charter, rules.spec());
 }
 
-/// Every list and text has its bound.
+/// Every list and text has a limit.
 #[test]
 fn roles_are_bounded() {
     let many = |count: usize| {
@@ -130,7 +130,7 @@ fn office(kinds: Vec<ActionKind>, kind: ElectorateKind) -> CharterBuilder {
         .electorate("plans", kind)
 }
 
-/// An office may have no holder, so none decides who holds it, who is a member, over the rules, or over everything.
+/// An office may be vacant, so it can't decide on offices, membership or the charter, or be the catch-all procedure.
 #[test]
 fn no_office_decides_what_a_group_needs_to_go_on() {
     let planners = || ElectorateKind::Role("planner".into());
@@ -158,7 +158,6 @@ fn no_office_decides_what_a_group_needs_to_go_on() {
     }
 }
 
-/// Roles that a procedure names exist.
 #[test]
 fn a_procedure_names_only_roles_of_its_charter() {
     let reason = "procedure 'plans' names the role 'cook', which the charter does not have";
@@ -173,7 +172,7 @@ fn a_procedure_names_only_roles_of_its_charter() {
     );
 }
 
-/// Whoever nobody objected to must not be paid by it, neither by an allowance nor by their own vote.
+/// A role filled by acclamation can't spend, either through an allowance or by its holders' vote.
 #[test]
 fn coins_never_move_because_nobody_spoke() {
     refused(
@@ -205,7 +204,7 @@ fn coins_never_move_because_nobody_spoke() {
     taken(&by_cooks(Covers::Kinds(vec![ActionKind::Statement])));
 }
 
-/// Group seats have no part in what an office decides, so its period need not wait for them.
+/// Group seats don't vote on an office's proposals, so its period needn't allow for their lead times.
 #[test]
 fn an_office_need_not_wait_for_groups() {
     let world = World::new();

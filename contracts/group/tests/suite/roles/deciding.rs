@@ -1,4 +1,4 @@
-//! What the holders of an office decide: who they were at the start of the block of opening, one each.
+//! Proposals decided by an office. Its holders at the start of the opening block have one vote each.
 
 use folkmoot_group::action::{Action, ActionKind};
 use folkmoot_group::charter::{Basis, Covers, ElectorateKind, Role};
@@ -20,7 +20,7 @@ fn planners() -> Role {
     }
 }
 
-/// Statements and spends are the planners' matters, all else everybody's.
+/// A charter under which the planners decide on statements and spends, and everybody decides on the rest.
 fn planned() -> CharterBuilder {
     charter()
         .role(planners())
@@ -37,7 +37,7 @@ fn trio() -> Trio {
     Trio::with(&planned())
 }
 
-/// Only holders vote; each weighs 1 whatever the weighting, and it is theirs that the threshold counts.
+/// Each holder weighs 1 regardless of the weighting, and the threshold counts only holders.
 #[test]
 fn holders_of_a_role_decide_with_one_vote_each() {
     let world = World::new();
@@ -67,12 +67,12 @@ fn holders_of_a_role_decide_with_one_vote_each() {
     plan.is_voted([&ann], [&cleo]);
     assert_eq!(plan.weights(), [1, 1, 0, 0]);
     assert_eq!(plan.view().outcome, Outcome::Rejected);
-    // and the group's own matters are everybody's, with their weights
+    // Everybody votes on the group's other matters, with their usual weights.
     let change = ben.proposes(&group, "Another name", vec![appoint(2, "planner")]);
     assert_eq!(change.view().electorate.weight, 106);
 }
 
-/// An observer holds a role and votes in it, and only in it. A carrier's signature adds nothing to their ballot.
+/// The signature of whoever submits the ballot adds nothing to it.
 #[test]
 fn an_observer_votes_only_through_a_role() {
     let trio = trio();
@@ -109,8 +109,7 @@ fn an_observer_votes_only_through_a_role() {
     assert!(format!("{results:?}").contains("not in the electorate"));
 }
 
-/// Nobody who came to the role in or after the block of opening has a vote, everybody who held it then keeps theirs: a
-/// later appointment, release or term's end moves no open proposal.
+/// An appointment in or after the opening block gives no vote. A later release or end of term doesn't take one away.
 #[test]
 fn the_holders_at_the_start_of_the_block_decide() {
     let trio = trio();
@@ -132,14 +131,14 @@ fn the_holders_at_the_start_of_the_block_decide() {
         .refused("seat 2 is not in the electorate");
     ann.votes(&plan, Choice::Yes);
     assert_eq!(plan.view().outcome, Outcome::Passed);
-    // an open proposal outlives its voter's term
+    // A holder can still vote on an open proposal after losing the role.
     let next = ann.proposes(group, "Another", vec![]);
     group.decides(&trio.everybody(), "Ben stops", vec![release(2, "planner")]);
     trio.ben.votes(&next, Choice::Yes);
     assert_eq!(next.weights(), [1, 0, 0, 0]);
 }
 
-/// A term that ended by time alone gives no vote any more, and a threshold never counts more than can vote.
+/// An expired term gives no vote, and doesn't count towards the threshold.
 #[test]
 fn a_lapsed_term_is_not_counted() {
     let trio = trio();
@@ -155,7 +154,7 @@ fn a_lapsed_term_is_not_counted() {
     assert_eq!(plan.view().outcome, Outcome::Passed);
 }
 
-/// Where nobody holds the role, its matters wait and say why; filling it, and changing the rules, needs no holder.
+/// While a role is vacant, its proposals are rejected with a reason. Filling it or changing the rules needs no holder.
 #[test]
 fn a_vacancy_blocks_nothing_else() {
     let trio = trio();
@@ -167,7 +166,7 @@ fn a_vacancy_blocks_nothing_else() {
         .proposes(group, "Rules", vec![actions::amend(1, charter().spec())]);
     group.decides(&trio.everybody(), "Ben plans", vec![appoint(2, "planner")]);
     let plan = trio.ann.proposes(group, "A picnic", vec![]);
-    // who leaves the group is counted as absent by anybody, and the plan ends without them
+    // Anybody can count a departed holder as absent, and the proposal ends without them.
     trio.ben.sends(group, &ExecuteMsg::Leave {}).ok();
     let absent = ExecuteMsg::CountAbsent {
         proposal: plan.id,
@@ -179,7 +178,7 @@ fn a_vacancy_blocks_nothing_else() {
     assert_eq!(plan.status(), Status::NoQuorum);
 }
 
-/// Representatives are an office too: they may decide what the charter gives them.
+/// Representatives are an office too, so the charter can give them matters to decide.
 #[test]
 fn representatives_decide_their_own_matters() {
     let rules = charter()
@@ -219,7 +218,7 @@ fn representatives_decide_their_own_matters() {
     );
 }
 
-/// Where group seats decide over the charter and none is left, the core seats do: a charter never locks itself.
+/// If group seats decide on the charter and none is left, the core seats decide instead.
 #[test]
 fn group_seats_that_are_gone_lock_nothing() {
     let trio = Trio::with(&charter().group_seats_only());

@@ -1,4 +1,4 @@
-//! Terms, several holders, apprentices; and how a role ends.
+//! Terms, several holders, apprentices, and how a role ends.
 
 use folkmoot_group::charter::Role;
 use folkmoot_group::msg::{ExecuteMsg, RoleHolder, Standing};
@@ -19,7 +19,7 @@ fn hosts() -> Role {
     }
 }
 
-/// A term begins with the appointment and ends by itself, at its end to the second; the place is then vacant.
+/// A term starts at the appointment and expires at the exact second, which leaves the place vacant.
 #[test]
 fn a_term_ends_without_a_call() {
     let trio = Trio::with_role(hosts());
@@ -38,7 +38,7 @@ fn a_term_ends_without_a_call() {
     assert_eq!(group.role("host").vacancies, 2);
 }
 
-/// A role has as many holders as places; who holds it already may begin a new term.
+/// A current holder can start a new term even if all places are taken.
 #[test]
 fn a_role_has_as_many_holders_as_places() {
     let trio = Trio::with_role(hosts());
@@ -60,13 +60,13 @@ fn a_role_has_as_many_holders_as_places() {
     let renewed = group.role("host").holders[0];
     assert_eq!((renewed.seat, renewed.since), (SeatId(1), first.since));
     assert!(renewed.until > first.until);
-    // a place that is free again by time alone can be filled
+    // A place freed by an expired term can be filled.
     trio.world.advance(MONTH);
     group.decides(&trio.everybody(), "Cleo hosts", vec![appoint(3, "host")]);
     assert_eq!(group.holders("host"), [3]);
 }
 
-/// A decision takes a seat out of its role; what it does not hold can't be taken.
+/// A seat can't be released from a role that it doesn't hold.
 #[test]
 fn a_decision_releases_from_a_role() {
     let trio = Trio::with_role(hosts());
@@ -91,7 +91,7 @@ fn a_decision_releases_from_a_role() {
     );
 }
 
-/// A role ends with the seat, whether that is given up or removed.
+/// This holds whether the seat leaves or is removed.
 #[test]
 fn a_role_ends_with_the_seat() {
     let trio = Trio::with_role(hosts());
@@ -111,7 +111,7 @@ fn a_role_ends_with_the_seat() {
     assert_eq!(group.role("host").apprentices, [] as [u32; 0]);
 }
 
-/// Who holds or learns a role may give it up at any time; nobody else can for them.
+/// Holders and apprentices can resign, and nobody else can resign for them.
 #[test]
 fn a_holder_may_resign_at_any_time() {
     let trio = Trio::with_role(hosts());
@@ -133,7 +133,8 @@ fn a_holder_may_resign_at_any_time() {
     assert_eq!((view.holders, view.apprentices), (vec![], vec![]));
 }
 
-/// Apprentices are as many as places, learn what they do not hold, and stop learning what they come to hold.
+/// A role has as many apprenticeships as places. A holder can't be an apprentice, and an apprentice who gets the role
+/// stops being one.
 #[test]
 fn an_apprentice_learns_until_they_hold_the_role() {
     let trio = Trio::with(&charter().role(hosts()).role(role("scribe")));
@@ -166,7 +167,7 @@ fn an_apprentice_learns_until_they_hold_the_role() {
     );
 }
 
-/// A role is its charter's: it ends when an amendment drops it, and stays when it keeps the name.
+/// A role ends when an amendment removes it, and continues if the amendment keeps its name.
 #[test]
 fn a_role_ends_with_its_charter() {
     let rules = charter().role(hosts()).role(role("scribe"));
@@ -193,7 +194,7 @@ fn a_role_ends_with_its_charter() {
     assert_eq!(group.holders("scribe"), [] as [u32; 0]);
 }
 
-/// Seats of any standing may be in a role; a group can't, for it has no single will between its own decisions.
+/// A seat of any standing can hold a role. A group can't, because it acts only through its decisions.
 #[test]
 fn a_group_is_in_no_role() {
     let trio = Trio::with_role(hosts());

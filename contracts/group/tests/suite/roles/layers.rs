@@ -1,5 +1,5 @@
-//! A layer of groups: the groups' matters are decided by the group seats, the layer's own by the representatives who sit in
-//! it as persons without a vote of their own.
+//! A layer of groups. The group seats decide the groups' matters. The representatives, who have personal seats without
+//! a vote, decide the layer's own.
 
 use folkmoot_group::action::{Action, ActionKind};
 use folkmoot_group::charter::{Covers, ElectorateKind, Proposers, Role};
@@ -12,8 +12,8 @@ use crate::world::{Group, Person, World, actions, charter, money, spec};
 const LEAD: Seconds = Seconds::days(3);
 const JOINT: Seconds = Seconds::days(7);
 
-/// A regional circle of three groups. Each sends a person, who sits in the circle as an observer with the role of a
-/// representative; the circle's treasury is 500.
+/// A regional circle of three groups, with 500 in its treasury. Each group sends one person, who is an observer with
+/// the representative role.
 struct Circle {
     world: World,
     groups: Vec<(Group, Vec<Person>)>,
@@ -54,7 +54,7 @@ impl Circle {
         }
     }
 
-    /// The groups decide a matter of theirs, each unanimously.
+    /// Passes and executes a proposal with a unanimous vote in each group.
     fn groups_decide(&self, title: &str, done: Vec<Action>) -> crate::world::Proposal {
         let (first, _) = &self.groups[0];
         let joint = self.envoys[0].proposes_upstream(first, &self.circle, title, done);
@@ -70,7 +70,7 @@ impl Circle {
     }
 }
 
-/// Large spends and whatever else is the groups'; small spends and statements are the layer's own.
+/// The layer decides on small spends and statements, and the groups decide on everything else.
 fn rules() -> crate::world::CharterBuilder {
     charter()
         .role(Role {
@@ -98,7 +98,7 @@ fn rules() -> crate::world::CharterBuilder {
         .proposers("own", Proposers::Role("representative".into()))
 }
 
-/// The groups appoint the representatives; these decide events and outreach among themselves, and nothing else.
+/// The groups appoint the representatives, who decide only on events and outreach.
 #[test]
 fn a_layers_own_matters_are_its_representatives() {
     let circle = Circle::new();
@@ -122,7 +122,7 @@ fn a_layers_own_matters_are_its_representatives() {
         vec![actions::spend(&hall, 80)],
     );
     assert_eq!(workshop.view().procedure, "own");
-    // no group is asked: the layer's own matter is not theirs
+    // No group is asked about the layer's own matters.
     workshop.fan_out().refused("has no group seat left to ask");
     workshop.is_voted([nora, ed], [sue]);
     workshop.executes();
@@ -135,7 +135,7 @@ fn a_layers_own_matters_are_its_representatives() {
     assert_eq!(circle.world.balance(&hall), 181);
 }
 
-/// Who speaks for a group in the layer above never votes for it there: the group's own decision does.
+/// Only the group's own decision casts its vote.
 #[test]
 fn a_representative_proposes_for_the_group_and_never_votes_for_it() {
     let circle = Circle::new();

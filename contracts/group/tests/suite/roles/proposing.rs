@@ -1,4 +1,4 @@
-//! Who may open a proposal: what each procedure says, and what any core seat always may.
+//! Who may open a proposal: each procedure's own rule, and what any core seat may always propose.
 
 use folkmoot_group::action::{Action, ActionKind};
 use folkmoot_group::charter::{Covers, Proposers};
@@ -11,7 +11,7 @@ use crate::world::{Attempt, DENOM, Group, Person, actions, charter, money, spec}
 
 const DAY: Seconds = Seconds::days(1);
 
-/// A group of three core seats, a contributor and an observer, in which these may open statements.
+/// Founds a group of three core seats, a contributor and an observer, in which `proposers` may open statements.
 fn opened_to(proposers: Proposers) -> (Trio, [Person; 2]) {
     let rules = charter()
         .role(role("planner"))
@@ -36,7 +36,6 @@ fn opened_to(proposers: Proposers) -> (Trio, [Person; 2]) {
     (trio, others)
 }
 
-/// By default core seats alone.
 #[test]
 fn core_seats_propose_unless_the_charter_says_otherwise() {
     let (trio, [carl, _]) = opened_to(Proposers::CoreSeats);
@@ -48,7 +47,7 @@ fn core_seats_propose_unless_the_charter_says_otherwise() {
         .refused("holds no seat in this group");
 }
 
-/// A standing and all closer ones. Whoever proposes has no vote by it, and may take the proposal back.
+/// Proposing gives no vote, but the proposer can withdraw the proposal.
 #[test]
 fn a_standing_and_closer_ones_propose() {
     let (trio, [carl, olga]) = opened_to(Proposers::Standing(Standing::Contributor));
@@ -71,7 +70,7 @@ fn a_standing_and_closer_ones_propose() {
     assert_eq!(plan.status(), Status::Withdrawn);
     let (trio, [_, olga]) = opened_to(Proposers::Standing(Standing::Observer));
     olga.proposes(&trio.group, "Olga's plan", vec![]);
-    // in what the procedure does not cover, nothing is different
+    // Nothing changes for actions that the procedure doesn't cover.
     olga.tries_to_propose(
         &trio.group,
         spec("Pay me", vec![actions::spend(&olga.address, 5)]),
@@ -79,7 +78,7 @@ fn a_standing_and_closer_ones_propose() {
     .refused("seat 5 has standing observer, only core seats may do this");
 }
 
-/// Holders of a role, or the representatives, whatever their standing; a core seat without it is refused.
+/// Role holders or representatives can propose regardless of standing. A core seat without the office can't.
 #[test]
 fn holders_of_an_office_propose() {
     let (trio, [carl, _]) = opened_to(Proposers::Role("planner".into()));
@@ -102,8 +101,7 @@ fn holders_of_an_office_propose() {
         .refused("only representatives may");
 }
 
-/// Amending the charter, admitting and appointing any core seat can propose whatever the charter says, and taking a
-/// decision back; but not with something else in the same proposal.
+/// Any core seat can propose an amendment, admission, appointment or rescission, but not bundled with other actions.
 #[test]
 fn no_charter_can_keep_its_core_seats_from_changing_it() {
     let closed = || Proposers::Role("nobody".into());
@@ -153,7 +151,7 @@ fn gives_back(group: &Group, proposal: impl Into<ProposalId>) -> Attempt {
     world.attempt(&world.account("anybody"), &group.address, &msg)
 }
 
-/// Anybody proposes who leaves exactly the deposit; a core seat leaves none, and coins that nobody asked for are refused.
+/// The deposit must be exact. A core seat pays none, and unexpected coins are rejected.
 #[test]
 fn anybody_proposes_with_a_deposit() {
     let deposit = cosmwasm_std::coin(50, DENOM);
@@ -177,7 +175,7 @@ fn anybody_proposes_with_a_deposit() {
     trio.dan
         .tries_to_vote(&plan, folkmoot_rules::Choice::Yes)
         .refused("holds no seat in this group");
-    // only what the procedure covers
+    // This applies only to actions that the procedure covers.
     let own = ExecuteMsg::Propose {
         proposal: spec("Admit me", vec![actions::admit(trio.dan.seat())]),
     };
@@ -187,7 +185,7 @@ fn anybody_proposes_with_a_deposit() {
     assert_eq!((trio.dan.balance(), group.balance()), (50, 100));
 }
 
-/// A deposit is no gift: it stays apart while the proposal lives, and goes back whatever became of it, once.
+/// The deposit is reserved while the proposal is live, and is returned once, whatever the outcome.
 #[test]
 fn a_deposit_goes_back_when_the_proposal_has_ended() {
     let deposit = cosmwasm_std::coin(50, DENOM);
@@ -217,7 +215,7 @@ fn a_deposit_goes_back_when_the_proposal_has_ended() {
     gives_back(group, ours.id).refused("has no deposit to give back");
 }
 
-/// Whoever left the deposit may take the proposal back, and nobody else.
+/// Nobody else can withdraw the proposal.
 #[test]
 fn who_left_the_deposit_may_withdraw() {
     let deposit = cosmwasm_std::coin(50, DENOM);

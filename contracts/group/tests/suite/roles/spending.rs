@@ -1,4 +1,4 @@
-//! Allowances: what a role's holders spend without a vote.
+//! Allowances, which a role's holders can spend without a vote.
 
 use cosmwasm_std::coin;
 use folkmoot_group::charter::Role;
@@ -35,7 +35,7 @@ fn spends(trio: &Trio) -> Vec<AllowanceSpendView> {
     })
 }
 
-/// All holders together spend up to the amount within a period; what is left is told.
+/// The limit applies to all holders together in each period, and a query shows what is left.
 #[test]
 fn holders_spend_up_to_the_allowance_together() {
     let trio = trio();
@@ -63,7 +63,7 @@ fn holders_spend_up_to_the_allowance_together() {
     assert_eq!(told, [(1, 1, soup()), (2, 2, soup())]);
 }
 
-/// Periods follow each other without a gap from the first spend on; what was not used lapses.
+/// Periods run back to back from the first payment, and any unused amount lapses.
 #[test]
 fn an_allowance_begins_anew_with_each_period() {
     let trio = trio();
@@ -76,15 +76,15 @@ fn an_allowance_begins_anew_with_each_period() {
         .refused("may spend 40");
     trio.world.advance_to(start + MONTH.0);
     trio.ann.spends(group, "cook", &grocer, 100).ok();
-    // the third period has gone by unused, and the fourth ends where it would have
+    // The third period passed unused, and the fourth ends on schedule.
     trio.world.advance_to(start + 3 * MONTH.0 + 5);
     let left = group.role("cook").allowance.unwrap();
     assert_eq!(left.left, coin(100, DENOM));
     assert_eq!(left.until, Some(start + 4 * MONTH.0));
 }
 
-/// Only a holder, only in a role with an allowance, only the coin that it names, only with a reason; whatever account
-/// carries ballots for others spends nothing.
+/// A payment needs a holder, a role with an allowance, the right denomination and a reason. A relayer's account can't
+/// spend.
 #[test]
 fn nobody_but_a_holder_spends() {
     let trio = trio();
@@ -124,7 +124,7 @@ fn nobody_but_a_holder_spends() {
     assert_eq!(spends(&trio), []);
 }
 
-/// A new holder goes on where the last one stopped: changing the holder is no new allowance.
+/// Changing the holder doesn't reset the allowance.
 #[test]
 fn a_new_holder_has_what_is_left() {
     let trio = trio();
@@ -138,7 +138,7 @@ fn a_new_holder_has_what_is_left() {
     trio.cleo.spends(group, "cook", &grocer, 10).ok();
 }
 
-/// What is not in the common fund can't be spent, and is not counted as spent.
+/// A payment that exceeds the common fund fails, and doesn't count against the allowance.
 #[test]
 fn an_allowance_pays_only_what_is_there() {
     let trio = trio();

@@ -1,4 +1,4 @@
-//! What seats of each standing may do, how many may be core, and one person in several groups.
+//! What each standing allows, the limit on core seats, and one person in several groups.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{SeatId, Standing};
@@ -19,7 +19,7 @@ fn raise(group: &Group, seat: impl Into<SeatId>, standing: Standing) -> Action {
     }
 }
 
-/// Contributors and observers have no vote, are in no base, and nothing changes that but a decision.
+/// Contributors and observers aren't in any electorate, and only a decision can change that.
 #[test]
 fn only_core_seats_vote() {
     let trio = Trio::with(&charter());
@@ -58,7 +58,7 @@ fn only_core_seats_vote() {
     assert_eq!(group.view().core_seats, 4);
 }
 
-/// A core team of at most so many: above it nobody is admitted, raised, or founded.
+/// The limit applies to admissions, promotions and the founding.
 #[test]
 fn a_core_team_has_a_limit() {
     let rules = charter().core_limit(4);
@@ -94,7 +94,7 @@ fn a_core_team_has_a_limit() {
         .charter(&rules)
         .try_found();
     attempt.refused(reason);
-    // a limit below what is there removes nobody
+    // Lowering the limit below the current size removes nobody.
     let everybody = [&trio.ann, &trio.ben, &trio.cleo, &olga];
     group.decides(
         &everybody,
@@ -109,7 +109,7 @@ fn a_core_team_has_a_limit() {
     );
 }
 
-/// A group's seat counts once it has joined, so a full team is not joined.
+/// A group seat counts towards the limit once the group joins.
 #[test]
 fn a_group_joins_no_full_core_team() {
     let trio = Trio::with(&charter());
@@ -134,8 +134,7 @@ fn a_group_joins_no_full_core_team() {
     );
 }
 
-/// One person sits in as many groups as want them, with the standing that each gives them, and has a vote in each of its
-/// own.
+/// Each group gives the person its own standing and vote.
 #[test]
 fn one_person_sits_in_several_groups() {
     let trio = Trio::with(&charter());
@@ -167,7 +166,7 @@ fn one_person_sits_in_several_groups() {
     other.decides(&[ann, dan], "Join", vec![actions::join(&union, lead)]);
     let joint = ann.proposes(&union, "All of us", vec![]);
     joint.fan_out().ok();
-    // Ann votes in each of her groups and in her own seat above: three seats, three ballots, none of them twice
+    // Ann votes in both her groups and with her own seat in the parent: three seats, and one ballot each.
     let mirrors: Vec<_> = [&trio.group, &other]
         .map(|group| group.mirror_of(&joint))
         .into();

@@ -1,4 +1,4 @@
-//! Rotation: the core seats take turns, in order of their numbers.
+//! Rotation: the core seats take turns in order of seat id.
 
 use folkmoot_group::charter::Role;
 use folkmoot_group::msg::{ExecuteMsg, Standing};
@@ -10,7 +10,7 @@ use crate::world::{World, actions, charter};
 
 const WEEK: Seconds = Seconds::days(7);
 
-/// Each in turn, and round again; before a term's end nobody can push the holder out.
+/// The rotation wraps around, and nobody can push a holder out before the term ends.
 #[test]
 fn seats_take_turns_in_order() {
     let trio = Trio::with_role(rotating("host", WEEK));
@@ -26,7 +26,7 @@ fn seats_take_turns_in_order() {
     }
 }
 
-/// Whoever is in turn may pass before it begins, and resign after; the next follows, and nobody waits.
+/// The next seat can pass before its turn starts, or resign afterwards. The rotation then continues immediately.
 #[test]
 fn a_seat_may_pass_its_turn() {
     let trio = Trio::with_role(rotating("host", WEEK));
@@ -42,7 +42,7 @@ fn a_seat_may_pass_its_turn() {
     assert_eq!(group.holders("host"), [3]);
 }
 
-/// Seats without a vote, groups, and those who left are passed over.
+/// Seats without a vote, group seats and ended seats are skipped.
 #[test]
 fn only_core_seats_of_persons_take_turns() {
     let trio = Trio::with_role(rotating("host", WEEK));
@@ -60,7 +60,7 @@ fn only_core_seats_of_persons_take_turns() {
     }
 }
 
-/// Two places are two calls; where all core seats hold it, none is free.
+/// Each call fills one place. Once all core seats hold the role, nobody is available.
 #[test]
 fn several_places_are_filled_one_by_one() {
     let trio = Trio::with_role(Role {
@@ -78,7 +78,7 @@ fn several_places_are_filled_one_by_one() {
     assert_eq!(group.role("cook").next, None);
 }
 
-/// A decision may fill a place out of turn; the turns go on where they were.
+/// A decision can fill a place out of turn, and the rotation continues where it was.
 #[test]
 fn a_decision_does_not_change_the_order_of_turns() {
     let trio = Trio::with_role(rotating("host", WEEK));
@@ -92,7 +92,7 @@ fn a_decision_does_not_change_the_order_of_turns() {
     assert_eq!(group.holders("host"), [2]);
 }
 
-/// One call looks at a bounded number of seats; the next goes on behind them, so that nothing is too long a way.
+/// Each call checks a bounded number of seats, and the next call continues after them.
 #[test]
 fn a_long_way_to_the_next_seat_takes_several_calls() {
     let world = World::new().without_dumps();

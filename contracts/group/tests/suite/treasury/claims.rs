@@ -1,4 +1,4 @@
-//! Claims: paid by anybody's call, each for itself, only to whom they are due.
+//! Claims. Anybody can trigger a payment, each claim is paid separately, and only its owner receives it.
 
 use cosmwasm_std::{Coin, coin};
 use folkmoot_group::msg::{ClaimKey, ClaimView, Claimant, ExecuteMsg, QueryMsg};
@@ -34,7 +34,7 @@ fn a_claim_is_paid_once_and_to_its_owner_only() {
     assert_eq!(cell.world.balance(&cell.world.account("anybody")), 0);
 }
 
-/// A call pays one claimant in one denomination, so that none that refuses holds up another.
+/// A call pays one claimant in one denomination, so a failing transfer blocks no other.
 #[test]
 fn each_claim_is_paid_for_itself() {
     let cell = Cell::pledged();
@@ -94,7 +94,7 @@ fn claims_are_listed_page_by_page() {
     assert_eq!(told, expected);
 }
 
-/// What is due is not the group's any more, though it is still in its account.
+/// The money is still in the group's account, but no longer belongs to the group.
 #[test]
 fn claims_are_no_part_of_the_common_fund() {
     let cell = Cell::pledged();

@@ -1,4 +1,4 @@
-//! Cycles: pledged stakes become a pool that decisions may spend, and its rest is shared at a fixed end.
+//! Cycles. Pledged stakes form a pool that decisions can spend, and the remainder is shared out at a fixed time.
 
 use folkmoot_group::action::{Action, ActionKind};
 use folkmoot_group::charter::Covers;
@@ -9,7 +9,7 @@ use folkmoot_rules::{Rule, Seconds, Status};
 use super::{CYCLE, Cell};
 use crate::world::{Funds, World, actions, charter, open_cycle, spec, spend_from_pool};
 
-/// The figures of the story of two houses.
+/// Uses the figures of the two-houses scenario.
 #[test]
 fn five_stakes_a_pool_a_budget_and_an_exit() {
     let (cell, ends_at) = Cell::in_a_cycle();
@@ -48,7 +48,7 @@ fn five_stakes_a_pool_a_budget_and_an_exit() {
     );
 }
 
-/// A cycle's end is its first instant after: then nothing is spent from it, and not a second earlier is it shared.
+/// Spending stops at exactly the second at which sharing becomes possible.
 #[test]
 fn a_cycle_ends_at_its_instant() {
     let (cell, ends_at) = Cell::in_a_cycle();
@@ -83,7 +83,7 @@ fn a_cycle_ends_at_its_instant() {
     assert_eq!(cell.world.balance(&payee), 1);
 }
 
-/// What is in a cycle stays there until its end, also for who leaves; what is free goes.
+/// Money in a cycle stays until it ends, even for a member who leaves. Free stake can be withdrawn.
 #[test]
 fn what_is_committed_can_not_be_taken_back_before_the_end() {
     let (cell, _) = Cell::in_a_cycle();
@@ -105,7 +105,7 @@ fn what_is_committed_can_not_be_taken_back_before_the_end() {
     );
 }
 
-/// A spend names the common fund or a cycle; neither helps out the other.
+/// A spend draws on either the common fund or a cycle's pool, and neither covers for the other.
 #[test]
 fn a_spend_draws_on_the_fund_it_names() {
     let (cell, _) = Cell::in_a_cycle();
@@ -129,7 +129,7 @@ fn a_spend_draws_on_the_fund_it_names() {
             "the common fund has 1000 ustake, 1001 are asked for",
         ),
         (
-            // what a pool pays is not yet gone when the common fund is asked
+            // The pool's payment hasn't left the account yet when the common fund is checked.
             vec![
                 spend_from_pool(&payee, 500, 1),
                 actions::spend(&payee, 1_001),
@@ -178,7 +178,7 @@ fn a_gift_to_another_group_may_come_from_a_pool() {
     );
 }
 
-/// One cycle a denomination at a time, of what was pledged, with an end in sight.
+/// A denomination has one cycle at a time, which needs pledges and an end time within the limit.
 #[test]
 fn what_can_not_be_opened_is_refused() {
     let cell = Cell::new();
@@ -206,7 +206,7 @@ fn what_can_not_be_opened_is_refused() {
     );
 }
 
-/// A pledge after the opening is for the next cycle, and weighs nothing in the one that runs.
+/// A pledge made after the opening is for the next cycle, and gives no weight in the current one.
 #[test]
 fn nobody_joins_a_cycle_after_its_opening() {
     let (cell, ends_at) = Cell::in_a_cycle();
@@ -215,7 +215,7 @@ fn nobody_joins_a_cycle_after_its_opening() {
     assert_eq!(cell.group.funds().pools, 30_000);
     assert_eq!(cell.group.free_and_pledged(seat), (4_000, 4_000));
     cell.world.advance_to(ends_at);
-    // the next opens though nobody has settled the last
+    // The next cycle can open before anybody has settled the last.
     cell.opens_cycle();
     assert_eq!(cell.group.funds().pools, 34_000);
     cell.group.settles(&cell.world, seat).ok();
@@ -233,7 +233,7 @@ fn nobody_joins_a_cycle_after_its_opening() {
     );
 }
 
-/// A record that nobody has touched for two cycles settles both.
+/// A record that hasn't been updated for two cycles settles both.
 #[test]
 fn a_share_waits_for_as_long_as_it_must() {
     let (cell, ends_at) = Cell::in_a_cycle();
@@ -253,7 +253,7 @@ fn a_share_waits_for_as_long_as_it_must() {
         .refused("seat 4 has no share of an ended cycle");
 }
 
-/// Rounding lends nobody a coin: shares are rounded down, and what is left is everybody's.
+/// Shares are rounded down, and the remainder goes to the common fund.
 #[test]
 fn dust_joins_the_common_fund_with_the_last_share() {
     let cell = Cell::new();
@@ -269,7 +269,7 @@ fn dust_joins_the_common_fund_with_the_last_share() {
     let spend = vec![spend_from_pool(&payee, 2, 1)];
     cell.group.decides(&cell.everybody(), "Two of seven", spend);
     cell.world.advance_to(ends_at);
-    // ⌊1 · 5 / 7⌋ = 0 three times, ⌊4 · 5 / 7⌋ = 2
+    // Three seats get ⌊1 · 5 / 7⌋ = 0, and one gets ⌊4 · 5 / 7⌋ = 2.
     for index in 0..3 {
         let (_, seat) = cell.stakeholder(index);
         cell.group.settles(&cell.world, seat).ok();
@@ -288,7 +288,7 @@ fn dust_joins_the_common_fund_with_the_last_share() {
     );
 }
 
-/// Whatever opens a cycle is a matter of its own, which a charter may put under a procedure of its own.
+/// Opening a cycle is its own kind of action, which a charter can give its own procedure.
 #[test]
 fn opening_a_cycle_is_decided_by_its_procedure() {
     let world = World::new();
@@ -319,7 +319,7 @@ fn opening_a_cycle_is_decided_by_its_procedure() {
     assert_eq!(group.funds().pools, 10);
 }
 
-/// Ten small spends are one large one, also where each names a pool.
+/// Ten small spends count as one large one, even if each draws on a pool.
 #[test]
 fn ten_small_spends_from_a_pool_do_not_slip_under_the_bar() {
     let world = World::new();
@@ -343,7 +343,7 @@ fn ten_small_spends_from_a_pool_do_not_slip_under_the_bar() {
     assert_eq!(half.view().procedure, "budget");
 }
 
-/// Two denominations have cycles of their own.
+/// Each denomination has its own cycles.
 #[test]
 fn denominations_do_not_mix() {
     let cell = Cell::pledged();

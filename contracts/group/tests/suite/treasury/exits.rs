@@ -1,4 +1,4 @@
-//! No coin without a way out: whoever joined or not, and whatever a group that has ended holds elsewhere.
+//! No coin is ever stuck, whether nobody joins a group or an ended group has money elsewhere.
 
 use cosmwasm_std::coin;
 use folkmoot_group::action::Action;
@@ -13,7 +13,7 @@ use crate::world::{
 const LEAD: Seconds = Seconds::days(3);
 const WAIT: Seconds = Seconds(MAX_WAIT_SECONDS);
 
-/// A charter under which groups may sit.
+/// A charter with periods long enough for member groups.
 fn above() -> CharterBuilder {
     charter()
         .decides(Rule::majority(), Seconds::days(7))
@@ -26,7 +26,7 @@ fn winds_up(world: &World, group: &Group) -> Attempt {
     world.attempt(&anybody, &group.address, &msg)
 }
 
-/// Once the wait is over, and not before, what the group has goes to its heir.
+/// Asserts that the group's money goes to its heir after the waiting period, and not before.
 #[track_caller]
 fn comes_back(world: &World, group: &Group, heir: &cosmwasm_std::Addr, amount: u128) {
     winds_up(world, group).refused("nobody has been able to decide in it so far");
@@ -38,7 +38,7 @@ fn comes_back(world: &World, group: &Group, heir: &cosmwasm_std::Addr, amount: u
     assert_eq!(group.balance(), 0);
 }
 
-/// A joint committee over cells that never join gives back what its founder put in.
+/// A joint committee whose cells never join returns its founder's money.
 #[test]
 fn coins_of_a_subgroup_that_nobody_joins_come_back() {
     let trio = Trio::new();
@@ -55,10 +55,10 @@ fn coins_of_a_subgroup_that_nobody_joins_come_back() {
     let joint = world.group_at("Joint", &subgroups[0].group);
     comes_back(world, &joint, &group.address, 600);
     assert_eq!(group.funds().common, 1_000);
-    // what comes later finds the heir too
+    // Money that arrives later also goes to the heir.
     world.mint_coins(&joint.address, money(7));
     winds_up(world, &joint).ok();
-    // whoever joins nevertheless decides, and from then on nobody winds it up
+    // If a group does join, it can decide, and nobody can wind the committee up.
     trio.dan_joins(&other, &joint);
     world.mint_coins(&joint.address, money(7));
     winds_up(world, &joint).refused("the group goes on: 1 seats vote");
@@ -70,7 +70,8 @@ impl Trio {
     }
 }
 
-/// Contributed to too early, never founded, in somebody else's hands, or a group of onlookers: nobody ever could decide.
+/// Covers groups that never could decide: funded too early, never founded, with an outside admin, or with only
+/// observers.
 #[test]
 fn coins_of_a_group_that_never_began_come_back() {
     let world = World::new();
@@ -88,7 +89,7 @@ fn coins_of_a_group_that_never_began_come_back() {
     let founder = world.account("founder of Onlookers");
     winds_up(&world, &onlookers).refused("nobody has been able to decide in it so far");
     world.advance(WAIT);
-    // what somebody else staked stays theirs, and anybody has it paid
+    // A stake still belongs to its seat, and anybody can trigger the payment.
     onlookers.settles(&world, 1).ok();
     onlookers.pays(&world, &Claimant::Seat(SeatId(1))).ok();
     assert_eq!(ann.balance(), 30);
@@ -119,7 +120,7 @@ fn winds_up_named(world: &World, group: &Group) -> Attempt {
     world.attempt(&anybody, &group.address, &ExecuteMsg::WindUp { denoms })
 }
 
-/// A group that is its own master and has done nothing for a year is nobody's to wind up.
+/// A sealed group with voters can't be wound up just because it was idle for a year.
 #[test]
 fn who_could_decide_is_not_wound_up() {
     let trio = Trio::new();
@@ -130,7 +131,7 @@ fn who_could_decide_is_not_wound_up() {
     winds_up_named(world, group).refused("the group goes on: 3 seats vote");
 }
 
-/// A union in which Ben votes, and a cell that has staked 300 of its 500 there.
+/// A union in which Ben votes, and a cell that has staked 300 of its 500 coins there.
 struct Staked {
     world: World,
     ann: Person,
@@ -180,7 +181,7 @@ impl Staked {
         self.world.attempt(&anybody, &self.cell.address, &msg)
     }
 
-    /// The founder of the cell is its heir.
+    /// Winds up the cell, and asserts that its founder inherits this amount.
     #[track_caller]
     fn inherits(&self, amount: u128) {
         let heir = self.world.account("founder of Cell");
@@ -192,7 +193,7 @@ impl Staked {
     }
 }
 
-/// Free stake, a pledge, and the share of a cycle that runs: no decision of the cell is needed, and none of the union.
+/// Free stake, a pledge and a share of a running cycle all come back, with no decision by the cell or the union.
 #[test]
 fn what_an_ended_group_has_above_comes_back() {
     let staked = Staked::new();
@@ -230,7 +231,7 @@ fn what_an_ended_group_has_above_comes_back() {
     staked.inherits(500);
 }
 
-/// It names groups only: no stranger's contract hears from it.
+/// The message can't be used to call a stranger's contract.
 #[test]
 fn an_ended_group_asks_groups_only() {
     let staked = Staked::new();
@@ -246,7 +247,7 @@ fn an_ended_group_asks_groups_only() {
     sent.refused("which the charter does not trust");
 }
 
-/// A group above may have changed its code since the link was made: nothing more goes in, and all comes out.
+/// If a parent has changed to untrusted code since linking, no more can be staked, but everything can be withdrawn.
 #[test]
 fn a_stake_goes_into_trusted_code_only() {
     let staked = Staked::new();

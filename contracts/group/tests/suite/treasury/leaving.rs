@@ -1,4 +1,4 @@
-//! Leaving, expulsion and the end of a link: what is due becomes a claim, whoever stays and whatever they decide.
+//! Leaving, expulsion and the end of a link. The seat's money becomes a claim, whatever the remaining members decide.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{Claimant, ExecuteMsg};
@@ -7,7 +7,6 @@ use folkmoot_rules::{SeatId, Seconds};
 use super::Cell;
 use crate::world::{Funds, World, actions, charter, open_cycle, spend_from_pool};
 
-/// Exit: free stake now, the share at the cycle's end.
 #[test]
 fn who_leaves_gets_the_free_stake_now_and_the_share_at_the_end() {
     let (cell, ends_at) = Cell::in_a_cycle();
@@ -28,7 +27,7 @@ fn who_leaves_gets_the_free_stake_now_and_the_share_at_the_end() {
         .refused("seat 4 has no share of an ended cycle of ustake");
     cell.world.advance_to(ends_at);
     cell.group.settles(&cell.world, seat).ok();
-    // both claims are one by now
+    // The two claims have merged by now.
     cell.group.pays(&cell.world, &Claimant::Seat(seat)).ok();
     assert_eq!(person.balance(), 10_000);
     person
@@ -36,7 +35,7 @@ fn who_leaves_gets_the_free_stake_now_and_the_share_at_the_end() {
         .refused("holds no seat in this group");
 }
 
-/// Leaving writes down what is due and pays nobody, so no payee can hold it up.
+/// Leaving records a claim and pays nobody, so a failing transfer can't block it.
 #[test]
 fn leaving_sends_no_coin() {
     let (cell, _) = Cell::in_a_cycle();
@@ -51,7 +50,6 @@ fn leaving_sends_no_coin() {
     assert_eq!(cell.claim_of(1), 4_000);
 }
 
-/// A pledge of somebody who left before the opening goes into no cycle.
 #[test]
 fn who_leaves_before_the_opening_is_not_in_the_cycle() {
     let cell = Cell::pledged();
@@ -61,7 +59,7 @@ fn who_leaves_before_the_opening_is_not_in_the_cycle() {
     assert_eq!(cell.group.funds().pools, 4 * 6_000);
 }
 
-/// An expelled seat's stake is not forgotten: whoever stays, anybody can have it paid.
+/// Anybody can trigger the payment of an expelled seat's stake.
 #[test]
 fn who_is_expelled_loses_no_coin() {
     let (cell, ends_at) = Cell::in_a_cycle();
@@ -70,7 +68,7 @@ fn who_is_expelled_loses_no_coin() {
     cell.group.decides(&cell.everybody(), "Out", vec![expel]);
     assert_eq!(cell.claim_of(0), 4_000);
     let payee = cell.world.account("a payee");
-    // nor can what is due be spent in the meantime
+    // The group can't spend the claim in the meantime either.
     cell.group.can_not_do(
         &cell.everybody(),
         vec![actions::spend(&payee, 1)],
@@ -82,7 +80,7 @@ fn who_is_expelled_loses_no_coin() {
     assert_eq!(person.balance(), 10_000);
 }
 
-/// A member that is admitted again has another seat, and what was due to the first is still paid.
+/// A readmitted member gets a new seat, and the first seat's claims are still paid.
 #[test]
 fn a_new_seat_of_the_same_person_is_another_claimant() {
     let (cell, ends_at) = Cell::in_a_cycle();
@@ -102,7 +100,7 @@ fn a_new_seat_of_the_same_person_is_another_claimant() {
     assert_eq!(cell.group.free_and_pledged(again), (300, 0));
 }
 
-/// Everybody leaves, the last of them too, and every coin finds its owner; the common fund is what it was.
+/// Every coin reaches its owner even when the last member leaves, and the common fund stays intact.
 #[test]
 fn when_all_leave_each_has_what_was_theirs() {
     let (cell, ends_at) = Cell::in_a_cycle();
@@ -118,7 +116,7 @@ fn when_all_leave_each_has_what_was_theirs() {
         let (person, seat) = cell.stakeholder(index);
         cell.group.settles(&cell.world, seat).ok();
         cell.group.pays(&cell.world, &Claimant::Seat(seat)).ok();
-        // ⌊6,000 · 19,999 / 30,000⌋ = 3,999
+        // Each share is ⌊6,000 · 19,999 / 30,000⌋ = 3,999.
         assert_eq!(person.balance(), 4_000 + 3_999);
     }
     let dust = 19_999 - 5 * 3_999;
@@ -132,7 +130,7 @@ fn when_all_leave_each_has_what_was_theirs() {
     );
 }
 
-/// A sunset ends cycles too: anybody has each paid its stake and its share, and the rest goes to the heir.
+/// After the sunset, anybody can trigger the payment of each stake and share, and the rest goes to the heir.
 #[test]
 fn cycles_end_with_the_group() {
     let world = World::new();
@@ -167,7 +165,7 @@ fn cycles_end_with_the_group() {
     assert_eq!(group.funds(), Funds::default());
 }
 
-/// The last voting seat goes with money inside: what was somebody's stays theirs, and the rest is the heir's.
+/// When the last voting seat leaves, stakes stay with their owners and the rest goes to the heir.
 #[test]
 fn the_last_seat_leaves_no_coin_behind() {
     let (cell, ends_at) = Cell::in_a_cycle();

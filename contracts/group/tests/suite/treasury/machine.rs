@@ -1,6 +1,6 @@
-//! The treasury's state machine: random stories of stakes, cycles, spends and exits are played on the real contract and in
-//! a slow model that keeps no sums. Both must refuse the same things, and after each step every coin is where the model
-//! says: no money is created, lost or moved by accounting.
+//! Model-based tests of the treasury. Random scenarios of stakes, cycles, spends and exits run on the real contract and
+//! in a slow model that keeps no totals. Both must reject the same steps, and after each step every coin must be where
+//! the model says.
 
 use std::collections::BTreeMap;
 
@@ -24,7 +24,7 @@ const PLAYS: Plays = Plays {
 const PEOPLE: usize = 4;
 const DAY: u64 = 24 * 60 * 60;
 
-/// What somebody does next.
+/// One step of a scenario.
 #[derive(Clone, Debug)]
 enum Step {
     Give(u16),
@@ -70,19 +70,19 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// A seat with every part of its money on its own.
+/// A seat, with each part of its money tracked separately.
 #[derive(Clone, Default, Debug)]
 struct SeatModel {
     person: usize,
     free: u128,
     pledge: u128,
-    /// Parts of cycles that are not claims yet.
+    /// The contributions to cycles that have not become claims yet.
     parts: BTreeMap<u32, u128>,
     claim: u128,
     left: bool,
 }
 
-/// A cycle with every pledge on its own.
+/// A cycle, with each pledge tracked separately.
 #[derive(Clone, Debug)]
 struct CycleModel {
     ends_at: u64,
@@ -100,7 +100,7 @@ impl CycleModel {
         self.pledged() - self.spent
     }
 
-    /// What is in the pool: the rest without the shares that became claims; nothing once all did.
+    /// Returns the unspent pool minus the settled shares, or zero once all shares are settled.
     fn pool(&self) -> u128 {
         if self.settled.len() == self.pledges.len() {
             return 0;
@@ -124,13 +124,13 @@ struct Play {
     group: Group,
     seats: Vec<SeatModel>,
     cycles: Vec<CycleModel>,
-    /// Given and not spent, without dust.
+    /// The total of all gifts, excluding rounding remainders.
     gifts: u128,
-    /// What the common fund paid beyond gifts came from dust.
+    /// The total paid from the common fund. Anything beyond the gifts came from rounding remainders.
     paid_common: u128,
     paid_pools: u128,
     minted: u128,
-    /// What each person was paid.
+    /// The total paid to each person.
     wallets: Vec<u128>,
     tale: BTreeMap<&'static str, u32>,
 }
@@ -175,14 +175,14 @@ impl Play {
         self.gifts + dust - self.paid_common
     }
 
-    /// The place in the list of the seat that a person holds.
+    /// Returns the index of the seat that a person holds.
     fn held_by(&self, person: usize) -> Option<usize> {
         let held = |seat: &SeatModel| seat.person == person && !seat.left;
         self.seats.iter().position(held)
     }
 
     fn id(index: usize) -> SeatId {
-        // the chair has the first
+        // The chair has seat 1.
         SeatId(u32::try_from(index + 2).unwrap())
     }
 
@@ -191,7 +191,7 @@ impl Play {
         (self.world.now() < self.cycles[last].ends_at).then_some(last)
     }
 
-    /// What has become due to a seat when somebody touches it.
+    /// Settles the shares that are due to a seat, as any use of its record does.
     fn touch(&mut self, index: usize) -> bool {
         let now = self.world.now();
         let seat = &mut self.seats[index];
@@ -214,7 +214,7 @@ impl Play {
         *self.tale.entry(what).or_default() += 1;
     }
 
-    /// Both refuse, or neither does.
+    /// Asserts that the contract and the model agree on whether a step succeeds.
     fn same(&mut self, attempt: Attempt, goes: bool, what: &'static str) -> bool {
         let outcome = attempt.outcome();
         assert_eq!(outcome.is_ok(), goes, "{what}: {:?}", outcome.err());
@@ -224,9 +224,9 @@ impl Play {
         goes
     }
 
-    /// The chair decides: whether it was done.
+    /// Has the chair pass these actions, and returns whether they were executed.
     fn decides(&self, actions: Vec<Action>) -> bool {
-        // what could never be done is refused at its opening
+        // An impossible action is rejected when the proposal opens.
         let opened = self
             .chair
             .tries_to_propose(&self.group, spec("A decision", actions));
@@ -428,7 +428,7 @@ impl Play {
         }
     }
 
-    /// A decision gives a seat to somebody: what the one before owns goes with them, under a number of its own.
+    /// Gives a seat to another holder. The previous holder's money moves to a new seat id.
     fn replace(&mut self, index: usize, person: usize) {
         let live = self.seats.get(index).is_some_and(|seat| !seat.left);
         let goes = live && self.held_by(person).is_none_or(|held| held == index);
@@ -465,7 +465,7 @@ impl Play {
         self.seats[index].person = person;
     }
 
-    /// The chair decides: it is done, or it can't be.
+    /// Has the chair pass an action, and asserts that it succeeds exactly if `goes`.
     fn does(&mut self, action: Action, goes: bool, what: &'static str) -> bool {
         if !goes {
             self.group.can_not_do(&[&self.chair], vec![action], "");
@@ -512,7 +512,7 @@ impl Play {
         }
     }
 
-    /// Every coin is where the model says.
+    /// Checks that every coin is where the model says.
     fn check(&self) {
         let sum = |part: fn(&SeatModel) -> u128| self.seats.iter().map(part).sum::<u128>();
         let expected = Funds {
@@ -527,7 +527,7 @@ impl Play {
             deposits: 0,
         };
         assert_eq!(self.group.balance(), expected.balance);
-        // what was only sent unasked is in no book yet
+        // Coins that were only sent directly aren't in the ledger yet.
         if self.group.sum_of(crate::world::DENOM).is_some() {
             assert_eq!(self.group.funds(), expected);
         }
@@ -549,7 +549,7 @@ impl Play {
         }
     }
 
-    /// Everybody leaves and is paid, and what is left is the common fund.
+    /// Has everybody leave and be paid, and checks that only the common fund remains.
     fn ends_well(&mut self) {
         for who in 0..PEOPLE {
             self.leave(who);
@@ -563,7 +563,7 @@ impl Play {
         self.check();
         let funds = self.group.funds();
         assert_eq!(funds.common, funds.balance, "{funds:?}");
-        // the last coin can be spent
+        // Even the last coin can be spent.
         if funds.common > 0 {
             self.spend(&[funds.common]);
             assert_eq!(self.group.balance(), 0);
@@ -582,7 +582,7 @@ fn no_story_creates_loses_or_moves_money_by_accounting() {
         play.ends_well();
         play.tale
     });
-    // a property that nothing reaches proves nothing
+    // The property proves nothing unless the scenarios reach each of these cases.
     for what in [
         "given",
         "sent unasked",

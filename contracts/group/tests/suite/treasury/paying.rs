@@ -1,4 +1,4 @@
-//! Where a seat is paid to: its first Cosmos wallet, or an address that it named a key notice ago.
+//! A seat is paid to its first Cosmos wallet, or to an address that it named at least one key notice ago.
 
 use folkmoot_group::msg::{Claimant, ExecuteMsg};
 use folkmoot_group::wallet::{Holder, Wallet};
@@ -9,7 +9,7 @@ use crate::world::{Group, Person, World, actions, charter, money};
 
 const NOTICE: Seconds = Seconds::days(7);
 
-/// Ann with two wallets and a stake of 100.
+/// Ann, with two wallets and a stake of 100.
 struct Two {
     world: World,
     first: Person,
@@ -66,7 +66,7 @@ fn another_address_holds_after_the_key_notice() {
     assert_eq!((two.first.balance(), two.world.balance(&safe)), (10, 10));
 }
 
-/// One stolen wallet does not take the money: any other cancels, and leaving does not outrun the notice.
+/// Any other wallet can cancel the change, and leaving doesn't skip the notice.
 #[test]
 fn a_stolen_wallet_can_not_redirect_the_money() {
     let two = Two::new();
@@ -88,7 +88,7 @@ fn a_stolen_wallet_can_not_redirect_the_money() {
     assert_eq!((two.first.balance(), two.world.balance(&thief)), (100, 0));
 }
 
-/// What was named in time holds after the seat has ended.
+/// An address that took effect before the seat ended still applies.
 #[test]
 fn who_left_is_paid_to_the_address_in_force() {
     let two = Two::new();
@@ -112,7 +112,6 @@ fn a_pay_out_address_is_another_account() {
     two.first.sends(&two.group, &broken).refused("");
 }
 
-/// A seat that owns something keeps a wallet to which it can be paid.
 #[test]
 fn the_last_wallet_that_can_be_paid_is_not_dropped_from_a_staked_seat() {
     let world = World::new();
@@ -132,7 +131,7 @@ fn the_last_wallet_that_can_be_paid_is_not_dropped_from_a_staked_seat() {
         .refused("it has stakes or claims and nowhere to be paid");
     world.advance(NOTICE);
     ann.sends(&group, &drop).ok();
-    // without anything to lose it may go at once
+    // If the seat owns nothing, the wallet can be removed immediately.
     let owner = world.cosmos("Cleo");
     let mut seat = owner.seat();
     let other = world.ethereum("Cleo's other").wallet();
@@ -144,8 +143,8 @@ fn the_last_wallet_that_can_be_paid_is_not_dropped_from_a_staked_seat() {
     owner.sends(&plain, &drop).ok();
 }
 
-/// A wallet whose dropping is announced is none that could be paid when it is gone: nobody brings such a seat a stake that it
-/// could never have back.
+/// A wallet whose removal is announced doesn't count as a pay-out address, so nobody can add a stake that could never
+/// be withdrawn.
 #[test]
 fn a_seat_that_could_soon_be_paid_nowhere_takes_no_stake() {
     let world = World::new();
@@ -165,7 +164,7 @@ fn a_seat_that_could_soon_be_paid_nowhere_takes_no_stake() {
     world.mint(&ann.address, 100);
     ann.tries_to_stake(&world, &group, &money(50))
         .refused(reason);
-    // with somewhere to be paid to it does, and has it back when it leaves
+    // With a pay-out address, the seat accepts the stake and gets it back on leaving.
     let address = world.account("a safe").to_string();
     group.by_order(&key, 2, ExecuteMsg::NamePayOut { address });
     world.advance(NOTICE);
@@ -177,7 +176,7 @@ fn a_seat_that_could_soon_be_paid_nowhere_takes_no_stake() {
     assert_eq!(world.balance(&world.account("a safe")), 50);
 }
 
-/// A new holder without a Cosmos wallet takes nothing from the one before, who is paid where they would have been.
+/// A new holder without a Cosmos wallet doesn't affect where the previous holder is paid.
 #[test]
 fn what_a_holder_owns_is_paid_to_them_whoever_comes_after() {
     let two = Two::new();
@@ -202,7 +201,6 @@ fn what_a_holder_owns_is_paid_to_them_whoever_comes_after() {
     assert_eq!((two.first.balance(), two.group.funds().free), (100, 0));
 }
 
-/// A contract's seat is paid to the contract.
 #[test]
 fn a_contract_is_paid_itself() {
     let world = World::new();

@@ -1,4 +1,4 @@
-//! Pledges and who holds the seat.
+//! Pledges when a seat changes holder.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::Round;
@@ -7,8 +7,7 @@ use folkmoot_rules::{Fallback, Resolving, Rule, SeatId, Seconds, Status};
 use super::weighing::{CYCLE, Partners, by_contribution};
 use crate::world::{Person, open_cycle, spec};
 
-/// A seat's new holder counts by what it pledged itself, never by what the former one had, whether that left something
-/// behind or had taken all of it back.
+/// The former holder's pledge never counts for the new holder, whether or not the former holder left money behind.
 #[test]
 fn a_new_holder_counts_by_its_own_pledge() {
     for takes_all_back in [false, true] {
@@ -46,7 +45,7 @@ fn a_new_holder_counts_by_its_own_pledge() {
         assert_eq!(opening.status(), Status::Executed);
         assert_eq!(partners.weights(), [100, 100, 0]);
         assert_eq!(group.free_and_pledged(3), (100, 0));
-        // the next cycle counts it
+        // The next cycle counts the new holder's pledge.
         world.advance_to(ends_at);
         heir.pledges(group, 100).ok();
         for person in &people[..2] {
@@ -60,7 +59,8 @@ fn a_new_holder_counts_by_its_own_pledge() {
     }
 }
 
-/// Nor by what the former one had committed to the cycle that runs: it weighs from the next one on, as a newcomer does.
+/// The former holder's contribution to the running cycle doesn't count either, so the new holder starts like a
+/// newcomer.
 #[test]
 fn a_new_holder_weighs_nothing_until_the_next_cycle() {
     let partners = Partners::new(None);
@@ -78,14 +78,14 @@ fn a_new_holder_weighs_nothing_until_the_next_cycle() {
     let everybody = partners.everybody();
     group.decides(&everybody, "Another holder", vec![change(SeatId(3), 1)]);
     assert_eq!(partners.weights(), [100, 100, 0]);
-    // where nobody is left who committed anything, all weigh equally
+    // If no contributor is left, all seats weigh equally.
     let others = vec![change(SeatId(1), 1), change(SeatId(2), 1)];
     group.decides(&everybody[..2], "Other holders", others);
     assert_eq!(partners.weights(), [1, 1, 1]);
 }
 
-/// What opens a cycle is known from its opening on: a text that is amended into it would weigh by what was pledged when
-/// nobody knew.
+/// Pledges are capped as of the proposal's opening. A text amended into a cycle would use pledges from when nobody
+/// expected one.
 #[test]
 fn no_text_becomes_the_opening_of_a_cycle() {
     let round = Round {
@@ -120,7 +120,7 @@ fn no_text_becomes_the_opening_of_a_cycle() {
     pledges(cleo, 100);
     ann.amends(&text, spec("A cycle", opening(90)))
         .refused("open another proposal");
-    // one that did so from the beginning may be amended
+    // A proposal that opened a cycle from the start can be amended.
     let cycle = blocked(opening(90));
     ann.amends(&cycle, spec("A longer cycle", opening(120)))
         .ok();

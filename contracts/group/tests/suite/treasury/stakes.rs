@@ -1,4 +1,4 @@
-//! Stakes: put in by a seat of any standing, its own at any time, and beyond the reach of every decision.
+//! Stakes. A seat of any standing can stake and withdraw at any time, and no decision can touch the money.
 
 use cosmwasm_std::coin;
 use folkmoot_group::limits::MAX_STAKED_DENOMS;
@@ -26,7 +26,7 @@ fn stakes_and_gifts_are_told_apart() {
     assert_eq!(cell.group.treasury(), (1_700, 500, 0));
 }
 
-/// The common fund is the rest, so coins sent past every message land there.
+/// The common fund is whatever isn't reserved, so it includes coins sent without a message.
 #[test]
 fn coins_sent_unasked_are_common_fund() {
     let cell = Cell::pledged();
@@ -97,7 +97,7 @@ fn a_free_stake_is_taken_back_at_once_and_no_coin_more() {
     assert_eq!(cell.group.funds().common, 500);
 }
 
-/// A pledge is free stake until its cycle opens, and gives way when that is taken back.
+/// Withdrawing the stake before the cycle opens reduces the pledge.
 #[test]
 fn a_pledge_stays_free_stake_until_the_opening() {
     let cell = Cell::pledged();
@@ -119,7 +119,7 @@ fn a_pledge_stays_free_stake_until_the_opening() {
     assert_eq!(cell.group.free_and_pledged(seat), (5_000, 0));
 }
 
-/// Each of a seat's denominations becomes a claim when it leaves, so their number is bounded.
+/// Each denomination becomes a claim when the seat leaves, so their number must be bounded.
 #[test]
 fn a_seat_stakes_a_bounded_number_of_denominations() {
     let cell = Cell::new();
@@ -138,7 +138,7 @@ fn a_seat_stakes_a_bounded_number_of_denominations() {
             &another,
         )
         .refused("a seat stakes at most 10 denominations");
-    // one that is there already takes more, and one taken back makes room
+    // An existing denomination can be topped up, and withdrawing one frees its slot.
     person
         .tries_to_stake(&cell.world, &cell.group, &[coin(5, "coin3")])
         .ok();
@@ -152,7 +152,7 @@ fn a_seat_stakes_a_bounded_number_of_denominations() {
     assert_eq!(cell.group.stakes(seat).len(), MAX_STAKED_DENOMS);
 }
 
-/// What a seat staked is not its group's to hand to somebody else: it goes with the holder, who is paid as after leaving.
+/// The stake goes with the former holder, who is paid as if they had left.
 #[test]
 fn no_decision_gives_a_stake_to_another_holder() {
     let cell = Cell::pledged();
@@ -180,7 +180,7 @@ fn no_decision_gives_a_stake_to_another_holder() {
     assert_eq!((person.balance(), thief.balance()), (10_000, 0));
 }
 
-/// Free stakes are beyond every decision: neither one payment nor several reach them.
+/// This holds for a single payment and for several together.
 #[test]
 fn a_spend_never_touches_a_free_stake() {
     let cell = Cell::pledged();
@@ -192,7 +192,7 @@ fn a_spend_never_touches_a_free_stake() {
         vec![actions::spend(&payee, 101)],
         "the common fund has 100 ustake, 101 are asked for",
     );
-    // each alone is there, together they are not
+    // The fund covers each payment alone, but not both.
     cell.group.can_not_do(
         &everybody,
         vec![actions::spend(&payee, 60), actions::spend(&payee, 41)],
@@ -208,7 +208,7 @@ fn a_spend_never_touches_a_free_stake() {
     assert_eq!(cell.group.funds().free, 50_000);
 }
 
-/// Gifts to other groups and coins on calls draw on the same common fund.
+/// Gifts to other groups and coins attached to calls also come from the common fund.
 #[test]
 fn gifts_and_calls_do_not_touch_a_free_stake_either() {
     let cell = Cell::pledged();
@@ -226,7 +226,7 @@ fn gifts_and_calls_do_not_touch_a_free_stake_either() {
     assert_eq!(cell.group.funds().free, 50_000);
 }
 
-/// The charter of the world decides by majority: one partner alone can't spend, whatever the other staked.
+/// The charter requires a majority, so one partner can't spend alone, whatever either has staked.
 #[test]
 fn of_two_partners_none_spends_against_the_others_no() {
     let world = World::new();

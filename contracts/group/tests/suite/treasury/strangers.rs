@@ -1,4 +1,5 @@
-//! What strangers give hides nothing: a list that anybody can lengthen has pages, and what the group lives on comes first.
+//! Strangers' gifts can't hide anything. Any list that anybody can grow is paginated, and the group's own denominations
+//! come first.
 
 use cosmwasm_std::{Coin, coin};
 use folkmoot_group::msg::{Claimant, ExecuteMsg, QueryMsg, TreasurySum, TreasuryView};
@@ -6,7 +7,7 @@ use folkmoot_rules::SeatId;
 
 use crate::world::{Attempt, DENOM, Group, Trio, World, actions, money};
 
-/// Gives a hundred denominations that nobody ever heard of.
+/// Gives the group a hundred unknown denominations.
 fn dust(world: &World, group: &Group, name: &str) {
     let outsider = world.account("an outsider");
     let dust: Vec<Coin> = (0..100)
@@ -29,7 +30,7 @@ fn denoms(view: &TreasuryView) -> Vec<&str> {
     sums.map(|sum| sum.balance.denom.as_str()).collect()
 }
 
-/// Whether it came before or after, and whatever it is called.
+/// This holds whether the dust arrives before or after, and whatever it is called.
 #[test]
 fn dust_does_not_hide_what_is_there() {
     for (name, first) in [(MADE, true), (MADE, false), ("aaa", false)] {
@@ -47,7 +48,7 @@ fn dust_does_not_hide_what_is_there() {
     }
 }
 
-/// What a seat staked or gave, what a decision moved and what the charter names comes before any gift of others.
+/// Denominations that a seat staked or gave, a decision moved or the charter names come before strangers' gifts.
 #[test]
 fn what_the_group_has_to_do_with_comes_first() {
     let rules = crate::world::charter()
@@ -66,7 +67,7 @@ fn what_the_group_has_to_do_with_comes_first() {
     let sent = world.attempt_raw(&ann.address, &group.address, &gift, &[given]);
     sent.ok();
     ann.tries_to_stake(world, group, &[staked]).ok();
-    // these two came unasked
+    // These two denominations arrive without a message.
     world.mint_coins(&group.address, vec![decided, named]);
     let payee = world.account("payee");
     let pays = folkmoot_group::action::Action::Spend {
@@ -80,7 +81,7 @@ fn what_the_group_has_to_do_with_comes_first() {
     let mut first = shown.get(..4).unwrap().to_vec();
     first.sort_unstable();
     assert_eq!(first, known);
-    // the rest can be read to its end
+    // The rest can be read to the end.
     let mut gifts = 0;
     let mut start_after = None;
     loop {
@@ -105,7 +106,7 @@ fn what_the_group_has_to_do_with_comes_first() {
     assert_eq!(sums(Some("ibc/given"), None), ["ibc/staked"]);
 }
 
-/// Once a decision moved a denomination that strangers gave, it is one of the group's own; nothing is counted twice.
+/// Once a decision moves a stranger's denomination, it is known, and isn't listed twice.
 #[test]
 fn a_gift_that_is_spent_is_no_strangers_any_more() {
     let trio = Trio::new();
@@ -125,7 +126,7 @@ fn a_gift_that_is_spent_is_no_strangers_any_more() {
     assert_eq!(group.treasury(), (600, 1_000, 400));
 }
 
-/// Winding up takes what the treasury shows first; the rest by its names. What nobody can count stops nothing.
+/// Winding up takes the treasury's first page by default, and other denominations by name. Dust can't block it.
 #[test]
 fn winding_up_is_not_held_up_by_dust() {
     let trio = Trio::new();
@@ -148,7 +149,7 @@ fn winding_up_is_not_held_up_by_dust() {
         .ok();
     let heir = Claimant::Address(world.account("founder of Trio").to_string());
     assert_eq!(group.due_to(&heir), 1_000);
-    // what anybody makes due by its name is shown behind what the group has to do with
+    // Denominations that anybody bequeaths by name are still listed after the known ones.
     let names: Vec<String> = (70..100)
         .map(|number| format!("{MADE}{number:03}"))
         .collect();
@@ -166,7 +167,7 @@ fn winding_up_is_not_held_up_by_dust() {
     assert_eq!(world.balance(&world.account("founder of Trio")), 1_005);
 }
 
-/// Stakes a denomination that nobody ever heard of for a seat.
+/// Stakes an unknown denomination for a seat.
 fn stakes_dust(world: &World, group: &Group, seat: u32, number: usize) -> Attempt {
     let outsider = world.account("an outsider");
     let dust = vec![coin(1, format!("{MADE}{number:03}"))];
@@ -175,7 +176,7 @@ fn stakes_dust(world: &World, group: &Group, seat: u32, number: usize) -> Attemp
     world.attempt_raw(&outsider, &group.address, &stake, &dust)
 }
 
-/// Nor do strangers bring anything to the front by staking it for others, also once these take it back or leave.
+/// Strangers can't promote a denomination by staking it for members, even once those withdraw it or leave.
 #[test]
 fn dust_that_is_staked_does_not_hide_what_is_there() {
     let world = World::new().without_dumps();
@@ -194,7 +195,8 @@ fn dust_that_is_staked_does_not_hide_what_is_there() {
     assert!(treasury(&group).more);
 }
 
-/// Whoever can't send coins has theirs brought, and strangers don't fill the list before.
+/// A member who can't send coins relies on others to stake for them, so strangers must not be able to fill the slots
+/// first.
 #[test]
 fn dust_keeps_nobody_from_a_stake_of_the_groups_own_coin() {
     let Trio {

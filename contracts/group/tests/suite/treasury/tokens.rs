@@ -1,4 +1,4 @@
-//! cw20 tokens by `call`: a group holds them like any account, and a decision sends what their contract is to do.
+//! cw20 tokens. A group holds them like any account, and moves them with a call action.
 
 use cosmwasm_std::{
     Addr, Binary, Deps, DepsMut, Env, MessageInfo, Response, StdError, StdResult, Uint128,
@@ -15,7 +15,7 @@ use crate::world::{Group, Person, World, actions, charter, spec};
 
 const BALANCES: Map<&str, Uint128> = Map::new("balance");
 
-/// What of cw20 is asked of a token here, as the standard writes it.
+/// The subset of cw20 messages that these tests need, in the standard's format.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Cw20ExecuteMsg {
@@ -33,7 +33,7 @@ struct BalanceResponse {
     balance: Uint128,
 }
 
-/// Who has how much at the beginning.
+/// The initial token balances.
 type Holders = Vec<(String, Uint128)>;
 
 fn instantiate(deps: DepsMut, _: Env, _: MessageInfo, holders: Holders) -> StdResult<Response> {
@@ -66,7 +66,7 @@ fn query(deps: Deps, _: Env, msg: Cw20QueryMsg) -> StdResult<Binary> {
     to_json_binary(&BalanceResponse { balance })
 }
 
-/// Three people whose group has 100 tokens; calls are decided by three quarters.
+/// A group of three with 100 tokens, in which calls need three quarters of the votes.
 struct Club {
     world: World,
     people: Vec<Person>,
@@ -130,7 +130,7 @@ fn transfer(to: &Addr, amount: u128) -> Cw20ExecuteMsg {
     }
 }
 
-/// The recipe of docs/interop.md: `call` with the token's own `transfer`.
+/// Follows the recipe in docs/interop.md: a `call` with the token's own `transfer` message.
 #[test]
 fn a_decision_pays_tokens_by_a_call() {
     let club = Club::new();
@@ -143,7 +143,7 @@ fn a_decision_pays_tokens_by_a_call() {
     assert_eq!(club.tokens(&club.group.address), 40);
 }
 
-/// The token's contract keeps the books of the token: what the group does not have, it can't pay, and nothing moves.
+/// The token contract keeps the balances, so it rejects an overdraft and nothing moves.
 #[test]
 fn tokens_that_are_not_there_are_not_paid() {
     let club = Club::new();
@@ -160,7 +160,7 @@ fn tokens_that_are_not_there_are_not_paid() {
     assert_eq!(club.tokens(&club.group.address), 100);
 }
 
-/// A token's call stands under the procedure for calls, and does not hide beside a payment of coins.
+/// A token transfer falls under the procedure for calls, and can't be bundled with a coin payment.
 #[test]
 fn tokens_do_not_go_round_a_procedure() {
     let club = Club::new();

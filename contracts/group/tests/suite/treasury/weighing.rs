@@ -1,4 +1,4 @@
-//! Weighting by contribution: a seat weighs what it committed to the last cycle, at its opening.
+//! Weighting by contribution: a seat's weight is what it committed to the last cycle when that opened.
 
 use cosmwasm_std::coin;
 use folkmoot_group::action::{Action, ActionKind};
@@ -51,7 +51,7 @@ impl Partners {
         self.people.iter().collect()
     }
 
-    /// Each puts in and pledges as much, and a cycle opens.
+    /// Has each partner stake and pledge their amount, and opens a cycle.
     pub(super) fn commit(&self, amounts: &[u128]) -> u64 {
         for (person, amount) in self.people.iter().zip(amounts) {
             if *amount > 0 {
@@ -91,11 +91,11 @@ fn seats_weigh_what_they_committed_at_the_opening() {
     assert_eq!(partners.weights(), [600, 300, 0]);
     assert_eq!(partners.group.view().electorate.weight, 900);
     assert_eq!(open.view().electorate.weight, 3, "no bar moves");
-    // neither a later stake nor a pledge for the next cycle weighs anything yet
+    // A later stake or a pledge for the next cycle gives no weight yet.
     partners.people[2].stakes(&partners.world, &partners.group, 10_000);
     partners.people[2].pledges(&partners.group, 10_000).ok();
     assert_eq!(partners.weights(), [600, 300, 0]);
-    // nor does the end of the cycle change it
+    // The end of the cycle doesn't change the weights either.
     partners.world.advance_to(ends_at);
     partners.group.settles(&partners.world, 1).ok();
     assert_eq!(partners.weights(), [600, 300, 0]);
@@ -110,7 +110,7 @@ fn a_cap_holds_for_contributions_too() {
     assert_eq!(partners.weights(), [400, 300, 1]);
 }
 
-/// The larger contribution decides, and a majority of heads does not.
+/// The larger contribution wins, even against a majority of members.
 #[test]
 fn decisions_follow_the_contributions() {
     let partners = Partners::new(None);
@@ -122,7 +122,7 @@ fn decisions_follow_the_contributions() {
     assert_eq!(proposal.weights(), [600, 400, 0, 0]);
 }
 
-/// Amounts of any size keep their proportion within what a seat may weigh.
+/// Amounts of any size are scaled proportionally to fit the maximum weight.
 #[test]
 fn the_largest_contributions_keep_their_proportion() {
     let partners = Partners::new(None);
@@ -135,7 +135,7 @@ fn the_largest_contributions_keep_their_proportion() {
     );
 }
 
-/// Contributions of observers are pooled and decide nothing; where no core seat committed anything, all weigh equally.
+/// Observers' contributions go into the pool but give no weight. If no core seat contributed, all weigh equally.
 #[test]
 fn a_group_in_which_only_observers_pledge_still_decides() {
     let world = World::new();
@@ -157,7 +157,7 @@ fn a_group_in_which_only_observers_pledge_still_decides() {
     assert_eq!(group.funds().pools, 500);
 }
 
-/// Who weighed everything leaves: the others weigh equally, and the group is not locked.
+/// The remaining seats weigh equally, so the group isn't locked.
 #[test]
 fn the_group_decides_on_when_its_contributors_have_left() {
     let partners = Partners::new(None);
@@ -174,7 +174,6 @@ fn the_group_decides_on_when_its_contributors_have_left() {
     assert_eq!(partners.group.seat(4).weight, 1);
 }
 
-/// A newcomer has committed nothing, until the next cycle.
 #[test]
 fn a_newcomer_weighs_nothing_until_the_next_cycle() {
     let partners = Partners::new(None);
@@ -186,7 +185,7 @@ fn a_newcomer_weighs_nothing_until_the_next_cycle() {
     assert_eq!(partners.group.view().electorate.seats, 2);
 }
 
-/// A charter may come to weigh by contribution after its cycle has opened: what was committed then counts.
+/// If the charter switches after a cycle has opened, that cycle's contributions count.
 #[test]
 fn a_charter_that_changes_to_contributions_counts_the_last_opening() {
     let world = World::new();
@@ -206,7 +205,7 @@ fn a_charter_that_changes_to_contributions_counts_the_last_opening() {
     group.decides(&everybody, "By contribution", vec![amend]);
     let weights = [1, 2].map(|seat| group.seat(seat).weight);
     assert_eq!(weights, [70, 30]);
-    // another denomination has had no cycle, so all weigh equally again
+    // The other denomination has had no cycle, so all seats weigh equally again.
     let other = by_contribution(None)
         .with(|charter| charter.contribution_denom = Some("other".into()))
         .spec();
@@ -215,7 +214,7 @@ fn a_charter_that_changes_to_contributions_counts_the_last_opening() {
     assert_eq!(weights, [1, 1]);
 }
 
-/// A cycle of another denomination weighs nothing: a worthless coin buys no votes.
+/// A worthless coin can't buy votes.
 #[test]
 fn only_the_denomination_of_the_charter_weighs() {
     let partners = Partners::new(None);
@@ -256,7 +255,7 @@ fn a_charter_that_does_not_say_what_counts_is_refused() {
     }
 }
 
-/// A group that weighs by contribution, to be founded in several messages.
+/// Starts founding a group that is weighted by contribution.
 fn many(world: &World) -> Group {
     let group = world.group("Many").charter(&by_contribution(None));
     group.unfinished().found()
@@ -266,7 +265,7 @@ fn founds(world: &World, group: &Group, msg: &ExecuteMsg) -> Attempt {
     world.attempt(&world.account("founder of Many"), &group.address, msg)
 }
 
-/// Weighing walks the seats, so their number is bounded where contributions weigh; exits then never meet the bound.
+/// Reweighting reads every seat, so their number is limited under this weighting. Leaving then never hits the limit.
 #[test]
 fn so_many_seats_as_can_be_weighed() {
     let world = World::new().without_dumps();
@@ -283,8 +282,8 @@ fn so_many_seats_as_can_be_weighed() {
     add(&people[limit..]).refused("501 seats would be weighed anew, at most 500 fit one decision");
 }
 
-/// Seats that have ended make room, and count for nothing: neither does a former holder's keep anybody from leaving, nor does
-/// what once was keep a group from weighing otherwise.
+/// Ended seats don't count towards the limit. A former holder's seat can't stop anybody from leaving, and past members
+/// can't prevent a change of weighting.
 #[test]
 fn seats_that_have_ended_make_room_among_those_that_are_weighed() {
     let world = World::new().without_dumps();
@@ -311,7 +310,7 @@ fn seats_that_have_ended_make_room_among_those_that_are_weighed() {
     ann.pledges(&group, 100).ok();
     let ends_at = world.now() + CYCLE.0;
     group.decides(&everybody, "A cycle", vec![open_cycle(ends_at)]);
-    // what an observer owns goes to a seat of its own, which has ended
+    // The observer's money moves to a new seat that has already ended.
     people[3].stakes(&world, &group, 5);
     let handed = Action::ChangeSeat {
         seat: SeatId(4),
@@ -322,7 +321,7 @@ fn seats_that_have_ended_make_room_among_those_that_are_weighed() {
         weight: None,
     };
     group.decides(&[ann], "Another holder", vec![handed]);
-    // the only one that weighs leaves, so the others are weighed anew
+    // The only seat with weight leaves, so the others are reweighted.
     ann.leaves(&group).ok();
     assert_eq!(group.view().electorate.seats, 2);
     let admit = vec![actions::admit(people[limit + 1].seat())];
@@ -337,7 +336,7 @@ fn seats_that_have_ended_make_room_among_those_that_are_weighed() {
     group.decides(&[ben, cleo], "All alike", equal);
 }
 
-/// In a joint venture the seats are groups: each stakes and pledges by its own decision, and weighs by that.
+/// In a joint venture, each member group's weight comes from its own pledge.
 #[test]
 fn groups_stake_and_pledge_by_their_own_decisions() {
     let world = World::new();
@@ -381,7 +380,7 @@ fn groups_stake_and_pledge_by_their_own_decisions() {
     proposal.executes();
     let weights = [1, 2].map(|seat| venture.seat(seat).weight);
     assert_eq!(weights, [100, 300]);
-    // what is free comes back into the group's own common fund
+    // Free stake returns to the member group's common fund.
     let take = Action::TakeStake {
         group: venture.address.to_string(),
         amount: coin(50, DENOM),
@@ -396,7 +395,7 @@ fn groups_stake_and_pledge_by_their_own_decisions() {
     small.can_not_do(&[&ann], vec![elsewhere], "there is no link with");
 }
 
-/// Pledges as they stand: whoever adds to theirs once the opening is proposed has staked, and decides nothing by it.
+/// The extra amount remains a stake, and buys no votes.
 #[test]
 fn what_is_pledged_once_the_opening_is_proposed_weighs_nothing() {
     for in_its_block in [true, false] {
@@ -437,10 +436,10 @@ fn what_is_pledged_once_the_opening_is_proposed_weighs_nothing() {
         });
         assert_eq!(partners.weights(), [100, 60, 100]);
         assert_eq!(group.funds().pools, 260);
-        // what came late is free, and pledged for nothing
+        // The late amounts are free stake and are not pledged.
         assert_eq!(group.free_and_pledged(3), (1_000, 0));
         assert_eq!(group.free_and_pledged(2), (40, 0));
-        // a charter that comes later counts the same
+        // A later charter counts the same amounts.
         let capped = by_contribution(Some(90));
         let amend = actions::amend(1, capped.spec());
         group.decides(&partners.everybody(), "A cap", vec![amend]);
@@ -448,7 +447,7 @@ fn what_is_pledged_once_the_opening_is_proposed_weighs_nothing() {
     }
 }
 
-/// Weighing by contribution may begin after the cycle: a pledge that came once the opening was proposed weighs nothing.
+/// This holds even if weighting by contribution starts only after the cycle has opened.
 #[test]
 fn a_late_pledge_weighs_nothing_under_a_later_charter() {
     let world = World::new();
@@ -470,7 +469,7 @@ fn a_late_pledge_weighs_nothing_under_a_later_charter() {
         amends.executes();
     });
     assert_eq!([1, 2, 3].map(|seat| group.seat(seat).weight), [100; 3]);
-    // the next pledges are for the next cycle, and change nothing of this one
+    // New pledges are for the next cycle, and don't affect this one.
     people[2].pledges(&group, 0).ok();
     people[0].stakes(&world, &group, 50);
     people[0].pledges(&group, 50).ok();
@@ -479,7 +478,7 @@ fn a_late_pledge_weighs_nothing_under_a_later_charter() {
     assert_eq!([1, 2, 3].map(|seat| group.seat(seat).weight), [99; 3]);
 }
 
-/// A decision that opened one cycle ago knows nothing of the pledges for the next.
+/// A proposal from before the previous cycle can't use pledges for the next one.
 #[test]
 fn an_old_decision_opens_no_cycle_over_later_pledges() {
     let partners = Partners::new(None);
@@ -511,7 +510,7 @@ fn an_old_decision_opens_no_cycle_over_later_pledges() {
     assert_eq!(partners.weights(), [100; 3]);
 }
 
-/// No office decides over the seats: what one opens alone is a cycle, and moves no weight.
+/// An office can open a cycle, but can't decide on seats or their weights.
 #[test]
 fn a_cycle_that_an_office_opens_moves_no_weight() {
     let rules = by_contribution(None)

@@ -1,4 +1,4 @@
-//! Charters in a few words.
+//! A builder for charters.
 
 use cosmwasm_std::{Addr, HexBinary};
 use folkmoot_group::action::ActionKind;
@@ -9,11 +9,11 @@ use folkmoot_rules::{Rule, Seconds, Translation};
 
 use super::money;
 
-/// A charter in the making.
 #[derive(Clone)]
 pub struct CharterBuilder(CharterSpec);
 
-/// One procedure, `ordinary`: a majority within three days; three quarters within three days for mirrors.
+/// Starts a charter with one procedure, `ordinary`, which needs a majority within three days. Mirrors need three
+/// quarters within three days.
 pub fn charter() -> CharterBuilder {
     let three_days = Seconds::days(3);
     CharterBuilder(CharterSpec {
@@ -24,23 +24,22 @@ pub fn charter() -> CharterBuilder {
 }
 
 impl CharterBuilder {
-    /// The charter.
     pub fn spec(&self) -> CharterSpec {
         self.0.clone()
     }
 
-    /// Any other change.
+    /// Applies an arbitrary change.
     pub fn with(mut self, change: impl FnOnce(&mut CharterSpec)) -> Self {
         change(&mut self.0);
         self
     }
 
-    /// How the last procedure, which covers everything, decides.
+    /// Sets the rule and period of the last procedure, which covers everything.
     pub fn decides(self, rule: Rule, period: Seconds) -> Self {
         self.decides_in(Round::new(rule, period))
     }
 
-    /// The round of the last procedure, which covers everything.
+    /// Sets the round of the last procedure, which covers everything.
     pub fn decides_in(self, round: Round) -> Self {
         self.with(|charter| {
             let last = charter.procedures.last_mut().unwrap();
@@ -48,7 +47,7 @@ impl CharterBuilder {
         })
     }
 
-    /// A procedure before all that are there except the last.
+    /// Inserts a procedure just before the last one.
     pub fn procedure(self, name: &str, covers: Covers, rule: Rule, period: Seconds) -> Self {
         self.with(|charter| {
             let place = charter.procedures.len() - 1;
@@ -57,7 +56,7 @@ impl CharterBuilder {
         })
     }
 
-    /// The procedures that most groups have: budget above an amount, membership, charter, ordinary.
+    /// Sets up the usual procedures: budget above an amount, membership, charter and ordinary.
     pub fn four_procedures(self, bar: u128, rule: Rule, period: Seconds) -> Self {
         self.procedure("budget", Covers::SpendsAbove(money(bar)), rule, period)
             .procedure(
@@ -74,7 +73,7 @@ impl CharterBuilder {
             )
     }
 
-    /// A rest before the execution of what this procedure decides.
+    /// Adds a delay stage to the named procedure.
     pub fn delayed(self, name: &str, duration: Seconds) -> Self {
         self.with(|charter| {
             let procedure = charter
@@ -95,32 +94,32 @@ impl CharterBuilder {
         })
     }
 
-    /// How mirrors are decided.
+    /// Sets the rule and period for mirrors.
     pub fn upstream(self, rule: Rule, period: Seconds) -> Self {
         self.with(|charter| charter.upstream.round = Round::new(rule, period))
     }
 
-    /// How a mirror's outcome becomes a vote.
+    /// Sets how a mirror's outcome becomes a vote.
     pub fn translation(self, translation: Translation) -> Self {
         self.with(|charter| charter.upstream.translation = translation)
     }
 
-    /// The relay buffer.
+    /// Sets the relay buffer.
     pub fn buffer(self, buffer: Seconds) -> Self {
         self.with(|charter| charter.relay_buffer = buffer)
     }
 
-    /// What a seat's weight counts.
+    /// Sets how seats are weighted.
     pub fn weighting(self, basis: Basis, cap: Option<u64>) -> Self {
         self.with(|charter| charter.weighting = Weighting { basis, cap })
     }
 
-    /// An account that a relayer operates for the group.
+    /// Adds an account that a relayer operates for the group.
     pub fn group_account(self, account: &Addr) -> Self {
         self.with(|charter| charter.group_accounts.push(account.to_string()))
     }
 
-    /// Code that linked groups may run.
+    /// Adds a checksum that linked groups may run.
     pub fn trusts(self, checksum: HexBinary) -> Self {
         self.with(|charter| charter.trusted_code.push(checksum))
     }

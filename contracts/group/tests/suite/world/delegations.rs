@@ -1,4 +1,4 @@
-//! Delegation, in verbs.
+//! Helpers for delegation.
 
 use folkmoot_group::charter::Delegating;
 use folkmoot_group::msg::{Cast, DelegationView, ExecuteMsg, QueryMsg, SeatId};
@@ -10,28 +10,28 @@ use super::{Attempt, CharterBuilder, Group, Person, Proposal};
 const MONTH: u64 = 30 * 24 * 60 * 60;
 
 impl CharterBuilder {
-    /// Lets seats carry each other's weight.
+    /// Sets where delegation is allowed.
     pub fn delegation(self, where_allowed: Delegating) -> Self {
         self.with(|charter| charter.delegation = where_allowed)
     }
 }
 
 impl Person {
-    /// Lets a seat carry the person's weight for a month, in whatever a delegation covers without naming it.
+    /// Delegates the person's vote for a month, for the default procedures.
     #[track_caller]
     pub fn delegates(&self, group: &Group, to: &Self) {
         self.tries_to_delegate(group, to.seat_in(group), &[], MONTH)
             .ok();
     }
 
-    /// The same, for these procedures.
+    /// Delegates the person's vote for a month, for these procedures.
     #[track_caller]
     pub fn delegates_for(&self, group: &Group, to: &Self, procedures: &[&str]) {
         self.tries_to_delegate(group, to.seat_in(group), procedures, MONTH)
             .ok();
     }
 
-    /// Tries to let a seat carry the person's weight for so many seconds.
+    /// Tries to delegate the person's vote for this many seconds.
     pub fn tries_to_delegate(
         &self,
         group: &Group,
@@ -47,7 +47,7 @@ impl Person {
         self.sends(group, &msg)
     }
 
-    /// Takes the delegation back.
+    /// Tries to end the person's delegation.
     pub fn ends_delegation(&self, group: &Group) -> Attempt {
         let msg = ExecuteMsg::Delegate {
             to: None,
@@ -59,7 +59,7 @@ impl Person {
 }
 
 impl Group {
-    /// The public graph: (who, to whom).
+    /// Returns all delegations as (delegator, delegate).
     pub fn delegations(&self) -> Vec<(u32, u32)> {
         let all: Vec<DelegationView> = self.ask(&QueryMsg::Delegations {
             start_after: None,
@@ -70,7 +70,7 @@ impl Group {
 }
 
 impl Proposal {
-    /// What a delegate chose for a person's seat, and the delegate's seat.
+    /// Returns the choice that a delegate made for a person's seat, and the delegate's seat.
     pub fn carried_for(&self, person: &Person) -> Option<(Choice, SeatId)> {
         match self.ballot_of(person.seat_in(&self.group))?.cast {
             Cast::Carried { choice, delegate } => Some((choice, delegate)),

@@ -1,4 +1,4 @@
-//! Groups and their proposals, in verbs.
+//! Helpers for groups and their proposals.
 
 use cosmwasm_std::{
     Addr, Api, Binary, Checksum, Coin, Storage, WasmMsg, instantiate2_address, to_json_binary,
@@ -12,7 +12,7 @@ use serde::de::DeserializeOwned;
 
 use super::{Attempt, CODE, CharterBuilder, DENOM, Person, World, charter};
 
-/// A proposal with these actions.
+/// Builds a proposal with these actions and no text.
 pub fn spec(title: &str, actions: Vec<Action>) -> ProposalSpec {
     ProposalSpec {
         title: title.into(),
@@ -22,7 +22,7 @@ pub fn spec(title: &str, actions: Vec<Action>) -> ProposalSpec {
     }
 }
 
-/// Actions in a few words.
+/// Shorthand constructors for actions.
 pub mod actions {
     use cosmwasm_std::{Addr, to_json_binary};
     use folkmoot_group::action::Action;
@@ -52,7 +52,7 @@ pub mod actions {
         }
     }
 
-    /// Takes a seat in a group above.
+    /// Joins a parent group.
     pub fn join(above: &Group, lead_time: Seconds) -> Action {
         Action::Join {
             group: above.address.to_string(),
@@ -60,14 +60,14 @@ pub mod actions {
         }
     }
 
-    /// Gives up the seat in a group above.
+    /// Leaves a parent group.
     pub fn leave(above: &Group) -> Action {
         Action::Leave {
             group: above.address.to_string(),
         }
     }
 
-    /// Adopts a document of this title, whose hash is the title's.
+    /// Adopts a document, using the hash of its title as its hash.
     pub fn adopt(kind: DocumentKind, title: &str) -> Action {
         Action::AdoptDocument(Box::new(DocumentSpec {
             kind,
@@ -78,7 +78,6 @@ pub mod actions {
         }))
     }
 
-    /// Founds a group below.
     pub fn found_subgroup(
         name: &str,
         charter: CharterSpec,
@@ -117,7 +116,7 @@ pub mod actions {
     }
 }
 
-/// A group in the making.
+/// A builder that founds a group.
 pub struct Founding {
     world: World,
     name: String,
@@ -136,7 +135,7 @@ enum Admin {
 }
 
 impl World {
-    /// Begins to found a group: with a plain charter and without seats unless told.
+    /// Starts building a group, with the default charter and no seats.
     pub fn group(&self, name: &str) -> Founding {
         Founding {
             world: self.clone(),
@@ -152,7 +151,7 @@ impl World {
 }
 
 impl World {
-    /// The group at an address.
+    /// Returns a handle to the group at an address.
     pub fn group_at(&self, name: &str, address: &str) -> Group {
         Group {
             world: self.clone(),
@@ -163,43 +162,39 @@ impl World {
 }
 
 impl Founding {
-    /// With this charter.
     pub fn charter(mut self, charter: &CharterBuilder) -> Self {
         self.charter = charter.spec();
         self
     }
 
-    /// With this charter, written out.
     pub fn charter_spec(mut self, charter: CharterSpec) -> Self {
         self.charter = charter;
         self
     }
 
-    /// With core seats for these people.
+    /// Adds a core seat for each person.
     pub fn people<'a>(mut self, people: impl IntoIterator<Item = &'a Person>) -> Self {
         self.seats.extend(people.into_iter().map(Person::seat));
         self
     }
 
-    /// With these seats.
     pub fn seats(mut self, seats: impl IntoIterator<Item = SeatSpec>) -> Self {
         self.seats.extend(seats);
         self
     }
 
-    /// With a seat for a group, once it has decided to join.
+    /// Offers a seat to a group, which takes it once it decides to join.
     pub fn group_seat(mut self, group: &Group, lead_time: Seconds) -> Self {
         self.seats.push(group.seat_spec(lead_time));
         self
     }
 
-    /// With somebody else as its admin: unsealed.
+    /// Sets an outside admin, which leaves the group unsealed.
     pub fn admin(mut self, admin: &Addr) -> Self {
         self.admin = Admin::Other(admin.clone());
         self
     }
 
-    /// Without an admin.
     pub fn without_admin(mut self) -> Self {
         self.admin = Admin::Nobody;
         self
@@ -211,24 +206,24 @@ impl Founding {
         self
     }
 
-    /// Under another label than its name.
+    /// Sets a contract label other than the group's name.
     pub fn label(mut self, label: &str) -> Self {
         self.label = Some(label.into());
         self
     }
 
-    /// Running this code, whose checksum is made of these bytes.
+    /// Sets the code id, and the bytes from which its checksum is computed.
     pub fn code(mut self, code: u64, checksum_of: &[u8]) -> Self {
         self.code = (code, checksum_of.to_vec());
         self
     }
 
-    /// Who founds.
+    /// Returns the founder's account.
     pub fn founder(&self) -> Addr {
         self.world.account(&format!("founder of {}", self.name))
     }
 
-    /// Founds it.
+    /// Founds the group, and asserts that it succeeds.
     #[track_caller]
     pub fn found(self) -> Group {
         let (group, attempt) = self.try_found();
@@ -236,7 +231,6 @@ impl Founding {
         group
     }
 
-    /// Tries to found it.
     pub fn try_found(self) -> (Group, Attempt) {
         let founder = self.founder();
         let salt = Binary::from(self.world.next_salt().to_be_bytes());
@@ -281,24 +275,22 @@ fn predicted(world: &World, code: &[u8], founder: &Addr, salt: &[u8]) -> Addr {
     })
 }
 
-/// A group.
+/// A handle to a group on the test chain.
 #[derive(Clone)]
 pub struct Group {
     world: World,
-    /// Its name.
     pub name: String,
-    /// Its contract.
     pub address: Addr,
 }
 
 impl Group {
-    /// Asks the contract.
+    /// Queries the contract.
     #[track_caller]
     pub fn ask<T: DeserializeOwned>(&self, query: &QueryMsg) -> T {
         self.try_ask(query).unwrap()
     }
 
-    /// Asks the contract something that it may refuse.
+    /// Sends a query that may fail.
     pub fn try_ask<T: DeserializeOwned>(&self, query: &QueryMsg) -> Result<T, String> {
         let answer = self
             .world
@@ -306,43 +298,40 @@ impl Group {
         answer.map_err(|error| error.to_string())
     }
 
-    /// The chain that it is on.
     pub fn world(&self) -> &World {
         &self.world
     }
 
-    /// The group.
     pub fn view(&self) -> GroupView {
         self.ask(&QueryMsg::Group {})
     }
 
-    /// The charter in force.
+    /// Returns the current charter.
     pub fn charter(&self) -> CharterView {
         self.ask(&QueryMsg::Charter { version: None })
     }
 
-    /// A seat.
     #[track_caller]
     pub fn seat(&self, seat: impl Into<SeatId>) -> SeatView {
         let seat = seat.into();
         self.ask(&QueryMsg::Seat { seat })
     }
 
-    /// The seat of a wallet or contract.
+    /// Returns the seat of a wallet or contract.
     pub fn seat_of(&self, holder: &str) -> Option<SeatView> {
         self.ask(&QueryMsg::SeatOf {
             holder: holder.into(),
         })
     }
 
-    /// A seat of another group in this one.
+    /// Returns another group's seat in this one.
     #[track_caller]
     pub fn seat_of_group(&self, group: &Group) -> SeatView {
         self.seat_of(group.address.as_str())
             .expect("a seat of that group")
     }
 
-    /// A seat for this group in another.
+    /// Builds a seat for this group in another.
     pub fn seat_spec(&self, lead_time: Seconds) -> SeatSpec {
         SeatSpec {
             name: self.name.clone(),
@@ -355,7 +344,7 @@ impl Group {
         }
     }
 
-    /// A handle of a proposal.
+    /// Returns a handle to a proposal.
     pub fn proposal(&self, id: impl Into<ProposalId>) -> Proposal {
         let id = id.into();
         Proposal {
@@ -364,18 +353,18 @@ impl Group {
         }
     }
 
-    /// The proposal that was opened last.
+    /// Returns the most recently opened proposal.
     pub fn newest(&self) -> Proposal {
         self.proposal(self.view().proposals)
     }
 
-    /// The mirror of a joint proposal.
+    /// Returns this group's mirror of a joint proposal, which must exist.
     #[track_caller]
     pub fn mirror_of(&self, joint: &Proposal) -> Proposal {
         self.mirror(joint).expect("a mirror of the joint proposal")
     }
 
-    /// The mirror of a joint proposal, if there is one.
+    /// Returns this group's mirror of a joint proposal, if there is one.
     pub fn mirror(&self, joint: &Proposal) -> Option<Proposal> {
         let query = QueryMsg::MirrorOf {
             group: joint.group.address.to_string(),
@@ -385,7 +374,7 @@ impl Group {
             .map(|view| self.proposal(view.proposal))
     }
 
-    /// Loses all that it stored: from here on it neither answers nor does anything.
+    /// Deletes the group's storage, so that every later query and message fails.
     pub fn breaks(&self) {
         let of_it = [b"contract_data/", self.address.as_bytes()].concat();
         for (key, _) in self.world.dump() {
@@ -396,7 +385,7 @@ impl Group {
         assert!(self.try_ask::<GroupView>(&QueryMsg::Group {}).is_err());
     }
 
-    /// Is out of reach as long as this takes: every call to it fails, and then it is as it was.
+    /// Makes every call to the group fail while `story` runs, and then restores it.
     pub fn out_of_reach<T>(&self, story: impl FnOnce() -> T) -> T {
         let records = |app: &cw_multi_test::App| -> Vec<_> {
             let storage = app.contract_storage(&self.address);
@@ -415,12 +404,12 @@ impl Group {
         told
     }
 
-    /// What it holds.
+    /// Returns the group's balance in the native denomination.
     pub fn balance(&self) -> u128 {
         self.world.balance(&self.address)
     }
 
-    /// What its treasury says of the chain's coin: balance, given, paid.
+    /// Returns the treasury's balance, total given and total paid in the native denomination.
     pub fn treasury(&self) -> (u128, u128, u128) {
         let treasury: TreasuryView = self.ask(&QueryMsg::Treasury {});
         let amount = |coin: &Coin| super::units(coin);
@@ -436,7 +425,7 @@ impl Group {
         self.world.cosmos("a donor").gives(self, amount);
     }
 
-    /// Decides something: the first proposes, all vote yes in turn until it is decided, and it is executed.
+    /// Passes a proposal as `passes` does, and executes it.
     #[track_caller]
     pub fn decides(&self, people: &[&Person], title: &str, actions: Vec<Action>) -> Proposal {
         let proposal = self.passes(people, title, actions);
@@ -450,7 +439,7 @@ impl Group {
         proposal
     }
 
-    /// Will not do this: it is refused at its opening, or everybody agrees and the execution fails for this reason.
+    /// Asserts that the actions fail for this reason, either when proposed or when executed after a unanimous vote.
     #[track_caller]
     pub fn can_not_do(&self, people: &[&Person], actions: Vec<Action>, reason: &str) {
         let first = people.first().unwrap();
@@ -482,7 +471,7 @@ impl Group {
         assert_eq!(self.view(), before, "a failed execution changes nothing");
     }
 
-    /// Decides something and leaves it there: the first proposes, all vote yes in turn until it is decided.
+    /// Passes a proposal without executing it. The first person proposes, and each votes yes until it is decided.
     #[track_caller]
     pub fn passes(&self, people: &[&Person], title: &str, actions: Vec<Action>) -> Proposal {
         let proposal = people.first().unwrap().proposes(self, title, actions);
@@ -501,12 +490,10 @@ impl Group {
     }
 }
 
-/// A proposal.
+/// A handle to a proposal on the test chain.
 #[derive(Clone)]
 pub struct Proposal {
-    /// Whose it is.
     pub group: Group,
-    /// Its number.
     pub id: ProposalId,
 }
 
@@ -516,7 +503,7 @@ impl Proposal {
         world.attempt(&world.account("anybody"), &self.group.address, msg)
     }
 
-    /// As the contract shows it; what it is computed from must come to the same.
+    /// Queries the proposal, and checks that the facts in the answer lead to the same result.
     #[track_caller]
     pub fn view(&self) -> ProposalView {
         let view: ProposalView = self
@@ -533,13 +520,12 @@ impl Proposal {
         view
     }
 
-    /// Where it stands.
     #[track_caller]
     pub fn status(&self) -> Status {
         self.view().status
     }
 
-    /// The objections to it: seat, version and what became of each.
+    /// Returns each objection's seat, version and state.
     pub fn objections(&self) -> Vec<(SeatId, u32, ObjectionState)> {
         self.objection_views()
             .iter()
@@ -547,7 +533,6 @@ impl Proposal {
             .collect()
     }
 
-    /// The objections to it.
     pub fn objection_views(&self) -> Vec<ObjectionView> {
         self.group.ask(&QueryMsg::Objections {
             proposal: self.id,
@@ -556,30 +541,27 @@ impl Proposal {
         })
     }
 
-    /// What its earlier versions were.
+    /// Returns the proposal's earlier versions.
     pub fn versions(&self) -> Vec<VersionView> {
         self.group.ask(&QueryMsg::Versions { proposal: self.id })
     }
 
-    /// Its content.
     pub fn content(&self) -> ContentView {
         self.group.ask(&QueryMsg::Content { proposal: self.id })
     }
 
-    /// Its receipt.
     #[track_caller]
     pub fn receipt(&self) -> Receipt {
         self.group.ask(&QueryMsg::Receipt { proposal: self.id })
     }
 
-    /// Yes, no, abstaining and not cast, in weight.
+    /// Returns the tally by weight: yes, no, abstain and not cast.
     pub fn weights(&self) -> [u128; 4] {
         let cast = self.view().tally.weight;
         let unit = folkmoot_rules::UNITS_PER_WEIGHT;
         [cast.yes, cast.no, cast.abstain, cast.not_cast].map(|part| part / unit)
     }
 
-    /// A seat's ballot.
     pub fn ballot_of(&self, seat: impl Into<SeatId>) -> Option<BallotView> {
         let seat = seat.into();
         self.group.ask(&QueryMsg::Ballot {
@@ -588,12 +570,12 @@ impl Proposal {
         })
     }
 
-    /// What a seat weighs in its electorate.
+    /// Returns a seat's weight in this proposal.
     pub fn weight_of(&self, seat: impl Into<SeatId>) -> u64 {
         self.weight_view(seat).weight
     }
 
-    /// What a seat weighs in its electorate, and for whom it speaks there.
+    /// Returns a seat's weight in this proposal, and the seats that it votes for.
     pub fn weight_view(&self, seat: impl Into<SeatId>) -> WeightView {
         let (proposal, seat) = (self.id, seat.into());
         let view: WeightView = self.group.ask(&QueryMsg::Weight { proposal, seat });
@@ -608,7 +590,7 @@ impl Proposal {
         view
     }
 
-    /// How its group seats were asked.
+    /// Returns the result of asking each group seat.
     pub fn asks(&self) -> Vec<AskView> {
         self.group.ask(&QueryMsg::Asks {
             proposal: self.id,
@@ -617,7 +599,7 @@ impl Proposal {
         })
     }
 
-    /// Anybody asks all its group seats.
+    /// Asks all group seats.
     pub fn fan_out(&self) -> Attempt {
         self.sent(&ExecuteMsg::FanOut {
             proposal: self.id,
@@ -625,7 +607,7 @@ impl Proposal {
         })
     }
 
-    /// Anybody asks some of its group seats.
+    /// Asks these groups' seats.
     pub fn fan_out_to(&self, groups: &[&Group]) -> Attempt {
         let seats = groups
             .iter()
@@ -637,12 +619,12 @@ impl Proposal {
         })
     }
 
-    /// Anybody casts the mirror's vote above.
+    /// Rolls up the mirror's vote from an arbitrary account.
     pub fn roll_up(&self) -> Attempt {
         self.sent(&ExecuteMsg::RollUp { mirror: self.id })
     }
 
-    /// Somebody casts the mirror's vote above.
+    /// Rolls up the mirror's vote from this account.
     pub fn roll_up_by(&self, account: &Addr) -> Attempt {
         self.group.world.attempt(
             account,
@@ -651,30 +633,30 @@ impl Proposal {
         )
     }
 
-    /// The mirror's vote and what became of it.
+    /// Returns the mirror's vote and its verdict.
     #[track_caller]
     pub fn rolled_up(&self) -> (UpstreamBallot, Verdict) {
         let roll_up = self.view().roll_up.expect("a mirror that was rolled up");
         (roll_up.ballot, roll_up.verdict)
     }
 
-    /// Anybody moves it on.
+    /// Tries to advance the proposal to its next stage.
     pub fn moves_on(&self) -> Attempt {
         self.sent(&ExecuteMsg::MoveOn { proposal: self.id })
     }
 
-    /// Anybody tries to execute it.
+    /// Tries to execute the proposal.
     pub fn execution(&self) -> Attempt {
         self.sent(&ExecuteMsg::Execute { proposal: self.id })
     }
 
-    /// Anybody executes it.
+    /// Executes the proposal, and asserts that the message succeeds.
     #[track_caller]
     pub fn executes(&self) {
         self.execution().ok();
     }
 
-    /// These people vote yes, and these no.
+    /// Casts yes votes for the first list of people and no votes for the second.
     #[track_caller]
     pub fn is_voted<'a>(
         &self,
@@ -687,7 +669,7 @@ impl Proposal {
             .for_each(|person| person.votes(self, Choice::No));
     }
 
-    /// When its ballots end.
+    /// Returns when voting ends.
     pub fn deadline(&self) -> u64 {
         self.view().deadline
     }

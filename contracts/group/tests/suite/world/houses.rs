@@ -1,4 +1,4 @@
-//! Houses in verbs: asking, being concerned, stopping.
+//! Helpers for houses, reviews, concerns and vetoes.
 
 use folkmoot_group::action::{Action, Ground};
 use folkmoot_group::charter::{Refer, Stage};
@@ -7,7 +7,7 @@ use folkmoot_rules::{ReviewFacts, ReviewMode, Seconds};
 
 use super::{Attempt, CharterBuilder, Group, Person, Proposal};
 
-/// Asks a group to be the house.
+/// Asks a group to be this group's house.
 pub fn appoint_house(house: &Group, response_time: Seconds) -> Action {
     Action::AppointHouse {
         group: house.address.to_string(),
@@ -15,7 +15,7 @@ pub fn appoint_house(house: &Group, response_time: Seconds) -> Action {
     }
 }
 
-/// Does without a house.
+/// Asks a house to release this group.
 pub fn dismiss_house(house: &Group) -> Action {
     Action::DismissHouse {
         group: house.address.to_string(),
@@ -30,7 +30,7 @@ pub fn become_house(reviewed: &Group, response_time: Seconds) -> Action {
     }
 }
 
-/// Ends reviewing a group.
+/// Stops reviewing a group.
 pub fn end_review(reviewed: &Group) -> Action {
     Action::EndReview {
         group: reviewed.address.to_string(),
@@ -46,7 +46,7 @@ pub fn veto(reviewed: &Proposal, ground: Ground) -> Action {
     }
 }
 
-/// A stage in which a house reviews a decision.
+/// Builds a stage in which a house reviews a decision.
 pub fn refer(house: &Group, mode: ReviewMode, window: Seconds) -> Stage {
     Stage::Refer(Refer {
         house: house.address.to_string(),
@@ -57,7 +57,7 @@ pub fn refer(house: &Group, mode: ReviewMode, window: Seconds) -> Stage {
 }
 
 impl CharterBuilder {
-    /// Lets a stage follow on what this procedure decides.
+    /// Appends a stage to the named procedure.
     pub fn then(self, name: &str, stage: Stage) -> Self {
         self.with(|charter| {
             let mut procedures = charter.procedures.iter_mut();
@@ -68,21 +68,21 @@ impl CharterBuilder {
 }
 
 impl Proposal {
-    /// Anybody refers it to the house whose stage it is in.
+    /// Refers the proposal to the house of its current stage.
     pub fn refer(&self) -> Attempt {
         let world = self.group.world();
         let msg = ExecuteMsg::Refer { proposal: self.id };
         world.attempt(&world.account("anybody"), &self.group.address, &msg)
     }
 
-    /// Anybody reports that it failed as a veto.
+    /// Reports that this veto has failed.
     pub fn report_veto(&self) -> Attempt {
         let world = self.group.world();
         let msg = ExecuteMsg::ReportVeto { proposal: self.id };
         world.attempt(&world.account("anybody"), &self.group.address, &msg)
     }
 
-    /// The course of its only review.
+    /// Returns the progress of the proposal's only review.
     #[track_caller]
     pub fn review(&self) -> ReviewFacts {
         let mut reviews = self.reviews();
@@ -90,7 +90,7 @@ impl Proposal {
         reviews.remove(0)
     }
 
-    /// The courses of its reviews.
+    /// Returns the progress of all the proposal's reviews.
     pub fn reviews(&self) -> Vec<ReviewFacts> {
         let stages = self.view().stages;
         stages
@@ -101,12 +101,12 @@ impl Proposal {
 }
 
 impl Group {
-    /// The groups that look at this one's decisions.
+    /// Returns the groups that review this one.
     pub fn houses(&self) -> Vec<HouseView> {
         self.ask(&QueryMsg::Houses {})
     }
 
-    /// The groups that this one reviews.
+    /// Returns the groups that this one reviews.
     pub fn reviewed(&self) -> Vec<HouseView> {
         self.ask(&QueryMsg::Reviewed {
             start_after: None,
@@ -114,7 +114,7 @@ impl Group {
         })
     }
 
-    /// The notice of a reviewed group's proposal, if one was taken.
+    /// Returns the notice of a reviewed group's proposal, if one was accepted.
     pub fn notice(&self, of: &Proposal) -> Option<NoticeView> {
         self.ask(&QueryMsg::Notice {
             group: of.group.address.to_string(),
@@ -122,19 +122,19 @@ impl Group {
         })
     }
 
-    /// The notice of a reviewed group's proposal.
+    /// Returns the notice of a reviewed group's proposal, which must exist.
     #[track_caller]
     pub fn notice_of(&self, of: &Proposal) -> NoticeView {
         self.notice(of).expect("a notice that was taken")
     }
 
-    /// The mirror in which a reviewed group's proposal is ratified.
+    /// Returns the mirror that ratifies a reviewed group's proposal.
     #[track_caller]
     pub fn ratification_of(&self, of: &Proposal) -> Proposal {
         self.proposal(self.notice_of(of).mirror.expect("a mirror"))
     }
 
-    /// The concerns about a reviewed group's proposal.
+    /// Returns the concerns about a reviewed group's proposal.
     pub fn concerns(&self, about: &Proposal) -> Vec<ConcernView> {
         self.ask(&QueryMsg::Concerns {
             group: about.group.address.to_string(),
@@ -158,7 +158,7 @@ impl Person {
         )
     }
 
-    /// In a house, takes the concern back.
+    /// In a house, withdraws the person's concern.
     pub fn withdraws_concern(&self, house: &Group, about: &Proposal) -> Attempt {
         self.sends(
             house,

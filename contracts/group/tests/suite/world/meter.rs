@@ -10,12 +10,12 @@ use cosmwasm_std::{
 };
 use cw_multi_test::Contract;
 
-/// What was read or written.
+/// A count of storage reads or writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Touched {
-    /// Keys, each access counted.
+    /// The number of accesses, including repeats.
     pub keys: usize,
-    /// Bytes of keys and values.
+    /// The total size of keys and values.
     pub bytes: usize,
 }
 
@@ -28,27 +28,26 @@ struct Counts {
     gas_limits: Vec<Option<u64>>,
 }
 
-/// Counts since the last message began.
+/// Counts storage accesses since the last message began.
 #[derive(Clone, Default)]
 pub struct Meter(Rc<RefCell<Counts>>);
 
 impl Meter {
-    /// Begins to count anew.
+    /// Resets the counts.
     pub fn begin(&self) {
         *self.0.borrow_mut() = Counts::default();
     }
 
-    /// What was read.
     pub fn reads(&self) -> Touched {
         self.0.borrow().reads
     }
 
-    /// What was written, removals included.
+    /// Returns the writes, including removals.
     pub fn writes(&self) -> Touched {
         self.0.borrow().writes
     }
 
-    /// Keys that were read more than once, as text where they are text.
+    /// Returns the keys that were read more than once, as text where possible.
     pub fn read_twice(&self) -> Vec<String> {
         let counts = self.0.borrow();
         let twice = counts.read.iter().filter(|(_, count)| **count > 1);
@@ -57,17 +56,17 @@ impl Meter {
             .collect()
     }
 
-    /// What contracts refused, also where the refusal was caught on the way.
+    /// Returns the errors that contracts returned, including ones that were caught.
     pub fn refusals(&self) -> Vec<String> {
         self.0.borrow().refusals.clone()
     }
 
-    /// What each message may burn that contracts sent; none where its failure is the sender's.
+    /// Returns the gas limit of each submessage, or `None` for an unlimited one.
     pub fn gas_limits(&self) -> Vec<Option<u64>> {
         self.0.borrow().gas_limits.clone()
     }
 
-    /// The gas that a chain asks at least for what was read and written: by its usual prices, and without all computing.
+    /// Returns a lower bound on the gas: storage accesses at the usual prices, without any computation.
     pub fn storage_gas(&self) -> u64 {
         let (reads, writes) = (self.reads(), self.writes());
         let gas = reads.keys * 1_000 + reads.bytes * 3 + writes.keys * 1_000 + writes.bytes * 30;
@@ -88,14 +87,13 @@ impl Meter {
     }
 }
 
-/// A contract whose storage is counted.
+/// A contract whose storage accesses are counted.
 pub struct Metered {
     inner: Box<dyn Contract<Empty>>,
     meter: Meter,
 }
 
 impl Metered {
-    /// Counts what this contract does.
     pub fn new(inner: Box<dyn Contract<Empty>>, meter: Meter) -> Self {
         Self { inner, meter }
     }

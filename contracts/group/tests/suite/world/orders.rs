@@ -1,4 +1,4 @@
-//! Keys of every kind, and orders that they sign.
+//! Signing keys of every kind, and the orders that they sign.
 
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use cosmwasm_std::{Api, Checksum, HexBinary};
@@ -15,7 +15,7 @@ use sha3::Keccak256;
 
 use super::{Attempt, CHAIN, Draft, Group, World};
 
-/// How a key signs.
+/// A signature format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// EIP-712.
@@ -28,10 +28,9 @@ pub enum Kind {
     Passkey,
 }
 
-/// All of them.
 pub const KINDS: [Kind; 4] = [Kind::Typed, Kind::Text, Kind::Amino, Kind::Passkey];
 
-/// A key that signs in one way.
+/// A key that signs in one format.
 #[derive(Clone)]
 pub struct Key {
     kind: Kind,
@@ -39,7 +38,7 @@ pub struct Key {
 }
 
 impl Key {
-    /// A key of a name.
+    /// Derives a key from a name.
     pub fn new(kind: Kind, name: &str) -> Self {
         let seed = Checksum::generate(format!("{kind:?} of {name}").as_bytes());
         Self {
@@ -56,7 +55,6 @@ impl Key {
         p256::ecdsa::SigningKey::from_slice(&self.seed).unwrap()
     }
 
-    /// Its wallet.
     pub fn wallet(&self) -> Wallet {
         match self.kind {
             Kind::Typed | Kind::Text => {
@@ -81,12 +79,12 @@ impl Key {
         point.as_bytes().to_vec()
     }
 
-    /// A seat for it alone.
+    /// Builds a seat with this key as its only wallet.
     pub fn seat(&self) -> SeatSpec {
         seat_of(&[self], 1)
     }
 
-    /// What its wallet makes of something to be signed.
+    /// Signs the typed digest or the text, depending on the key's format.
     pub fn signs(&self, typed: &[u8; 32], text: &str) -> WalletSignature {
         let proof = match self.kind {
             Kind::Typed => self.recoverable(typed),
@@ -117,7 +115,7 @@ impl Key {
         bytes
     }
 
-    /// What a passkey answers with these flags set.
+    /// Builds a passkey assertion with these flags.
     pub fn asserts(&self, text: &str, flags: u8) -> Vec<u8> {
         let challenge = URL_SAFE_NO_PAD.encode(Checksum::generate(text.as_bytes()).as_slice());
         let client_data = format!(
@@ -134,7 +132,7 @@ impl Key {
     }
 }
 
-/// A core seat of several keys, so many of which must sign.
+/// Builds a core seat with several keys, of which `signatures` must sign.
 pub fn seat_of(keys: &[&Key], signatures: u8) -> SeatSpec {
     SeatSpec {
         name: "Keys".into(),
@@ -147,23 +145,20 @@ pub fn seat_of(keys: &[&Key], signatures: u8) -> SeatSpec {
     }
 }
 
-/// An order before it is signed: a test may spoil any part of it.
+/// An unsigned order. A test can alter any part of it.
 #[derive(Clone, Debug)]
 pub struct OrderDraft {
-    /// The chain id.
     pub chain: String,
     /// The group's address.
     pub group: String,
-    /// The group's name.
     pub group_name: String,
-    /// The title of what it is about.
+    /// The title of the order's subject.
     pub subject: String,
     /// The order, without signatures.
     pub order: SignedOrder,
 }
 
 impl OrderDraft {
-    /// Signs it with these keys.
     pub fn signed_by(&self, keys: &[&Key]) -> SignedOrder {
         let json = self.order.act_json().unwrap();
         let place = OrderPlace {
@@ -187,7 +182,7 @@ impl OrderDraft {
 }
 
 impl Group {
-    /// An order of a seat, about the version in force of what it is about, good for a day.
+    /// Drafts a seat's order for the current version of its subject, valid for a day.
     #[track_caller]
     pub fn order(&self, seat: impl Into<SeatId>, number: u64, act: ExecuteMsg) -> OrderDraft {
         let seat = seat.into();
@@ -219,7 +214,7 @@ impl Group {
         }
     }
 
-    /// Somebody carries orders. What was said of each that was refused, by its place.
+    /// Submits orders, and returns the index and reason of each rejected one.
     #[track_caller]
     pub fn carry_orders(&self, orders: Vec<SignedOrder>) -> Vec<(usize, String)> {
         let response = self.try_carry_orders(orders).ok();
@@ -238,14 +233,14 @@ impl Group {
             .collect()
     }
 
-    /// Somebody tries to carry orders.
+    /// Tries to submit orders.
     pub fn try_carry_orders(&self, orders: Vec<SignedOrder>) -> Attempt {
         let carrier = self.world().account("a carrier");
         let msg = ExecuteMsg::CarryOrders { orders };
         self.world().attempt(&carrier, &self.address, &msg)
     }
 
-    /// A key's seat does something by an order, which goes well.
+    /// Signs and submits an order for the key's seat, and asserts that it succeeds.
     #[track_caller]
     pub fn by_order(&self, key: &Key, number: u64, act: ExecuteMsg) {
         let seat = self.seat_of(key.wallet().key()).expect("a seat").seat;
@@ -253,7 +248,7 @@ impl Group {
         assert_eq!(self.carry_orders(vec![order]), []);
     }
 
-    /// An order is refused for this reason and leaves no trace.
+    /// Asserts that an order is rejected for this reason and changes nothing.
     #[track_caller]
     pub fn refuses_order(&self, order: SignedOrder, reason: &str) {
         let carrier = self.world().account("a carrier");
@@ -282,7 +277,7 @@ impl Group {
 }
 
 impl Draft {
-    /// A ballot signed by these keys.
+    /// Signs the ballot with these keys.
     pub fn signed_by_keys(
         &self,
         world: &World,
@@ -304,7 +299,7 @@ impl Draft {
     }
 }
 
-/// The content hash of nothing that anybody proposed.
+/// Returns a content hash that matches no proposal.
 pub fn another_content() -> HexBinary {
     HexBinary::from([9; 32])
 }

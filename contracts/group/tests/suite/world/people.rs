@@ -1,4 +1,4 @@
-//! People: accounts of the chain, and owners of Ethereum keys that sign ballots.
+//! People, who have either an account on the chain or an Ethereum key that signs ballots.
 
 use cosmwasm_std::{Addr, Checksum, HexBinary, from_json};
 use folkmoot_group::action::Action;
@@ -12,7 +12,7 @@ use k256::ecdsa::SigningKey;
 
 use super::{Attempt, CHAIN, Group, Proposal, World};
 
-/// The account of a name: 20 bytes, as accounts have.
+/// Derives a 20-byte account address from a name.
 pub fn account_address(name: &str) -> Addr {
     let digest = Checksum::generate(name.as_bytes());
     let prefix = bech32::Hrp::parse("wasm").unwrap();
@@ -24,7 +24,6 @@ pub fn account_address(name: &str) -> Addr {
 #[derive(Clone)]
 pub struct Person {
     world: World,
-    /// The name.
     pub name: String,
     /// The account from which messages are sent.
     pub address: Addr,
@@ -33,7 +32,7 @@ pub struct Person {
 }
 
 impl World {
-    /// A person who sends transactions.
+    /// Creates a person who sends transactions.
     pub fn cosmos(&self, name: &str) -> Person {
         Person {
             world: self.clone(),
@@ -43,7 +42,7 @@ impl World {
         }
     }
 
-    /// A person with an Ethereum wallet, who signs ballots that others carry.
+    /// Creates a person with an Ethereum wallet, who signs ballots for others to submit.
     pub fn ethereum(&self, name: &str) -> Person {
         let seed = Checksum::generate(format!("key of {name}").as_bytes());
         let key = SigningKey::from_slice(seed.as_slice()).unwrap();
@@ -53,21 +52,21 @@ impl World {
         }
     }
 
-    /// Many people who send transactions.
+    /// Creates many people who send transactions.
     pub fn crowd(&self, name: &str, count: usize) -> Vec<Person> {
         (1..=count)
             .map(|number| self.cosmos(&format!("{name} {number}")))
             .collect()
     }
 
-    /// Carries ballots in one message.
+    /// Submits ballots in one message, and returns the result of each.
     #[track_caller]
     pub fn carries(&self, proposal: &Proposal, ballots: Vec<SignedBallot>) -> Vec<BallotResult> {
         let response = self.try_carry(proposal, ballots).ok();
         from_json(response.data.expect("a result for each ballot")).unwrap()
     }
 
-    /// Tries to carry ballots in one message.
+    /// Tries to submit ballots in one message.
     pub fn try_carry(&self, proposal: &Proposal, ballots: Vec<SignedBallot>) -> Attempt {
         let msg = ExecuteMsg::CastBallots {
             proposal: proposal.id,
@@ -78,7 +77,6 @@ impl World {
 }
 
 impl Person {
-    /// The person's wallet.
     pub fn wallet(&self) -> Wallet {
         match &self.key {
             None => Wallet::Cosmos(self.address.to_string()),
@@ -90,12 +88,12 @@ impl Person {
         }
     }
 
-    /// A core seat for the person.
+    /// Builds a core seat for the person.
     pub fn seat(&self) -> SeatSpec {
         self.seat_as(Standing::Core)
     }
 
-    /// A core seat of which any of several wallets signs: the person's, and these.
+    /// Builds a core seat with the person's wallet and these others, any one of which can sign.
     pub fn seat_with(&self, others: &[&Self]) -> SeatSpec {
         let wallets = others.iter().map(|other| other.wallet());
         let wallets = std::iter::once(self.wallet()).chain(wallets);
@@ -105,7 +103,7 @@ impl Person {
         }
     }
 
-    /// A seat of this standing.
+    /// Builds a seat with this standing.
     pub fn seat_as(&self, standing: Standing) -> SeatSpec {
         SeatSpec {
             name: self.name.clone(),
@@ -115,7 +113,7 @@ impl Person {
         }
     }
 
-    /// A core seat of this weight.
+    /// Builds a core seat with this weight.
     pub fn seat_weighing(&self, weight: u64) -> SeatSpec {
         SeatSpec {
             weight: Some(weight),
@@ -123,7 +121,7 @@ impl Person {
         }
     }
 
-    /// The person's seat in a group.
+    /// Returns the person's seat in a group.
     #[track_caller]
     pub fn seat_in(&self, group: &Group) -> SeatId {
         group
@@ -137,7 +135,7 @@ impl Person {
         self.world.attempt(&self.address, &group.address, msg)
     }
 
-    /// Takes another wallet into the person's seat, by the word of both.
+    /// Offers another wallet a place in the person's seat, and has it confirm.
     #[track_caller]
     pub fn adds(&self, group: &Group, other: &Self) {
         let wallet = other.wallet();
@@ -145,7 +143,7 @@ impl Person {
         other.confirms(group, self.seat_in(group)).ok();
     }
 
-    /// Takes the place that a seat offers.
+    /// Accepts the place that a seat offers.
     pub fn confirms(&self, group: &Group, seat: impl Into<SeatId>) -> Attempt {
         let seat = seat.into();
         self.sends(group, &ExecuteMsg::ConfirmWallet { seat })
@@ -169,7 +167,7 @@ impl Person {
         group.newest()
     }
 
-    /// As a representative, opens a proposal of the group in a group above.
+    /// As a representative, opens a proposal in a parent group.
     #[track_caller]
     pub fn proposes_upstream(
         &self,
@@ -183,7 +181,7 @@ impl Person {
         above.newest()
     }
 
-    /// As a representative, tries to open a proposal of the group in a group above.
+    /// As a representative, tries to open a proposal in a parent group.
     pub fn tries_to_propose_upstream(
         &self,
         through: &Group,
@@ -199,7 +197,7 @@ impl Person {
         )
     }
 
-    /// Casts a ballot, each with their own kind of wallet.
+    /// Casts a ballot with the person's own kind of wallet.
     #[track_caller]
     pub fn votes(&self, proposal: &Proposal, choice: Choice) {
         if self.key.is_none() {
@@ -215,7 +213,7 @@ impl Person {
         }
     }
 
-    /// Blocks, or objects, and says why.
+    /// Blocks a proposal with a reason.
     #[track_caller]
     pub fn blocks(&self, proposal: &Proposal, reason: &str) {
         self.tries_to_vote_because(proposal, Choice::Block, reason)
@@ -239,7 +237,7 @@ impl Person {
         )
     }
 
-    /// Takes back the objection of the person's seat.
+    /// Resolves the objection of the person's seat.
     pub fn resolves(&self, proposal: &Proposal, resolution: Resolution) -> Attempt {
         self.sends(
             &proposal.group,
@@ -250,7 +248,7 @@ impl Person {
         )
     }
 
-    /// Puts a new version in the place of a proposal.
+    /// Tries to replace a proposal with a new version.
     pub fn amends(&self, proposal: &Proposal, spec: ProposalSpec) -> Attempt {
         self.sends(
             &proposal.group,
@@ -261,7 +259,7 @@ impl Person {
         )
     }
 
-    /// As a representative, puts a new version in the place of a proposal of the group in a group above.
+    /// As a representative, tries to amend the group's proposal in a parent group.
     pub fn amends_upstream(
         &self,
         through: &Group,
@@ -290,13 +288,13 @@ impl Person {
         )
     }
 
-    /// Signs a ballot for others to carry.
+    /// Signs a ballot for others to submit.
     #[track_caller]
     pub fn signs(&self, proposal: &Proposal, choice: Choice) -> SignedBallot {
         self.draft(proposal, choice).signed_by(&[self])
     }
 
-    /// A ballot before it is signed.
+    /// Drafts an unsigned ballot.
     #[track_caller]
     pub fn draft(&self, proposal: &Proposal, choice: Choice) -> Draft {
         let group = &proposal.group;
@@ -330,7 +328,7 @@ impl Person {
         bytes.into()
     }
 
-    /// Gives coins to a group's common fund; they are made for it.
+    /// Mints coins and gives them to a group's common fund.
     #[track_caller]
     pub fn gives(&self, group: &Group, amount: u128) {
         self.world.mint(&self.address, amount);
@@ -345,48 +343,42 @@ impl Person {
             .ok();
     }
 
-    /// What the person's account holds.
     pub fn balance(&self) -> u128 {
         self.world.balance(&self.address)
     }
 }
 
-/// A ballot before it is signed: a test may spoil any part of it.
+/// An unsigned ballot. A test can alter any part of it.
 #[derive(Clone, Debug)]
 pub struct Draft {
-    /// The chain id.
     pub chain: String,
     /// The group's address.
     pub group: String,
-    /// The proposal.
     pub proposal: u64,
-    /// Its title.
+    /// The proposal's title.
     pub title: String,
-    /// Its content.
     pub content_hash: [u8; 32],
-    /// The choice.
     pub choice: Choice,
-    /// Why.
     pub reason: String,
-    /// Which ballot of the seat.
+    /// The sequence number of the seat's ballot on this proposal.
     pub revision: u32,
-    /// Until when it may be carried.
+    /// The deadline for submitting the ballot.
     pub expires: u64,
 }
 
 impl Draft {
-    /// With a reason.
+    /// Sets the reason.
     pub fn because(mut self, reason: &str) -> Self {
         self.reason = reason.into();
         self
     }
 
-    /// What the wallets sign as typed data.
+    /// Returns the EIP-712 digest that wallets sign.
     pub fn digest(&self) -> [u8; 32] {
         self.fields().eip712_digest()
     }
 
-    /// What the wallets sign as a text.
+    /// Returns the text that wallets sign.
     pub fn text(&self, group_name: &str) -> String {
         self.fields().text(group_name)
     }
@@ -405,7 +397,7 @@ impl Draft {
         }
     }
 
-    /// Signs it with the Ethereum wallets of these people.
+    /// Signs the ballot with these people's Ethereum wallets.
     pub fn signed_by(&self, people: &[&Person]) -> SignedBallot {
         let digest = self.digest();
         let sign = |person: &&Person| WalletSignature {

@@ -1,4 +1,4 @@
-//! Random stories: how many, from which seed, and what happened in them.
+//! Runs random scenarios, and counts the events that they reach.
 
 #![expect(
     clippy::print_stdout,
@@ -13,25 +13,23 @@ use std::str::FromStr;
 use proptest::strategy::Strategy;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestError, TestRng, TestRunner};
 
-/// How often what happened.
+/// How often each event happened.
 pub type Tale<K> = BTreeMap<K, u32>;
 
-/// Random stories that are the same each time.
+/// The settings for a deterministic run of random scenarios.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Plays {
-    /// What a story is called, when there are many.
+    /// The plural name of the scenarios, for output.
     pub called: &'static str,
-    /// How many are played.
+    /// The number of scenarios to run.
     pub cases: u32,
-    /// What they are drawn from.
     pub seed: u64,
-    /// How often a failing story is made shorter at most.
+    /// The maximum number of shrinking steps for a failing scenario.
     pub shrinks: u32,
 }
 
 impl Plays {
-    /// The same, unless `FOLKMOOT_MACHINE_SEED` and `FOLKMOOT_MACHINE_CASES` choose other stories and more of them; which
-    /// it is, is printed.
+    /// Applies `FOLKMOOT_MACHINE_SEED` and `FOLKMOOT_MACHINE_CASES` if they are set, and prints the result.
     pub fn or_as_chosen(self) -> Self {
         let Self { cases, seed, .. } = self;
         let chosen = Self {
@@ -49,7 +47,7 @@ impl Plays {
         chosen
     }
 
-    /// Plays the stories and prints what happened in them, also if one of them fails.
+    /// Runs the scenarios and prints the event counts, even if one fails.
     #[track_caller]
     pub fn play<S: Strategy, K: Ord + Debug>(
         &self,
@@ -72,7 +70,7 @@ impl Plays {
     }
 }
 
-/// Plays stories from a seed, and adds up what happened in them.
+/// Runs scenarios from a seed, and sums their event counts.
 pub fn play<S: Strategy, K: Ord>(
     seed: &[u8; 32],
     config: Config,

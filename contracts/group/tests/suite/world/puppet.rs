@@ -1,4 +1,4 @@
-//! A contract that is no group: it sends what it is told to, and answers a group's messages as if it were one.
+//! A contract that isn't a group. It sends whatever it is told to, and answers group messages as if it were one.
 
 use cosmwasm_std::{
     Binary, Checksum, CosmosMsg, Deps, DepsMut, Empty, Env, MessageInfo, Response, StdError,
@@ -8,25 +8,25 @@ use cw_multi_test::{Contract, ContractWrapper};
 use folkmoot_group::msg::{ExecuteMsg, HandshakeAnswer, NoticeAnswer, SignalAnswer, Verdict};
 use serde::{Deserialize, Serialize};
 
-/// What a puppet is told.
+/// The messages that a puppet accepts.
 #[derive(Serialize, Deserialize, Clone, Debug)]
 #[serde(rename_all = "snake_case")]
 pub enum PuppetMsg {
-    /// Sends these messages, in its own name.
+    /// Sends these messages from the puppet's address.
     Send {
         /// The messages.
         messages: Vec<CosmosMsg>,
     },
-    /// Takes coins or just a call.
+    /// Does nothing, and keeps any coins.
     Accept {},
     /// Fails.
     Fail {},
-    /// What a group would be told.
+    /// A message meant for a group.
     #[serde(untagged)]
     AsGroup(ExecuteMsg),
 }
 
-/// The code of puppets.
+/// Returns the puppet's code.
 pub fn puppet() -> Box<dyn Contract<Empty>> {
     let code = ContractWrapper::new(execute, instantiate, query);
     Box::new(code.with_checksum(Checksum::generate(b"a look-alike")))
@@ -50,7 +50,7 @@ fn execute(_: DepsMut, _: Env, _: MessageInfo, msg: PuppetMsg) -> StdResult<Resp
                 verdict: Verdict::Counted,
             })?)
         }
-        // as many words as the decision's title says, or words that look like somebody else's
+        // The title selects the answer: that many words, or text that imitates another line of output.
         PuppetMsg::AsGroup(ExecuteMsg::TakeNotice(notice)) => {
             let why = match (notice.title.as_str(), notice.title.parse()) {
                 ("forged", _) => "no\nproposal 1: executed\u{202e}".to_owned(),

@@ -1,4 +1,4 @@
-//! Roles, in verbs.
+//! Helpers for roles.
 
 use cosmwasm_std::Addr;
 use folkmoot_group::action::Action;
@@ -8,7 +8,7 @@ use folkmoot_rules::Seconds;
 
 use super::{Attempt, CharterBuilder, DENOM, Group, Person};
 
-/// A role with one place that a decision fills, held without end.
+/// Builds a role with one place and no term, which a decision fills.
 pub fn role(name: &str) -> Role {
     Role {
         name: name.into(),
@@ -22,7 +22,7 @@ pub fn role(name: &str) -> Role {
     }
 }
 
-/// A role to which nobody objects within a window.
+/// Builds a role that is filled by acclamation.
 pub fn acclaimed(name: &str, window: Seconds) -> Role {
     Role {
         filling: Filling::Acclamation { window },
@@ -30,7 +30,7 @@ pub fn acclaimed(name: &str, window: Seconds) -> Role {
     }
 }
 
-/// A role in which the core seats take turns.
+/// Builds a role that rotates among the core seats.
 pub fn rotating(name: &str, term: Seconds) -> Role {
     Role {
         filling: Filling::Rotation,
@@ -39,7 +39,6 @@ pub fn rotating(name: &str, term: Seconds) -> Role {
     }
 }
 
-/// An allowance.
 pub fn allowance(amount: u128, period: Seconds) -> Option<Allowance> {
     Some(Allowance {
         amount: cosmwasm_std::coin(amount, DENOM),
@@ -47,7 +46,7 @@ pub fn allowance(amount: u128, period: Seconds) -> Option<Allowance> {
     })
 }
 
-/// Puts a seat into a role.
+/// Appoints a seat to a role.
 pub fn appoint(seat: impl Into<SeatId>, role: &str) -> Action {
     let seat = seat.into();
     Action::Appoint {
@@ -57,7 +56,7 @@ pub fn appoint(seat: impl Into<SeatId>, role: &str) -> Action {
     }
 }
 
-/// Lets a seat learn a role.
+/// Makes a seat an apprentice.
 pub fn teach(seat: impl Into<SeatId>, role: &str) -> Action {
     let seat = seat.into();
     Action::Appoint {
@@ -67,7 +66,7 @@ pub fn teach(seat: impl Into<SeatId>, role: &str) -> Action {
     }
 }
 
-/// Takes a seat out of a role.
+/// Releases a seat from a role.
 pub fn release(seat: impl Into<SeatId>, role: &str) -> Action {
     let seat = seat.into();
     Action::Release {
@@ -77,12 +76,12 @@ pub fn release(seat: impl Into<SeatId>, role: &str) -> Action {
 }
 
 impl CharterBuilder {
-    /// With this role.
+    /// Adds a role.
     pub fn role(self, role: Role) -> Self {
         self.with(|charter| charter.roles.push(role))
     }
 
-    /// With at most so many core seats.
+    /// Sets the maximum number of core seats.
     pub fn core_limit(self, limit: u32) -> Self {
         self.with(|charter| charter.core_limit = Some(limit))
     }
@@ -94,31 +93,29 @@ impl CharterBuilder {
         })
     }
 
-    /// Whose seats decide by this procedure.
+    /// Sets the named procedure's electorate.
     pub fn electorate(self, procedure: &str, kind: ElectorateKind) -> Self {
         self.procedure_named(procedure, |one| one.electorate = kind)
     }
 
-    /// Who opens proposals by this procedure.
+    /// Sets who may propose under the named procedure.
     pub fn proposers(self, procedure: &str, proposers: Proposers) -> Self {
         self.procedure_named(procedure, |one| one.proposers = proposers)
     }
 }
 
 impl Group {
-    /// All roles.
     pub fn roles(&self) -> Vec<RoleView> {
         self.ask(&QueryMsg::Roles {})
     }
 
-    /// A role.
     #[track_caller]
     pub fn role(&self, name: &str) -> RoleView {
         let mut roles = self.roles().into_iter();
         roles.find(|one| one.role.name == name).expect("that role")
     }
 
-    /// The seats that hold a role now.
+    /// Returns the seats that currently hold a role.
     #[track_caller]
     pub fn holders(&self, name: &str) -> Vec<SeatId> {
         let holders = self.role(name).holders.into_iter();
@@ -130,7 +127,7 @@ impl Group {
         self.world().attempt(&anybody, &self.address, msg)
     }
 
-    /// Anybody says that nobody has objected.
+    /// Confirms a nomination that nobody has objected to.
     pub fn acclaims(&self, role: &str, seat: impl Into<SeatId>) -> Attempt {
         let seat = seat.into();
         self.told(&ExecuteMsg::Acclaim {
@@ -139,7 +136,7 @@ impl Group {
         })
     }
 
-    /// Anybody gives a free place to whom it is next in turn.
+    /// Gives a free place to the next seat in the rotation.
     pub fn rotates(&self, role: &str) -> Attempt {
         self.told(&ExecuteMsg::Rotate { role: role.into() })
     }
@@ -176,7 +173,7 @@ impl Person {
         self.sends(group, &ExecuteMsg::Resign { role })
     }
 
-    /// Spends out of a role's allowance.
+    /// Spends from a role's allowance.
     pub fn spends(&self, group: &Group, role: &str, to: &Addr, amount: u128) -> Attempt {
         let msg = ExecuteMsg::SpendAllowance {
             role: role.into(),

@@ -1,4 +1,4 @@
-//! The treasury in verbs: stakes, pledges, cycles, claims.
+//! Helpers for stakes, pledges, cycles and claims.
 
 use cosmwasm_std::{Addr, Coin};
 use folkmoot_group::action::Action;
@@ -9,20 +9,18 @@ use folkmoot_group::msg::{
 
 use super::{Attempt, DENOM, Group, Person, World, money, units};
 
-/// What a treasury holds of the chain's coin.
+/// A treasury's money in the native denomination.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Funds {
-    /// All of it.
+    /// The total.
     pub balance: u128,
-    /// The rest.
+    /// The common fund.
     pub common: u128,
-    /// What seats may take back.
+    /// The stakes that seats can withdraw.
     pub free: u128,
-    /// What cycles have left.
+    /// The money left in cycle pools.
     pub pools: u128,
-    /// What is due.
     pub claims: u128,
-    /// What proposals were secured with.
     pub deposits: u128,
 }
 
@@ -39,7 +37,7 @@ pub fn spend_from_pool(to: &Addr, amount: u128, cycle: u32) -> Action {
     }
 }
 
-/// Opens a cycle of the chain's coin.
+/// Opens a cycle in the native denomination.
 pub fn open_cycle(ends_at: u64) -> Action {
     Action::OpenCycle {
         denom: DENOM.into(),
@@ -48,7 +46,7 @@ pub fn open_cycle(ends_at: u64) -> Action {
 }
 
 impl Group {
-    /// What its treasury holds of the chain's coin. The parts are always the whole.
+    /// Returns the treasury's money in the native denomination, and asserts that the parts add up to the balance.
     #[track_caller]
     pub fn funds(&self) -> Funds {
         let Some(sum) = self.sum_of(DENOM) else {
@@ -67,20 +65,19 @@ impl Group {
         funds
     }
 
-    /// What its treasury says of a denomination.
+    /// Returns the treasury's totals for a denomination.
     pub fn sum_of(&self, denom: &str) -> Option<TreasurySum> {
         let treasury: TreasuryView = self.ask(&QueryMsg::Treasury {});
         let mut sums = treasury.sums.into_iter();
         sums.find(|sum| sum.balance.denom == denom)
     }
 
-    /// What a seat staked.
     pub fn stakes(&self, seat: impl Into<SeatId>) -> Vec<StakeView> {
         let seat = seat.into();
         self.ask(&QueryMsg::Stakes { seat })
     }
 
-    /// What a seat may take back of the chain's coin, and what of it is pledged.
+    /// Returns a seat's free stake in the native denomination, and the pledged part of it.
     pub fn free_and_pledged(&self, seat: impl Into<SeatId>) -> (u128, u128) {
         let seat = seat.into();
         let stakes = self.stakes(seat);
@@ -88,7 +85,7 @@ impl Group {
         stake.map_or((0, 0), |stake| (stake.free.u128(), stake.pledged.u128()))
     }
 
-    /// The cycles of the chain's coin.
+    /// Returns the cycles in the native denomination.
     pub fn cycles(&self) -> Vec<CycleView> {
         self.ask(&QueryMsg::Cycles {
             denom: DENOM.into(),
@@ -97,7 +94,6 @@ impl Group {
         })
     }
 
-    /// What is due to whom.
     pub fn claims(&self) -> Vec<ClaimView> {
         self.ask(&QueryMsg::Claims {
             start_after: None,
@@ -105,7 +101,7 @@ impl Group {
         })
     }
 
-    /// What is due to somebody in the chain's coin.
+    /// Returns a claimant's claim in the native denomination.
     pub fn due_to(&self, claimant: &Claimant) -> u128 {
         let claims = self.claims();
         let due = |claim: &&ClaimView| &claim.claimant == claimant && claim.amount.denom == DENOM;
@@ -115,13 +111,13 @@ impl Group {
             .map_or(0, |claim| units(&claim.amount))
     }
 
-    /// Where a seat is paid to.
+    /// Returns a seat's pay-out address.
     pub fn pay_out(&self, seat: impl Into<SeatId>) -> PayOutView {
         let seat = seat.into();
         self.ask(&QueryMsg::PayOut { seat })
     }
 
-    /// Anybody settles a seat's share of an ended cycle.
+    /// Settles a seat's share of an ended cycle.
     pub fn settles(&self, world: &World, seat: impl Into<SeatId>) -> Attempt {
         let seat = seat.into();
         let msg = ExecuteMsg::Settle {
@@ -131,7 +127,7 @@ impl Group {
         world.attempt(&world.account("anybody"), &self.address, &msg)
     }
 
-    /// Anybody pays what is due to somebody.
+    /// Pays a claimant's claim.
     pub fn pays(&self, world: &World, claimant: &Claimant) -> Attempt {
         let msg = ExecuteMsg::PayClaim {
             claimant: claimant.clone(),
@@ -142,25 +138,25 @@ impl Group {
 }
 
 impl Person {
-    /// Puts a stake into a group; the coins are made for it.
+    /// Mints coins and stakes them in a group.
     #[track_caller]
     pub fn stakes(&self, world: &World, group: &Group, amount: u128) {
         self.tries_to_stake(world, group, &money(amount)).ok();
     }
 
-    /// Tries to put a stake into a group; the coins are made for it.
+    /// Mints coins and tries to stake them in a group.
     pub fn tries_to_stake(&self, world: &World, group: &Group, coins: &[Coin]) -> Attempt {
         world.mint_coins(&self.address, coins.to_vec());
         world.attempt_raw(&self.address, &group.address, &ExecuteMsg::Stake {}, coins)
     }
 
-    /// Takes free stake back.
+    /// Withdraws free stake.
     pub fn takes_back(&self, group: &Group, amount: u128) -> Attempt {
         let amount = coin(amount);
         self.sends(group, &ExecuteMsg::TakeStake { amount })
     }
 
-    /// Sets what goes into the next cycle.
+    /// Sets the pledge for the next cycle.
     pub fn pledges(&self, group: &Group, amount: u128) -> Attempt {
         let amount = coin(amount);
         self.sends(group, &ExecuteMsg::Pledge { amount })
@@ -171,7 +167,7 @@ impl Person {
         self.sends(group, &ExecuteMsg::Leave {})
     }
 
-    /// Says where the seat is paid to.
+    /// Announces the seat's pay-out address.
     pub fn names_pay_out(&self, group: &Group, address: &Addr) -> Attempt {
         let address = address.to_string();
         self.sends(group, &ExecuteMsg::NamePayOut { address })
@@ -179,7 +175,7 @@ impl Person {
 }
 
 impl Person {
-    /// Lets a group decide to open a proposal above; the person is its only member.
+    /// Has a group decide to open a proposal in its parent. The person must be its only member.
     #[track_caller]
     pub fn proposes_upstream_by_decision(
         &self,

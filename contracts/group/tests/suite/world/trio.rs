@@ -1,10 +1,10 @@
-//! The smallest group in which most is not all.
+//! The smallest group in which a majority isn't everybody.
 
 use folkmoot_group::charter::Role;
 
 use super::{CharterBuilder, Group, Person, World, charter};
 
-/// Three people with accounts, their group, and Dan, who is no member.
+/// A group of three people with accounts, and Dan, who isn't a member.
 pub struct Trio {
     pub world: World,
     pub ann: Person,
@@ -41,7 +41,7 @@ impl Trio {
         Self::with(&charter().role(role))
     }
 
-    /// The members.
+    /// Returns the three members.
     pub fn everybody(&self) -> [&Person; 3] {
         [&self.ann, &self.ben, &self.cleo]
     }

@@ -1,4 +1,4 @@
-//! What a transaction must pass before it is executed, and what stays when it fails.
+//! The checks that a transaction must pass before it runs, and the effects that remain if it fails.
 #![allow(
     clippy::unwrap_used,
     reason = "helpers of tests may panic as tests may"
@@ -141,7 +141,7 @@ async fn the_timeout_height_is_the_last_block_that_may_hold_it() {
     let net = Net::start().await;
     let (ann, ben) = (net.person(0), net.person(1));
     let draft = Draft::of(&send(&ann, &ben.address, 1));
-    // block 1 exists, so the next one is block 2
+    // Block 1 exists, so the next one is block 2.
     let answer = net.send(&ann, draft.clone().timeout(1)).await;
     assert_refused(
         &answer,
@@ -217,7 +217,7 @@ async fn running_out_of_gas_ends_the_transaction_and_costs_the_fee() {
     assert_eq!(net.balance(&ann.address).await, before - 3);
     let keys: Vec<String> = net.smart(&counter, &Ask::Keys {}).await;
     assert_eq!(keys.len(), 1);
-    // too little even for the checks: refused at once
+    // With too little gas even for the checks, the transaction is rejected at once.
     let answer = net.send(&ann, devour.gas(100)).await;
     assert_refused(&answer, 11, "out of gas in location: txSize");
 }

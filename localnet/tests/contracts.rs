@@ -1,4 +1,4 @@
-//! Contracts: addresses, admins, migrations, calls between them, and what goes wrong inside.
+//! Contract addresses, admins, migrations, calls between contracts, and failures inside a contract.
 #![allow(
     clippy::unwrap_used,
     reason = "helpers of tests may panic as tests may"
@@ -70,7 +70,7 @@ async fn uploaded_files_are_known_by_their_section_and_checksum() {
         attribute(&done, "store_code", "code_checksum").unwrap(),
         hex
     );
-    // tendermint-rs hands the data on as the base64 text that it came in
+    // tendermint-rs leaves the data base64-encoded.
     let data = base64::Engine::decode(
         &base64::engine::general_purpose::STANDARD,
         &done.tx_result.data,
@@ -145,7 +145,7 @@ async fn predictable_addresses_are_the_ones_announced() {
         15,
         "contract address already exists, try a different combination of creator, checksum and salt: duplicate",
     );
-    // with the message counted in, the address is another one
+    // Including the message in the derivation gives a different address.
     let fixed = MsgInstantiateContract2 {
         fix_msg: true,
         ..msg
@@ -543,7 +543,7 @@ async fn invalid_contract_messages_are_refused() {
         change(&mut msg);
         msg
     };
-    // refused before it is taken, as it can never be right
+    // These messages can never be valid, so they don't reach the mempool.
     for (msg, codespace, code, log) in [
         (
             with(|msg| msg.label.clear()),

@@ -1,4 +1,4 @@
-//! A chain that lasts and is exposed to others: its file, its rules for strangers, and its export.
+//! A persistent, public chain: its file, its limits on unknown accounts, and its export.
 
 mod common;
 
@@ -34,7 +34,7 @@ async fn height(net: &Net) -> u64 {
     status.sync_info.latest_block_height.value()
 }
 
-/// A hosted chain with its operator, and a stranger who has no account yet.
+/// Starts a hosted chain. Returns it with its operator and a person who has no account yet.
 async fn hosted(path: &Path) -> (Net, Person, Person) {
     let accounts = dev_accounts(7, 2, "wasm").expect("two accounts");
     let mut options = Options::default();
@@ -58,7 +58,7 @@ async fn a_block_is_in_the_file_before_its_sender_hears_of_it() {
     let ann = net.person(0);
     let counter = net.counter(&ann, 7).await;
     increment(&net, &ann, &counter).await;
-    // what a power cut would leave behind
+    // Copy the files as a power cut would leave them.
     let copy = folder.path().join("copy");
     std::fs::copy(&path, &copy).unwrap();
     std::fs::copy(

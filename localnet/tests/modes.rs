@@ -1,4 +1,4 @@
-//! Simulation, and the old way to sign.
+//! Simulation, and legacy Amino signing.
 #![allow(
     clippy::unwrap_used,
     reason = "helpers of tests may panic as tests may"
@@ -21,7 +21,7 @@ use serde_json::{Value, json};
 use tendermint_rpc::Client;
 use tendermint_rpc::endpoint::abci_query::AbciQuery;
 
-/// As CosmJS asks for an estimate: mode 0, an empty signature, no fee, no gas limit.
+/// Requests a gas estimate as CosmJS does: sign mode 0, an empty signature, no fee and no gas limit.
 async fn simulate(net: &Net, person: &Person, draft: Draft) -> AbciQuery {
     let bytes = net.sign(person, draft).await;
     let mut raw = TxRaw::decode(bytes.as_slice()).unwrap();
@@ -94,7 +94,7 @@ async fn gas_is_near_what_wasmd_measured() {
     };
     let done = net.succeed(&ann, write(100)).await;
     near(done.tx_result.gas_used, 125_135);
-    // 33 gas a byte were measured; the difference is what a real contract pays to encode it
+    // A real chain charges 33 gas per byte. The extra 3 are the contract's cost of encoding the value.
     let more = net.succeed(&ann, write(10_100)).await;
     assert_eq!(
         more.tx_result.gas_used - done.tx_result.gas_used,
@@ -148,8 +148,8 @@ async fn transactions_are_found_by_the_service_as_well() {
     }
 }
 
-/// Signs the document that a wallet shows in amino mode; `messages` are written by hand here, so
-/// that the chain's own idea of them is put to the test.
+/// Signs the document that a wallet shows in Amino mode. The caller writes out `messages`, so that the test checks the
+/// chain's encoding against an independent one.
 async fn sign_amino(net: &Net, person: &Person, draft: Draft, messages: Value) -> Vec<u8> {
     let account = net.account(&person.address).await;
     let bytes = net.sign(person, draft.clone()).await;
@@ -173,7 +173,7 @@ async fn sign_amino(net: &Net, person: &Person, draft: Draft, messages: Value) -
     if body.timeout_height > 0 {
         document["timeout_height"] = body.timeout_height.to_string().into();
     }
-    // serde_json sorts keys unless told otherwise by a feature, so sort here in any case
+    // A Cargo feature can stop serde_json from sorting keys, so sort them explicitly.
     let text = sorted(&document).to_string();
     let text = text
         .replace('&', "\\u0026")

@@ -31,7 +31,7 @@ async fn a_public_simulation_has_less_gas_than_a_private_one() {
     let (ann, public) = (net.person(0), public(&net).await);
     let counter = net.counter(&ann, 0).await;
     let path = "/cosmos.tx.v1beta1.Service/Simulate";
-    // writing a byte costs 30 gas
+    // Writing a byte costs 30 gas.
     for (bytes, is_refused) in [(600_000, false), (700_000, true)] {
         let key = "key".to_owned();
         let draft = Draft::of(&execute(&ann, &counter, &Do::Store { key, bytes }));

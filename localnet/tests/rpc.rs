@@ -1,4 +1,4 @@
-//! CometBFT's methods, as tendermint-rpc reads their answers, and as raw JSON.
+//! CometBFT's RPC methods, called through tendermint-rpc and as raw JSON.
 #![allow(
     clippy::unwrap_used,
     reason = "helpers of tests may panic as tests may"
@@ -189,7 +189,7 @@ async fn commit_waits_and_async_does_not() {
         .await;
     let sent = net.client.broadcast_tx_async(bytes).await.unwrap();
     assert!(sent.code.is_ok());
-    // a question asked later is answered after what was sent
+    // The broadcast doesn't wait, so poll until the transaction is in a block.
     loop {
         if net.client.tx(sent.hash, false).await.is_ok() {
             break;
@@ -354,7 +354,7 @@ async fn batches_notifications_and_uris_work() {
     assert_eq!(ids, [1, 2, 3]);
     assert_eq!(answers[1]["error"]["code"], -32601);
 
-    // whoever wants one answer gets it alone, and whoever wants none gets none
+    // A batch with one response returns it without an array. Notifications get no response.
     let alone = json!([request(1, "health"), {"jsonrpc": "2.0", "method": "health"}]);
     assert_eq!(post(&net.handle, &alone).await["id"], 1);
     for nothing in [

@@ -1,4 +1,4 @@
-//! The websocket, with tendermint-rpc's client and by hand.
+//! The WebSocket endpoint, through tendermint-rpc's client and with raw messages.
 #![allow(
     clippy::unwrap_used,
     reason = "helpers of tests may panic as tests may"

@@ -1,4 +1,4 @@
-//! Time travel, snapshots, files, intervals, and the end of a chain.
+//! Time travel, snapshots, state files, block intervals and shutdown.
 #![allow(
     clippy::unwrap_used,
     reason = "helpers of tests may panic as tests may"
@@ -17,7 +17,7 @@ async fn time_moves_as_told_and_contracts_see_it() {
     let net = Net::start().await;
     let ann = net.person(0);
     let counter = net.counter(&ann, 0).await;
-    // the first block is at START, each later one a second after the one before
+    // The first block is at START, and each later block adds one second.
     assert_eq!(
         net.smart::<(u64, u64)>(&counter, &Ask::Time {}).await,
         (2, START + 1)
@@ -101,7 +101,7 @@ async fn going_back_forgets_everything_after_the_snapshot() {
         gone["error"]["code"], -32602,
         "a later snapshot is gone with what it held"
     );
-    // the same bytes are good again and make the same block
+    // The same bytes are valid again, and produce the same block.
     net.client.broadcast_tx_sync(bytes).await.unwrap();
     assert_eq!(net.client.block(3_u32).await.unwrap().block_id, block);
     assert_eq!(net.smart::<u64>(&counter, &Ask::Count {}).await, 2);
@@ -128,7 +128,7 @@ async fn signatures_are_checked_anew_after_going_back() {
     )
     .await;
     net.own("folkmoot_revert", json!({"id": id})).await;
-    // now the other stranger comes first, and the first one gets another account number
+    // This time the accounts are created in the opposite order, so the first gets a different number.
     net.succeed(&ann, Draft::of(&send(&ann, &strangers[1].address, 9)))
         .await;
     net.succeed(&ann, Draft::of(&send(&ann, &strangers[0].address, 9)))
@@ -201,7 +201,7 @@ async fn a_chain_survives_in_its_file() {
 
 #[tokio::test]
 async fn an_interval_gathers_transactions_in_one_block() {
-    // long enough that everything below is sent before the first block
+    // The interval is long enough for everything below to be sent before the first block.
     let net = Net::with(every(3_600_000)).await;
     let (ann, ben) = (net.person(0), net.person(1));
     let account = net.account(&ann.address).await;
@@ -237,7 +237,7 @@ async fn an_interval_gathers_transactions_in_one_block() {
     .await;
     assert_eq!(waiting["result"]["total"], "30");
     assert_eq!(net.account(&ann.address).await.sequence, 0);
-    // everything ben has, twice: the second passes the checks, but not its block
+    // Ben sends his whole balance twice. The second transfer passes the checks, but fails in the block.
     let all = net.balance(&ben.address).await;
     let bens = net.account(&ben.address).await;
     for sequence in 0..2 {
@@ -292,7 +292,7 @@ async fn the_end_frees_the_port_and_ends_requests() {
     let client = again.client.clone();
     client.health().await.unwrap();
     drop(again);
-    // the listener goes with its task, which the runtime ends as soon as it gets to it
+    // The port is freed only once the runtime gets round to dropping the listener's task.
     loop {
         match spawn(Config { port, ..config() }).await {
             Ok(handle) => return handle.shutdown().await.unwrap(),

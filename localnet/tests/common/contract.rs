@@ -1,4 +1,4 @@
-//! A small native contract that can do whatever a test wants to see.
+//! A native test contract: a counter that can also fail, panic, run out of gas and call other contracts.
 
 use cosmwasm_std::{
     Addr, BankMsg, Binary, Coin, Deps, DepsMut, Empty, Env, Event, MessageInfo, MigrateInfo, Order,
@@ -7,7 +7,7 @@ use cosmwasm_std::{
 use cw_multi_test::{Contract, ContractWrapper};
 use serde::{Deserialize, Serialize};
 
-/// Name that its wasm file carries.
+/// The contract name embedded in its wasm file.
 pub const NAME: &str = "counter";
 
 #[derive(Serialize, Deserialize, Debug, Clone, Default)]
@@ -19,32 +19,32 @@ pub struct Init {
 #[derive(Serialize, Deserialize, Debug, Clone)]
 #[serde(rename_all = "snake_case")]
 pub enum Do {
-    /// Adds to the count.
+    /// Adds `by` to the count.
     Increment { by: u64 },
-    /// Says no.
+    /// Returns an error with this text.
     Fail { text: String },
-    /// Breaks.
+    /// Panics instead of returning an error.
     Panic {},
-    /// Writes without end.
+    /// Writes until it runs out of gas.
     Devour {},
-    /// Stores something of this size.
+    /// Stores a value of `bytes` bytes.
     Store { key: String, bytes: usize },
-    /// Pays from the contract's own account.
+    /// Pays from the contract's own balance.
     Pay { to: String, amount: Vec<Coin> },
-    /// Calls another contract, and remembers how it went if `caught`.
+    /// Calls another contract. If `caught` is set, the reply handler catches and stores the outcome.
     Call {
         contract: String,
         msg: Box<Do>,
         caught: bool,
         gas_limit: Option<u64>,
     },
-    /// Makes another contract of its own code.
+    /// Instantiates another counter.
     Spawn { code_id: u64 },
-    /// Has itself migrated.
+    /// Migrates itself to another code.
     MigrateSelf { code_id: u64 },
-    /// Calls itself for ever.
+    /// Calls itself in an endless recursion.
     Forever {},
-    /// Counts up and reads itself back through a query.
+    /// Increments the count, then queries itself for it.
     ReadBack {},
 }
 
@@ -55,21 +55,22 @@ pub enum Ask {
     LastReply {},
     Time {},
     Keys {},
+    /// Panics instead of returning an error.
     Panic {},
     Fail {},
-    /// Reads without end.
+    /// Reads until it runs out of gas.
     Forever {},
-    /// Asks another contract for its count.
+    /// Queries another contract for its count.
     Other {
         contract: String,
     },
-    /// Asks oneself, and so on, this deep.
+    /// Queries itself recursively, `levels` deep.
     Deep {
         levels: u32,
     },
 }
 
-/// The contract's own error, which is shown as its text alone.
+/// The contract's error type. It displays as the bare text, without a prefix.
 #[derive(Debug)]
 pub struct Refusal(String);
 
@@ -218,7 +219,6 @@ fn migrate(deps: DepsMut, _: Env, msg: Init, _: MigrateInfo) -> StdResult<Respon
     Ok(Response::new().add_attribute("migrated", Addr::unchecked("done")))
 }
 
-/// The contract.
 pub fn counter() -> Box<dyn Contract<Empty>> {
     Box::new(
         ContractWrapper::new(execute, instantiate, query)
@@ -227,7 +227,8 @@ pub fn counter() -> Box<dyn Contract<Empty>> {
     )
 }
 
-/// A wasm file that stands for version `version` of the contract `name`; `salt` makes its checksum.
+/// Builds a stub wasm file that identifies itself as `version` of the contract `name`. Vary `salt` to change its
+/// checksum.
 pub fn wasm(name: &str, version: &str, salt: u8) -> Vec<u8> {
     let section = |name: &str, content: &[u8]| {
         let mut body = vec![u8::try_from(name.len()).unwrap()];

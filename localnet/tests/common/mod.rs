@@ -1,4 +1,7 @@
-//! What the tests share: a chain with the counter on it, and people who sign.
+//! The test harness: a chain with the counter contract, and accounts that sign transactions.
+//!
+//! Start a chain with `Net::start`, take a funded account from `Net::person`, and wrap a message in a `Draft`. Submit
+//! it with `Net::succeed`, or with `Net::send` or `Net::run` to examine a failure.
 #![allow(
     clippy::unwrap_used,
     dead_code,
@@ -30,12 +33,12 @@ use tendermint_rpc::endpoint::broadcast::tx_sync;
 use tendermint_rpc::endpoint::tx;
 use tendermint_rpc::{Client, HttpClient};
 
-/// Checksum of the counter at genesis.
+/// The checksum of the counter's code at genesis.
 pub const CHECKSUM: [u8; 32] = [0xc0; 32];
-/// When the first block is made.
+/// The time of the first block, in Unix seconds.
 pub const START: u64 = 1_700_000_000;
 
-/// A configuration with the counter as code 1, and time that blocks move by a second.
+/// Returns a configuration with the counter as code 1, and a clock that advances one second per block.
 pub fn config() -> Config {
     let code = |version: &str, checksum| NativeCode {
         name: contract::NAME.to_owned(),
@@ -54,7 +57,7 @@ pub fn config() -> Config {
     }
 }
 
-/// A chain, and a client of it.
+/// A running chain and an RPC client connected to it.
 pub struct Net {
     pub handle: Handle,
     pub client: HttpClient,
@@ -127,40 +130,40 @@ impl Net {
         serde_json::from_slice(&answer.data).unwrap()
     }
 
-    /// Signs with the account as it is now.
+    /// Signs a draft, using the account's current number and sequence.
     pub async fn sign(&self, person: &Person, draft: Draft) -> Vec<u8> {
         let account = self.account(&person.address).await;
         draft.sign(person, self.handle.chain_id(), &account)
     }
 
-    /// Sends and returns the checks' answer.
+    /// Broadcasts a transaction and returns the result of the mempool checks.
     pub async fn send(&self, person: &Person, draft: Draft) -> tx_sync::Response {
         let bytes = self.sign(person, draft).await;
         self.client.broadcast_tx_sync(bytes).await.unwrap()
     }
 
-    /// Sends, expects the checks to pass, and returns what became of it.
+    /// Broadcasts a transaction, asserts that the mempool accepts it, and returns the result of executing it.
     pub async fn run(&self, person: &Person, draft: Draft) -> tx::Response {
         let sent = self.send(person, draft).await;
         assert!(sent.code.is_ok(), "{}", sent.log);
         self.client.tx(sent.hash, false).await.unwrap()
     }
 
-    /// Runs and expects success.
+    /// Like `run`, but also asserts that execution succeeds.
     pub async fn succeed(&self, person: &Person, draft: Draft) -> tx::Response {
         let done = self.run(person, draft).await;
         assert!(done.tx_result.code.is_ok(), "{}", done.tx_result.log);
         done
     }
 
-    /// Makes a counter, administered by its maker.
+    /// Instantiates a counter with `person` as its admin, and returns its address.
     pub async fn counter(&self, person: &Person, count: u64) -> String {
         let msg = instantiate(person, 1, &contract::Init { count }, Some(&person.address));
         let done = self.succeed(person, Draft::of(&msg)).await;
         attribute(&done, "instantiate", "_contract_address").unwrap()
     }
 
-    /// Calls a method of this chain's own.
+    /// Calls one of the embedded chain's custom RPC methods, and asserts that it succeeds.
     pub async fn own(&self, method: &str, params: serde_json::Value) -> serde_json::Value {
         let answer = post(
             &self.handle,
@@ -174,13 +177,13 @@ impl Net {
     }
 }
 
-/// Sends JSON by POST and returns the answer, without a client that might mend it.
+/// Posts JSON and returns the response. It bypasses the RPC client, which might normalise either.
 pub async fn post(handle: &Handle, body: &serde_json::Value) -> serde_json::Value {
     let (_, answer) = post_text(handle, &body.to_string()).await;
     serde_json::from_str(&answer).unwrap()
 }
 
-/// Sends any text by POST; returns the status and the body.
+/// Posts arbitrary text, and returns the status and the body.
 pub async fn post_text(handle: &Handle, body: &str) -> (u16, String) {
     let length = body.len();
     let head = format!(
@@ -189,7 +192,7 @@ pub async fn post_text(handle: &Handle, body: &str) -> (u16, String) {
     http(handle, head + body).await
 }
 
-/// Sends a request as it is; returns the status and the whole answer after the status line.
+/// Sends a raw HTTP request. Returns the status, and everything after the status line.
 pub async fn http(handle: &Handle, request: String) -> (u16, String) {
     use tokio::io::{AsyncReadExt, AsyncWriteExt};
     let address = handle.rpc_url().replace("http://", "");
@@ -204,7 +207,7 @@ pub async fn http(handle: &Handle, request: String) -> (u16, String) {
     (status, body.to_owned())
 }
 
-/// Somebody with a key.
+/// An account and its signing key.
 pub struct Person {
     pub address: String,
     pub key: SigningKey,
@@ -224,7 +227,7 @@ impl Person {
     }
 }
 
-/// A transaction to be signed.
+/// A builder for an unsigned transaction.
 #[derive(Clone)]
 pub struct Draft {
     pub messages: Vec<Any>,
@@ -350,7 +353,7 @@ pub fn instantiate(
     }
 }
 
-/// The first value of an attribute.
+/// Returns the first value of the attribute `key` in events of type `event`.
 pub fn attribute(done: &tx::Response, event: &str, key: &str) -> Option<String> {
     let events = done
         .tx_result
@@ -363,7 +366,7 @@ pub fn attribute(done: &tx::Response, event: &str, key: &str) -> Option<String> 
         .map(|attribute| attribute.value_str().unwrap().to_owned())
 }
 
-/// Blocks made by interval.
+/// Returns a configuration that produces a block every `millis` milliseconds.
 pub fn every(millis: u64) -> Config {
     Config {
         block: BlockMode::Interval(std::time::Duration::from_millis(millis)),

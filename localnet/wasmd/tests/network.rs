@@ -1,4 +1,4 @@
-//! Networks of real nodes. They need wasmd, which takes minutes to build on a new machine: `scripts/wasmd-tests`.
+//! Networks of real wasmd nodes. Run these tests with `scripts/wasmd-tests`. The first build of wasmd takes minutes.
 
 #![expect(clippy::unwrap_used, reason = "a test's helpers are part of the test")]
 
@@ -79,7 +79,7 @@ fn four_validators_go_on_without_one_which_catches_up_later() {
         progress.height >= head && !progress.catching_up
     });
 
-    // with two of four gone nobody has two thirds: the consensus is a real one
+    // Two of four validators are less than two thirds, so real consensus must halt.
     network.kill(2).unwrap();
     network.kill(3).unwrap();
     until("node 0 has what was decided before", || {
@@ -92,7 +92,7 @@ fn four_validators_go_on_without_one_which_catches_up_later() {
     until("blocks again", || height(&network, 0) > head + 2);
 }
 
-/// A process of somebody else, ended with the test.
+/// An unrelated process, which is killed when the test ends.
 struct Stranger(Child);
 
 impl Stranger {
@@ -122,7 +122,7 @@ impl Drop for Stranger {
     }
 }
 
-/// Makes the description name another process as the node's.
+/// Edits `network.json` to record another process as node 0. Returns the previous content.
 fn name_another(home: &Path, pid: u32, started: u64) -> Value {
     let path = home.join("network.json");
     let before: Value = serde_json::from_str(&fs::read_to_string(&path).unwrap()).unwrap();
@@ -142,7 +142,7 @@ fn a_strangers_process_is_left_alone() {
     let node_home = network.nodes()[0].home.display().to_string();
     network.detach();
 
-    // one that got the node's number later, and one whose number and time are right but which has another folder
+    // One process has reused the node's PID. The other matches in PID and start time, but has a different folder.
     let mut later = Stranger::with(&node_home);
     let mut other = Stranger::with("/elsewhere");
     for (stranger, started) in [(&mut later, 1), (&mut other, 0)] {
@@ -162,7 +162,7 @@ fn a_strangers_process_is_left_alone() {
         panic!("the node was ended, though its process was not named");
     };
     Network::stop_at(folder.path()).unwrap();
-    // a process that ended and was not asked for yet is a zombie: nobody but this test is its parent
+    // The node may remain as a zombie, because this test is its parent and hasn't reaped it.
     let stat = fs::read_to_string(format!("/proc/{node}/stat")).unwrap_or_default();
     assert!(stat.is_empty() || stat.contains(") Z"), "{stat}");
     assert!(later.lives() && other.lives());

@@ -124,7 +124,7 @@ async fn a_wrong_sequence_is_recovered() {
     }
     let account = chain.client.account(one.address()).await.unwrap().unwrap();
     assert_eq!(account.sequence, 6);
-    // without a simulation the node itself finds the wrong sequence out
+    // Without a simulation, the wrong sequence is only detected on broadcast.
     let message = send(one.address(), &chain.address(1), vec![coin(1, DENOM)]);
     let fixed = Job {
         gas: Gas::Fixed(200_000),
@@ -150,7 +150,7 @@ async fn two_writers_at_once_lose_and_repeat_nothing() {
     let contended = async {
         let mut paid = 0;
         for _ in 0..4 {
-            // with a memo of its own: the very same transaction at the same height would be the same one
+            // Without a different memo, both writers could sign an identical transaction at the same height.
             let message = send(ann_again.address(), &payee, vec![coin(1, DENOM)]);
             let job = Job {
                 memo: "again".to_owned(),
@@ -302,7 +302,7 @@ async fn the_websocket_wakes_a_reader_long_before_its_poll() {
     let mut reader = BlockReader::new(chain.client.clone(), clock.clone(), from, pace)
         .woken_by(BlockSubscription::subscribe(chain.client.clone(), clock));
     let (ann, payee) = (chain.writer(0), chain.address(1));
-    // payments until the subscription stands: one that comes before it wakes nobody
+    // Keep paying until the subscription is established, since earlier blocks don't wake the reader.
     let paying = async {
         loop {
             pay(&ann, &payee, 1).await.unwrap();
@@ -314,7 +314,7 @@ async fn the_websocket_wakes_a_reader_long_before_its_poll() {
         () = paying => {}
     }
     tokio::select! {
-        // nothing is there yet, so only the socket can end this wait
+        // These blocks don't exist yet, so only the subscription can end this wait.
         block = async { loop { let block = reader.next().await.unwrap(); if block.height >= from + 20 { break block } } } => {
             assert!(block.height >= from + 20);
         }
@@ -355,7 +355,7 @@ async fn the_first_node_that_answers_is_used_and_another_chains_is_not_believed(
         Err(ChainError::Address { .. })
     ));
     chain.handle.shutdown().await.unwrap();
-    // the other chain's node is not believed for want of a better one
+    // The client doesn't fall back to another chain's node, even when no other node is left.
     assert!(matches!(
         client.status().await,
         Err(ChainError::NoNode { count: 3, .. })

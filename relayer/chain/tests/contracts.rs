@@ -1,4 +1,4 @@
-//! Contracts through the client: made, called, asked, listed and moved to another code, on the embedded chain.
+//! Instantiating, executing, querying, listing and migrating contracts through the client, on the embedded chain.
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 use std::sync::Arc;
@@ -19,7 +19,7 @@ use serde_json::json;
 
 const KEY: &[u8] = b"board";
 
-/// A notice board: the smallest contract with a state.
+/// Messages for a notice board, a minimal contract with state.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Post {
@@ -209,7 +209,7 @@ async fn a_list_longer_than_a_page_is_read_to_its_end() {
     assert_eq!(listed.len(), 230);
 }
 
-/// So many numbers stand on the shelf.
+/// The length of the list that the `shelf` contract serves.
 const NUMBERS: u32 = 130;
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -218,7 +218,7 @@ struct Numbers {
     limit: u32,
 }
 
-/// Gives a page of numbers, and reads the state for each.
+/// A contract that returns a page of numbers, and reads storage once per number to use gas.
 fn shelf() -> Box<dyn Contract<Empty>> {
     fn numbers(deps: Deps, _env: Env, asked: Numbers) -> StdResult<Binary> {
         let last = asked.after.saturating_add(asked.limit).min(NUMBERS);
@@ -234,7 +234,7 @@ fn shelf() -> Box<dyn Contract<Empty>> {
 
 #[tokio::test]
 async fn pages_are_as_large_as_the_node_has_gas_for() {
-    // a question takes 60,000, and 1,000 for each number
+    // A query costs 60,000 gas, plus 1,000 per number.
     for (query_gas, requests) in [(1_000_000, 2), (100_000, 8)] {
         let (_chain, client, writer) = start_with(Config {
             codes: vec![NativeCode {

@@ -1,4 +1,4 @@
-//! Several nodes of one chain, some of which misbehave: the next one is asked at once, and the others less and less.
+//! Failover between nodes of one chain. The client moves to the next node at once, and backs off from those that fail.
 
 #![expect(
     clippy::unwrap_used,
@@ -14,10 +14,10 @@ use folkmoot_chain::{ChainError, Client, Node};
 use folkmoot_localnet::{Config, Handle, spawn};
 use serde_json::json;
 
-/// Longer than any node is passed over.
+/// Longer than the longest backoff from a node.
 const LONG: Duration = Duration::from_secs(600);
 
-/// A chain behind two proxies.
+/// One chain behind two proxies, which act as two nodes.
 struct Two {
     chain: Handle,
     first: Proxy,
@@ -62,13 +62,13 @@ impl Two {
         self.second.height().await.unwrap()
     }
 
-    /// The requests that came to the first node by now.
+    /// Returns the number of requests that the first node has received.
     fn asked(&self) -> u64 {
         self.first.requests().values().sum()
     }
 }
 
-/// What makes a node useless, whatever it is asked.
+/// Returns the faults that make a node fail every kind of request.
 fn useless() -> Vec<Fault> {
     let mut faults: Vec<Fault> = [401, 403, 404, 429, 500, 502, 503]
         .map(Fault::Status)
@@ -167,7 +167,7 @@ async fn what_one_node_lacks_another_is_asked_for() {
     two.first.clear();
     two.first.set(Fault::DiscardsResults);
     assert!(two.client.block(2).await.unwrap().is_some());
-    // it is as good as before for everything else
+    // The first node is still preferred for other requests.
     assert_eq!(two.client.node_url(), two.first.url());
     two.second.set(Fault::NoResults { heights: 1..=9 });
     let error = two.client.block(2).await.unwrap_err();

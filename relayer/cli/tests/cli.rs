@@ -1,4 +1,5 @@
-//! The built program, run as people and scripts run it, against an embedded chain that it runs itself.
+//! End-to-end tests of the `folkmoot` binary, run as a child process against its own embedded chain. The harness is in
+//! `cli/program.rs`.
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 #[path = "../../wallets/tests/doubles/mod.rs"]

@@ -1,4 +1,4 @@
-//! The program tells its story: `folkmoot demo`.
+//! `folkmoot demo`.
 
 #![expect(
     clippy::unwrap_used,

@@ -1,4 +1,4 @@
-//! The rules of the commons, by the names on the wire.
+//! Tests of the commons' rules. Commands are written as JSON, so the tests also cover the names on the wire.
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 mod rules {

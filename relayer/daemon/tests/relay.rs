@@ -1,4 +1,7 @@
-//! The relayer on the embedded chain, over real sockets, with real signatures.
+//! Integration tests of the relayer on the embedded chain, over real sockets and with real signatures.
+//!
+//! The main harness is `relay/world.rs`. `people.rs` builds seats and charters, `venture.rs` sets up a joint group,
+//! `browser.rs` drives the web app, and `commons/valley.rs` sets up commons servers.
 #![expect(
     clippy::unwrap_used,
     clippy::expect_used,

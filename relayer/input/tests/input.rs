@@ -1,4 +1,4 @@
-//! Each reader, on the spellings that people and their programs produce.
+//! Tests of each parser against the formats that people and their programs produce.
 
 mod input {
     mod amounts;

@@ -1,4 +1,4 @@
-//! Appended once, in order, for good.
+//! The journal's store appends each event once, in order and permanently.
 
 use folkmoot_journal::{Event, JournalError, Row, SqliteStore, Store, verify};
 

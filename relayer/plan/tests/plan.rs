@@ -1,4 +1,4 @@
-//! What is planned, as tables of state and time, and what is never or always planned, as properties.
+//! Tests of the planner: tables of the duties for a given state and time, and property tests of its invariants.
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 mod plan {

@@ -1,4 +1,4 @@
-//! A disk that is full, and has room again.
+//! The store on a disk that fills up and is then freed.
 #![cfg(target_os = "linux")]
 
 use faults::Disk;
@@ -34,7 +34,7 @@ async fn a_full_disk_refuses_and_heals_by_itself() {
     disk.fill().unwrap();
     let error = store.check_room().unwrap_err().to_string();
     assert!(error.contains("book.sqlite is full"), "{error}");
-    // what room the log still has may take some
+    // A few writes may still fit into space that the write-ahead log already has.
     let mut kept = 1;
     while keep(&store, kept).await.is_ok() {
         kept += 1;

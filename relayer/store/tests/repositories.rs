@@ -1,4 +1,4 @@
-//! The stories of the repositories, told on every backend, and what happens to a store that is cut off.
+//! Runs the scenarios on every backend, and tests recovery from a crash.
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 mod scenarios;
@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use folkmoot_store::{DutyState, NewDuty, PageRequest, Planned, SqliteStore, Store, StoreError};
 
-/// Tells a story on each backend there is.
+/// Runs a scenario on an in-memory database, and again on a file.
 async fn told<F, Fut>(story: F)
 where
     F: Fn(Arc<dyn Store>) -> Fut,
@@ -92,7 +92,7 @@ async fn a_store_that_is_opened_again_has_what_was_saved_and_no_more() {
     let mut lost = store.begin().await.unwrap();
     lost.cursor().advance("chain-1", 5, 6).await.unwrap();
     lost.duties().plan(duty("lost"), 3).await.unwrap();
-    // the process dies here: neither saved nor cancelled, the file is opened by the next one
+    // Simulate a crash: the transaction is neither saved nor cancelled before the file is reopened.
     drop(lost);
     drop(store);
 

@@ -1,4 +1,4 @@
-//! A site's home folder, and ways to look at it.
+//! The test fixture: a site's home folder, with helpers to back it up, restore it and inspect the result.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -60,7 +60,7 @@ impl Site {
         Self { root, chain }
     }
 
-    /// A path beside the site's home, which is `home`.
+    /// Returns a path in the temporary folder. The site itself is in `home`.
     pub fn at(&self, name: &str) -> PathBuf {
         self.root.path().join(name)
     }

@@ -1,4 +1,4 @@
-//! A keystore in a folder of its own.
+//! Tests of the keystore, each in a temporary folder.
 
 use secrecy::ExposeSecret;
 use tempfile::TempDir;
@@ -261,7 +261,7 @@ fn a_passphrase_is_the_same_however_its_accents_are_composed() {
     }
     assert!(keystore(&folder, "sesame").load(&name("cell")).is_err());
 
-    // as it was sealed before passphrases were normalised
+    // A key file that was encrypted without normalising the passphrase still loads.
     let path = folder.path().join("keys/cell.age");
     let secret = Secret::unseal(&path, &std::fs::read(&path).unwrap(), &composed.into()).unwrap();
     std::fs::write(&path, secret.seal(&apart.into(), 4).unwrap()).unwrap();

@@ -1,4 +1,5 @@
-//! The writer against a node that loses answers, forgets transactions and lets others in between.
+//! Tests of the writer against a fake node that loses responses, drops transactions and lets other clients use the
+//! account.
 
 mod batching;
 
@@ -51,7 +52,7 @@ impl Suite {
         self.writer.write(self.job()).await
     }
 
-    /// Exactly these transactions are in blocks, each once.
+    /// Asserts that the blocks contain exactly these transactions, once each.
     fn blocks_hold(&self, expected: &[&Included]) {
         let hashes: Vec<TxHash> = expected.iter().map(|included| included.hash).collect();
         assert_eq!(self.node.included(), hashes);
@@ -181,7 +182,7 @@ async fn a_wrong_sequence_is_corrected() {
     };
     suite.writer.write(fixed).await.unwrap();
     assert_eq!(suite.node.sequence(suite.writer.address()), 10);
-    // and downwards: the chain was put back
+    // The sequence can also go down, after a rollback.
     suite.node.fund(suite.writer.address(), 2);
     suite.write().await.unwrap();
     assert_eq!(suite.node.sequence(suite.writer.address()), 3);
@@ -250,7 +251,8 @@ async fn a_chain_that_stands_still_leaves_it_open_and_says_so() {
     ));
 }
 
-/// A writer whose transactions' fate somebody else's reading tells, by a clock that stands: it never looks by itself.
+/// Returns a writer and the block reader that feeds it. The writer's clock is stopped, so it never polls the node
+/// itself.
 fn told(node: &FakeNode, timeout_blocks: u64) -> (Writer, BlockReader<FakeNode>) {
     let feed = BlockFeed::default();
     let mut config = WriterConfig::new("wasm", "0ustake".parse().unwrap());
@@ -454,7 +456,7 @@ async fn a_gone_node_is_an_error_before_signing_and_patience_after() {
     suite.node.fail_next(&[Fault::Gone]);
     let error = suite.write().await.unwrap_err();
     assert!(matches!(error, WriteError::Chain(_)) && error.is_retry());
-    // account, status, simulation and broadcast are answered, then nothing for a while
+    // The account, status, simulation and broadcast requests succeed. Then the node is down for a while.
     let faults = [[Fault::None; 4].as_slice(), &[Fault::Gone; 9]].concat();
     suite.node.fail_next(&faults);
     let one = suite.write().await.unwrap();
@@ -463,7 +465,8 @@ async fn a_gone_node_is_an_error_before_signing_and_patience_after() {
 
 type Then = Box<dyn FnOnce() + Send>;
 
-/// Remembers tickets, and may do something behind the writer's back when the first comes.
+/// A broadcast hook that records pending transactions. It can run a callback on the first one, to interfere with the
+/// writer.
 #[derive(Clone, Default)]
 struct Tickets {
     seen: Arc<Mutex<Vec<PendingTx>>>,

@@ -1,4 +1,4 @@
-//! Documents, groups that a group founds, what admission asks, and the end of a committee.
+//! Documents, subgroups, admission checks, and winding up a committee.
 
 use serde_json::{Value, json};
 
@@ -14,7 +14,7 @@ struct Group {
     address: String,
 }
 
-/// Joe alone, with 400 in the common fund.
+/// Creates a group with Joe as its only member, and 400 in the common fund.
 fn cooperative(net: Net) -> Group {
     let members = [format!("Joe={}", net.address(0))];
     let address = net.found("Cooperative", &members, &[]);
@@ -23,7 +23,7 @@ fn cooperative(net: Net) -> Group {
 }
 
 impl Group {
-    /// Joe decides something that a file describes.
+    /// Passes and executes a proposal that reads `content` from a file. Returns the output of `propose`.
     fn decides(&self, number: &str, option: &str, content: &Value) -> String {
         let Self { net, address } = self;
         std::fs::write(net.folder.path().join("action.json"), content.to_string()).unwrap();
@@ -130,7 +130,7 @@ fn subgroups(net: Net) {
         admission.contains("yes: it runs trusted code"),
         "{admission}"
     );
-    // it goes on until nobody is left
+    // A group can't be wound up while it has voting members.
     let error = net.error(1, &["group", "wind-up", below]);
     assert!(error.contains("the group goes on: 1 seats vote"), "{error}");
     net.json(0, &["leave", below]);

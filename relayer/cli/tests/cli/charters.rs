@@ -1,4 +1,4 @@
-//! Presets of charters, and charters in plain words: all but a group's own without a chain.
+//! Charter presets and plain-language explanations. Only a group's own charter needs a chain.
 
 use serde_json::Value;
 use tempfile::TempDir;
@@ -19,7 +19,7 @@ fn every_preset_is_listed_shown_and_explained() {
         let name = preset["name"].as_str().unwrap();
         assert!(words.contains(preset["for_whom"].as_str().unwrap()));
 
-        // what is shown can be read again, whole or the charter alone
+        // `explain` accepts the output of `show`, either whole or just its charter.
         let shown = run(&folder, &format!("charter show --preset {name} --json")).json();
         let path = folder.path().join("charter.json");
         let direct = run(&folder, &format!("charter explain --preset {name} --json")).json();

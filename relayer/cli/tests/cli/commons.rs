@@ -1,4 +1,4 @@
-//! The commons and the simulation, as people type them.
+//! The commons commands, and `folkmoot simulate`.
 
 use std::io::{BufRead, BufReader};
 use std::path::Path;
@@ -53,7 +53,7 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
         include_str!("../../../../docs/examples/van.json"),
     )
     .unwrap();
-    // gives the word behind what it must say
+    // Runs a command, asserts that it prints `expected`, and returns the next word.
     let says_in = |zone: &str, line: &str, expected: &str| {
         let done = program(home)
             .envs([
@@ -204,7 +204,7 @@ fn counts_local_days(home: &Path, says: impl Fn(&str, &str, &str) -> String) {
     says(madrid, &weekly, "2 dates, 100.00 EUR in total");
 }
 
-/// Results and a trail verify until they are changed.
+/// Checks that downloaded results and audit trails verify, but not after they are altered.
 fn checks_downloads(home: &Path, site: &str, exchange: &str, says: impl Fn(&str, &str) -> String) {
     let token = says("coop token", "");
     let download = |path: &str| download(&format!("{site}/api/v1/{path}"), &token);
@@ -237,7 +237,7 @@ async fn download(url: &str, token: &str) -> Value {
     response.await.unwrap().json().await.unwrap()
 }
 
-/// Of a ladder that is always free, at once.
+/// Lends a ladder that is always available, and returns it at once with damage.
 fn gives_back_with_damage(home: &Path, says: impl Fn(&str, &str) -> String) {
     let [rate, deposit] = [100, 5_000].map(|cents| json!({ "cents": cents, "currency": "EUR" }));
     let cost = json!({ "rate": rate, "per": "hour", "deposit": deposit });
@@ -275,7 +275,7 @@ fn a_simulation_comes_close_to_the_exact_odds() {
     let folder = tempfile::tempdir().unwrap();
     let done = program(folder.path()).args("simulate --preset majority --seats 10 --turnout 60 --spread 0 --support 100 --runs 10000 --json".split(' ')).output().unwrap();
     let told: Value = serde_json::from_slice(&done.stdout).unwrap();
-    // fewer than five of ten, each with a chance of 0.6: 0.1662
+    // The chance that fewer than five of ten vote, each with probability 0.6, is 0.1662.
     assert!(
         told["outcomes"]["no_quorum"]
             .as_u64()

@@ -1,4 +1,4 @@
-//! `folkmoot demo --node`: the story on a chain that is there, as often as one likes.
+//! `folkmoot demo --node`: running the demo repeatedly on an existing chain.
 
 use serde_json::{Value, json};
 
@@ -25,7 +25,7 @@ fn told(net: Net) {
     let treasuries = json!({ "committee": 0, "oem": 2_600, "swim_buddies": 300, "caterer": 500 });
     assert_eq!(last["treasuries"], treasuries);
 
-    // another telling has people and groups of its own, and windows as asked
+    // A second run creates its own people and groups, and uses the requested time scale.
     let again = ["demo", "--once", "--node", node, "--time-scale", "5760"];
     let words = net.words(0, &[&again[..], &["--yes"]].concat());
     assert!(words.contains("Day 3, "), "{words}");

@@ -1,4 +1,4 @@
-//! `folkmoot deploy`: a whole federation out of one file, interrupted and gone on with.
+//! `folkmoot deploy`: creating a federation from one file, and resuming after an interruption.
 
 use std::fmt::Write;
 
@@ -6,20 +6,20 @@ use serde_json::Value;
 
 use super::program::{Net, Said, on_both_chains};
 
-/// The committed example; its members are the embedded chain's first accounts.
+/// The example from the docs. Its members are the embedded chain's first accounts.
 const EXAMPLE: &str = include_str!("../../../../docs/examples/joint-venture.toml");
 
 on_both_chains! {
     the_example_is_deployed_decided_and_then_left_alone => example, 6;
 }
 
-/// Writes a file and gives its name.
+/// Writes the deployment file and returns its name.
 fn written(net: &Net, text: &str) -> &'static str {
     std::fs::write(net.folder.path().join("federation.toml"), text).unwrap();
     "federation.toml"
 }
 
-/// The steps that a run tells.
+/// Parses the steps that a run printed, one per line.
 fn steps(said: Said) -> Vec<Value> {
     let lines = said.words();
     let lines = lines.lines();
@@ -42,11 +42,11 @@ fn manifest(net: &Net) -> Value {
     serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap()
 }
 
-/// The members decide what a run says that they have to.
+/// Has the members pass each decision that the deployment is waiting for.
 fn decide(net: &Net, steps: &[Value]) {
     for decision in of(steps, "decision") {
         let group = decision["address"].as_str().unwrap();
-        // Ann and Ben are accounts 1 and 2; Joe is the deployer, Sam and Tony are 4 and 5
+        // Ann and Ben are accounts 1 and 2, Joe is the deployer, and Sam and Tony are 4 and 5.
         let (voters, number) = match decision["proposal"].as_u64() {
             Some(number) => ([4, 5], number.to_string()),
             None => {
@@ -139,7 +139,7 @@ fn example(net: Net) {
         ("3000".into(), "400".into())
     );
 
-    // what was founded is the groups' own; a file that says otherwise changes nothing
+    // Once a group exists, editing the file can't change its charter.
     written(
         &net,
         &text.replace("preset = \"majority\"", "preset = \"supermajority\""),
@@ -151,7 +151,7 @@ fn example(net: Net) {
     );
 }
 
-/// A club whose founding takes three messages, and another one.
+/// Writes a deployment file with a small group, and a large one that takes three messages to create.
 fn large(net: &Net) {
     let prefix = bech32::Hrp::parse("wasm").unwrap();
     let members = (1..=450_u32).fold(String::new(), |mut list, number| {
@@ -175,7 +175,7 @@ fn large(net: &Net) {
 fn an_interrupted_deployment_goes_on_where_it_stopped() {
     let net = Net::start();
     large(&net);
-    // the large group's first transaction costs more than half of what the deployer has
+    // Set the gas price so that the large group's first transaction costs over half of the deployer's balance.
     let create = [
         "group",
         "create",
@@ -216,7 +216,7 @@ fn an_interrupted_deployment_goes_on_where_it_stopped() {
     let shown = net.json(0, &["group", "show", addresses[1]]);
     assert_eq!(shown["group"]["core_seats"], 450);
 
-    // without its manifest it finds all of it on the chain
+    // Without the manifest, the command finds every group on the chain.
     std::fs::remove_file(net.folder.path().join("federation.manifest.json")).unwrap();
     let found = deploy(&net, &[]);
     assert!(
@@ -225,7 +225,7 @@ fn an_interrupted_deployment_goes_on_where_it_stopped() {
             .all(|group| group["state"] == "before")
     );
     assert_eq!(manifest(&net)["groups"][1]["founded"], true);
-    // and another account's deployment is not confused with it
+    // A different account can't take over the deployment.
     let error = net.error(2, &["deploy", "federation.toml"]);
     assert!(error.contains("was written for account"), "{error}");
 }

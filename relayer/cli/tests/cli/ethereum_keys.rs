@@ -1,4 +1,4 @@
-//! An Ethereum key does by a relayer what a Cosmos key does by transaction, with the same commands.
+//! The same commands work for an Ethereum key, through a relayer, as for a Cosmos key, by transaction.
 
 use super::program::{Daemon, Net, Said, has};
 use super::relay::{command, prepared_with, run};
@@ -101,7 +101,7 @@ fn an_order_that_is_not_carried_is_not_told_as_done() {
     let error = leave(&["--relayer", "https://127.0.0.1:1"]).error();
     has(&error, &["does not answer", "write http://127.0.0.1:1"]);
 
-    // a relayer that takes all and carries nothing
+    // A fake relayer that accepts everything and submits nothing.
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let listener = runtime.block_on(tokio::net::TcpListener::bind("127.0.0.1:0"));
     let listener = listener.unwrap();

@@ -31,7 +31,7 @@ fn a_large_founding_that_was_stopped_goes_on() {
     let planned = net.json(0, &[create.as_slice(), &["--dry-run"]].concat());
     assert_eq!(planned["transactions"][0]["dry_run"], true);
 
-    // its first transaction costs more than half of what the founder has
+    // Set the gas price so that the first transaction costs over half of the founder's balance.
     let gas = planned["transactions"][0]["cost"]["gas"].as_u64().unwrap();
     let price = (1_200_000_000_000 / gas).to_string();
     let error = net.error(0, &[create.as_slice(), &["--gas-price", &price]].concat());

@@ -1,8 +1,8 @@
-//! Two groups and their joint venture, by the command line alone: no relayer is ever needed.
+//! Two groups run a joint venture from the command line alone, without a relayer.
 
 use super::program::{Net, on_both_chains};
 
-/// Opens, decides by all members' yes, and executes.
+/// Opens a proposal, has every member vote yes, and executes it.
 fn decide(net: &Net, group: &str, members: &[usize], arguments: &[&str]) {
     let opened = net.json(members[0], arguments);
     let number = opened["proposal"].to_string();
@@ -73,7 +73,7 @@ fn by_hand(net: Net) {
         "{above}"
     );
 
-    // each gives, and Swim Buddies appoint Joe, who proposes the payment
+    // Each group contributes. Swim Buddies appoints Joe, who proposes the payment.
     net.json(0, &["treasury", "contribute", &swim, "400ustake"]);
     net.json(2, &["treasury", "contribute", &oem, "3000ustake"]);
     let gift = |amount| format!("{committee}:{amount}ustake");
@@ -124,7 +124,7 @@ fn by_hand(net: Net) {
     assert!(error.contains("representative"), "{error}");
     assert_eq!(net.json(0, &propose)["proposal"], 1);
 
-    // anybody asks the groups, their members decide, anybody carries the results up
+    // Anyone can send the fan-out and, once the members have voted, the roll-ups.
     let asked = net.words(7, &["execute", &committee, "1", "--fan-out"]);
     assert!(
         asked.contains("The member groups were asked to vote on #1 Joint BBQ."),

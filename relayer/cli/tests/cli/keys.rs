@@ -1,19 +1,19 @@
-//! `folkmoot keys`, and signing with what is kept there.
+//! `folkmoot keys`, and signing with keys from the keystore.
 
 use std::process::Command;
 
 use super::program::{Net, Said};
 
-/// The golden key of the ballot format and its address.
+/// The key from the ballot format's test vectors, and its address.
 const HEX: &str = "4c0883a69102937d6231471b5dbb6204fe5129617082792ae468d01a3f362318";
 const ETHEREUM: &str = "0x2c7536e3605d9c16a7a3d7b1898e529396a65c23";
 
-/// A run without the test chain's mnemonic, so that the keystore must do.
+/// Runs a command without the test chain's mnemonic, so that it has to use the keystore.
 fn run(net: &Net, arguments: &[&str], passphrase: Option<&str>) -> Said {
     let mut command: Command = net.command(0);
     command.env_remove("FOLKMOOT_MNEMONIC").args(arguments);
     if let ["keys", "import", ..] = arguments {
-        // every later use of the key costs as much
+        // A low work factor also speeds up every later use of the key.
         command.args(["--work-factor", "10"]);
     }
     if let Some(passphrase) = passphrase {
@@ -63,7 +63,7 @@ fn a_key_is_kept_signs_and_comes_out_again() {
     assert_eq!(listed["keys"][0]["name"], "sam");
     assert!(!listed.to_string().contains("mnemonic"));
 
-    // one keystore, one passphrase
+    // All keys in a keystore share one passphrase.
     let bob = [
         "keys",
         "import",
@@ -83,7 +83,7 @@ fn a_key_is_kept_signs_and_comes_out_again() {
         mnemonic
     );
 
-    // with two keys there, the one that signs is named
+    // With two keys in the keystore, the user has to say which one signs.
     let members = [format!("Sam={}", net.address(1)), format!("Bob={ETHEREUM}")];
     let group = net.found("Swim Buddies", &members, &[]);
     let give = ["treasury", "contribute", &group, "5ustake", "--json"];
@@ -97,7 +97,7 @@ fn a_key_is_kept_signs_and_comes_out_again() {
         "{error}"
     );
 
-    // an Ethereum key's dry run needs neither passphrase nor relayer, its ballot needs both
+    // With an Ethereum key, a dry run needs neither passphrase nor relayer. A real vote needs both.
     net.json(1, &["propose", &group, "--title", "BBQ"]);
     let vote = ["vote", &group, "1", "yes", "--key", "bob"];
     let words = run(&net, &[vote.as_slice(), &["--dry-run"]].concat(), None).words();

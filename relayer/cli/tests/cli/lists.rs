@@ -1,4 +1,4 @@
-//! What a secretary and a treasurer keep: the list of members, and who has paid the dues.
+//! The member list and the record of dues, as a secretary and a treasurer use them.
 
 use super::program::{Net, has};
 

@@ -1,4 +1,4 @@
-//! What a member does in one group, what a dry run leaves alone, and what is said when something can't be done.
+//! A member's commands within one group, their dry runs, and their error messages.
 
 use super::program::{Net, on_both_chains};
 
@@ -18,7 +18,7 @@ struct Group {
     address: String,
 }
 
-/// Joe, Sam and Tony, who decide by majority; 400 in the common fund.
+/// Creates a group of Joe, Sam and Tony that decides by majority, with 400 in the common fund.
 fn swim_buddies(net: Net) -> Group {
     let names = ["Joe", "Sam", "Tony"];
     let members = names.iter().enumerate();
@@ -171,7 +171,7 @@ fn dry_runs(net: Net) {
     assert_eq!(stored(&before), stored(&after));
     assert_eq!(net.funds(&address), "400");
 
-    // what the chain would refuse, a dry run refuses with the same words
+    // A dry run fails with the same message as the real transaction.
     let refused = ["vote", &address, "1", "no"];
     let tried = net.error(0, &[refused.as_slice(), &["--dry-run"]].concat());
     assert_eq!(tried, net.error(0, &refused));

@@ -1,4 +1,4 @@
-//! Names where addresses and numbers are typed and shown.
+//! Names in place of addresses and numbers, in arguments and in output.
 
 use super::program::{Net, Said, has};
 use super::relay::run;
@@ -138,7 +138,7 @@ fn a_house_has_its_name_before_it_is_linked() {
         assert!(!words.replace(&named, "").contains(&house), "{words}");
     }
 
-    // a review whose time is over and whose blocks are not
+    // The review period has passed in time, but not yet in blocks.
     net.json(
         0,
         &["propose", &cell, "--title", "T", "--spend", "Joe:1ustake"],

@@ -7,7 +7,7 @@ mod member;
 
 use std::time::{Duration, Instant};
 
-/// Polls until the condition holds. Returns false after a time that only a failure takes.
+/// Polls until the condition holds. Returns false after a generous timeout.
 fn eventually(mut condition: impl FnMut() -> bool) -> bool {
     let start = Instant::now();
     while !condition() {

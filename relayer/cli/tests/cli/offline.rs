@@ -1,4 +1,4 @@
-//! What the program does without a chain.
+//! Commands that run without a chain.
 
 use tempfile::TempDir;
 
@@ -9,7 +9,7 @@ fn run(arguments: &[&str]) -> Said {
     Said::of(&program(folder.path()).args(arguments).output().unwrap())
 }
 
-/// Nothing listens there: the port is reserved.
+/// A reserved port on which nothing listens.
 const NOBODY: &str = "http://127.0.0.1:1";
 const GROUP: &str = "wasm14hj2tavq8fpesdwxxcu44rty3hh90vhujrvcmstl4zr3txmfvw9s0phg4d";
 

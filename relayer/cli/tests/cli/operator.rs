@@ -1,10 +1,10 @@
-//! What somebody who runs a relayer, and is no programmer, types.
+//! The commands that a non-technical operator uses to set up and run a relayer.
 
 use std::process::Command;
 
 use super::program::{Daemon, Net, Said};
 
-/// A run with the keystore's passphrase and without the test chain's mnemonic.
+/// Runs a command with the keystore's passphrase, and without the test chain's mnemonic.
 pub fn run(net: &Net, arguments: &[&str]) -> Said {
     Said::of(&command(net, arguments).output().unwrap())
 }
@@ -18,7 +18,7 @@ pub fn command(net: &Net, arguments: &[&str]) -> Command {
     command
 }
 
-/// The key of the chain's eighth account, and a group whose charter names it.
+/// Imports account 7's key as `relay`, and creates a group with that account as its group account. Returns its address.
 pub fn prepared(net: &Net) -> String {
     let account = &net.started["accounts"][7];
     let words = account["mnemonic"].as_str().unwrap();
@@ -57,7 +57,7 @@ fn a_configuration_is_made_of_what_can_be_found_out() {
         error.contains("already exists and was not changed"),
         "{error}"
     );
-    // it runs as it is, from any folder
+    // The generated configuration works unedited, from any folder.
     let elsewhere = tempfile::TempDir::new().unwrap();
     let mut relay = command(&net, &["relay", "--json"]);
     relay

@@ -1,4 +1,4 @@
-//! Orders and ballots that wallets of every kind sign and anybody carries, as files.
+//! Orders and ballots as files, which any kind of wallet can sign and anyone can submit.
 
 use std::path::Path;
 
@@ -25,14 +25,14 @@ fn write(net: &Net, file: &str, content: &Value) {
     std::fs::write(net.folder.path().join(file), content.to_string()).unwrap();
 }
 
-/// What a wallet answers when it is asked to sign what a file says.
+/// Returns the wallet's response to a file's signing request.
 fn answer(double: &Double, to_sign: &Value, digest: &str) -> Value {
     let digest: [u8; 32] = hex::decode(digest).unwrap().try_into().unwrap();
     let text = to_sign["text"].as_str().unwrap();
     futures::executor::block_on(double.answers(&digest, text))
 }
 
-/// A group of Joe with an account, and a wallet of each kind; Joe has opened a proposal.
+/// Creates a group of Joe, who has a Cosmos account, and one member per wallet. Joe opens a proposal.
 fn group(net: &Net, doubles: &[Double]) -> String {
     let mut members = vec![format!("Joe={}", net.address(0))];
     members.extend(
@@ -46,7 +46,7 @@ fn group(net: &Net, doubles: &[Double]) -> String {
 }
 
 fn verify(folder: &Path, file: &str) -> Said {
-    // no node, no key, no environment
+    // Verifying needs no node, key or environment variable.
     Said::of(&program(folder).args(["verify", file]).output().unwrap())
 }
 
@@ -61,7 +61,7 @@ fn every_kind(net: Net) {
         let act = act.to_string();
         let sign = ["sign", "order", &group, "--act", &act, "--wallet", &wallet];
         let signed = net.json(5, &[&sign[..], &["--out", &file]].concat());
-        // the answer is put into the file as the wallet gave it
+        // Put the wallet's response into the file unchanged.
         let mut content = read(&net, &file);
         let digest = signed["digest"].as_str().unwrap();
         let answer = answer(double, &content["to_sign"], digest);
@@ -165,7 +165,7 @@ fn votes(net: &Net, group: &str, doubles: &[Double]) {
     );
 }
 
-/// An Ethereum key of the keystore.
+/// Imports an Ethereum key into the keystore.
 fn import(net: &Net) {
     std::fs::write(net.folder.path().join("key"), HEX).unwrap();
     std::fs::write(net.folder.path().join("pass"), "open sesame").unwrap();

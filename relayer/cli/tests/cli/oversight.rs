@@ -1,4 +1,4 @@
-//! A house is appointed, agrees, and tries to stop something, all in words.
+//! Appointing an oversight group, which approves one decision and tries to veto another, all without JSON.
 
 use super::program::{Net, on_both_chains};
 

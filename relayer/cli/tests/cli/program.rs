@@ -1,4 +1,8 @@
-//! The program and a chain, both as child processes.
+//! The test harness, which runs the `folkmoot` binary and a chain as child processes.
+//!
+//! Start a chain with `Net::start`, and create a group with `Net::found`. Then run commands with `Net::json`,
+//! `Net::words` or `Net::error`, whose first argument is the index of the funded account that signs. Use
+//! `on_both_chains!` to run a test on wasmd too, and `program` for commands that need no chain.
 
 use std::io::{BufRead, BufReader};
 use std::path::Path;
@@ -10,13 +14,13 @@ use tempfile::TempDir;
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_folkmoot");
 
-/// The program in a folder that is its home too, with no other environment.
+/// Returns a command for the binary, with a clean environment and `folder` as its working and home folder.
 pub fn program(folder: &Path) -> Command {
     let mut command = Command::new(PROGRAM);
     command
         .current_dir(folder)
         .env_clear()
-        // for scripts/coverage
+        // `scripts/coverage` needs this variable.
         .envs(std::env::vars_os().filter(|(name, _)| name == "LLVM_PROFILE_FILE"))
         .env("TZ", "UTC")
         .env("FOLKMOOT_HOME", folder)
@@ -24,7 +28,7 @@ pub fn program(folder: &Path) -> Command {
     command
 }
 
-/// That some words have all these parts.
+/// Asserts that `words` contains each of `parts`.
 #[track_caller]
 pub fn has(words: &str, parts: &[&str]) {
     for part in parts {
@@ -32,7 +36,7 @@ pub fn has(words: &str, parts: &[&str]) {
     }
 }
 
-/// What a run said.
+/// The exit code and output of a finished command.
 #[derive(Debug)]
 pub struct Said {
     pub code: i32,
@@ -50,20 +54,20 @@ impl Said {
         }
     }
 
-    /// Its JSON, which must be all of stdout.
+    /// Asserts success, and parses stdout, which must be a single line of JSON.
     pub fn json(&self) -> Value {
         assert_eq!(self.code, 0, "{self:?}");
         assert_eq!(self.stdout.lines().count(), 1, "{self:?}");
         serde_json::from_str(&self.stdout).unwrap()
     }
 
-    /// Its words, and that it went well.
+    /// Asserts success, and returns stdout.
     pub fn words(self) -> String {
         assert_eq!(self.code, 0, "{self:?}");
         self.stdout
     }
 
-    /// Its error; then nothing is on stdout.
+    /// Asserts failure with nothing on stdout, and returns stderr.
     pub fn error(self) -> String {
         assert_eq!(self.code, 1, "{self:?}");
         assert_eq!(self.stdout, "", "{self:?}");
@@ -71,11 +75,11 @@ impl Said {
     }
 }
 
-/// A program that stays up until it is dropped.
+/// A long-running child process, which is killed when dropped.
 pub struct Daemon(Child);
 
 impl Daemon {
-    /// Starts it and waits for the one line that it says when it is up.
+    /// Starts the process, and waits for the line of JSON that it prints once it is ready.
     pub fn start(mut command: Command) -> (Self, Value) {
         let mut child = command.stdout(Stdio::piped()).spawn().unwrap();
         let mut line = String::new();
@@ -85,7 +89,7 @@ impl Daemon {
         (Self(child), started)
     }
 
-    /// Asks it to end, as a service manager does, and waits.
+    /// Sends SIGTERM, as a service manager does, and waits for a clean exit.
     pub fn stop(mut self) {
         let pid = self.0.id().to_string();
         let told = Command::new("kill").args(["-TERM", &pid]).status().unwrap();
@@ -97,28 +101,30 @@ impl Daemon {
 
 impl Drop for Daemon {
     fn drop(&mut self) {
-        // it may have ended already
+        // The process may have exited already.
         drop(self.0.kill());
         drop(self.0.wait());
     }
 }
 
-/// A chain that runs until it is dropped.
+/// A chain to run commands against. An embedded chain stops when this is dropped.
 pub struct Net {
     pub folder: TempDir,
     pub started: Value,
-    /// None where somebody else runs it.
+    /// `None` for the shared wasmd network.
     daemon: Option<Daemon>,
 }
 
-/// The file that describes the network of `scripts/suite-wasmd`.
+/// The environment variable with the path of the network description that `scripts/suite-wasmd` writes.
 const NETWORK: &str = "FOLKMOOT_NETWORK";
-/// The group contract's wasm, which is stored there.
+/// The environment variable with the path of the group contract's wasm, as stored on that network.
 const WASM: &str = "FOLKMOOT_WASM";
-/// The account of the network that the next test begins with.
+/// The index of the first account on that network that no test has reserved.
 static NEXT: AtomicUsize = AtomicUsize::new(0);
 
-/// Tests on the embedded chain, and the same on wasmd, where each has so many accounts for itself.
+/// Defines each test twice: on the embedded chain, and on wasmd, where it is ignored by default.
+///
+/// An entry reads `test_name => function, accounts;`, where `accounts` is the number of wasmd accounts to reserve.
 macro_rules! on_both_chains {
     ($($test:ident => $play:ident, $accounts:literal;)*) => {
         $(#[test]
@@ -155,7 +161,7 @@ impl Net {
         }
     }
 
-    /// The network of real nodes that is there, with so many accounts that no other test uses.
+    /// Uses the running wasmd network, and reserves `count` accounts for this test.
     pub fn wasmd(count: usize) -> Self {
         let path = std::env::var(NETWORK).expect("run scripts/suite-wasmd");
         let network: Value = serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap();
@@ -174,7 +180,7 @@ impl Net {
         }
     }
 
-    /// The address of a funded account.
+    /// Returns the address of a funded account.
     pub fn address(&self, account: usize) -> String {
         self.started["accounts"][account]["address"]
             .as_str()
@@ -182,7 +188,7 @@ impl Net {
             .to_owned()
     }
 
-    /// The program, signing with a funded account.
+    /// Returns a command that connects to this chain and signs with a funded account.
     pub fn command(&self, account: usize) -> Command {
         let mut command = program(self.folder.path());
         let account = &self.started["accounts"][account];
@@ -213,7 +219,7 @@ impl Net {
         self.run(account, arguments).error()
     }
 
-    /// Founds a group and gives its address. Members are NAME=HOLDER.
+    /// Creates a group and returns its address. Each member is given as NAME=HOLDER.
     pub fn found(&self, name: &str, members: &[String], more: &[&str]) -> String {
         let mut arguments = vec!["group", "create", "--name", name];
         for member in members {
@@ -226,14 +232,14 @@ impl Net {
             .to_owned()
     }
 
-    /// What an account has.
+    /// Returns the group's treasury balance in its first denomination, or `"nothing"`.
     pub fn funds(&self, group: &str) -> String {
         let treasury = self.json(0, &["treasury", "show", group]);
         let balance = &treasury["sums"][0]["balance"]["amount"];
         balance.as_str().unwrap_or("nothing").to_owned()
     }
 
-    /// Stops the chain and gives its folder.
+    /// Stops the chain and returns its folder.
     pub fn stop(self) -> TempDir {
         let Self { folder, daemon, .. } = self;
         daemon.unwrap().stop();

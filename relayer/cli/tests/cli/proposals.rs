@@ -1,4 +1,4 @@
-//! What a group decides about its own seats, roles, money and proposals elsewhere, typed without any JSON.
+//! Proposals about seats, roles, money and other groups, written without any JSON.
 
 use serde_json::json;
 
@@ -11,7 +11,7 @@ on_both_chains! {
     anybody_sees_to_it_that_nobody_is_waited_for => who_left, 4;
 }
 
-/// What a relayer does where there is one: who left is counted as absent, and a group weighs what it has members.
+/// Runs two of the relayer's jobs manually: counting former members as absent, and refreshing a seat's weight.
 fn who_left(net: Net) {
     let members = ["Joe", "Sam", "Tony"].iter().enumerate();
     let members: Vec<String> = members
@@ -37,7 +37,7 @@ fn who_left(net: Net) {
     assert!(error.contains("seat 1"), "{error}");
 }
 
-/// All of these vote for the group's newest proposal, and it is executed.
+/// Has each account vote yes on the proposal `opened`, and executes it.
 fn agreed(net: &Net, accounts: &[usize], group: &str, opened: &serde_json::Value) {
     let number = opened["proposal"].to_string();
     for account in accounts {
@@ -46,7 +46,7 @@ fn agreed(net: &Net, accounts: &[usize], group: &str, opened: &serde_json::Value
     net.json(3, &["execute", group, &number]);
 }
 
-/// Joe is the Swim Buddies; they and Ann are the Committee.
+/// Joe is the only member of Swim Buddies. That group and Ann make up the Committee.
 fn above(net: Net) {
     let joe = [format!("Joe={}", net.address(0))];
     let swim = net.found("Swim Buddies", &joe, &[]);
@@ -112,12 +112,12 @@ fn above(net: Net) {
         error.contains(&format!("--upstream {committee}")),
         "{error}"
     );
-    // one's own is taken back without a decision
+    // Proposers can withdraw their own proposals without a vote.
     let own = net.json(1, &["propose", committee, "--title", "Cake"]);
     let number = own["proposal"].to_string();
     let back = net.words(1, &["withdraw", committee, &number]);
     assert!(back.contains("Cake is withdrawn in Committee"), "{back}");
-    // what the group has staked comes back once nobody is left to decide it
+    // A group's stake can be reclaimed without a vote, but only once it has no members left.
     let back = ["treasury", "take-back", swim, committee, "35ustake"];
     let error = net.error(3, &back);
     assert!(error.contains("the group goes on"), "{error}");
@@ -136,7 +136,7 @@ fn above(net: Net) {
     assert!(error.contains("withdrawn"), "{error}");
 }
 
-/// Joe and Sam, whose charter has a cook; Tony comes later.
+/// Joe and Sam start a group whose charter has a cook's role. Tony joins later.
 fn seats_and_roles(net: Net) {
     let members = [0, 1].map(|i| format!("{}={}", ["Joe", "Sam"][i], net.address(i)));
     let group = net.found("Kitchen", &members, &[]);
@@ -218,7 +218,7 @@ fn seats_and_roles(net: Net) {
     );
 }
 
-/// Joe's group calls another one: it gives to its common fund, as anybody may.
+/// Joe's group calls another group's contract to contribute to its common fund, which anyone may do.
 fn a_call(net: Net) {
     let joe = [format!("Joe={}", net.address(0))];
     let (one, other) = (net.found("One", &joe, &[]), net.found("Other", &joe, &[]));

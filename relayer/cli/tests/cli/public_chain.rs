@@ -112,7 +112,7 @@ fn answer_to(path: Option<&str>, market: Option<&str>) -> Option<Vec<u8>> {
                 denom: "ustake".to_owned(),
                 amount: market?.to_owned(),
             };
-            // field 1 of the response
+            // Encode the price as field 1 of the response.
             Some([vec![0x0a], price.encode_length_delimited_to_vec()].concat())
         }
         _ => None,

@@ -1,4 +1,4 @@
-//! What a member, a secretary and a treasurer read on the command line.
+//! The read-only commands that members, secretaries and treasurers use.
 
 use super::program::{Net, Said, has, on_both_chains};
 

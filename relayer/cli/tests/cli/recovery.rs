@@ -49,7 +49,7 @@ fn a_contested_recovery_is_settled_and_the_stake_stays() {
         &["frozen"],
     );
     has(&net.words(1, &["treasury", "stakes", group]), &["frozen"]);
-    // A simulation runs in the last block, and a settlement must be younger than the contest.
+    // A simulation runs in the last block, and a settlement must come after the contest.
     forward(&net, "1d");
     net.json(2, &["recovery", "settle", group, "Ann", "--give-to", new]);
     pass(&net, group, "2");
@@ -152,7 +152,7 @@ fn keys_without_coins_recover_a_seat_through_a_relayer() {
     net.json(1, &["recovery", "plan", group, "--code-key", &code]);
     forward(&net, "8d");
     let by = |key: &str, arguments: &[&str]| {
-        // Started anew, so that it knows the chain's time.
+        // Restart the relayer, so that it picks up the chain's time.
         let (_relay, started) = Daemon::start(command(&net, &["relay", "--json"]));
         let relayer = started["api"].as_str().unwrap();
         run(&[arguments, &["--key", key, "--relayer", relayer]].concat())

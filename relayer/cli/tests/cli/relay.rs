@@ -1,4 +1,4 @@
-//! `folkmoot relay`: the daemon, what it carries for an Ethereum key, and looks inside it.
+//! `folkmoot relay`: running the relayer, submitting through it with an Ethereum key, and inspecting its state.
 
 use super::program::{Daemon, Net, Said, on_both_chains, program};
 
@@ -12,7 +12,7 @@ on_both_chains! {
     whoever_has_no_node_signs_and_hands_in_by_a_relayer => without_a_node, 8;
 }
 
-/// A run that signs with the keystore and reads the configuration.
+/// Runs a command that signs with the keystore and reads `relayer.toml`.
 pub fn run(net: &Net, arguments: &[&str]) -> Said {
     Said::of(&command(net, arguments).output().unwrap())
 }
@@ -41,7 +41,7 @@ fn import(net: &Net, name: &str, secret: &str, more: &[&str]) {
     run(net, &[import.as_slice(), more].concat()).words();
 }
 
-/// A group of Sam and Bob, who has an Ethereum wallet only; the relayer's keys; its configuration.
+/// Sets up the relayer's keys and configuration, and a group of Sam and Bob, who has only an Ethereum wallet.
 pub fn prepared(net: &Net) -> String {
     prepared_with(net, &[])
 }
@@ -53,7 +53,7 @@ pub fn prepared_with(net: &Net, options: &[&str]) -> String {
         &members,
         &[&["--group-account", &net.address(7)], options].concat(),
     );
-    // a block later: a simulation runs at the last block's height, before whose end nobody had a seat
+    // Add a block. A simulation runs at the latest height, and seats only count from the block after their creation.
     net.json(1, &["treasury", "contribute", &group, "5ustake"]);
     import(net, "bob", HEX, &["--ethereum"]);
     let account = &net.started["accounts"][7];
@@ -93,7 +93,7 @@ fn objecting(net: Net) {
         let voted = net.words(1, &["vote", &group, number, "consent"]);
         assert!(voted.contains("voted consent"), "{voted}");
         bob(&["vote", &group, number, "object", "--reason", "rain"]).words();
-        // refused if the relayer was quicker: it is being resolved either way
+        // This fails if the relayer got there first. Either way, the proposal moves on to resolving.
         let moved = net.run(1, &["execute", &group, number, "--move-on"]);
         let shown = net.words(0, &["group", "show", &group, "--proposal", number]);
         assert!(shown.contains("can be resolved"), "{shown}{moved:?}");
@@ -188,7 +188,7 @@ fn without_a_node(net: Net) {
     let shown = net.json(0, &["group", "show", &group, "--proposal", "1"]);
     assert_eq!(shown["ballots"][0]["reason"], "hungry", "{shown}");
 
-    // what the relayer refuses is told for its file, and spoils no other
+    // A rejection is reported with the file's name, and doesn't affect the other files.
     let said = alone(&["carry", "other.json", "ballot.json"]);
     assert_eq!(said.code, 1, "{said:?}");
     for line in ["other.json: refused: relayer ", "ballot.json: submitted. "] {

@@ -1,4 +1,4 @@
-//! A relayer that runs is looked into and steered, also where its node is gone.
+//! Inspecting and controlling a running relayer, even while its node is down.
 
 use std::time::{Duration, Instant};
 
@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::operator::{command, prepared, run};
 use super::program::{Daemon, Net, Said};
 
-/// How long something that takes a second may take on a busy machine.
+/// The timeout for a step that normally takes a second. It allows for a busy machine.
 const PATIENCE: Duration = Duration::from_secs(60);
 
 fn relay(net: &Net) -> Daemon {
@@ -17,7 +17,7 @@ fn relay(net: &Net) -> Daemon {
     Daemon::start(relay).0
 }
 
-/// Asks again and again until the answer is right.
+/// Polls `ask` until its result satisfies `is_right`.
 fn until(what: &str, ask: impl Fn() -> Value, is_right: impl Fn(&Value) -> bool) {
     let begun = Instant::now();
     loop {
@@ -71,7 +71,7 @@ fn a_duty_is_left_alone_and_taken_up_by_a_relayer_that_runs() {
         "{explained}"
     );
 
-    // read anew from the start while it runs
+    // Replay the chain from the start while the relayer is running.
     let moved = run(&net, &["relay", "replay", "--from", "1", "--json"]).json();
     assert_eq!(moved["next_height"], 1);
     let status = || run(&net, &["relay", "status", "--json"]).json();

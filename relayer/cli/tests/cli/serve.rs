@@ -31,7 +31,7 @@ fn text(value: &Value) -> String {
     value.as_str().unwrap().to_owned()
 }
 
-/// The secretary proposes, everybody votes yes, and the site carries it out.
+/// The secretary proposes, everyone votes yes, and the site executes the proposal.
 fn decide(site: &Site, group: &str, secretary: &str, others: &[Voter], propose: &[&str]) {
     let opened = site.json(&[propose, &["--key", secretary]].concat());
     let number = opened["proposal"].as_u64().unwrap();
@@ -142,7 +142,7 @@ fn a_receipt_proves_that_history_was_rewritten() {
     has(&honest, &["replays", "seat 2 on proposal 1", "and it is."]);
     assert_eq!(site.run(&["verify", "honest.gz", "forged.json"]).code, 1);
 
-    // the host goes back to before the vote, without the passphrase, and others vote
+    // The host restores a backup from before the vote, without the passphrase, and other members vote.
     site.kill();
     std::fs::remove_dir_all(site.home()).unwrap();
     site.words(&["restore", "before.backup"]);

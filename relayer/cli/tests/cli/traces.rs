@@ -1,4 +1,4 @@
-//! Spans go to whoever collects them.
+//! Exporting spans to a trace collector.
 
 use std::sync::mpsc::{Receiver, channel};
 
@@ -10,7 +10,7 @@ use sha2::{Digest, Sha256};
 use super::program::{Daemon, Net};
 use super::relay::{ETHEREUM, command, prepared, run};
 
-/// Somebody who collects spans: where, and what comes.
+/// Starts a fake collector. Returns its address, and a channel of the requests that it receives.
 fn collector() -> (String, Receiver<Bytes>) {
     let (sender, spans) = channel();
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
@@ -58,7 +58,7 @@ fn a_ballot_and_what_follows_are_one_trace() {
     for name in ["take_in", "carry_ballots"] {
         assert!(count(name.as_bytes()) > 0, "{name}");
     }
-    // a span begins with its trace's number, 16 bytes in field 1
+    // A span begins with its trace ID: 16 bytes in field 1.
     let trace = &Sha256::digest(format!("{group}/1"))[..16];
     assert!(count(&[&[0x0a, 16], trace].concat()) >= 2);
 }

@@ -1,4 +1,5 @@
-//! A member's own money in a group: staked, pledged for a cycle, spent by decision, and paid out to who leaves.
+//! A member's money in a group: staking it, pledging it for a cycle, spending it, and paying it out when the member
+//! leaves.
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -17,7 +18,8 @@ fn decide(net: &Net, group: &str, title: &str, action: &[&str]) {
     net.json(0, &["execute", group, &number]);
 }
 
-/// What can't work is told as it is proposed, and who is paid; what never can is refused.
+/// Checks that `propose` names the payee, warns of a payment that would fail today, and rejects one that can never
+/// succeed.
 fn warned_before_the_vote(net: &Net, group: &str) {
     let pay = |to: &str, amount: &str| format!("{to}:{amount}");
     let much = pay(&net.address(0), "40000ustake");

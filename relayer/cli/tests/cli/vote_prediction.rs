@@ -1,4 +1,4 @@
-//! What `vote --dry-run` announces is what the contract counts.
+//! `vote --dry-run` predicts exactly what the contract will count.
 
 use serde_json::Value;
 
@@ -7,7 +7,7 @@ use super::program::Net;
 const SEED: u64 = 2_029;
 const PEOPLE: usize = 5;
 
-/// Numbers that are the same in every run.
+/// A deterministic random number generator.
 struct Dice(u64);
 
 impl Dice {
@@ -20,7 +20,7 @@ impl Dice {
     }
 }
 
-/// Founds a group of five, in which seats 3 and 4 let seat 1 speak for them, and seat 5 seat 2.
+/// Creates a group of five, in which seats 3 and 4 delegate to seat 1, and seat 5 to seat 2.
 fn found(net: &Net, name: &str, more: &[&str]) -> String {
     let members: Vec<String> = (0..PEOPLE)
         .map(|i| format!("Person{i}={}", net.address(i)))
@@ -32,7 +32,7 @@ fn found(net: &Net, name: &str, more: &[&str]) -> String {
     address
 }
 
-/// Casts a ballot that was tried before; what was announced of the proposal, if the contract took it.
+/// Votes, and asserts that a dry run predicted the result. Returns the proposal, or `None` if the vote was rejected.
 fn vote(net: &Net, person: usize, group: &str, proposal: &str, choice: &str) -> Option<Value> {
     let vote = ["vote", group, proposal, choice, "--reason", "so", "--json"];
     let tried = net.run(person, &[&vote[..], &["--dry-run"]].concat());

@@ -1,4 +1,4 @@
-//! Exchanges, aid, labour, investments, disputes, and who may do what.
+//! Exchanges, aid, labour, investments, disputes and permissions.
 
 use folkmoot_commons::{Actor, Command, Role, Rule, authorize};
 use serde_json::json;
@@ -182,7 +182,7 @@ fn an_investment_is_paid_in_tranches_and_waits_while_it_is_disputed() {
         ),
         (Ok("approved"), Err(Rule::Disputed), Err(Rule::OtherSide))
     );
-    // two of three can't annul it
+    // Two of the three parties can't annul the agreement.
     scene
         .tell(
             0,
@@ -201,7 +201,7 @@ fn an_investment_is_paid_in_tranches_and_waits_while_it_is_disputed() {
     );
 }
 
-/// Against the table that people read.
+/// Checks the permissions against the table in `docs/commons.md`.
 #[test]
 fn each_role_may_do_what_its_cell_says() {
     let (mut scene, text) = (Scene::new(), include_str!("../../../../docs/commons.md"));

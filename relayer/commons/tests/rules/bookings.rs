@@ -1,4 +1,4 @@
-//! The registry, and bookings.
+//! The resource registry, and bookings.
 
 use folkmoot_commons::{Recurrence, Role, Rule, Search, Uuid};
 use serde_json::{Value, json};
@@ -116,7 +116,7 @@ fn a_search_counts_only_what_the_caller_may_see() {
     assert!(refusal.detail.ends_with(opening), "{refusal}");
     let free =
         |from, to| json!({ "free_from": hours(from, to).start, "free_until": hours(from, to).end });
-    // Madrid is 322 km away
+    // Madrid is 322 km away.
     let madrid = |km: u32| json!({ "latitude": 40.42, "longitude": -3.70, "within_km": km });
     for (by, search, ids, total) in [
         (0, json!({ "type": "vehicle" }), vec![bilbao, secret], 2),
@@ -152,7 +152,7 @@ fn a_search_counts_only_what_the_caller_may_see() {
 fn a_booking_rests_on_each_mandate_or_on_an_exchange() {
     let mut scene = Scene::new();
     let van = scene.van(json!({})).unwrap();
-    // five hours and the deposit are five cents too much
+    // Five hours plus the deposit exceed the mandate by five cents.
     assert_eq!(
         scene.book(1, van, hours(0, 5), json!({})),
         Err(Rule::Unproven)
@@ -496,7 +496,7 @@ fn a_mandate_limits_the_whole_of_a_series() {
     let mut scene = Scene::new();
     let van = scene.van(json!({})).unwrap();
     let series = json!({ "series_id": IDS[0] });
-    // 10.01 EUR each and one deposit of 50.00 EUR
+    // Each booking costs 10.01 EUR, and the series has one deposit of 50.00 EUR.
     let booked =
         [0, 24, 48, 72, 96].map(|at| scene.book(1, van, hours(at, at + 1), series.clone()).err());
     assert_eq!(booked, [None, None, None, None, Some(Rule::Unproven)]);

@@ -1,4 +1,4 @@
-//! Days that exchanges hold, local days, and what happens to bookings when a resource changes.
+//! Days reserved by exchanges, local days, and what happens to bookings when a resource changes.
 
 use folkmoot_commons::{Event, Period, Refusal, Role, Rule, Search, State, Uuid, decide, replay};
 use serde_json::{Value, json};
@@ -362,7 +362,7 @@ fn cancelling_is_free_after_an_earlier_release_withdrew_or_closed_the_resource()
         assert!(scene.owed(booking).is_empty(), "{name}");
         assert_replays(&scene);
 
-        // the earlier release charged half of 10.01 EUR
+        // The earlier release charged half of 10.01 EUR.
         let mut charged = scene.log.pop().unwrap();
         charged.amount = serde_json::from_value(eur(500)).unwrap();
         let mut state = State::default();
@@ -382,14 +382,14 @@ fn events_of_an_earlier_release_replay_with_their_prices_days_and_rules() {
     odd["availability_schedule"][0]["rrule"] = json!("FREQ=WEEKLY;BYDAY=2MO");
     append_old(&mut scene, &registered, "resource_registered", None, odd);
 
-    // 25 hours cost two days
+    // A booking of 25 hours costs two days.
     scene.book(1, van, hours(0, 25), json!({})).unwrap();
     let two_days = scene.log.last().unwrap().clone();
     let long_night = period("2027-10-30T10:00:00+02:00", "2027-10-31T10:00:00+01:00");
     let request = json!({ "resource_id": van, "period": long_night });
     append_old(&mut scene, &two_days, "booking_requested", None, request);
 
-    // an exchange for ever was accepted, and holds nothing
+    // The earlier release accepted an unending exchange. It reserves nothing.
     let day = days("2027-03-10", "2027-03-10");
     let exchange = scene.exchange(1, van, day).unwrap();
     let proposed = scene.log.last().unwrap().clone();
@@ -398,7 +398,7 @@ fn events_of_an_earlier_release_replay_with_their_prices_days_and_rules() {
     append_old(&mut scene, &proposed, proposed.fact.name(), None, for_ever);
     scene.book(2, van, hours(100, 101), json!({})).unwrap();
 
-    // days ended at midnight UTC, and others could book them
+    // In the earlier release, an exchange's days ended at midnight UTC, and others could book them.
     scene.adopt(exchange, &[0, 1]).unwrap();
     let under = json!({ "exchange_id": exchange });
     scene.book(1, van, hours(220, 221), under.clone()).unwrap();

@@ -1,4 +1,4 @@
-//! An event of each type, with its aggregate. `tests/commons` holds them to the published schemas.
+//! An example of each event type, with its aggregate. `tests/commons` validates them against the published schemas.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,7 @@
-//! Three cooperatives with a mandate of 100.00 EUR, and a fourth without one.
+//! The test fixture: three cooperatives with a mandate of 100.00 EUR, and a fourth without one.
+//!
+//! A `Scene` applies commands to an in-memory state. `open` creates an aggregate, `tell` and `step` change one, and
+//! `adopt` approves its motion. The argument `by` identifies the acting cooperative by its index in `IDS`.
 
 use chrono::{DateTime, TimeDelta, Utc};
 use folkmoot_commons::{
@@ -18,11 +21,11 @@ pub struct Scene {
     pub state: State,
     pub log: Vec<Event>,
     pub now: DateTime<Utc>,
-    /// Whose member acts.
+    /// The seat of the member who sends the commands.
     pub seat: u32,
 }
 
-/// From Monday, 1 March 2027.
+/// Returns a period, given in hours since midnight UTC on Monday, 1 March 2027.
 pub fn hours(from: i64, to: i64) -> Period {
     let [start, end] = [from, to].map(|hour| {
         "2027-03-01T00:00:00Z".parse::<DateTime<Utc>>().unwrap() + TimeDelta::hours(hour)
@@ -92,7 +95,7 @@ impl Scene {
         )
     }
 
-    /// With all that follows from it.
+    /// Applies a command, and then any commands that become due. Returns the aggregate's id.
     pub fn run(&mut self, command: Command) -> Result<Uuid, Rule> {
         let decided = decide(&self.state, &command, self.now).map_err(|refusal| refusal.rule)?;
         self.state.put(decided.aggregate);
@@ -111,7 +114,7 @@ impl Scene {
         self.run(self.command(by, name, None, data))
     }
 
-    /// Gives the status afterwards.
+    /// Sends a command to an existing aggregate, and returns its new status.
     pub fn tell(
         &mut self,
         by: usize,
@@ -163,7 +166,8 @@ impl Scene {
             .collect()
     }
 
-    /// Of the first: 10.01 EUR an hour, 50.00 EUR deposit, half the price for less than a day's notice.
+    /// Registers a van for the first cooperative: 10.01 EUR an hour, a 50.00 EUR deposit, and a 50% fee for cancelling
+    /// with less than a day's notice.
     pub fn van(&mut self, more: Value) -> Result<Uuid, Rule> {
         let cost = json!({ "rate": eur(1_001), "per": "hour", "deposit": eur(5_000), "cancellation": { "notice_hours": 24, "fee_percent": 50 } });
         self.open(0, "resource_registered", with(json!({ "name": "Van", "resource_type": "vehicle", "access_model": "open", "cost_model": cost }), more))

@@ -1,4 +1,4 @@
-//! What holds whatever anybody does.
+//! Invariants that hold for any sequence of commands.
 
 use folkmoot_commons::{Currency, Event, State, ValueFlows, replay};
 use proptest::collection::vec;

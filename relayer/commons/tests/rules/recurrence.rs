@@ -102,7 +102,7 @@ fn a_rule_that_cannot_be_followed_is_refused_by_name() {
             [register(rule), dates(rule).map(drop)].map(|answer| (rule, name, answer))
         })
         .filter(|(rule, name, answer)| {
-            // quoting the whole rule doesn't count as naming the fault
+            // Quoting the whole rule doesn't count as naming the fault.
             let reason = |refusal: &Refusal| refusal.detail.replace(&format!("{rule:?}"), "");
             !answer.as_ref().is_err_and(|no| reason(no).contains(name))
         })
@@ -136,7 +136,7 @@ fn a_series_with_too_many_dates_is_refused_with_a_remedy_that_works() {
 
 #[test]
 fn a_series_in_the_hour_that_the_clocks_skip_keeps_its_length() {
-    // from 02:00 to 03:00 on Sunday, 21 March
+    // From 02:00 to 03:00 on Sunday, 21 March.
     let first = hours(20 * 24 + 1, 20 * 24 + 2);
     let series = Recurrence::of(first, "europe/madrid", "FREQ=WEEKLY;COUNT=3");
     let expected = [481, 649, 816].map(|start| hours(start, start + 1));

@@ -83,7 +83,7 @@ fn a_search_by_time_follows_bookings_revisions_and_the_clocks() {
 
     revised["availability_schedule"] = json!([day_and_night[0]]);
     scene.tell(0, "resource_revised", van, revised).unwrap();
-    // 04:00 UTC on the days before and after the clocks go forward
+    // Check 04:00 UTC on the days before and after the clocks go forward.
     let at_four = [26, 27].map(|day| is_free(&scene, day * 24 + 4, day * 24 + 5));
     assert_eq!(at_four, [false, true]);
 }

@@ -1,4 +1,4 @@
-//! The interface itself: probes, figures, other sites, wrong paths.
+//! The HTTP API in general: health checks, metrics, cross-origin requests and unknown paths.
 
 use std::time::Duration;
 
@@ -38,7 +38,7 @@ async fn the_probes_and_figures_tell_how_the_relayer_is() {
         "{figures}"
     );
 
-    // without its node it lives, and is not ready
+    // Without its node, the relayer is alive but not ready.
     let World { chain, http, .. } = world;
     chain.shutdown().await.unwrap();
     let url = format!("{}/readyz", relay.admin_url());

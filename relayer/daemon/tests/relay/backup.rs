@@ -1,4 +1,4 @@
-//! The restore drill: a relayer's data is saved while it runs, and put back on another machine.
+//! Backing up a running relayer, and restoring it on another machine.
 
 use std::path::Path;
 use std::process::Command;
@@ -61,7 +61,7 @@ async fn a_restored_relayer_repeats_nothing_and_knows_each_receipt() {
     let refused = backup("save", &file, &old).unwrap_err();
     assert!(refused.contains("is there already"), "{refused}");
 
-    // what the copy knows nothing of: the other group's ballots, its vote and the payment
+    // The backup misses everything from here on: the other group's ballots, its vote and the payment.
     for name in ["Sam", "Sue", "Sid"] {
         world
             .cast(&relay, name, &venture.south, south, Choice::Yes)

@@ -1,4 +1,4 @@
-//! Ballots handed in: taken once, refused with a reason, and told what became of them.
+//! Submitting ballots: deduplication, reasons for rejection, and receipts.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -20,7 +20,8 @@ use super::people::{charter, ethereum, member, signer};
 use super::promises::Gate;
 use super::world::{DAY, World};
 
-/// A group of Ann (an account), Eve, Eli and Eno, with an open proposal.
+/// Creates the group `north` with an open proposal. Ann has a Cosmos account, and Eve, Eli and Eno have Ethereum
+/// wallets.
 pub async fn group(revoting: bool) -> (World, String, ProposalId) {
     let mut rules = charter(3);
     if revoting && let Stage::Decide(round) = &mut rules.procedures[0].stages[0] {
@@ -66,7 +67,7 @@ async fn the_same_ballot_twice_has_the_same_receipt_and_counts_once() {
         (&json!(north), &json!(id))
     );
 
-    // a relayer without a memory finds it on the chain
+    // A relayer with an empty database finds the ballot on the chain.
     let forgetful = world
         .relay_with("another.db", &[("north", &north)], Arc::new(NoFaults))
         .await;
@@ -86,7 +87,7 @@ async fn a_ballot_may_be_changed_where_the_charter_says_so() {
     let view = world.proposal(&north, id).await;
     let ballot =
         |choice, revision| world.ballot_on(&view, "Eve", &north, choice, revision, view.deadline);
-    // one waits at a time: a later one takes its place, and the receipt says so
+    // Only one ballot per seat is pending. A later one replaces it, and the receipt says so.
     let batch = json!({ "ballots": [ballot(Choice::Yes, 1), ballot(Choice::No, 2), ballot(Choice::No, 1)] });
     let (_, answer) = world.hand_in(&relay, &north, id, &batch).await;
     let results = &answer["results"];
@@ -136,7 +137,7 @@ async fn a_bad_ballot_of_a_batch_spoils_no_other() {
     assert_eq!(world.receipt(&relay, receipt).await["state"], "carried");
 }
 
-/// A ballot signed over other fields than it is handed in with.
+/// Returns the ballot `handed` with a signature over `fields`, which need not match it.
 fn signed_over(world: &World, by: &str, fields: &BallotFields<'_>, handed: SignedBallot) -> Value {
     let wallet = ethereum(by);
     let signature = wallet.sign_digest(&fields.eip712_digest()).unwrap();
@@ -386,7 +387,7 @@ async fn bad_ballots_are_refused_with_a_type_that_programs_can_rely_on() {
     );
 }
 
-/// The same signature with the other s, which any stranger can compute.
+/// Returns the signature with `s` negated, which anyone can compute without the key.
 fn malleable(signature: &[u8]) -> Binary {
     let parsed = k256::ecdsa::Signature::from_slice(&signature[..64]).unwrap();
     let (r, s) = parsed.split_scalars();
@@ -395,7 +396,7 @@ fn malleable(signature: &[u8]) -> Binary {
     [&other.to_bytes()[..], &[v]].concat().into()
 }
 
-/// Votes as a page does: asks what to sign, signs, hands in.
+/// Votes as a web page does: fetches the data to sign, signs it and submits the ballot.
 async fn vote_by_form(
     world: &World,
     relay: &Relay,
@@ -502,12 +503,12 @@ async fn a_form_only_lacks_the_signature() {
         let expected = format!("/problems/{slug}");
         assert_eq!(answer["type"], expected, "{wanted}: {answer}");
     }
-    // the GET form of 26a1be1 needs a wallet too
+    // The GET variant, which release 26a1be1 had, also needs a wallet.
     let path = format!("/api/v1/groups/{north}/proposals/{id}/ballot-form?choice=yes");
     assert_eq!(world.get(&relay, &path).await.0, 400);
 }
 
-/// The verdict of the chain: its recovery, as the contract uses it.
+/// Checks a signature as the contract does, with the chain's public key recovery.
 fn verdict_of_chain(digest: &[u8; 32], signature: &[u8], signer: &str) -> &'static str {
     let (rs, v) = signature.split_at(64);
     if !is_low_s(rs) {

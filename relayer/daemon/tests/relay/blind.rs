@@ -1,4 +1,4 @@
-//! A node that misbehaves, and groups that can't be read: what is blind says so, and keeps nothing else from being done.
+//! Faulty nodes and unreadable groups. The relayer reports what it can't read, and continues its other work.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,10 +12,10 @@ use serde_json::{Value, json};
 use super::people::{account, charter, member, signer, spend};
 use super::world::World;
 
-/// Longer than the first waits after something could not be read.
+/// Longer than the first few retry delays after a failed read.
 const BEFORE_ANOTHER_LOOK: Duration = Duration::from_secs(60);
 
-/// Two groups that have nothing to do with each other, on a chain behind a proxy.
+/// Two unrelated groups, on a chain behind a proxy that injects faults.
 pub struct Behind {
     pub world: World,
     pub proxy: Proxy,
@@ -54,7 +54,7 @@ impl Behind {
         self.relay_at(&[&self.proxy.url()]).await
     }
 
-    /// A relayer of both groups whose nodes have these addresses.
+    /// Starts a relayer for both groups that connects to these nodes.
     async fn relay_at(&self, nodes: &[&str]) -> Relay {
         let mut config = self.world.config("relay.db");
         config.nodes = nodes.iter().map(|&node| node.to_owned()).collect();
@@ -68,7 +68,7 @@ impl Behind {
             .unwrap()
     }
 
-    /// A payment that this group has decided on.
+    /// Has the members `by` pass a payment in `group`, without executing it.
     pub async fn decided(&self, by: &[&str], group: &str) -> ProposalId {
         let caterer = self.world.address("caterer");
         let actions = vec![spend(&caterer, 500)];
@@ -79,7 +79,7 @@ impl Behind {
         id
     }
 
-    /// Blocks in which nothing happens.
+    /// Produces empty blocks.
     pub async fn mine(&self, blocks: u64) {
         let call = json!({
             "jsonrpc": "2.0", "id": 1, "method": "folkmoot_mine", "params": { "blocks": blocks },
@@ -97,7 +97,7 @@ impl Behind {
         self.world.get(relay, "/readyz").await
     }
 
-    /// Time passes for the relayer, until it would look again.
+    /// Advances the relayer's clock until it retries failed reads.
     async fn later(&self, relay: &Relay) {
         self.world.clock.advance(BEFORE_ANOTHER_LOOK);
         relay.settle().await.unwrap();
@@ -151,7 +151,7 @@ async fn a_group_that_can_not_be_read_at_the_start_delays_no_other() {
     relay.settle().await.unwrap();
     assert_eq!(behind.status(&behind.south, id).await, Status::Executed);
 
-    // a ballot for it is not taken, and not because it is not followed
+    // A ballot is rejected because the group is unreadable, not because it is unknown.
     let (world, north) = (&behind.world, &behind.north);
     let id = world.propose("Ann", north, "A tent", vec![]).await;
     let ballot = world.ballot("Eve", north, id, Choice::Yes).await;
@@ -189,7 +189,7 @@ async fn a_proposal_of_a_kind_that_nobody_has_heard_of_is_left_alone() {
     let is_named = detail.contains(&format!("{newer} of {south}"));
     assert!(status == 200 && is_named, "{health}");
 
-    // a relayer that knows it goes on with it
+    // Once the relayer can parse the proposal, it executes it.
     behind.proxy.clear();
     behind.mine(100).await;
     relay.settle().await.unwrap();
@@ -265,7 +265,7 @@ async fn a_chain_that_was_set_back_is_not_ready() {
     assert_eq!(behind.ready(&relay).await.0, 200);
 }
 
-/// A payment that is decided on a chain that was set back is made: whatever was read of the old one holds no more.
+/// Checks that the relayer discards what it read before a rollback, and executes a payment that passes afterwards.
 async fn goes_on_with_the_chain(behind: &Behind, relay: &Relay) {
     let id = behind.decided(&["Bob"], &behind.south).await;
     for _ in 0..6 {
@@ -282,7 +282,7 @@ async fn goes_on_with_the_chain(behind: &Behind, relay: &Relay) {
 
 #[tokio::test]
 async fn a_chain_that_was_set_back_is_read_anew() {
-    // fewer than a transaction has time for: the chain behind the proxy goes by its real height
+    // Lose fewer blocks than a transaction's timeout, because the chain behind the proxy keeps its real height.
     for lost in [1, 3, 10] {
         let behind = Behind::new().await;
         behind.mine(40).await;
@@ -303,11 +303,11 @@ async fn a_chain_that_took_the_place_of_another_is_known_after_a_restart() {
     behind.mine(1).await;
     relay.settle().await.unwrap();
     relay.stop().await.unwrap();
-    // by the time that the relayer is back, it has grown past the old height
+    // By the time the relayer restarts, the new chain has grown past the old height.
     let from = behind.proxy.height().await.unwrap();
     let to = from - 3;
     behind.proxy.set(Fault::Rollback { from, to });
-    // in blocks whose heights were read of the other chain
+    // The decision is made at heights that the relayer has already read on the old chain.
     let id = behind.decided(&["Bob"], &behind.south).await;
     behind.mine(5).await;
     let relay = behind.relay().await;
@@ -416,7 +416,7 @@ async fn a_node_that_catches_up_is_not_ready() {
     assert_eq!(status, 503, "{health}");
     let detail = health["node"]["detail"].as_str().unwrap();
     assert!(detail.contains("catching up"), "{health}");
-    // however far behind it is, the chain is the same
+    // A node that lags is not mistaken for a rollback.
     behind.proxy.clear();
     behind.proxy.set(Fault::CatchingUp { blocks: 3 });
     for _ in 0..2 {
@@ -438,7 +438,7 @@ async fn blocks_whose_results_are_gone_are_left_behind() {
     let first = behind.decided(&["Bob"], &behind.south).await;
     relay.settle().await.unwrap();
     assert_eq!(behind.status(&behind.south, first).await, Status::Executed);
-    // and the blocks behind them are read as ever
+    // Later blocks are read as usual.
     let second = behind.decided(&["Bob"], &behind.south).await;
     relay.settle().await.unwrap();
     assert_eq!(behind.status(&behind.south, second).await, Status::Executed);

@@ -1,4 +1,7 @@
-//! A browser without JavaScript, and a server that takes mail.
+//! Test clients for the web app: a browser without JavaScript, and a mail server.
+//!
+//! A `Browser` keeps cookies, follows redirects and holds the last page. Its calls chain: `open` a path, `send` a form,
+//! and check the status and text with `says`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufRead, BufReader, Write};
@@ -24,11 +27,11 @@ pub struct Browser {
 }
 
 impl Browser {
-    /// With the Ethereum wallet of a name chosen.
+    /// Opens the web app and selects the Ethereum wallet of `name`.
     pub async fn of(relay: &Relay, name: &'static str) -> Self {
         let http = reqwest::Client::builder()
             .redirect(Policy::none())
-            // the certificate is one that the test has made up
+            // The tests use a self-signed certificate.
             .danger_accept_invalid_certs(true)
             .build()
             .unwrap();
@@ -56,7 +59,7 @@ impl Browser {
             .await
     }
 
-    /// Sends a form of the page that it is on.
+    /// Submits a form on the current page.
     pub async fn send(&mut self, form: &str, fields: &[(&str, &str)]) -> &mut Self {
         let fields = [
             &[("form", form), ("csrf", &self.cookies["folkmoot-csrf"])],
@@ -71,7 +74,7 @@ impl Browser {
         .await
     }
 
-    /// Sends the form for a file of the page that it is on.
+    /// Uploads a file through the current page's attachment form.
     pub async fn attach(&mut self, name: &str, content: &str) -> &mut Self {
         let csrf = self.cookies["folkmoot-csrf"].clone();
         self.attach_with(&csrf, name, content).await
@@ -89,7 +92,7 @@ impl Browser {
             .await
     }
 
-    /// Opens each page below a path that links lead to, in Spanish, and sends its forms empty. Says how many there are.
+    /// Follows every link under the path `below`, in Spanish, and submits each form empty. Returns the number of pages.
     pub async fn crawl(&mut self, below: &str) -> usize {
         self.cookies
             .insert("folkmoot-language".to_owned(), "es".to_owned());
@@ -147,7 +150,7 @@ impl Browser {
         }
     }
 
-    /// Somebody's signature of the text that the page shows.
+    /// Signs the text on the current page with the wallet of `name`.
     pub fn signature_of(&self, name: &str) -> String {
         let shown = between(&self.html, "<pre lang=\"en\">", "</pre>").to_owned();
         let text = "\"'<>&".chars().fold(shown, |text, sign| {
@@ -191,13 +194,13 @@ pub fn between<'a>(text: &'a str, start: &str, end: &str) -> &'a str {
         .0
 }
 
-/// Speaks SMTP, and keeps what it is given.
+/// A fake SMTP server that records the mail it receives.
 pub struct Mailbox {
     pub url: String,
     pub is_down: Arc<AtomicBool>,
-    /// While it is set, a mail that has come is not answered for; afterwards its connection is cut.
+    /// While this is set, the server doesn't acknowledge a mail. Once it is cleared, the server drops the connection.
     pub hangs: Arc<AtomicBool>,
-    /// While it is set, a mail that has come is not answered for; afterwards it is accepted.
+    /// While this is set, the server doesn't acknowledge a mail. Once it is cleared, the server accepts the mail.
     pub is_slow: Arc<AtomicBool>,
     mails: mpsc::Receiver<String>,
     commands: mpsc::Receiver<String>,
@@ -274,7 +277,7 @@ impl Mailbox {
         all.filter(|line| line.starts_with(kind)).collect()
     }
 
-    /// What has come since the last look.
+    /// Returns the mail received since the last call.
     pub fn new_mail(&self) -> Vec<String> {
         self.mails.try_iter().collect()
     }

@@ -1,4 +1,4 @@
-//! The relayer's database: on a disk that is full, and with another relayer on it.
+//! The relayer's database on a full disk, and when a second relayer opens it.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -15,10 +15,11 @@ use super::people::{account, charter, member, signer};
 use super::venture::Venture;
 use super::world::{DAY, World};
 
-/// Longer than the worker waits between two tries.
+/// Longer than the scheduler's delay between retries.
 const A_WHILE: Duration = Duration::from_secs(60);
 
-/// A disk for the relayer's database, which is at `small/relay.db` of the world's folder.
+/// Mounts a small disk for the database `small/relay.db` in the world's folder. Returns `None` if mounting isn't
+/// possible.
 #[expect(
     clippy::print_stderr,
     reason = "who runs the tests has to know what was skipped"
@@ -71,7 +72,7 @@ async fn a_full_disk_stops_no_vote_and_heals_by_itself() {
         (503, &"/problems/book-closed".into())
     );
 
-    // decided by transactions meanwhile: the vote goes up without a note of it
+    // The members vote by transaction instead. The relayer rolls up the result, although it can't record the job.
     world
         .vote("Ann", &venture.north, mirror.proposal, Choice::Yes)
         .await;

@@ -1,4 +1,4 @@
-//! The examples of docs/api.md, played as they stand there, and held against the OpenAPI document.
+//! Runs the examples in docs/api.md as written, and validates them against the OpenAPI document.
 
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_group::msg::SeatSpec;
@@ -12,12 +12,12 @@ use super::world::World;
 const TEXT: &str = include_str!("../../../../docs/api.md");
 /// The key of the wallet in the examples.
 const KEY: &str = "4c0883a69102937d6231471b5dbb6204fe5129617082792ae468d01a3f362318";
-/// What is left out.
+/// The placeholder for an omitted value.
 const ANY: &str = "…";
-/// Numbers from here on are times, which differ.
+/// Numbers at least this large are timestamps, which vary between runs.
 const TIMES: u64 = 1_000_000_000;
 
-/// A request, and the answer that follows on it.
+/// A documented request and its expected response.
 struct Example {
     method: &'static str,
     path: &'static str,
@@ -44,7 +44,7 @@ fn examples() -> Vec<Example> {
     blocks.by_ref().collect()
 }
 
-/// Whether an answer is as the text has it.
+/// Returns whether the response `found` matches the documented response `told`.
 fn fits(told: &Value, found: &Value) -> bool {
     match (told, found) {
         (Value::String(text), _) if text == ANY => true,
@@ -62,7 +62,7 @@ fn fits(told: &Value, found: &Value) -> bool {
     }
 }
 
-/// Puts in what differs each time: what the last form told, and the wallet's answer to it.
+/// Fills in the values that vary between runs: the fields of the last signing form, and the wallet's signature.
 fn fill(body: &mut Value, form: &Value) {
     let Some(digest) = form["digest"].as_str() else {
         return;

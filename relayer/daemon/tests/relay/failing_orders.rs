@@ -1,4 +1,4 @@
-//! Orders that can't be carried: they keep no other waiting, and cost little.
+//! Orders that can't be submitted don't delay other orders, and cost little.
 
 use std::time::Duration;
 
@@ -13,7 +13,7 @@ use super::orders::proposes;
 use super::people::{charter, signer};
 use super::world::World;
 
-/// Two groups of Eve's, behind a proxy.
+/// Two groups that Eve belongs to, on a chain behind a proxy.
 struct Two {
     world: World,
     proxy: Proxy,
@@ -56,7 +56,7 @@ impl Two {
         .await
     }
 
-    /// An order to north whose transaction is written down and never arrives.
+    /// Submits an order to `north` whose transaction is recorded, but never reaches the node. Returns the receipt.
     async fn held_order(&self, relay: &Relay) -> String {
         let gate = Gate::default();
         let held = Rule::of(Fault::Held(gate.clone()));

@@ -1,4 +1,4 @@
-//! Nodes that are gone, databases that are locked, two relayers at once.
+//! Unreachable nodes, locked databases, and two relayers running at once.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,7 +28,7 @@ async fn two_relayers_of_the_same_groups_do_everything_once() {
             let (first, second) = tokio::join!(one.settle(), two.settle());
             first.unwrap();
             second.unwrap();
-            // whoever came second tries again
+            // Let the relayer that lost the race retry.
             world.clock.advance(Duration::from_secs(120));
         }
     };
@@ -100,12 +100,12 @@ async fn a_node_that_is_gone_is_waited_for() {
 
     let world = world.stopped().await.start().await;
     relay.settle().await.unwrap();
-    // a try that met the node's end has a wait behind it
+    // An attempt that failed while the node was down is retried after a delay.
     let is_executed = async || world.proposal(&north, id).await.status == Status::Executed;
     world.until("it is executed", is_executed).await;
     drop(relay);
 
-    // one that is not there yet when the relayer starts
+    // This time the node is already down when the relayer starts.
     let id = world.propose("Ann", &north, "Another", vec![]).await;
     world.vote("Ann", &north, id, Choice::Yes).await;
     let config = world.config("relay.db");

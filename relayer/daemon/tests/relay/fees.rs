@@ -1,4 +1,4 @@
-//! What transactions cost: the price of gas, and the bounds of what is spent.
+//! Transaction fees: the gas price and spending limits.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use super::people::{charter, member, spend};
 use super::venture::Venture;
 use super::world::{DAY, World};
 
-/// A group of Ann's with some coins, for which each transaction costs something.
+/// Ann's funded group. Its relayer pays a fee for each transaction.
 struct Cell {
     world: World,
     north: String,
@@ -40,7 +40,7 @@ impl Cell {
         self.world.relay_by(config, &[("north", &self.north)]).await
     }
 
-    /// Ann decides on so many payments at once.
+    /// Has Ann pass one proposal with this number of payments.
     async fn decides(&self, payments: usize) -> ProposalId {
         let caterer = self.world.address("caterer");
         let actions = (0..payments).map(|_| spend(&caterer, 1)).collect();
@@ -129,7 +129,7 @@ async fn an_account_that_can_not_pay_is_named_within_half_a_minute() {
     world.ready(&relay).await;
 }
 
-/// People of north's decide.
+/// Has the members of `north` pass the proposal.
 async fn decide(venture: &Venture, proposal: ProposalId) {
     let (world, north) = (&venture.world, &venture.north);
     world.vote("Ann", north, proposal, Choice::Yes).await;

@@ -1,4 +1,4 @@
-//! Two houses: what a cell decides is told to its stakeholders, and what they must agree to is asked and carried back.
+//! Oversight: the relayer notifies the oversight group of decisions, requests its approval, and returns its answer.
 
 use folkmoot_group::action::{Action, Ground};
 use folkmoot_group::charter::{Refer, Round, Stage};
@@ -10,7 +10,7 @@ use super::world::{DAY, World};
 
 const WEEK: Seconds = Seconds::days(7);
 
-/// A cell of Ann's whose decisions a house of Bob's looks at.
+/// Ann's group, `cell`, and Bob's oversight group, `house`, which reviews its decisions.
 struct Houses {
     world: World,
     cell: String,
@@ -68,7 +68,7 @@ impl Houses {
         houses
     }
 
-    /// One person decides for a group and executes it.
+    /// Has one member propose, pass and execute an action.
     async fn decides(&self, who: &str, group: &str, action: Action) {
         let world = &self.world;
         let id = world.propose(who, group, "A decision", vec![action]).await;
@@ -96,7 +96,7 @@ impl Houses {
     }
 }
 
-/// The house is told at once, and what it lets pass is executed when its window ends.
+/// The oversight group is notified at once. If it doesn't object, the proposal is executed when the review period ends.
 #[tokio::test]
 async fn a_house_is_told_and_what_it_lets_pass_is_executed() {
     let houses = Houses::new(ReviewMode::Optimistic).await;
@@ -117,7 +117,7 @@ async fn a_house_is_told_and_what_it_lets_pass_is_executed() {
     assert_eq!(status, Status::Executed);
 }
 
-/// Who relays for the house alone sends the notice as well: a reviewed group is its neighbour.
+/// A relayer that serves only the oversight group also sends the notice, because it follows the groups under review.
 #[tokio::test]
 async fn a_house_finds_the_groups_that_it_looks_at() {
     let houses = Houses::new(ReviewMode::Optimistic).await;
@@ -129,7 +129,7 @@ async fn a_house_finds_the_groups_that_it_looks_at() {
     assert!(houses.notice(id).await.is_some());
 }
 
-/// What needs the house's yes is asked for in time, and its answer carried back and acted upon.
+/// The relayer requests ratification in time, returns the approval and executes the proposal.
 #[tokio::test]
 async fn a_yes_is_asked_for_and_carried_back() {
     let houses = Houses::new(ReviewMode::Ratify).await;
@@ -148,7 +148,7 @@ async fn a_yes_is_asked_for_and_carried_back() {
     assert_eq!(status, Status::Executed);
 }
 
-/// What stays blocked is put to whom the group escalates to when its resolving ends, and goes on with a yes.
+/// A proposal that is still blocked when resolving ends is escalated, and proceeds if the oversight group approves.
 #[tokio::test]
 async fn what_stays_blocked_is_escalated_and_the_answer_carried_back() {
     let houses = Houses::new(ReviewMode::Escalate).await;
@@ -162,7 +162,7 @@ async fn what_stays_blocked_is_escalated_and_the_answer_carried_back() {
         reason: Some("I am not sure".to_owned()),
     };
     world.call("Ann", cell, &block).await.unwrap();
-    // all have answered, so the round is ended
+    // Everyone has voted, so the relayer ends the round.
     relay.settle().await.unwrap();
     let resolving = world.proposal(cell, id).await.status;
     assert!(matches!(resolving, Status::Resolving { .. }), "{resolving}");
@@ -177,7 +177,7 @@ async fn what_stays_blocked_is_escalated_and_the_answer_carried_back() {
 }
 
 impl Houses {
-    /// Bob opens a veto about a decision of the cell.
+    /// Has Bob propose a veto of one of the cell's decisions.
     async fn vetoes(&self, proposal: ProposalId) -> ProposalId {
         let veto = Action::Veto {
             group: self.cell.clone(),
@@ -195,7 +195,8 @@ impl Houses {
     }
 }
 
-/// A veto that nobody supports fails by time alone; the relayer tells the reviewed group, so that it waits no longer.
+/// A veto without support fails at its deadline. The relayer reports that to the reviewed group, so that it stops
+/// waiting.
 #[tokio::test]
 async fn a_veto_that_failed_is_reported() {
     let houses = Houses::new(ReviewMode::Optimistic).await;
@@ -212,7 +213,7 @@ async fn a_veto_that_failed_is_reported() {
     assert_eq!(houses.held_by(id).await, None);
 }
 
-/// One that knows nothing of what was before finds a veto that failed without it.
+/// A relayer with no earlier state finds a veto that failed while it wasn't running.
 #[tokio::test]
 async fn a_veto_that_failed_is_reported_after_a_restart() {
     let houses = Houses::new(ReviewMode::Optimistic).await;

@@ -1,4 +1,4 @@
-//! The journal on a chain: what it keeps, and what it does when the chain or its node fails it.
+//! The journal following a chain: what it records, and how it handles failures of the chain or node.
 
 mod snapshots;
 
@@ -27,7 +27,7 @@ struct Kept {
 }
 
 impl Club {
-    /// Ann, Bea and Cy, with 100 coins.
+    /// Creates a group of Ann, Bea and Cy, with 100 coins.
     async fn founded() -> Self {
         let world = World::with(&["founder", "club's relayer", "Ann", "Bea", "Cy"]).await;
         let group = world
@@ -54,7 +54,7 @@ impl Club {
         self.decides(spend(&self.world.address("Cy"), amount)).await
     }
 
-    /// More blocks than are read one by one.
+    /// Produces enough empty blocks that the journal skips them instead of reading each one.
     async fn idles(&self) {
         for _ in 0..25 {
             self.world.advance(1).await;
@@ -100,7 +100,7 @@ impl Kept {
     }
 }
 
-/// Cause, proposal and the balance after each movement.
+/// Lists the cause, proposal and resulting balance of each treasury movement.
 fn movements(group: &Group) -> Vec<String> {
     let all = group.history.movements.iter();
     all.map(|one| {
@@ -393,7 +393,7 @@ async fn coins_that_moved_without_a_trace_are_listed_as_unexplained_and_a_check_
     );
     kept.is_right().await;
 
-    // what leaves without a trace while every block is read is found by a check
+    // A payment without events goes unnoticed while the journal reads every block, but a check finds it.
     proxy.set(Fault::Eventless);
     club.pays(10).await;
     kept.group().await;

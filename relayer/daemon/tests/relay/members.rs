@@ -1,4 +1,4 @@
-//! Members that come, leave and weigh.
+//! Members joining and leaving, and changes in their weight.
 
 use std::time::Duration;
 
@@ -80,7 +80,8 @@ async fn group_seats_weigh_what_their_groups_have_after_the_notice() {
     assert_eq!(weight().await, (4, None), "a fall holds at once");
 }
 
-/// Ann, Bob and Cat, who decide by consensus, look into blocks for two days, and fall back on a majority.
+/// A group of Ann, Bob and Cat. They decide by consensus, allow two days to resolve blocks, and fall back on a
+/// majority.
 struct Circle {
     world: World,
     group: String,
@@ -124,7 +125,7 @@ impl Circle {
         self.send(by, vote).await;
     }
 
-    /// Cat alone has blocked, and the relayer has seen to it that it is looked into.
+    /// Opens a proposal that only Cat blocks, and waits until the relayer has moved it on to resolving.
     async fn blocked(&self, relay: &Relay) -> ProposalId {
         let id = self
             .world
@@ -161,7 +162,7 @@ fn by_consensus() -> CharterSpec {
     charter
 }
 
-/// A duty that is called done and left undone comes back at once, and the relayer never rests.
+/// Settles with a timeout. A job that reports success without doing its work would be rescheduled in an endless loop.
 async fn settles(relay: &Relay) {
     let settled = tokio::time::timeout(Duration::from_mins(1), relay.settle()).await;
     settled.expect("the relayer runs hot").unwrap();

@@ -1,4 +1,4 @@
-//! What the relayer spends: a transaction that is bound to fail is not paid for again and again.
+//! The relayer doesn't keep paying for a transaction that is bound to fail.
 
 use std::time::Duration;
 
@@ -13,7 +13,7 @@ use super::world::{DAY, GENESIS, World};
 
 const HOUR: u64 = 3_600;
 
-/// A group of Ann's that has decided to pay more than it has.
+/// Ann's group, which has passed a payment that exceeds its balance.
 struct Poor {
     world: World,
     north: String,
@@ -39,13 +39,13 @@ impl Poor {
         self.world.proposal(&self.north, self.id).await.status
     }
 
-    /// The transactions that the group's account has paid for.
+    /// Returns the number of transactions that the group's account has paid for.
     async fn paid(&self) -> u64 {
         self.world.transactions("north's relayer").await
     }
 }
 
-/// Lets time pass for the chain and for the relayer, which does what is due.
+/// Advances the chain's and the relayer's clocks, and runs the jobs that become due.
 async fn pass(world: &World, relay: &Relay, seconds: u64) {
     world.advance(seconds).await;
     world.clock.advance(Duration::from_secs(seconds));
@@ -67,7 +67,7 @@ async fn an_execution_that_fails_for_a_month_costs_little_and_is_done_once_it_ca
     }
     let paid = poor.paid().await;
     assert!(paid <= 2, "{paid} transactions for nothing");
-    // coins that are simply sent there: no event of the group tells of them
+    // A plain bank transfer emits no event from the group's contract.
     world.send(&poor.north, 700).await;
     let height = world.client.status().await.unwrap().height;
     relay.settle().await.unwrap();
@@ -111,7 +111,7 @@ async fn a_duty_whose_time_is_over_is_closed() {
     assert!(reason.contains("expired"), "{reason}");
 }
 
-/// South has ended, and takes no question any more; north is asked all the same.
+/// South has passed its sunset date and rejects the fan-out. North is still asked.
 #[tokio::test]
 async fn a_neighbour_that_refuses_is_not_asked_again_at_a_price() {
     let mut ending = charter(3);

@@ -1,4 +1,5 @@
-//! The OpenAPI document against what the relayer does. `docs.rs` holds the examples of docs/api.md against it too.
+//! Checks the OpenAPI document against the relayer's behaviour. `docs.rs` also validates the examples in docs/api.md
+//! with it.
 
 use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::Choice;
@@ -7,7 +8,7 @@ use serde_json::{Value, json};
 use super::people::{charter, member, signer};
 use super::world::World;
 
-/// The document as a relayer serves it.
+/// The OpenAPI document that a relayer serves.
 pub struct Described(Value);
 
 impl Described {
@@ -50,7 +51,8 @@ impl Described {
         self.0.pointer(&pointer[1..]).expect(pointer)
     }
 
-    /// Stricter than JSON Schema in one thing: a member that is not described does not fit, unless more are expressly allowed.
+    /// Validates a value. Unlike JSON Schema, this rejects undocumented properties unless the schema explicitly allows
+    /// them.
     fn fits(&self, schema: &Value, value: &Value) -> Result<(), String> {
         let all = |key: &str| schema[key].as_array().into_iter().flatten();
         let fitting = |key| all(key).filter(|one| self.fits(one, value).is_ok()).count();

@@ -1,4 +1,4 @@
-//! What an operator writes into the database is heard, whatever the relayer is at.
+//! A running relayer picks up the requests that an operator writes to its database.
 
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use folkmoot_store::{DutyState, SqliteStore, Store};
 use super::people::{charter, member, spend};
 use super::world::World;
 
-/// Looks at the relayer until something is so, each a while after the other.
+/// The maximum number of times to poll the relayer.
 const LOOKS: usize = 1_000;
 
 #[tokio::test]

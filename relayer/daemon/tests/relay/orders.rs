@@ -1,4 +1,4 @@
-//! Orders handed in: signed in every form, carried, and told what became of them.
+//! Submitting orders: every signature format, delivery to the chain, and receipts.
 
 use folkmoot_daemon::relay::Relay;
 use folkmoot_group::msg::SeatSpec;
@@ -20,7 +20,7 @@ pub async fn hand_in(world: &World, relay: &Relay, group: &str, order: &Value) -
     world.post(relay, &path, order).await
 }
 
-/// What became of an order, once that is known.
+/// Waits for an order's outcome, and returns its receipt.
 async fn settled(world: &World, relay: &Relay, receipt: &Value) -> Value {
     loop {
         let receipt = world.receipt(relay, receipt.as_str().unwrap()).await;
@@ -37,7 +37,7 @@ pub fn sign(form: &Value, by: &str) -> Value {
     json!({ "wallet": wallet.address(), "signature": hex::encode(signature) })
 }
 
-/// Somebody signs the order to open a proposal and hands it in. Gives the receipt.
+/// Signs and submits an order that opens a proposal. Returns the receipt.
 pub async fn proposes(
     world: &World,
     relay: &Relay,
@@ -96,7 +96,7 @@ async fn an_order_is_signed_by_its_form_and_carried_once() {
     let again = hand_in(&world, &relay, &north, &order).await;
     assert_eq!(again, (202, answer));
 
-    // two wallets sign the same form
+    // Two wallets sign the same form.
     let act = json!({ "leave": {} });
     let wanted = json!({ "wallet": ethereum("Bea").address(), "act": act });
     let (_, boards) = form(&world, &relay, &north, &wanted).await;
@@ -203,7 +203,7 @@ async fn a_bad_order_is_refused_with_a_reason() {
             "{problem}"
         );
     }
-    // what the group itself refuses is told in the receipt
+    // If the contract rejects an order, the receipt says so.
     let id = world.propose("Ann", &north, "A tent", vec![]).await;
     relay.settle().await.unwrap();
     let wanted = json!({ "wallet": eve, "act": { "withdraw": { "proposal": id } } });

@@ -1,4 +1,6 @@
-//! The pages without JavaScript, and under attack. `tests/browser` has them in a real browser.
+//! The web app without JavaScript, including its defences against attacks. `tests/browser` tests it in a real browser.
+//!
+//! Most tests start with `Club::open`, which sets up a group, a relayer and a mail server, and then use a `Browser`.
 
 mod calendars;
 mod charters;
@@ -42,7 +44,8 @@ struct Club {
 }
 
 impl Club {
-    /// Ann with an account, Eve and Fay with wallets, and a board of which Bea and Ben must sign; a payment is proposed.
+    /// Creates a club with a proposed payment. Ann has a Cosmos account, Eve and Fay have Ethereum wallets, and a board
+    /// seat needs the signatures of both Bea and Ben.
     async fn open() -> Self {
         Self::under(charter(3)).await
     }
@@ -109,7 +112,7 @@ impl Club {
         club
     }
 
-    /// The same with an office that is open, and may spend 20 EUR a month.
+    /// Like `open`, but with a vacant treasurer's role that may spend 20 EUR a month.
     async fn with_a_treasurer() -> Self {
         let mut charter = charter(3);
         charter.roles.push(Role {
@@ -141,7 +144,7 @@ impl Club {
         self.relay.refresh_pages().await.unwrap();
     }
 
-    /// Does something while the relayer works on, whose clock stands still.
+    /// Keeps the relayer working while `work` runs. Its clock is stopped, so it wouldn't poll by itself.
     async fn meanwhile<T>(&self, work: impl Future<Output = T>) -> T {
         let (done, mut is_done) = tokio::sync::oneshot::channel();
         let working = async {
@@ -273,7 +276,7 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
         .await
         .says(403, "sign again");
 
-    // a stranger's own session, under a member's name
+    // A stranger's session doesn't work under a member's name.
     let mut stranger = Browser::of(&club.relay, "Mallory").await;
     stranger
         .sign_in(&talk)
@@ -439,7 +442,7 @@ async fn mail_goes_once_to_who_has_confirmed_and_reminds_only_who_has_not_voted(
         ["Eve", "Eve"]
     );
 
-    // an address is kept neither for who has left nor for who never confirmed it
+    // Email addresses are deleted if the member has left, or never confirmed the address.
     let are_kept = || ["Eve@", "Ben@", "Bea@"].map(|name| club.world.has_on_disk(name));
     assert_eq!(are_kept(), [true; 3]);
     let mut eve = Browser::of(&club.relay, "Eve").await;

@@ -1,5 +1,5 @@
-//! Two relayers of the same groups: they take turns, one does the other's work when it is gone, and what was handed in
-//! outlives the disk of the one that it was handed in at.
+//! Two relayers that serve the same groups. They take turns, each takes over if the other is down, and a submitted
+//! ballot survives the loss of the disk that first stored it.
 
 use std::net::TcpListener;
 use std::pin::pin;
@@ -22,12 +22,12 @@ use super::orders;
 use super::people::{account, charter, member, signer};
 use super::world::{DAY, DENOM, World};
 
-/// Seconds from one block to the next.
+/// The block interval, in seconds.
 const BLOCK: u64 = 6;
-/// Who has an account.
+/// The names that have funded accounts.
 const NAMES: [&str; 5] = ["founder", "carrier", "Ann", "caterer", "north's relayer"];
 
-/// A relayer that never comes beyond this place.
+/// Makes a relayer hang at this fault point.
 struct StuckAt(Point);
 
 impl Faults for StuckAt {
@@ -40,7 +40,7 @@ impl Faults for StuckAt {
     }
 }
 
-/// Founds the group, with coins to spend.
+/// Creates and funds the group.
 async fn found(world: &World) -> String {
     let seats = vec![member("Ann"), signer("Eve"), signer("Eli"), signer("Eno")];
     let north = world.found("north", charter(3), seats).await;
@@ -68,7 +68,7 @@ impl Pair {
         Self { world, north, urls }
     }
 
-    /// One of the two, with a database of this name.
+    /// Starts relayer `nth` with the named database.
     async fn start(&self, nth: usize, database: &str, faults: Arc<dyn Faults>) -> Relay {
         self.start_by(self.config(nth, database), faults).await
     }
@@ -90,7 +90,7 @@ impl Pair {
         start_with(&config, signers, clock, faults).await.unwrap()
     }
 
-    /// A block is made, and all these relayers do what they can.
+    /// Produces a block, and lets each relayer do the work that is due.
     async fn next_block(&self, relays: &[&Relay]) {
         self.world.advance(BLOCK).await;
         self.world.clock.advance(Duration::from_secs(BLOCK));
@@ -99,7 +99,7 @@ impl Pair {
         }
     }
 
-    /// A payment that the group has decided on, by transactions.
+    /// Passes a payment by direct transactions, without executing it.
     async fn decided(&self) -> ProposalId {
         let pay = super::people::spend(&self.world.address("caterer"), 5);
         let id = self
@@ -126,7 +126,7 @@ impl Pair {
         self.world.proposal(&self.north, id).await.status == Status::Executed
     }
 
-    /// Transactions on the chain so far.
+    /// Counts the transactions on the chain.
     async fn transactions(&self) -> usize {
         let client = &self.world.client;
         let mut count = 0;
@@ -140,7 +140,7 @@ impl Pair {
 #[tokio::test]
 async fn one_of_two_relayers_does_the_work_of_the_other_within_four_blocks() {
     let pair = Pair::new().await;
-    // whichever comes first in a duty's order, the one that is left does it
+    // The remaining relayer does the job, whichever of the two is first in the rotation.
     for left in [0, 1] {
         let relay = pair
             .start(left, &format!("{left}.db"), Arc::new(NoFaults))
@@ -170,7 +170,7 @@ async fn a_ballot_outlives_the_disk_that_it_was_handed_in_on() {
     second.settle().await.unwrap();
     let ballot = world.ballot("Eve", north, id, Choice::Yes).await;
     let body = serde_json::to_value(ballot).unwrap();
-    // the first has to have read the group
+    // Retry until the first relayer has loaded the group.
     let receipt = loop {
         let (status, answer) = world.hand_in(&first, north, id, &body).await;
         match status {
@@ -187,9 +187,9 @@ async fn a_ballot_outlives_the_disk_that_it_was_handed_in_on() {
         assert!(blocks <= 4, "the ballot is lost");
     }
     assert_eq!(world.proposal(north, id).await.tally.seats.yes, 1);
-    // another disk: what it has never seen it asks the other for
+    // With an empty database, the relayer asks its peer about receipts that it doesn't know.
     let first = pair.start(0, "another.db", Arc::new(NoFaults)).await;
-    // a connection to the first one would still be answered in this process
+    // Drop pooled connections, which the old relayer would still answer in this process.
     pair.world.http = reqwest::Client::new();
     let found = pair.world.receipt(&first, &receipt).await;
     assert_eq!(found["state"], "carried", "{found}");
@@ -313,7 +313,7 @@ async fn with_slow_blocks<T>(world: &World, relays: &[&Relay], act: impl Future<
     }
 }
 
-/// What so many relayers pay together for some decisions, each of which has a ballot to be carried besides.
+/// Returns the total fees that this many relayers pay for a series of decisions, each with one signed ballot to submit.
 async fn fees(relayers: usize) -> u128 {
     const DECISIONS: usize = 25;
     let world = World::with_blocks(&NAMES, BlockMode::Interval(Duration::from_secs(DAY))).await;
@@ -333,7 +333,7 @@ async fn fees(relayers: usize) -> u128 {
     idle(&relays).await;
     for nth in 0..DECISIONS {
         let id = with_slow_blocks(world, &relays, pair.decided()).await;
-        // a last one, which counts though nothing hangs on it
+        // A final ballot, which is counted although it can't change the result.
         let relay = relays[nth % relayers];
         let receipt = world.cast(relay, "Eno", north, id, Choice::No).await;
         let mut blocks = 0;
@@ -345,7 +345,7 @@ async fn fees(relayers: usize) -> u128 {
             assert!(blocks <= 4, "proposal {id} is left undone");
         }
     }
-    // a duplicate that is still in the mempool must be counted too
+    // A duplicate that is still in the mempool must be counted too.
     slow_block(world, &relays).await;
     before - world.balance(&payer).await
 }

@@ -1,4 +1,4 @@
-//! People, their keys and seats, and the charters that they give themselves.
+//! Builders for keys, seats and charters. Keys are derived from names, so `"Ann"` is the same person in every test.
 
 use cosmwasm_std::coins;
 use folkmoot_chain::keystore::EthereumSigner;
@@ -13,27 +13,26 @@ use sha2::{Digest, Sha256};
 
 use super::world::{DAY, DENOM};
 
-/// The key of a name.
 fn key(name: &str) -> SigningKey {
     SigningKey::from_slice(&Sha256::digest(format!("test key of {name}"))).unwrap()
 }
 
-/// The account of a name.
+/// Returns the signer for the Cosmos account of `name`.
 pub fn account(name: &str) -> LocalSigner {
     LocalSigner::from_key(key(name))
 }
 
-/// The Ethereum wallet of a name.
+/// Returns the signer for the Ethereum wallet of `name`.
 pub fn ethereum(name: &str) -> EthereumSigner {
     EthereumSigner::from_key(key(name))
 }
 
-/// A person with an account, who may open proposals.
+/// Returns a seat held by a Cosmos account, which can send transactions.
 pub fn member(name: &str) -> SeatSpec {
     seat(name, Wallet::Cosmos(account(name).address("wasm").unwrap()))
 }
 
-/// A person with an Ethereum wallet alone.
+/// Returns a seat held by an Ethereum wallet, which can only sign ballots and orders.
 pub fn signer(name: &str) -> SeatSpec {
     seat(name, Wallet::Ethereum(ethereum(name).address()))
 }
@@ -47,7 +46,7 @@ fn seat(name: &str, wallet: Wallet) -> SeatSpec {
     }
 }
 
-/// The plainest charter: a majority decides everything within so many days, mirrors too.
+/// Returns a charter under which a majority decides everything, including mirrors, within `days` days.
 pub fn charter(days: u64) -> CharterSpec {
     CharterSpec::simple(Rule::majority(), Seconds(days * DAY))
 }

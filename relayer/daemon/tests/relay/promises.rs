@@ -1,4 +1,4 @@
-//! What a receipt promises: it is given only for what can be carried and paid in time, and never forgotten.
+//! The relayer issues a receipt only if it can submit and pay for the ballot in time, and never forgets one.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,7 +19,7 @@ use super::orders;
 use super::people::{account, ethereum};
 use super::world::{DAY, World};
 
-/// A relayer that kept a ballot before it was started again, now with an account that has no coins.
+/// Stores a ballot, then restarts the relayer with an account that has no coins. Returns the relayer and the receipt.
 async fn with_a_kept_ballot(world: &World, north: &str, id: ProposalId) -> (Relay, String) {
     let gate = Arc::new(Gate(Semaphore::new(0)));
     let before = world
@@ -41,7 +41,7 @@ async fn a_ballot_with_a_receipt_waits_until_its_carrier_can_pay() {
     let (world, north, id) = group(false).await;
     let (relay, receipt) = with_a_kept_ballot(&world, &north, id).await;
     let poor = account("somebody poor").address("wasm").unwrap();
-    // nobody else is promised what can't be kept
+    // The relayer issues no more receipts while it can't pay.
     let ballot = world.ballot("Eli", &north, id, Choice::Yes).await;
     let body = serde_json::to_value(ballot).unwrap();
     let (status, problem) = world.hand_in(&relay, &north, id, &body).await;
@@ -83,7 +83,7 @@ async fn a_crowd_of_strangers_costs_one_question_a_proposal_and_block() {
     let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
     let mut config = world.config("relay.db");
     config.nodes = vec![proxy.url()];
-    // it looks for no block while requests are counted
+    // Don't poll for blocks while requests are being counted.
     config.poll_interval = Duration::from_secs(3_600);
     let signers = Signers::default().with_group(&north, Arc::new(account("north's relayer")));
     let relay = start(&config, signers, world.clock.clone()).await.unwrap();
@@ -111,7 +111,7 @@ async fn a_crowd_of_strangers_costs_one_question_a_proposal_and_block() {
         }
         let far = ProposalId(id.0 + 1_000_000);
         assert_eq!(world.hand_in(&relay, &north, far, &stranger).await.0, 404);
-        // anybody may ask what a member would have to sign
+        // Anyone may request a member's signing form.
         for (wallet, status) in [(&mallory, 403), (&eve, 200)] {
             let wanted = json!({ "wallet": wallet, "choice": "no" });
             let (found, answer) = world.ballot_form(&relay, &north, id, &wanted).await;
@@ -126,7 +126,7 @@ async fn a_crowd_of_strangers_costs_one_question_a_proposal_and_block() {
         }
     }
     assert_eq!(queries() - before, 1, "{:?}", proxy.requests());
-    // proposals that may have been opened a moment ago cost one more, all together
+    // Proposals that may have just been opened cost one more query in total.
     for ahead in 1..=16 {
         let next = ProposalId(id.0 + ahead);
         assert_eq!(world.hand_in(&relay, &north, next, &stranger).await.0, 404);
@@ -154,7 +154,7 @@ async fn a_ballot_of_a_group_that_is_followed_no_longer_ends_with_a_reason() {
     let (world, north, id) = group(false).await;
     let (relay, receipt) = with_a_kept_ballot(&world, &north, id).await;
     drop(relay);
-    // the operator has taken the group out of the configuration
+    // The operator has removed the group from the configuration.
     let relay = world.relay(&[]).await;
     relay.settle().await.unwrap();
     let mut looks = 0;
@@ -173,7 +173,7 @@ async fn a_ballot_of_a_group_that_is_followed_no_longer_ends_with_a_reason() {
         "{found}"
     );
     drop(relay);
-    // and puts it in again, so that the same ballot is good once more
+    // Once the group is added back, the same ballot is accepted again.
     let relay = world.relay(&[("north", &north)]).await;
     relay.settle().await.unwrap();
     assert_eq!(
@@ -184,7 +184,7 @@ async fn a_ballot_of_a_group_that_is_followed_no_longer_ends_with_a_reason() {
     assert_eq!(world.receipt(&relay, &receipt).await["state"], "carried");
 }
 
-/// Hands Eve's ballot in, which is good for so many seconds. Gives the status and what a problem says.
+/// Submits a ballot from Eve that expires in `seconds`. Returns the status and the error detail.
 async fn offer(world: &World, relay: &Relay, north: &str, seconds: u64) -> (u16, String) {
     let view = world.proposal(north, ProposalId(1)).await;
     let expires = world.now().await + seconds;
@@ -260,7 +260,7 @@ async fn a_ballot_on_a_proposal_that_can_not_be_read_any_more_ends() {
     assert_eq!(world.ended(&relay, &receipt).await["state"], "refused");
 }
 
-/// Holds duties back between taking them on and doing them.
+/// Holds each job after it is claimed, until the semaphore has a permit.
 pub struct Gate(pub Semaphore);
 
 impl Faults for Gate {

@@ -1,4 +1,4 @@
-//! What the relayer asks its node: little, and no group keeps it from asking another.
+//! The relayer sends its node few queries, and one group can't hold up the queries about another.
 
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ async fn a_start_reads_only_what_has_changed_since_the_last() {
     relay.settle().await.unwrap();
     relay.stop().await.unwrap();
     let id = behind.decided(&["Bob"], &behind.south).await;
-    // whoever asks north would hear nonsense
+    // Any query to north would now get a garbled response.
     let exchanged = Rule::of(Fault::Exchanged).about(&behind.north);
     behind.proxy.set(exchanged);
     let relay = behind.relay().await;
@@ -31,7 +31,7 @@ async fn a_start_reads_only_what_has_changed_since_the_last() {
     assert!(detail.contains("2 groups are followed"), "{health}");
     behind.proxy.clear();
 
-    // and it is known as well as if it had been read
+    // North's cached state works as well as a fresh read.
     let id = behind.decided(&["Ann"], &behind.north).await;
     let world = &behind.world;
     for name in ["Eve", "Eli"] {
@@ -116,7 +116,7 @@ async fn a_roll_up_takes_six_requests() {
         ballots,
     };
     relay.settle().await.unwrap();
-    // blocks are read whatever is in them
+    // Ignore requests for blocks, which are read regardless of their content.
     let asked = || {
         let of_blocks = ["block", "block_results", "status"];
         let mut requests = proxy.requests();

@@ -1,4 +1,4 @@
-//! The way in: who may come, how often, how slowly, and through which door.
+//! Rate limits, connection limits, timeouts, and the separation of the public and admin ports.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -14,10 +14,10 @@ use tokio::net::TcpStream;
 use super::ballots::group;
 use super::world::World;
 
-/// A path that costs neither node nor database anything.
+/// A path that touches neither the node nor the database.
 const NOWHERE: &str = "/api/v1/nowhere";
 
-/// A relayer with other limits.
+/// Starts a relayer with a modified configuration.
 async fn relay(world: &World, north: &str, change: impl FnOnce(&mut Config)) -> Relay {
     let mut config = world.config("relay.db");
     change(&mut config);
@@ -26,14 +26,14 @@ async fn relay(world: &World, north: &str, change: impl FnOnce(&mut Config)) -> 
     relay
 }
 
-/// Asks as a proxy does for somebody.
+/// Sends a request as a reverse proxy would, on behalf of `client`.
 async fn ask_for(world: &World, relay: &Relay, client: &str) -> reqwest::Response {
     let url = format!("{}{NOWHERE}", relay.api_url());
     let request = world.http.get(url).header("x-forwarded-for", client);
     request.send().await.unwrap()
 }
 
-/// How often somebody was turned away for this reason.
+/// Reads the number of requests rejected for `reason` from the metrics.
 async fn turned_away(world: &World, relay: &Relay, reason: &str) -> u64 {
     let url = format!("{}/metrics", relay.admin_url());
     let figures = world.http.get(url).send().await.unwrap();
@@ -44,13 +44,13 @@ async fn turned_away(world: &World, relay: &Relay, reason: &str) -> u64 {
     count.map_or(0, |count| count.parse().unwrap())
 }
 
-/// What comes back for these bytes until the connection ends.
+/// Sends raw bytes, and returns everything received until the connection closes.
 async fn say(relay: &Relay, bytes: &[u8]) -> String {
     let address: SocketAddr = relay.api_url().replace("http://", "").parse().unwrap();
     let mut stream = TcpStream::connect(address).await.unwrap();
     stream.write_all(bytes).await.unwrap();
     let mut answer = Vec::new();
-    // a connection that is cut counts as ended
+    // Treat a reset connection as closed.
     drop(stream.read_to_end(&mut answer).await);
     String::from_utf8(answer).unwrap()
 }
@@ -68,7 +68,7 @@ async fn members_and_the_operator_have_a_door_each() {
         assert_eq!(status(relay.admin_url(), path).await, 200, "{path}");
     }
     let ballots = format!("/api/v1/groups/{north}/proposals/1/ballots");
-    // there is something for another method, and there is nothing
+    // The public port has this route for another method. The admin port doesn't have it at all.
     assert_eq!(status(relay.api_url(), &ballots).await, 405);
     assert_eq!(status(relay.admin_url(), &ballots).await, 404);
 }
@@ -101,7 +101,7 @@ async fn an_address_makes_so_many_requests_and_is_told_when_to_come_again() {
     );
     assert_eq!(turned_away(&world, &relay, "too-many-requests").await, 1);
 
-    // another one is not concerned, and each ballot of a batch counts
+    // Another client is unaffected, and each ballot in a batch counts towards its limit.
     let path = format!("/api/v1/groups/{north}/proposals/{id}/ballots");
     let batch = world.http.post(relay.api_url() + &path);
     let batch = batch.header("x-forwarded-for", "203.0.113.8");
@@ -109,7 +109,7 @@ async fn an_address_makes_so_many_requests_and_is_told_when_to_come_again() {
     assert_eq!(answer.unwrap().status(), StatusCode::ACCEPTED);
     let answer = ask_for(&world, &relay, "203.0.113.8").await;
     assert_eq!(answer.status(), StatusCode::TOO_MANY_REQUESTS);
-    // a proxy that speaks for nobody can't be told from its clients
+    // A proxy that names no client isn't limited, because its clients can't be told apart.
     for _ in 0..5 {
         assert_eq!(world.get(&relay, NOWHERE).await.0, 404);
     }
@@ -136,7 +136,7 @@ async fn a_seat_hands_in_so_much_a_day() {
     let few = |config: &mut Config| config.limits.max_acts_per_day = 1.try_into().unwrap();
     let relay = relay(&world, &north, few).await;
     let receipt = world.cast(&relay, "Eve", &north, id, Choice::Yes).await;
-    // the very same is no second one
+    // Resending the same ballot doesn't count towards the limit.
     assert_eq!(
         world.cast(&relay, "Eve", &north, id, Choice::Yes).await,
         receipt
@@ -203,6 +203,6 @@ async fn an_address_has_a_quarter_of_the_connections() {
     assert_eq!(say(&relay, request).await, "");
     assert_eq!(turned_away(&world, &relay, "connections").await, 1);
     drop(first);
-    // until it is seen that the first one has gone
+    // Retry until the server notices that the first connection has closed.
     while !say(&relay, request).await.starts_with("HTTP/1.1 404") {}
 }

@@ -1,4 +1,4 @@
-//! Groups whose contract is of another release than the relayer.
+//! Groups whose contract comes from a different release than the relayer.
 
 use faults::{Fault, Rule};
 use folkmoot_group::contract::CONTRACT_VERSION;

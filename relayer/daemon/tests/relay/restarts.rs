@@ -1,4 +1,4 @@
-//! The process dies between any two steps, and is started again with its database or without.
+//! Crash recovery: the relayer dies between any two steps, and restarts with or without its database.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,10 +16,10 @@ use super::people::spend;
 use super::venture::Venture;
 use super::world::World;
 
-/// Longer than a relayer waits before it tries again for the first time.
+/// Longer than the relayer's first retry delay.
 const BEFORE_ANOTHER_TRY: Duration = Duration::from_secs(120);
 
-/// The process dies when it comes to this point for the nth time.
+/// Simulates a crash the nth time that the relayer reaches a fault point.
 struct Death {
     point: Point,
     left: AtomicU32,
@@ -37,14 +37,14 @@ impl Faults for Death {
     }
 }
 
-/// What is left of the relayer's memory.
+/// Whether the relayer's database survives the crash.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Memory {
     Kept,
     Lost,
 }
 
-/// A relayer that is started again when it dies.
+/// A relayer that is restarted when it crashes.
 struct Survivor<'a> {
     venture: &'a Venture,
     relay: Option<Relay>,
@@ -69,7 +69,7 @@ impl<'a> Survivor<'a> {
         }
     }
 
-    /// Does something with the relayer, again if it dies by it.
+    /// Runs `act`. If the relayer crashes meanwhile, restarts it and runs `act` again.
     async fn does<T>(&mut self, act: impl AsyncFn(&Relay) -> T) -> T {
         loop {
             let relay = self.relay.as_ref().unwrap();
@@ -88,8 +88,8 @@ impl<'a> Survivor<'a> {
         }
     }
 
-    /// Until nothing is left to do. What a dead process had still under way may have come first, by the same account; then
-    /// the living one waits before it tries again.
+    /// Runs until no work is left. A transaction from the crashed relayer may have used the account's sequence first,
+    /// so this also waits out the new relayer's retry delay.
     async fn settles(&mut self) {
         self.does(async |relay| relay.settle().await.unwrap()).await;
         if self.deaths > 0 {
@@ -99,7 +99,7 @@ impl<'a> Survivor<'a> {
     }
 }
 
-/// How often each event happened on the chain, by contract, kind and number of proposal or mirror, and seat.
+/// Counts the events on the chain, by kind, contract, proposal or mirror, and seat.
 pub async fn events(world: &World) -> BTreeMap<String, u32> {
     let mut found = BTreeMap::new();
     let height = world.client.status().await.unwrap().height;
@@ -126,7 +126,7 @@ pub async fn events(world: &World) -> BTreeMap<String, u32> {
     found
 }
 
-/// A joint decision with a death on the way: afterwards all is as if there had been none. Says how often it died.
+/// Runs a joint decision with a crash, and checks that the outcome is unaffected. Returns the number of crashes.
 async fn play(point: Point, nth: u32, memory: Memory) -> u32 {
     let venture = Venture::new().await;
     let (world, joint) = (&venture.world, &venture.joint);
@@ -153,7 +153,7 @@ async fn play(point: Point, nth: u32, memory: Memory) -> u32 {
         relay.settles().await;
         let waits = venture.mirror(group, id).await.roll_up.is_none();
         if memory == Memory::Lost && relay.deaths > deaths && waits {
-            // nothing but a database keeps what is not on the chain: it is handed in again and has the same receipt
+            // Pending ballots exist only in the database. Submitting one again gives the same receipt.
             for (name, receipt) in people.iter().zip(&receipts[first..]) {
                 let living = relay.relay.as_ref().unwrap();
                 let again = world.cast(living, name, group, mirror, Choice::Yes).await;
@@ -200,7 +200,7 @@ async fn play(point: Point, nth: u32, memory: Memory) -> u32 {
     relay.deaths
 }
 
-/// Dies at a point, the first few times that it is reached; without a memory of it, too.
+/// Crashes at each of the first few times that `point` is reached, with and without losing the database.
 async fn survives(point: Point) {
     for (nth, memory) in [
         (1, Memory::Kept),

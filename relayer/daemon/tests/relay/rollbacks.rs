@@ -1,4 +1,4 @@
-//! A chain that loses blocks with all that they did: whoever has a receipt need not do anything.
+//! When the chain loses blocks, members who hold a receipt don't have to do anything.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use super::ballots::group;
 use super::orders::proposes;
 use super::world::{DAY, World};
 
-/// The relayer has the time to find out.
+/// Gives the relayer time to detect the rollback.
 async fn finds_out(world: &World, relay: &Relay) {
     for _ in 0..3 {
         world.clock.advance(Duration::from_secs(10));

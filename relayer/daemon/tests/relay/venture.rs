@@ -1,4 +1,4 @@
-//! Two groups and their joint group.
+//! The fixture for joint decisions: two groups and their joint group.
 
 use std::sync::Arc;
 
@@ -13,8 +13,10 @@ use folkmoot_rules::{Choice, ProposalId, Seconds};
 use super::people::{charter, member, signer};
 use super::world::{DAY, World};
 
-/// Two groups and their joint group, linked: `north` with Ann (an account) and Eve, Eli, Eno (Ethereum wallets); `south`
-/// with Bob and Sam, Sue, Sid; `joint` with both in its seats and Jan, who opens its proposals and has no vote.
+/// The groups `north` and `south`, which hold the two seats of `joint`.
+///
+/// North has Ann, with a Cosmos account, and Eve, Eli and Eno, with Ethereum wallets. South likewise has Bob, and Sam,
+/// Sue and Sid.
 pub struct Venture {
     pub world: World,
     pub north: String,
@@ -71,7 +73,7 @@ impl Venture {
         venture
     }
 
-    /// A group decides to join, and executes that.
+    /// Has `group` pass and execute a proposal to join the joint group.
     async fn link(&self, opener: &str, others: [&str; 3], group: &str) {
         let world = &self.world;
         let join = Action::Join {
@@ -90,7 +92,7 @@ impl Venture {
         world.call("founder", group, &execute).await.unwrap();
     }
 
-    /// A relayer for all three groups.
+    /// Starts a relayer for all three groups.
     pub async fn relay(&self) -> Relay {
         self.relay_with("relay.db", Arc::new(NoFaults)).await
     }
@@ -104,7 +106,7 @@ impl Venture {
         self.world.relay_with(database, &groups, faults).await
     }
 
-    /// North proposes in the joint group, through its representative's decision: here by its own vote.
+    /// Has north vote to open a proposal in the joint group. Returns the joint proposal's number.
     pub async fn propose(&self, actions: Vec<Action>) -> ProposalId {
         let world = &self.world;
         let upstream = Action::ProposeUpstream {
@@ -134,7 +136,7 @@ impl Venture {
         ProposalId(world.contract(&self.joint).group().await.unwrap().proposals)
     }
 
-    /// The mirror of a joint proposal in a group.
+    /// Returns a group's mirror of a joint proposal.
     pub async fn mirror(&self, group: &str, joint: ProposalId) -> ProposalView {
         let contract = self.world.contract(group);
         let found = contract.mirror_of(&self.joint, joint).await.unwrap();

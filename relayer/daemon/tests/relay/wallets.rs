@@ -1,4 +1,4 @@
-//! Ballots of wallets of every kind, handed in at the relayer.
+//! Submitting ballots to the relayer from every kind of wallet.
 
 use folkmoot_group::msg::{SeatSpec, SignedBallot, Standing};
 use folkmoot_group::wallet::Holder;
@@ -19,7 +19,7 @@ fn seat(double: &Double) -> SeatSpec {
     }
 }
 
-/// A group of Ann and a wallet of each kind, with an open proposal.
+/// Creates a group of Ann and one member per wallet, with an open proposal.
 async fn group(doubles: &[Double]) -> (World, String, ProposalId) {
     let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
     let mut seats = vec![member("Ann")];

@@ -1,4 +1,12 @@
-//! An embedded chain with groups, people and a relayer, in verbs.
+//! The main test harness: an embedded chain, and helpers to create groups, vote and run relayers.
+//!
+//! A typical test calls `World::with`, creates a group with `found`, and starts a relayer with `relay`. It then acts
+//! with `propose`, `vote` or `cast`, and awaits `Relay::settle` before checking the result.
+//!
+//! People are identified by name (see `people.rs`). The account `founder` creates and funds groups, `<name>'s relayer`
+//! signs for the group `<name>`, and `carrier` signs for all other groups.
+//!
+//! There are two manual clocks: `advance` moves the chain's, and `clock.advance` moves the relayers'.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -36,7 +44,7 @@ pub const GENESIS: u64 = 1_767_225_600;
 pub const DAY: u64 = 86_400;
 const FUNDS: u128 = 1_000_000_000;
 
-/// A chain with people on it.
+/// A running chain with funded accounts, and the clock and folder that its relayers use.
 pub struct World {
     pub chain: Handle,
     pub client: Client,
@@ -47,7 +55,7 @@ pub struct World {
     writers: BTreeMap<String, Writer>,
 }
 
-/// A world whose chain does not run.
+/// A world whose chain has been stopped.
 pub struct Stopped {
     folder: TempDir,
     setup: ChainConfig,
@@ -55,7 +63,7 @@ pub struct Stopped {
 }
 
 impl Stopped {
-    /// The chain goes on, at the same address.
+    /// Restarts the chain at the same address.
     pub async fn start(self) -> World {
         let Self {
             folder,
@@ -95,12 +103,12 @@ impl World {
         }
     }
 
-    /// A chain on which these names have accounts with coins, groups' accounts (`<name>'s relayer`) among them.
+    /// Starts a chain with a funded account for each name. Include `founder`, and `<name>'s relayer` for each group.
     pub async fn with(names: &[&str]) -> Self {
         Self::with_blocks(names, BlockMode::PerTransaction).await
     }
 
-    /// The same, with blocks that are made in another way.
+    /// Like `with`, but with a choice of when blocks are produced.
     pub async fn with_blocks(names: &[&str], block: BlockMode) -> Self {
         let address = |name: &&str| account(name).address("wasm").unwrap();
         let folder = tempfile::tempdir().unwrap();
@@ -121,10 +129,10 @@ impl World {
         let clock = Arc::new(ManualClock::at(GENESIS));
         let mut writing = WriterConfig::new("wasm", format!("0{DENOM}").parse().unwrap());
         writing.poll = Duration::from_millis(5);
-        // people pay whatever the chain asks for
+        // People pay whatever gas price the chain requires.
         let price = |number: u32| format!("{number}{DENOM}").parse().unwrap();
         writing.prices = Some(Prices::between(price(0), price(1_000), 100));
-        // people don't wait for the relayers' clock to find a transaction in a block that came later
+        // If blocks come later, people poll by the system clock, since the relayers' clock may be stopped.
         let of_people: Arc<dyn clock::Clock> = match setup.block {
             BlockMode::PerTransaction => clock.clone(),
             _ => Arc::new(SystemClock),
@@ -151,7 +159,6 @@ impl World {
         self.writers[name].address().to_owned()
     }
 
-    /// Changes what gas costs on the chain.
     pub async fn set_gas_price(&self, price: &str) {
         self.ask("folkmoot_set_gas_price", json!({ "price": price }))
             .await;
@@ -161,24 +168,24 @@ impl World {
         self.client.status().await.unwrap().time
     }
 
-    /// Lets time pass on the chain.
+    /// Advances the chain's time and produces a block. The relayers' clock doesn't move.
     pub async fn advance(&self, seconds: u64) {
         self.ask("folkmoot_advance_time", json!({ "seconds": seconds }))
             .await;
     }
 
-    /// How many transactions are in the mempool.
+    /// Returns the number of transactions in the mempool.
     pub async fn unconfirmed(&self) -> u64 {
         let mempool = self.ask("num_unconfirmed_txs", json!({})).await;
         mempool["total"].as_str().unwrap().parse().unwrap()
     }
 
-    /// Has the chain remember how it is.
+    /// Takes a snapshot of the chain, for `set_back`.
     pub async fn snapshot(&self) -> Value {
         self.ask("folkmoot_snapshot", json!({})).await
     }
 
-    /// Sets the chain back, state and all, and lets it go on with another block.
+    /// Rolls the chain back to a snapshot, and produces a new block on top of it.
     pub async fn set_back(&self, snapshot: Value) {
         self.ask("folkmoot_revert", snapshot).await;
         self.client.set_back_to(0);
@@ -193,7 +200,7 @@ impl World {
         answer["result"].clone()
     }
 
-    /// Founds a group that is its own admin, with `<name>'s relayer` as its account.
+    /// Creates a group that is its own admin, with `<name>'s relayer` as its group account. Returns its address.
     pub async fn found(
         &self,
         name: &str,
@@ -224,7 +231,7 @@ impl World {
         address
     }
 
-    /// Calls a group.
+    /// Sends a message to a group's contract, in a transaction signed by `by`.
     pub async fn call(
         &self,
         by: &str,
@@ -236,7 +243,7 @@ impl World {
         writer.write(Job::of(vec![call])).await
     }
 
-    /// Gives coins to a group's common fund.
+    /// Contributes the founder's coins to a group's common fund.
     pub async fn give(&self, group: &str, amount: u128) {
         let writer = &self.writers["founder"];
         let funds = vec![folkmoot_chain::coin(amount, DENOM)];
@@ -244,7 +251,7 @@ impl World {
         writer.write(Job::of(vec![gift])).await.unwrap();
     }
 
-    /// Sends coins.
+    /// Sends the founder's coins to an address by bank transfer.
     pub async fn send(&self, to: &str, amount: u128) {
         let writer = &self.writers["founder"];
         let funds = vec![folkmoot_chain::coin(amount, DENOM)];
@@ -252,7 +259,7 @@ impl World {
         writer.write(Job::of(vec![message])).await.unwrap();
     }
 
-    /// Sends all that somebody has.
+    /// Transfers the whole balance of one named account to another.
     pub async fn send_all(&self, from: &str, to: &str) {
         let writer = &self.writers[from];
         let all = self.balance(writer.address()).await;
@@ -261,7 +268,7 @@ impl World {
         writer.write(Job::of(vec![message])).await.unwrap();
     }
 
-    /// Lets somebody pay the fees of somebody else, without a limit.
+    /// Gives `grantee` an unlimited fee allowance from `granter`.
     pub async fn grant_fees(&self, granter: &str, grantee: &str) {
         let allowance = BasicAllowance::default();
         let grant = MsgGrantAllowance {
@@ -288,7 +295,7 @@ impl World {
         self.contract(group).proposal(id).await.unwrap()
     }
 
-    /// Opens a proposal and gives its number.
+    /// Opens a proposal and returns its number.
     pub async fn propose(
         &self,
         by: &str,
@@ -316,7 +323,7 @@ impl World {
         self.call(by, group, &message).await.unwrap();
     }
 
-    /// A ballot of an Ethereum wallet.
+    /// Signs a ballot with the Ethereum wallet of `by`, without submitting it.
     pub async fn ballot(
         &self,
         by: &str,
@@ -362,7 +369,7 @@ impl World {
         }
     }
 
-    /// A relayer's configuration, with its database in the world's folder.
+    /// Returns a relayer configuration whose database is in the world's folder.
     pub fn config(&self, database: &str) -> Config {
         let nodes = [self.chain.rpc_url()];
         let fees = Fees::at(format!("0{DENOM}").parse().unwrap());
@@ -375,7 +382,8 @@ impl World {
         }
     }
 
-    /// Starts a relayer that signs for these groups, and with the carrier's account for the others.
+    /// Starts a relayer for `groups`, given as names and addresses. It signs for other groups with the carrier's
+    /// account.
     pub async fn relay(&self, groups: &[(&str, &str)]) -> Relay {
         self.relay_with("relay.db", groups, Arc::new(NoFaults))
             .await
@@ -391,7 +399,7 @@ impl World {
         self.relay_as(&config, groups, faults).await
     }
 
-    /// Starts one with this configuration.
+    /// Like `relay`, but with the given configuration.
     pub async fn relay_by(&self, config: &Config, groups: &[(&str, &str)]) -> Relay {
         self.relay_as(config, groups, Arc::new(NoFaults)).await
     }
@@ -412,7 +420,7 @@ impl World {
             .unwrap()
     }
 
-    /// Whether a text stands in any file of its relayers.
+    /// Returns whether any file in the world's folder contains `text`.
     pub fn has_on_disk(&self, text: &str) -> bool {
         let files = std::fs::read_dir(self.folder.path()).unwrap();
         let mut files = files
@@ -421,17 +429,17 @@ impl World {
         files.any(|bytes| String::from_utf8_lossy(&bytes).contains(text))
     }
 
-    /// Waits until it says that it is ready.
+    /// Waits until the relayer reports that it is ready.
     pub async fn ready(&self, relay: &Relay) {
         self.probe(relay, 200).await;
     }
 
-    /// Waits until it says that it is not, and gives the reasons.
+    /// Waits until the relayer reports that it is not ready, and returns the reasons.
     pub async fn not_ready(&self, relay: &Relay) -> Value {
         self.probe(relay, 503).await
     }
 
-    /// Its tasks look at the chain by themselves, once its clock lets them.
+    /// Polls `/readyz` until it has the expected status. The relayer only rereads the chain when its clock allows.
     async fn probe(&self, relay: &Relay, expected: u16) -> Value {
         let mut last = Value::Null;
         for _ in 0..1_000 {
@@ -444,7 +452,7 @@ impl World {
         panic!("/readyz never said {expected}, but {last}");
     }
 
-    /// Hands ballots in.
+    /// Posts one ballot or a batch to the relayer. Returns the status and the body.
     pub async fn hand_in(
         &self,
         relay: &Relay,
@@ -463,7 +471,7 @@ impl World {
         (status, answer.json().await.unwrap())
     }
 
-    /// Asks for what a wallet is to sign.
+    /// Requests the data that a wallet must sign to vote.
     pub async fn ballot_form(
         &self,
         relay: &Relay,
@@ -475,7 +483,7 @@ impl World {
         self.post(relay, &path, wanted).await
     }
 
-    /// Asks where members do, or for a path of the operator's where that is.
+    /// Sends a GET to the public port if the path starts with `/api/`, and otherwise to the admin port.
     pub async fn get(&self, relay: &Relay, path: &str) -> (u16, Value) {
         let url = match path.starts_with("/api/") {
             true => relay.api_url(),
@@ -487,7 +495,7 @@ impl World {
         (status, answer.json().await.unwrap())
     }
 
-    /// Hands one ballot in and gives its receipt.
+    /// Signs a ballot, submits it to the relayer, and returns the receipt's id.
     pub async fn cast(
         &self,
         relay: &Relay,
@@ -511,27 +519,27 @@ impl World {
         answer
     }
 
-    /// The relayers' time passes, a second at a time, until something is so.
+    /// Advances the relayers' clock a second at a time until the condition holds. Panics after 2,000 steps.
     pub async fn until(&self, what: &str, is_so: impl AsyncFn() -> bool) {
         for _ in 0..2_000 {
             if is_so().await {
                 return;
             }
             self.clock.advance(Duration::from_secs(1));
-            // the threads of chain and database get their turn
+            // Let the chain's and the database's threads run.
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
         panic!("waited in vain until {what}");
     }
 
-    /// A receipt once it has ended.
+    /// Waits until a receipt has left the state `received`, and returns it.
     pub async fn ended(&self, relay: &Relay, receipt: &str) -> Value {
         let has_ended = async || self.receipt(relay, receipt).await["state"] != "received";
         self.until("a receipt ends", has_ended).await;
         self.receipt(relay, receipt).await
     }
 
-    /// The transactions that somebody has paid for.
+    /// Returns the number of transactions that a named account has sent.
     pub async fn transactions(&self, name: &str) -> u64 {
         let account = self.client.account(&self.address(name)).await.unwrap();
         account.map_or(0, |account| account.sequence)

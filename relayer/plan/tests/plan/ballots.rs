@@ -1,4 +1,4 @@
-//! Which ballots are carried together, and with what.
+//! How ballots are batched, and when a roll-up joins the batch.
 
 use folkmoot_plan::{Duty, DutyTracker, MAX_BALLOTS_PER_BATCH, Progress, Refused, plan};
 use folkmoot_rules::Choice::{No, Yes};
@@ -6,7 +6,7 @@ use folkmoot_rules::{Counted, Ended, Translation};
 
 use super::fixtures::*;
 
-/// The receipts of the one batch that is planned, and whether the roll-up goes with them.
+/// Expects a single batch. Returns its receipts, and whether it includes the roll-up.
 #[track_caller]
 fn batch(duties: &[Duty]) -> (Vec<&str>, bool) {
     let [
@@ -59,13 +59,13 @@ fn the_roll_up_goes_with_the_ballots_that_make_it_ripe() {
 
 #[test]
 fn a_changed_ballot_counts_once() {
-    // seat 1 takes its yes back: no majority is left
+    // Seat 1 changes its yes to a no, so there is no majority.
     let mut ours = group(vec![cast(mirror(), &[Yes])]);
     let mut changed = ballot("a", 1, No);
     changed.ballot.before = Some(Counted::own(Yes, 1));
     ours.ballots = vec![changed.clone(), ballot("b", 2, Yes)];
     assert!(!batch(&planned(&view(vec![ours.clone()]), OPENED)).1);
-    // and gives it again, in the same batch
+    // It changes back to yes in the same batch.
     let mut again = ballot("c", 1, Yes);
     again.ballot.before = Some(Counted::own(Yes, 1));
     ours.ballots.push(again);
@@ -99,7 +99,7 @@ fn what_would_end_the_voting_waits_for_ballots_that_can_be_carried() {
         (vec!["a"], true)
     );
 
-    // unless carrying does not work
+    // If the batch is backing off after a failure, the roll-up goes alone.
     let view = view(vec![ours.clone()]);
     let key = planned(&view, OPENED)[0].key("test-1");
     let mut book = DutyTracker::default();
@@ -116,7 +116,7 @@ fn what_would_end_the_voting_waits_for_ballots_that_can_be_carried() {
         .collect();
     assert_eq!(kinds, [folkmoot_plan::Kind::RollUp]);
 
-    // while they are on their way nothing is planned about them, nor what would end their time
+    // While the batch is in flight, nothing is planned that would resend the ballots or close the vote.
     book.note(key, Progress::Running);
     assert!(plan(&view, &book, at(OPENED)).is_empty());
 
@@ -160,7 +160,7 @@ fn ballots_whose_time_is_over_are_refused_with_the_reason() {
             status: "withdrawn"
         }));
 
-    // of a proposal that is not known nothing is said
+    // Nothing is planned for ballots on an unknown proposal.
     ours.proposals.clear();
     assert!(planned(&view(vec![ours]), OPENED).is_empty());
 }

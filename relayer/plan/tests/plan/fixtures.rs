@@ -1,4 +1,5 @@
-//! Views in few words.
+//! Builders for the planner's input. For example, `kinds(&view(vec![group(vec![own()])]), OPENED)` lists the duties for
+//! one group with a new proposal.
 
 use folkmoot_plan::{
     Ballot, Duty, DutyTracker, Group, Mirror, Now, Proposal, View, WaitingBallot, plan,
@@ -14,7 +15,7 @@ pub const JOINT_DEADLINE: u64 = OPENED + 7 * DAY;
 pub const ASK_UNTIL: u64 = OPENED + DAY;
 pub const WINDOW: u64 = 30 * DAY;
 
-/// The group's own proposal, by a majority of three seats within three days, nothing cast.
+/// Returns a group's own proposal with no votes yet. It needs a majority of three seats within three days.
 pub fn own() -> Proposal {
     Proposal {
         proposal: ProposalId(1),
@@ -52,7 +53,7 @@ pub fn own() -> Proposal {
     }
 }
 
-/// A mirror of a joint proposal, by the same rule within the same time.
+/// Returns a mirror of a joint proposal, with the same rule and deadline as `own`.
 pub fn mirror() -> Proposal {
     let mut mirror = own();
     mirror.facts.is_mirror = true;
@@ -67,7 +68,7 @@ pub fn mirror() -> Proposal {
     mirror
 }
 
-/// A joint proposal whose three seats are groups, none of them asked.
+/// Returns a joint proposal whose three seats are groups. None has been asked yet.
 pub fn joint() -> Proposal {
     let mut joint = own();
     joint.group_electorate = joint.rounds.electorate;
@@ -87,7 +88,7 @@ pub fn with(mut proposal: Proposal, change: impl FnOnce(&mut Proposal)) -> Propo
     proposal
 }
 
-/// A followed group with an account of its own here.
+/// Returns a followed group whose account key this relayer holds.
 pub fn group(proposals: Vec<Proposal>) -> Group {
     Group {
         address: "group".into(),
@@ -132,7 +133,7 @@ pub fn planned(view: &View, now: u64) -> Vec<Duty> {
     plan(view, &DutyTracker::default(), at(now))
 }
 
-/// The kinds of what is planned, by their names.
+/// Returns the kind of each planned duty, by name.
 pub fn kinds(view: &View, now: u64) -> Vec<&'static str> {
     let duties = planned(view, now);
     duties.iter().map(|duty| duty.kind().as_str()).collect()

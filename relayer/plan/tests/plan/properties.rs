@@ -1,4 +1,4 @@
-//! What is never and what is always planned, whatever the view.
+//! Invariants of the planner that hold for any view.
 
 use std::collections::BTreeSet;
 
@@ -73,7 +73,7 @@ prop_compose! {
             }
         }
         facts.is_mirror = mirror.is_some();
-        // only a roll-up moves a mirror
+        // Only a roll-up moves a mirror on.
         if mirror.is_some_and(|(_, rolled_up)| !rolled_up) {
             facts.moved = None;
         }
@@ -162,7 +162,7 @@ proptest! {
                 book.note(key.clone(), progress);
             }
             for duty in plan(&view, &book, now) {
-                // ballots have states of their own: while some wait there is something to be done
+                // Ballots have their own states, so their duties are planned again while any are waiting.
                 let waits = progress != Progress::Running && ballots.contains(&duty.kind());
                 prop_assert!(waits || !keys.contains(&duty.key("test-1")), "{:?} is {:?}", duty, progress);
             }
@@ -177,7 +177,7 @@ proptest! {
             let Some(mirror) = &proposal.mirror else { continue };
             let ripe = assess(proposal, chain).ripe;
             let expected = ripe && !mirror.rolled_up && proposal.facts.ended.is_none() && group.own_account;
-            // ballots that can still be cast go first, and take the roll-up with them
+            // Ballots that can still be cast go first, in a batch that includes the roll-up.
             let carried = duties.iter().any(|duty| matches!(duty,
                 Duty::CarryBallots { proposal: id, .. } if *id == proposal.proposal));
             let planned = duties.iter().any(|duty| matches!(duty,

@@ -1,4 +1,4 @@
-//! State and time to duties.
+//! The duties that are planned for each state and time.
 
 use folkmoot_plan::{Duty, DutyTracker, Now, Progress, Proposal, URGENT_BEFORE, URGENT_WAIT, plan};
 use folkmoot_rules::Choice::{Abstain, Block, No, Yes};
@@ -113,7 +113,7 @@ fn group_seats_are_asked_in_time() {
 
 #[test]
 fn seats_that_were_not_asked_in_time_are_not_waited_for() {
-    // two of three said yes; the third could still have said no before it was too late to ask it
+    // Two seats are tied. The third could break the tie, but only until it is too late to ask it.
     let halves = |rule| {
         with(cast(joint(), &[Yes, No]), |one| {
             one.rounds.rule = rule;
@@ -332,7 +332,7 @@ fn the_book_holds_back_what_is_running_done_or_waits_for_another_try() {
         plan(&view, &book, Now { chain, clock }).len()
     };
     assert_eq!(with(Progress::Running, OPENED, 0), 0);
-    // the view is of height 10
+    // The view is at height 10.
     for (height, expected) in [(11, 0), (10, 1), (9, 1)] {
         assert_eq!(with(Progress::Done { height }, OPENED, 0), expected);
         assert_eq!(with(Progress::GivenUp { height }, OPENED, 0), expected);
@@ -373,7 +373,7 @@ fn votes_come_first_and_among_them_whose_time_is_over_first() {
     assert_eq!(order, [3, 2, 4, 5]);
 }
 
-/// A proposal that three seats decide by consensus, with two days of resolving.
+/// Returns a proposal that three seats decide by consensus, with two days to resolve blocks.
 fn by_consent(choices: &[Choice]) -> Proposal {
     let tally = cast(own(), choices).rounds.tally;
     let rounds = Rounds {
@@ -399,7 +399,7 @@ fn when_all_have_answered_and_one_blocks_the_resolving_is_begun() {
     let blocked = by_consent(&[Yes, Yes, Block]);
     let followed = view(vec![group(vec![blocked.clone()])]);
     assert_eq!(kinds(&followed, OPENED + 1), ["move_on"]);
-    // at the deadline it has begun by itself, and then it is dropped
+    // From the deadline on, no transaction is needed: resolving starts by itself, and the proposal is later dropped.
     for now in [DEADLINE, DEADLINE + 2 * DAY - 1, DEADLINE + 2 * DAY] {
         assert!(kinds(&followed, now).is_empty(), "{now}");
     }
@@ -421,7 +421,8 @@ fn when_all_have_answered_and_one_blocks_the_resolving_is_begun() {
     assert_eq!(kinds(&followed, DEADLINE + 2 * DAY), ["roll_up"]);
 }
 
-/// A veto that nobody supported holds the reviewed decision until its group is told; one that was delivered does not.
+/// A failed veto holds up the decision under review until it is reported to that group. A delivered veto needs no
+/// report.
 #[test]
 fn a_failed_veto_is_reported() {
     const NOTHING: &[&str] = &[];

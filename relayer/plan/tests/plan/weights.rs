@@ -1,11 +1,12 @@
-//! When group seats are weighed.
+//! When the weight of a group's seat is refreshed.
 
 use folkmoot_plan::{Announced, Group, GroupSeat};
 use folkmoot_rules::SeatId;
 
 use super::fixtures::*;
 
-/// A seat that weighs so much, with a rise announced or not, of a group that has so many core seats.
+/// Returns whether a refresh is planned for a seat of `weight`, whose group has `members` core seats. `announced` is a
+/// pending increase: the number of members, and when it takes effect.
 fn wants(
     weight: u64,
     announced: Option<(u64, u64)>,

@@ -1,4 +1,4 @@
-//! Transactions that can't be ended.
+//! Transactions that fail to begin or commit, concurrent readers, and migrations.
 
 use std::borrow::Cow;
 
@@ -12,7 +12,7 @@ async fn store(folder: &Path) -> SqliteStore {
         .unwrap()
 }
 
-/// Makes the next COMMIT fail, as a full disk does: the change breaks a rule that is looked at only then.
+/// Makes the next COMMIT fail, as a full disk would, by violating a deferred constraint.
 async fn spoil(store: &SqliteStore) {
     for rule in [
         "CREATE TABLE parent (id INTEGER PRIMARY KEY)",

@@ -1,4 +1,4 @@
-//! What is over is forgotten by its age, and nothing else is.
+//! Pruning deletes old, finished records, and nothing else.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! The ballots handed in.
+//! Storing submitted ballots.
 
 use std::sync::Arc;
 
@@ -88,7 +88,7 @@ pub async fn told(store: Arc<dyn Store>) {
         ballots.refused(&ann.receipt, "late", 22).await,
         ballots.carried(&bob.receipt, "counted", 22).await,
         ballots.signed(&both, &tx, 22).await,
-        // it was sent, and may be in a block
+        // Bob's ballot can't be reopened, because it was sent and may be in a block.
         ballots.reopen(&bob.receipt, 22).await,
         ballots.reopen(&cem.receipt, 22).await,
     ];

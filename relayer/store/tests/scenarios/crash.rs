@@ -1,4 +1,4 @@
-//! What is left of a transaction that was not saved.
+//! A transaction that isn't saved leaves no trace.
 
 use std::sync::Arc;
 

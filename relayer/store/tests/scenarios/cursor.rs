@@ -1,4 +1,4 @@
-//! How far the chain has been read.
+//! The cursor, which records how far the chain has been read.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! The book of duties.
+//! The queue of duties.
 
 use std::sync::Arc;
 
@@ -112,7 +112,7 @@ pub async fn told(store: Arc<dyn Store>) {
     book.save().await.unwrap();
 }
 
-/// Each change of state from each state: allowed exactly where the picture at [`DutyState`] has an arrow.
+/// Tries every transition from every state. Only those in the diagram on [`DutyState`] may succeed.
 pub async fn every_forbidden_change_is_refused(store: Arc<dyn Store>) {
     use DutyState::{Done, Failed, Planned, Running};
     let changes: [(&str, &[DutyState], DutyState); 6] = [

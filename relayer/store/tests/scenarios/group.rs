@@ -1,4 +1,4 @@
-//! What was learnt about groups.
+//! The cache of groups.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Stories written against the traits alone, so that each runs on every backend.
+//! Scenarios that use only the store's traits, so that each runs on every backend. `repositories.rs` runs them.
 
 pub mod age;
 pub mod ballot;

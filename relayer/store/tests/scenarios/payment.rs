@@ -1,4 +1,4 @@
-//! The fees.
+//! The record of fees paid.
 
 use std::sync::Arc;
 
@@ -19,11 +19,11 @@ fn payment(hash: &str, kind: &str, amount: u128) -> Payment {
 }
 
 pub async fn told(store: Arc<dyn Store>) {
-    /// More than a signed number of 64 bits holds.
+    /// Too large for an `i64`.
     const LARGE: u128 = 20_000_000_000_000_000_000;
     let mut book = store.begin().await.unwrap();
     let (one, two) = (payment("A", "roll_up", LARGE), payment("B", "execute", 4));
-    // in the same transaction
+    // This payment shares a transaction with the second.
     let three = Payment {
         place: 2,
         ..payment("B", "execute", 3)

@@ -1,4 +1,5 @@
-//! Wallets of every kind that answer as real ones do, with keys made of names.
+//! Test doubles for every kind of wallet. They respond in the same format as real wallets, with keys derived from
+//! names.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
@@ -11,7 +12,7 @@ use p256::ecdsa::signature::hazmat::PrehashSigner;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-/// How a wallet signs.
+/// A wallet's signature scheme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     Eip712,
@@ -20,11 +21,10 @@ pub enum Kind {
     Passkey,
 }
 
-/// All of them.
 pub const KINDS: [Kind; 4] = [Kind::Eip712, Kind::Eip191, Kind::Adr036, Kind::Passkey];
 
 impl Kind {
-    /// As the command line has it.
+    /// Returns the name that the command line uses.
     pub fn name(self) -> &'static str {
         match self {
             Self::Eip712 => "eip712",
@@ -35,7 +35,7 @@ impl Kind {
     }
 }
 
-/// A wallet.
+/// A fake wallet. The same kind and name always give the same key.
 pub struct Double {
     pub kind: Kind,
     seed: [u8; 32],
@@ -70,7 +70,8 @@ impl Double {
         }
     }
 
-    /// What it answers when it is asked to sign this typed data or this text.
+    /// Returns the wallet's response to a signing request. An EIP-712 wallet signs `digest`, and the others sign
+    /// `text`.
     pub async fn answers(&self, digest: &[u8; 32], text: &str) -> Value {
         let signed = |digest: &[u8; 32]| self.ethereum().sign_digest(digest).unwrap();
         match self.kind {
@@ -99,7 +100,7 @@ impl Double {
         authenticator.extend([5, 0, 0, 0, 1]);
         let hash = Sha256::digest(&client_data);
         let digest = Sha256::digest([authenticator.as_slice(), &hash].concat());
-        // high or low, as it comes
+        // As with a real passkey, `s` may be high or low.
         let signature: p256::ecdsa::Signature = self.passkey().sign_prehash(&digest).unwrap();
         let encoded = |bytes: &[u8]| URL_SAFE_NO_PAD.encode(bytes);
         json!({ "type": "public-key", "response": {

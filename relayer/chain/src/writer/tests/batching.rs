@@ -1,9 +1,9 @@
-//! Jobs that go together.
+//! Batching several jobs into one transaction.
 
 use super::*;
 use crate::coin;
 
-/// Jobs that are brought at once, each with an amount of its own; together they may take this much gas.
+/// Submits `jobs` transfers concurrently, each with a different amount.
 async fn bring(suite: &Suite, jobs: u128) -> Vec<Result<Included, WriteError>> {
     let address = suite.writer.address();
     let writes = (0..jobs).map(|amount| {
@@ -19,14 +19,14 @@ fn joining(gas: u64) -> Suite {
 
 #[tokio::test]
 async fn jobs_that_wait_for_each_other_go_together_as_far_as_gas_allows() {
-    // 150,002 a job
+    // Each job needs 150,002 gas.
     let suite = joining(15 * 150_002);
     let answers = bring(&suite, 20).await;
     let answers: Vec<Included> = answers.into_iter().map(Result::unwrap).collect();
     suite.blocks_hold(&[&answers[0], &answers[15]]);
     for (job, answer) in answers.iter().enumerate() {
         let place = job % 15;
-        // each has what came of its own messages, and what is the transaction's
+        // Each job gets the events of its own messages, plus those of the whole transaction.
         assert_eq!(
             answer.attribute("done", "msg_index"),
             Some(&*place.to_string())
@@ -48,7 +48,7 @@ async fn one_that_can_not_be_done_spoils_no_other() {
     let good: Vec<Included> = answers.into_iter().map(Result::unwrap).collect();
     assert!(good.iter().all(|one| one.hash == good[0].hash));
     suite.blocks_hold(&[&good[0]]);
-    // all together, the others together, and it alone
+    // One simulation for the full batch, one for the good jobs, and one for the bad job.
     assert_eq!(suite.node.simulations(), 3);
 }
 
@@ -63,7 +63,7 @@ async fn what_fails_in_a_block_is_tried_without_the_one_that_it_failed_by() {
         suite.node.included()[1..],
         [answers[0].hash, answers[2].hash]
     );
-    // where nobody says by whom, each half goes by itself
+    // If the error names no message, the batch is split in half.
     suite.node.fail_next_in_block(11, "out of gas");
     let answers = bring(&suite, 5).await;
     let answers: Vec<Included> = answers.into_iter().map(Result::unwrap).collect();
@@ -92,7 +92,7 @@ async fn who_does_not_let_it_leave_keeps_nobody_else() {
     let refused = WriteError::Unannounced("the book is closed".to_owned());
     assert_eq!((two, one.hash), (Err(refused), three.hash));
     suite.blocks_hold(&[&one]);
-    // the fee is shared, and each knows where its messages are
+    // The jobs share the fee, and each knows the position of its messages.
     let seen = open.seen.lock().unwrap().clone();
     let last: Vec<_> = seen
         .iter()

@@ -16,7 +16,7 @@ const TEMPLATE: &str = include_str!("template.json");
 const OTHER: &str = "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3";
 /// The address of the governance module, which can receive coins.
 const GOV: &str = "wasm10d07y265gmmuvt4z0w9aw880jnsr700js7zslc";
-/// Nothing connects to it.
+/// A placeholder address that nothing connects to.
 const RPC: &str = "http://127.0.0.1:0";
 
 fn key(byte: u8) -> String {

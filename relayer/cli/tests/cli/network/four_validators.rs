@@ -36,7 +36,7 @@ fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
     drop(site);
 
     let mut network = export(&home);
-    // Two of four validators make no block, and the relayer must not take that for a rollback.
+    // Two of four validators can't produce blocks, and the relayer must not mistake that for a rollback.
     (0..2).for_each(|node| network.restart(node).unwrap());
     let (relay, started) = Daemon::start(home.command(&["relay", "--json"]));
     assert_eq!(started["pages"], PUBLIC_URL);
@@ -50,7 +50,7 @@ fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
     let mut pia = Member::visit(url, Kind::Passkey, "Pia");
     venture.has_its_past(&mut pia);
     assert_eq!(venture.picnic_timeline(&mut pia), timeline);
-    // Each validator has a quarter of the power, so the other three go on.
+    // Each validator has a quarter of the voting power, so the other three continue.
     network.kill(0).unwrap();
     venture.finish_the_vote(&home, &network, &mut pia);
     network.restart(0).unwrap();
@@ -147,7 +147,8 @@ impl Venture {
         timeline.to_owned()
     }
 
-    /// Checks what only the site's databases know: the network has none of these blocks.
+    /// Checks the history from before the move. Only the site's databases have it, since the network has none of those
+    /// blocks.
     fn has_its_past(&self, pia: &mut Member) {
         let Self { swim, hikers, .. } = self;
         pia.sign_out();

@@ -11,7 +11,7 @@ use tokio::runtime::Runtime;
 
 use crate::cli::program::{Daemon, Said, program};
 
-/// Polls until there is a value. The limit only ends a test that has failed.
+/// Polls until `look` returns a value. Panics after a generous timeout.
 pub fn eventually<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     let started = Instant::now();
     loop {
@@ -158,7 +158,7 @@ impl Site {
         Some(answer)
     }
 
-    /// Signs a yes.
+    /// Signs a ballot that votes yes.
     pub fn sign(&self, group: &str, proposal: u64, voter: &Voter) -> Option<Value> {
         let path = format!("/api/v1/groups/{group}/proposals/{proposal}/ballot-form");
         let form = self.post(&path, &json!({"wallet": voter.address(), "choice": "yes"}))?;

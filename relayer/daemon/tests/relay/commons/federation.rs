@@ -1,4 +1,4 @@
-//! Servers that are cut off, forget, and lie. They talk by HTTPS.
+//! Federation over HTTPS between servers that are partitioned, lose data or lie.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use crate::relay::people::account;
 use crate::relay::world::GENESIS;
 
 impl Valley {
-    /// Each side works while it reaches none of the other.
+    /// Disconnects every server outside `side`, and lets those inside it settle.
     async fn apart(&self, side: &[usize]) {
         for (nth, server) in self.servers.iter().enumerate() {
             server.line.send_replace(None);
@@ -23,7 +23,7 @@ impl Valley {
         self.settle_among(side).await;
     }
 
-    /// Its operator changes its database.
+    /// Runs SQL directly on a server's database, as a dishonest operator could.
     pub async fn tamper(&self, server: usize, statements: &str) {
         let unlock = match self.servers[server].config.postgres {
             Some(_) => "DROP TRIGGER IF EXISTS log_stays ON log",
@@ -37,7 +37,7 @@ impl Valley {
         .unwrap();
     }
 
-    /// Appends to its log, with the right hash.
+    /// Appends an event directly to a server's log, with a valid hash.
     async fn forge(&self, server: usize, event: &Event) {
         self.forge_as(server, event, serde_json::to_string(event).unwrap())
             .await;
@@ -96,7 +96,7 @@ async fn five_servers_heal_a_partition_with_nothing_lost_and_each_difference_nam
     );
     valley.adopt(0, across).await;
     valley.adopt(4, across).await;
-    // on the other side the farm goes back to its backup, and gives the same hour away again
+    // Across the partition, the farm restores its backup and books the same hour again.
     valley.stop(2).await;
     valley.tamper(2, &format!("DELETE FROM log WHERE position > {backed_up}; DELETE FROM snapshots WHERE position > {backed_up}")).await;
     valley.start(2).await;
@@ -430,7 +430,7 @@ async fn a_sealed_booking_is_not_held_back_until_it_costs_more() {
             .await
             .starts_with("the terms of Van have changed")
     );
-    // an honest member learns of the new price by the refusal
+    // An honest member's first attempt is rejected as stale, and the second uses the new price.
     assert_eq!(valley.book(0, van, 1).await.unwrap_err().rule, Rule::Stale);
     valley.book(0, van, 1).await.unwrap();
     let late = sealed(2).await;
@@ -442,7 +442,7 @@ async fn a_sealed_booking_is_not_held_back_until_it_costs_more() {
             .starts_with("the command was good until")
     );
 
-    // the owner's server can't drop the caveats, and is noticed if it ignores them
+    // The owner's server can't remove the caveats, and other servers notice if it ignores them.
     let unsealed = Command {
         seal: None,
         ..cheap.clone()

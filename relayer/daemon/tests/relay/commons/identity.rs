@@ -1,4 +1,4 @@
-//! Who is let in, and what stays of them.
+//! Signing in, roles, and the personal data that the server keeps.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -291,7 +291,7 @@ async fn a_members_key_is_encrypted_with_the_groups_account_and_follows_a_new_on
     let hand = valley.caller(0, "bakery's hand");
     valley.hub(0).enrol(&hand, "2", &personal).await.unwrap();
     valley.stop(0).await;
-    // who signs for the bakery, who did before, whose the key is afterwards, and whether the profile is read
+    // Columns: current signer, former signer, the key's owner afterwards, and whether the profile is readable.
     for (now, former, by, is_read) in [
         ("new", None, "bakery's relayer", false),
         ("new", Some("bakery's relayer"), "new", true),
@@ -312,7 +312,7 @@ async fn a_members_key_is_encrypted_with_the_groups_account_and_follows_a_new_on
         let hub = &relay.commons().unwrap().hub;
         hub.settle().await.unwrap();
         assert_eq!(hub.personal(&hand, id).await.unwrap() == personal, is_read);
-        // a key that can't be read is not replaced
+        // An unreadable key is not replaced.
         assert_eq!(hub.enrol(&hand, "2", &personal).await.is_ok(), is_read);
         let kept = format!(
             "member_keys WHERE id = '{id}' AND secret LIKE '{} %'",
@@ -357,7 +357,7 @@ async fn the_next_holder_of_a_seat_gets_neither_profile_nor_roles_of_the_last() 
     let nina = valley.caller(0, "nina");
     assert_eq!(hub.personal(&nina, id).await.unwrap(), Personal::default());
     assert!(!valley.caller(0, "nina").roles.contains(&Role::Coordinator));
-    // and only once, even by a process that has not seen the first time
+    // The profile is erased only once, even by a process that didn't see the first erasure.
     hub.enrol(&nina, "3", &profile("nina@bakery.example"))
         .await
         .unwrap();
@@ -389,7 +389,7 @@ async fn a_refresh_token_that_is_used_twice_is_in_the_audit() {
             is_good
         );
     }
-    // anybody can make a wallet, and so is not kept
+    // Anyone can create a wallet, so a stranger's refusal is not recorded.
     let stranger = valley.grant("stranger", None).await;
     assert!(hub.grant(stranger).await.is_err());
     let kept = hub.refusals(&valley.caller(0, "auditor")).await.unwrap();

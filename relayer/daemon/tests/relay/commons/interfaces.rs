@@ -281,7 +281,8 @@ async fn grpc_appends_streams_and_tallies_by_tls_with_health_and_reflection() {
     assert!(format!("{listed:?}").contains("icn.Governance"));
 }
 
-/// Plays an exchange while the broker is away or not to be trusted, and holds the topics against the log once it is back.
+/// Completes an exchange while the broker is unreachable or untrusted. Then connects, and compares the topics with the
+/// log.
 async fn published(broker: &str, read: impl AsyncFn(&str) -> Vec<Value>) {
     let (port, _leads_nowhere) = super::valley::line().await;
     let mut valley = Valley::of(2, 1, |_| {}).await;

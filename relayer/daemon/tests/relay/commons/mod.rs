@@ -1,4 +1,6 @@
-//! The commons, on a real chain behind real sockets. In SQLite, or in the PostgreSQL that `scripts/commons-tests` names.
+//! The commons server, on the embedded chain and over real sockets. The harness is in `valley.rs`.
+//!
+//! The tests use SQLite by default, and PostgreSQL when run by `scripts/commons-tests`.
 
 mod downloads;
 mod federation;

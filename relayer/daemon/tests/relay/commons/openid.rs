@@ -77,7 +77,7 @@ pub async fn provider() -> String {
 pub async fn valley_with(issuer: &str) -> Valley {
     Valley::of(2, 1, |config| {
         config.commons.as_mut().unwrap().provider = Some(Provider {
-            // The configuration has always dropped the slash.
+            // The configuration drops a trailing slash.
             issuer: issuer.trim_end_matches('/').to_owned(),
             audience: "folkmoot".to_owned(),
         });

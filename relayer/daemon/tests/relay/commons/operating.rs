@@ -1,4 +1,4 @@
-//! Registration, limits and what an operator watches.
+//! Registration, limits and monitoring.
 
 use reqwest::Method;
 use serde_json::{Value, json};

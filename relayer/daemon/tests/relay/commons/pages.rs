@@ -1,4 +1,4 @@
-//! The pages, without a browser.
+//! The commons' web pages, without a real browser.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::ExecuteMsg;
@@ -65,7 +65,7 @@ async fn each_link_of_the_commons_leads_to_a_page_and_an_admin_gives_a_role_ther
         .send("resource_registered", &bus)
         .await
         .says(200, "Bus");
-    // the calendar leaves out the hour that is booked
+    // The calendar omits the booked hour.
     hand.says(200, &hour(9).start.format(">00:00–%R<").to_string())
         .says(200, &hour(9).end.format(">%R–24:00<").to_string());
     let pages = hand.crawl("/commons").await;

@@ -1,4 +1,4 @@
-//! Only the right decision of each cooperative counts.
+//! Proofs of approval: only a matching decision by each cooperative counts.
 
 use folkmoot_commons::Rule;
 use folkmoot_commons::wire::{Accepted, Reservation};
@@ -59,7 +59,7 @@ async fn an_exchange_takes_the_exact_decision_of_each_and_the_exact_payment() {
         valley.settle().await;
         assert_eq!(valley.status(0, id), status);
     }
-    // the wrong amount is on record too
+    // The payment of the wrong amount is recorded as a dispute.
     assert_eq!(valley.disputes(0).len(), 1);
 }
 
@@ -135,7 +135,7 @@ async fn the_network_binds_only_the_parties_that_it_asked() {
         valley.exchange(0, 1).await,
         valley.exchange(0, 1).await,
     );
-    // what has failed can be put to the vote again
+    // A failed motion can be put to the vote again.
     for (number, id, parties, votes, statuses) in [
         (
             1,

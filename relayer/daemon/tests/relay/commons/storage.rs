@@ -1,4 +1,4 @@
-//! What the databases hold, and hold to.
+//! The contents of the databases, and the guarantees that they enforce.
 
 use folkmoot_commons::wire::{Request, Reservation, Series};
 use folkmoot_commons::{Kind, Rule};
@@ -283,7 +283,7 @@ async fn no_role_reads_the_rows_of_another_cooperative() {
     )
     .await
     .unwrap();
-    // cooperatives, proposals and votes are for all to read
+    // Cooperatives, proposals and votes are public, so they aren't listed here.
     let all =
         "log snapshots member_keys identities refusals members economic_events shared_resources";
     let grants = [
@@ -372,7 +372,7 @@ async fn no_command_fails_for_a_connection_that_was_ended_in_a_pause() {
     let others = "pg_stat_activity WHERE datname = current_database() AND usename = current_user AND pid <> pg_backend_pid()";
     for name in ["Van", "Oven", "Press"] {
         valley.offer(1, name, "open").await;
-        // longer than the writer takes its last connection for alive
+        // Wait until the writer no longer assumes that its last connection is alive.
         tokio::time::sleep(std::time::Duration::from_millis(100)).await;
         let ending = format!("SELECT pg_terminate_backend(pid, 10000) FROM {others}");
         assert!(run(&mut valley.database(0).await, &ending).await.unwrap() > 0);
@@ -432,7 +432,7 @@ async fn a_batch_that_is_decided_while_the_last_is_stored_sees_all_of_it() {
     let valley = Valley::of(2, 1, |_| {}).await;
     let (van, hub) = (valley.offer(1, "Van", "open").await, valley.hub(0));
     let (baker, mut db) = (valley.caller(0, "bakery"), valley.database(0).await);
-    // a key that has come before makes the writer ask the database, which shows how far it is
+    // A repeated idempotency key makes the writer query the database, which lets the test track its progress.
     hub.submit(&baker, "old", need("Rain")).await.unwrap();
     let submit = async |key: &str, nth| {
         let keys = (0..300).map(|one| format!("{key} {one}"));
@@ -448,7 +448,7 @@ async fn a_batch_that_is_decided_while_the_last_is_stored_sees_all_of_it() {
         Some(_) => "BEGIN; LOCK log IN SHARE MODE",
         None => "BEGIN IMMEDIATE",
     };
-    // the same keys again, and other keys for the same hour
+    // Try the same keys twice, and then different keys for the same hour.
     for (nth, first, second) in [(0, "a", "a"), (1, "b", "c")] {
         let (before, uses) = (hub.position(), hub.metrics.database_uses.get());
         let asked = async |times| {
@@ -456,7 +456,7 @@ async fn a_batch_that_is_decided_while_the_last_is_stored_sees_all_of_it() {
                 tokio::task::yield_now().await;
             }
         };
-        // the lock keeps the first from being stored: the database is asked for its keys, to store it, and for the second's keys
+        // The lock stalls the first batch. The three uses are its key lookup, its write and the second's key lookup.
         run(&mut db, lock).await.unwrap();
         let (one, other, ()) = tokio::join!(
             submit(first, nth),

@@ -1,4 +1,4 @@
-//! The tables of the ICN document, as a report in SQL reads them.
+//! The ICN reporting tables, as an SQL report reads them.
 
 use folkmoot_commons::Event;
 use serde_json::{Value, json};

@@ -18,7 +18,7 @@ use tokio::sync::watch;
 
 use super::valley::{Valley, request};
 
-/// A server for one test: all tests' chains have the same event ids, which a shared server would take for repeats.
+/// A NATS server for one test. All tests produce the same event ids, so a shared server would drop them as duplicates.
 struct Nats {
     process: Child,
     address: String,
@@ -46,7 +46,7 @@ impl Nats {
         }
     }
 
-    /// The number of different events that it has.
+    /// Returns the number of distinct events in the stream.
     async fn events(&self) -> u64 {
         let client = async_nats::connect(&self.address).await.unwrap();
         let stream = async_nats::jetstream::new(client).get_stream("ICN").await;
@@ -118,7 +118,7 @@ async fn no_event_is_skipped_while_the_networks_group_is_still_being_read() {
     assert_eq!(starting.metrics.topic_lag.get(), 0);
 }
 
-/// A proxy that closes each connection once the client has sent so many bytes. Returns its address.
+/// Starts a proxy that closes each connection once the client has sent `bytes` bytes. Returns its address.
 async fn failing_after(bytes: u64, server: String) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap().to_string();

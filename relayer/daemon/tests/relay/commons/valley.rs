@@ -1,4 +1,8 @@
-//! Cooperatives of a steward and a hand each, on one server or on one each.
+//! The harness for commons tests: registered cooperatives, on one server or several.
+//!
+//! Each cooperative has a steward and a contributor, called its hand. Methods identify a cooperative by its index in
+//! `NAMES`. Start with `Valley::shared`, send commands with `record`, approve motions with `adopt`, and call `settle`
+//! before checking the result.
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -23,7 +27,7 @@ use tokio::sync::watch;
 use crate::relay::people::{account, charter, ethereum, member, signer};
 use crate::relay::world::{DENOM, GENESIS, World};
 
-/// The cooperatives, and their stewards. A hand is called `bakery's hand`.
+/// The names of the cooperatives, and also of their stewards. The bakery's contributor is `bakery's hand`.
 pub const NAMES: [&str; 5] = ["bakery", "couriers", "farm", "grocery", "workshop"];
 
 pub struct Valley {
@@ -39,7 +43,7 @@ pub struct Valley {
 pub struct Server {
     pub config: Config,
     pub relay: Option<Relay>,
-    /// Where its public address leads. A change cuts all connections.
+    /// The target of the proxy at the server's public address. Changing it closes all connections.
     pub line: watch::Sender<Option<SocketAddr>>,
 }
 
@@ -81,7 +85,7 @@ async fn new_database() -> Option<Secret> {
     )))
 }
 
-/// A port that leads wherever it is told.
+/// Starts a TCP proxy with no target. Returns its port, and a sender that sets the target.
 pub async fn line() -> (u16, watch::Sender<Option<SocketAddr>>) {
     let (listener, (line, leads)) = (
         TcpListener::bind("127.0.0.1:0").await.unwrap(),
@@ -111,7 +115,7 @@ pub fn request(name: &str, about: Option<Uuid>, data: Value) -> Request {
         .unwrap()
 }
 
-/// An hour of next week.
+/// Returns the hour that starts one week and `nth` hours after genesis.
 pub fn hour(nth: i64) -> Period {
     let start =
         DateTime::from_timestamp(GENESIS.cast_signed(), 0).unwrap() + TimeDelta::hours(168 + nth);
@@ -138,7 +142,7 @@ pub async fn sign(name: &str, text: &str) -> Value {
 }
 
 impl Valley {
-    /// Three cooperatives on one server.
+    /// Starts three cooperatives on one server.
     pub async fn shared() -> Self {
         Self::of(3, 1, |_| {}).await
     }
@@ -282,7 +286,7 @@ impl Valley {
         }
     }
 
-    /// Names and addresses of a server's groups.
+    /// Returns the names and addresses of the groups that a server hosts.
     fn served_by(&self, server: usize) -> Vec<(&'static str, &str)> {
         let all = NAMES
             .into_iter()
@@ -299,7 +303,7 @@ impl Valley {
         self.mend(nth);
     }
 
-    /// Another process of the first server: another book of work, and the same commons beside it.
+    /// Starts a second instance of the first server. It has its own relayer database, but shares the commons database.
     pub async fn twin(&self) -> Relay {
         let mut config = self.servers[0].config.clone();
         config.database.set_extension("second");
@@ -320,7 +324,7 @@ impl Valley {
             .unwrap();
     }
 
-    /// Lets a server be reached.
+    /// Makes a server reachable at its public address.
     pub fn mend(&self, nth: usize) {
         self.servers[nth].line.send_replace(
             self.relay(nth)
@@ -344,7 +348,7 @@ impl Valley {
         &self.relay(cooperative).commons().unwrap().hub
     }
 
-    /// As its owner.
+    /// Connects to a server's commons database as its owner.
     pub async fn database(&self, server: usize) -> AnyConnection {
         let config = &self.servers[server].config;
         let Some(Secret(url)) = &config.postgres else {
@@ -359,7 +363,7 @@ impl Valley {
         db
     }
 
-    /// All servers work until none learns anything more.
+    /// Runs all servers until none receives any new events.
     pub async fn settle(&self) {
         self.settle_among(&Vec::from_iter(0..self.servers.len()))
             .await;
@@ -384,7 +388,7 @@ impl Valley {
             for nth in servers {
                 self.hub(*nth).settle().await.unwrap();
             }
-            // twice: a connection that was just cut may fail once more
+            // Wait for two quiet rounds, since a connection that was just closed may fail once more.
             quiet = if events() == before { quiet + 1 } else { 0 };
             if quiet == 2 {
                 return;
@@ -407,7 +411,7 @@ impl Valley {
             .unwrap()
     }
 
-    /// Of the first server.
+    /// Returns a client for the first server that isn't signed in.
     pub fn stranger(&self) -> Client {
         Client::new(self.http.clone(), &self.hub(0).settings.origin)
     }
@@ -434,7 +438,7 @@ impl Valley {
         self.stranger().with_token(&self.token(name).await)
     }
 
-    /// By a cooperative's steward, on its server.
+    /// Submits a command as the steward of cooperative `by`, on its own server. Returns the aggregate's id.
     pub async fn record(
         &self,
         by: usize,
@@ -474,7 +478,7 @@ impl Valley {
         .await
     }
 
-    /// Of a new resource, for 30.00 EUR.
+    /// Registers a new resource for `giver`, and has `taker` propose an exchange of it for 30.00 EUR.
     pub async fn exchange(&self, taker: usize, giver: usize) -> Uuid {
         let resource = self.offer(giver, "Press", "by_exchange").await;
         self.hub(taker).settle().await.unwrap();
@@ -548,7 +552,7 @@ impl Valley {
         let proposal =
             folkmoot_rules::ProposalId(self.world.contract(group).group().await.unwrap().proposals);
         self.world.vote(name, group, proposal, Choice::Yes).await;
-        // a relayer may be faster
+        // A relayer may have executed the proposal already.
         drop(
             self.world
                 .call(name, group, &ExecuteMsg::Execute { proposal })

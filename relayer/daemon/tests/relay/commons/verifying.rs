@@ -1,4 +1,4 @@
-//! What `folkmoot journal verify` finds in a database that somebody has had their hands in.
+//! How `folkmoot journal verify` detects tampering with a database.
 
 use folkmoot_group::action::Action;
 use folkmoot_hub::{Checkpoint, VerifyError, verify};
@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::valley::{Valley, run};
 
-/// In place of the server's checkpoints.
+/// Replaces the server's checkpoints with this one.
 async fn keep(valley: &Valley, checkpoint: Checkpoint) {
     let body = json!([checkpoint]);
     let change = format!("UPDATE bookmarks SET body = '{body}' WHERE id = 'checkpoints'");

@@ -1,4 +1,4 @@
-//! Forms that write the charter of a group that has a house.
+//! Forms that amend the charter of a group that has an oversight group.
 
 use folkmoot_group::action::{Action, ActionKind, Bill};
 use folkmoot_group::charter::{CharterSpec, Covers, Refer, Round, Stage};
@@ -20,7 +20,7 @@ async fn decide(world: &World, group: &str, action: Action) {
         .unwrap();
 }
 
-/// A group whose first procedure goes to a house, and that house.
+/// Returns a club whose first procedure includes a review, and the address of its oversight group.
 async fn with_house(mut next: CharterSpec, mode: ReviewMode) -> (Club, String) {
     let mut club = Club::open().await;
     let (world, response_time) = (&club.world, Seconds::days(7));
@@ -68,7 +68,7 @@ async fn with_house(mut next: CharterSpec, mode: ReviewMode) -> (Club, String) {
     (club, house)
 }
 
-/// How the house would look at payments and at statements under the charter that a form proposes to the contract.
+/// Proposes a charter through a form. Returns that charter's review modes for payments and for statements.
 async fn proposed(club: &Club, kind: &str, field: (&str, &str)) -> [Option<ReviewMode>; 2] {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at(&format!("propose/{kind}")))

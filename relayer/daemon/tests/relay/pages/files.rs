@@ -53,7 +53,7 @@ async fn a_file_is_only_a_download_for_members_and_leaves_the_disk_when_its_auth
         .await
         .says(403, "no seat");
 
-    // who has left reads their own files, and no others
+    // Former members can read their own files, but nobody else's.
     fay.attach("mine.txt", "Fay's own")
         .await
         .says(200, "/files/2");

@@ -1,4 +1,4 @@
-//! Founding by the pages, and what a founder can't do to others.
+//! Creating groups in the web app, and the limits that protect other people from a founder.
 
 use super::{Browser, Club, DAY, between, ethereum};
 

@@ -1,4 +1,4 @@
-//! What members write off the chain is shown as text, or refused with its reason.
+//! Off-chain text from members is either escaped or rejected with a reason.
 
 use super::Club;
 use crate::relay::browser::Browser;
@@ -14,7 +14,7 @@ async fn talk_forges_nothing_whatever_is_typed() {
         ("when", "2026-02-01T19:30"),
         ("link", "https://meet.example.org/x"),
     ];
-    // page, form, field, whether that takes several lines, and the form's other fields
+    // Each case has a page, a form, a field, whether the field is multi-line, and the form's other fields.
     for (page, form, field, has_lines, others) in [
         ("talk", "round", "question", false, &[][..]),
         ("talk/1", "post", "words", true, &[]),
@@ -29,7 +29,7 @@ async fn talk_forges_nothing_whatever_is_typed() {
         ),
     ] {
         let lines = if has_lines { "\nAnn (1): yes" } else { "" };
-        // a proposal's thread takes files, so there it is the field that is too long, not the request
+        // A proposal's thread accepts uploads, so there the field exceeds its limit before the request does.
         let too_long = if page.ends_with("/talk") { 422 } else { 413 };
         for (text, status) in [
             ("x".repeat(100_000), too_long),

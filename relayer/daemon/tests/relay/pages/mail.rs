@@ -45,7 +45,7 @@ async fn mail_is_mime_and_the_greeting_names_a_domain() {
     let mail = club.subscribe("Eve", "eve@example.org").await;
     assert!(mail.contains("\nMIME-Version: 1.0\n"), "{mail}");
     assert!(mail.contains("\nContent-Type: text/plain; charset=utf-8\n"));
-    // the site has no public name here, so the sender's domain is used
+    // The site has no public name here, so the sender's domain is used.
     assert_eq!(club.mailbox.new_commands("EHLO"), ["EHLO example.org"]);
 }
 
@@ -133,7 +133,7 @@ async fn a_page_that_waits_for_the_mail_server_keeps_no_api_request_waiting() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.sign_in("/notifications").await;
     club.mailbox.is_slow.store(true, Ordering::SeqCst);
-    // the mail is accepted only after the probe has been answered
+    // The server accepts the mail only after the probe has been answered.
     let probe = async {
         while club.mailbox.new_mail().is_empty() {
             tokio::time::sleep(Duration::from_millis(5)).await;

@@ -1,4 +1,4 @@
-//! What is checked and said when a member connects a wallet or creates a passkey.
+//! The checks and messages when a member connects a wallet or creates a passkey.
 
 use folkmoot_rules::wallet_formats::eip191_digest;
 
@@ -14,7 +14,7 @@ async fn an_account_whose_test_signature_does_not_match_is_not_connected() {
     let text = between(&visitor.html, "testText&#34;:&#34;", "&#34;");
     let signature = ethereum("Fay").sign_digest(&eip191_digest(text));
     let signature = hex::encode(signature.unwrap());
-    // a smart account answers with the signature of its owner
+    // A smart account responds with its owner's signature.
     for (account, status, connected) in [("Fay's safe", 403, "Eve"), ("Fay", 200, "Fay")] {
         let address = ethereum(account).address();
         let fields = [("wallet", &*address), ("test-signature", &signature)];

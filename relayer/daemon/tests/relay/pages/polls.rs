@@ -52,7 +52,7 @@ async fn a_poll_takes_one_answer_a_seat_until_it_closes_and_says_a_tie() {
     answers(&mut eve, &poll, "0")
         .await
         .says(200, "has answered “Lake”");
-    // the two wallets of the board
+    // Both wallets belong to the board's seat, so they count as one answer.
     answers(&mut bea, &poll, "0").await;
     answers(&mut ben, &poll, "2").await.says(200, "2 of 4");
     answers(&mut stranger, &poll, "0")

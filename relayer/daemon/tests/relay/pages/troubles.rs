@@ -1,4 +1,4 @@
-//! What the pages say and do when something around them fails.
+//! How the web app behaves when something that it depends on fails.
 
 use std::sync::atomic::Ordering;
 

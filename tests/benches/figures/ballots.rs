@@ -1,4 +1,4 @@
-//! Signed ballots taken in and carried a second, and how soon a decided mirror's vote is above.
+//! Measures how many signed ballots the relayer accepts and submits per second.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -18,11 +18,11 @@ use tokio::task::JoinSet;
 use crate::common::{Failure, config, digits, found, say, varied_ballots};
 
 const VOTERS: usize = 2_000;
-/// More than go into one transaction, or one block.
+/// More ballots than fit in one transaction or one block.
 const MANY: usize = 5_000;
 const CONNECTIONS: usize = 32;
 
-/// How fast ballots are taken in and carried where blocks don't keep them waiting.
+/// Measures ballot throughput with blocks so frequent that they aren't the bottleneck.
 pub async fn measure() -> Result<(), Failure> {
     let folder = tempfile::tempdir()?;
     let voters = Voters::found(folder.path(), VOTERS).await?;
@@ -37,7 +37,7 @@ pub async fn measure() -> Result<(), Failure> {
     Ok(())
 }
 
-/// In how many blocks many ballots are carried on a usual chain.
+/// Measures how many blocks a large vote takes on a chain with a typical block interval.
 pub async fn measure_many() -> Result<(), Failure> {
     let folder = tempfile::tempdir()?;
     let voters = Voters::found(folder.path(), MANY).await?;
@@ -49,7 +49,7 @@ pub async fn measure_many() -> Result<(), Failure> {
     Ok(())
 }
 
-/// Voters with Ethereum wallets in one group, whose chain has stopped.
+/// A group of voters with Ethereum wallets, saved on a stopped chain.
 struct Voters {
     setup: folkmoot_localnet::Config,
     carrier: LocalSigner,
@@ -83,8 +83,7 @@ impl Voters {
         })
     }
 
-    /// All vote while there is a block each so often. Gives the time until all were answered, that until all were counted,
-    /// and the blocks between the two.
+    /// Restarts the chain with this block interval, and has everyone vote. Returns the measurements from [`carry`].
     async fn vote(
         self,
         folder: &Path,
@@ -124,7 +123,7 @@ async fn start(
     Ok(relay::start(&config, signers, Arc::new(SystemClock)).await?)
 }
 
-/// Each voter's ballot on a proposal.
+/// Signs a ballot for each voter.
 pub async fn sign(
     client: &Client,
     group: &str,
@@ -136,8 +135,8 @@ pub async fn sign(
     varied_ballots(client, group, &view, voters)
 }
 
-/// Hands ballots to the relayer with this address. Gives the time until all were answered, that until the contract had
-/// counted them all, and the blocks between the two.
+/// Posts ballots to the relayer at `api`. Returns the time until all were accepted, the time until the contract had
+/// counted them all, and the number of blocks in between.
 pub async fn carry(
     api: &str,
     client: &Client,

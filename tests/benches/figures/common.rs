@@ -1,4 +1,4 @@
-//! What the figures share: keys, transactions, ballots, a large group with an open proposal.
+//! Helpers that the benchmarks share: keys, transactions, ballots, and a large group with an open proposal.
 
 use std::time::Duration;
 
@@ -24,7 +24,7 @@ pub fn say(line: &str) {
     println!("{line}");
 }
 
-/// A chain that makes ten blocks a second, on which these accounts hold coins.
+/// Configures a chain that produces ten blocks a second and funds `addresses`.
 pub fn config(addresses: &[String]) -> Config {
     Config {
         block: BlockMode::Interval(Duration::from_millis(100)),
@@ -37,7 +37,7 @@ pub fn config(addresses: &[String]) -> Config {
     }
 }
 
-/// A key of its own for each number, always the same.
+/// A deterministic private key for each index, in hex.
 pub fn digits(index: usize) -> String {
     format!("{:064x}", index + 1)
 }
@@ -57,7 +57,7 @@ fn charter() -> CharterSpec {
     charter
 }
 
-/// Founds a group of all voters in several messages and opens a proposal with a text.
+/// Creates a group with a seat for each wallet, and opens a proposal with a long text. Returns the group's address.
 pub async fn found(
     chain: &Handle,
     client: &Client,
@@ -105,7 +105,6 @@ pub async fn found(
     Ok(group)
 }
 
-/// A person with this wallet.
 pub fn seat(wallet: &Wallet) -> SeatSpec {
     SeatSpec {
         name: wallet.to_string(),
@@ -115,7 +114,7 @@ pub fn seat(wallet: &Wallet) -> SeatSpec {
     }
 }
 
-/// A yes that anybody may carry.
+/// Signs a yes ballot.
 pub fn yes(
     client: &Client,
     group: &str,
@@ -188,7 +187,7 @@ pub fn ballot(
     })
 }
 
-/// Signs, sends and waits until it is in a block.
+/// Signs and sends a transaction, and waits for its inclusion.
 pub async fn send(
     client: &Client,
     signer: &LocalSigner,

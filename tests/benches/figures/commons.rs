@@ -1,4 +1,5 @@
-//! The commons behind their sockets. Clients, server and database share the machine. `TEST_POSTGRES` names an empty database.
+//! Benchmarks the commons server over gRPC and HTTP. The clients, server and database share one machine. To use
+//! PostgreSQL, point `TEST_POSTGRES` at an empty database.
 
 mod resources;
 mod search;
@@ -77,7 +78,7 @@ fn memory() -> Result<String, Failure> {
         .to_owned())
 }
 
-/// Plays the commons' story, and signs in as a steward.
+/// Runs the commons story, and signs in as a steward.
 async fn start() -> Result<(Rpc, Bench), Failure> {
     let host = Rpc::embedded().await?;
     host.use_services(Services {
@@ -131,11 +132,11 @@ pub async fn measure_search(resources: usize) -> Result<(), Failure> {
     bench.book_some().await?;
     bench.searching().await?;
     bench.rush().await?;
-    // a small run takes small batches, so that it also finishes in a development build
+    // A small run uses small batches, so that it also finishes in a development build.
     bench.stalls(&host, (resources / 100).clamp(1, 1_000)).await
 }
 
-/// With so many events in the log at last.
+/// Measures appends, projections and streaming, while growing the log to `events` events.
 pub async fn measure(events: usize) -> Result<(), Failure> {
     let (_host, bench) = start().await?;
     bench.lag().await?;
@@ -235,7 +236,7 @@ impl Bench {
         Ok(())
     }
 
-    /// How long it takes until the tables have all that the log has now.
+    /// Waits for the read models to reach the log's current position, and returns how long that took.
     async fn projected(&self) -> Result<Duration, Failure> {
         let (begun, position) = (Instant::now(), self.hub.position());
         while self.hub.bookmark("projections").await? < position {

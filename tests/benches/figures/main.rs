@@ -1,10 +1,16 @@
-//! The figures of docs/performance.md that concern the embedded chain and the relayer:
-//! `cargo bench --package stories --bench figures`. A word behind `--` measures what a relayer of many groups takes: `town`,
-//! `small`, `ballots`, or `crowd` for ten minutes of hostile intake, `crowd SECONDS` for a shorter one.
+//! The benchmarks behind docs/performance.md. Run one with `cargo bench --package stories --bench figures -- NAME`:
 //!
-//! A vote is measured whole: a signed transaction sent over JSON-RPC, decoded, its signature checked, executed by the
-//! contract, in a block; a signed ballot from its posting to the relayer until the contract has counted it. Each voter
-//! has a key of their own. Signing and founding are not measured.
+//! - No name: the throughput of vote transactions and signed ballots.
+//! - `ballots`: the number of blocks that a large vote takes.
+//! - `town`: one relayer serving a thousand groups.
+//! - `small`: a relayer of five groups on a rate-limited node.
+//! - `crowd [SECONDS]`: voting during a flood of junk requests, for ten minutes by default.
+//! - `journal`, `pages`: building the journal, and serving the web app.
+//! - `commons [EVENTS]`, `search [RESOURCES]`: the commons' event store and search.
+//!
+//! Votes are measured end to end. A transaction is sent over JSON-RPC, decoded, verified, executed and included in a
+//! block. A signed ballot is timed from its posting to the relayer until the contract has counted it. Each voter has
+//! their own key. Signing and creating the groups aren't timed.
 
 mod ballots;
 mod common;
@@ -19,7 +25,7 @@ use std::time::Duration;
 
 use common::Failure;
 
-/// How long a hostile crowd is watched unless it is told.
+/// The default duration of the `crowd` load test.
 const STORM: Duration = Duration::from_secs(600);
 
 #[tokio::main]
@@ -27,7 +33,7 @@ async fn main() -> Result<(), Failure> {
     if let Some(folder) = std::env::var_os(process::FOLDER) {
         return process::serve(folder.as_ref()).await;
     }
-    // cargo adds flags of its own
+    // Ignore the flags that cargo adds.
     let words = std::env::args().skip(1);
     let words: Vec<String> = words.filter(|word| !word.starts_with("--")).collect();
     let words: Vec<&str> = words.iter().map(String::as_str).collect();

@@ -1,4 +1,4 @@
-//! The journal and the pages at the sizes that they are built for.
+//! Benchmarks the journal and the web app at the sizes that they are designed for.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -17,7 +17,7 @@ use tokio::task::JoinSet;
 use crate::common::{Failure, config, digits, found, pick, say, send, varied_ballots};
 use crate::process::{Process, Task, accounts, seal};
 
-/// Those who read pages at the same moment.
+/// The number of concurrent page requests.
 const READERS: usize = 4;
 
 struct Town {
@@ -46,7 +46,8 @@ impl Town {
         })
     }
 
-    /// A group of the founder and these members, with one open proposal and so many that have a hundred ballots each.
+    /// Creates a group of the founder and `members`. It has one proposal without votes, and `proposals` more with a
+    /// hundred ballots each.
     async fn group(
         &self,
         members: std::ops::Range<usize>,
@@ -221,7 +222,7 @@ pub async fn measure_pages() -> Result<(), Failure> {
         relayer.memory()?.0
     ));
     let begun = Instant::now();
-    // half of each of ten groups, so that none is decided before its last ballot
+    // Half the members of ten groups vote, so that no proposal is decided before its last ballot.
     let members = (0..1_000).step_by(2);
     let voting: JoinSet<_> = members
         .map(|member| {
@@ -256,7 +257,7 @@ fn cookies(member: usize) -> Result<String, Failure> {
     ))
 }
 
-/// One page of each group, as one of its members.
+/// Loads `page` for every group as one of its members, and prints the latency and size.
 async fn read(
     http: &reqwest::Client,
     site: &str,

@@ -1,4 +1,4 @@
-//! A relayer in a process of its own, so that its memory is its own, and that of chain and proxy is not.
+//! Runs a relayer in a child process, so that its memory is measured without the chain's and the proxy's.
 
 use std::fs;
 use std::io::{Read, stdin};
@@ -18,34 +18,34 @@ use serde_json::Value;
 
 use crate::common::Failure;
 
-/// Names the folder of a process that is a relayer, and no measurement.
+/// If this environment variable is set, the binary runs as a relayer in that folder instead of as a benchmark.
 pub const FOLDER: &str = "FOLKMOOT_FIGURES_RELAYER";
 const KEY: &str = "relayer";
-/// The words from which its accounts come.
+/// The mnemonic from which the relayer's accounts are derived.
 const WORDS: &str = "test test test test test test test test test test test junk";
 
-/// What the relayer is told.
+/// The settings that the parent passes to the relayer.
 #[derive(Serialize, Deserialize)]
 pub struct Task {
     pub node: String,
-    /// Each is signed for with the account of its place.
+    /// The groups to serve. The nth group uses the nth account.
     pub groups: Vec<String>,
     pub requests_per_second: Option<NonZeroU32>,
     pub poll_interval: Duration,
-    /// Whether it has pages, with room for 2,000 streams of events.
+    /// Whether to serve the web app, with enough connections for 2,000 event streams.
     pub has_pages: bool,
 }
 
-/// What it tells.
+/// The relayer's report to the parent once it has started.
 #[derive(Serialize, Deserialize)]
 struct Started {
-    /// How long it took to open the keys.
+    /// The time taken to unlock the keys.
     keys: Duration,
     api: String,
     admin: String,
 }
 
-/// The addresses of its accounts.
+/// Returns the addresses of the relayer's first `count` accounts.
 pub fn accounts(count: usize) -> Result<Vec<String>, Failure> {
     let account = |number| {
         let path = format!("m/44'/118'/0'/0/{number}");
@@ -54,7 +54,7 @@ pub fn accounts(count: usize) -> Result<Vec<String>, Failure> {
     (0..count).map(account).collect()
 }
 
-/// Seals the words that all accounts come from.
+/// Imports the mnemonic into an encrypted keystore in `folder`.
 pub fn seal(folder: &Path) -> Result<(), Failure> {
     let source = KeySource::Mnemonic(WORDS.into());
     keystore(folder)?.import(&KEY.parse()?, KeyKind::Cosmos, source)?;
@@ -65,7 +65,7 @@ fn keystore(folder: &Path) -> Result<Keystore, Failure> {
     Ok(Keystore::open(&folder.join("keys"), "sesame".into())?)
 }
 
-/// Is a relayer until its parent lets go.
+/// Runs the relayer until its standard input closes.
 pub async fn serve(folder: &Path) -> Result<(), Failure> {
     let task: Task = serde_json::from_slice(&fs::read(folder.join("task.json"))?)?;
     let config = config(folder, task)?;
@@ -82,7 +82,7 @@ pub async fn serve(folder: &Path) -> Result<(), Failure> {
     fs::rename(folder.join("started.part"), folder.join("started.json"))?;
     let stop = relay.stopper();
     std::thread::spawn(move || {
-        // ends when the parent closes it, or ends
+        // This returns when the parent closes the pipe or exits.
         let _ = stdin().read_to_end(&mut Vec::new());
         stop.cancel();
     });
@@ -105,7 +105,7 @@ fn config(folder: &Path, task: Task) -> Result<Config, Failure> {
         carrier: Some(key.clone()),
         ..Config::inside(&[task.node], folder, fees)?
     };
-    // a few members vote as often as many do elsewhere
+    // A few members stand in for many here, so lift the daily limit.
     config.limits.max_acts_per_day = NonZeroU32::MAX;
     if task.has_pages {
         config.pages = Some(Default::default());
@@ -114,22 +114,22 @@ fn config(folder: &Path, task: Task) -> Result<Config, Failure> {
     Ok(config)
 }
 
-/// A relayer that runs.
+/// A running relayer process.
 pub struct Process {
     child: Child,
     folder: PathBuf,
     http: reqwest::Client,
-    /// Where it takes ballots.
+    /// The URL of the public API.
     pub api: String,
     admin: String,
-    /// How long it took to open the keys.
+    /// The time taken to unlock the keys.
     pub keys: Duration,
-    /// How long it took until it was ready.
+    /// The time from spawning the process until it was ready.
     pub ready: Duration,
 }
 
 impl Process {
-    /// Starts one, and waits until it is ready.
+    /// Starts a relayer, and waits until it is ready.
     pub async fn start(folder: &Path, task: &Task) -> Result<Self, Failure> {
         fs::write(folder.join("task.json"), serde_json::to_vec(task)?)?;
         let begun = Instant::now();
@@ -164,7 +164,7 @@ impl Process {
         Ok(process)
     }
 
-    /// An error if it has ended by itself.
+    /// Fails if the process has exited.
     fn wait(&mut self) -> Result<(), Failure> {
         match self.child.try_wait()? {
             Some(status) => Err(format!("the relayer has ended: {status}").into()),
@@ -176,12 +176,12 @@ impl Process {
         Ok(self.ask("readyz").await?.status().is_success())
     }
 
-    /// What it says of itself.
+    /// Returns the relayer's `/readyz` report.
     pub async fn health(&self) -> Result<Value, Failure> {
         Ok(self.ask("readyz").await?.json().await?)
     }
 
-    /// The requests that it has made to its node.
+    /// Returns the number of requests that the relayer has sent to its node.
     pub async fn node_requests(&self) -> Result<u64, Failure> {
         let figures = self.ask("metrics").await?.text().await?;
         let counts = figures
@@ -200,7 +200,7 @@ impl Process {
         Ok(self.http.get(url).send().await?)
     }
 
-    /// The memory that it has, and the most that it ever had, in MB.
+    /// Returns the current and peak resident memory, in MB.
     pub fn memory(&self) -> Result<(u64, u64), Failure> {
         let status = fs::read_to_string(format!("/proc/{}/status", self.child.id()))?;
         let figure = |name: &str| -> Result<u64, Failure> {
@@ -211,7 +211,7 @@ impl Process {
         Ok((figure("VmRSS")?, figure("VmHWM")?))
     }
 
-    /// Stops it, as an operator does.
+    /// Shuts the relayer down gracefully.
     pub fn stop(mut self) -> Result<PathBuf, Failure> {
         drop(self.child.stdin.take());
         self.child.wait()?;
@@ -221,7 +221,7 @@ impl Process {
 
 impl Drop for Process {
     fn drop(&mut self) {
-        // it has ended, or ends now
+        // The process may have exited already.
         let _ = self.child.kill();
     }
 }

@@ -1,4 +1,4 @@
-//! Signed vote transactions a second.
+//! Measures how many signed vote transactions the embedded chain processes per second.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -63,7 +63,7 @@ async fn sign_votes(
     Ok(signed)
 }
 
-/// Sends all votes over several connections at once; the time until the contract has counted them all.
+/// Sends the votes over parallel connections, and returns the time until the contract has counted them all.
 async fn cast(
     chain: &Handle,
     client: &Client,

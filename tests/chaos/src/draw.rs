@@ -1,4 +1,4 @@
-//! What a seed draws: groups, their members' ballots, and what goes wrong when.
+//! Generates a run from a seed: the groups, their members' votes, and the fault for each step.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -15,71 +15,71 @@ use crate::doubles::{KINDS, Kind};
 use crate::trouble::Trouble;
 use crate::world::DAY;
 
-/// The account that opens everything; it has a seat in each group.
+/// The account that creates the groups and opens proposals. It has a seat in every group.
 pub const FOUNDER: &str = "founder";
-/// Days that people have to decide in; each level of groups adds [`BUFFER`] days.
+/// The voting period of a group with no member groups, in days. Each level of member groups adds [`BUFFER`] days.
 const PERIOD: u64 = 3;
-/// Days from a group's decision to that of the group above.
+/// The days between a group's deadline and its parent's.
 const BUFFER: u64 = 4;
 
-/// A whole run, as data.
+/// A complete description of a run, from which its expected result can be computed.
 pub struct Plan {
-    /// What everything is drawn from.
+    /// The seed that generated this plan.
     pub seed: u64,
-    /// The groups; one stands before those that sit in it, the first is above all.
+    /// The groups, with each parent before its member groups. The first is the root.
     pub groups: Vec<GroupPlan>,
-    /// What goes wrong in each step of the run.
+    /// The fault to inject in each step of the run.
     pub troubles: Vec<Trouble>,
-    /// Whether the relayer has a second node, which is well.
+    /// Whether the relayer has a second, healthy node to fail over to.
     pub second_node: bool,
-    /// How many relayers work for the groups: one, or two of which the second is always well.
+    /// The number of relayers: one or two. Faults only affect the first.
     pub relayers: usize,
-    /// Whether the first group has nothing to pay with until long after it has decided to pay.
+    /// Whether the root group lacks the funds for its payment until long after approving it.
     pub poor: bool,
 }
 
-/// A group.
+/// One group's position in the tree, its rules and its members.
 pub struct GroupPlan {
-    /// The group that it sits in.
+    /// The index of the parent group, or `None` for the root.
     pub above: Option<usize>,
-    /// Levels of groups below it.
+    /// The number of levels of groups below this one.
     pub levels: u64,
-    /// How it decides.
+    /// The voting rule.
     pub rule: Rule,
-    /// Whether it may do so before the deadline.
+    /// Whether a vote may end before its deadline.
     pub early_finish: bool,
-    /// What it tells above.
+    /// How the group's result becomes its vote in the parent group.
     pub translation: Translation,
-    /// Who sits in it, beside groups.
+    /// The members who are people, as opposed to member groups.
     pub people: Vec<Person>,
 }
 
-/// Somebody with a seat.
+/// A person who holds a seat.
 pub struct Person {
-    /// Their name, which their keys are made of.
+    /// The name from which the person's keys are derived.
     pub name: String,
-    /// How they vote.
+    /// How the vote reaches the chain.
     pub means: Means,
-    /// What they say to the joint proposal, if anything.
+    /// The person's vote on the joint proposal, or `None` if they don't vote.
     pub choice: Option<Choice>,
-    /// In which of the [`VOTING`] steps.
+    /// The step in which the person votes, from 0 to below [`VOTING`].
     pub step: usize,
 }
 
-/// How somebody votes.
+/// How a person's vote reaches the chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Means {
-    /// By a transaction of their own.
+    /// The person sends a transaction.
     Transaction,
-    /// By a signed ballot, which the relayer carries.
+    /// The person signs a ballot, and the relayer submits it.
     Signed(Kind),
 }
 
-/// Steps in which people vote.
+/// The number of steps in which people vote.
 pub const VOTING: usize = 2;
 
 impl Plan {
-    /// Draws a run.
+    /// Generates the plan for a seed. The same seed always gives the same plan.
     #[must_use]
     pub fn draw(seed: u64) -> Self {
         let mut rng = StdRng::seed_from_u64(seed);
@@ -91,7 +91,7 @@ impl Plan {
             .enumerate()
             .map(|(number, (above, levels))| group(&mut rng, number, *above, *levels))
             .collect();
-        // the fan-out, the voting, and the end of each level's time
+        // One step for the fan-out, then the voting steps, then one for each level's deadline.
         let steps = 2 + VOTING + usize::try_from(levels[0]).unwrap_or_default();
         Self {
             seed,
@@ -103,7 +103,7 @@ impl Plan {
         }
     }
 
-    /// The same as far as real nodes allow: they have no days to wait for coins, and are never set back.
+    /// Adapts the plan to real nodes, which can't be rolled back or skip days to wait for funds.
     #[must_use]
     pub fn on_real_nodes(self) -> Self {
         Self {
@@ -117,7 +117,8 @@ impl Plan {
         }
     }
 
-    /// Who opens a proposal by a signed order, when it is their turn to vote: the first who signs, with their group and wallet.
+    /// Returns the first person who votes by signed ballot, with their group and wallet kind. In their voting step,
+    /// this person also opens a proposal with a signed order.
     pub(crate) fn orderer(&self) -> Option<(usize, &Person, Kind)> {
         self.groups.iter().enumerate().find_map(|(group, plan)| {
             plan.people.iter().find_map(|person| match person.means {
@@ -127,7 +128,7 @@ impl Plan {
         })
     }
 
-    /// What a group decides if every ballot counts, and what it tells above.
+    /// Computes a group's outcome, and its vote in the parent group, assuming that every ballot is counted.
     #[must_use]
     pub fn decides(&self, group: usize) -> (Outcome, UpstreamBallot) {
         let plan = &self.groups[group];
@@ -150,13 +151,13 @@ impl Plan {
         (outcome, ballot.expect("its time is over"))
     }
 
-    /// What goes wrong, by name, each once.
+    /// Returns the distinct names of the run's faults.
     #[must_use]
     pub fn troubles(&self) -> BTreeSet<&'static str> {
         self.troubles.iter().map(Trouble::name).collect()
     }
 
-    /// The groups that sit in one.
+    /// Returns the indexes of a group's direct member groups.
     pub fn below(&self, group: usize) -> impl Iterator<Item = usize> {
         let sits = move |(_, plan): &(usize, &GroupPlan)| plan.above == Some(group);
         self.groups
@@ -168,14 +169,14 @@ impl Plan {
 }
 
 impl GroupPlan {
-    /// How long it takes to decide.
+    /// The group's voting period.
     #[must_use]
     pub const fn period(&self) -> Seconds {
         Seconds(DAY * (PERIOD + BUFFER * self.levels))
     }
 }
 
-/// Which group sits in which: two or three in the first, and now and then a third level.
+/// Generates the parent of each group. The root has two or three member groups, and some trees have a third level.
 fn tree(rng: &mut StdRng) -> Vec<Option<usize>> {
     let mut above = vec![None, Some(0), Some(0)];
     if rng.gen_bool(0.25) {
@@ -187,7 +188,7 @@ fn tree(rng: &mut StdRng) -> Vec<Option<usize>> {
     above
 }
 
-/// The levels below each group.
+/// Counts the levels below each group.
 fn levels(above: &[Option<usize>]) -> Vec<u64> {
     let mut levels = vec![0; above.len()];
     for (group, above) in above.iter().enumerate().rev() {

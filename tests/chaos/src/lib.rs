@@ -1,9 +1,15 @@
-//! Chaos: random groups decide together while things go wrong with their relayers, and afterwards nothing may be lost,
-//! doubled, wrong or late. Relayers are processes of their own, which are really killed.
+//! Chaos tests for the relayer. A random tree of groups makes a joint decision while faults hit its relayer: crashes,
+//! lost or full disks, wrong clocks, chain rollbacks and misbehaving nodes. Afterwards, nothing may be lost,
+//! duplicated, wrong or late. Each relayer is a separate process, so a crash is a real `kill -9`.
 //!
-//! A [`Plan`] is drawn from a seed and holds the whole run as data: who sits where, who says what by which wallet, and what
-//! goes wrong when. What must come out is computed from the plan by the rules alone, and compared with what the chain has.
-//! The same seed draws the same run; only the order in which requests overtake each other may differ.
+//! A run has four stages:
+//!
+//! 1. [`Plan::draw`] generates the groups, the votes and one fault per step from a seed (`draw.rs`, `trouble.rs`).
+//! 2. The groups are created on a chain (`town.rs`, `world.rs`).
+//! 3. Each step injects its fault, lets the relayers work, clears the fault and waits for them to catch up (`run.rs`).
+//! 4. The chain's state is compared with the result that the pure voting rules give for the plan (`verdict.rs`).
+//!
+//! A seed always gives the same plan, but the order of concurrent requests may differ between runs.
 #![expect(
     clippy::unwrap_used,
     clippy::expect_used,
@@ -32,10 +38,10 @@ use run::Run;
 use town::Town;
 pub use world::Stage;
 
-/// Plays the run of a plan. Says how often relayers died.
+/// Runs a plan and checks the result. Returns the number of relayer crashes.
 ///
 /// # Errors
-/// What is lost, doubled, wrong or late.
+/// Describes the first thing that was lost, duplicated, wrong or late.
 pub async fn play(stage: &Stage, plan: &Plan) -> Result<u32, Broken> {
     let town = Town::found(stage, plan).await;
     let mut run = Run::play(stage, plan, &town).await?;

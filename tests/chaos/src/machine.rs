@@ -1,4 +1,4 @@
-//! A relayer's machine: its disk, its clock, its node, and the process that dies and is started again.
+//! Simulates a relayer's host: its disk, its clock, its node, and a process that is restarted after each crash.
 
 use std::fmt::Write as _;
 use std::fs::File;
@@ -16,53 +16,53 @@ use crate::town::{CARRIER, Town, relayer_of};
 use crate::trouble::{Kind, Trouble, held, mute, refused};
 use crate::world::Stage;
 
-/// The most that a relayer may spend for a group a day.
+/// A relayer's daily fee budget for each group.
 pub const BUDGET: u64 = 20_000;
-/// A disk that a database fits on several times.
+/// The size of the fillable disk, which has room for several databases.
 const DISK: &str = "16m";
 
-/// Where relayers have each other's API.
+/// The API addresses of a relayer and its peers.
 #[derive(Debug, Clone)]
 pub struct Peers {
-    /// The address and port that this one listens at.
+    /// The IP address and port that this relayer listens on.
     pub own: String,
-    /// Those of the others.
+    /// The addresses of the other relayers.
     pub others: Vec<String>,
 }
 
-/// A relayer, its machine and its node.
+/// One relayer's host, and the faults that are active on it.
 pub struct Machine<'a> {
     stage: &'a Stage,
     town: &'a Town,
-    /// Its place among the relayers of the town.
+    /// The relayer's index in this run.
     nth: usize,
-    /// The node that misbehaves.
+    /// The proxy that injects faults between the relayer and its node.
     pub proxy: Proxy,
-    /// Nodes that are well.
+    /// Healthy nodes to fail over to.
     other_nodes: Vec<String>,
     peers: Peers,
-    /// Where its files are.
+    /// Holds the configuration and the databases.
     folder: PathBuf,
     disk: Option<Disk>,
-    /// How many databases were lost.
+    /// The number of times that the database was replaced. It is part of the database's file name.
     disks: u32,
     process: Option<Process>,
-    /// What is armed: place and times.
+    /// The armed fault point, as its index and the number of hits until the crash.
     place_to_die: Option<(usize, u32)>,
-    /// The process dies when a request comes to it.
+    /// The process is killed when a request reaches this gate.
     gate: Option<Gate>,
-    /// When the process is killed.
+    /// The time at which the process will be killed.
     last_moment: Option<Instant>,
     lives: Option<Duration>,
     first_reads_fail: bool,
     wrong_by: i64,
     old: Option<Vec<(String, Vec<u8>)>>,
-    /// How often the process has died.
+    /// The number of crashes so far.
     pub deaths: u32,
 }
 
 impl<'a> Machine<'a> {
-    /// A machine whose relayer does not run yet.
+    /// Prepares the machine without starting its relayer.
     pub async fn new(
         stage: &'a Stage,
         town: &'a Town,
@@ -97,7 +97,7 @@ impl<'a> Machine<'a> {
         }
     }
 
-    /// Gives it a small disk of its own. Says whether the system lets us.
+    /// Mounts a small disk that can be filled. Returns false if the system doesn't allow mounting.
     pub fn has_small_disk(&mut self) -> bool {
         self.disk = Disk::at(&self.folder, DISK);
         self.disk.is_some()
@@ -107,7 +107,7 @@ impl<'a> Machine<'a> {
         format!("relay-{}.db", self.disks)
     }
 
-    /// Something goes wrong from now on.
+    /// Injects a fault, which stays active until [`Self::recovers`].
     pub async fn suffers(&mut self, trouble: &Trouble) {
         match trouble.kind {
             Kind::Nothing | Kind::SetBack => {}
@@ -144,7 +144,7 @@ impl<'a> Machine<'a> {
         }
     }
 
-    /// There is something to do now: the moment for a death that waits for that.
+    /// Triggers the crashes that must wait until the relayer has work to do.
     pub fn is_struck(&mut self) {
         if let Some(lives) = self.lives.take() {
             self.last_moment = Some(Instant::now() + lives);
@@ -156,7 +156,7 @@ impl<'a> Machine<'a> {
         }
     }
 
-    /// All is well again.
+    /// Clears all faults. If the step's fault was an old backup, restarts the relayer from that backup.
     pub fn recovers(&mut self) {
         self.arm(None);
         self.last_moment = None;
@@ -165,7 +165,7 @@ impl<'a> Machine<'a> {
             gate.open();
         }
         if let Some(disk) = &self.disk {
-            // it may not have been full
+            // This fails harmlessly if the disk wasn't filled.
             let _ = disk.free();
         }
         self.be_wrong(0);
@@ -185,14 +185,14 @@ impl<'a> Machine<'a> {
         self.tell(Order::BeWrong(by));
     }
 
-    /// Tells its process something, if it runs.
+    /// Sends a command to the process, if it is running.
     pub fn tell(&self, order: Order) {
         if let Some(process) = &self.process {
             process.tell(order);
         }
     }
 
-    /// The database's files, as a machine that is copied while it runs has them.
+    /// Copies the database's files, as a snapshot of a running machine would.
     fn copy(&self) -> Vec<(String, Vec<u8>)> {
         let names = ["", "-wal"].map(|part| self.database() + part);
         let files = names.into_iter().filter_map(|name| {
@@ -202,7 +202,7 @@ impl<'a> Machine<'a> {
         files.collect()
     }
 
-    /// A copy on another disk, as if the machine were another one.
+    /// Restores a copy under a new file name, as if on another machine.
     fn put_back(&mut self, files: Vec<(String, Vec<u8>)>) {
         let before = self.database();
         self.disks += 1;
@@ -212,7 +212,7 @@ impl<'a> Machine<'a> {
         }
     }
 
-    /// Kills its process, or notes that it is dead.
+    /// Kills the process, or records that it has already exited.
     pub fn dies(&mut self) {
         if self.process.take().is_some() {
             self.deaths += 1;
@@ -222,7 +222,7 @@ impl<'a> Machine<'a> {
         self.place_to_die = None;
     }
 
-    /// Its process; started, if none runs.
+    /// Starts the process unless it is running.
     pub fn starts(&mut self) {
         if self.process.is_some() {
             return;
@@ -247,12 +247,11 @@ impl<'a> Machine<'a> {
         self.process = Some(process);
     }
 
-    /// Its process.
     pub fn process(&self) -> &Process {
         self.process.as_ref().expect("it was started")
     }
 
-    /// Until its process is dead, or is to be killed. Gives its last words.
+    /// Waits until the process exits or is due to be killed. Returns its error message, if it reported one.
     pub async fn death(&self) -> Option<String> {
         let reached = async {
             match &self.gate {

@@ -1,4 +1,4 @@
-//! Plays runs, prints a table by trouble, and fails with the seeds of those that did not come out right.
+//! Executes chaos runs in parallel, prints the results by fault, and lists the seeds of any runs that failed.
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -15,32 +15,33 @@ use folkmoot_wasmd::{Network, Options};
 use tempfile::TempDir;
 use tokio::runtime::{Builder, Runtime};
 
-/// Random groups decide together while things go wrong with their relayers.
+/// Run joint decisions in random groups while injecting faults into their relayers.
 #[derive(Parser)]
 #[command(name = "cargo xtask chaos")]
 struct Args {
-    /// How many runs
+    /// The number of runs
     #[arg(long, default_value_t = 20)]
     runs: usize,
-    /// The seed of the first; each further one has the next. A new one each time if none is given
+    /// The first run's seed, which increases by one for each later run. Random by default
     #[arg(long)]
     seed: Option<u64>,
-    /// Runs at once: 8, and all of them on real nodes, where most of a run is waiting
+    /// The number of parallel runs. Defaults to 8, or to all of them on real nodes, where runs mostly wait
     #[arg(long)]
     threads: Option<usize>,
-    /// Only runs whose description has this text, such as "disk lost"; seeds of others are passed over
+    /// Skip seeds whose description doesn't contain this text, such as "disk lost"
     #[arg(long, value_name = "TEXT", default_value = "")]
     with: String,
-    /// Print what each run consists of
+    /// Print each run's plan
     #[arg(long)]
     show: bool,
     /// Keep the relayers' logs in this folder
     #[arg(long, value_name = "FOLDER")]
     logs: Option<PathBuf>,
-    /// Play on so many validators of wasmd instead of embedded chains; of several one is always dead
+    /// Use a wasmd network with this many validators instead of embedded chains. If there are several, one is always
+    /// down
     #[arg(long, value_name = "VALIDATORS")]
     wasmd: Option<usize>,
-    /// How many seconds a day of the runs has there
+    /// The length of a simulated day on wasmd, in seconds
     #[arg(long, value_name = "SECONDS", default_value_t = 60)]
     day: u64,
     #[command(subcommand)]
@@ -49,24 +50,24 @@ struct Args {
 
 #[derive(Subcommand)]
 enum Part {
-    /// A relayer of a run, which starts it
+    /// Run as a relayer. A chaos run starts this as a child process
     #[command(hide = true)]
     Relayer { config: PathBuf, start: String },
 }
 
-/// Runs from one word about them to the next.
+/// The number of runs between progress reports.
 const TOLD_EACH: u64 = 50;
-/// How long a validator is dead before the next one dies.
+/// How long a validator stays down before it is restarted and the next one is killed.
 const DEAD_FOR: Duration = Duration::from_secs(30);
 
-/// How a run ended.
+/// A finished run.
 struct Ended {
     plan: Plan,
-    /// How often relayers died, or what is wrong.
+    /// The number of relayer crashes, or the reason that the run failed.
     result: Result<u32, String>,
 }
 
-/// A line of the table.
+/// A row of the results table.
 #[derive(Default)]
 struct Line {
     runs: u32,
@@ -142,7 +143,7 @@ fn play_and_tell(args: &Args, stage: &Stage) -> Result<()> {
     Ok(())
 }
 
-/// Plays all runs, and gives each as it ends.
+/// Executes the runs on a pool of threads, and yields each as it finishes.
 fn play_all(args: &Args, stage: &Stage, seed: u64) -> impl Iterator<Item = Ended> + use<> {
     let (ended, all) = channel();
     let with = args.with.clone();
@@ -176,10 +177,10 @@ fn play(stage: &Stage, seed: u64) -> Ended {
     Ended { plan, result }
 }
 
-/// A network of wasmd of which, where there are several validators, one is always dead. It ends with this value.
+/// A wasmd network whose validators are killed in turn, if it has more than one. Dropping it stops the network.
 struct RealNetwork {
     description: folkmoot_wasmd::Description,
-    /// Dropped before the thread is waited for.
+    /// Dropping this sender stops the thread, so it must be dropped before the join.
     stop: Option<Sender<()>>,
     dying: Option<JoinHandle<()>>,
     _folder: TempDir,
@@ -226,7 +227,7 @@ impl Drop for RealNetwork {
     fn drop(&mut self) {
         drop(self.stop.take());
         if let Some(dying) = self.dying.take() {
-            // it has told of its panic by itself
+            // If the thread panicked, it has already printed the message.
             let _ = dying.join();
         }
     }

@@ -1,4 +1,4 @@
-//! The process of a relayer, as its parent has it.
+//! The parent's handle to a relayer process. `relayer.rs` is the child's side.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -12,7 +12,7 @@ use tokio::sync::{oneshot, watch};
 
 use crate::relayer::{Answer, Order, Start};
 
-/// A relayer's process. Dropping it kills it: `kill -9`.
+/// A relayer process. Dropping it sends `SIGKILL`.
 pub struct Process {
     child: Child,
     orders: Mutex<ChildStdin>,
@@ -20,9 +20,9 @@ pub struct Process {
     said: Arc<Said>,
 }
 
-/// What it has said.
+/// The state that is built from the process's standard output.
 struct Said {
-    /// Who waits for an order to be obeyed, by its number.
+    /// The callers that are waiting for a command to finish, by command number.
     waiting: Mutex<BTreeMap<u64, oneshot::Sender<()>>>,
     state: watch::Sender<State>,
 }
@@ -30,14 +30,14 @@ struct Said {
 #[derive(Clone, Debug)]
 enum State {
     Starting,
-    /// With its API here.
+    /// Running, with its API at this URL.
     Started(String),
-    /// It is gone; with its last words, if it had any.
+    /// Exited, with the error message that it reported, if any.
     Gone(Option<String>),
 }
 
 impl Process {
-    /// Starts one with a configuration. Its log goes to a file, if one is named.
+    /// Starts a relayer. Its log goes to `log`, or else to the parent's standard error.
     pub fn start(program: &Path, config: &Path, start: &Start, log: Option<File>) -> Self {
         let mut child = Command::new(program)
             .arg("relayer")
@@ -63,14 +63,14 @@ impl Process {
         }
     }
 
-    /// Tells it something.
+    /// Sends a command without waiting for it.
     pub fn tell(&self, order: Order) {
         let line = serde_json::to_string(&order).unwrap();
-        // one that is gone hears nothing
+        // The write fails if the process has exited.
         let _ = writeln!(self.orders.lock().unwrap(), "{line}");
     }
 
-    /// Tells it something, and waits until it is done: for ever, if the process dies.
+    /// Sends a command and waits for it to finish. Never returns if the process exits first.
     async fn has_done(&self, order: impl FnOnce(u64) -> Order) {
         let number = self.number.fetch_add(1, Ordering::SeqCst);
         let (done, obeyed) = oneshot::channel();
@@ -81,17 +81,17 @@ impl Process {
         }
     }
 
-    /// Until nothing is due.
+    /// Waits until the relayer has no jobs due.
     pub async fn settle(&self) {
         self.has_done(Order::Settle).await;
     }
 
-    /// Until whatever could go on there has had its turn.
+    /// Waits until the relayer's runnable tasks have had a chance to run.
     pub async fn take_turn(&self) {
         self.has_done(Order::TakeTurn).await;
     }
 
-    /// Where its API is, once it has started.
+    /// Waits for the relayer to start, and returns the URL of its API.
     pub async fn api(&self) -> String {
         let mut state = self.said.state.subscribe();
         let started = state.wait_for(|state| matches!(state, State::Started(_)));
@@ -101,7 +101,7 @@ impl Process {
         }
     }
 
-    /// Until it is gone. Gives its last words, which one that was killed has none of.
+    /// Waits for the process to exit, and returns its error message. A process that was killed has none.
     pub async fn gone(&self) -> Option<String> {
         let mut state = self.said.state.subscribe();
         let gone = state.wait_for(|state| matches!(state, State::Gone(_)));
@@ -114,7 +114,7 @@ impl Process {
 
 impl Drop for Process {
     fn drop(&mut self) {
-        // it may have done so itself
+        // The process may have exited already.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
@@ -128,7 +128,7 @@ impl Said {
                 Ok(Answer::Started(api)) => drop(self.state.send_replace(State::Started(api))),
                 Ok(Answer::Done(number)) => {
                     let waiting = self.waiting.lock().unwrap().remove(&number);
-                    // nobody may wait any more
+                    // The caller may have stopped waiting.
                     let _ = waiting.map(|waiting| waiting.send(()));
                 }
                 Ok(Answer::Ended(words)) => last_words = Some(words),

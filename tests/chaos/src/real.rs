@@ -1,4 +1,4 @@
-//! Real nodes, which all runs share.
+//! A wasmd network that all runs share, as an alternative to one embedded chain per run.
 
 use std::path::Path;
 use std::sync::{Arc, Mutex};
@@ -11,24 +11,24 @@ use sha2::{Digest, Sha256};
 
 use crate::chain_params::{DENOM, GAS_PRICE, PREFIX};
 
-/// A network of real nodes on which the group's code is stored.
+/// A network of real nodes with the group contract's code uploaded.
 #[derive(Debug)]
 pub struct Real {
     /// The nodes' RPC addresses.
     pub nodes: Vec<String>,
-    /// The code's number and checksum.
+    /// The code ID and checksum.
     pub code: (u64, [u8; 32]),
-    /// How many seconds a day of the runs has.
+    /// The length of a simulated day, in seconds.
     pub day: u64,
-    /// Accounts with coins, of which each run takes one.
+    /// Funded accounts. Each run takes one.
     purses: Mutex<Vec<LocalSigner>>,
 }
 
 impl Real {
-    /// Stores the group's code on a network.
+    /// Uploads the group contract's code to a network.
     ///
     /// # Errors
-    /// There is no such file, or the network takes none of it.
+    /// Fails if the wasm file can't be read or the upload fails.
     pub async fn on(network: &Description, wasm: &Path, day: u64) -> Result<Self> {
         let wasm = std::fs::read(wasm).with_context(|| wasm.display().to_string())?;
         let checksum = Sha256::digest(&wasm).into();
@@ -54,7 +54,7 @@ impl Real {
         })
     }
 
-    /// An account with coins that no other run has.
+    /// Takes a funded account that no other run uses.
     pub(crate) fn purse(&self) -> LocalSigner {
         let purse = self.purses.lock().unwrap().pop();
         purse.expect("fewer runs than accounts")

@@ -1,5 +1,5 @@
-//! A relayer that is a process of its own. It gets a configuration as every relayer does; what its clock says and where it
-//! dies it is told on its standard input.
+//! The relayer child process. It reads an ordinary configuration file, and takes commands on standard input that set
+//! its clock and choose where it crashes.
 
 use std::future::pending;
 use std::io::{BufRead, Write, stdin, stdout};
@@ -20,45 +20,45 @@ use tokio::sync::mpsc;
 
 use crate::world::account;
 
-/// What it is told, a line each.
+/// A command from the parent, sent as one line of JSON.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 pub enum Order {
-    /// Answer [`Answer::Done`] when nothing is due.
+    /// Reply with [`Answer::Done`] once no jobs are due.
     Settle(u64),
-    /// Answer [`Answer::Done`] when everything else that could go on has had its turn.
+    /// Reply with [`Answer::Done`] once the other runnable tasks have had a chance to run.
     TakeTurn(u64),
-    /// So many seconds pass.
+    /// Advance the manual clock by this many seconds.
     Pass(u64),
-    /// The clock is wrong by so many seconds.
+    /// Skew the clock by this many seconds.
     BeWrong(i64),
-    /// Die when you have come to this place, by its number in [`Point::ALL`], so many times.
+    /// Crash at a fault point, given as its index in [`Point::ALL`] and the number of hits. `None` disarms it.
     Die(Option<(usize, u32)>),
 }
 
-/// What it says, a line each.
+/// A message to the parent, sent as one line of JSON.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub enum Answer {
-    /// Its API is here.
+    /// The relayer is running, with its API at this URL.
     Started(String),
-    /// The order of this number is obeyed.
+    /// The command with this number has finished.
     Done(u64),
-    /// The relayer ended, or did not start.
+    /// The relayer stopped, or failed to start, with this error.
     Ended(String),
 }
 
-/// What the process is started with.
+/// The startup parameters, passed as a JSON argument.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Start {
-    /// Whose keys it has, as the chaos names them.
+    /// The namespace from which this run's keys are derived.
     pub edition: String,
-    /// The time, where it goes only when told to.
+    /// The manual clock's initial Unix time, or `None` to use the system clock.
     pub now: Option<u64>,
 }
 
-/// Works until it is killed, or nobody is there any more.
+/// Runs the relayer until it is killed or its standard input closes.
 ///
 /// # Errors
-/// It was started with something else than [`Start`] and a configuration.
+/// Fails if `start` isn't a valid [`Start`], or the configuration is invalid.
 pub async fn serve(config: &Path, start: &str) -> anyhow::Result<()> {
     let start: Start = serde_json::from_str(start)?;
     let config = Config::read(Some(config), &Home::find(config.parent())?)?;
@@ -121,9 +121,9 @@ async fn settle(relay: Arc<Relay>, number: u64) {
     }
 }
 
-/// Everything here is done in one thread, but for the database: once that has answered, nothing is at work.
+/// Waits for a round trip to the database. Everything else runs on one thread, so the relayer is idle once it replies.
 async fn take_turn(relay: &Relay) {
-    // one that is full answers too
+    // An error from a full disk also counts as a reply.
     if let Ok(turn) = relay.store().begin().await {
         let _ = turn.cancel().await;
     }
@@ -138,7 +138,7 @@ fn change(order: Order, clock: &Told, death: &Death) {
     }
 }
 
-/// The lines of the standard input, read by a thread of its own.
+/// Reads commands from standard input on a separate thread.
 fn orders() -> mpsc::UnboundedReceiver<Order> {
     let (given, orders) = mpsc::unbounded_channel();
     std::thread::spawn(move || {
@@ -155,11 +155,11 @@ fn orders() -> mpsc::UnboundedReceiver<Order> {
 fn say(answer: &Answer) {
     let line = serde_json::to_string(answer).expect("plain data");
     let mut out = stdout().lock();
-    // who does not listen any more has gone
+    // The write only fails if the parent has exited.
     let _ = writeln!(out, "{line}").and_then(|()| out.flush());
 }
 
-/// The time that it is told, or the system's; wrong by some seconds.
+/// A manual or system clock with an adjustable skew.
 #[derive(Debug)]
 struct Told {
     clock: Option<ManualClock>,
@@ -199,7 +199,7 @@ impl Clock for Told {
     }
 }
 
-/// Where the process kills itself, if anywhere.
+/// Kills the process when it reaches the armed fault point.
 #[derive(Debug, Default)]
 struct Death(Mutex<Option<(usize, u32)>>);
 

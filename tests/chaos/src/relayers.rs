@@ -1,4 +1,5 @@
-//! The relayers of a town. What goes wrong does so with the first; a second one, if there is one, is always well.
+//! Drives a run's relayers: restarts them after a crash, and advances simulated time while they are idle. Faults only
+//! affect the first relayer.
 
 use std::future::Future;
 use std::pin::pin;
@@ -13,37 +14,36 @@ use crate::relayer::Order;
 use crate::town::Town;
 use crate::world::Stage;
 
-/// The longest step of time while somebody waits, in seconds.
+/// The largest single jump in simulated time during a wait, in seconds.
 const MAX_STEP: u64 = 1_200;
-/// From one look to the next: looking costs as much as the relayers' own work.
+/// The interval between idle checks. Checking costs about as much as the relayers' own work.
 const BETWEEN_LOOKS: Duration = Duration::from_millis(15);
-/// After so many seconds a relayer looks after what it has left to another.
+/// The seconds after which a relayer takes over a job that it left to a peer.
 const TURN: u64 = 60;
-/// Looks in a row that find nothing moving before time goes on.
+/// The number of consecutive idle checks that must pass before time advances.
 const QUIET: u32 = 2;
-/// What is waited for at least where time passes by itself: days are short there, and a relayer's waits are not. A
-/// transaction that dies with its node is sent again after 15 s.
+/// The minimum timeout on real nodes, where days are shortened but a relayer's retry delays aren't. For example, a
+/// transaction that is lost with its node is resent after 15 s.
 const REAL_PATIENCE: Duration = Duration::from_secs(25);
 
-/// Why something was not done.
+/// Why an operation on a relayer didn't finish.
 #[derive(Debug, Clone)]
 pub enum Stuck {
-    /// It was waited for so many seconds.
+    /// It timed out after this many seconds.
     Late(u64),
-    /// The relayer ended by itself, with these words.
+    /// The relayer exited by itself with this error.
     Ended(String),
 }
 
-/// The relayers of a town.
 pub struct Relayers<'a> {
     town: &'a Town,
     machines: Vec<Machine<'a>>,
 }
 
 impl<'a> Relayers<'a> {
-    /// So many, none of which runs yet.
+    /// Prepares `count` relayers without starting them.
     pub async fn new(stage: &'a Stage, town: &'a Town, count: usize, second_node: bool) -> Self {
-        // an address of its own for each run, so that nobody else takes a port while its relayer is dead
+        // Each run has its own loopback address, so that nothing else takes a relayer's port while it is down.
         let [_, one, two, three] = std::process::id().to_be_bytes();
         let last = town.seed % 256;
         let address = |nth| format!("127.{}.{}.{last}:{}", one ^ two | 1, three, 8_080 + nth);
@@ -61,22 +61,21 @@ impl<'a> Relayers<'a> {
         Self { town, machines }
     }
 
-    /// How many there are.
     pub fn count(&self) -> usize {
         self.machines.len()
     }
 
-    /// How often they have died.
+    /// The total number of crashes so far.
     pub fn deaths(&self) -> u32 {
         self.machines.iter().map(|machine| machine.deaths).sum()
     }
 
-    /// The one that things happen to.
+    /// The machine that faults are injected into.
     pub fn first(&mut self) -> &mut Machine<'a> {
         &mut self.machines[0]
     }
 
-    /// Lets time pass in the world, for all of them.
+    /// Advances time for the chain and every relayer.
     pub async fn pass(&self, seconds: u64) {
         self.town.world.pass(seconds).await;
         for machine in &self.machines {
@@ -84,10 +83,11 @@ impl<'a> Relayers<'a> {
         }
     }
 
-    /// Does something with one of them, again if it dies by it. Time goes on while nothing moves.
+    /// Runs `act` with the `nth` relayer's process and API URL, and retries it after any crash. Time advances while the
+    /// relayers are idle.
     ///
     /// # Errors
-    /// Not done in so many seconds, or a relayer has ended by itself.
+    /// Fails if `act` takes more than `seconds` of simulated time, or a relayer exits by itself.
     pub async fn does<T>(
         &mut self,
         nth: usize,
@@ -118,10 +118,10 @@ impl<'a> Relayers<'a> {
         }
     }
 
-    /// Until nothing is due with any of them, nor left by one to another.
+    /// Waits until no relayer has a job due, including jobs that it left to a peer.
     ///
     /// # Errors
-    /// As [`Relayers::does`].
+    /// See [`Relayers::does`].
     pub async fn settle(&mut self, seconds: u64) -> Result<(), Stuck> {
         self.all_settle(seconds).await?;
         if self.machines.len() > 1 {
@@ -139,7 +139,8 @@ impl<'a> Relayers<'a> {
         Ok(())
     }
 
-    /// Waits for something, `left` seconds at most. Whenever nothing moves for a moment, some time passes in the world.
+    /// Waits for `work` for at most `left` simulated seconds, advancing time in growing steps whenever the relayers are
+    /// idle.
     async fn patiently<T>(
         &self,
         left: &mut u64,
@@ -177,8 +178,8 @@ impl<'a> Relayers<'a> {
         done.map_err(|_| Stuck::Late(most.as_secs()))
     }
 
-    /// Until the relayers wait for their clocks. Each works in a thread of its own, and in its database's: so once those and
-    /// the chain have answered, and no request has come meanwhile, nobody is at work, however busy the machine.
+    /// Waits until the relayers are blocked on their clocks. Each has one main thread and a database thread. If those
+    /// and the chain have all replied, and no new request has arrived, nothing is running, however loaded the host is.
     async fn stand_still(&self) {
         let requests = || {
             let counts = self.machines.iter().map(|machine| machine.proxy.requests());

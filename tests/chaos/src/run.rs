@@ -1,4 +1,8 @@
-//! One run: a joint decision from its opening to its end, with something going wrong in each step.
+//! The script of a run: one joint decision from proposal to execution.
+//!
+//! The steps are the fan-out, the voting steps, and one deadline for each level of groups. Each step injects a fault
+//! (`suffers`), lets the relayers work under it (`struggles`), then clears it and waits for them to catch up
+//! (`recovers`).
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -16,47 +20,47 @@ use crate::trouble::{Kind, Trouble};
 use crate::world::{DAY, Stage};
 
 const HOUR: u64 = 3_600;
-/// How long each trouble lasts at most.
+/// How long the relayers are given to work under a fault, in seconds.
 const TROUBLED: u64 = HOUR;
-/// How long a relayer that is well again may take for everything that is due: longer than its longest wait.
+/// How long a relayer may take to catch up after a fault, in seconds. This exceeds its longest retry delay.
 const PATIENCE: u64 = 12 * HOUR;
 
-/// Minutes in which a relayer could pay for the same failure each time.
+/// The number of minutes for which a failing payment is watched. Without backoff, a relayer would pay a fee in each.
 const MINUTES_IN_VAIN: u64 = 5;
-/// Seconds in which a relayer finds out that its chain was set back: it looks twice, since a node may only lag.
+/// The seconds before each of the two checks that a relayer needs to detect a rollback. After one, the node may just be
+/// lagging.
 const LOOKS_AT_THE_CHAIN: [u64; 2] = [10, 20];
 
-/// What a run left behind.
+/// The state of a run, which the verdict inspects afterwards.
 pub struct Run<'a> {
     plan: &'a Plan,
-    /// The groups.
     pub town: &'a Town,
     relayers: Relayers<'a>,
-    /// The joint proposal.
+    /// The joint proposal's ID in the root group.
     pub joint: ProposalId,
     one_unreadable: bool,
-    /// The people who have voted or need not any more, by group and place.
+    /// The people who have voted or were too late, by group index and person index.
     heard: BTreeMap<(usize, usize), Heard>,
-    /// The receipt of the order, once there is one.
+    /// The signed order's receipt, once a relayer has accepted it.
     pub order: Option<String>,
-    /// What the chain is set back to at the end of this step.
+    /// The state that the chain will be rolled back to at the end of this step.
     snapshot: Option<Snapshot>,
 }
 
-/// A moment that a chain goes back to, and what people had heard by then.
+/// A snapshot of the chain, and what voters knew when it was taken.
 struct Snapshot {
     chain: Value,
     heard: BTreeMap<(usize, usize), Heard>,
 }
 
-/// What became of somebody's ballot, as far as they know.
+/// What a voter knows about their ballot.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Heard {
-    /// It is on the chain.
+    /// The voter's own transaction was included.
     Cast,
-    /// The relayer has it.
+    /// A relayer accepted the ballot and issued this receipt.
     Receipt(String),
-    /// The proposal took none any more.
+    /// Voting had already closed.
     TooLate,
 }
 
@@ -64,10 +68,10 @@ pub enum Heard {
 pub type Broken = String;
 
 impl<'a> Run<'a> {
-    /// Plays it to its end.
+    /// Executes every step of the plan.
     ///
     /// # Errors
-    /// Something is not as it should be.
+    /// Fails if a relayer gets stuck, exits or responds incorrectly.
     pub async fn play(stage: &'a Stage, plan: &'a Plan, town: &'a Town) -> Result<Self, Broken> {
         let mut relayers = Relayers::new(stage, town, plan.relayers, plan.second_node).await;
         let is_full = |trouble: &Trouble| matches!(trouble.kind, Kind::FullDisk);
@@ -119,11 +123,11 @@ impl<'a> Run<'a> {
         Ok(run)
     }
 
-    /// What can't be paid is not tried again and again at the group's cost, and done once it can be.
+    /// Checks that a failing payment isn't retried repeatedly at the group's expense, and lets it succeed once it can.
     async fn waits_for_coins(&mut self) -> Result<(), Broken> {
         let before = self.town.transactions().await;
         let before = self.pays(before, 0..=1, "a payment without coins").await?;
-        // no simulation tells of this failure, so only waits keep it cheap
+        // Simulation doesn't predict this failure, so only the backoff limits its cost.
         self.relayers.first().proxy.set(Fault::Underestimated);
         self.town.world.give(&self.town.groups[0], PRICE).await;
         self.pays(before, 1..=4, "a payment out of gas").await?;
@@ -132,7 +136,8 @@ impl<'a> Run<'a> {
         self.settles("with the coins").await
     }
 
-    /// Some minutes pass, by whose end the first group has paid for so many transactions more than before. Gives them all.
+    /// Lets a few minutes pass, and checks that the root group's transaction count has grown from `before` by a number
+    /// in the range `more`. Returns the new count.
     async fn pays(
         &mut self,
         before: u64,
@@ -161,17 +166,17 @@ impl<'a> Run<'a> {
         self.one_unreadable = matches!(trouble.kind, Kind::Unreadable(_));
         self.relayers.first().suffers(trouble).await;
         if self.one_unreadable {
-            // something happens there, so that the relayer wants to read it
+            // Open a proposal in that group, so that the relayer tries to read it.
             let group = self.town.groups.last().expect("there are groups");
             let world = &self.town.world;
             world.propose(FOUNDER, group, "A tent", vec![]).await;
         }
     }
 
-    /// The relayer works as well as it can. A group that can't be read is no reason to keep another waiting.
+    /// Lets the relayers work under the fault, and checks that an unreadable group doesn't hold up the others.
     async fn struggles(&mut self) -> Result<(), Broken> {
         self.relayers.first().is_struck();
-        // what is not done by then is done later
+        // A timeout is fine here, because the remaining jobs run after recovery.
         let _ = self.relayers.settle(TROUBLED).await;
         if !self.one_unreadable {
             return Ok(());
@@ -190,7 +195,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// A group with a ballot that was handed in and is not carried yet; one that can be read, if there is one.
+    /// Returns a group with a ballot that was accepted but not yet submitted, preferring a readable group.
     async fn waiting(&mut self) -> Result<Option<usize>, Broken> {
         let mut waiting = None;
         for ((group, _), heard) in self.heard() {
@@ -205,7 +210,7 @@ impl<'a> Run<'a> {
         Ok(waiting)
     }
 
-    /// Nothing else reminds a relayer of them any more.
+    /// Checks that no accepted ballot is still pending. No later event would remind the relayer of it.
     async fn ballots_are_carried(&mut self) -> Result<(), Broken> {
         match self.waiting().await? {
             Some(group) => Err(format!("a ballot of group {group} is forgotten")),
@@ -219,12 +224,13 @@ impl<'a> Run<'a> {
             self.is_set_back(snapshot).await?;
         }
         self.settles(when).await?;
-        // what failed meanwhile is tried again
+        // Give the jobs that failed under the fault time to be retried.
         self.relayers.pass(HOUR).await;
         self.settles(when).await
     }
 
-    /// People do again what they did by transaction. Whoever has a receipt relies on it.
+    /// Rolls the chain back. People resend the transactions that were lost, but voters with a receipt rely on the
+    /// relayer.
     async fn is_set_back(&mut self, to: Snapshot) -> Result<(), Broken> {
         let world = &self.town.world;
         world.set_back(to.chain).await;
@@ -249,7 +255,7 @@ impl<'a> Run<'a> {
         })
     }
 
-    /// Everybody votes whose turn it is, or was.
+    /// Casts the votes of everyone who is due in this step or an earlier one, and hasn't voted yet.
     async fn people_vote(&mut self, step: usize) -> Result<(), Broken> {
         self.somebody_orders(step).await?;
         let plan = self.plan;
@@ -289,7 +295,7 @@ impl<'a> Run<'a> {
         Ok(())
     }
 
-    /// Asks for the form of an order, signs it, and hands it in.
+    /// Requests a draft order from the relayer, signs it and posts it.
     async fn somebody_orders(&mut self, step: usize) -> Result<(), Broken> {
         let orderer = self.plan.orderer();
         let is_due = |person: &Person| person.step <= step && self.order.is_none();
@@ -299,7 +305,7 @@ impl<'a> Run<'a> {
         let (group, double) = (&self.town.groups[group], Double::new(kind, &person.name));
         let wallet = double.wallet();
         let act = json!({ "propose": { "proposal": { "title": ORDERED } } });
-        // with the same end it is the same order, however often it is asked for
+        // A fixed expiry makes every retry produce the same order.
         let joint = self
             .town
             .world
@@ -322,7 +328,6 @@ impl<'a> Run<'a> {
         Ok(())
     }
 
-    /// Votes by transaction.
     async fn votes(
         &self,
         person: &Person,
@@ -334,14 +339,14 @@ impl<'a> Run<'a> {
         let Err(refused) = world.vote(&person.name, group, proposal, choice).await else {
             return Ok(Heard::Cast);
         };
-        // a relayer may have carried the deciding ballots meanwhile
+        // A relayer may have submitted the deciding ballots in the meantime.
         match takes_ballots(&world.proposal(group, proposal).await) {
             false => Ok(Heard::TooLate),
             true => Err(format!("a good vote was refused: {refused}")),
         }
     }
 
-    /// Posts to a path below the groups of a relayer's API.
+    /// Posts to a path under `/api/v1/groups/`. Returns the status and body, or `None` if there was no response.
     async fn post(&mut self, nth: usize, path: &str, body: &Value) -> Option<(u16, Value)> {
         let http = &self.town.world.http;
         let post = async |_: &Process, api: &str| {
@@ -349,11 +354,12 @@ impl<'a> Run<'a> {
             let answer = request.send().await.ok()?;
             Some((answer.status().as_u16(), answer.json().await.ok()?))
         };
-        // by the clock of the world: whoever gets no answer asks again later
+        // The timeout is in simulated time. A voter who gets no response tries again later.
         self.relayers.does(nth, HOUR / 4, post).await.ok()?
     }
 
-    /// Hands a ballot or an order in, twice as some pages do. Nothing if it has to be tried again later.
+    /// Posts a ballot or an order twice, as some web pages do, and checks that a receipt is repeated. Returns `None` if
+    /// the request must be retried later.
     async fn hand_in(
         &mut self,
         nth: usize,
@@ -386,7 +392,7 @@ impl<'a> Run<'a> {
                 Ok(Some(Heard::Receipt(receipt.to_owned())))
             }
             (409, "/problems/proposal-not-open" | "/problems/too-late") => Ok(Some(Heard::TooLate)),
-            // what the relayer's node knows of may be older
+            // The relayer's node may be lagging, and not know the proposal yet.
             (500.., _) | (404, "/problems/proposal-unknown") => Ok(None),
             _ => Err(format!(
                 "{path} answered something good by {status} {answer}"
@@ -394,7 +400,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// What the first relayer says of a receipt; nothing if it does not know it.
+    /// Looks up a receipt on the first relayer. Returns `None` if the relayer doesn't know it.
     pub async fn receipt(&mut self, receipt: &str) -> Result<Option<Value>, Broken> {
         let path = format!("/api/v1/receipts/{receipt}");
         let http = &self.town.world.http;
@@ -418,12 +424,12 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// What people heard of their ballots, by group and place.
+    /// What each voter knows about their ballot, by group index and person index.
     pub fn heard(&self) -> BTreeMap<(usize, usize), Heard> {
         self.heard.clone()
     }
 
-    /// How often relayers died.
+    /// The total number of relayer crashes.
     pub fn deaths(&self) -> u32 {
         self.relayers.deaths()
     }

@@ -1,4 +1,4 @@
-//! The groups of a plan on a chain, and their people.
+//! Creates a plan's groups on a chain, and provides the actions and queries that a run needs on them.
 
 use cosmwasm_std::coins;
 use folkmoot_api::action::{Action, ActionKind};
@@ -16,39 +16,36 @@ use crate::doubles::{Double, Kind};
 use crate::draw::{FOUNDER, GroupPlan, Means, Person, Plan};
 use crate::world::{FUNDS, Stage, World, account};
 
-/// Whose account carries ballots.
+/// The name of the account that submits ballots.
 pub const CARRIER: &str = "carrier";
-/// Who is paid if the joint proposal passes.
+/// The name of the account that is paid if the joint proposal passes.
 const CATERER: &str = "caterer";
-/// What they get.
+/// The amount that the joint proposal pays.
 pub const PRICE: u128 = 500;
 
-/// The title of the proposal that is opened by an order.
+/// The title of the proposal that the signed order opens.
 pub const ORDERED: &str = "A new grill";
 
-/// The groups of a plan on a chain.
+/// A plan's groups, deployed on a chain.
 pub struct Town {
-    /// The chain.
     pub world: World,
-    /// The groups' addresses, as in the plan.
+    /// The groups' addresses, in the plan's order.
     pub groups: Vec<String>,
-    /// What everything was drawn from.
     pub seed: u64,
     before: u128,
 }
 
-/// What a group is called.
 fn group_name(group: usize) -> String {
     format!("group {group}")
 }
 
-/// Whose account is a group's own.
+/// The name of the account that relayers use for a group.
 pub fn relayer_of(group: usize) -> String {
     format!("relayer-{group}")
 }
 
 impl Town {
-    /// Founds all groups and links them.
+    /// Creates all the groups and links them.
     pub async fn found(stage: &Stage, plan: &Plan) -> Self {
         let mut names = [FOUNDER, CARRIER, CATERER].map(str::to_owned).to_vec();
         names.extend((0..plan.groups.len()).map(relayer_of));
@@ -83,7 +80,7 @@ impl Town {
         town
     }
 
-    /// Each group joins the one that it sits in.
+    /// Makes each group join its parent.
     async fn link(&self, plan: &Plan) {
         let mut joining = Vec::new();
         for (number, group) in plan.groups.iter().enumerate() {
@@ -119,25 +116,26 @@ impl Town {
             .await
     }
 
-    /// How many transactions the first group's own account has paid for.
+    /// The number of transactions that the root group's relayer account has sent.
     pub async fn transactions(&self) -> u64 {
         let address = self.world.address(&relayer_of(0));
         let account = self.world.client.account(&address).await.unwrap();
         account.map_or(0, |account| account.sequence)
     }
 
-    /// What relayers have spent on fees for a group.
+    /// The total fees that relayers have spent for a group.
     pub async fn spent(&self, group: usize) -> u128 {
         let address = self.world.address(&relayer_of(group));
         FUNDS - self.world.balance(&address).await
     }
 
-    /// What the caterer was paid.
+    /// The amount that the caterer has received during the run.
     pub async fn paid(&self) -> u128 {
         self.world.balance(&self.world.address(CATERER)).await - self.before
     }
 
-    /// What is asked of a group: the joint proposal itself, or its mirror, once it is open.
+    /// Returns the proposal that a group votes on: the joint proposal for the root, and otherwise its mirror. Returns
+    /// `None` if the mirror hasn't been opened yet.
     pub async fn asked(
         &self,
         plan: &Plan,
@@ -157,7 +155,7 @@ impl Town {
         Some(asked)
     }
 
-    /// How many proposals of a group were opened by the order.
+    /// Counts the proposals in a group that the signed order opened.
     pub async fn ordered(&self, group: usize) -> usize {
         let group = &self.groups[group];
         let mut found = 0;
@@ -168,7 +166,7 @@ impl Town {
         found
     }
 
-    /// A signed ballot of somebody.
+    /// Signs a ballot with the person's wallet.
     pub async fn ballot(
         &self,
         kind: Kind,
@@ -203,7 +201,6 @@ impl Town {
     }
 }
 
-/// Whether ballots are taken still.
 pub fn takes_ballots(view: &ProposalView) -> bool {
     view.status == Status::Open
 }
@@ -236,7 +233,7 @@ fn group_seat(name: &str, address: &str, lead_time: Seconds) -> SeatSpec {
     }
 }
 
-/// Everything is decided as the plan says, but for links: there one yes is enough, at once, so that founding is short.
+/// Builds a charter with the plan's rule. Links pass on a single yes vote, which keeps the setup short.
 fn charter(world: &World, plan: &GroupPlan) -> CharterSpec {
     let period = world.on_chain(plan.period());
     let mut charter = CharterSpec::simple(plan.rule, period);

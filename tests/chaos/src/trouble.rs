@@ -1,4 +1,4 @@
-//! What can go wrong with a relayer while it works: each for one step of a run, then all is well again.
+//! The faults that a run can inject. Each lasts for one step.
 
 use std::time::Duration;
 
@@ -8,49 +8,48 @@ use rand::Rng;
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom;
 
-/// Something that goes wrong.
+/// A named fault.
 #[derive(Clone, Copy, Debug)]
 pub struct Trouble {
     name: &'static str,
-    /// What it is.
+    /// The fault's effect.
     pub kind: Kind,
 }
 
-/// What goes wrong.
+/// The effect of a fault.
 #[derive(Clone, Copy, Debug)]
 pub enum Kind {
-    /// Nothing.
+    /// The step has no fault.
     Nothing,
-    /// The process dies when it has come to this place so many times.
+    /// The process crashes after reaching this fault point this many times.
     Death(Point, u32),
-    /// The process dies while the node answers this method, or any.
+    /// The process is killed during a request for this RPC method, or during a random request if `None`.
     Cut(Option<&'static str>),
-    /// The process is killed after so many milliseconds, wherever it is.
+    /// The process is killed after this many milliseconds, whatever it is doing.
     Killed(u64),
-    /// No transaction gets out; then the process dies with all that it has to do, and no group can be read at first when it
-    /// starts again.
+    /// Broadcasts fail, so jobs pile up. The process then crashes, and after the restart its queries fail.
     FirstReads,
-    /// The process dies, and what it remembers is gone.
+    /// The process crashes and loses its database.
     LostDisk,
-    /// The process dies, and starts with a copy of its database from the beginning of the step.
+    /// The process crashes, and restarts with a copy of its database from the start of the step.
     OldDisk,
     /// The disk is full.
     FullDisk,
-    /// The relayer's clock is set by so many seconds.
+    /// The relayer's clock is skewed by this many seconds.
     Clock(i64),
-    /// The chain is set back to the beginning of the step: all its blocks are lost, with what they did.
+    /// The chain is rolled back to the start of the step, losing the step's blocks and their effects.
     SetBack,
     /// The relayer's node misbehaves.
     Node(Sick),
-    /// One group, the last one, can't be read. That is no reason to keep another waiting.
+    /// The last group can't be queried. This must not hold up the other groups.
     Unreadable(Sick),
 }
 
-/// How a node is: the rule that makes it so, given the chain's height and a group's address.
+/// Builds the proxy rule for a node fault, given the chain's height and a group's address.
 pub type Sick = fn(height: u64, group: &str) -> Rule;
 
 const HOUR: i64 = 3_600;
-/// Milliseconds within which a process is killed at a random moment: what a step gives it to do takes about as long.
+/// The maximum delay before a random kill, in milliseconds. A step's work takes about this long.
 const LIVES: u64 = 100;
 
 const FORK: (&str, Sick) = ("node of a fork", |from, _| {
@@ -150,7 +149,7 @@ const OTHERS: [(&str, Kind); 9] = [
 ];
 
 impl Trouble {
-    /// Draws one, or none.
+    /// Picks a random fault, which may be [`Kind::Nothing`].
     pub fn draw(rng: &mut StdRng) -> Self {
         let (name, kind) = match rng.gen_range(0..14) {
             0..=1 => ("nothing", Kind::Nothing),
@@ -176,7 +175,7 @@ impl Trouble {
         Self { name, kind }
     }
 
-    /// What comes nearest to it on a chain that runs share, and that none of them can set back.
+    /// Replaces a rollback with the closest fault that works on a shared chain, which no run may roll back.
     #[must_use]
     pub const fn on_real_nodes(self) -> Self {
         match self.kind {
@@ -188,25 +187,25 @@ impl Trouble {
         }
     }
 
-    /// Its name in tables.
+    /// The name that appears in plans and in the results table.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         self.name
     }
 }
 
-/// No transaction arrives.
+/// A rule that drops every broadcast.
 pub(crate) fn mute() -> Rule {
     Rule::of(Fault::Gone).only(&["broadcast_tx_sync"])
 }
 
-/// Refuses all questions to the application.
+/// A rule that fails every ABCI query.
 pub(crate) fn refused() -> Rule {
     let log = "out of gas in location: wasm contract".to_owned();
     Rule::of(Fault::Refused { code: 11, log })
 }
 
-/// Holds one request, so that the process can die under it.
+/// A rule that holds one request at the returned gate, so that the process can be killed while it waits.
 pub(crate) fn held(method: Option<&'static str>) -> (Rule, Gate) {
     let gate = Gate::default();
     let rule = Rule::of(Fault::Held(gate.clone()));

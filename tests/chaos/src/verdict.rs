@@ -1,4 +1,4 @@
-//! Whether all came out as the rules say.
+//! The checks at the end of a run, which compare the chain and the receipts with the plan.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use crate::run::{Broken, Heard, Run};
 use crate::town::{PRICE, Town};
 use crate::trouble::{Kind, Trouble};
 
-/// Events of which each happens once at most.
+/// The events that may occur at most once for each mirror, proposal and seat.
 const ONCE: [&str; 5] = [
     "wasm-ballot_cast",
     "wasm-signal_counted",
@@ -21,10 +21,10 @@ const ONCE: [&str; 5] = [
     "wasm-proposal_executed",
 ];
 
-/// Checks everything that a run left behind.
+/// Runs every check on a finished run.
 ///
 /// # Errors
-/// What is lost, doubled, wrong or late.
+/// Describes the first thing that was lost, duplicated, wrong or late.
 pub async fn check(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     votes(plan, run).await?;
     receipts(plan, run).await?;
@@ -33,7 +33,8 @@ pub async fn check(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     doubled(run.town).await
 }
 
-/// Each group's vote stands above, once, in time, and is the one that its members' ballots make.
+/// Checks that each group's vote was rolled up in time and matches its members' ballots, and that the joint proposal
+/// ended with the expected status and payment.
 async fn votes(plan: &Plan, run: &Run<'_>) -> Result<(), Broken> {
     for (group, about) in plan.groups.iter().enumerate().skip(1) {
         let mirror = run.town.asked(plan, group, run.joint).await;
@@ -51,7 +52,7 @@ async fn votes(plan: &Plan, run: &Run<'_>) -> Result<(), Broken> {
                 roll_up.ballot
             ));
         }
-        // where the group above had decided before, nothing was left to be counted
+        // A vote isn't counted if the parent group had already decided.
         let decided_before = roll_up.verdict == Verdict::Superseded && about.above.is_some();
         if roll_up.verdict != Verdict::Counted && !decided_before {
             return Err(format!(
@@ -82,13 +83,13 @@ async fn votes(plan: &Plan, run: &Run<'_>) -> Result<(), Broken> {
     }
 }
 
-/// Only with the only disk are receipts lost.
+/// Whether receipts may be lost, which is only when a lone relayer loses its database or restores an old one.
 fn may_forget(plan: &Plan) -> bool {
     let forgets = |trouble: &Trouble| matches!(trouble.kind, Kind::LostDisk | Kind::OldDisk);
     plan.relayers == 1 && plan.troubles.iter().any(forgets)
 }
 
-/// The order was done once, and its receipt says so.
+/// Checks that the signed order was executed exactly once, and that its receipt says so.
 async fn order(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     let Some((group, ..)) = plan.orderer() else {
         return Ok(());
@@ -103,7 +104,7 @@ async fn order(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     }
 }
 
-/// Every ballot's receipt has ended.
+/// Checks that every ballot with a receipt was either counted, or refused because voting had closed.
 async fn receipts(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     for ((group, place), heard) in run.heard() {
         let Heard::Receipt(receipt) = heard else {
@@ -129,7 +130,7 @@ async fn receipts(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     Ok(())
 }
 
-/// Whether the group has a ballot of the seat that a receipt names.
+/// Whether the contract has a ballot for the seat that a receipt names.
 async fn is_counted(town: &Town, receipt: &Value) -> bool {
     let proposal = serde_json::from_value(receipt["proposal"].clone()).unwrap();
     let seat = serde_json::from_value(receipt["seat"].clone()).unwrap();
@@ -137,9 +138,9 @@ async fn is_counted(town: &Town, receipt: &Value) -> bool {
     group.ballot(proposal, seat).await.unwrap().is_some()
 }
 
-/// No group has paid more than relayers may spend for it.
+/// Checks that the fees spent for each group are within the budget.
 async fn spent(plan: &Plan, run: &Run<'_>) -> Result<(), Broken> {
-    // each has a budget of its own, and that of one day does for a whole run
+    // Each relayer has its own budget, and one day's budget should cover a whole run.
     let budget = u128::from(BUDGET) * plan.relayers as u128;
     for group in 0..plan.groups.len() {
         let spent = run.town.spent(group).await;
@@ -152,11 +153,11 @@ async fn spent(plan: &Plan, run: &Run<'_>) -> Result<(), Broken> {
     Ok(())
 }
 
-/// Nothing has happened twice.
+/// Checks that none of the [`ONCE`] events occurred twice.
 async fn doubled(town: &Town) -> Result<(), Broken> {
     for group in &town.groups {
         let mut calls = town.world.calls(group).await;
-        // an execution that failed is told as one, with a call for attention beside it
+        // A failed execution also emits `proposal_executed`, next to an `execution_failed` alert, so skip those calls.
         let is_failure = |event: &Value| attribute(event, "what") == "execution_failed";
         calls.retain(|events| !events.iter().any(is_failure));
         let mut seen = BTreeSet::new();

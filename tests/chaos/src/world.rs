@@ -1,4 +1,5 @@
-//! A chain with people on it, in verbs: an embedded one whose time is set, or real nodes, where it passes by itself.
+//! The chain that a run uses, with named accounts and helpers to act on it. It is either an embedded chain with a
+//! manual clock, or a network of real nodes that runs in real time.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -27,44 +28,43 @@ use tempfile::TempDir;
 use crate::chain_params::{DENOM, GAS_PRICE, PREFIX};
 use crate::real::Real;
 
-/// What each account has at first.
+/// Each account's initial balance.
 pub const FUNDS: u128 = 1_000_000_000;
 pub const DAY: u64 = 86_400;
 const GENESIS: u64 = 1_767_225_600;
-/// Folders there are in memory: a killed process loses nothing there either, and nobody waits for a disk.
+/// A RAM disk for temporary folders. Its files survive a killed process, and syncing them costs nothing.
 const IN_MEMORY: &str = "/dev/shm";
 
-/// Where a run is played.
+/// The environment that runs execute in.
 #[derive(Debug, Clone)]
 pub struct Stage {
-    /// This program, which starts itself as a relayer.
+    /// The path of the `chaos` binary, which is also started as each relayer.
     pub program: PathBuf,
-    /// Real nodes, instead of an embedded chain for each run.
+    /// Real nodes to use, or `None` to give each run its own embedded chain.
     pub real: Option<Arc<Real>>,
-    /// Where relayers' logs go.
+    /// The folder for the relayers' logs, or `None` to turn logging off.
     pub logs: Option<PathBuf>,
 }
 
-/// The key of a name. On a chain that runs share, each has an edition of its own.
+/// Derives an account's key from its name. Each run has its own `edition`, so runs on a shared chain don't share keys.
 pub fn account(edition: &str, name: &str) -> LocalSigner {
     let seed = Sha256::digest(format!("{name} in {edition}"));
     LocalSigner::from_key(SigningKey::from_slice(&seed).unwrap())
 }
 
-/// How time passes.
 enum Time {
-    /// When it is told to.
+    /// Time only advances on request.
     Set(Arc<ManualClock>),
-    /// By itself; a day has so many seconds.
+    /// Real time, in which a simulated day lasts this many seconds.
     Real(u64),
 }
 
-/// A chain with people on it.
+/// A chain, and a transaction writer for each named account.
 pub struct World {
     pub client: Client,
     pub folder: TempDir,
     pub http: reqwest::Client,
-    /// Tells this world's keys from those of others.
+    /// The namespace that separates this run's keys from other runs'.
     pub edition: String,
     /// The nodes' RPC addresses.
     pub nodes: Vec<String>,
@@ -75,7 +75,7 @@ pub struct World {
 }
 
 impl World {
-    /// A world in which these names have accounts with coins.
+    /// Starts or connects to a chain, and funds an account for each name.
     pub async fn with(stage: &Stage, edition: String, names: &[String]) -> Self {
         match &stage.real {
             Some(real) => Self::shared(real, edition, names).await,
@@ -107,7 +107,7 @@ impl World {
         }
     }
 
-    /// On a chain that is there already: somebody with coins hands them out.
+    /// Connects to the shared network, and funds the accounts from one of its genesis accounts.
     async fn shared(real: &Real, edition: String, names: &[String]) -> Self {
         let time = Time::Real(real.day);
         let world = Self::of(edition, names, real.nodes.clone(), time, real.code).await;
@@ -163,7 +163,7 @@ impl World {
         Writer::spawn(self.client.clone(), Arc::new(signer), clock, config).unwrap()
     }
 
-    /// A proxy before one of its nodes.
+    /// Starts a fault-injecting proxy in front of a node.
     pub async fn proxy(&self, node: &str, seed: u64) -> Proxy {
         let proxy = Proxy::seeded(node, seed).await.unwrap();
         if let Some(caller) = self.chain.as_ref().and_then(Handle::caller) {
@@ -175,7 +175,7 @@ impl World {
         proxy
     }
 
-    /// Until an embedded chain has done what it was asked before.
+    /// Waits until the embedded chain has handled all earlier requests. Does nothing on real nodes.
     pub async fn take_turn(&self) {
         if let Some(caller) = self.chain.as_ref().and_then(Handle::caller) {
             let request = json!({"jsonrpc": "2.0", "id": 1, "method": "status"});
@@ -187,7 +187,7 @@ impl World {
         self.writers[name].address().to_owned()
     }
 
-    /// How long something takes on this chain that takes so long in a run.
+    /// Converts a simulated duration to this chain's time scale.
     pub fn on_chain(&self, time: Seconds) -> Seconds {
         match self.time {
             Time::Set(_) => time,
@@ -195,7 +195,7 @@ impl World {
         }
     }
 
-    /// The time, where it is set.
+    /// The manual clock's Unix time, or `None` on real nodes.
     pub fn set_time(&self) -> Option<u64> {
         match &self.time {
             Time::Set(clock) => Some(clock.now()),
@@ -203,7 +203,7 @@ impl World {
         }
     }
 
-    /// Lets time pass on the chain. Where it is set, relayers have to be told too.
+    /// Advances the chain's time, or sleeps on real nodes. The caller must also advance the relayers' manual clocks.
     pub async fn pass(&self, seconds: u64) {
         let Time::Set(clock) = &self.time else {
             let seconds = self.on_chain(Seconds(seconds)).0;
@@ -218,12 +218,12 @@ impl World {
         self.ask("folkmoot_advance_time", params).await;
     }
 
-    /// Has an embedded chain remember how it is.
+    /// Takes a snapshot of the embedded chain.
     pub async fn snapshot(&self) -> Value {
         self.ask("folkmoot_snapshot", json!({})).await
     }
 
-    /// Sets an embedded chain back. It goes on at today's time, as a real one would.
+    /// Rolls the embedded chain back to a snapshot. It resumes at the current time, as a real chain would.
     pub async fn set_back(&self, snapshot: Value) {
         let now = self.client.status().await.unwrap().time;
         self.ask("folkmoot_revert", snapshot).await;
@@ -232,7 +232,7 @@ impl World {
         self.advance(now - then + 1).await;
     }
 
-    /// The events of each transaction that has called a contract and succeeded.
+    /// Returns the events of each successful transaction that called a contract.
     pub async fn calls(&self, contract: &str) -> Vec<Vec<Value>> {
         let query = format!("execute._contract_address='{contract}'");
         let params = json!({ "query": query, "page": "1", "per_page": "100" });
@@ -243,7 +243,7 @@ impl World {
         events.map(|events| events.unwrap().clone()).collect()
     }
 
-    /// Asks the first node that is there.
+    /// Sends a JSON-RPC request to the first node that responds.
     async fn ask(&self, method: &str, params: Value) -> Value {
         let call = json!({"jsonrpc": "2.0", "id": 1, "method": method, "params": params});
         for node in &self.nodes {
@@ -256,7 +256,7 @@ impl World {
         panic!("no node answers {method}");
     }
 
-    /// Founds a group that is its own admin, with the account of this name as its own.
+    /// Creates a group that is its own admin, with the account named `own` as a group account. Returns its address.
     pub async fn found(
         &self,
         name: &str,
@@ -285,7 +285,7 @@ impl World {
         address
     }
 
-    /// Calls a group.
+    /// Sends a message to a group from the account named `by`.
     pub async fn call(
         &self,
         by: &str,
@@ -297,7 +297,7 @@ impl World {
         writer.write(Job::of(vec![call])).await
     }
 
-    /// Gives coins to a group's common fund.
+    /// Contributes coins to a group's common fund.
     pub async fn give(&self, group: &str, amount: u128) {
         let writer = &self.writers["founder"];
         let funds = vec![coin(amount, DENOM)];
@@ -317,7 +317,7 @@ impl World {
         self.contract(group).proposal(id).await.unwrap()
     }
 
-    /// Opens a proposal and gives its number.
+    /// Opens a proposal and returns its ID.
     pub async fn propose(
         &self,
         by: &str,
@@ -336,7 +336,6 @@ impl World {
         ProposalId(self.contract(group).group().await.unwrap().proposals)
     }
 
-    /// Votes by transaction.
     pub async fn vote(
         &self,
         by: &str,

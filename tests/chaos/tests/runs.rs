@@ -1,4 +1,4 @@
-//! A few runs whose seeds are fixed; `cargo xtask chaos` plays as many others as one likes.
+//! A few chaos runs with fixed seeds. Use `cargo xtask chaos` to run more.
 
 use chaos::{Plan, Stage, play};
 

@@ -1,4 +1,4 @@
-//! A chain as a client sees it, by raw JSON: nothing mends an answer on the way.
+//! A raw JSON-RPC client. It doesn't retry or repair responses, so tests see exactly what a node sent.
 
 use std::time::{Duration, Instant};
 
@@ -13,24 +13,24 @@ use serde_json::{Value, json};
 
 use crate::draft::Person;
 
-/// How long a transaction may take into a block.
+/// How long to wait for a transaction's inclusion, or for a block.
 const INCLUSION: Duration = Duration::from_secs(30);
 const LOOK_AGAIN: Duration = Duration::from_millis(100);
 
-/// A chain under test.
+/// A client for one chain under test.
 #[derive(Debug)]
 pub struct Chain {
-    /// Where requests go.
+    /// The node's RPC URL.
     pub rpc: String,
-    /// Its id.
+    /// The chain ID that transactions are signed for.
     pub id: String,
-    /// People with coins, in the same order on both chains.
+    /// Funded accounts, in the same order on both chains.
     pub people: Vec<Person>,
     http: reqwest::Client,
 }
 
 impl Chain {
-    /// A chain behind a node.
+    /// Creates a client for the node at `rpc`.
     #[must_use]
     pub fn new(rpc: String, id: String, people: Vec<Person>) -> Self {
         Self {
@@ -41,28 +41,29 @@ impl Chain {
         }
     }
 
-    /// Sends a body as it is by POST; the answer's HTTP status stands beside its JSON, or its text if it is none.
+    /// Posts `body` unchanged. Returns an object with the status in `http`, whether the content type is JSON in `json`,
+    /// and the response in `body`, parsed if possible.
     ///
     /// # Errors
-    /// When nobody answers.
+    /// Fails if the node does not respond.
     pub async fn post(&self, body: &str) -> Result<Value> {
         let request = self.http.post(&self.rpc);
         let request = request.header("content-type", "application/json");
         read(request.body(body.to_owned()).send().await?).await
     }
 
-    /// Asks by GET, such as `/status`.
+    /// Sends a GET request for a path such as `/status`.
     ///
     /// # Errors
-    /// When nobody answers.
+    /// Fails if the node does not respond.
     pub async fn get(&self, path: &str) -> Result<Value> {
         read(self.http.get(format!("{}{path}", self.rpc)).send().await?).await
     }
 
-    /// Sends a request with other HTTP headers, as browsers do; what is told is the status and the CORS headers.
+    /// Sends a request with extra headers, as a browser does. Returns the status and the CORS headers.
     ///
     /// # Errors
-    /// When nobody answers.
+    /// Fails if the node does not respond.
     pub async fn cors(&self, method: &str, headers: &[(&str, &str)]) -> Result<Value> {
         let method = reqwest::Method::from_bytes(method.as_bytes())?;
         let mut request = self.http.request(method, &self.rpc);
@@ -84,19 +85,19 @@ impl Chain {
         }))
     }
 
-    /// Calls a method.
+    /// Calls a JSON-RPC method, and returns the whole response as [`Chain::post`] does.
     ///
     /// # Errors
-    /// When nobody answers.
+    /// Fails if the node does not respond.
     pub async fn call(&self, method: &str, params: &Value) -> Result<Value> {
         let body = json!({"jsonrpc": "2.0", "id": 1, "method": method, "params": params});
         self.post(&body.to_string()).await
     }
 
-    /// Calls a method that must succeed.
+    /// Calls a JSON-RPC method, and returns only its result.
     ///
     /// # Errors
-    /// When it does not.
+    /// Fails if the response has no result.
     pub async fn result(&self, method: &str, params: &Value) -> Result<Value> {
         let answer = self.call(method, params).await?;
         let result = &answer["body"]["result"];
@@ -104,19 +105,19 @@ impl Chain {
         Ok(result.clone())
     }
 
-    /// Asks the application at a path.
+    /// Sends an ABCI query.
     ///
     /// # Errors
-    /// When nobody answers.
+    /// Fails if the node does not respond.
     pub async fn query(&self, path: &str, data: &[u8]) -> Result<Value> {
         let params = json!({"path": path, "data": hex::encode(data), "prove": false});
         self.call("abci_query", &params).await
     }
 
-    /// The answer of the application, decoded. Nothing if it refused.
+    /// Sends an ABCI query and decodes the response. Returns `None` if the application returned an error.
     ///
     /// # Errors
-    /// When nobody answers, or the answer is something else.
+    /// Fails if the node does not respond, or the response can't be decoded.
     pub async fn ask<A: Message + Default>(
         &self,
         path: &str,
@@ -131,10 +132,10 @@ impl Chain {
         Ok(Some(A::decode(bytes.as_slice()).context(path.to_owned())?))
     }
 
-    /// An account as it is now.
+    /// Fetches an account's current number and sequence.
     ///
     /// # Errors
-    /// When there is none.
+    /// Fails if the account doesn't exist.
     pub async fn account(&self, address: &str) -> Result<BaseAccount> {
         let asked = QueryAccountRequest {
             address: address.to_owned(),
@@ -146,19 +147,19 @@ impl Chain {
         Ok(BaseAccount::decode(any.value.as_slice())?)
     }
 
-    /// Sends a transaction by a method.
+    /// Sends a transaction with an RPC method such as `broadcast_tx_sync`.
     ///
     /// # Errors
-    /// When nobody answers.
+    /// Fails if the node does not respond.
     pub async fn broadcast(&self, method: &str, tx: &[u8]) -> Result<Value> {
         self.call(method, &json!({"tx": BASE64_STANDARD.encode(tx)}))
             .await
     }
 
-    /// The transaction in its block, once it is there.
+    /// Waits for a transaction to be included, and returns the `tx` response.
     ///
     /// # Errors
-    /// When it is in none after half a minute.
+    /// Times out after 30 seconds.
     pub async fn included(&self, hash: &str) -> Result<Value> {
         let from = Instant::now();
         let hash = BASE64_STANDARD.encode(hex::decode(hash)?);
@@ -174,28 +175,28 @@ impl Chain {
         }
     }
 
-    /// The height of the last block.
+    /// Returns the latest block height.
     ///
     /// # Errors
-    /// When nobody answers.
+    /// Fails if the node does not respond.
     pub async fn height(&self) -> Result<u64> {
         let status = self.result("status", &json!({})).await?;
         let height = status["sync_info"]["latest_block_height"].as_str();
         Ok(height.unwrap_or_default().parse()?)
     }
 
-    /// Waits until another block is there and the application answers from it.
+    /// Waits until there is a new block and queries reflect its state.
     ///
     /// # Errors
-    /// When it is not there after half a minute.
+    /// Times out after 30 seconds.
     pub async fn pass_block(&self) -> Result<()> {
         self.reach(self.height().await? + 2).await
     }
 
-    /// Waits for a block.
+    /// Waits until the chain reaches `height`.
     ///
     /// # Errors
-    /// When it is not there after half a minute.
+    /// Times out after 30 seconds.
     pub async fn reach(&self, height: u64) -> Result<()> {
         let from = Instant::now();
         while self.height().await? < height {

@@ -1,4 +1,4 @@
-//! Transactions, signed in both modes, and wrong in every way that clients get wrong.
+//! Builds transactions in direct or amino mode, with options to make each of the mistakes that clients make.
 
 use anyhow::{Error, Result};
 use bip39::Mnemonic;
@@ -15,18 +15,18 @@ use cosmrs::proto::cosmos::tx::v1beta1::{
 use prost::{Message, Name};
 use serde_json::{Value, json};
 
-/// The coin of both chains.
+/// The denomination that both chains use.
 pub const DENOM: &str = "ustake";
-/// A gas limit that is enough for everything.
+/// A gas limit that covers any ordinary test transaction.
 pub const GAS: u64 = 6_000_000;
-/// A fee that is enough for it.
+/// A fee that covers [`GAS`].
 pub const FEE: u128 = 5_000;
 
-/// Somebody with a key.
+/// A test account.
 pub struct Person {
-    /// The address.
+    /// The bech32 address, with the prefix `wasm`.
     pub address: String,
-    /// The key.
+    /// The key that signs the account's transactions.
     pub key: SigningKey,
 }
 
@@ -37,10 +37,10 @@ impl std::fmt::Debug for Person {
 }
 
 impl Person {
-    /// The person whose key a mnemonic has at a path.
+    /// Derives an account from a mnemonic and a derivation path.
     ///
     /// # Errors
-    /// When they are none.
+    /// Fails if either is invalid.
     pub fn of(mnemonic: &str, path: &str) -> Result<Self> {
         let seed = Mnemonic::parse(mnemonic)?.to_seed("");
         let path: DerivationPath = path.parse().map_err(Error::msg)?;
@@ -52,42 +52,42 @@ impl Person {
     }
 }
 
-/// What is sent, and how it is signed.
+/// An unsigned transaction, and the options for signing it.
 #[derive(Debug, Clone)]
 pub struct Draft {
-    /// The messages.
+    /// The messages, in execution order.
     pub messages: Vec<Any>,
-    /// The fee, in the chain's coin.
+    /// The fee amount. Zero leaves the fee out.
     pub fee: u128,
-    /// The fee's coin.
+    /// The fee's denomination.
     pub denom: String,
     /// The gas limit.
     pub gas: u64,
-    /// The memo.
+    /// The memo, which is empty by default.
     pub memo: String,
-    /// The last height at which it may be in a block.
+    /// The last height at which the transaction may be included, or zero for no limit.
     pub timeout: u64,
-    /// Added to the account's sequence.
+    /// An offset that makes the sequence number wrong.
     pub ahead: u64,
-    /// Added to the account's number.
+    /// An offset that makes the account number wrong.
     pub number_off: u64,
-    /// The chain that it is signed for, if another one.
+    /// A chain ID to sign for in place of the real one.
     pub chain_id: Option<String>,
-    /// How it is signed.
+    /// The sign mode. Every mode except amino signs the direct-mode bytes.
     pub mode: SignMode,
-    /// What is done to the signature in the end.
+    /// Turns the valid signature into the transaction's list of signatures, so that a test can corrupt it.
     pub signature: fn(Vec<u8>) -> Vec<Vec<u8>>,
-    /// Whether the public key is told.
+    /// Whether the transaction includes the public key.
     pub tells_key: bool,
 }
 
 impl Draft {
-    /// One message, with all that is needed.
+    /// Creates a valid draft with one message.
     pub fn of<M: Message + Name>(message: &M) -> Self {
         Self::with(vec![any(message)])
     }
 
-    /// Any messages.
+    /// Creates a draft with these messages, and valid defaults for everything else.
     #[must_use]
     pub fn with(messages: Vec<Any>) -> Self {
         Self {
@@ -106,17 +106,17 @@ impl Draft {
         }
     }
 
-    /// The same, changed.
+    /// Returns the draft with `change` applied.
     #[must_use]
     pub fn but(mut self, change: impl FnOnce(&mut Self)) -> Self {
         change(&mut self);
         self
     }
 
-    /// The transaction's bytes.
+    /// Signs and encodes the transaction.
     ///
     /// # Errors
-    /// When the key refuses to sign, or amino knows no such message.
+    /// Fails if signing fails, or if a message other than `MsgSend` is signed in amino mode.
     pub fn sign(&self, person: &Person, chain_id: &str, account: &BaseAccount) -> Result<Vec<u8>> {
         let chain_id = self.chain_id.as_deref().unwrap_or(chain_id);
         let number = account.account_number + self.number_off;
@@ -180,7 +180,7 @@ impl Draft {
         fee.into_iter().collect()
     }
 
-    /// The bytes that a hardware wallet signs: JSON with sorted keys.
+    /// The amino sign document that hardware wallets use: JSON with sorted keys.
     fn amino(&self, chain_id: &str, number: u64, sequence: u64) -> Result<Vec<u8>> {
         let messages: Result<Vec<Value>> = self.messages.iter().map(amino_message).collect();
         let mut document = json!({
@@ -194,7 +194,7 @@ impl Draft {
         if self.timeout > 0 {
             document["timeout_height"] = self.timeout.to_string().into();
         }
-        // as Go writes JSON
+        // Escape the characters that Go's JSON encoder escapes.
         let text = document.to_string();
         let text = text.replace('<', "\\u003c").replace('>', "\\u003e");
         Ok(text.replace('&', "\\u0026").into_bytes())
@@ -222,7 +222,7 @@ fn amino_message(message: &Any) -> Result<Value> {
     }))
 }
 
-/// A message with its type.
+/// Packs a message with its type URL.
 pub fn any<M: Message + Name>(message: &M) -> Any {
     Any {
         type_url: format!("/{}", M::full_name()),
@@ -230,7 +230,7 @@ pub fn any<M: Message + Name>(message: &M) -> Any {
     }
 }
 
-/// Coins of the chain.
+/// Returns `amount` of [`DENOM`] as a coin list.
 #[must_use]
 pub fn coins(amount: u128) -> Vec<Coin> {
     vec![Coin {
@@ -239,7 +239,7 @@ pub fn coins(amount: u128) -> Vec<Coin> {
     }]
 }
 
-/// Moves coins.
+/// Builds a transfer of `amount` of [`DENOM`].
 #[must_use]
 pub fn send(from: &Person, to: &str, amount: u128) -> MsgSend {
     MsgSend {

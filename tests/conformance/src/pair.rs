@@ -1,4 +1,4 @@
-//! Both chains, started alike.
+//! Starts wasmd and the embedded chain with matching settings.
 
 use std::time::Duration;
 
@@ -10,20 +10,20 @@ use tempfile::TempDir;
 use crate::chain::Chain;
 use crate::draft::Person;
 
-/// How many people each chain has for the tests.
+/// The number of funded test accounts on each chain.
 const PEOPLE: usize = 40;
-/// wasmd's time between blocks.
+/// wasmd's block interval, which the embedded chain copies.
 const BLOCK_TIME: Duration = Duration::from_millis(300);
 
-/// The embedded chain and wasmd.
+/// A running wasmd node and a running embedded chain.
 pub struct Pair {
-    /// wasmd.
+    /// The client for wasmd.
     pub real: Chain,
-    /// The embedded chain.
+    /// The client for the embedded chain.
     pub embedded: Chain,
     /// The version of wasmd.
     pub version: String,
-    /// Both end with it.
+    /// Stops both chains when it is dropped.
     pub guard: Guard,
 }
 
@@ -35,10 +35,10 @@ pub struct Guard {
 }
 
 impl Pair {
-    /// Starts both: one node of wasmd, and an embedded chain with the same terms that runs these contracts.
+    /// Starts one wasmd node, and an embedded chain with the same settings that runs `codes` natively.
     ///
     /// # Errors
-    /// When one of them does not start.
+    /// Fails if either chain doesn't start.
     pub async fn start(codes: Vec<NativeCode>) -> Result<Self> {
         let folder = tempfile::tempdir()?;
         let options = Options::new(folder.path().join("wasmd"));

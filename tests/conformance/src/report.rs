@@ -1,4 +1,4 @@
-//! What was compared, and what came out.
+//! Collects the differences between the two chains, and filters out the deliberate ones.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -7,19 +7,19 @@ use serde_json::Value;
 
 use crate::shape::{Difference, differences};
 
-/// How much of a text a report shows.
+/// The maximum number of characters that a report shows of each value.
 const LONGEST: usize = 400;
 
-/// A difference that is meant to be.
+/// A known and accepted difference.
 #[derive(Debug, Clone, Copy)]
 pub struct Deliberate {
-    /// The case, or `*` for all.
+    /// The test case's name. A leading or trailing `*` is a wildcard.
     pub case: &'static str,
-    /// The place in the answer; one with a `*` at an end or the other means all that fit.
+    /// The path within the response. A leading or trailing `*` is a wildcard.
     pub place: &'static str,
-    /// Why it is so.
+    /// Why the difference is acceptable.
     pub reason: &'static str,
-    /// The only release of wasmd that differs there, such as `0.70`; nothing if all do.
+    /// The wasmd release that the difference is limited to, such as `0.70`, or `None` for all.
     pub release: Option<&'static str>,
 }
 
@@ -37,7 +37,7 @@ impl Deliberate {
     }
 }
 
-/// Gathers the differences of many cases, so that one run shows all.
+/// Collects the differences from many cases, so that one run shows them all.
 #[derive(Debug)]
 pub struct Report {
     deliberate: Vec<Deliberate>,
@@ -47,7 +47,7 @@ pub struct Report {
 }
 
 impl Report {
-    /// A report that takes the differences of this table as meant to be, as far as they are about this version of wasmd.
+    /// Creates a report that accepts the rows of `deliberate` that apply to this wasmd version.
     #[must_use]
     pub fn new(deliberate: &[Deliberate], version: &str) -> Self {
         let is_about = |row: &&Deliberate| {
@@ -62,7 +62,7 @@ impl Report {
         }
     }
 
-    /// Compares wasmd's answer with the embedded chain's.
+    /// Compares wasmd's response with the embedded chain's, and records the differences.
     pub fn compare(&self, case: &str, real: &Value, embedded: &Value) {
         self.cases.borrow_mut().insert(case.to_owned());
         for Difference {
@@ -87,13 +87,13 @@ impl Report {
         }
     }
 
-    /// How many cases were compared.
+    /// The number of distinct cases compared so far.
     #[must_use]
     pub fn cases(&self) -> usize {
         self.cases.borrow().len()
     }
 
-    /// All that is wrong: differences that are not meant to be, and rows of the table that no answer needs.
+    /// Lists the unexpected differences, and the deliberate ones that never occurred. An empty string means success.
     #[must_use]
     pub fn verdict(&self) -> String {
         let mut lines = self.found.borrow().clone();
@@ -110,7 +110,7 @@ impl Report {
     }
 }
 
-/// The beginning of a text that may be very long, such as Go's account of a panic.
+/// Truncates a text that may be very long, such as a Go stack trace.
 fn cut(text: &str) -> String {
     let mut beginning: String = text.chars().take(LONGEST).collect();
     if beginning.len() < text.len() {

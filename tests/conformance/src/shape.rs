@@ -1,4 +1,4 @@
-//! The shape of an answer: what stays of it when names, numbers, hashes and times are left out.
+//! Compares responses by shape: what remains once addresses, numbers, hashes and times are masked.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -6,9 +6,9 @@ use std::sync::LazyLock;
 use regex::{Captures, Regex};
 use serde_json::Value;
 
-/// What is left out of a text, and what stands for it. The first that fits counts.
+/// The patterns to mask, with their placeholders. The first match wins.
 const LEFT_OUT: &[(&str, &str)] = &[
-    // where in Go's source an error arose
+    // The Go source location of an error.
     (r" \[[\w./@-]+\.go:\d+\]", ""),
     (
         r"\b\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?( \+0000 UTC|Z)?",
@@ -34,7 +34,7 @@ static PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     Regex::new(&parts.join("|")).expect("patterns")
 });
 
-/// A text with what differs from chain to chain left out.
+/// Masks the parts of a text that vary between chains.
 #[must_use]
 pub fn of_text(text: &str) -> String {
     let name = |found: &Captures<'_>| {
@@ -44,19 +44,19 @@ pub fn of_text(text: &str) -> String {
     PATTERN.replace_all(text, name).into_owned()
 }
 
-/// A difference: where, what wasmd has there, and what the embedded chain has.
+/// One difference between the two chains' responses.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Difference {
-    /// The way through the answer, such as `result.block.header.height`.
+    /// The path within the response, such as `result.block.header.height`.
     pub place: String,
-    /// What wasmd has there.
+    /// A summary of wasmd's value.
     pub real: String,
-    /// What the embedded chain has there.
+    /// A summary of the embedded chain's value.
     pub embedded: String,
 }
 
-/// Compares two answers field by field: the same keys, the same types, texts of the same shape, lists of the same
-/// length; `code` to the number.
+/// Compares two responses recursively. They must have the same keys, types, list lengths and masked strings. Numbers
+/// may differ, except for `code` and `http`.
 #[must_use]
 pub fn differences(real: &Value, embedded: &Value) -> Vec<Difference> {
     let mut found = Vec::new();
@@ -113,7 +113,7 @@ fn compare(place: &str, real: &Value, embedded: &Value, found: &mut Vec<Differen
     }
 }
 
-/// Where two texts part: what each has between their common beginning and their common end.
+/// Returns the lines of each list that remain after removing the common prefix and suffix.
 fn parting(left: &[Value], right: &[Value]) -> (String, String) {
     let common = |pairs: &mut dyn Iterator<Item = (&Value, &Value)>| {
         pairs.take_while(|(left, right)| left == right).count()
@@ -131,7 +131,7 @@ fn parting(left: &[Value], right: &[Value]) -> (String, String) {
     (words(left), words(right))
 }
 
-/// A value's shape in a few words.
+/// Summarises a value's shape.
 fn short(value: &Value) -> String {
     match value {
         Value::Array(_) => "a list".to_owned(),
@@ -142,7 +142,7 @@ fn short(value: &Value) -> String {
     }
 }
 
-/// A decoded message in words: numbers, bytes and repetitions left out, so that messages of one shape are equal.
+/// Formats a decoded message as a list of masked lines, so that messages with the same shape compare equal.
 #[must_use]
 pub fn of_message(message: &impl std::fmt::Debug) -> Value {
     static BYTES: LazyLock<Regex> = LazyLock::new(|| pattern(r"\[(\s*\d+,?)+\s*\]"));

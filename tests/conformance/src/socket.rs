@@ -1,4 +1,4 @@
-//! A chain's websocket, by raw JSON.
+//! A raw JSON client for a node's websocket.
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -11,23 +11,23 @@ use tokio::time::timeout;
 use tokio_tungstenite::tungstenite::Message;
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
 
-/// How long a message may take: a few blocks.
+/// How long to wait for a message, which may take several blocks.
 const PATIENCE: Duration = Duration::from_secs(20);
-/// How long is listened for what should not come.
+/// How long to listen for a message that shouldn't arrive.
 const SILENCE: Duration = Duration::from_millis(700);
 
-/// A connection.
+/// An open websocket connection.
 pub struct Socket {
     stream: WebSocketStream<MaybeTlsStream<TcpStream>>,
-    /// Messages that came while another was waited for.
+    /// Messages that arrived while the test was waiting for a different one.
     waiting: VecDeque<Value>,
 }
 
 impl Socket {
-    /// Connects to the node with this RPC.
+    /// Connects to the websocket of the node at `rpc`.
     ///
     /// # Errors
-    /// When there is none.
+    /// Fails if the connection is refused.
     pub async fn connect(rpc: &str) -> Result<Self> {
         let url = format!("{}/websocket", rpc.replacen("http", "ws", 1));
         let (stream, _) = connect_async(&url).await.context(url)?;
@@ -37,18 +37,18 @@ impl Socket {
         })
     }
 
-    /// Sends a text as it is.
+    /// Sends a text message unchanged.
     ///
     /// # Errors
-    /// When the connection is gone.
+    /// Fails if the connection has closed.
     pub async fn send(&mut self, text: &str) -> Result<()> {
         Ok(self.stream.send(Message::text(text)).await?)
     }
 
-    /// Pings, and waits for the pong with the same bytes.
+    /// Sends a ping, and waits for the matching pong.
     ///
     /// # Errors
-    /// When none comes.
+    /// Fails if no pong arrives.
     pub async fn ping(&mut self) -> Result<()> {
         let bytes = b"are you there".to_vec();
         self.stream
@@ -63,10 +63,10 @@ impl Socket {
         }
     }
 
-    /// The next message that fits; others are kept.
+    /// Returns the next message that matches `fits`, and keeps the others for later.
     ///
     /// # Errors
-    /// When none comes.
+    /// Fails if the connection closes or goes quiet first.
     pub async fn next(&mut self, fits: impl Fn(&Value) -> bool) -> Result<Value> {
         if let Some(at) = self.waiting.iter().position(&fits) {
             return self.waiting.remove(at).context("a message that was there");
@@ -82,7 +82,7 @@ impl Socket {
         }
     }
 
-    /// A message that should not come, or null.
+    /// Listens briefly for a message that shouldn't arrive. Returns it if it does, and null otherwise.
     pub async fn silence(&mut self, fits: impl Fn(&Value) -> bool) -> Value {
         let message = timeout(SILENCE, self.next(fits)).await;
         message.ok().and_then(Result::ok).unwrap_or_default()

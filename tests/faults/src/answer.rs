@@ -1,4 +1,4 @@
-//! What a node with a fault answers.
+//! Builds the response that a node with each fault would send.
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -13,23 +13,23 @@ use crate::cache::Kept;
 use crate::call::{Answer, Call, Node, hash_of, unsent};
 use crate::heights::{Heights, real_height};
 
-/// Where the application is asked for a simulation.
+/// The ABCI query path for simulating a transaction.
 const SIMULATE: &str = "/cosmos.tx.v1beta1.Service/Simulate";
-/// A name that no version of any contract has.
+/// A name that no version of the contract uses.
 const UNKNOWN_FIELD: &str = "not_known_to_anybody_yet";
 
-/// What becomes of a request.
+/// How the proxy responds to a request.
 #[derive(Debug, Clone)]
 pub(crate) enum Reply {
-    /// It is answered.
+    /// Send the whole response.
     Whole(Answer),
-    /// The answer ends half-way.
+    /// Send half of the body, then close the connection.
     Half(Answer),
-    /// The connection ends.
+    /// Close the connection without responding.
     None,
 }
 
-/// Answers as a node with a fault does.
+/// Responds to `call` as a node with `fault` would.
 pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Call) -> Reply {
     let answer = match fault {
         Fault::Gone => return Reply::None,
@@ -75,7 +75,7 @@ pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Cal
     Reply::Whole(answer)
 }
 
-/// The faults in what a node tells of the chain.
+/// Handles the faults that affect chain data: status, blocks, results and transaction lookups.
 async fn of_the_chain(node: &Node, kept: &Kept, fault: &Fault, call: Call) -> Answer {
     match fault {
         Fault::Behind { blocks } | Fault::CatchingUp { blocks } => {
@@ -142,7 +142,7 @@ fn of_status(status: u16) -> Answer {
     }
 }
 
-/// The application's no, at the height that it would answer from.
+/// Builds a failed ABCI query response at the current height.
 async fn refused(node: &Node, call: &Call, code: u32, log: &str) -> Answer {
     let height = real_height(node).await.unwrap_or(1);
     call.result(json!({"response": {
@@ -151,7 +151,7 @@ async fn refused(node: &Node, call: &Call, code: u32, log: &str) -> Answer {
     }}))
 }
 
-/// Changes what the application answers, if it is such a message.
+/// Modifies an ABCI query's response, if it decodes as `M`.
 fn answered<M: Message + Default>(result: &mut Value, change: impl FnOnce(&mut M)) {
     let value = &mut result["response"]["value"];
     let bytes = value
@@ -163,7 +163,7 @@ fn answered<M: Message + Default>(result: &mut Value, change: impl FnOnce(&mut M
     }
 }
 
-/// Changes what a contract tells. Other answers about the contract, such as its code and admin, stay as they are.
+/// Modifies a contract's JSON response. Other responses about the contract, such as its code and admin, are unchanged.
 fn told(result: &mut Value, change: impl FnOnce(&mut Value)) {
     let (mut changed, mut is_json) = (result.clone(), false);
     answered(
@@ -189,7 +189,7 @@ fn underestimated(result: &mut Value) {
     });
 }
 
-/// The objects in an answer: itself, or the entries of a list.
+/// Returns the response itself if it is an object, or its object entries if it is a list.
 fn objects(told: &mut Value) -> Vec<&mut Map<String, Value>> {
     match told {
         Value::Object(fields) => vec![fields],
@@ -201,7 +201,7 @@ fn objects(told: &mut Value) -> Vec<&mut Map<String, Value>> {
     }
 }
 
-/// One more field in each object.
+/// Adds an unknown field to each object.
 fn newer(told: &mut Value) {
     for fields in objects(told) {
         fields.insert(UNKNOWN_FIELD.to_owned(), true.into());
@@ -215,7 +215,7 @@ fn reworded(told: &mut Value, pairs: &[(String, String)]) {
     *told = serde_json::from_str(&text).unwrap_or_default();
 }
 
-/// Another status of one proposal.
+/// Gives one proposal an unknown status.
 fn unheard(told: &mut Value, proposal: u64) {
     let of_it = |fields: &&mut Map<String, Value>| {
         fields.contains_key("status") && fields.get("proposal") == Some(&proposal.into())
@@ -225,7 +225,7 @@ fn unheard(told: &mut Value, proposal: u64) {
     }
 }
 
-/// The node looks at the transaction and says what it would have said, and no more happens.
+/// Checks the transaction and responds as a broadcast would, but doesn't add it to the mempool.
 async fn swallowed(node: &Node, call: Call) -> Answer {
     let tx = call
         .params

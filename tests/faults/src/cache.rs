@@ -7,12 +7,12 @@ use serde_json::Value;
 
 use crate::call::{Answer, Call, number};
 
-/// What the application answered, by question, oldest first. Few are ever wanted again, so none is read before that.
+/// Raw ABCI query responses by request, oldest first. Few are ever reused, so they are only parsed on lookup.
 #[derive(Debug, Default)]
 pub(crate) struct Kept(Mutex<HashMap<String, Vec<Vec<u8>>>>);
 
 impl Kept {
-    /// Keeps what the application answers to a question.
+    /// Records the response if `call` is an ABCI query, and returns it.
     pub(crate) fn keep(&self, call: &Call, answer: Answer) -> Answer {
         if call.method == "abci_query" {
             let mut kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
@@ -23,7 +23,7 @@ impl Kept {
         answer
     }
 
-    /// The last answer to a question that is not above a height, and its own height.
+    /// Returns the height and result of the latest recorded response at or below `height`.
     pub(crate) fn answer(&self, call: &Call, height: u64) -> Option<(u64, Value)> {
         let kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         kept.get(&call.question())?.iter().rev().find_map(|body| {

@@ -1,4 +1,4 @@
-//! A request as the node understands it, whichever way it came, and the node's own answer to it.
+//! Parses RPC requests in either of their forms, JSON body or URI, and forwards them to the real node.
 
 use std::fmt;
 use std::sync::OnceLock;
@@ -10,28 +10,28 @@ use base64::prelude::BASE64_STANDARD;
 use futures::future::BoxFuture;
 use serde_json::{Map, Value, json};
 
-/// A request.
+/// A parsed RPC request.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Call {
-    /// The method; `batch` for several at once, which go on as they are.
+    /// The RPC method, or `batch` for a batch of requests, which is forwarded unchanged.
     pub method: String,
-    /// Its parameters by name. Of a request in a URI they are texts as they stand there.
+    /// The named parameters. For a URI request, these are the undecoded strings from the query.
     pub params: Map<String, Value>,
     form: Form,
 }
 
 #[derive(Debug, Clone, PartialEq)]
 enum Form {
-    /// JSON in a body, with this id.
+    /// A JSON-RPC body with this ID.
     Body { id: Value },
-    /// A method as path, parameters as query.
+    /// A GET request, with the method as its path and the parameters in its query string.
     Uri,
-    /// What is not looked into.
+    /// A body that is forwarded without being interpreted.
     Opaque(Bytes),
 }
 
 impl Call {
-    /// A request that the proxy itself makes.
+    /// Builds a request that the proxy makes for itself.
     pub(crate) fn own(method: &str, params: &Value) -> Self {
         Self {
             method: method.to_owned(),
@@ -40,7 +40,7 @@ impl Call {
         }
     }
 
-    /// Reads a request. What is none that it knows goes to the node as it is.
+    /// Parses a request. A body that isn't recognised is kept, to be forwarded unchanged.
     pub(crate) fn read(method: &Method, uri: &Uri, body: Bytes) -> Self {
         if method == Method::GET {
             return Self::of_uri(uri);
@@ -83,32 +83,32 @@ impl Call {
         }
     }
 
-    /// What is asked, apart from the id.
+    /// The request's cache key: its method and parameters, without the ID.
     pub(crate) fn question(&self) -> String {
         json!([self.method, self.params]).to_string()
     }
 
-    /// The height that is asked for; `None` is the latest.
+    /// The requested height, or `None` for the latest.
     pub(crate) fn height(&self) -> Option<u64> {
         let text = self.params.get("height")?.as_str()?;
         let height = text.trim_matches('"').parse().ok()?;
         (height > 0).then_some(height)
     }
 
-    /// The same with another height.
+    /// Replaces the requested height.
     pub(crate) fn at(mut self, height: u64) -> Self {
         self.params
             .insert("height".to_owned(), height.to_string().into());
         self
     }
 
-    /// The same with another method.
+    /// Replaces the method.
     pub(crate) fn instead(mut self, method: &str) -> Self {
         method.clone_into(&mut self.method);
         self
     }
 
-    /// The answer with this result.
+    /// Builds a successful response to this request.
     pub(crate) fn result(&self, result: Value) -> Answer {
         Answer::json(
             200,
@@ -116,7 +116,7 @@ impl Call {
         )
     }
 
-    /// The answer with the node's error of the kind that CometBFT has for nearly all.
+    /// Builds an "Internal error" response, which CometBFT uses for nearly every error.
     pub(crate) fn error(&self, data: &str) -> Answer {
         let error = json!({"code": -32603, "message": "Internal error", "data": data});
         let status = match self.form {
@@ -136,7 +136,7 @@ impl Call {
         }
     }
 
-    /// Asks the node.
+    /// Forwards the request to the real node.
     pub(crate) async fn ask(&self, node: &Node) -> Answer {
         let request = match &self.form {
             Form::Body { id } => {
@@ -162,7 +162,7 @@ impl Call {
             let body = answer.bytes().await?;
             Ok::<_, reqwest::Error>(Answer { status, kind, body })
         };
-        // as a gateway that can't reach its node
+        // Respond like a gateway that can't reach its node.
         asked.await.unwrap_or_else(|error| Answer {
             status: 502,
             kind: Some("text/plain".to_owned()),
@@ -179,18 +179,17 @@ impl Call {
     }
 }
 
-/// The real node.
+/// The real node behind the proxy.
 #[derive(Debug)]
 pub(crate) struct Node {
-    /// Where it is, without a slash at the end.
+    /// The RPC URL, without a trailing slash.
     pub url: String,
-    /// Asks it.
     pub http: reqwest::Client,
-    /// Asks it faster, where it is in this process.
+    /// Bypasses HTTP when the node runs in this process.
     pub shortcut: OnceLock<Shortcut>,
 }
 
-/// From a JSON-RPC request to its answer.
+/// A function that answers a JSON-RPC request directly, or returns `None` to fall back to HTTP.
 pub(crate) struct Shortcut(
     pub Box<dyn Fn(Value) -> BoxFuture<'static, Option<Value>> + Send + Sync>,
 );
@@ -202,13 +201,13 @@ impl fmt::Debug for Shortcut {
 }
 
 impl Node {
-    /// The result that it gives to a question of the proxy's own; `None` if it gives none.
+    /// Makes a request for the proxy's own use. Returns `None` on any error.
     pub(crate) async fn result(&self, method: &str, params: &Value) -> Option<Value> {
         Call::own(method, params).ask(self).await.result()
     }
 }
 
-/// An HTTP answer.
+/// An HTTP response.
 #[derive(Debug, Clone)]
 pub(crate) struct Answer {
     pub status: u16,
@@ -229,13 +228,13 @@ impl Answer {
         }
     }
 
-    /// The result, if it is JSON-RPC and no error.
+    /// Returns the result, if the body is a successful JSON-RPC response.
     pub(crate) fn result(&self) -> Option<Value> {
         let mut body: Value = serde_json::from_slice(&self.body).ok()?;
         body.get_mut("result").map(Value::take)
     }
 
-    /// The same with another result, if it has one.
+    /// Modifies the result, if there is one.
     pub(crate) fn map(self, change: impl FnOnce(&mut Value)) -> Self {
         let Ok(mut body) = serde_json::from_slice::<Value>(&self.body) else {
             return self;
@@ -251,12 +250,12 @@ impl Answer {
     }
 }
 
-/// What a node says of a transaction that it does not know.
+/// Builds a node's error for an unknown transaction.
 pub(crate) fn unsent(call: &Call) -> Answer {
     call.error(&format!("tx ({}) not found", hash_of(call)))
 }
 
-/// The hash that `tx` asks for: base64 in a body, hexadecimal in a URI.
+/// Returns a `tx` request's hash in upper-case hex. A body gives it in base64, and a URI in hex.
 pub(crate) fn hash_of(call: &Call) -> String {
     let hash = call
         .params

@@ -4,15 +4,15 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// A small disk in memory, gone with this value.
+/// A small tmpfs mount, which is unmounted on drop.
 #[derive(Debug)]
 pub struct Disk {
     folder: PathBuf,
 }
 
 impl Disk {
-    /// A disk of this size, such as `1m`, at a folder that is there. `None` where the system lets nobody mount; then the test
-    /// that asks has to say that it was skipped.
+    /// Mounts a disk of `size`, such as `1m`, on an existing folder. Returns `None` if the system doesn't allow
+    /// mounting, in which case the test must report that it was skipped.
     #[must_use]
     pub fn at(folder: &Path, size: &str) -> Option<Self> {
         let mounted = Command::new("mount")
@@ -24,20 +24,20 @@ impl Disk {
         is_mounted.then_some(Self { folder })
     }
 
-    /// Fills it to the last page.
+    /// Fills all the free space with one file.
     ///
     /// # Errors
-    /// The file that fills it can't be made.
+    /// Fails if the file can't be created.
     pub fn fill(&self) -> std::io::Result<()> {
         let mut file = std::fs::File::create(self.filling())?;
         while file.write_all(&[7; 512]).is_ok() {}
         Ok(())
     }
 
-    /// Gives back what was filled.
+    /// Frees the space that [`Disk::fill`] took.
     ///
     /// # Errors
-    /// It was not filled.
+    /// Fails if the disk wasn't filled.
     pub fn free(&self) -> std::io::Result<()> {
         std::fs::remove_file(self.filling())
     }
@@ -49,7 +49,7 @@ impl Disk {
 
 impl Drop for Disk {
     fn drop(&mut self) {
-        // lazily: who still has a file open keeps it
+        // Unmount lazily, so that files that are still open keep working.
         let _ = Command::new("umount").arg("-l").arg(&self.folder).output();
     }
 }

@@ -1,144 +1,146 @@
-//! What can be wrong with a node.
+//! The faults that the proxy can inject.
 
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use crate::Gate;
 
-/// What can be wrong with a node. Each says which real nodes are so, and what a client sees. Where a fault is about some
-/// methods only, the others are answered as ever; [`crate::Rule`] narrows any of them further.
+/// A way in which a node can misbehave. Each variant describes the real situation and what a client sees.
 ///
-/// Three places hold a fault: instead of an answer (the node never sees the request, except for [`Fault::Cut`]), in the
-/// application's answers, and in what the node tells of the chain.
+/// A fault that only concerns some RPC methods leaves the others alone, and a [`crate::Rule`] can narrow it further.
+///
+/// There are three families. Transport faults delay or replace the response, and a replaced request never reaches the
+/// node, except with [`Fault::Cut`]. Application faults change the responses to ABCI queries. Chain faults change what
+/// the node reports about blocks and transactions.
 #[derive(Debug, Clone)]
 pub enum Fault {
-    /// A node far away, or one that serves more than it can (hermes#1536, hyperlane#625). Each answer comes this much
-    /// later, by the wall clock: for measurements. A test holds answers by a gate.
+    /// A distant or overloaded node. Each response is delayed by this much real time. This is for benchmarks: tests
+    /// should use [`Fault::Held`].
     Late(Duration),
-    /// A node that takes a request and is silent, as under a long query or behind a dead balancer. The answer comes, as of
-    /// then, once the gate is opened.
+    /// A node that accepts a request and then hangs, as during a slow query or behind a dead load balancer. The request
+    /// is forwarded once the gate opens, so the response reflects the state at that time.
     Held(Gate),
-    /// A node that restarts. The connection ends without a word; the request has not arrived.
+    /// A restarting node. The connection closes without a response, and the request never arrives.
     Gone,
-    /// A connection that breaks under way. The request has arrived, a transaction is on its way into a block; the answer
-    /// ends half-way.
+    /// A connection that breaks halfway through the response. The request has arrived, so a transaction is still
+    /// included.
     Cut,
-    /// A gateway that gives up too soon and tries again. Each request arrives twice, and the second answer comes back.
+    /// A gateway that times out too early and retries. Each request arrives twice, and the client gets the second
+    /// response.
     Twice,
-    /// A provider's key that has expired or a plan that is spent: 401, 403 (AntSeed#841), 429 with `retry-after`
-    /// (hyperlane#625); a broken node or gateway: 500, 502, 503. The status, with the body that usually comes with it.
+    /// Responds with this HTTP status and its usual body. Providers send 401 or 403 for an expired key, and 429 with
+    /// `retry-after` for an exhausted quota. A broken node or gateway sends 500, 502 or 503.
     Status(u16),
-    /// A public node with a plan. Within any second it takes this many requests; what comes beyond is refused as by
-    /// [`Fault::Status`] with 429, by the wall clock: for measurements.
+    /// A rate-limited public node. Requests over the limit get a 429, as with [`Fault::Status`]. The limit uses real
+    /// time, so this is for benchmarks.
     Limited {
-        /// The most requests.
+        /// The maximum number of requests in any one second.
         a_second: usize,
     },
-    /// A captive portal or a login page in front of the node. 200, and a page of HTML.
+    /// A captive portal or login page in front of the node. Responds with status 200 and an HTML page.
     Html,
-    /// A gateway that answers for a node which it can't reach (omni/tokenbridge#491). 200, and JSON-RPC's error −32603.
+    /// A gateway that can't reach its node. Responds with status 200 and JSON-RPC error −32603.
     ErrorBody,
-    /// A node that is catching up and takes no transactions, as CometBFT says it from 0.39 on. 200, and JSON-RPC's error
-    /// −32603.
+    /// A node that rejects transactions while it catches up, as CometBFT does from 0.39. Responds with status 200 and
+    /// JSON-RPC error −32603.
     Closed,
-    /// A gateway with errors of its own form (AntSeed#841). 200, and JSON that is no JSON-RPC.
+    /// A gateway with its own error format. Responds with status 200 and JSON that isn't JSON-RPC.
     OtherJson,
 
-    /// A node at its query gas limit, or of another version (dao-dao-ui#871). Questions to the application are refused
-    /// with this code of the SDK (11 is "out of gas") and this text.
+    /// A node that hits its query gas limit, or runs a different version. ABCI queries fail with this error.
     Refused {
-        /// The code, not 0.
+        /// A non-zero Cosmos SDK error code. For example, 11 means "out of gas".
         code: u32,
-        /// The text.
+        /// The error message.
         log: String,
     },
-    /// A contract that upgraded itself. Its answers have one more field, which nobody here knows. [`crate::Rule::about`]
-    /// says which contract; all, otherwise.
+    /// An upgraded contract whose responses have an extra, unknown field. Affects every contract unless
+    /// [`crate::Rule::about`] selects one.
     Newer,
-    /// A contract that upgraded itself to proposals of a kind that nobody here has heard of. Where it tells of this one,
-    /// its status has such a value.
+    /// An upgraded contract with a new kind of proposal. One proposal is reported with an unknown status.
     Unheard {
-        /// The proposal.
+        /// The ID of the affected proposal.
         proposal: u64,
     },
-    /// A contract of another release. In the JSON of its answers, the first text of each pair is replaced by the second.
+    /// A contract from another release. In its JSON responses, the first string of each pair is replaced with the
+    /// second.
     Reworded(Vec<(String, String)>),
-    /// An address whose contract was exchanged for one of another trade. Its answers are of a form that nobody here knows.
+    /// An address whose contract was replaced with an unrelated one. Its responses have an unknown shape.
     Exchanged,
-    /// A chain whose state changes between a simulation and the block. Simulations tell half of the gas, so a transaction
-    /// that goes by them is in a block, paid for, and out of gas.
+    /// A chain whose state changes between simulation and execution. Simulations report half the real gas, so a
+    /// transaction that relies on them is included and charged, but runs out of gas.
     Underestimated,
 
-    /// A node that is some blocks behind the others, steadily, as one of several behind a balancer is (cosmos/relayer#1401).
-    /// Every answer is that of a chain so much shorter; transactions pass, since mempools gossip.
+    /// A node that lags by a constant number of blocks, as one of several behind a load balancer may. Every response
+    /// describes the shorter chain. Broadcasts still work, because mempools gossip.
     ///
-    /// The application is asked for its state at the height that is told. The embedded chain keeps none of the past: there
-    /// a question gets the answer that went through the proxy by then, if no transaction was in a block since; otherwise
-    /// today's, under that height.
+    /// ABCI queries are made at the reported height. The embedded chain keeps no past state, so there the proxy replays
+    /// the response that it saw at or before that height, provided that no transaction was included in between.
+    /// Otherwise it returns the current state, labelled with that height.
     Behind {
-        /// How many blocks.
+        /// The lag, in blocks.
         blocks: u64,
     },
-    /// A node that was restored or has just been started (hermes#1462). As [`Fault::Behind`], and `status` says
-    /// `catching_up`.
+    /// A node that was just restored or started. Like [`Fault::Behind`], but `status` also reports `catching_up`.
     CatchingUp {
-        /// How many blocks it lacks.
+        /// The lag, in blocks.
         blocks: u64,
     },
-    /// A node whose consensus stands still while its server answers (osmosis#7234, nearcore#1227). As [`Fault::Behind`],
-    /// for ever at one height; a transaction is checked, taken, and in no block ever; the socket is silent. For
-    /// `abci_query` alone it is a balancer that asks one stale node now and then.
+    /// A node whose consensus has halted while its RPC server still responds. Like [`Fault::Behind`], but fixed at one
+    /// height. Transactions are accepted and never included, and the websocket is silent.
+    ///
+    /// Limited to `abci_query`, this simulates a load balancer that sometimes picks a stale node.
     Stalled {
-        /// Its last height.
+        /// The node's last height.
         at: u64,
     },
-    /// A chain that was set back, a node that was restored from an old copy (cronos#2200), a testnet that began anew. The
-    /// blocks above `to` up to `from` are lost; the chain goes on from there with others, which are those that the real
-    /// chain makes above `from`, at lower heights. Transactions of lost blocks are unknown. The hashes across the seam do
-    /// not fit, and the application's state is the real chain's: where that must go back too, the embedded chain has
-    /// `folkmoot_revert`.
+    /// A rolled-back chain, a node restored from an old backup, or a testnet that was reset. The blocks above `to`, up
+    /// to and including `from`, disappear with their transactions. The real chain's later blocks are renumbered to
+    /// follow `to`.
+    ///
+    /// The block hashes don't link across the gap, and the application state is still the real chain's. To roll back
+    /// the state too, use the embedded chain's `folkmoot_revert`.
     Rollback {
-        /// The height that it had.
+        /// The height before the rollback.
         from: u64,
-        /// The height that it has instead.
+        /// The height after the rollback.
         to: u64,
     },
-    /// A node's address that has come to lead to another chain (cosmos/relayer#1401). `status` and blocks name this
-    /// chain id.
+    /// A URL that now points to a different chain. `status` and blocks report another chain ID.
     OtherChain {
-        /// The id.
+        /// The chain ID to report.
         id: String,
     },
-    /// A node that has thrown old blocks away. Below this height there is none ("is not available, lowest height is").
+    /// A node that has pruned old blocks. Requests for them fail with "is not available, lowest height is".
     Pruned {
-        /// The lowest height that it has.
+        /// The lowest height that the node still has.
         below: u64,
     },
-    /// A node that was upgraded and lost the results of blocks which it still has (gaia#3289, celestia-app#5390). "could
-    /// not find results for height".
+    /// A node that lost some block results in an upgrade, but still has the blocks. Requests for the results fail with
+    /// "could not find results for height".
     NoResults {
-        /// The heights.
+        /// The heights whose results are missing.
         heights: RangeInclusive<u64>,
     },
-    /// A node with `discard_abci_responses = true` (polkachu/cosmos-validators#63, hermes#4071). No results of any block.
+    /// A node with `discard_abci_responses = true`, which has no results for any block.
     DiscardsResults,
-    /// A chain whose transactions call contracts without a trace, as the messages of some modules do. No results have
+    /// A chain that calls contracts without emitting events, as some modules' messages do. Block results have no
     /// events.
     Eventless,
-    /// A block whose results hold what client libraries can't read: here a validator's key of an unknown type
-    /// (hermes#3894; hermes#4007 and cometbft#3002 are others). JSON as ever, and every typed client fails.
+    /// Block results that client libraries can't decode, because of a validator key of an unknown type. The JSON is
+    /// valid, but every typed client fails.
     Unparsable {
-        /// The heights.
+        /// The heights whose results are affected.
         heights: RangeInclusive<u64>,
     },
-    /// A node whose index lags behind its blocks (hermes#1462). By its hash this transaction, or any, is not found; the
-    /// block has it.
+    /// A node whose transaction index lags behind its blocks. A lookup by hash fails, although the block has the
+    /// transaction.
     HiddenTx {
-        /// Its hash in hexadecimal, in either case.
+        /// The transaction's hash in upper- or lower-case hex, or `None` to hide every transaction.
         hash: Option<String>,
     },
-    /// A node with `indexer = "null"` (tendermint#182). No transaction is found by its hash, and that is said.
+    /// A node with `indexer = "null"`. Every lookup by hash fails with an error that says indexing is disabled.
     NoIndex,
-    /// A full or restarted mempool. A transaction is checked and taken, and in no block ever.
+    /// A full or restarted mempool. Transactions are checked and accepted, but never included.
     Swallowed,
 }

@@ -1,10 +1,10 @@
-//! Where answers are held until a test lets them go.
+//! A gate that holds requests until a test releases them.
 
 use std::sync::Arc;
 
 use tokio::sync::watch;
 
-/// Holds answers until it is opened, and says how many it has held. Cloning it shares it.
+/// Holds requests until it is opened, and counts their arrivals. Clones share the same gate.
 #[derive(Debug, Clone)]
 pub struct Gate(Arc<Inner>);
 
@@ -24,15 +24,15 @@ impl Default for Gate {
 }
 
 impl Gate {
-    /// Lets all go that wait, and all that come.
+    /// Releases the waiting requests, and lets all later ones through.
     pub fn open(&self) {
         self.0.open.send_replace(true);
     }
 
-    /// Until so many requests in all have come to it.
+    /// Waits until a total of `requests` requests have reached the gate.
     pub async fn reached(&self, requests: usize) {
         let mut arrived = self.0.arrived.subscribe();
-        // the sender is held by `self`, so it does not end
+        // This can't fail, because `self` owns the sender.
         let _ = arrived.wait_for(|count| *count >= requests).await;
     }
 

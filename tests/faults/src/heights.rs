@@ -1,24 +1,24 @@
-//! A chain that is shorter than the real one, or that has lost a piece.
+//! Remaps block heights, to simulate a chain that lags behind the real one or has been rolled back.
 
 use serde_json::{Value, json};
 
 use crate::cache::Kept;
 use crate::call::{Answer, Call, Node, number, unsent};
 
-/// What nodes say that have thrown a state away: the embedded chain, and the SDK.
+/// The errors for a query at a height whose state is gone, from the embedded chain and the Cosmos SDK.
 const NOT_KEPT: [&str; 2] = ["is not kept", "failed to load state at height"];
 
-/// How a node's heights differ from the real ones.
+/// How the reported heights differ from the real ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Heights {
-    /// It knows nothing above this.
+    /// The node has no blocks above this height.
     UpTo(u64),
-    /// It has lost the blocks above `to` up to `from`, and numbers on from there.
+    /// The node has lost the blocks above `to`, up to and including `from`. Later blocks are renumbered to follow `to`.
     Without { from: u64, to: u64 },
 }
 
 impl Heights {
-    /// What the node calls a real height; `None` if it has no such block.
+    /// Converts a real height to the reported one. Returns `None` if the node doesn't have that block.
     fn shown(self, real: u64) -> Option<u64> {
         match self {
             Self::UpTo(top) => (real <= top).then_some(real),
@@ -29,7 +29,7 @@ impl Heights {
         }
     }
 
-    /// The real height of what the node calls so.
+    /// Converts a reported height to the real one.
     fn real(self, shown: u64) -> u64 {
         match self {
             Self::Without { from, to } if shown > to => shown.saturating_add(from - to.min(from)),
@@ -37,7 +37,7 @@ impl Heights {
         }
     }
 
-    /// The last height that the node shows when the real chain is this high.
+    /// The latest height that the node reports when the real chain is at `real`.
     fn last(self, real: u64) -> u64 {
         match self {
             Self::UpTo(top) => real.min(top),
@@ -46,7 +46,7 @@ impl Heights {
         }
     }
 
-    /// Answers as a node with such heights does.
+    /// Responds to `call` with remapped heights.
     pub(crate) async fn answer(
         self,
         node: &Node,
@@ -95,7 +95,7 @@ impl Heights {
         })
     }
 
-    /// A block, its results, its header or its commit.
+    /// Responds to a request for a block, or for its results, header or commit.
     async fn block(self, node: &Node, call: Call, last: u64) -> Answer {
         let asked = call.height().unwrap_or(last);
         if asked > last {
@@ -120,7 +120,7 @@ impl Heights {
         })
     }
 
-    /// What is above all that the node has becomes the last that it has.
+    /// Rewrites a real height as the reported one. A height that the node doesn't have becomes `last`.
     fn rename(self, height: &mut Value, last: u64) {
         if let Some(real) = number(height) {
             let shown = self.shown(real).unwrap_or(last);
@@ -129,8 +129,8 @@ impl Heights {
     }
 }
 
-/// What the application answers as of a height. Where the node keeps no states of the past it is what it answered then,
-/// unless there were transactions since, or else what it answers today.
+/// Runs an ABCI query at a past height. If the node keeps no past state, falls back to a recorded response that no
+/// transaction has invalidated, and then to the current state.
 async fn state(node: &Node, kept: &Kept, call: Call, height: u64) -> Answer {
     let answer = call.clone().at(height).ask(node).await;
     let log = answer
@@ -148,7 +148,7 @@ async fn state(node: &Node, kept: &Kept, call: Call, height: u64) -> Answer {
     kept.keep(&call, call.ask(node).await)
 }
 
-/// Whether no transaction is in the blocks above `since` up to `height`.
+/// Whether the blocks above `since`, up to and including `height`, have no transactions.
 async fn is_quiet(node: &Node, since: u64, height: u64) -> bool {
     let query = format!("tx.height>{since} AND tx.height<={height}");
     let params = json!({"query": query, "page": "1", "per_page": "1"});
@@ -156,7 +156,7 @@ async fn is_quiet(node: &Node, since: u64, height: u64) -> bool {
     found.is_some_and(|found| found["total_count"] == "0")
 }
 
-/// How high the real chain is.
+/// Returns the real chain's latest height.
 pub(crate) async fn real_height(node: &Node) -> Option<u64> {
     let status = node.result("status", &json!({})).await?;
     number(&status["sync_info"]["latest_block_height"])

@@ -1,5 +1,4 @@
-//! A node that misbehaves: a proxy before a real node, with faults that a test switches on and off. And a disk that can be
-//! filled.
+//! Fault injection for tests: a [`Proxy`] that makes a real node misbehave, and a [`Disk`] that can be filled.
 //!
 //! ```no_run
 //! use faults::{Fault, Proxy, Rule};
@@ -13,8 +12,8 @@
 //! # Ok(()) }
 //! ```
 //!
-//! Every fault is one that somebody met on a real node; [`Fault`] says where. Nothing waits by the clock unless it is told
-//! to ([`Fault::Late`]), and chance is drawn from a seed that is printed.
+//! Each [`Fault`] reproduces a failure that has been seen on a real node, and a [`Rule`] limits it to some requests.
+//! Only [`Fault::Late`] and [`Fault::Limited`] depend on the wall clock. Random faults come from a seed, which is printed.
 
 mod answer;
 mod cache;

@@ -1,4 +1,4 @@
-//! The proxy and its switches.
+//! The proxy's public interface: starting it, and turning faults on and off.
 
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher, RandomState};
@@ -15,24 +15,24 @@ use crate::heights::real_height;
 use crate::state::State;
 use crate::{Rule, server};
 
-/// Another seed than a new one each time.
+/// The environment variable that fixes the random seed.
 const SEED: &str = "FOLKMOOT_FAULTS_SEED";
 
-/// Why there is no proxy, or no answer from the node before which it stands.
+/// An error from starting the proxy or querying its node.
 #[derive(Debug, Error)]
 pub enum ProxyError {
-    /// No port could be had.
+    /// The proxy couldn't bind a port.
     #[error("no port on 127.0.0.1: {0}")]
     Listen(#[from] std::io::Error),
-    /// The seed is no number.
+    /// `FOLKMOOT_FAULTS_SEED` isn't a valid number.
     #[error("{SEED} is no number below 2^64: {0}")]
     Seed(String),
-    /// The node does not tell its height.
+    /// The node didn't report its height.
     #[error("the node at {0} does not tell its height")]
     NoNode(String),
 }
 
-/// A proxy before a node. Dropping it ends it, and all connections to it.
+/// A fault-injecting proxy in front of a node. Dropping it stops the proxy and closes its connections.
 #[derive(Debug)]
 pub struct Proxy {
     address: SocketAddr,
@@ -41,11 +41,11 @@ pub struct Proxy {
 }
 
 impl Proxy {
-    /// A proxy before the node with this RPC address, on a port that the system chooses; as good as the node until a fault
-    /// is set. The seed of chance is new each time, or that in `FOLKMOOT_FAULTS_SEED`.
+    /// Starts a proxy on a free port, in front of the node at `url`. It is transparent until a fault is set. The random
+    /// seed comes from `FOLKMOOT_FAULTS_SEED`, or is new each time.
     ///
     /// # Errors
-    /// No port, or a seed that is no number.
+    /// Fails if no port is available or the seed isn't a number.
     pub async fn before(url: &str) -> Result<Self, ProxyError> {
         let seed = match std::env::var(SEED) {
             Ok(text) => text.parse().map_err(|_| ProxyError::Seed(text))?,
@@ -54,10 +54,10 @@ impl Proxy {
         Self::start(url, seed, true).await
     }
 
-    /// The same with a seed of chance, which whoever gives it can tell.
+    /// Like [`Proxy::before`], but with a given seed, which the proxy doesn't print.
     ///
     /// # Errors
-    /// No port.
+    /// Fails if no port is available.
     pub async fn seeded(url: &str, seed: u64) -> Result<Self, ProxyError> {
         Self::start(url, seed, false).await
     }
@@ -80,8 +80,8 @@ impl Proxy {
         })
     }
 
-    /// Has JSON-RPC requests answered by this function instead of over a connection: for a node in the same process, where
-    /// that saves half of all HTTP. What it gives no answer to goes the usual way. The first function given stays.
+    /// Forwards JSON-RPC requests by calling `ask`, which halves the HTTP traffic for a node in the same process. If
+    /// `ask` returns `None`, the request goes over HTTP. Only the first call to this method has an effect.
     pub fn take_shortcut<F>(&self, ask: impl Fn(Value) -> F + Send + Sync + 'static)
     where
         F: Future<Output = Option<Value>> + Send + 'static,
@@ -90,18 +90,19 @@ impl Proxy {
         self.state.node.shortcut.get_or_init(shortcut);
     }
 
-    /// Where requests go, such as `http://127.0.0.1:40123`; the websocket is at `/websocket`.
+    /// The proxy's URL, such as `http://127.0.0.1:40123`. The websocket is at `/websocket`.
     pub fn url(&self) -> String {
         format!("http://{}", self.address)
     }
 
-    /// The seed of chance.
+    /// The seed that decides which requests random faults affect.
     pub fn seed(&self) -> u64 {
         self.state.seed
     }
 
-    /// Switches a fault on, beside those that are on. Of several that could show with a request the first set does; only
-    /// waits ([`Late`](crate::Fault::Late), [`Held`](crate::Fault::Held)) come before whatever else there is.
+    /// Adds a fault to the active ones. If several match a request, the one that was set first applies. Delays
+    /// ([`Late`](crate::Fault::Late), [`Held`](crate::Fault::Held)) are the exception: they all apply, before any other
+    /// fault.
     #[expect(
         clippy::print_stderr,
         reason = "who reads of a failed test needs the seed to play it again"
@@ -114,26 +115,26 @@ impl Proxy {
         self.state.switches().rules.push(rule);
     }
 
-    /// Switches all faults off. What is held stays held by its gate.
+    /// Turns off all faults. Held requests keep waiting until their gate opens.
     pub fn clear(&self) {
         self.state.switches().rules.clear();
     }
 
-    /// How many requests have come, by method; a websocket that was opened counts as `websocket`, several requests in one
-    /// as `batch`.
+    /// Returns the number of requests received, by method. Opening a websocket counts as `websocket`, and a batch of
+    /// requests as `batch`.
     pub fn requests(&self) -> BTreeMap<String, u64> {
         self.state.switches().requests.clone()
     }
 
-    /// How many requests were spoilt so far: those with which a fault other than a wait has shown.
+    /// Returns the number of requests that a fault has affected, not counting delays.
     pub fn spoilt(&self) -> u64 {
         self.state.switches().spoilt
     }
 
-    /// The real node's height, whatever faults are on.
+    /// Returns the real node's height, regardless of the active faults.
     ///
     /// # Errors
-    /// The node does not answer.
+    /// Fails if the node doesn't respond.
     pub async fn height(&self) -> Result<u64, ProxyError> {
         let height = real_height(&self.state.node).await;
         height.ok_or_else(|| ProxyError::NoNode(self.state.node.url.clone()))

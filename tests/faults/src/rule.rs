@@ -1,4 +1,4 @@
-//! When a fault shows.
+//! Rules, which select the requests that a fault applies to.
 
 use std::collections::VecDeque;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -9,7 +9,7 @@ use serde_json::Value;
 use crate::Fault;
 use crate::call::Call;
 
-/// A fault, and when it shows: by itself with every request that it is about.
+/// A fault and the requests that it applies to. By default, that is every request that the fault can affect.
 #[derive(Debug, Clone)]
 pub struct Rule {
     pub(crate) fault: Fault,
@@ -17,7 +17,7 @@ pub struct Rule {
     about: Option<String>,
     odds: f64,
     left: Option<u32>,
-    /// When the last requests were let through, where there is a limit.
+    /// The times of the requests that [`Fault::Limited`] let through in the last second.
     passed: VecDeque<Instant>,
 }
 
@@ -28,7 +28,7 @@ impl From<Fault> for Rule {
 }
 
 impl Rule {
-    /// The fault whenever it can show.
+    /// Creates a rule that applies the fault whenever it can.
     #[must_use]
     pub fn of(fault: Fault) -> Self {
         Self {
@@ -41,29 +41,29 @@ impl Rule {
         }
     }
 
-    /// With these methods only, such as `block`; a websocket that is opened counts as `websocket`.
+    /// Limits the rule to these RPC methods, such as `block`. Opening a websocket counts as `websocket`.
     #[must_use]
     pub fn only(mut self, methods: &[&str]) -> Self {
         self.methods = Some(methods.iter().map(|&method| method.to_owned()).collect());
         self
     }
 
-    /// With questions to the application about this contract only.
+    /// Limits the rule to ABCI queries about this contract.
     #[must_use]
     pub fn about(mut self, contract: &str) -> Self {
         self.about = Some(hex::encode(contract));
         self
     }
 
-    /// With this share of the requests only, between 0 and 1. The draw for a method's n-th request hangs on the proxy's
-    /// seed, the method and n alone, so that requests side by side do not disturb each other.
+    /// Applies the rule with this probability, from 0 to 1. The choice for a method's nth request depends only on the
+    /// proxy's seed, the method and n, so concurrent requests for other methods don't affect it.
     #[must_use]
     pub fn odds(mut self, odds: f64) -> Self {
         self.odds = odds;
         self
     }
 
-    /// With the first so many requests that it would show with.
+    /// Limits the rule to the first `times` requests that it matches.
     #[must_use]
     pub fn times(mut self, times: u32) -> Self {
         self.left = Some(times);
@@ -74,7 +74,7 @@ impl Rule {
         self.odds < 1.0
     }
 
-    /// Whether it shows with this request, the n-th of its method.
+    /// Decides whether the fault applies to `call`, the `nth` request for its method, and counts the use if so.
     pub(crate) fn takes(&mut self, call: &Call, nth: u64, seed: u64) -> bool {
         let takes = self.is_about(call)
             && self.left != Some(0)
@@ -103,7 +103,7 @@ impl Rule {
         self.fault.is_of(method)
     }
 
-    /// Whether no limit lets the request through.
+    /// Whether a request at `now` exceeds the rate limit. Always true for faults other than [`Fault::Limited`].
     fn is_beyond_the_limit(&mut self, now: Instant) -> bool {
         let Fault::Limited { a_second } = self.fault else {
             return true;
@@ -133,7 +133,7 @@ impl Rule {
 }
 
 impl Fault {
-    /// Whether it can show with a method at all; what it does not change is left to the next rule.
+    /// Whether this fault can affect `method`. If not, the request is left to the next rule.
     fn is_of(&self, method: &str) -> bool {
         let is_broadcast = method.starts_with("broadcast_tx_");
         let is_of_blocks = matches!(

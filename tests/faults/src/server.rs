@@ -1,4 +1,4 @@
-//! Connections, down to where one can be broken off.
+//! The proxy's HTTP server. It handles connections directly, so that it can close one in the middle of a response.
 
 use std::fmt;
 use std::sync::Arc;
@@ -21,10 +21,10 @@ use crate::call::{Answer, Call};
 use crate::socket;
 use crate::state::State;
 
-/// The largest request, as large as the embedded chain's.
+/// The maximum request size, which matches the embedded chain's.
 const MAX_BODY: usize = 8 * 1024 * 1024;
 
-/// The connection is to end without an answer.
+/// The error that makes the server close a connection abruptly.
 #[derive(Debug)]
 struct BrokenOff;
 
@@ -36,7 +36,7 @@ impl fmt::Display for BrokenOff {
 
 impl std::error::Error for BrokenOff {}
 
-/// Serves until it is told to stop.
+/// Accepts connections until `stop` is cancelled.
 pub(crate) async fn serve(listener: TcpListener, state: Arc<State>, stop: CancellationToken) {
     let accept = async {
         loop {
@@ -50,11 +50,11 @@ pub(crate) async fn serve(listener: TcpListener, state: Arc<State>, stop: Cancel
 }
 
 async fn connection(stream: TcpStream, state: Arc<State>, stop: CancellationToken) {
-    // answers are awaited one by one
+    // Clients wait for each response before the next request, so don't buffer.
     drop(stream.set_nodelay(true));
     let service = service_fn(move |request| respond(Arc::clone(&state), stop.clone(), request));
     let connection = http1::Builder::new().serve_connection(TokioIo::new(stream), service);
-    // that it broke off is what its client is to see
+    // Errors are expected, because some faults break the connection on purpose.
     drop(connection.with_upgrades().await);
 }
 
@@ -111,7 +111,7 @@ fn response(answer: &Answer, body: Body) -> Response<Body> {
     response
 }
 
-/// The first half of a body, then the end of the connection: after a pause, in which that half is sent.
+/// Streams the first half of a body and then fails. It yields in between, so that the first half is flushed.
 fn half(body: &Bytes) -> impl futures::Stream<Item = Result<Bytes, BrokenOff>> + use<> {
     let first = body.slice(..body.len() / 2);
     let end = stream::once(async {

@@ -1,4 +1,4 @@
-//! A websocket through the proxy.
+//! Proxies websocket connections.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::state::State;
 
-/// Opens the node's socket, and the client's if there is one.
+/// Connects to the node's websocket, and upgrades the client's connection if that succeeds.
 pub(crate) async fn open(
     upgrade: WebSocketUpgrade,
     state: Arc<State>,
@@ -29,7 +29,7 @@ pub(crate) async fn open(
     }
 }
 
-/// Carries messages both ways until one side ends. Pings and pongs are each side's own.
+/// Forwards messages in both directions until either side closes. Pings and pongs aren't forwarded.
 async fn carry(
     mut client: WebSocket,
     mut node: WebSocketStream<MaybeTlsStream<TcpStream>>,

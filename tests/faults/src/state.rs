@@ -14,7 +14,7 @@ use crate::{Fault, Rule};
 pub(crate) struct State {
     pub node: Node,
     pub seed: u64,
-    /// Whether the seed is printed when chance comes in.
+    /// Whether to print the seed when a random rule is set.
     pub tells_seed: bool,
     kept: Kept,
     switches: Mutex<Switches>,
@@ -42,7 +42,7 @@ impl State {
         self.switches.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Counts a request, and says what shows with it: waits, and at most one other fault.
+    /// Counts a request, and returns the faults that apply to it: any delays, then at most one other fault.
     fn take(&self, call: &Call) -> Vec<Fault> {
         let mut switches = self.switches();
         let Switches {
@@ -67,14 +67,14 @@ impl State {
         waits
     }
 
-    /// Whether sockets are silent just now.
+    /// Whether websocket messages from the node should be dropped.
     pub(crate) fn is_silent(&self) -> bool {
         let switches = self.switches();
         let mut faults = switches.rules.iter().map(|rule| &rule.fault);
         faults.any(|fault| matches!(fault, Fault::Stalled { .. }))
     }
 
-    /// Counts and answers a request. A websocket that may be opened has an empty answer.
+    /// Counts a request and responds to it. An empty response to `websocket` means that the upgrade may proceed.
     pub(crate) async fn answer(&self, call: Call) -> Reply {
         for fault in self.take(&call) {
             match fault {

@@ -1,5 +1,5 @@
-//! Every fault as a raw client sees it: nothing mends an answer on the way. Before the embedded chain, and before wasmd
-//! (`scripts/wasmd-tests`).
+//! Tests each fault through a raw client, which doesn't retry or repair responses. The tests run against the embedded
+//! chain, and against wasmd with `scripts/wasmd-tests`.
 
 #![expect(
     clippy::unwrap_used,
@@ -14,7 +14,7 @@ mod node {
     pub mod stage;
 }
 
-/// Each test on both hosts.
+/// Defines each test twice: for the embedded chain and for wasmd.
 macro_rules! on_both {
     ($($test:ident => $topic:ident;)*) => {
         mod embedded {

@@ -1,5 +1,6 @@
-//! A chain as small as a model's state must be: the storages of some groups, the block, and what was paid. It runs the
-//! contract's own entry points, with messages, replies and roll-backs as a chain runs them.
+//! A minimal chain that can be cloned and hashed as part of a model's state. It holds each group's storage, the current
+//! block and the payments made. It runs the contract's real entry points, and handles submessages, replies and
+//! rollbacks as a real chain does.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,22 +20,21 @@ use serde::de::DeserializeOwned;
 use crate::querier::{Contracts, Neighbours};
 use crate::store::Store;
 
-/// The chain's id in what contracts are told.
 const CHAIN_ID: &str = "model-1";
 
-/// All that a step can change.
+/// All the chain state that a step can change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Chain {
-    /// Block time, unix seconds.
+    /// The block time, in Unix seconds.
     pub time: u64,
-    /// Block height.
+    /// The block height.
     pub height: u64,
-    /// How often coins were paid to whom.
+    /// The number of payments made to each address.
     pub paid: BTreeMap<String, u32>,
     pub(crate) groups: BTreeMap<String, Arc<Store>>,
 }
 
-/// The account of a person or a relayer.
+/// Returns the address of a numbered person or relayer.
 #[must_use]
 pub fn account(number: u8) -> Addr {
     let address = CanonicalAddr::from(vec![number; 20]);
@@ -42,21 +42,21 @@ pub fn account(number: u8) -> Addr {
     written.unwrap_or_else(|_| Addr::unchecked(number.to_string()))
 }
 
-/// The address of a group.
+/// Returns the address of the group with this name.
 #[must_use]
 pub fn group(name: &str) -> Addr {
     MockApi::default().addr_make(name)
 }
 
-/// A message that is refused because its gas has run out.
+/// A contract whose calls fail as if they had run out of gas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Starved(pub Addr);
 
 impl Chain {
-    /// Founds a group at its address.
+    /// Instantiates a group at the address that [`group`] gives for `name`.
     ///
     /// # Errors
-    /// The contract refuses.
+    /// Fails if the contract rejects the message.
     pub fn found(&mut self, name: &str, founder: &Addr, msg: InstantiateMsg) -> Result<Addr> {
         let address = group(name);
         let mut store = Store::default();
@@ -73,18 +73,18 @@ impl Chain {
         Ok(address)
     }
 
-    /// Runs one transaction: all of it, or nothing.
+    /// Runs one transaction atomically.
     ///
     /// # Errors
-    /// The contract, or one that it calls without a catch, refuses.
+    /// Fails if the contract returns an error, or doesn't catch one from a submessage.
     pub fn run(&mut self, sender: &Addr, to: &Addr, msg: &ExecuteMsg) -> Result<()> {
         self.run_starving(sender, to, msg, None)
     }
 
-    /// The same, where a call to one contract runs out of gas.
+    /// Like [`Chain::run`], but every call to the `starved` contract runs out of gas.
     ///
     /// # Errors
-    /// As [`Chain::run`].
+    /// See [`Chain::run`].
     pub fn run_starving(
         &mut self,
         sender: &Addr,
@@ -98,16 +98,16 @@ impl Chain {
         Ok(())
     }
 
-    /// Lets time pass: a new block.
+    /// Starts a new block at `time`.
     pub fn advance_to(&mut self, time: u64) {
         self.time = time;
         self.height = self.height.saturating_add(1);
     }
 
-    /// Asks a group.
+    /// Queries a group.
     ///
     /// # Errors
-    /// The group has no such thing.
+    /// Fails if the group doesn't exist, the query fails, or the response isn't a `T`.
     pub fn ask<T: DeserializeOwned>(&self, of: &Addr, question: QueryMsg) -> Result<T> {
         from_json(self.answer(of.as_str(), question)?).map_err(|error| anyhow!("{error}"))
     }
@@ -153,7 +153,7 @@ impl Chain {
         self.follow(to, response, starved)
     }
 
-    /// Runs an entry point on a group's storage; what it wrote stays only if it succeeds.
+    /// Runs an entry point on a group's storage, and keeps its writes only if it succeeds.
     fn enter<E: std::fmt::Display>(
         &mut self,
         of: &Addr,
@@ -178,7 +178,7 @@ impl Chain {
         Ok(response)
     }
 
-    /// Runs the messages of a response in order, each with its replies; the data is the last that was set.
+    /// Runs a response's submessages in order, each followed by its reply. Returns the last data that was set.
     fn follow(
         &mut self,
         of: &Addr,
@@ -268,7 +268,7 @@ fn by(sender: &Addr) -> MessageInfo {
     }
 }
 
-/// The data of an answer as a chain wraps it: field 1 of a protobuf message.
+/// Wraps a contract's response data as a chain does, in field 1 of a protobuf message.
 fn wrapped(data: Binary) -> Binary {
     let mut bytes = vec![0x0a];
     let mut length = data.len();

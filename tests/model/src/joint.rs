@@ -1,4 +1,5 @@
-//! A joint decision of two groups: asking, voting, carrying votes up, executing, in every order.
+//! A model of a joint decision. Two groups each hold a seat in a committee, which has an open proposal to make a
+//! payment. The search tries every order of fan-outs, votes, roll-ups, execution and deadlines.
 
 use std::fmt;
 
@@ -14,37 +15,37 @@ use stateright::{Model, Property};
 use crate::chain::{Chain, Starved, account};
 use crate::parts::{DAY, FOUNDED, decide, founding, person, seat, statement, vote};
 
-/// The two groups that decide together, in the order of their seats.
+/// The two member groups, in seat order.
 const GROUPS: [&str; 2] = ["meadow", "river"];
-/// The one joint proposal.
+/// The joint proposal's ID.
 const JOINT: u64 = 1;
-/// Seats may be asked for two days, mirrors run three, the joint proposal seven.
+/// A fan-out is possible for two days, each mirror runs for three, and the joint proposal runs for seven.
 const BUFFER: Seconds = Seconds::days(4);
 const INTERNAL: Seconds = Seconds::days(3);
 const PERIOD: Seconds = Seconds::days(7);
-/// Who carries: the first is the first group's own account, the other nobody's.
+/// The relayers' accounts. The first is a group account of the first group, and the second has no privileges.
 const CARRIERS: [u8; 2] = [201, 202];
 const CATERER: u8 = 203;
 
-/// What is searched through.
+/// The parameters of a search.
 #[derive(Clone, Debug)]
 pub struct Joint {
-    /// How many members each group has.
+    /// The number of members in each group.
     pub members: [u8; 2],
     /// Whether calls to a group may run out of gas.
     pub starving: bool,
-    /// The moments between which anything may happen, in days from the opening.
+    /// The times at which actions may happen, in days since the joint proposal opened.
     pub days: Vec<u64>,
 }
 
 impl Joint {
-    /// While asking is possible, when it is over, when mirrors end, and at the joint deadline.
+    /// The key times: the opening, the end of the fan-out period, the mirrors' deadline and the joint deadline.
     pub const TURNS: [u64; 4] = [0, 2, 3, 7];
-    /// The same with a later asking, whose mirrors end later, and a day behind the deadline.
+    /// [`Self::TURNS`], plus a later fan-out, the later deadline of its mirrors, and the day after the joint deadline.
     pub const MORE_TURNS: [u64; 7] = [0, 1, 2, 3, 4, 7, 8];
 }
 
-/// Where it stands: the chain, and what the people know that they did.
+/// A state of the model: the chain, and an independent record of how the members voted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     chain: Chain,
@@ -54,46 +55,46 @@ pub struct State {
     broken: Vec<&'static str>,
 }
 
-/// One thing that can happen.
+/// A step that the search can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// A member votes on the group's mirror.
+    /// A member votes on their group's mirror.
     Vote {
-        /// The group.
+        /// The index of the member's group.
         group: usize,
-        /// The member.
+        /// The member's index in the group.
         member: usize,
-        /// For it or against it.
+        /// Whether the vote is yes or no.
         yes: bool,
     },
-    /// Somebody asks all seats that can be asked.
+    /// A relayer fans the proposal out to every eligible seat.
     FanOut {
-        /// Which carrier.
+        /// The index of the relayer.
         by: usize,
-        /// A group whose call runs out of gas.
+        /// The index of a group whose call runs out of gas, if any.
         starved: Option<usize>,
     },
-    /// Somebody asks one seat.
+    /// A relayer fans the proposal out to one seat.
     Ask {
-        /// Which group.
+        /// The index of the group that holds the seat.
         group: usize,
     },
-    /// Somebody carries a group's vote up.
+    /// A relayer rolls a group's result up to the committee.
     RollUp {
-        /// Which carrier.
+        /// The index of the relayer.
         by: usize,
-        /// Which group.
+        /// The index of the group.
         group: usize,
     },
-    /// Somebody moves the joint proposal on.
+    /// A relayer sends `move_on` for the joint proposal.
     MoveOn,
-    /// Somebody executes it.
+    /// A relayer executes the joint proposal.
     Execute,
-    /// Time passes until the next moment.
+    /// Time advances to the next of [`Joint::days`].
     Wait,
 }
 
-/// A property: its name, and whether a state keeps it.
+/// An invariant's name, and the function that checks it.
 type Kept = (&'static str, fn(&Joint, &State) -> bool);
 
 const ALWAYS: [Kept; 6] = [
@@ -116,13 +117,13 @@ impl Model for Joint {
     type Action = Action;
 
     fn init_states(&self) -> Vec<State> {
-        // A world that can't be set up has no states, which the search tells.
+        // If the setup fails there are no states, and the search reports its goals as unreachable.
         self.opened().into_iter().collect()
     }
 
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {
         for (group, votes) in state.votes.iter().enumerate() {
-            // Members are alike: who of those that are silent speaks first makes no difference.
+            // Members are interchangeable, so only the first who hasn't voted needs to be tried.
             if let Some(member) = votes.iter().position(Option::is_none) {
                 actions.extend([true, false].map(|yes| Action::Vote { group, member, yes }));
             }
@@ -149,7 +150,7 @@ impl Model for Joint {
 
     fn properties(&self) -> Vec<Property<Self>> {
         let always = ALWAYS.map(|(name, holds)| Property::always(name, holds));
-        // A search that never gets there would prove nothing.
+        // These states must be reachable, or the invariants could hold vacuously.
         let mut reached = vec![
             Property::<Self>::sometimes("the joint proposal is executed", |_, state| {
                 state.chain.paid.len() == 1
@@ -169,10 +170,10 @@ impl Model for Joint {
 }
 
 impl Joint {
-    /// The world at the moment after the joint proposal was opened.
+    /// Builds the initial state, just after the joint proposal has opened.
     ///
     /// # Errors
-    /// The contract refuses what a founder may do.
+    /// Fails if the contract rejects a step of the setup.
     pub fn opened(&self) -> Result<State> {
         let mut chain = Chain {
             time: FOUNDED,
@@ -234,7 +235,7 @@ impl Joint {
         })
     }
 
-    /// A decision that all members of a group take at once.
+    /// Passes and executes `action` with a unanimous vote in one group.
     fn decide(&self, chain: &mut Chain, group: usize, action: Decision) -> Result<()> {
         let people: Vec<Addr> = self.people(group).collect();
         decide(chain, &address(group), &people, action)
@@ -307,7 +308,7 @@ impl State {
         !self.broken.contains(&rule)
     }
 
-    /// The rules that this state breaks, found out by asking the contracts as anybody could.
+    /// Returns the invariants that this state violates. It inspects the contracts only through public queries.
     fn broken_rules(&self) -> Result<Vec<&'static str>> {
         let committee = crate::group("committee");
         let question = QueryMsg::ProposalView {
@@ -351,7 +352,7 @@ impl State {
             let expected = self.votes.get(group).map(|votes| translated(group, votes));
             require(TRANSLATED, above.is_none_or(|told| told == expected));
             let open = joint.status == Status::Open && !over;
-            // What is surely rejected may still turn from no to abstaining, until its deadline.
+            // A result that is certain to be a rejection can still change from no to abstain until the deadline.
             let ripe = mirror.outcome == Outcome::Passed || self.chain.time >= mirror.deadline;
             if open && below.is_none() && ripe {
                 require(NOT_LOST, self.could_be_counted(group));
@@ -360,7 +361,7 @@ impl State {
         Ok(broken)
     }
 
-    /// Whether a call that anybody can make now brings the group's vote up.
+    /// Whether an unprivileged roll-up would get the group's vote counted now.
     fn could_be_counted(&self, group: usize) -> bool {
         let mut chain = self.chain.clone();
         let carried = roll_up(&mut chain, &account(CARRIERS[1]), group);
@@ -382,8 +383,8 @@ impl State {
     }
 }
 
-/// What the groups' rules make of ballots, counted on fingers: a quorum of one half; then more than half in the first
-/// group, three quarters in the second.
+/// Computes a group's expected signal independently of the contract. The quorum is one half. The first group needs a
+/// majority, and the second needs three quarters.
 fn translated(group: usize, votes: &[Option<bool>]) -> Signal {
     let yes = votes.iter().filter(|vote| **vote == Some(true)).count();
     let no = votes.iter().filter(|vote| **vote == Some(false)).count();

@@ -1,9 +1,12 @@
-//! Model checking: every order of calls, losses, repetitions and passing time, searched through with the contract's own
-//! code on a chain that is small enough to be a state.
+//! Model checking for the group contract. [`search::search`] explores every order of calls and deadlines in a small
+//! scenario, and checks invariants in each state. It runs the real contract code on a minimal, hashable [`Chain`].
 //!
-//! A relayer has nothing but calls that anybody may make, and none of them says what was decided. So two relayers with
-//! stale views, that crash, repeat themselves and lose messages, are covered by: any of two callers, any call, in any
-//! state, any number of times or never.
+//! There are two models: [`joint`] for a joint decision, and [`referred`] for a decision under review by an oversight
+//! group.
+//!
+//! The relayer itself isn't modelled. It only makes calls that anyone may make, and none of them states a result. So we
+//! let either of two callers make any call, in any state, any number of times or never. That covers two relayers that
+//! have stale views, crash, repeat themselves and lose messages.
 
 mod chain;
 pub mod joint;

@@ -1,4 +1,4 @@
-//! What both models are set up with.
+//! Setup helpers that both models share.
 
 use anyhow::{Context, Result};
 use cosmwasm_std::Addr;
@@ -13,12 +13,11 @@ use folkmoot_rules::Choice;
 
 use crate::chain::Chain;
 
-/// When groups are founded, unix seconds.
+/// The time at which the groups are created, in Unix seconds.
 pub(crate) const FOUNDED: u64 = 1_800_000_000;
 pub(crate) const HOUR: u64 = 3_600;
 pub(crate) const DAY: u64 = 24 * HOUR;
 
-/// A yes or a no.
 pub(crate) const fn vote(proposal: ProposalId, yes: bool) -> ExecuteMsg {
     ExecuteMsg::Vote {
         proposal,
@@ -27,7 +26,7 @@ pub(crate) const fn vote(proposal: ProposalId, yes: bool) -> ExecuteMsg {
     }
 }
 
-/// A proposal with one action.
+/// Builds a proposal with one action.
 pub(crate) fn statement(title: &str, action: Decision) -> ProposalSpec {
     ProposalSpec {
         title: title.into(),
@@ -62,7 +61,7 @@ pub(crate) fn seat(holder: Holder) -> SeatSpec {
     }
 }
 
-/// The proposal that a group opened last.
+/// Returns a group's most recent proposal.
 pub(crate) fn newest(chain: &Chain, group: &Addr) -> Result<ProposalView> {
     let question = QueryMsg::Proposals {
         start_after: None,
@@ -73,7 +72,7 @@ pub(crate) fn newest(chain: &Chain, group: &Addr) -> Result<ProposalView> {
     found.into_iter().next().context("no proposal")
 }
 
-/// All of these people open a proposal in their group and say yes to it.
+/// Opens a proposal for `action`, and has all of `people` vote yes.
 pub(crate) fn agree(
     chain: &mut Chain,
     group: &Addr,
@@ -90,7 +89,7 @@ pub(crate) fn agree(
     Ok(proposal)
 }
 
-/// The same, and it is executed.
+/// Like [`agree`], but also executes the proposal.
 pub(crate) fn decide(
     chain: &mut Chain,
     group: &Addr,

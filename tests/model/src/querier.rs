@@ -1,4 +1,4 @@
-//! What a group may ask its chain: who runs what code, and what another group says of itself.
+//! Answers the queries that a group makes to its chain: contract info, code info and smart queries to other groups.
 
 use cosmwasm_std::{
     Addr, Binary, ContractResult, Empty, HexBinary, Querier, QuerierResult, QueryRequest,
@@ -7,7 +7,7 @@ use cosmwasm_std::{
 use folkmoot_group::msg::QueryMsg;
 use serde::Serialize;
 
-/// All groups run one code, of this number.
+/// The code ID that all groups share.
 const CODE: u64 = 1;
 
 /// The contracts that can be queried.
@@ -16,7 +16,7 @@ pub(crate) trait Contracts {
     fn query(&self, address: &str, query: QueryMsg) -> anyhow::Result<Binary>;
 }
 
-/// The chain as its contracts may ask it.
+/// The [`Querier`] that contracts are given.
 pub(crate) struct Neighbours<'a>(pub(crate) &'a dyn Contracts);
 
 #[derive(Serialize)]

@@ -1,7 +1,9 @@
-//! A decision that a house looks at: referring, being concerned, stopping, ratifying, executing, in every order.
+//! A model of a decision under review. One group (the "cell") has decided to make a payment, which its oversight group
+//! (the "house") may veto or must ratify. The search tries every order of referrals, concerns, vetoes, votes, execution
+//! and deadlines.
 //!
-//! What may happen is counted on fingers beside it: whoever executes must be let by that count, and whom it lets must be
-//! able to.
+//! A reference model in `count.rs` tracks the review without consulting the contract. The contract must execute the
+//! decision only when the reference model allows it, and must be able to whenever the reference model requires it.
 
 mod acting;
 mod action;

@@ -1,37 +1,37 @@
-//! Searching a model through, and what came of it.
+//! Runs the model checker and summarises its findings.
 
 use std::fmt;
 use std::time::{Duration, Instant};
 
 use stateright::{Checker, Expectation, Model};
 
-/// What a search found.
+/// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// Different states.
+    /// The number of distinct states.
     pub states: usize,
-    /// Transitions tried.
+    /// The number of transitions tried.
     pub transitions: usize,
-    /// The longest path.
+    /// The length of the longest path.
     pub depth: usize,
     /// Whether every reachable state was visited.
     pub complete: bool,
-    /// Each broken property with the path to it, and what should be reachable and is not.
+    /// Each violated invariant with the path that leads to it, and each goal that a complete search never reached.
     pub broken: Vec<String>,
 }
 
-/// How far a search goes.
+/// The limits of a search.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Bounds {
-    /// So many states at most.
+    /// The maximum number of states, or `None` for no limit.
     pub states: Option<usize>,
-    /// So long at most.
+    /// The time limit, if any.
     pub time: Option<Duration>,
-    /// Threads.
+    /// The number of threads. Zero means one.
     pub threads: usize,
 }
 
-/// Visits the states of a model, nearest first, and says where a property does not hold.
+/// Explores a model's states breadth first, and reports the properties that don't hold.
 pub fn search<M>(model: M, bounds: Bounds) -> Found
 where
     M: Model + Send + Sync + 'static,

@@ -1,4 +1,4 @@
-//! A slice of the searches that fits into a test run; `cargo xtask model` goes further.
+//! Searches that are small enough for the test suite. `cargo xtask model` runs larger ones.
 
 use folkmoot_rules::ReviewMode;
 use model::joint::Joint;
@@ -21,7 +21,7 @@ fn the_smallest_joint_decision_holds_in_every_order() {
     assert!(found.complete);
 }
 
-/// Any asking may run out of gas: it can be repeated, and no vote is lost by it.
+/// A fan-out that runs out of gas can be repeated, and loses no votes.
 #[test]
 fn a_joint_decision_with_starved_calls_holds_in_every_order() {
     let found = search(smallest(true), Bounds::default());
@@ -40,7 +40,7 @@ fn referred(mode: ReviewMode, hours: &[u64]) -> Referred {
     }
 }
 
-/// A house that may stop: no order of calls executes what it stops in time, and none freezes what it does not stop.
+/// No order of calls executes a decision that was vetoed in time, or freezes one that wasn't.
 #[test]
 fn a_notice_holds_in_every_order() {
     let found = search(
@@ -52,7 +52,7 @@ fn a_notice_holds_in_every_order() {
     assert!(found.complete);
 }
 
-/// A house that must ratify: only its yes, carried in time, lets a decision go on.
+/// A decision that needs ratification only proceeds if the oversight group's yes arrives in time.
 #[test]
 fn a_ratification_holds_in_every_order() {
     let found = search(
@@ -64,7 +64,7 @@ fn a_ratification_holds_in_every_order() {
     assert!(found.complete);
 }
 
-/// What a cell could not resolve: only the linked group's yes, carried in time, lets it go on.
+/// A blocked decision that was escalated only proceeds if the oversight group's yes arrives in time.
 #[test]
 fn an_escalation_holds_in_every_order() {
     let found = search(

@@ -1,4 +1,4 @@
-//! A hostile contract above a group: it can refuse the group's vote, and nothing else.
+//! Checks that a hostile parent contract can reject a group's vote, but can do no other harm.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::limits::NEIGHBOUR_GAS;
@@ -10,7 +10,7 @@ use super::chain::{Chain, Person};
 use super::groups::{Group, LEAD, charter, group_seat, joint_charter, person_seat};
 use super::hostile::{Hostile, base64, message};
 
-/// Answers that no vote survives.
+/// Behaviours that make a call to the parent fail.
 fn bad_answers() -> [Value; 6] {
     [
         json!("burn"),
@@ -26,7 +26,7 @@ fn good_answer(answer: &Value) -> Value {
     json!({"answer": base64(answer)})
 }
 
-/// A group of Ann's below a hostile contract and below a good group.
+/// Ann's group, which is a member of both a hostile contract and a well-behaved group.
 struct Child<'a> {
     ann: Person,
     group: Group<'a>,
@@ -48,7 +48,7 @@ impl<'a> Child<'a> {
         };
         group.decides(&[&ann], vec![join(&good.address)]).await;
 
-        // it joins the hostile contract once that answers as a group does
+        // Joining the hostile contract only succeeds once it responds as a group would.
         let proposal = group.propose(&ann, vec![join(&above.address)]).await;
         group.vote(&ann, proposal, Choice::Yes).await.ok();
         for way in bad_answers() {
@@ -65,7 +65,7 @@ impl<'a> Child<'a> {
         let linked = good_answer(&json!({"linked": {"members": 1_000}}));
         above.behaves(&ann, "link", &linked).await;
         group.executes(&ann, proposal).await;
-        // what it asks for has to have opened in a later block than the link
+        // Produce another block, because a mirrored proposal must have opened after the link.
         group.receives(&ann, 1).await;
         Self {
             ann,
@@ -75,7 +75,7 @@ impl<'a> Child<'a> {
         }
     }
 
-    /// The hostile contract asks for a mirror of its proposal.
+    /// Has the hostile contract open a mirror in the group.
     async fn asked(&self, chain: &Chain, proposal: ProposalId) -> ProposalView {
         let status = chain.status().await;
         let spec = ExecuteMsg::OpenMirror(MirrorSpec {
@@ -97,7 +97,7 @@ impl<'a> Child<'a> {
         mirror.expect("a mirror of the hostile contract's proposal")
     }
 
-    /// It decides in its own affairs and in the good group above.
+    /// Checks that the group can still decide its own proposals, and vote in the well-behaved parent.
     async fn lives(&self, chain: &Chain) {
         let Self {
             ann, group, good, ..
@@ -133,14 +133,14 @@ async fn a_hostile_group_above_can_only_refuse_a_vote() {
         assert_eq!(group.proposal(mirror).await, before, "{way}");
     }
     child.lives(&chain).await;
-    // a roll-up can be repeated until it is taken
+    // A roll-up can be retried until it is accepted.
     let counted = good_answer(&json!({"verdict": "counted"}));
     above.behaves(ann, "count_signal", &counted).await;
     group.roll_up(ann, mirror).await.ok();
     let told = group.proposal(mirror).await.roll_up.expect("a roll-up");
     assert_eq!(told.verdict, Verdict::Counted);
 
-    // calling back while it is told of the vote changes nothing: it was cast before
+    // Re-entering during the roll-up changes nothing, because the vote is already recorded as cast.
     let second = child.asked(&chain, ProposalId(2)).await.proposal;
     group.vote(ann, second, Choice::Yes).await.ok();
     let back = message(&group.address, &ExecuteMsg::RollUp { mirror: second });
@@ -174,7 +174,7 @@ async fn nobody_is_held_back_above() {
         left.attribute("wasm-attention_needed", "what"),
         Some("farewell_failed")
     );
-    // what was open there is moot, without asking it
+    // A mirror that was still open becomes moot, without a call to the former parent.
     above.behaves(ann, "count_signal", &json!("burn")).await;
     group.vote(ann, mirror, Choice::Yes).await.ok();
     group.roll_up(ann, mirror).await.ok();

@@ -1,5 +1,5 @@
-//! Hostile contracts in a group's seats: they stop neither its opening, voting and execution, nor the asking of others,
-//! nor a word of farewell.
+//! Checks that hostile contracts in a group's seats can't block its proposals, votes or execution, the fan-out to other
+//! seats, or their own removal.
 
 use std::iter::once;
 
@@ -14,14 +14,14 @@ use super::chain::{Chain, Person};
 use super::groups::{Group, LEAD, charter, group_seat, joint_charter, person_seat};
 use super::hostile::{Hostile, base64, message};
 
-/// What Ann's seat and the good group's weigh: together more than half.
+/// The weight of Ann's seat and of the well-behaved group's. Together they have a majority.
 const HEAVY: u64 = 10;
-/// Of what a call costs beside what neighbours burn.
+/// An upper bound on a call's gas, excluding what other contracts burn.
 const OWN_GAS: u64 = 2_000_000;
-/// Enough for all of them.
+/// A gas limit that covers calls to all the hostile contracts.
 const MUCH_GAS: u64 = 25_000_000;
 
-/// Ways to answer a message, and whether the sender takes the answer as a yes.
+/// The behaviours to test, each with whether the caller treats it as a success.
 fn ways() -> Vec<(Value, bool)> {
     vec![
         (json!("burn"), false),
@@ -33,7 +33,7 @@ fn ways() -> Vec<(Value, bool)> {
     ]
 }
 
-/// A group with Ann, a good group and hostile ones in its seats.
+/// A group whose seats are held by Ann, a well-behaved group and hostile contracts.
 struct Parent<'a> {
     ann: Person,
     group: Group<'a>,
@@ -42,7 +42,7 @@ struct Parent<'a> {
 }
 
 impl<'a> Parent<'a> {
-    /// With so many hostile contracts, all of them linked.
+    /// Creates the group with `hostile` hostile contracts, and links them all.
     async fn with(chain: &'a Chain, hostile: usize) -> Self {
         let ann = chain.person().await;
         let good = chain
@@ -87,14 +87,14 @@ impl<'a> Parent<'a> {
         }
     }
 
-    /// All behave so, each in its own way.
+    /// Gives each hostile contract its own behaviour for the message `on`.
     async fn behave(&self, on: &str, ways: &[(Value, bool)]) {
         for (bad, (way, _)) in self.bad.iter().zip(ways) {
             bad.behaves(&self.ann, on, way).await;
         }
     }
 
-    /// The good group and Ann decide a proposal whatever the others do, and it pays.
+    /// Checks that Ann and the well-behaved group can pass and execute a payment, whatever the other seats do.
     async fn decide_and_pay(&self, chain: &Chain, proposal: ProposalId, to: &str) {
         let Self {
             ann, group, good, ..
@@ -149,7 +149,7 @@ async fn hostile_seats_stop_no_joint_decision() {
     let expected: Vec<bool> = once(true).chain(ways.iter().map(|way| way.1)).collect();
     assert_eq!(taken, expected, "{states:?}");
 
-    // those that failed can be asked again, for as long as there is time
+    // A failed fan-out to a seat can be retried while there is still time.
     parent.bad[1]
         .behaves(&parent.ann, "open_mirror", &json!({"answer": ""}))
         .await;
@@ -194,7 +194,7 @@ async fn hostile_seats_are_removed_whatever_they_make_of_it() {
     assert_eq!(group.proposal(proposal).await.status, Status::Executed);
     for bad in &parent.bad {
         assert_eq!(group.seat_of(&bad.address).await, None);
-        // what it still says is moot, or refused, and counts for nothing
+        // A removed seat's vote is moot or rejected, and isn't counted.
         let signal = vote(proposal, Signal::No);
         let told = bad.sends(ann, &[message(&group.address, &signal)]).await;
         assert!(!told.either().contains("panic"));
@@ -259,11 +259,11 @@ async fn who_calls_back_while_being_asked_gains_nothing() {
     );
     let yes = message(&group.address, &vote(proposal, Signal::Yes));
     let ways = [
-        // votes at once, and once more the other way round: the first counts
+        // Votes immediately, then votes the other way. Only the first vote counts.
         json!({"send": [[no, yes], ""]}),
-        // asks everybody again
+        // Re-enters the fan-out.
         json!({"send": [[message(&group.address, &again)], ""]}),
-        // votes, and leaves behind itself
+        // Votes, and then leaves the group.
         json!({"send": [[yes, leave], ""]}),
     ]
     .map(|way| (way, true));
@@ -281,7 +281,7 @@ async fn who_calls_back_while_being_asked_gains_nothing() {
     assert_eq!(group.seat_of(&parent.bad[2].address).await, None);
     parent.decide_and_pay(&chain, proposal, &shop).await;
 
-    // an execution that calls back finds the proposal executed, fails whole, and can be tried again
+    // A re-entrant call finds the proposal already executed, so the whole execution fails and can be retried.
     let caller = chain.hostile(ann).await;
     let call = Action::Call {
         contract: caller.address.clone(),
@@ -317,7 +317,7 @@ async fn who_calls_back_while_being_asked_gains_nothing() {
     group.execute(ann, proposal).await.refused("executed");
 }
 
-/// Somebody who brings too little gas spoils only their own transaction.
+/// A caller who supplies too little gas only makes their own transaction fail.
 #[tokio::test]
 #[ignore = "needs wasmd: scripts/neighbours-wasmd"]
 async fn too_little_gas_makes_nothing_fail_for_good() {

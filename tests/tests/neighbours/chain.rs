@@ -1,4 +1,5 @@
-//! The network that `scripts/neighbours-wasmd` has started, and people on it. Every transaction has a block of its own.
+//! A client and test accounts for the network that `scripts/neighbours-wasmd` starts. Each transaction waits for its
+//! block.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -17,53 +18,51 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 use tokio::sync::OnceCell;
 
-/// The file that describes the network.
+/// The environment variable with the path of the network's description.
 const NETWORK: &str = "FOLKMOOT_NETWORK";
-/// The group contract's wasm.
+/// The environment variable with the path of the group contract's wasm.
 const WASM: &str = "FOLKMOOT_WASM";
-/// The folder of `scripts/build-neighbours`.
+/// The environment variable with the output folder of `scripts/build-neighbours`.
 const NEIGHBOURS: &str = "FOLKMOOT_NEIGHBOURS";
 
-/// The gas that a transaction may use unless told: much more than one neighbour may burn.
+/// The default gas limit, which is much more than one called contract may burn.
 const GAS_LIMIT: u64 = 6_000_000;
-/// Storing a contract takes more.
+/// The gas limit for uploading code.
 const STORING: u64 = 30_000_000;
-/// From one look for a transaction to the next.
+/// The interval for polling a transaction.
 const POLL: Duration = Duration::from_millis(50);
-/// How often it is looked for.
+/// The maximum number of polls.
 const LOOKS: u32 = 1_200;
 
-/// The codes, once they are stored; the first test stores them.
+/// The uploaded codes, by name. The first test to connect uploads them.
 static CODES: OnceCell<BTreeMap<String, Code>> = OnceCell::const_new();
-/// The account that the next person takes; the first one stores the codes.
+/// The index of the next unused account. Account 0 uploads the codes.
 static NEXT: AtomicUsize = AtomicUsize::new(1);
 
-/// A code on the chain.
+/// An uploaded contract code.
 #[derive(Clone)]
 pub struct Code {
-    /// Its number.
     pub id: u64,
     /// Its checksum, in hex.
     pub checksum: String,
 }
 
-/// A chain with everybody's codes on it.
+/// A connection to the chain, on which all the contracts' codes are uploaded.
 pub struct Chain {
     client: Client,
     network: Description,
     codes: BTreeMap<String, Code>,
 }
 
-/// Somebody with an account.
+/// A funded test account.
 pub struct Person {
-    /// The account's address.
     pub address: String,
     signer: LocalSigner,
     numbers: Cell<Account>,
 }
 
 impl Chain {
-    /// The chain, which has to be there.
+    /// Connects to the running network, and uploads the codes if necessary.
     pub async fn connect() -> Self {
         let text = std::fs::read_to_string(variable(NETWORK)).unwrap();
         let network: Description = serde_json::from_str(&text).unwrap();
@@ -77,17 +76,16 @@ impl Chain {
         chain
     }
 
-    /// A stored code: `group`, or the name of a neighbour's file.
+    /// Looks up a code by name: `group`, or the stem of a wasm file from `scripts/build-neighbours`.
     pub fn code(&self, name: &str) -> &Code {
         &self.codes[name]
     }
 
-    /// The denomination of all coins here.
     pub fn denom(&self) -> &str {
         &self.network.denom
     }
 
-    /// Somebody whom no other test of this run knows.
+    /// Returns an account that no other test in this run uses.
     pub async fn person(&self) -> Person {
         self.account(NEXT.fetch_add(1, Ordering::Relaxed)).await
     }
@@ -134,7 +132,7 @@ impl Chain {
         codes
     }
 
-    /// Makes a contract that nobody can change, and gives the addresses of all that were made with it, by their code.
+    /// Instantiates a contract with no admin. Returns the code ID and address of every contract that this created.
     pub async fn make(&self, by: &Person, code: &str, msg: &impl Serialize) -> Vec<(u64, String)> {
         let done = self.try_make(by, code, msg).await.ok();
         let events = &done.0.events;
@@ -147,26 +145,25 @@ impl Chain {
         .collect()
     }
 
-    /// Tries to make a contract that nobody can change.
+    /// Tries to instantiate a contract with no admin.
     pub async fn try_make(&self, by: &Person, code: &str, msg: &impl Serialize) -> Done {
         let code = self.code(code).id;
         let made = instantiate(&by.address, None, code, "a neighbour", msg, vec![]).unwrap();
         self.sent(by, vec![made], GAS_LIMIT).await
     }
 
-    /// Makes a contract and gives its address.
+    /// Instantiates a contract and returns its address.
     pub async fn contract(&self, by: &Person, code: &str, msg: &impl Serialize) -> String {
         let id = self.code(code).id;
         let made = self.make(by, code, msg).await;
         made.into_iter().find(|made| made.0 == id).unwrap().1
     }
 
-    /// Calls a contract.
     pub async fn call(&self, by: &Person, contract: &str, msg: &impl Serialize) -> Done {
         self.call_with(by, contract, msg, 0, GAS_LIMIT).await
     }
 
-    /// Calls a contract with coins, and with that much gas.
+    /// Calls a contract with `amount` coins attached and the given gas limit.
     pub async fn call_with(
         &self,
         by: &Person,
@@ -217,7 +214,7 @@ impl Chain {
         panic!("a transaction is in no block after {:?}", POLL * LOOKS);
     }
 
-    /// Asks a contract.
+    /// Queries a contract.
     pub async fn ask<T: DeserializeOwned>(
         &self,
         contract: &str,
@@ -227,33 +224,31 @@ impl Chain {
         serde_json::from_value(answer.clone()).unwrap_or_else(|error| panic!("{error}: {answer}"))
     }
 
-    /// Where the chain is.
     pub async fn status(&self) -> Status {
         self.client.status().await.unwrap()
     }
 
-    /// What an address has.
     pub async fn balance(&self, address: &str) -> u128 {
         self.client.balance(address, self.denom()).await.unwrap()
     }
 }
 
-/// What became of a transaction.
+/// The result of a transaction, which may have failed.
 #[must_use = "say whether it goes well"]
 pub struct Done(TxResult);
 
-/// A transaction that went well.
+/// The result of a successful transaction.
 pub struct Went(TxResult);
 
 impl Done {
-    /// It goes well.
+    /// Asserts that the transaction succeeded.
     #[track_caller]
     pub fn ok(self) -> Went {
         assert_eq!(self.0.code, 0, "refused: {}", self.0.log);
         Went(self.0)
     }
 
-    /// It fails, for this reason.
+    /// Asserts that the transaction failed with an error that contains `reason`.
     #[track_caller]
     pub fn refused(self, reason: &str) {
         let log = self.0.log;
@@ -261,19 +256,19 @@ impl Done {
         assert!(log.contains(reason), "refused for another reason: {log}");
     }
 
-    /// It may do either; what the chain said.
+    /// Returns the log, whether or not the transaction succeeded.
     pub fn either(self) -> String {
         self.0.log
     }
 }
 
 impl Went {
-    /// What it has used.
+    /// The gas used.
     pub fn gas(&self) -> u64 {
         self.0.gas_used
     }
 
-    /// The first attribute of that name in an event of that kind.
+    /// Returns the first value of `key` in an event of this kind.
     pub fn attribute(&self, kind: &str, key: &str) -> Option<&str> {
         folkmoot_chain::attribute(&self.0.events, kind, key)
     }
@@ -284,7 +279,6 @@ fn variable(name: &str) -> PathBuf {
     found.unwrap_or_else(|| panic!("{name} is not set: run scripts/neighbours-wasmd"))
 }
 
-/// Bytes as two digits each.
 pub fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }

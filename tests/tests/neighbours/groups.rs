@@ -1,4 +1,4 @@
-//! Groups on the chain, in verbs.
+//! Helpers for creating groups and acting in them.
 
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::CharterSpec;
@@ -8,19 +8,19 @@ use folkmoot_rules::{Choice, Rule, Seconds, Status};
 
 use super::chain::{Chain, Done, Person, Went};
 
-/// The lead time of every link: longer than any test runs, because everything here is decided early.
+/// The lead time of every link. It may be longer than any test, because every vote here finishes early.
 pub const LEAD: Seconds = Seconds::minutes(20);
 const BUFFER: Seconds = Seconds::minutes(40);
 const JOINT: Seconds = Seconds::minutes(60);
 
-/// Decides by the yes of more than half of all seats, and its mirrors by the same.
+/// A charter under which proposals and mirrors need a majority of all seats.
 pub fn charter(trusted: &[&str]) -> CharterSpec {
     let mut charter = joint_charter(trusted);
     charter.upstream.round.period = LEAD;
     charter
 }
 
-/// The same for a group with linked groups in its seats, whose mirrors take as long as its own proposals.
+/// Like [`charter`], but for a group that has member groups. Its mirrors run as long as its own proposals.
 pub fn joint_charter(trusted: &[&str]) -> CharterSpec {
     CharterSpec {
         relay_buffer: BUFFER,
@@ -35,7 +35,6 @@ pub fn joint_charter(trusted: &[&str]) -> CharterSpec {
     }
 }
 
-/// A seat.
 pub fn seat(name: &str, holder: Holder) -> SeatSpec {
     SeatSpec {
         name: name.into(),
@@ -45,13 +44,11 @@ pub fn seat(name: &str, holder: Holder) -> SeatSpec {
     }
 }
 
-/// A person's seat.
 pub fn person_seat(person: &Person) -> SeatSpec {
     let wallet = Wallet::Cosmos(person.address.clone());
     seat("A person", Holder::person(vec![wallet]))
 }
 
-/// A linked group's seat.
 pub fn group_seat(address: &str) -> SeatSpec {
     let holder = Holder::Group {
         address: address.into(),
@@ -60,21 +57,19 @@ pub fn group_seat(address: &str) -> SeatSpec {
     seat("A group", holder)
 }
 
-/// A contract's seat.
 pub fn contract_seat(address: &str) -> SeatSpec {
     let address = address.into();
     seat("A contract", Holder::Contract { address })
 }
 
-/// A group.
+/// A handle to a group contract.
 pub struct Group<'a> {
     chain: &'a Chain,
-    /// Its contract.
     pub address: String,
 }
 
 impl Chain {
-    /// Founds a group that nobody else can change.
+    /// Creates a group with no admin.
     pub async fn found(
         &self,
         by: &Person,
@@ -95,17 +90,17 @@ impl Chain {
 }
 
 impl Group<'_> {
-    /// Sends it a message.
+    /// Sends the group a message.
     pub async fn told(&self, by: &Person, msg: &ExecuteMsg) -> Done {
         self.chain.call(by, &self.address, msg).await
     }
 
-    /// Asks it.
+    /// Queries the group.
     pub async fn ask<T: serde::de::DeserializeOwned>(&self, query: &QueryMsg) -> T {
         self.chain.ask(&self.address, query).await
     }
 
-    /// Opens a proposal and gives its number.
+    /// Opens a proposal and returns its ID.
     pub async fn propose(&self, by: &Person, actions: Vec<Action>) -> ProposalId {
         let proposal = ProposalSpec {
             title: "A proposal".into(),
@@ -117,18 +112,17 @@ impl Group<'_> {
         ProposalId(self.ask::<GroupView>(&QueryMsg::Group {}).await.proposals)
     }
 
-    /// A proposal.
     pub async fn proposal(&self, proposal: ProposalId) -> ProposalView {
         self.ask(&QueryMsg::ProposalView { proposal }).await
     }
 
-    /// The mirror of another group's proposal.
+    /// Returns this group's mirror of another group's proposal.
     pub async fn mirror(&self, group: &str, proposal: ProposalId) -> Option<ProposalView> {
         let group = group.into();
         self.ask(&QueryMsg::MirrorOf { group, proposal }).await
     }
 
-    /// How a proposal's group seats were asked.
+    /// Returns the fan-out state of each member group for a proposal.
     pub async fn asks(&self, proposal: ProposalId) -> Vec<AskView> {
         let query = QueryMsg::Asks {
             proposal,
@@ -138,13 +132,11 @@ impl Group<'_> {
         self.ask(&query).await
     }
 
-    /// The seat of an address.
     pub async fn seat_of(&self, holder: &str) -> Option<SeatView> {
         let holder = holder.into();
         self.ask(&QueryMsg::SeatOf { holder }).await
     }
 
-    /// Casts a ballot.
     pub async fn vote(&self, by: &Person, proposal: ProposalId, choice: Choice) -> Done {
         let vote = ExecuteMsg::Vote {
             proposal,
@@ -154,23 +146,20 @@ impl Group<'_> {
         self.told(by, &vote).await
     }
 
-    /// Asks the group seats of a proposal.
     pub async fn fan_out(&self, by: &Person, proposal: ProposalId) -> Done {
         let seats = None;
         self.told(by, &ExecuteMsg::FanOut { proposal, seats }).await
     }
 
-    /// Casts the vote above.
     pub async fn roll_up(&self, by: &Person, mirror: ProposalId) -> Done {
         self.told(by, &ExecuteMsg::RollUp { mirror }).await
     }
 
-    /// Executes a proposal.
     pub async fn execute(&self, by: &Person, proposal: ProposalId) -> Done {
         self.told(by, &ExecuteMsg::Execute { proposal }).await
     }
 
-    /// Executes a proposal, and all its actions are done.
+    /// Executes a proposal, and asserts that its actions succeeded.
     pub async fn executes(&self, by: &Person, proposal: ProposalId) -> Went {
         let done = self.execute(by, proposal).await.ok();
         let view = self.proposal(proposal).await;
@@ -178,7 +167,7 @@ impl Group<'_> {
         done
     }
 
-    /// Decides something by the yes of these people, and executes it.
+    /// Proposes `actions`, has `people` vote yes, and executes the proposal.
     pub async fn decides(&self, people: &[&Person], actions: Vec<Action>) -> ProposalId {
         let proposal = self.propose(people[0], actions).await;
         for person in people {
@@ -188,7 +177,7 @@ impl Group<'_> {
         proposal
     }
 
-    /// Gives it coins.
+    /// Contributes coins to the group.
     pub async fn receives(&self, from: &Person, amount: u128) {
         let gift = ExecuteMsg::Contribute {};
         let given = self
@@ -198,7 +187,7 @@ impl Group<'_> {
         given.ok();
     }
 
-    /// Pays somebody.
+    /// Builds an action that pays `amount` to `to`.
     pub fn spend(&self, to: &str, amount: u128) -> Action {
         Action::Spend {
             to: to.into(),

@@ -1,4 +1,4 @@
-//! The gas that a neighbour may burn is enough for the largest group there can be.
+//! Checks that the gas limit for calls between groups is enough for the largest possible group.
 
 use cosmwasm_std::{Coin, HexBinary};
 use folkmoot_group::action::Action;
@@ -13,7 +13,7 @@ use folkmoot_rules::{Choice, Seconds};
 use super::chain::Chain;
 use super::groups::{LEAD, charter, group_seat, joint_charter, person_seat};
 
-/// Every list as long as it may be, every name too.
+/// Grows a charter's lists and names to their maximum lengths.
 fn largest(mut charter: CharterSpec, account: &str) -> CharterSpec {
     let last = charter.procedures.pop().unwrap();
     for number in 1..MAX_PROCEDURES {
@@ -65,7 +65,7 @@ async fn the_largest_groups_can_ask_and_be_asked() {
         matches!(states[0].state, AskState::Asked { .. }),
         "{states:?}"
     );
-    // the whole transaction, with what the parent itself does, stays below what the child may use alone
+    // The whole transaction, including the parent's own work, uses less than the limit for the call to the child.
     assert!(asked.gas() < NEIGHBOUR_GAS, "{}", asked.gas());
 
     let leave = Action::Leave {

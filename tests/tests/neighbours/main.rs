@@ -1,5 +1,5 @@
-//! A group among contracts that are none of ours, on real nodes, where gas is real: those that mean it well and those
-//! that don't. `scripts/neighbours-wasmd` starts the network and runs this.
+//! Tests groups against third-party contracts, both well-behaved and hostile, on wasmd, where gas is metered for real.
+//! `scripts/neighbours-wasmd` starts the network and runs these tests.
 
 #![expect(
     clippy::unwrap_used,

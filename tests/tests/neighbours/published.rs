@@ -1,5 +1,5 @@
-//! A real DAO of DAO DAO and a real cw3-flex multisig hold contract seats in a joint group: their own members decide
-//! inside, their contracts vote, and their votes count.
+//! Tests a real DAO DAO and a real cw3-flex multisig as seat holders in a joint group. Each decides internally, its
+//! contract casts the vote, and the group counts it.
 
 use folkmoot_group::msg::*;
 use folkmoot_rules::{Choice, Outcome};
@@ -9,29 +9,29 @@ use super::chain::{Chain, Done, Person};
 use super::groups::{Group, charter, contract_seat, person_seat};
 use super::hostile::{base64, message};
 
-/// Two weeks, as in both systems' own examples.
+/// Two weeks in seconds, the voting period in both systems' own examples.
 const WEEKS: u64 = 1_209_600;
 
-/// A multisig or a DAO with two members who both have to agree.
+/// A multisig or a DAO with two members, who must both agree.
 pub struct Published<'a> {
     chain: &'a Chain,
-    /// The contract that holds what they own and speaks for them.
+    /// The contract that holds the funds and sends messages on the members' behalf.
     pub address: String,
-    /// The contract that takes their proposals and votes.
+    /// The contract that handles proposals and votes.
     proposals: String,
     members: [Person; 2],
 }
 
-/// The cw4 group that a DAO listens to.
+/// The cw4 contract from which a DAO gets its members.
 pub enum Members<'a> {
-    /// One of its own, made with it.
+    /// A new cw4 group, created with the DAO.
     Own,
-    /// This group.
+    /// An existing Folkmoot group.
     Of(&'a Group<'a>),
 }
 
 impl Chain {
-    /// A cw3-flex multisig with a cw4 group of its own.
+    /// Creates a cw3-flex multisig with its own cw4 group.
     pub async fn multisig(&self, members: [Person; 2]) -> Published<'_> {
         let by = &members[0];
         let msg = json!({"admin": null, "members": listed(&members)});
@@ -47,13 +47,13 @@ impl Chain {
         }
     }
 
-    /// Tries to make a cw3-flex multisig whose members are a group's.
+    /// Tries to create a cw3-flex multisig that gets its members from `group`.
     pub async fn try_multisig(&self, by: &Person, group: &str) -> Done {
         self.try_make(by, "cw3-flex-multisig", &multisig_of(group))
             .await
     }
 
-    /// A DAO of DAO DAO.
+    /// Creates a DAO from the DAO DAO contracts.
     pub async fn dao(&self, members: [Person; 2], of: Members<'_>) -> Published<'_> {
         let group_contract = match of {
             Members::Own => json!({"new": {
@@ -108,7 +108,7 @@ fn listed(members: &[Person; 2]) -> Value {
 }
 
 impl Published<'_> {
-    /// Its members agree that it sends a message, and it is executed.
+    /// Proposes, passes and executes `message`. Returns the proposal's ID and the result of the execution.
     pub async fn agrees(&self, message: Value) -> (u64, Done) {
         let (first, second) = (&self.members[0], &self.members[1]);
         let proposal = json!({"propose": {"title": "t", "description": "d", "msgs": [message]}});
@@ -117,7 +117,7 @@ impl Published<'_> {
         let id = told.attribute("wasm", "proposal_id").expect("a proposal");
         let id: u64 = id.parse().unwrap();
         let yes = json!({"vote": {"proposal_id": id, "vote": "yes"}});
-        // in a multisig, proposing is a yes
+        // In a multisig, proposing counts as a yes vote.
         if self.proposals != self.address {
             self.chain.call(first, &self.proposals, &yes).await.ok();
         }
@@ -126,16 +126,15 @@ impl Published<'_> {
         (id, self.chain.call(first, &self.proposals, &execute).await)
     }
 
-    /// Its members.
     pub fn people(&self) -> &[Person; 2] {
         &self.members
     }
 
-    /// Where one of its own proposals stands, in its own words.
+    /// Returns the status of one of this contract's own proposals.
     pub async fn status(&self, id: u64) -> String {
         let query = json!({"proposal": {"proposal_id": id}});
         let told: Value = self.chain.ask(&self.proposals, &query).await;
-        // DAO DAO puts the proposal a level deeper
+        // DAO DAO nests the proposal one level deeper.
         let status = told.get("status").unwrap_or(&told["proposal"]["status"]);
         status.as_str().expect("a status").to_owned()
     }
@@ -174,7 +173,7 @@ async fn a_dao_and_a_multisig_decide_in_a_joint_group() {
     assert_eq!(seat, Some("2"));
     assert_eq!(dao.status(own).await, "executed");
     assert_eq!(joint.proposal(proposal).await.outcome, Outcome::Undecided);
-    // it can't vote twice, and its members can't vote for it
+    // The DAO can't vote twice, and its members can't vote on its behalf.
     let (again, failed) = dao.agrees(vote(Choice::No)).await;
     failed.ok();
     assert_eq!(dao.status(again).await, "execution_failed");

@@ -1,5 +1,5 @@
-//! What was written for cw3 and cw4 works with a group: the published types read its answers, and a DAO and a multisig
-//! take it for their members.
+//! Tests a group's cw3 and cw4 interfaces: the published types must parse its responses, and a DAO must be able to use
+//! it as its member list.
 
 use ::{cw3, cw4};
 use folkmoot_group::msg::*;
@@ -11,7 +11,7 @@ use super::chain::{Chain, Person};
 use super::groups::{Group, charter, person_seat};
 use super::published::Members;
 
-/// Two people and their group.
+/// Creates a group of two people.
 async fn pair(chain: &Chain) -> ([Person; 2], Group<'_>) {
     let pair = [chain.person().await, chain.person().await];
     let seats = pair.iter().map(person_seat).collect();
@@ -133,7 +133,7 @@ async fn a_dao_takes_a_group_for_its_members() {
     let pay = json!({"bank": {"send": {
         "to_address": shop, "amount": [{"denom": chain.denom(), "amount": "30"}],
     }}});
-    // the DAO has nothing yet, so its payment fails; then the group gives it what it needs
+    // The DAO has no funds yet, so its payment fails until the group sends it some.
     let (poor, told) = dao.agrees(pay.clone()).await;
     told.ok();
     assert_eq!(dao.status(poor).await, "execution_failed");
@@ -149,7 +149,7 @@ async fn a_dao_takes_a_group_for_its_members() {
     assert_eq!(dao.status(paid).await, "executed");
     assert_eq!(chain.balance(&shop).await, before + 30);
 
-    // its members are the group's, at any height
+    // The DAO's voting power follows the group's membership.
     let power = |address: &str| json!({"voting_power_at_height": {"address": address}});
     let has: Value = chain.ask(&dao.address, &power(&ann)).await;
     assert_eq!(has["power"], "1");
@@ -162,8 +162,8 @@ async fn a_dao_takes_a_group_for_its_members() {
     assert_eq!(total["power"], "1");
 }
 
-/// cw3-flex reads its members past all queries, from keys that a group does not keep: it is told so when it is made, and
-/// not by a vote that is missing.
+/// cw3-flex bypasses queries and reads its members from raw storage keys that a group doesn't have. That must fail at
+/// instantiation, rather than later as a missing vote.
 #[tokio::test]
 #[ignore = "needs wasmd: scripts/neighbours-wasmd"]
 async fn a_multisig_of_cw3_flex_is_not_made_on_a_group() {

@@ -1,9 +1,9 @@
-//! The figures of the fellowship, written down apart from the story's own checks: what is told must be this.
+//! The expected steps and numbers of the fellowship story, kept independent of the story's own checks.
 
 use folkmoot_stories::{Host, Recorder, Step, StoryResult, fellowship};
 use serde_json::{Value, json};
 
-/// Plays the story and holds what is told to its figures.
+/// Runs the story, and checks the steps that it reports.
 pub async fn holds_its_figures(host: &dyn Host) -> StoryResult<()> {
     let recorder = Recorder::default();
     fellowship::play(host, &recorder).await?;

@@ -1,4 +1,5 @@
-//! Four validators, of which one dies in the middle of a story: the one that the relayer and everybody else talk to.
+//! Tests failover on four validators, by killing the node that the relayer and all clients use in the middle of a
+//! story.
 
 use std::cell::RefCell;
 use std::path::Path;
@@ -8,10 +9,10 @@ use folkmoot_wasmd::{Network, Options};
 
 use crate::wasmd;
 
-/// After this step both groups are asked, and have not voted.
+/// The step after which the node is killed. The proposal has been fanned out, and nobody has voted yet.
 const THEN: &str = "fanned_out";
 
-/// Kills a node when it hears of a step.
+/// Kills the first node when the story reports [`THEN`].
 struct Killer {
     network: RefCell<Network>,
     told: RefCell<Vec<&'static str>>,
@@ -55,7 +56,7 @@ async fn a_story_goes_on_when_its_node_dies_and_the_relayer_follows_to_another()
     let gone = folkmoot_chain::Client::connect(&first).await.is_err();
     let mut network = killer.network.into_inner();
     let restarted = network.restart(0);
-    // who started the network takes it down
+    // Leave the network running for the script that started it to stop.
     network.detach();
     if let Err(error) = played {
         panic!("{error}");

@@ -1,9 +1,9 @@
-//! The figures of the joint venture, written down apart from the story's own checks: what is told must be this.
+//! The expected steps and numbers of the joint venture story, kept independent of the story's own checks.
 
 use folkmoot_stories::{Host, Recorder, Step, StoryResult, joint_venture};
 use serde_json::{Value, json};
 
-/// Plays the story and holds what is told to its figures.
+/// Runs the story, and checks the steps that it reports.
 pub async fn holds_its_figures(host: &dyn Host) -> StoryResult<()> {
     let recorder = Recorder::default();
     joint_venture::play(host, &recorder).await?;

@@ -1,4 +1,5 @@
-//! A journal that follows the stories as they go has the rows of one that reads the contracts anew.
+//! Checks that a journal that follows a story live ends up with the same rows as one that is rebuilt from the
+//! contracts.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -29,7 +30,7 @@ async fn follows(tale: &str) -> Result<(), Failure> {
             .await
             .map(FromIterator::from_iter)
     };
-    // wherever the story is interrupted, the outcome must be the same
+    // The result must be the same wherever the story is interrupted.
     while tokio::time::timeout(Duration::from_millis(500), &mut story)
         .await
         .ok()

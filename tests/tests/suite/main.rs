@@ -1,4 +1,4 @@
-//! Every story on every host, in one binary, so that linking happens once.
+//! Runs every story on every host. The tests share one binary, so that they are linked only once.
 
 mod architecture;
 mod fellowship;

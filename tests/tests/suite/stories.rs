@@ -1,5 +1,5 @@
-//! Each story on each host: `in_process` on a chain in memory, `over_rpc` on the embedded chain by signed transactions,
-//! `on_wasmd` on a real one. What the story's transactions come to there must be what they come to in memory.
+//! Runs each story on three hosts: `in_process` on an in-memory chain, `over_rpc` on the embedded chain with signed
+//! transactions, and `on_wasmd` on real nodes. On the last two, each transaction's result must match the in-memory one.
 
 use folkmoot_daemon::log;
 use folkmoot_stories::variations::*;
@@ -9,7 +9,7 @@ use crate::wasmd;
 use crate::witness::Witness;
 use crate::{fellowship, joint_venture, two_houses};
 
-/// One test a story and host: its name, and how it is played.
+/// Defines a test on each host for every `name(host) => story;` line.
 macro_rules! stories {
     ($($test:ident($host:ident) => $play:expr;)*) => {
         const STORIES: &[&str] = &[$(stringify!($test)),*];
@@ -55,7 +55,7 @@ macro_rules! stories {
 stories! {
     s1_is_the_first_row_of_the_variations(host) => play_row(host, "s1");
     joint_venture_is_decided_and_paid(host) => joint_venture::holds_its_figures(host);
-    // by far the longest on a chain of real nodes: tests begin in the order of their names
+    // This is by far the longest story on real nodes. Its name sorts early, so that it starts first.
     a_house_stops_and_never_forces(host) => two_houses::holds_its_figures(host);
     a_own_threshold_missed_is_an_abstention(host) => play_row(host, "a");
     a_signal_that_is_not_final_waits(host) => a_rejection_waits_until_its_signal_is_final(host);
@@ -89,11 +89,12 @@ stories! {
     fellowship_serves_and_never_governs(host) => fellowship::holds_its_figures(host);
 }
 
-/// `folkmoot demo` tells each of its stories, and `--variations` plays all others of these but the first row, which is the
-/// joint venture once more.
+/// `folkmoot demo` must cover every story above, as a story of its own or under `--variations`. The exception is the
+/// first row, which repeats the joint venture.
 #[test]
 fn the_demo_plays_every_variation() {
-    // the first row is no variation, and the commons are not among these stories: they need a relayer
+    // Add the first row, which isn't a variation. Subtract the commons story, which needs a relayer and isn't listed
+    // above.
     assert_eq!(all().count() + 1 + Story::all().count() - 1, STORIES.len());
 }
 
@@ -116,16 +117,16 @@ async fn five_cooperatives_reach_the_totals_of_a_pilot() {
     }
 }
 
-/// What the relayer does is told on stderr, where `FOLKMOOT_LOG` says how much of it.
+/// Logs the relayer's activity to standard error, if `FOLKMOOT_LOG` sets a filter.
 #[expect(clippy::unwrap_used, reason = "a helper of tests")]
 pub fn logged() {
     if let Ok(wanted) = std::env::var("FOLKMOOT_LOG") {
-        // another story of this process may have started it before
+        // Another story in this process may already have started the logger.
         let _ = log::start(log::LogFormat::Text, log::filter(&wanted).unwrap(), None);
     }
 }
 
-/// Plays a story and says what its transactions came to.
+/// Runs a story, and returns the normalised result of each transaction.
 #[expect(clippy::unwrap_used, reason = "a helper of tests")]
 async fn seen<H: Host>(
     host: Result<H, HostError>,
@@ -139,7 +140,7 @@ async fn seen<H: Host>(
     host.into_seen()
 }
 
-/// The same, compared with the chain in memory.
+/// Runs a story on `host` and in memory, and asserts that the results are the same.
 async fn as_in_memory<H: Host>(
     host: Result<H, HostError>,
     play: impl AsyncFn(&dyn Host) -> StoryResult<()>,

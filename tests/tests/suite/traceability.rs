@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 
 /// The folders that have tests.
 const CODE: [&str; 5] = ["contracts", "localnet", "relayer", "scripts", "tests"];
-/// Where a story's tests come from one line, in these modules.
+/// The modules in which the `stories!` macro generates a test for each story.
 const HOSTS: [&str; 3] = ["in_process", "over_rpc", "on_wasmd"];
 
-/// A test as it is found: the folders, files and modules on the way to it, and its name.
+/// A test's path: its folders, file and modules, followed by its name.
 type Place = Vec<String>;
 
 fn root() -> PathBuf {
@@ -33,7 +33,7 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
     }
 }
 
-/// All tests of the project.
+/// Finds every test in the repository.
 fn tests() -> Vec<Place> {
     let mut files = vec![];
     for folder in CODE {
@@ -54,7 +54,7 @@ fn tests() -> Vec<Place> {
     found
 }
 
-/// The tests of one file. Modules in it are told by their indentation.
+/// Finds the tests in one file. Inline modules are tracked by indentation.
 fn tests_of(text: &str, way: &Place, found: &mut Vec<Place>) {
     let mut inner: Vec<(usize, String)> = vec![];
     let mut marked = false;
@@ -90,13 +90,14 @@ fn tests_of(text: &str, way: &Place, found: &mut Vec<Place>) {
     }
 }
 
-/// The name at the beginning.
+/// Returns the identifier at the start of `text`.
 fn word(text: &str) -> &str {
     let end = text.find(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_');
     &text[..end.unwrap_or(text.len())]
 }
 
-/// The names of tests and of their modules in a document: words outside of backticks with `::` or two underscores.
+/// Finds the test and module names in a document: words outside backticks that contain `::` or at least two
+/// underscores.
 fn named(document: &str) -> Vec<&str> {
     let plain = document.split('`').step_by(2);
     let is_in_name = |letter: char| letter.is_ascii_alphanumeric() || "_:…".contains(letter);
@@ -107,14 +108,14 @@ fn named(document: &str) -> Vec<&str> {
         .collect()
 }
 
-/// Whether a place ends as a name says, or goes on below it. `…` stands for any modules, and for any end of a word.
+/// Whether `name` matches some part of a test's path. `…` matches any modules, or the rest of a word.
 fn is_meant(place: &[String], name: &[&str]) -> bool {
     (0..place.len()).any(|start| goes_on(&place[start..], name))
 }
 
 fn goes_on(place: &[String], name: &[&str]) -> bool {
     match (place.split_first(), name.split_first()) {
-        // a module stands for all that is in it, also where the name is of a file's beginning
+        // The name of a module or file matches every test inside it.
         (_, None) => true,
         (None, Some(_)) => false,
         (Some((_, rest)), Some((&"…", later))) => {
@@ -144,7 +145,7 @@ fn every_test_that_the_table_names_is_there() {
     assert_eq!(lost, Vec::<&str>::new(), "named, and not there");
 }
 
-/// Each row of the table of failures says which test shows it.
+/// Each row in the table of known failures must name a test.
 #[test]
 fn every_failure_has_its_test() {
     let document = read(&root().join("docs/development/invariants.md"));

@@ -1,9 +1,9 @@
-//! The figures of the two houses, written down apart from the story's own checks: what is told must be this.
+//! The expected steps and numbers of the two houses story, kept independent of the story's own checks.
 
 use folkmoot_stories::{Host, Recorder, Step, StoryResult, two_houses};
 use serde_json::{Value, json};
 
-/// Plays the story and holds what is told to its figures.
+/// Runs the story, and checks the steps that it reports.
 pub async fn holds_its_figures(host: &dyn Host) -> StoryResult<()> {
     let recorder = Recorder::default();
     two_houses::play(host, &recorder).await?;
@@ -80,7 +80,7 @@ fn figures(steps: &[Step]) {
     ] {
         assert_eq!(told(kind)["outcome"], outcome, "{kind}");
     }
-    // two of five stop and ratify nothing, and a block is passed over where two are not
+    // Two votes out of five can't pass a veto. Two blocks prevent a ratification, but a single block is overridden.
     for (kind, yes, blocks, share) in [
         ("not_ratified", 3, json!(2), 60),
         ("ratified", 4, json!(1), 80),
@@ -97,14 +97,14 @@ fn figures(steps: &[Step]) {
     }
 }
 
-/// How much later one thing is than another, in days; what happens at both takes time of its own on a chain of nodes.
+/// Checks the days between steps. These are ranges, because the steps themselves take time on real nodes.
 fn days(day: &dyn Fn(&str) -> u64) {
     for (from, to, least, before) in [
-        // four days of resolving each
+        // Each of these two has four days for resolving blocks.
         ("cell_state_proposed", "not_ratified", 4, 7),
         ("not_ratified", "ratified", 4, 7),
         ("budget_noticed", "concern_raised", 3, 5),
-        // the period of a veto
+        // The voting period of a veto.
         ("concern_raised", "not_stopped", 5, 9),
         ("budget_noticed", "held_back", 14, 21),
         ("budget_noticed", "paid", 21, 23),

@@ -1,5 +1,5 @@
-//! The real chain that `scripts/suite-wasmd` has started: one network for all stories, which are played side by side,
-//! each with an account of its own.
+//! Connects to the network that `scripts/suite-wasmd` starts. All stories run on it concurrently, each with its own
+//! account.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -15,24 +15,24 @@ use folkmoot_wasmd::Description;
 use sha2::{Digest, Sha256};
 use tokio::sync::OnceCell;
 
-/// The file that describes the network.
+/// The environment variable with the path of the network's description.
 const NETWORK: &str = "FOLKMOOT_NETWORK";
-/// The group contract's wasm.
+/// The environment variable with the path of the group contract's wasm.
 const WASM: &str = "FOLKMOOT_WASM";
-/// How many seconds of a story pass in one of the chain.
+/// The environment variable with the number of story seconds per real second.
 const TIME_SCALE: &str = "FOLKMOOT_TIME_SCALE";
 
-/// The number of the group's code, once it is stored.
+/// The group contract's code ID, once it is uploaded.
 static CODE: OnceCell<u64> = OnceCell::const_new();
-/// The account that the next story takes; the first one stores the code.
+/// The index of the next unused account. Account 0 uploads the code.
 static NEXT: AtomicUsize = AtomicUsize::new(1);
 
-/// The network, with an account that no other story of this run uses.
+/// Connects to the network with an account that no other story in this run uses.
 pub async fn host() -> Result<Rpc, HostError> {
     Rpc::connect(place().await?).await
 }
 
-/// The same before a story connects.
+/// Returns the configuration that [`host`] connects with.
 pub async fn place() -> Result<ChainConfig, HostError> {
     let network = network()?;
     let code_id = *CODE.get_or_try_init(|| stored(&network)).await?;
@@ -59,7 +59,7 @@ fn variable(name: &str) -> Result<PathBuf, HostError> {
     found.ok_or_else(|| broken(format!("{name} is not set: run scripts/suite-wasmd")))
 }
 
-/// The file that describes the network.
+/// The path of the network's description.
 pub fn network_file() -> Result<PathBuf, HostError> {
     variable(NETWORK)
 }
@@ -81,7 +81,7 @@ fn signer(network: &Description, index: usize) -> Result<LocalSigner, HostError>
     LocalSigner::from_mnemonic_at(&words, &account.path).map_err(broken)
 }
 
-/// Stories that were played on this network before had another one.
+/// Returns a unique namespace for a story's keys, so that they differ from those of earlier runs on this network.
 fn edition(index: usize) -> Result<String, HostError> {
     let now = SystemTime::now().duration_since(UNIX_EPOCH);
     Ok(format!("{index} {}", now.map_err(broken)?.as_nanos()))

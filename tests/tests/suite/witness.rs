@@ -1,6 +1,5 @@
-//! Writes down what a story's own transactions come to, so that hosts can be compared: how each ended, what the contracts
-//! answered, and their events with their attributes. What must differ from one telling to the next (addresses, hashes,
-//! instants) is written as what it is.
+//! Records the results of a story's transactions, so that hosts can be compared: the outcome, the response data and the
+//! events. Addresses, hashes and timestamps vary between runs, so they are replaced with placeholders.
 
 use std::cell::RefCell;
 
@@ -11,14 +10,14 @@ use folkmoot_rules::{ProposalId, Seconds};
 use folkmoot_stories::{Account, BallotOutcome, Host, HostError, Message, Outcome, Setting};
 use serde_json::Value;
 
-/// What the chain itself adds to every event.
+/// An attribute that the chain adds to every event.
 const OF_THE_CHAIN: &str = "msg_index";
-/// Why something could not be done.
+/// The attribute or field that holds a failure's explanation.
 const REASON: &str = "reason";
-/// Seconds since 1970 are above this, and nothing else in an event is.
+/// In an event, only Unix timestamps are this large.
 const INSTANTS: u64 = 1_000_000_000;
 
-/// A host and what was done on it.
+/// Wraps a host and records the transactions submitted to it.
 pub struct Witness<H> {
     host: H,
     seen: RefCell<Vec<String>>,
@@ -32,7 +31,7 @@ impl<H: Host> Witness<H> {
         }
     }
 
-    /// What was done, one transaction after the other.
+    /// Returns the recorded results, one for each transaction.
     pub fn into_seen(self) -> Vec<String> {
         self.seen.into_inner()
     }
@@ -49,10 +48,10 @@ impl<H: Host> Host for Witness<H> {
     }
 
     async fn submit(&self, by: &Account, messages: Vec<Message>) -> Result<Outcome, HostError> {
-        // on a quick host the relayer has seen to this duty before the story can
+        // Don't record `count_absent`, because on a fast host the relayer sends it before the story can.
         let ours = !messages.iter().any(is_count_absent);
         let name = by.name.clone();
-        // transactions are sent at once sometimes, and stand in the order in which they were sent
+        // Transactions may be concurrent, so reserve a slot now to keep them in the order of sending.
         let place = self.seen.borrow().len();
         if ours {
             self.seen.borrow_mut().push(String::new());
@@ -112,7 +111,7 @@ fn is_count_absent(message: &Message) -> bool {
 
 fn written(result: &Result<Outcome, HostError>) -> String {
     match result {
-        // in which words the chain wraps a contract's is its own matter; the story holds them to the contract's
+        // Each chain wraps a contract's error differently, and the story checks the contract's own message.
         Err(HostError::Refused(_)) => "refused".to_owned(),
         Err(HostError::Broken(reason)) => format!("broken: {reason}"),
         Ok(outcome) => {
@@ -139,7 +138,7 @@ fn answer_of(answer: &[u8]) -> String {
     format!("answer {lasting:?}")
 }
 
-/// Reasons hold periods, which are scaled on a chain of real nodes: only that there is one is written.
+/// Replaces each reason with whether it is present, because reasons mention periods that are scaled on real nodes.
 fn without_reasons(told: &mut Value) {
     match told {
         Value::Array(items) => items.iter_mut().for_each(without_reasons),
@@ -155,7 +154,7 @@ fn without_reasons(told: &mut Value) {
     }
 }
 
-/// A word and the sign behind it, with "address" in the place of an address.
+/// Replaces a word that is an address with "address", keeping the character that follows it.
 fn without_address(word: &str) -> String {
     let end = word.trim_end_matches(|sign: char| !sign.is_ascii_alphanumeric());
     word.replacen(
@@ -178,17 +177,17 @@ fn event(event: &Event) -> String {
     let attributes = attributes.filter(|(key, _)| key != OF_THE_CHAIN);
     let mut attributes: Vec<String> = attributes
         .map(|(key, value)| match key.as_str() {
-            // why a neighbour failed is told in the chain's words, or kept from contracts
+            // The reason for a failed call is worded by the chain, or redacted.
             REASON => format!("{key} is told: {}", !value.is_empty()),
             _ => format!("{key}={}", lasting(value)),
         })
         .collect();
-    // a chain sorts them where one contract has called another, and nobody reads their order
+    // Chains sort the attributes after a call between contracts, and nothing depends on their order.
     attributes.sort();
     format!("{} {}", event.kind, attributes.join(" "))
 }
 
-/// A value as it is at each telling.
+/// Replaces a timestamp, hash or address with a placeholder.
 fn lasting(value: &str) -> &str {
     let is_hash = value.len() == 64 && value.chars().all(|c| c.is_ascii_hexdigit());
     match value.parse::<u64>() {

@@ -83,7 +83,7 @@ pub fn resource(nth: usize) -> Value {
     })
 }
 
-/// Each of its rules is of the kind that is slowest to compile and to check. A resource can have 14.
+/// A resource whose rules are all of the kind that is slowest to compile and check. The maximum is 14 rules.
 pub fn slowest_resource(rules: usize) -> Value {
     let rule = json!({
         "start": "2020-01-01T00:00:00",

@@ -1,4 +1,5 @@
-//! The longest wait of `/healthz` and of a ballot while other clients send the most expensive requests that are allowed.
+//! Measures the worst latency of `/healthz` and of a ballot while other clients send the most expensive requests
+//! allowed.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
@@ -28,13 +29,13 @@ const HEALTH_PAUSE: Duration = Duration::from_millis(5);
 #[derive(Clone, Copy, Debug)]
 enum Load {
     Nothing,
-    /// The first ones read the whole log.
+    /// The first reports read the whole log.
     Reports,
-    /// Of this many resources each.
+    /// Batches of this many resources.
     ResourceBatches(usize),
     /// Two resources a batch, with this many rules each.
     SlowSchedules(usize),
-    /// They are refused if they reach the limit on their work.
+    /// The server rejects these searches if they reach its work limit.
     YearLongSearches,
     GraphQl,
 }
@@ -53,7 +54,7 @@ impl Bench {
         ];
         for (load, ballots) in loads.into_iter().zip(ballots.chunks(BALLOTS)) {
             let (health, url, ballots) = (health.clone(), url.clone(), ballots.to_vec());
-            // on a runtime of their own, or a stalled server would also stop their clock
+            // The probes need their own runtime, or a stalled server would also stop their clock.
             let probes = tokio::task::spawn_blocking(move || {
                 let mut runtime = tokio::runtime::Builder::new_current_thread();
                 let runtime = runtime.enable_all().build()?;
@@ -181,7 +182,7 @@ impl Bench {
     }
 }
 
-/// Posts the ballots and asks `/healthz` meanwhile. Returns the longest wait for `/healthz`, and for a ballot.
+/// Posts the ballots while polling `/healthz`. Returns the worst latency of `/healthz`, and of a ballot.
 async fn probe(
     health: &str,
     url: &str,

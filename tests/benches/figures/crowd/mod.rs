@@ -1,4 +1,5 @@
-//! Hostile intake: a thousand requests a second by strangers, while members vote and their group's votes go up.
+//! A load test for the relayer's API. Strangers send a thousand junk requests a second while members vote. It fails if
+//! the members' ballots or roll-ups slow down, or if the relayer's memory grows too much.
 
 mod town;
 
@@ -19,36 +20,36 @@ use crate::common::{Failure, digits, say, yes};
 use crate::process::{Process, Task, seal};
 use town::Town;
 
-/// Requests a second.
+/// The junk requests per second.
 const RATE: u32 = 1_000;
-/// Each has its own wallet, because the relayer caches the node's answer about a wallet.
+/// The number of strangers. Each has its own wallet, because the relayer caches lookups by wallet.
 const STRANGERS: usize = 1_000;
-/// Connections that they come by.
+/// The number of connections that the junk requests share.
 const LANES: u32 = 20;
-/// How long members have the relayer for themselves first.
+/// The length of the baseline measurement, with no junk traffic.
 const CALM: Duration = Duration::from_secs(60);
-/// From one question of the assembly to the next.
+/// The interval between the assembly's proposals.
 const PACE: Duration = Duration::from_secs(2);
-/// A question or a vote that takes longer does not come any more.
+/// The timeout for a fan-out or a roll-up.
 const PATIENCE: Duration = Duration::from_secs(60);
-/// What the relayer may grow by in the crowd, in MB.
+/// The allowed growth of the relayer's memory under load, in MB.
 const GROWTH: u64 = 16;
-/// How much later a vote may be above than without the crowd.
+/// How much slower than the baseline a roll-up may be under load.
 const SLACK: Duration = Duration::from_secs(1);
 
-/// What members saw.
+/// The latencies that members experienced.
 #[derive(Default)]
 struct Seen {
-    /// From handing a ballot in to its receipt.
+    /// The times from posting a ballot to getting its receipt.
     answers: Vec<Duration>,
-    /// From the deciding ballot to the group's vote above.
+    /// The times from the deciding ballot to the roll-up.
     roll_ups: Vec<Duration>,
 }
 
-/// What strangers send, each with its path; nothing where they only ask.
+/// Junk requests, as a path and a POST body. Those without a body are GETs.
 type Garbage = Vec<(String, Option<Value>)>;
 
-/// Measures it for so long.
+/// Measures a baseline, and then runs the load for `storm`.
 pub async fn measure(storm: Duration) -> Result<(), Failure> {
     let town = Town::found().await?;
     let folder = tempfile::tempdir()?;
@@ -68,7 +69,7 @@ pub async fn measure(storm: Duration) -> Result<(), Failure> {
     calm.tell("members alone");
 
     let (crowd, answered) = crowd(&relayer, garbage);
-    // its connections take their memory before it is looked at
+    // Let the connections allocate their memory before the first reading.
     sleep(CALM / 6).await;
     let ((before, _), from) = (relayer.memory()?, answered.load(Ordering::Relaxed));
     let from_requests = relayer.node_requests().await?;
@@ -94,7 +95,7 @@ pub async fn measure(storm: Duration) -> Result<(), Failure> {
     check(&calm, &stormy, rate, after.saturating_sub(before))
 }
 
-/// Whether the goals are met.
+/// Fails if a performance goal is missed.
 fn check(calm: &Seen, stormy: &Seen, rate: f64, growth: u64) -> Result<(), Failure> {
     let goals = [
         ("the crowd was too slow", rate > f64::from(RATE) * 0.9),
@@ -116,7 +117,7 @@ fn check(calm: &Seen, stormy: &Seen, rate: f64, growth: u64) -> Result<(), Failu
     Ok(())
 }
 
-/// The assembly asks one question after the other, the club's members vote, and their vote goes up, for so long.
+/// Repeats a joint decision for `so_long`: the assembly proposes, the club's members vote, and the result is rolled up.
 async fn live(town: &Town, relayer: &Process, so_long: Duration) -> Result<Seen, Failure> {
     let (http, mut seen) = (reqwest::Client::new(), Seen::default());
     let (begun, mut pace) = (Instant::now(), interval(PACE));
@@ -190,7 +191,7 @@ fn garbage_of(
     ])
 }
 
-/// Sends garbage from a thousand addresses until it is dropped. Counts the answers.
+/// Sends junk from a thousand client addresses until the returned tasks are dropped. Also returns a response counter.
 fn crowd(relayer: &Process, garbage: Garbage) -> (JoinSet<()>, Arc<AtomicU64>) {
     let (answered, garbage) = (Arc::new(AtomicU64::new(0)), Arc::new(garbage));
     let mut lanes = JoinSet::new();
@@ -200,7 +201,7 @@ fn crowd(relayer: &Process, garbage: Garbage) -> (JoinSet<()>, Arc<AtomicU64>) {
         lanes.spawn(async move {
             let http = reqwest::Client::new();
             let mut pace = interval(Duration::from_secs(1) * LANES / RATE);
-            // what was late is made up for
+            // Catch up on missed ticks to keep the average rate.
             pace.set_missed_tick_behavior(MissedTickBehavior::Burst);
             let first = garbage.len() / LANES as usize * lane as usize;
             for (turn, (path, body)) in garbage.iter().cycle().skip(first).enumerate() {
@@ -222,7 +223,7 @@ fn crowd(relayer: &Process, garbage: Garbage) -> (JoinSet<()>, Arc<AtomicU64>) {
     (lanes, answered)
 }
 
-/// The value that so many of a hundred do not exceed.
+/// Returns the given percentile.
 fn quantile(times: &[Duration], percent: usize) -> Duration {
     let mut times = times.to_vec();
     times.sort_unstable();

@@ -1,4 +1,4 @@
-//! A club whose members hold Ethereum wallets, and the assembly that it sits in.
+//! The load test's groups: a club whose members have Ethereum wallets, and an assembly in which the club has a seat.
 
 use std::time::Duration;
 
@@ -16,16 +16,16 @@ use tokio::time::sleep;
 use crate::common::{Failure, config, digits, seat, send, yes};
 use crate::process::accounts;
 
-/// What the assembly leaves the club for its vote.
+/// The time that the assembly gives the club to vote.
 const LEAD_TIME: Seconds = Seconds::days(3);
-/// From one look at the chain to the next.
+/// The interval for polling the chain.
 const LOOK: Duration = Duration::from_millis(10);
 
 pub struct Town {
     chain: Handle,
     pub client: Client,
     founder: LocalSigner,
-    /// Three with Ethereum wallets. With the founder they are the club.
+    /// The club's three members other than the founder.
     pub members: Vec<EthereumSigner>,
     pub club: String,
     assembly: String,
@@ -70,7 +70,7 @@ impl Town {
         self.chain.rpc_url()
     }
 
-    /// Founds a group that decides by majority within so many days.
+    /// Creates a group that decides by majority within `days`.
     async fn group(&self, name: &str, days: u32, seats: Vec<SeatSpec>) -> Result<String, Failure> {
         let mut charter = CharterSpec::simple(Rule::majority(), Seconds::days(days));
         charter.group_accounts = accounts(1)?;
@@ -93,7 +93,7 @@ impl Town {
         send(&self.client, &self.founder, call).await
     }
 
-    /// The founder opens a proposal.
+    /// Opens a proposal as the founder.
     async fn open(
         &self,
         group: &str,
@@ -111,7 +111,7 @@ impl Town {
         Ok(ProposalId(group.proposals))
     }
 
-    /// The club decides to join the assembly.
+    /// Passes and executes the club's proposal to join the assembly.
     async fn join(&self) -> Result<(), Failure> {
         let club = &self.club;
         let join = Action::Join {
@@ -130,7 +130,7 @@ impl Town {
         self.call(club, &ExecuteMsg::Execute { proposal }).await
     }
 
-    /// The assembly is asked something, and so is the club, once a relayer has carried the question.
+    /// Opens a proposal in the assembly, and waits for the relayer to fan it out. Returns its ID and the club's mirror.
     pub async fn ask(&self) -> Result<(ProposalId, ProposalView), Failure> {
         let above = self.open(&self.assembly, "A barbecue", vec![]).await?;
         let club = Contract::new(&self.client, &self.club);
@@ -142,7 +142,7 @@ impl Town {
         }
     }
 
-    /// Waits until the club's vote is counted above.
+    /// Waits until the assembly has counted the club's vote.
     pub async fn answered(&self, above: ProposalId) -> Result<(), Failure> {
         let assembly = Contract::new(&self.client, &self.assembly);
         while assembly.proposal(above).await?.tally.seats.yes == 0 {
@@ -151,7 +151,7 @@ impl Town {
         Ok(())
     }
 
-    /// Something that the club alone is asked, and that stays open.
+    /// Opens a proposal in the club that nobody votes on, as a target for the junk requests.
     pub async fn open_question(&self) -> Result<ProposalView, Failure> {
         let question = self.open(&self.club, "A tent", vec![]).await?;
         let club = Contract::new(&self.client, &self.club);

@@ -1,5 +1,5 @@
-//! A relayer of a thousand groups in two hundred joint ventures, whose node is 20 ms away: how long it takes to start, what it
-//! asks its node, how soon votes go up, and the memory that it has.
+//! Benchmarks one relayer that serves a thousand groups in two hundred joint ventures, through a node that is 20 ms
+//! away. It measures startup time, requests to the node, roll-up latency and memory.
 
 mod small;
 mod town;
@@ -22,9 +22,9 @@ const JOINT: usize = 200;
 const DISTANCE: Duration = Duration::from_millis(20);
 const BLOCK: Duration = Duration::from_secs(6);
 const POLL: Duration = Duration::from_secs(1);
-/// Blocks over which requests are counted while nothing happens.
+/// The number of idle blocks over which requests are counted.
 const IDLE_BLOCKS: u64 = 10;
-/// Blocks that votes have to go up.
+/// The number of blocks within which all votes must be rolled up.
 const MAX_BLOCKS: u64 = 20;
 
 pub async fn measure_town() -> Result<(), Failure> {
@@ -54,7 +54,7 @@ pub async fn measure_town() -> Result<(), Failure> {
     wait_for_blocks(&near, 5).await?;
     let idle = tell_idle(&near, &far).await?;
 
-    // the first time each account has to be asked for its number
+    // Run two rounds, because the first also has to look up each account's number.
     for round in 1..=2 {
         let mirrors = ask_all(&mut town, &near, round).await?;
         roll_up(&mut town, &near, &far, &mirrors, idle).await?;
@@ -83,7 +83,7 @@ fn tell_start(how: &str, relayer: &Process, far: &Proxy) -> Result<(), Failure> 
     Ok(())
 }
 
-/// Tells what is asked in a block in which nothing happens, and gives the number of requests.
+/// Prints the requests per idle block by method, and returns their sum.
 async fn tell_idle(near: &Client, far: &Proxy) -> Result<f64, Failure> {
     let before = far.requests();
     wait_for_blocks(near, IDLE_BLOCKS).await?;
@@ -102,7 +102,7 @@ async fn tell_idle(near: &Client, far: &Proxy) -> Result<f64, Failure> {
     Ok(idle)
 }
 
-/// All requests that have come.
+/// The total number of requests that the proxy has received.
 fn sum(far: &Proxy) -> u64 {
     far.requests().values().sum()
 }
@@ -118,8 +118,8 @@ async fn wait_for_blocks(near: &Client, blocks: u64) -> Result<u64, Failure> {
     }
 }
 
-/// One group of each joint venture proposes something there, and the relayer asks all of them. Gives their proposals. Before
-/// the first round each group has decided once: to join.
+/// Has one member group of each joint venture propose there, and waits for the fan-outs. Returns every group's mirror.
+/// The IDs assume that each group had one proposal before the first round: to join.
 async fn ask_all(
     town: &mut Town,
     near: &Client,
@@ -162,7 +162,7 @@ async fn ask_all(
     Ok(mirrors.collect())
 }
 
-/// All groups decide in one block, and their votes go up.
+/// Has all groups decide in the same block, and measures their roll-ups.
 async fn roll_up(
     town: &mut Town,
     near: &Client,
@@ -190,7 +190,7 @@ async fn roll_up(
         };
         found.insert(height - decided, rolled_up(&block));
     }
-    // what was read of them is read by then
+    // Give the relayer time to read the last roll-ups, so that those requests are counted.
     wait_for_blocks(near, 1).await?;
     let blocks = (near.status().await?.height - decided) as f64;
     let each = ((sum(far) - before) as f64 - blocks * idle) / mirrors.len() as f64;

@@ -1,4 +1,4 @@
-//! An operator of five groups, whose node is a public one with a limit.
+//! Benchmarks a relayer that serves five groups through a rate-limited public node.
 
 use std::num::NonZeroU32;
 
@@ -43,7 +43,7 @@ pub async fn measure() -> Result<(), Failure> {
         let (_, _, blocks) = carry(&relayer.api, &near, group, proposal, ballots).await?;
         counted.push(blocks);
     }
-    // whoever asks too much is refused in one of them
+    // If the relayer polls too often, the node rejects a request during these idle blocks.
     tell_idle(&near, &far).await?;
     say(&format!(
         "a node that takes {MOST_A_SECOND} requests a second refused {} of {}; ballots were counted so many blocks after their receipts: {counted:?}",

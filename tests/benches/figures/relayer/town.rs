@@ -1,4 +1,4 @@
-//! A thousand groups that have formed two hundred joint ventures.
+//! Sets up joint ventures of five groups each for the relayer benchmarks.
 
 use std::path::Path;
 use std::time::Duration;
@@ -21,13 +21,13 @@ use folkmoot_rules::{Choice, ProposalId, Rule, Seconds};
 use crate::common::{Failure, digits};
 use crate::process::accounts;
 
-/// Groups in a joint venture.
+/// The number of member groups in a joint venture.
 pub const MEMBERS: usize = 5;
 const PEOPLE: usize = 3;
 const MESSAGES_A_TRANSACTION: usize = 100;
 const LEAD_TIME: Seconds = Seconds::days(3);
 
-/// The groups, and people who sit in each of them.
+/// The member groups, the joint ventures, and three people who have a seat in every member group.
 pub struct Town {
     pub groups: Vec<String>,
     pub joint: Vec<String>,
@@ -35,11 +35,11 @@ pub struct Town {
     setup: Config,
 }
 
-/// Somebody who sends one transaction after the other without waiting.
+/// An account that tracks its own sequence, so that it can send transactions without waiting for blocks.
 struct Person {
     signer: LocalSigner,
     address: String,
-    /// With which ballots are signed that a relayer carries.
+    /// The wallet that signs ballots for the relayer to submit.
     wallet: EthereumSigner,
     account: Option<Account>,
 }
@@ -87,7 +87,7 @@ impl Person {
 }
 
 impl Town {
-    /// Founds so many joint ventures with their members. The chain has stopped then, and can go on.
+    /// Creates `joint` joint ventures with their member groups, then stops the chain. [`Self::goes_on`] restarts it.
     pub async fn found(folder: &Path, joint: usize) -> Result<Self, Failure> {
         let people: Vec<Person> = (0..PEOPLE).map(Person::new).collect::<Result<_, _>>()?;
         let count = joint * (MEMBERS + 1);
@@ -138,7 +138,7 @@ impl Town {
         Ok(town)
     }
 
-    /// The chain goes on, with a block each so often.
+    /// Restarts the chain with this block interval.
     pub async fn goes_on(&self, interval: Duration) -> Result<Handle, Failure> {
         let setup = Config {
             block: BlockMode::Interval(interval),
@@ -193,7 +193,7 @@ impl Town {
         Ok(found)
     }
 
-    /// Groups decide on an action each, which becomes their proposal of this number, and do it.
+    /// Proposes, passes and executes one action in each group. `proposal` must be the next ID in all of them.
     pub async fn decide(
         &mut self,
         client: &Client,
@@ -225,7 +225,7 @@ impl Town {
         second.send(client, of_second).await
     }
 
-    /// The first person proposes something in each group.
+    /// Opens a proposal in each member group.
     pub async fn propose(&mut self, client: &Client) -> Result<(), Failure> {
         let person = self.people.first_mut().ok_or("no people")?;
         let proposal = ProposalSpec {
@@ -246,7 +246,7 @@ impl Town {
         wallets.collect()
     }
 
-    /// A person of this number says yes to a proposal in each of these groups.
+    /// Has one person vote yes on each of these proposals.
     pub async fn agree(
         &mut self,
         client: &Client,
@@ -273,7 +273,7 @@ fn charter(account: &str, is_joint: bool) -> CharterSpec {
     charter.group_accounts.push(account.to_owned());
     for procedure in &mut charter.procedures {
         if let (true, Some(Stage::Decide(round))) = (is_joint, procedure.stages.first_mut()) {
-            // what is measured is votes that go up, and nothing that follows from them
+            // Keep the joint proposal open, so that only the roll-ups are measured.
             round.early_finish = false;
         }
     }
@@ -304,7 +304,7 @@ fn seat_of_a_group(address: &str) -> SeatSpec {
     }
 }
 
-/// How many votes went up in a block.
+/// Counts the roll-ups in a block.
 pub fn rolled_up(block: &BlockView) -> usize {
     let events = block.txs.iter().filter(|tx| tx.code == 0);
     let events = events.flat_map(|tx| &tx.events);

@@ -1,4 +1,4 @@
-//! Compares an answer of today's code with the one that a release gave to the same request.
+//! Compares a response from the current code with the one that a release gave to the same request.
 
 use std::mem::discriminant;
 
@@ -7,16 +7,16 @@ use serde_json::{Value, json};
 
 /// Fields whose values differ between two runs on the same data, or between releases by design.
 const VOLATILE: [&str; 3] = ["now", "contract", "checksum"];
-/// Fields that say how a request or a vote came out.
+/// Fields that hold the outcome of a request or a vote.
 const OUTCOMES: [&str; 9] = [
     "state", "status", "outcome", "carried", "ready", "done", "founded", "yes", "no",
 ];
 
-/// How closely two answers must agree. New fields are always allowed.
+/// How closely two responses must agree. New fields are always allowed.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq)]
 #[serde(rename_all = "snake_case")]
 pub enum Compare {
-    /// The answer shows stored data, so each value is equal.
+    /// The response shows stored data, so every value must be equal.
     Values,
     /// Each field has the same type, and outcomes are equal. Hashes, times and wording may differ.
     Shape,

@@ -13,7 +13,7 @@ pub struct Browser {
     cookies: BTreeMap<String, String>,
 }
 
-/// The answer after all redirects.
+/// The response after all redirects.
 pub struct Page {
     pub path: String,
     pub status: u16,

@@ -19,7 +19,7 @@ use tempfile::TempDir;
 use crate::release::Release;
 
 const PASSPHRASE: &str = "only for fixtures";
-/// The relayer's address during the recording, and the same as `public_url` has it.
+/// The relayer's URL during the recording: as it listened, and as `public_url` spells it.
 const RECORDED_URL: (&str, &str) = ("http://127.0.0.1:18080", "http://localhost:18080");
 
 pub struct Installation {
@@ -53,7 +53,7 @@ fn unpack(release: &Release) -> TempDir {
         let folder = path.parent().unwrap();
         std::fs::create_dir_all(folder).unwrap();
         std::fs::write(&path, release.bytes(&file)).unwrap();
-        // git doesn't keep the permissions that the keystore insists on
+        // Git doesn't keep the permissions that the keystore requires.
         #[cfg(unix)]
         for (path, mode) in [(folder, 0o700), (&path, 0o600)] {
             std::fs::set_permissions(path, std::os::unix::fs::PermissionsExt::from_mode(mode))
@@ -80,7 +80,7 @@ impl Installation {
         let mut options = folkmoot_localnet::Options::default();
         options.upgrade = Some(folkmoot_embedded::upgrade_state);
         let chain = folkmoot_localnet::spawn_with(chain, options).await.unwrap();
-        // as `record` does, so that the transaction that was in the mempool times out
+        // Mine blocks as `record` does, so that the transaction that was in the mempool times out.
         let mine = json!({ "jsonrpc": "2.0", "id": 1, "method": "folkmoot_mine", "params": { "blocks": 25 } });
         let mined = chain.caller().unwrap().answer(mine).await.unwrap();
         assert!(mined.get("error").is_none(), "{mined}");
@@ -121,7 +121,7 @@ impl Installation {
             .arg("--json")
             .current_dir(self.home.path())
             .env_clear()
-            // for scripts/coverage
+            // Pass on the variable that `scripts/coverage` sets.
             .envs(std::env::vars_os().filter(|(name, _)| name == "LLVM_PROFILE_FILE"))
             .env("TZ", "UTC")
             .env("FOLKMOOT_HOME", self.home.path())

@@ -1,4 +1,4 @@
-//! Holds today's code against each release that is recorded in `fixtures/`. See docs/development/compatibility.md.
+//! Checks the current code against each release that is recorded in `fixtures/`. See docs/development/compatibility.md.
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 mod answers;

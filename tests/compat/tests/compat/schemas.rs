@@ -234,7 +234,7 @@ impl<'a> Walk<'a> {
         let alternatives: Vec<_> = items(&schema["oneOf"])
             .chain(items(&schema["anyOf"]))
             .collect();
-        // an optional value is written as a choice between its type and null
+        // An optional value is written as a choice between its type and null.
         let choices = alternatives
             .iter()
             .filter(|one| one["type"] != "null")
@@ -256,7 +256,7 @@ fn compare(old: &Facts, new: &Facts, direction: Direction) -> Vec<String> {
     let lost = old
         .difference(new)
         .filter_map(|(path, fact)| match (fact.as_str(), direction) {
-            // the fields of a field that is gone aren't listed
+            // Don't list the children of a field that is gone.
             (EXISTS, _) => parent_in(new, path).then(|| format!("{path} is gone")),
             (REQUIRED, Direction::Sent) | (NULLABLE, Direction::Received) => None,
             _ => has(new, path).then(|| format!("{path} is no longer {fact}")),

@@ -45,7 +45,7 @@ enum Step {
 
 #[test]
 fn released_files_open_and_give_the_same_answers() {
-    // a thread each, so that one release's failure doesn't hide another's
+    // Use a thread for each release, so that one failure doesn't hide another.
     std::thread::scope(|scope| {
         for release in Release::all() {
             scope.spawn(|| replay(release));

@@ -1,4 +1,5 @@
-//! The embedded chain opens each release's chain file, and its groups go on deciding together with new ones.
+//! Checks that the embedded chain opens each release's chain file, and that its groups can still decide jointly with
+//! new ones.
 
 use std::path::Path;
 

@@ -72,7 +72,7 @@ impl People {
         view.await["status"].take()
     }
 
-    /// Founds a group on a code, with the given people and then the other seats.
+    /// Creates a group from `code`, with seats for `people` followed by `others`.
     pub async fn found(
         &self,
         code: u64,
@@ -83,7 +83,7 @@ impl People {
         self.begin(code, name, people, others, true).await
     }
 
-    /// As [`Self::found`]. Unless `founded`, the founder can still add seats.
+    /// Like [`Self::found`], but if `founded` is false, the founder can still add seats.
     pub async fn begin(
         &self,
         code: u64,
@@ -163,7 +163,7 @@ impl People {
         mirror["proposal"].as_u64().unwrap()
     }
 
-    /// Ann proposes a payment of 700 in a joint group and votes for it, and the member groups are asked.
+    /// Has Ann propose and vote for a payment of 700 in a joint group, and fans it out to the member groups.
     pub async fn propose_payment(&self, group: &str) -> u64 {
         let amount = json!([{"denom": DENOM, "amount": "700"}]);
         let spend = json!({"spend": {"to": payee(), "amount": amount}});

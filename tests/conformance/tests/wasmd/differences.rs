@@ -1,4 +1,5 @@
-//! What may differ between the embedded chain and wasmd, and why. A row that no answer needs any more fails the tests.
+//! The accepted differences between the embedded chain and wasmd, with reasons. A row that no longer matches any
+//! difference fails the tests.
 
 use conformance::report::Deliberate;
 
@@ -11,7 +12,7 @@ const fn row(case: &'static str, place: &'static str, reason: &'static str) -> D
     }
 }
 
-/// A difference that only this release of wasmd has.
+/// Limits a row to one wasmd release.
 const fn only(release: &'static str, row: Deliberate) -> Deliberate {
     Deliberate {
         release: Some(release),
@@ -30,7 +31,7 @@ const AUTHORITY: &str = "CometBFT 0.39 has one more consensus parameter, which i
 const TYPO: &str = "SDK 0.53 has a typing error there";
 const NO_HISTORY: &str = "the embedded chain keeps the latest state alone, and says so";
 
-/// In the methods of CometBFT.
+/// Differences in CometBFT's RPC methods.
 pub const METHODS: &[Deliberate] = &[
     row("status", "body.result.node_info.moniker", NAMES),
     row("GET /status", "body.result.node_info.moniker", NAMES),
@@ -79,7 +80,7 @@ pub const METHODS: &[Deliberate] = &[
     only("0.70", row("*", "*.authority", AUTHORITY)),
 ];
 
-/// In the queries of the application.
+/// Differences in ABCI queries.
 pub const QUERIES: &[Deliberate] = &[
     row(
         "ContractInfo known",
@@ -94,7 +95,7 @@ pub const QUERIES: &[Deliberate] = &[
     ),
 ];
 
-/// In transactions and what becomes of them.
+/// Differences in transactions and their results.
 pub const TRANSACTIONS: &[Deliberate] = &[
     row(
         "no key where it is known",
@@ -117,7 +118,7 @@ pub const TRANSACTIONS: &[Deliberate] = &[
     only("0.70", row("textual", "*.log", TYPO)),
 ];
 
-/// Over the websocket.
+/// Differences on the websocket.
 pub const SOCKET: &[Deliberate] = &[
     row("status", "result.node_info.moniker", NAMES),
     row("a method of another type", "error.data", JSON),
@@ -137,7 +138,7 @@ pub const SOCKET: &[Deliberate] = &[
     only("0.70", row("*", "*.authority", AUTHORITY)),
 ];
 
-/// The table as it stands in the document on the embedded chain.
+/// Renders the table that `docs/development/embedded-chain.md` must contain.
 fn table() -> String {
     let mut lines = vec![
         "| in | case | place | wasmd | why |".to_owned(),

@@ -1,5 +1,5 @@
-//! The same requests to the embedded chain and to wasmd; the answers have the same shape, or stand in
-//! [`differences`] with the reason. They need wasmd: `scripts/wasmd-tests`.
+//! Sends the same requests to the embedded chain and to wasmd. The responses must have the same shape, unless
+//! [`differences`] gives a reason. These tests need wasmd, so run them with `scripts/wasmd-tests`.
 
 #![expect(clippy::unwrap_used, reason = "a test's helpers are part of the test")]
 

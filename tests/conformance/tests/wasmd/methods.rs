@@ -1,4 +1,4 @@
-//! Every method of CometBFT that clients call, answered and refused.
+//! Compares every CometBFT RPC method that clients call, with valid and invalid parameters.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use crate::differences::METHODS;
 
-/// What happened on a chain, for requests to name it.
+/// The details of one included transaction, for requests to refer to.
 struct Facts {
     hash: String,
     base64: String,
@@ -23,7 +23,7 @@ struct Facts {
 }
 
 impl Facts {
-    /// Sends coins, and waits for two more blocks.
+    /// Sends a transfer, and waits for two more blocks.
     async fn make(chain: &Chain) -> Self {
         let [ann, ben] = [&chain.people[0], &chain.people[1]];
         let account = chain.account(&ann.address).await.unwrap();
@@ -58,7 +58,7 @@ impl Facts {
     }
 }
 
-/// Less than a block takes.
+/// A delay that is shorter than the block interval.
 const MOMENT: Duration = Duration::from_millis(100);
 
 type Params = fn(&Facts) -> Value;
@@ -72,7 +72,7 @@ const ZERO: Params = |_| json!({"height": "0"});
 const NEGATIVE: Params = |_| json!({"height": "-1"});
 const GARBAGE: Params = |_| json!({"height": "soon"});
 
-/// Method, what is special, and its parameters.
+/// Each case's method, label and parameters.
 const CALLS: &[(&str, &str, Params)] = &[
     ("health", "", NONE),
     ("status", "", NONE),
@@ -341,7 +341,7 @@ const CALLS: &[(&str, &str, Params)] = &[
     ("nope", "", NONE),
 ];
 
-/// Requests that are none, or several.
+/// Raw POST bodies: malformed requests, edge cases and batches.
 const BODIES: &[(&str, &str)] = &[
     ("no JSON", "{"),
     ("a number", "1"),
@@ -391,7 +391,7 @@ const BODIES: &[(&str, &str)] = &[
     ),
 ];
 
-/// Requests by GET.
+/// GET requests.
 const PATHS: &[&str] = &[
     "/health",
     "/status",
@@ -418,8 +418,8 @@ const BROWSER: &[(&str, &str)] = &[
     ("access-control-request-headers", "content-type"),
 ];
 
-/// The answer; asked once more where it is an error about the last block, as a node refuses some questions for a moment
-/// in which it has a block and not yet what follows from it.
+/// Calls a method, and retries once if a request for the latest block fails. A node briefly rejects some requests after
+/// it has stored a block but before it has processed it.
 async fn settled(chain: &Chain, method: &str, params: &Value) -> Value {
     let answer = chain.call(method, params).await.unwrap();
     if answer["body"].get("error").is_none() || *params != json!({}) {
@@ -459,7 +459,7 @@ async fn methods_answer_and_refuse_alike() {
         report.compare(&format!("{method} by a browser"), &left, &right);
     }
     let genesis = |mut answer: Value| {
-        // the application's own state has the modules that the chain has
+        // Ignore the application state, which depends on the chain's modules.
         answer["body"]["result"]["genesis"]["app_state"] = Value::Null;
         answer
     };

@@ -1,4 +1,4 @@
-//! Every path of the application that clients ask, answered and refused.
+//! Compares every ABCI query that clients make, with valid and invalid parameters.
 
 use std::fmt::Debug;
 
@@ -19,16 +19,16 @@ use serde_json::{Value, json};
 use crate::differences::QUERIES;
 use crate::world::{World, Worlds, execution, run};
 
-/// A chain, and what its requests name.
+/// The values on one chain that the queries refer to.
 struct Asked {
     group: String,
     code: u64,
     founder: String,
-    /// Somebody with coins who never sent anything.
+    /// A funded account that has never sent a transaction.
     quiet: String,
-    /// A transaction that is in a block.
+    /// The hash of an included transaction.
     hash: String,
-    /// Signed transactions that were never sent, for estimates.
+    /// Unsent transactions to simulate, by name.
     drafts: Vec<(&'static str, Vec<u8>)>,
 }
 
@@ -47,19 +47,19 @@ impl Asked {
     }
 }
 
-/// An address of the chain that nobody has.
+/// A valid address that has no account.
 fn nobody() -> String {
     Person::of(folkmoot_wasmd::MNEMONIC, "m/44'/118'/9999'/0/0")
         .unwrap()
         .address
 }
 
-/// An address of a contract that is not there.
+/// A valid contract address that has no contract.
 fn no_contract() -> String {
     AccountId::new("wasm", &[7; 32]).unwrap().to_string()
 }
 
-/// An address of another chain.
+/// An address with another chain's prefix.
 const FOREIGN: &str = "cosmos1r5v5srda7xfth3hn2s26txvrcrntldjumt8mhl";
 
 type Request = Box<dyn Fn(&Asked) -> Vec<u8>>;
@@ -86,7 +86,7 @@ fn query<Q: Message, A: Message + Default + Debug>(
     }
 }
 
-/// The shape of a message, and whether all of it was understood.
+/// Returns a message's shape, and whether decoding consumed all its bytes.
 fn decoded<A: Message + Default + Debug>(bytes: &[u8]) -> Value {
     match A::decode(bytes) {
         Ok(message) => json!({
@@ -246,7 +246,7 @@ fn bank_queries() -> Vec<Query> {
     ]
 }
 
-/// Names of the transactions that are estimated.
+/// The names of the transactions to simulate.
 const ESTIMATES: &[&str] = &[
     "a sending",
     "of an account that has sent",
@@ -440,7 +440,7 @@ fn code_queries() -> Vec<Query> {
             "one",
             |_| wasm::QueryCodesRequest {
                 pagination: Some(PageRequest {
-                    // the last one: the embedded chain has another from the start
+                    // Take the last code, because the embedded chain starts with a different first one.
                     reverse: true,
                     limit: 1,
                     ..PageRequest::default()
@@ -500,7 +500,7 @@ fn code_queries() -> Vec<Query> {
     ]
 }
 
-/// Signs what is estimated: without a gas limit and with an empty signature, as clients do.
+/// Builds the transactions to simulate. As clients do, it leaves the gas limit and the signature empty.
 async fn estimates(world: &World) -> Vec<(&'static str, Vec<u8>)> {
     let [ann, quiet] = [&world.chain.people[0], &world.chain.people[30]];
     let stranger = Person::of(folkmoot_wasmd::MNEMONIC, "m/44'/118'/9999'/0/0").unwrap();
@@ -571,7 +571,7 @@ async fn prepare(world: &World) -> Asked {
     }
 }
 
-/// The whole answer, with the value decoded.
+/// Runs a query, and returns the whole response with its value decoded.
 async fn answer(world: &World, asked: &Asked, query: &Query) -> Value {
     let data = (query.request)(asked);
     let mut answer = world.chain.query(query.path, &data).await.unwrap();

@@ -1,4 +1,4 @@
-//! The websocket: subscriptions, what they tell, and every method over it.
+//! Compares the websockets: subscriptions, their events, and ordinary RPC calls.
 
 use conformance::chain::Chain;
 use conformance::draft::{Draft, send};
@@ -13,7 +13,7 @@ const BLOCKS: &str = "tm.event='NewBlock'";
 const HEADERS: &str = "tm.event = 'NewBlockHeader'";
 const TRANSACTIONS: &str = "tm.event = 'Tx' AND message.action = '/cosmos.bank.v1beta1.MsgSend'";
 
-/// Requests that are answered at once, in order; each is sent as it stands.
+/// Raw requests that get an immediate response. They are sent in this order.
 const REQUESTS: &[(&str, &str)] = &[
     (
         "health",
@@ -76,7 +76,7 @@ const REQUESTS: &[(&str, &str)] = &[
 
 fn is_answer_to(request: &str) -> impl Fn(&Value) -> bool {
     let id = serde_json::from_str::<Value>(request).unwrap()["id"].clone();
-    // what can't be read is answered without an id
+    // The response to an unparsable request has no ID.
     move |message| message["id"] == id || message.get("id").is_none()
 }
 
@@ -103,7 +103,7 @@ async fn subscribe(socket: &mut Socket, id: &str, query: &str) -> Value {
     socket.next(is_answer_to(&request)).await.unwrap()
 }
 
-/// Subscribes to all that clients subscribe to and tells the first event of each.
+/// Makes each subscription that clients use, and returns the responses and the first event of each.
 async fn events(chain: &Chain) -> Vec<(&'static str, Value)> {
     let mut socket = Socket::connect(&chain.rpc).await.unwrap();
     let mut told = Vec::new();
@@ -142,7 +142,7 @@ async fn events(chain: &Chain) -> Vec<(&'static str, Value)> {
     told
 }
 
-/// What a sixth subscription of one client, and text that is no request, are answered.
+/// Returns the responses to a client's sixth subscription, to a notification and to invalid JSON.
 async fn limits(chain: &Chain) -> Vec<(&'static str, Value)> {
     let mut socket = Socket::connect(&chain.rpc).await.unwrap();
     for number in 1..=5 {

@@ -1,4 +1,4 @@
-//! Transactions: taken, refused before their messages, failed in them; signed in both modes.
+//! Compares transactions that succeed, that fail the ante checks, and that fail in a message, in both sign modes.
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -20,11 +20,11 @@ use serde_json::{Value, json};
 use crate::differences::TRANSACTIONS;
 use crate::world::{FOUNDERS, World, Worlds, attribute, execution, found, group_of, run, store};
 
-/// What a case is told: the world, who sends, and a contract whose admin is the sender of `admin` cases.
+/// The context from which a case builds its transaction.
 struct Scene<'a> {
     world: &'a World,
     me: &'a Person,
-    /// A contract that the world's first person administers.
+    /// A contract whose admin is the first test account.
     administered: &'a str,
 }
 
@@ -64,7 +64,7 @@ impl Scene<'_> {
     }
 }
 
-/// The account of a case: the first person of the world, or one that no other case uses.
+/// The sender of a case: the first test account, or an account that no other case uses.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Who {
     Ann,
@@ -77,7 +77,7 @@ fn no_contract() -> String {
     AccountId::new("wasm", &[7; 32]).unwrap().to_string()
 }
 
-/// What the checks before the messages refuse, and what they take.
+/// Cases for the ante checks, which run before the messages.
 const CHECKS: &[Case] = &[
     ("direct", Who::Fresh, |scene| scene.coins(7)),
     ("amino", Who::Fresh, |scene| {
@@ -217,7 +217,7 @@ const CHECKS: &[Case] = &[
     }),
 ];
 
-/// What the messages do, and what they fail with.
+/// Cases for bank transfers.
 const BANK: &[Case] = &[
     ("more than is held", Who::Ann, |scene| {
         scene.coins(u128::MAX / 2)
@@ -278,7 +278,7 @@ const BANK: &[Case] = &[
     }),
 ];
 
-/// What contracts do.
+/// Cases for storing, instantiating and calling contracts.
 const CONTRACTS: &[Case] = &[
     ("storing no wasm", Who::Ann, |scene| {
         Draft::of(&MsgStoreCode {
@@ -465,7 +465,7 @@ const CONTRACTS: &[Case] = &[
     }),
 ];
 
-/// What follows once the second founder has voted too.
+/// Cases that run after the second founder's vote has passed the proposal.
 const DECIDED: &[Case] = &[
     ("executing", Who::Ann, |scene| {
         scene.call(json!({"execute": {"proposal": 1}}))
@@ -550,7 +550,7 @@ fn chosen(scene: &Scene<'_>) -> MsgInstantiateContract2 {
     }
 }
 
-/// Sends a case's transaction and tells all that was answered.
+/// Sends a case's transaction, and returns every response about it.
 async fn answers(scene: &Scene<'_>, make: fn(&Scene<'_>) -> Draft) -> Value {
     let chain = &scene.world.chain;
     let account = chain.account(&scene.me.address).await.unwrap();
@@ -562,7 +562,7 @@ async fn answers(scene: &Scene<'_>, make: fn(&Scene<'_>) -> Draft) -> Value {
         false => Value::Null,
     };
     let again = chain.broadcast("broadcast_tx_sync", &tx).await.unwrap();
-    // at the end: on wasmd a check counts the sequence for the transactions that come after it in the same block
+    // This comes last because, on wasmd, a check advances the sequence for later transactions in the same block.
     let checked = chain.broadcast("check_tx", &tx).await.unwrap();
     json!({
         "check_tx": checked["body"]["result"],
@@ -572,7 +572,7 @@ async fn answers(scene: &Scene<'_>, make: fn(&Scene<'_>) -> Draft) -> Value {
     })
 }
 
-/// The transaction in its block, with its data decoded.
+/// Waits for the transaction's inclusion, and returns the response with its data decoded.
 async fn included(chain: &Chain, sent: &Value) -> Value {
     let hash = sent["body"]["result"]["hash"].as_str().unwrap();
     let mut answer = chain.included(hash).await.unwrap();
@@ -585,7 +585,7 @@ async fn included(chain: &Chain, sent: &Value) -> Value {
     answer
 }
 
-/// Plays cases in order; those of one account wait for each other, as each waits for its block.
+/// Runs the cases in order. Each waits for its block, so cases can share an account.
 async fn play(worlds: &Worlds, report: &Report, cases: &[Case], administered: [&str; 2]) {
     let scene = |world, me, administered| Scene {
         world,
@@ -605,7 +605,7 @@ async fn play(worlds: &Worlds, report: &Report, cases: &[Case], administered: [&
     }
 }
 
-/// A good transaction that is checked and never sent.
+/// Compares `check_tx` for a valid transaction that is never broadcast.
 async fn checked_alone(worlds: &Worlds, report: &Report) {
     let mut answers = Vec::new();
     for World { chain, .. } in [&worlds.real, &worlds.embedded] {
@@ -618,7 +618,8 @@ async fn checked_alone(worlds: &Worlds, report: &Report) {
     report.compare("checked alone", &answers[0], &answers[1]);
 }
 
-/// Sends by the other two methods: one that does not wait for the checks, and one that waits for the block.
+/// Compares `broadcast_tx_async`, which doesn't wait for the checks, and `broadcast_tx_commit`, which waits for the
+/// block.
 async fn sent_otherwise(worlds: &Worlds, report: &Report) {
     for (name, amount) in [("good", 7), ("failing", u128::MAX / 2)] {
         for method in ["broadcast_tx_async", "broadcast_tx_commit"] {
@@ -640,7 +641,7 @@ async fn sent_otherwise(worlds: &Worlds, report: &Report) {
     }
 }
 
-/// A contract that the first person administers.
+/// Creates a contract whose admin is the first test account.
 async fn administered(world: &World) -> String {
     let ann = &world.chain.people[0];
     let msg = group_of(&world.chain.people[..1]);

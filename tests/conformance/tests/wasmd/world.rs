@@ -1,4 +1,5 @@
-//! The group contract on both chains: wasm on wasmd, native on the embedded chain, which knows it by the same file.
+//! Deploys a group on both chains. wasmd runs the wasm file, and the embedded chain recognises the same file and runs
+//! the contract natively.
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -16,29 +17,26 @@ use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_rules::{Rule, Seconds};
 use serde_json::{Value, json};
 
-/// The people whose accounts the world itself uses; tests take those after them.
+/// The number of accounts that the setup uses. Tests that need a fresh account take a later one.
 pub const FOUNDERS: usize = 3;
 
-/// The group's code on both chains.
+/// The group contract's code ID on both chains.
 const CODE: u64 = 2;
 
 /// A chain with a group on it.
 pub struct World {
-    /// The chain.
     pub chain: Chain,
-    /// The group's code.
+    /// The group contract's code ID.
     pub code: u64,
-    /// Its wasm, packed.
+    /// The gzipped wasm file.
     pub wasm: Vec<u8>,
-    /// The group.
+    /// The group's address.
     pub group: String,
 }
 
-/// Both chains, with a group on each. The pair must be held as long as they are used.
+/// Both chains, with a group on each. Dropping this stops the chains.
 pub struct Worlds {
-    /// wasmd.
     pub real: World,
-    /// The embedded chain.
     pub embedded: World,
     /// The version of wasmd.
     pub version: String,
@@ -46,7 +44,7 @@ pub struct Worlds {
 }
 
 impl Worlds {
-    /// Starts both chains, stores the group's code and founds a group of three.
+    /// Starts both chains, uploads the contract and creates a group of three on each.
     pub async fn start() -> Self {
         let Pair {
             real,
@@ -67,7 +65,7 @@ impl World {
     async fn make(chain: Chain) -> Self {
         let wasm = packed();
         let ann = &chain.people[0];
-        // the embedded chain has a code from the start: with another one on wasmd, both have the same numbers
+        // The embedded chain starts with one code, so upload twice on wasmd to get the same code ID.
         let mut code = 0;
         while code < CODE {
             let stored = run(&chain, ann, &store(ann, &wasm)).await;
@@ -85,14 +83,14 @@ impl World {
         }
     }
 
-    /// Calls the group, which must succeed.
+    /// Calls the group, and panics if the call fails.
     pub async fn call(&self, person: &Person, msg: &Value) -> Value {
         let msg = execution(person, &self.group, msg);
         run(&self.chain, person, &Draft::of(&msg)).await
     }
 }
 
-/// Sends and waits; returns the result of the transaction, which must succeed.
+/// Sends a transaction, waits for its inclusion and returns its result. Panics if it fails.
 pub async fn run(chain: &Chain, person: &Person, draft: &Draft) -> Value {
     let account = chain.account(&person.address).await.unwrap();
     let tx = draft.sign(person, &chain.id, &account).unwrap();
@@ -106,7 +104,7 @@ pub async fn run(chain: &Chain, person: &Person, draft: &Draft) -> Value {
     result
 }
 
-/// The first value of an event's attribute.
+/// Returns the first value of an event's attribute.
 pub fn attribute(result: &Value, event: &str, key: &str) -> String {
     let events = result["events"].as_array().unwrap().iter();
     let mut events = events.filter(|found| found["type"] == event);
@@ -118,7 +116,7 @@ pub fn attribute(result: &Value, event: &str, key: &str) -> String {
     value.unwrap().to_owned()
 }
 
-/// Stores code.
+/// Drafts a transaction that uploads `wasm`.
 pub fn store(person: &Person, wasm: &[u8]) -> Draft {
     let msg = MsgStoreCode {
         sender: person.address.clone(),
@@ -131,7 +129,7 @@ pub fn store(person: &Person, wasm: &[u8]) -> Draft {
     })
 }
 
-/// Makes a contract.
+/// Drafts a transaction that instantiates a contract.
 pub fn found(person: &Person, code_id: u64, msg: &Value, admin: &str) -> Draft {
     Draft::of(&MsgInstantiateContract {
         sender: person.address.clone(),
@@ -143,7 +141,7 @@ pub fn found(person: &Person, code_id: u64, msg: &Value, admin: &str) -> Draft {
     })
 }
 
-/// Calls a contract.
+/// Builds a message that calls a contract.
 pub fn execution(person: &Person, contract: &str, msg: &Value) -> MsgExecuteContract {
     MsgExecuteContract {
         sender: person.address.clone(),
@@ -153,7 +151,7 @@ pub fn execution(person: &Person, contract: &str, msg: &Value) -> MsgExecuteCont
     }
 }
 
-/// A founded group of these people, who decide by majority within a day.
+/// Builds the instantiate message for a group of `people` that decides by majority within a day.
 pub fn group_of(people: &[Person]) -> Value {
     let seats = people.iter().enumerate().map(|(index, person)| SeatSpec {
         name: format!("seat {index}"),

@@ -1,8 +1,9 @@
-//! What a chain that keeps every block costs: votes a second, a restart, and an idle year.
+//! Benchmarks an embedded chain that writes every block to disk: vote throughput, restart time and growth over an idle
+//! year.
 //!
-//! `cargo bench -p durability -- votes [COUNT]`, `-- site COUNT BINARY`, or `-- idle [DAYS]`.
-//! The chain's file goes in the temporary folder, so `TMPDIR` chooses the disk. `site` keeps its folder, and
-//! `-- site-restarts FOLDER BINARY` measures that site again.
+//! Run `cargo bench -p durability -- votes [COUNT]`, `-- site COUNT BINARY`, or `-- idle [DAYS]`. The chain's file goes
+//! in the temporary folder, so `TMPDIR` chooses the disk. `site` keeps its folder, and `-- site-restarts FOLDER BINARY`
+//! measures that site again.
 #![expect(clippy::print_stdout, reason = "the figures are this program's output")]
 
 mod site;
@@ -66,7 +67,7 @@ fn config(path: &Path) -> Config {
     }
 }
 
-/// A figure of a process's status in `/proc`, in MB.
+/// Reads a memory field such as `VmRSS` from a process's status in `/proc`, in MB.
 fn memory(process: u32, figure: &str) -> Result<u64> {
     let status = std::fs::read_to_string(format!("/proc/{process}/status"))?;
     let line = status.lines().find_map(|line| line.strip_prefix(figure));
@@ -118,8 +119,8 @@ impl Member {
     }
 }
 
-/// Each round, every group gets a new proposal, and all its members vote on it.
-/// With a `folkmoot` binary, the chain then becomes that of a site.
+/// Runs rounds in which every group gets a new proposal and all its members vote on it. Given a `folkmoot` binary, it
+/// then also measures a site that runs on this chain.
 async fn votes(path: &Path, count: u64, binary: Option<&Path>) -> Result<()> {
     let members = (0..GROUPS * MEMBERS).map(Member::new);
     let mut members = members.collect::<Result<Vec<_>>>()?;
@@ -238,7 +239,7 @@ async fn sign_round(
     Ok(votes)
 }
 
-/// Sends the votes over HTTP. Each connection waits for one answer before it sends the next vote.
+/// Sends the votes over HTTP. Each connection waits for a response before it sends the next vote.
 async fn cast(chain: &Handle, votes: Vec<Vec<u8>>) -> Result<Duration> {
     let (votes, mut lanes) = (Arc::new(votes), JoinSet::<Result<()>>::new());
     let mut clients = Vec::new();
@@ -261,7 +262,7 @@ async fn cast(chain: &Handle, votes: Vec<Vec<u8>>) -> Result<Duration> {
     Ok(started.elapsed())
 }
 
-/// Runs in a process of its own, so that its memory is the restart's alone.
+/// Measures a restart. This runs in its own process, so that the peak memory covers nothing else.
 async fn restart(path: &Path) -> Result<()> {
     let started = Instant::now();
     let chain = spawn(config(path)).await?;
@@ -280,7 +281,7 @@ async fn restart(path: &Path) -> Result<()> {
     Ok(chain.shutdown().await?)
 }
 
-/// Makes idle blocks as fast as it can, each five seconds later by the chain's clock.
+/// Produces idle blocks as fast as possible, five seconds apart by the chain's clock.
 async fn idle(path: &Path, days: u64) -> Result<()> {
     let step = Options::USUAL_BLOCK_TIME;
     let mut options = Options::default();

@@ -1,4 +1,4 @@
-//! Starts of a whole site: `folkmoot serve` in a process of its own.
+//! Measures the startup of a whole site, by running `folkmoot serve` as a child process.
 
 use std::io::{BufRead, BufReader};
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! What the application answers, and what becomes of transactions.
+//! Faults in ABCI queries and in broadcasts.
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -60,7 +60,7 @@ pub async fn a_transaction_is_swallowed(stage: &Stage) {
     let found = stage.look_up(&hash).await;
     assert_eq!(found["error"]["data"], format!("tx ({hash}) not found"));
 
-    // what the node would refuse is refused
+    // An invalid transaction is still rejected.
     let answer = stage.seen.broadcast("broadcast_tx_sync", b"no transaction");
     let answer = &answer.await.unwrap()["body"]["result"];
     assert_eq!(
@@ -74,7 +74,7 @@ pub async fn a_transaction_is_swallowed(stage: &Stage) {
     stage.real.included(&hash).await.unwrap();
 }
 
-/// On the embedded chain, whose genesis has the group's code.
+/// Runs only on the embedded chain, whose genesis includes the group contract's code.
 pub async fn a_newer_contract(stage: &Stage) {
     let (one, other) = (founded(stage).await, founded(stage).await);
     stage.proxy.set(Rule::of(Fault::Newer).about(&one));

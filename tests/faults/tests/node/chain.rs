@@ -1,11 +1,11 @@
-//! What a node tells of the chain.
+//! Faults in the chain data that a node reports.
 
 use faults::{Fault, Rule};
 use serde_json::{Value, json};
 
 use super::stage::{Stage, at, height};
 
-/// The height that `status` tells, having seen that block and application have the same.
+/// Returns the height that `status` reports, after checking that the block at that height agrees with it.
 async fn told(stage: &Stage) -> u64 {
     let status = stage.see("status", &json!({})).await;
     let sync = &status["sync_info"];
@@ -22,7 +22,7 @@ async fn applied(stage: &Stage) -> u64 {
     height(&info["response"]["last_block_height"])
 }
 
-/// What the receiver of gifts has, and the height of the answer.
+/// Returns the encoded balance of the account that receives the test transfers, and the response's height.
 async fn balance(stage: &Stage) -> (String, u64) {
     let query = balance_query(stage);
     let answer = stage.see("abci_query", &query).await;
@@ -50,7 +50,7 @@ pub async fn a_node_behind_answers_as_a_shorter_chain(stage: &Stage) {
     let from = stage.real.height().await.unwrap();
     let sent = stage.sent().await;
     stage.proxy.set(Fault::Behind { blocks: 200 });
-    // as long as the chain is short the node is at its first block
+    // While the chain is shorter than the lag, the node reports its first block.
     assert_eq!(told(stage).await, 1);
     stage.proxy.clear();
     stage.proxy.set(Fault::Stalled { at: from });
@@ -72,7 +72,7 @@ pub async fn a_node_behind_answers_as_a_shorter_chain(stage: &Stage) {
     }
     let results = stage.see("block_results", &at(sent.height.min(top))).await;
     assert_eq!(height(&results["height"]), sent.height.min(top));
-    // it is seen once the node has come so far
+    // The transaction appears once the node reaches its block.
     stage.blocks(blocks + 1).await;
     let found = stage.look_up(&sent.hash).await;
     assert_eq!(height(&found["result"]["height"]), sent.height);
@@ -114,7 +114,7 @@ pub async fn a_stalled_node_stays_where_it_is(stage: &Stage) {
     assert_eq!(value, old.0);
     assert!(at <= top);
 
-    // it takes transactions, and they stay where they are
+    // The node accepts transactions, but never passes them on.
     let tx = stage.gift().await;
     let taken = stage.seen.broadcast("broadcast_tx_sync", &tx).await;
     let taken = &taken.unwrap()["body"]["result"];
@@ -134,7 +134,7 @@ pub async fn a_stale_state_is_that_of_its_height(stage: &Stage) {
     stage
         .proxy
         .set(Rule::of(fault).only(&["abci_query"]).times(1));
-    // the very same node tells of the newer block
+    // The same node still reports the newer block.
     assert!(told(stage).await >= sent.height);
     let (value, at) = balance(stage).await;
     assert_eq!(value, old.0);
@@ -170,7 +170,7 @@ pub async fn a_chain_set_back_goes_on_from_there(stage: &Stage) {
     assert_eq!(height(&results["height"]), shown);
     let (_, state) = balance(stage).await;
     assert!(state >= shown && state < sent.height + 50);
-    // another block at the height of the lost one
+    // A different block now has the lost block's height.
     let block = stage.see("block", &at(lost.height)).await;
     assert_ne!(block["block_id"]["hash"], lost_block["block_id"]["hash"]);
     let kept = stage.see("block", &at(to)).await;

@@ -1,4 +1,4 @@
-//! What stands between client and node: gateways, keys, connections.
+//! Transport faults, which arise between the client and the node: in gateways, API keys and connections.
 
 use std::time::{Duration, Instant};
 
@@ -117,7 +117,7 @@ pub async fn a_node_that_is_gone_has_seen_nothing(stage: &Stage) {
     let sent = stage.seen.broadcast("broadcast_tx_sync", &tx).await;
     assert!(sent.is_err(), "{sent:?}");
     stage.proxy.clear();
-    // the sequence is still free
+    // The transaction never arrived, so its sequence number is still unused.
     let sent = stage.seen.broadcast("broadcast_tx_sync", &tx).await;
     assert_eq!(sent.unwrap()["body"]["result"]["code"], 0);
 }
@@ -176,7 +176,7 @@ pub async fn a_held_answer_comes_when_its_gate_opens(stage: &Stage) {
         seen = &mut held => panic!("{seen:?} came through a closed gate"),
         () = gate.reached(1) => {}
     }
-    // others pass
+    // Other methods aren't held.
     stage.see("abci_info", &json!({})).await;
     tokio::select! {
         biased;
@@ -223,7 +223,7 @@ pub async fn chance_is_the_same_from_the_same_seed(stage: &Stage) {
         let client = reqwest::Client::new();
         let mut drawn = Vec::new();
         for nth in 0..200 {
-            // other methods in between change nothing
+            // Requests for other methods must not affect the random choices.
             if (seed + nth) % 3 == 0 {
                 let _ = client
                     .get(format!("{}/abci_info", proxy.url()))

@@ -1,4 +1,4 @@
-//! The websocket.
+//! Faults on the websocket.
 
 use conformance::socket::Socket;
 use faults::{Fault, Rule};
@@ -25,7 +25,7 @@ pub async fn blocks_are_announced_unless_the_node_stalls(stage: &Stage) {
     let at = stage.proxy.height().await.unwrap();
     stage.proxy.set(Fault::Stalled { at });
     stage.blocks(2).await;
-    // an answer of the node would come behind the announcements, and does not come either
+    // The node's reply would follow the block events, and it doesn't arrive either.
     let health = json!({"jsonrpc": "2.0", "id": 2, "method": "health"});
     socket.send(&health.to_string()).await.unwrap();
     let heard = socket.silence(|message| message["id"] == 2).await;

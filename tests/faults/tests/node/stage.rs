@@ -1,4 +1,4 @@
-//! A chain, seen directly and through a proxy.
+//! The test fixture: a chain with one client that connects directly, and one that goes through the proxy.
 
 use std::any::Any;
 
@@ -12,29 +12,26 @@ use folkmoot_localnet::Config;
 use folkmoot_wasmd::{MNEMONIC, Network, Options};
 use serde_json::{Value, json};
 
-/// A chain, seen directly and through a proxy.
 pub struct Stage {
-    /// The node itself.
+    /// A client that connects directly to the node.
     pub real: Chain,
-    /// What a client behind the proxy sees.
+    /// A client that connects through the proxy.
     pub seen: Chain,
-    /// The proxy.
     pub proxy: Proxy,
-    /// It makes blocks without being asked.
+    /// Whether the chain produces blocks on a timer.
     runs_by_itself: bool,
     _guard: Box<dyn Any>,
 }
 
-/// A transaction in a block.
+/// An included transaction.
 pub struct Sent {
-    /// Its hash, in upper case.
+    /// The hash, in upper-case hex.
     pub hash: String,
-    /// The block.
     pub height: u64,
 }
 
 impl Stage {
-    /// The embedded chain, which makes a block for each transaction.
+    /// Starts an embedded chain that produces a block for each transaction.
     pub async fn embedded() -> Self {
         let config = Config {
             accounts: 2,
@@ -52,7 +49,7 @@ impl Stage {
         Self::of(real, false, Box::new(handle)).await
     }
 
-    /// One node of wasmd.
+    /// Starts a single wasmd node.
     pub async fn wasmd() -> Self {
         let folder = tempfile::tempdir().unwrap();
         let options = Options::new(folder.path().join("wasmd"));
@@ -81,7 +78,7 @@ impl Stage {
         stage
     }
 
-    /// So many blocks more.
+    /// Produces or waits for this many more blocks.
     pub async fn blocks(&self, blocks: u64) {
         if self.runs_by_itself {
             let height = self.real.height().await.unwrap();
@@ -91,7 +88,7 @@ impl Stage {
         self.real.result("folkmoot_mine", &params).await.unwrap();
     }
 
-    /// A transaction's bytes: one person sends the other a coin.
+    /// Signs a transfer of one coin between the two accounts, without sending it.
     pub async fn gift(&self) -> Vec<u8> {
         let [from, to] = self.real.people.as_slice() else {
             panic!("there are two people")
@@ -109,14 +106,14 @@ impl Stage {
         draft.sign(from, &self.real.id, &account).unwrap()
     }
 
-    /// A transaction that gets into a block.
+    /// Sends a transfer directly to the node, and waits until it is included.
     pub async fn sent(&self) -> Sent {
         let tx = self.gift().await;
         let answer = self.real.broadcast("broadcast_tx_sync", &tx).await;
         let answer = answer.unwrap();
         let hash = answer["body"]["result"]["hash"].as_str().unwrap();
         let found = self.real.included(hash).await.unwrap();
-        // what is asked next is answered from behind it
+        // Add a block, so that later queries see the transaction's effects.
         self.blocks(1).await;
         Sent {
             hash: hash.to_owned(),
@@ -124,12 +121,12 @@ impl Stage {
         }
     }
 
-    /// What the client sees of a method: its result.
+    /// Calls a method through the proxy, and returns its result.
     pub async fn see(&self, method: &str, params: &Value) -> Value {
         self.seen.result(method, params).await.unwrap()
     }
 
-    /// What the client sees of a method: the text of the node's error.
+    /// Calls a method through the proxy, expecting an error, and returns the error's text.
     pub async fn error(&self, method: &str, params: &Value) -> String {
         let answer = self.seen.call(method, params).await.unwrap();
         assert_eq!(answer["http"], 200, "{answer}");
@@ -138,26 +135,26 @@ impl Stage {
         data.unwrap_or_default().to_owned()
     }
 
-    /// Gives the hexadecimal hash as `tx` takes it.
+    /// Looks up a transaction by its hex hash through the proxy, and returns the response body.
     pub async fn look_up(&self, hash: &str) -> Value {
         let answer = self.seen.call("tx", &by_hash(hash)).await;
         answer.unwrap()["body"].clone()
     }
 }
 
-/// `tx`'s parameters.
+/// Builds the parameters for `tx` from a hex hash.
 pub fn by_hash(hash: &str) -> Value {
     use base64::Engine;
     let hash = base64::prelude::BASE64_STANDARD.encode(hex::decode(hash).unwrap());
     json!({ "hash": hash })
 }
 
-/// A block's parameters.
+/// Builds the parameters for a request at `height`.
 pub fn at(height: u64) -> Value {
     json!({"height": height.to_string()})
 }
 
-/// A height out of JSON.
+/// Parses a height, which CometBFT writes as a string.
 pub fn height(value: &Value) -> u64 {
     let text = value.as_str();
     text.unwrap_or_else(|| panic!("{value} is no height"))

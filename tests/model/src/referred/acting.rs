@@ -1,4 +1,4 @@
-//! What can happen, carried out: on the chain by whoever calls, and then on the fingers that count.
+//! Applies each action to the chain, and then to the reference model.
 
 use anyhow::{Context, Result};
 use cosmwasm_std::Addr;
@@ -13,7 +13,7 @@ use crate::chain::{Starved, account, group};
 use crate::parts::{HOUR, newest, statement, vote};
 
 impl Referred {
-    /// Takes a step, if the contracts take it.
+    /// Applies an action. Fails if it isn't possible in this state.
     pub(super) fn act(&self, state: &mut State, action: Action) -> Result<()> {
         match action {
             Action::Refer { by, starved } => state.refer(by, starved),
@@ -129,7 +129,7 @@ impl State {
     }
 }
 
-/// One of the two who call.
+/// The address of one of the two relayers.
 fn carrier(which: usize) -> Addr {
     let [first, second] = CARRIERS.map(account);
     if which == 0 { first } else { second }

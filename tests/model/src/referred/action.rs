@@ -1,47 +1,47 @@
 //! The steps that the search can take.
 
-/// One thing that can happen.
+/// A step that the search can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Somebody refers the decision to the house.
+    /// A relayer refers the decision to the oversight group.
     Refer {
-        /// Which carrier.
+        /// The index of the relayer.
         by: usize,
-        /// Whether the house's call runs out of gas.
+        /// Whether the call to the oversight group runs out of gas.
         starved: bool,
     },
-    /// A member of the house is concerned.
+    /// A member of the oversight group raises a concern.
     Concern,
-    /// A member of the house opens a veto.
+    /// A member of the oversight group proposes a veto.
     Stop,
-    /// A member of the house votes on the last veto, or on the mirror.
+    /// A member of the oversight group votes on the latest veto, or on the mirror if there is none.
     Vote {
-        /// The member.
+        /// The member's index.
         member: u8,
-        /// For it or against it.
+        /// Whether the vote is yes or no.
         yes: bool,
     },
-    /// Somebody moves the last veto on.
+    /// A relayer sends `move_on` for the latest veto.
     MoveOn,
-    /// Somebody executes a veto.
+    /// A relayer executes a veto, which delivers it to the deciding group.
     Deliver {
-        /// Which veto.
+        /// The index of the veto.
         veto: usize,
-        /// Whether the cell's call runs out of gas.
+        /// Whether the call to the deciding group runs out of gas.
         starved: bool,
     },
-    /// Somebody reports that a veto has failed.
+    /// A relayer reports that a veto has failed.
     Report {
-        /// Which veto.
+        /// The index of the veto.
         veto: usize,
     },
-    /// Somebody carries the house's answer to the cell.
+    /// A relayer rolls the oversight group's result up to the deciding group.
     RollUp {
-        /// Which carrier.
+        /// The index of the relayer.
         by: usize,
     },
-    /// Somebody executes the decision.
+    /// A relayer executes the decision.
     Execute,
-    /// Time passes until the next moment.
+    /// Time advances to the scenario's next point.
     Wait,
 }

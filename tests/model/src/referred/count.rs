@@ -1,4 +1,4 @@
-//! What people who count on their fingers know of a review: nothing here asks a contract.
+//! The reference model of a review. It tracks what should be true without querying a contract.
 
 use anyhow::{Context, Result, ensure};
 use folkmoot_group::msg::ProposalId;
@@ -6,41 +6,41 @@ use folkmoot_rules::HouseWord;
 
 use super::scenario::{EXECUTION, RESPONSE, WINDOW};
 
-/// A veto.
+/// A proposed veto.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Stop {
     pub(super) veto: ProposalId,
-    /// When its ballots end.
+    /// The veto's voting deadline.
     pub(super) decided: u64,
-    /// Until when it holds the decision.
+    /// The time until which the veto holds up the decision.
     pub(super) held_until: u64,
-    /// Whether delivering it has failed before.
+    /// Whether an attempt to deliver it has failed.
     pub(super) failed: bool,
     pub(super) votes: Vec<Option<bool>>,
 }
 
-/// The course of a review.
+/// The expected state of a review.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Count {
     ratifies: bool,
-    /// When the house's turn began.
+    /// When the review began.
     pub(super) begun: u64,
-    /// When the house took the notice.
+    /// When the oversight group accepted the referral.
     taken: Option<u64>,
-    /// When the house first gave no answer.
+    /// When a referral first failed.
     missed: Option<u64>,
-    /// When it gave none in a later block.
+    /// When a referral failed again, in a later block.
     unanswered: Option<u64>,
-    /// Whether somebody was concerned.
+    /// Whether a concern has extended the window.
     pub(super) extended: bool,
     pub(super) stops: Vec<Stop>,
     /// Whether a veto was delivered.
     pub(super) vetoed: bool,
-    /// On the mirror.
+    /// The votes on the mirror.
     votes: Vec<Option<bool>>,
-    /// When the house's yes came.
+    /// When the ratification arrived.
     ratified: Option<u64>,
-    /// Whether its answer was another.
+    /// Whether the oversight group answered with anything but yes.
     pub(super) refused: bool,
 }
 
@@ -49,7 +49,7 @@ impl Stop {
         passes(&self.votes)
     }
 
-    /// Whether it can't pass any more.
+    /// Whether the veto can no longer pass.
     fn has_failed(&self, now: u64) -> bool {
         let all_yes: Vec<Option<bool>> = self
             .votes
@@ -77,7 +77,7 @@ impl Count {
         }
     }
 
-    /// Nobody has voted.
+    /// An empty vote for each member.
     pub(super) fn nobody(&self) -> Vec<Option<bool>> {
         vec![None; self.votes.len()]
     }
@@ -89,7 +89,7 @@ impl Count {
         }
     }
 
-    /// The first who has not voted on what is asked.
+    /// The first member who hasn't voted on the current veto or mirror.
     pub(super) fn silent(&self) -> Option<u8> {
         let votes = self.stops.last().map_or(&self.votes, |stop| &stop.votes);
         let first = votes.iter().position(Option::is_none)?;
@@ -119,8 +119,8 @@ impl Count {
         }
     }
 
-    /// A veto was executed, with this result. One that fails again is no other state but for a count of attempts, which
-    /// would never end.
+    /// Records an attempt to deliver a veto, which succeeded if `told`. A second failure is pruned from the search: it
+    /// only increments the attempt counter, which would make the state space infinite.
     pub(super) fn delivered(&mut self, place: usize, told: bool) -> Result<()> {
         self.vetoed |= told;
         let stop = self.stops.get_mut(place).context("no veto")?;
@@ -129,8 +129,8 @@ impl Count {
         Ok(())
     }
 
-    /// The cell was told that a veto has failed. With the last one those before it hold nothing either: each had failed
-    /// when the next was opened.
+    /// Records the report of a failed veto. Reporting the latest veto also releases the earlier ones, because each had
+    /// failed before the next was proposed.
     pub(super) fn reported(&mut self, place: usize, now: u64) {
         if place + 1 == self.stops.len() {
             for stop in &mut self.stops {
@@ -139,7 +139,7 @@ impl Count {
         }
     }
 
-    /// The mirror's outcome was carried.
+    /// Records the roll-up of the mirror's result.
     pub(super) fn answered(&mut self, now: u64) {
         if self.ratified.is_some() || self.refused || now >= WINDOW.after(self.begun) {
             return;
@@ -151,7 +151,7 @@ impl Count {
         }
     }
 
-    /// When the window of a notice ends.
+    /// The end of the veto window, or `None` if it hasn't started.
     fn window_end(&self) -> Option<u64> {
         let end = match (self.taken, self.unanswered) {
             (Some(taken), _) => WINDOW.after(taken),
@@ -165,7 +165,7 @@ impl Count {
         })
     }
 
-    /// Whether executing it now harms nobody.
+    /// Whether the decision may be executed now (the safety condition).
     pub(super) fn may_go_on(&self, now: u64) -> bool {
         if self.ratifies {
             return self.ratified.is_some();
@@ -175,7 +175,7 @@ impl Count {
         over && !self.vetoed && !self.stops.iter().any(is_stopped)
     }
 
-    /// Whether executing it now must be possible.
+    /// Whether executing the decision now must succeed (the liveness condition).
     pub(super) fn is_free(&self, now: u64) -> bool {
         let from = if self.ratifies {
             self.ratified
@@ -187,13 +187,13 @@ impl Count {
         from.is_some_and(|from| now >= from && now < EXECUTION.after(from))
     }
 
-    /// Whether the window of a notice runs.
+    /// Whether the veto window is open.
     pub(super) fn could_be_stopped(&self, now: u64) -> bool {
         let runs = self.window_end().is_some_and(|end| now < end);
         !self.ratifies && runs && self.taken.is_some() && !self.vetoed
     }
 
-    /// A veto that passed, holds, and was not delivered.
+    /// The index of a veto that has passed and still holds up the decision, but hasn't been delivered.
     pub(super) fn to_deliver(&self, now: u64) -> Option<usize> {
         let stops = self.stops.iter();
         let holds = |stop: &Stop| stop.passes() && now < stop.held_until && self.counts(stop, now);
@@ -201,7 +201,7 @@ impl Count {
         found.filter(|_| !self.vetoed).map(|(place, _)| place)
     }
 
-    /// Whether what was said of a veto is all that will be, or decides it already.
+    /// Whether voting on a veto has ended, or it is already certain to pass.
     fn counts(&self, stop: &Stop, now: u64) -> bool {
         let all_no: Vec<Option<bool>> = stop
             .votes
@@ -211,7 +211,7 @@ impl Count {
         now >= stop.decided || passes(&all_no)
     }
 
-    /// Whether a yes of the house waits to be carried.
+    /// Whether the oversight group's ratification is waiting to be rolled up.
     pub(super) fn to_carry(&self, now: u64) -> bool {
         let open = self.ratified.is_none() && !self.refused && now < WINDOW.after(self.begun);
         let decided = self.taken.is_some_and(|taken| {
@@ -225,7 +225,7 @@ impl Count {
         self.ratifies && open && decided
     }
 
-    /// Whether the cell's belief of what the house said is what it said.
+    /// Whether the answer that the deciding group has recorded matches the reference model.
     pub(super) fn explains(&self, word: Option<HouseWord>) -> bool {
         match word {
             None => !self.vetoed && self.ratified.is_none() && !self.refused,
@@ -237,7 +237,7 @@ impl Count {
     }
 }
 
-/// A majority with a quorum of one half.
+/// Whether the votes reach a majority, with a quorum of one half.
 fn passes(votes: &[Option<bool>]) -> bool {
     let yes = votes.iter().filter(|vote| **vote == Some(true)).count();
     let no = votes.iter().filter(|vote| **vote == Some(false)).count();

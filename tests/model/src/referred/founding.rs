@@ -1,4 +1,4 @@
-//! The house and the cell with their charters, up to the moment after the cell has decided.
+//! Builds the initial state: the two groups, their charters, and a decision that is ready for review.
 
 use anyhow::{Context, Result, ensure};
 use cosmwasm_std::{Addr, coins};
@@ -13,20 +13,20 @@ use super::{Referred, State};
 use crate::chain::{Chain, account};
 use crate::parts::{DAY, FOUNDED, agree, decide, founding, newest, person, statement, vote};
 
-/// How long the cell looks for a way around a block, where it asks the house when it finds none.
+/// The time that the deciding group has to resolve a block before it escalates.
 const RESOLVING: Seconds = Seconds::days(1);
-/// Who founds both groups, and has a seat in none.
+/// The account that creates both groups. It has no seat in either.
 const FOUNDER: u8 = 200;
-/// Whom the decision pays.
+/// The account that the decision pays.
 const BUILDER: u8 = 203;
-/// The cell's two members.
+/// The deciding group's two members.
 const CELL: [u8; 2] = [101, 102];
 
 impl Referred {
-    /// The world at the moment after the cell has decided.
+    /// Builds the initial state, in which the decision has just reached its review stage.
     ///
     /// # Errors
-    /// The contract refuses what a founder may do.
+    /// Fails if the contract rejects a step of the setup.
     pub fn decided(&self) -> Result<State> {
         let mut chain = self.guarded()?;
         chain.advance_to(FOUNDED + 2 * DAY);
@@ -46,7 +46,7 @@ impl Referred {
         Ok(referred)
     }
 
-    /// The two groups, the cell with its house.
+    /// Creates both groups, and appoints one to oversee the other.
     fn guarded(&self) -> Result<Chain> {
         let mut chain = Chain {
             time: FOUNDED,
@@ -79,7 +79,7 @@ impl Referred {
         Ok(chain)
     }
 
-    /// The cell decides to pay, or is blocked where the house is asked for that.
+    /// Takes a payment through the deciding group's vote. It is approved, or blocked if the scenario tests escalation.
     fn paying(&self, chain: &mut Chain) -> Result<ProposalId> {
         let cell = crate::group("cell");
         let of_cell = CELL.map(account);
@@ -98,7 +98,7 @@ impl Referred {
         Ok(proposal)
     }
 
-    /// The cell's charter with its house.
+    /// The deciding group's charter, with a review stage added to its budget procedure.
     fn guarded_charter(&self, house: &Addr) -> Result<CharterSpec> {
         let mut charter = cell_charter();
         let budget = charter.procedures.first_mut().context("a procedure")?;
@@ -121,7 +121,7 @@ impl Referred {
     }
 }
 
-/// One of two members blocks a proposal of the other.
+/// Opens a proposal from one member, and has the other block it.
 fn blocked(
     chain: &mut Chain,
     cell: &Addr,

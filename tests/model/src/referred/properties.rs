@@ -1,4 +1,4 @@
-//! What must hold in every state, and how a state or a step is held against it.
+//! The model's invariants, and the checks of states and transitions against them.
 
 use anyhow::Result;
 use folkmoot_group::msg::ProposalView;
@@ -16,7 +16,7 @@ pub(super) const FINAL: &str = "what has ended stays so";
 const PAID_ONCE: &str = "coins are paid at most once";
 const ENDS: &str = "with time alone everything ends";
 
-/// A property: its name, and whether a state keeps it.
+/// An invariant's name, and the function that checks it.
 type Kept = (&'static str, fn(&Referred, &State) -> bool);
 
 pub(super) const ALWAYS: [Kept; 9] = [
@@ -32,7 +32,7 @@ pub(super) const ALWAYS: [Kept; 9] = [
 ];
 
 impl Referred {
-    /// The rules that a step breaks.
+    /// Returns the invariants that the transition from `last` to `next` violates.
     pub(super) fn broken_rules(
         &self,
         last: &State,
@@ -61,7 +61,7 @@ impl Referred {
         Ok(broken)
     }
 
-    /// What comes of one more step.
+    /// Applies an action to a copy of the state. Returns `None` if the action fails.
     fn tried(&self, state: &State, action: Action) -> Option<State> {
         let mut trial = state.clone();
         self.act(&mut trial, action).ok().map(|()| trial)
@@ -94,7 +94,7 @@ impl Referred {
     }
 }
 
-/// The house's word, as the cell has it.
+/// The oversight group's answer, as the deciding group has recorded it.
 fn word(decision: &ProposalView) -> Option<HouseWord> {
     let stages = decision.stages.iter();
     stages.filter_map(|stage| stage.review?.word).next()

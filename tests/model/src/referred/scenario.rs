@@ -4,46 +4,48 @@ use std::fmt;
 
 use folkmoot_rules::{ReviewMode, Seconds};
 
-/// How long the house has after a notice, and from the decision on for ratifying it.
+/// The review window. It runs from the referral for a veto, and from the decision for a ratification.
 pub(super) const WINDOW: Seconds = Seconds::days(4);
-/// What the house promises: its veto, and its upstream round, take as long.
+/// The oversight group's promised response time, which is also its voting period for vetoes and mirrors.
 pub(super) const RESPONSE: Seconds = Seconds::days(2);
-/// The cell's relay buffer: a veto that was decided is carried within it, and a ratification is asked for within its half.
+/// The deciding group's relay buffer. A veto that passed must be delivered within it, and a ratification must be
+/// requested within half of it.
 pub(super) const BUFFER: Seconds = Seconds::days(2);
-/// How long what is let go on may be executed, and how long a decision waits for being referred to a house by notice.
+/// The execution window. It also limits how long a decision that may be vetoed waits to be referred.
 pub(super) const EXECUTION: Seconds = Seconds::days(5);
-/// Who calls: nobody with a seat.
+/// The relayers' accounts, which hold no seats.
 pub(super) const CARRIERS: [u8; 2] = [201, 202];
 
-/// What is searched through.
+/// The parameters of a search.
 #[derive(Clone, Debug)]
 pub struct Referred {
-    /// How the house is asked.
+    /// The kind of review.
     pub mode: ReviewMode,
-    /// How many members the house has.
+    /// The number of members in the oversight group.
     pub members: u8,
-    /// How many vetoes are opened at most.
+    /// The maximum number of vetoes to propose.
     pub vetoes: usize,
     /// Whether calls from one group to the other may run out of gas.
     pub starving: bool,
-    /// The moments between which anything may happen, in hours from the decision.
+    /// The times at which actions may happen, in hours since the decision.
     pub hours: Vec<u64>,
 }
 
 impl Referred {
-    /// The decision, in the window, when it ends, when it ends after a concern, when a late hold ends, when nobody
-    /// answered.
+    /// The key times for a veto: the decision, a time within the window, the window's normal end, and later times that
+    /// matter when a concern, a late veto or an unanswered referral extends the review.
     pub const BY_NOTICE: [u64; 6] = [0, 72, 96, 120, 168, 216];
-    /// The same with more moments between them, up to when nothing can be executed any more.
+    /// [`Self::BY_NOTICE`] with more times in between, continuing until execution is no longer possible.
     pub const BY_NOTICE_MORE: [u64; 11] = [0, 24, 48, 72, 96, 120, 144, 168, 192, 216, 336];
-    /// The decision, while asking is possible, when it is over, when the mirror ends, when the time to ratify ends.
+    /// The key times for a ratification: the decision, during and at the end of the referral period, the mirror's
+    /// deadlines, and the end of the window.
     pub const RATIFIED: [u64; 6] = [0, 12, 24, 48, 72, 96];
-    /// The same up to when nothing can be executed any more.
+    /// [`Self::RATIFIED`] with more times in between, continuing until execution is no longer possible.
     pub const RATIFIED_MORE: [u64; 9] = [0, 12, 23, 24, 48, 60, 72, 96, 240];
 }
 
 impl Referred {
-    /// Whether it goes on only with the house's yes.
+    /// Whether the decision needs the oversight group's approval.
     pub(super) fn ratifies(&self) -> bool {
         self.mode != ReviewMode::Optimistic
     }

@@ -1,4 +1,4 @@
-//! What a state is asked: by its own memory, and by the contracts on its chain.
+//! The model's state, and the queries that inspect it.
 
 use anyhow::{Context, Result};
 use folkmoot_group::msg::{NoticeView, ProposalId, ProposalView, QueryMsg};
@@ -8,7 +8,7 @@ use super::count::Count;
 use crate::chain::Chain;
 use crate::parts::DAY;
 
-/// Where it stands: the chain, and what the people know that they did.
+/// A state of the model: the chain, and the reference model that it is compared with.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     pub(super) chain: Chain,
@@ -23,7 +23,7 @@ impl State {
         !self.broken.contains(&rule)
     }
 
-    /// How often coins were paid.
+    /// The number of payments made.
     pub(super) fn paid(&self) -> u32 {
         self.chain.paid.values().sum()
     }
@@ -53,7 +53,7 @@ impl State {
         Ok(notice.and_then(|notice| notice.mirror))
     }
 
-    /// What the house votes on: its last veto, or its mirror.
+    /// The proposal that the oversight group is voting on: its latest veto, or else its mirror.
     pub(super) fn asked(&self) -> Result<ProposalId> {
         match self.count.stops.last() {
             Some(stop) => Ok(stop.veto),
@@ -70,7 +70,7 @@ impl State {
         Ok(false)
     }
 
-    /// Whether all is over after a year in which nobody does anything.
+    /// Whether every proposal would have ended after a year with no further calls.
     pub(super) fn ends_by_itself(&self) -> Result<bool> {
         let mut later = self.clone();
         later.chain.advance_to(self.chain.time + 366 * DAY);

@@ -10,7 +10,7 @@ impl Model for Referred {
     type Action = Action;
 
     fn init_states(&self) -> Vec<State> {
-        // A world that can't be set up has no states, which the search tells.
+        // If the setup fails there are no states, and the search reports its goals as unreachable.
         self.decided().into_iter().collect()
     }
 
@@ -20,7 +20,7 @@ impl Model for Referred {
             let (by, starved) = (0, true);
             actions.push(Action::Refer { by, starved });
         }
-        // Members are alike: who of those that are silent speaks first makes no difference.
+        // Members are interchangeable, so only the first who hasn't voted needs to be tried.
         if let Some(member) = state.count.silent() {
             actions.extend([true, false].map(|yes| Action::Vote { member, yes }));
         }
@@ -56,7 +56,7 @@ impl Model for Referred {
 
     fn properties(&self) -> Vec<Property<Self>> {
         let always = ALWAYS.map(|(name, holds)| Property::always(name, holds));
-        // A search that never gets there would prove nothing.
+        // These states must be reachable, or the invariants could hold vacuously.
         let reached = [
             Property::<Self>::sometimes("it is executed", |_, state| !state.chain.paid.is_empty()),
             Property::<Self>::sometimes("it is stopped, or not ratified", |_, state| {

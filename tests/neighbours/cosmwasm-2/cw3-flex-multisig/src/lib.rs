@@ -1,4 +1,4 @@
-//! The published contract. Its own entry points are left out where it is a dependency: these are they.
+//! The published contract. It omits its entry points when built as a dependency, so this crate defines them.
 
 use cosmwasm_std::{entry_point, Binary, Deps, DepsMut, Env, MessageInfo, Response, StdResult};
 use cw3_flex_multisig::msg::{ExecuteMsg, InstantiateMsg, QueryMsg};

@@ -1,5 +1,5 @@
-//! A contract that behaves towards a group as badly as it is told to: it takes the messages that a group sends to
-//! another, and answers each one as it was told beforehand.
+//! A test contract that misbehaves on demand. It accepts the messages that groups send each other, and responds to each
+//! in the way that a test has configured.
 
 use std::hint::black_box;
 
@@ -11,65 +11,65 @@ use cw_storage_plus::Map;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
-/// How a message or question is answered, by its name; what is not told is accepted.
+/// The configured behaviour for each message or query, by name. Any other succeeds.
 const BEHAVIOURS: Map<&str, Behaviour> = Map::new("behaviours");
 
-/// What a huge answer holds, in bytes: near to what the chain's virtual machine lets a contract return at all.
+/// The size of a huge response in bytes, which is close to the most that the VM lets a contract return.
 const HUGE: usize = 200_000;
 
-/// How a message or question is answered.
+/// How to respond to a message or query.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Behaviour {
-    /// With this data.
+    /// Return this data.
     Answer(Binary),
-    /// By an error.
+    /// Return an error.
     Refuse,
-    /// By a panic.
+    /// Panic, which aborts the call.
     Panic,
-    /// By working until there is no gas left.
+    /// Loop until the gas runs out.
     Burn,
-    /// By two hundred thousand bytes of nothing.
+    /// Return 200,000 bytes of filler.
     Huge,
-    /// By sending these messages, and this data.
+    /// Send these messages, and return this data.
     Send(Vec<CosmosMsg>, Binary),
 }
 
-/// What the contract takes.
+/// The test's control messages, and the group messages that the contract accepts.
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ExecuteMsg {
-    /// Tells it how to answer a message or question from now on.
+    /// Sets the behaviour for a message or query.
     Behave {
-        /// The message's name.
+        /// The name of the message or query.
         on: String,
-        /// How.
+        /// The response to give from now on.
         how: Behaviour,
     },
-    /// Makes it send messages.
+    /// Makes the contract send messages.
     Send {
-        /// The messages.
+        /// The messages to send, in order.
         messages: Vec<CosmosMsg>,
     },
-    /// As a group above sends it.
+    /// Sent by a parent group.
     OpenMirror(IgnoredAny),
-    /// As a group below sends it.
+    /// Sent by a member group.
     CountSignal(IgnoredAny),
-    /// As either sends it.
+    /// Sent by a parent or a member group.
     Link(IgnoredAny),
-    /// As either sends it.
+    /// Sent by a parent or a member group.
     Unlink(IgnoredAny),
-    /// As a member of a group above sends it.
+    /// Sent by a member group to its parent.
     Propose(IgnoredAny),
-    /// As a member of a group above sends it.
+    /// Sent by a member group to its parent.
     Withdraw(IgnoredAny),
 }
 
-/// What it can be asked.
+/// The queries that the contract accepts.
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum QueryMsg {
-    /// As a group asks another.
+    /// The query that one group makes about another.
     Group(IgnoredAny),
 }
 
@@ -110,7 +110,7 @@ pub fn query(deps: Deps, _: Env, msg: QueryMsg) -> StdResult<Binary> {
     Ok(behave(deps, "group")?.1.unwrap_or_default())
 }
 
-/// It awaits no answer; one that comes nevertheless is refused.
+/// The contract never requests a reply, so it rejects any that arrives.
 #[entry_point]
 pub fn reply(_: DepsMut, _: Env, _: Reply) -> StdResult<Response> {
     Err(StdError::msg("no answer is awaited"))

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
+use folkmoot_api::msg::ProposalId;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::{no_connection, no_scheme};
-use folkmoot_group::msg::ProposalId;
 use folkmoot_protocol::intake::{
     self, Problem, ReceiptProof, ReceiptState, Submission, Submitted, paths,
 };

@@ -1,4 +1,4 @@
-//! The arrows between the crates, and what each of them may not know.
+//! Enforces which crates may depend on which.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::process::Command;
 
 use serde_json::Value;
 
-/// Who may depend on which of the project's own crates. `folkmoot` is the binary, `stories` the tests.
+/// The workspace crates that each crate may depend on. `folkmoot` is the binary.
 const ARROWS: &[(&str, &[&str])] = &[
     ("folkmoot-wire-derive", &[]),
     ("folkmoot-wire", &["folkmoot-wire-derive"]),
@@ -28,6 +28,10 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("folkmoot-wasmd", &[]),
     ("faults", &[]),
     ("folkmoot-chain", &[]),
+    (
+        "folkmoot-protocol",
+        &["folkmoot-api", "folkmoot-chain", "folkmoot-rules"],
+    ),
     ("folkmoot-commons", &["folkmoot-rules"]),
     ("folkmoot-client", &["folkmoot-commons"]),
     (
@@ -39,6 +43,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-journal",
             "folkmoot-rules",
             "folkmoot-wallets",
+            "folkmoot-protocol",
         ],
     ),
     (
@@ -62,6 +67,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-rules",
             "folkmoot-upgrade",
             "folkmoot-words",
+            "folkmoot-protocol",
         ],
     ),
     (
@@ -79,6 +85,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-rules",
             "folkmoot-wallets",
             "folkmoot-words",
+            "folkmoot-protocol",
         ],
     ),
     (
@@ -112,6 +119,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-plan",
             "folkmoot-rules",
             "folkmoot-store",
+            "folkmoot-protocol",
         ],
     ),
     (
@@ -132,6 +140,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-rules",
             "folkmoot-store",
             "folkmoot-wallets",
+            "folkmoot-protocol",
         ],
     ),
     (
@@ -157,12 +166,12 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-chain",
             "folkmoot-daemon",
             "folkmoot-embedded",
-            "folkmoot-group",
             "folkmoot-localnet",
             "folkmoot-plan",
             "folkmoot-presets",
             "folkmoot-rules",
             "folkmoot-store",
+            "folkmoot-api",
         ],
     ),
     (
@@ -179,7 +188,6 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-chain",
             "folkmoot-daemon",
             "folkmoot-embedded",
-            "folkmoot-group",
             "folkmoot-localnet",
             "folkmoot-plan",
             "folkmoot-presets",
@@ -188,11 +196,13 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-store",
             "folkmoot-stories",
             "folkmoot-wallets",
+            "folkmoot-api",
+            "folkmoot-protocol",
         ],
     ),
 ];
 
-/// What a crate may not depend on: it would bring in storage, a clock, a network or a runtime.
+/// Forbidden dependencies, which would bring in storage, a clock, a network or a runtime.
 const KEPT_OUT: &[(&str, &[&str])] = &[
     (
         "folkmoot-rules",
@@ -251,13 +261,14 @@ const KEPT_OUT: &[(&str, &[&str])] = &[
         &["tokio", "sqlx", "axum", "rand", "tracing", "reqwest"],
     ),
     ("folkmoot-chain", &["cosmwasm-std", "sqlx", "axum", "clap"]),
+    ("folkmoot-protocol", &["sqlx", "axum", "clap"]),
     ("folkmoot-engine", &["sqlx", "axum", "figment", "clap"]),
     ("folkmoot-daemon", &["sqlx", "cw-multi-test", "clap"]),
     ("folkmoot-stories", &["sqlx", "axum", "clap"]),
     ("folkmoot", &["sqlx", "axum"]),
 ];
 
-/// What pure code may not even name: the time and the world come in as parameters.
+/// Names that pure code must not use. It gets the time and all other input as parameters.
 const IMPURE: &[&str] = &[
     "SystemTime",
     "Instant::now",
@@ -271,12 +282,12 @@ fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
 }
 
-/// Each crate of the workspace with what it is built on, tests and build scripts left out.
+/// Returns each workspace crate's normal dependencies.
 fn dependencies() -> BTreeMap<String, BTreeSet<String>> {
     dependencies_of(|kind| kind.is_null())
 }
 
-/// Each crate of the workspace with its dependencies of some kinds: null is what it is built on, `dev` what its tests use.
+/// Returns each workspace crate's dependencies of some kinds. Cargo reports a normal dependency's kind as null.
 #[expect(clippy::unwrap_used, reason = "a helper of tests")]
 fn dependencies_of(is_meant: impl Fn(&Value) -> bool) -> BTreeMap<String, BTreeSet<String>> {
     let metadata = Command::new(env!("CARGO"))

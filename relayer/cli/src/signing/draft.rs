@@ -1,8 +1,8 @@
 //! Drafts unsigned orders and ballots from the current state of the chain.
 
 use cosmwasm_std::HexBinary;
+use folkmoot_api::msg::{ExecuteMsg, ProposalView, SeatId, Subject};
 use folkmoot_daemon::relay::next_ballot;
-use folkmoot_group::msg::{ExecuteMsg, ProposalView, SeatId, Subject};
 use folkmoot_rules::{Choice, Seconds, Status};
 use rand::RngCore;
 use rand::rngs::OsRng;

@@ -6,10 +6,10 @@ use std::path::Path;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use cosmwasm_std::HexBinary;
-use folkmoot_group::msg::{
+use folkmoot_api::msg::{
     ExecuteMsg, OrderPlace, ProposalId, SeatId, SignedBallot, SignedOrder, WalletSignature,
 };
-use folkmoot_group::wallet::Wallet;
+use folkmoot_api::wallet::Wallet;
 use folkmoot_rules::{BallotFields, CanonicalError, Choice};
 use folkmoot_wallets::normalize_signature;
 use serde::{Deserialize, Serialize};

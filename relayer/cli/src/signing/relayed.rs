@@ -3,11 +3,11 @@
 
 use std::time::Duration;
 
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::{KeyInfo, KeyKind};
 use folkmoot_chain::{Client, Event, Node};
 use folkmoot_daemon::relay::order_events;
-use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_protocol::intake::ReceiptState;
 use folkmoot_rules::Seconds;
 use folkmoot_wallets::{sign_adr036, sign_eip712};

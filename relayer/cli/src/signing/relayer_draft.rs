@@ -1,6 +1,6 @@
 //! Drafts unsigned orders and ballots from a relayer's signing forms, so that the signer needs no node.
 
-use folkmoot_group::msg::{ExecuteMsg, ProposalId};
+use folkmoot_api::msg::{ExecuteMsg, ProposalId};
 use folkmoot_protocol::intake::{
     BallotForm, BallotRequest, Message, OrderForm, OrderRequest, paths,
 };

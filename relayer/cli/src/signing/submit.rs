@@ -1,6 +1,6 @@
 //! Posts signed ballots and orders to a relayer.
 
-use folkmoot_group::msg::WalletSignature;
+use folkmoot_api::msg::WalletSignature;
 use folkmoot_protocol::intake::Submission;
 
 use super::file::{FileError, SignedFile};

@@ -139,7 +139,10 @@ fn a_receipt_proves_that_history_was_rewritten() {
         "receipt.json",
         "opened.json",
     ]);
-    has(&honest, &["Replayed chain", "seat 2 on proposal 1", "and it is."]);
+    has(
+        &honest,
+        &["Replayed chain", "seat 2 on proposal 1", "and it is."],
+    );
     assert_eq!(site.run(&["verify", "honest.gz", "forged.json"]).code, 1);
 
     // The host restores a backup from before the vote, without the passphrase, and other members vote.

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use chrono::{DateTime, Utc};
-use folkmoot_api::msg::{CharterView, LinkState, QueryMsg, SeatView};
+use folkmoot_api::msg::{CharterView, LinkState, SeatView};
 use folkmoot_chain::{ChainError, Client, Node, Status};
 use folkmoot_commons::{Refusal, Rule, Seal, State, ensure};
 use folkmoot_journal::Model;
-use serde::de::DeserializeOwned;
+use folkmoot_protocol::reader::GroupReader;
 use tokio::sync::watch;
 use uuid::Uuid;
 
@@ -78,14 +78,17 @@ impl ChainReader {
         self.client.status().await.map_err(node_unreachable)
     }
 
-    /// Queries a group's contract. Returns `None` if the contract rejects the query, as it does for an unknown item.
-    pub async fn query<T: DeserializeOwned>(
-        &self,
-        group: &str,
-        query: QueryMsg,
+    /// Returns a reader that queries a group's contract directly.
+    pub fn contract<'a>(&'a self, group: &'a str) -> GroupReader<'a> {
+        GroupReader::new(&self.client, group)
+    }
+
+    /// Awaits a query. Returns `None` if the contract rejects it, as it does for an unknown item.
+    pub async fn optional<T>(
+        query: impl Future<Output = Result<T, ChainError>>,
     ) -> Result<Option<T>, Refusal> {
-        match self.client.smart(group, &query).await {
-            Ok(answer) => Ok(answer),
+        match query.await {
+            Ok(answer) => Ok(Some(answer)),
             Err(error @ ChainError::Refused { .. }) if !error.is_retry() => Ok(None),
             Err(error) => Err(node_unreachable(error)),
         }
@@ -107,8 +110,8 @@ impl ChainReader {
 
     /// Queries the chain for a group's seat in the network.
     pub async fn network_seat(&self, group: &str) -> Result<Option<SeatView>, Refusal> {
-        let holder = group.to_owned();
-        self.query(&self.network, QueryMsg::SeatOf { holder }).await
+        let network = self.contract(&self.network);
+        Ok(Self::optional(network.seat_of(group)).await?.flatten())
     }
 
     /// Returns true if a group is the network's own, or has ever had a seat in it.
@@ -153,9 +156,7 @@ impl ChainReader {
         {
             return Ok(());
         }
-        let charter = self
-            .query(&seal.group, QueryMsg::Charter { version })
-            .await?;
+        let charter = Self::optional(self.contract(&seal.group).charter_version(version)).await?;
         ensure!(
             charter.as_ref().is_some_and(names),
             Forbidden,

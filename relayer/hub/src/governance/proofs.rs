@@ -5,9 +5,7 @@ use std::sync::Arc;
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::document::DocumentKind;
-use folkmoot_api::msg::{
-    ContentView, DocumentView, Origin, ProposalView, QueryMsg, Receipt, SeatView,
-};
+use folkmoot_api::msg::{ContentView, Origin};
 use folkmoot_commons::{Motion, Proof, Refusal};
 use folkmoot_journal::Group;
 use folkmoot_rules::{Outcome, ProposalId, Status};
@@ -118,10 +116,7 @@ impl Proofs {
         document: &str,
     ) -> Result<Option<(Proof, ContentView)>, Refusal> {
         let group = self.store.group_of(cooperative)?;
-        let view: Option<ProposalView> = self
-            .chain
-            .query(&group, QueryMsg::ProposalView { proposal })
-            .await?;
+        let view = ChainReader::optional(self.chain.contract(&group).proposal(proposal)).await?;
         match view.map(|view| (view.status, view.origin)) {
             Some((Status::Executed, Origin::Own { .. } | Origin::Outside { .. })) => {
                 self.decision_proof(cooperative, &group, proposal, document)
@@ -143,11 +138,8 @@ impl Proofs {
             return Ok(None);
         }
         let kind = DocumentKind::Other(document.to_owned());
-        let Some(adopted) = self
-            .chain
-            .query::<DocumentView>(group, QueryMsg::Document { kind, version })
-            .await?
-        else {
+        let contract = self.chain.contract(group);
+        let Some(adopted) = ChainReader::optional(contract.document(kind, version)).await? else {
             return Ok(None);
         };
         let found = self
@@ -180,11 +172,10 @@ impl Proofs {
         document: &str,
     ) -> Result<Option<(Proof, ContentView)>, Refusal> {
         let own = self.store.group_of(cooperative)?;
+        let contract = self.chain.contract(group);
         let (receipt, content) = tokio::try_join!(
-            self.chain
-                .query::<Receipt>(group, QueryMsg::Receipt { proposal }),
-            self.chain
-                .query::<ContentView>(group, QueryMsg::Content { proposal })
+            ChainReader::optional(contract.receipt(proposal)),
+            ChainReader::optional(contract.content(proposal))
         )?;
         let Some((receipt, content)) = receipt.zip(content) else {
             return Ok(None);
@@ -192,7 +183,7 @@ impl Proofs {
         // A majority of the network binds nobody, and parties within a cooperative don't bind all of it.
         let mut binds = group == own && receipt.parties.is_empty();
         for seat in receipt.parties.iter().copied().filter(|_| group != own) {
-            let seat: Option<SeatView> = self.chain.query(group, QueryMsg::Seat { seat }).await?;
+            let seat = ChainReader::optional(contract.seat(seat)).await?;
             binds |= seat.is_some_and(|seat| seat.holder.keys() == [own.as_str()]);
         }
         let proof = Proof {

@@ -3,9 +3,9 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
+use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_chain::{LocalSigner, Signer as _};
-use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::adr036_sign_bytes;
 use folkmoot_rules::wallet_formats::eip191_digest;
 use p256::ecdsa::signature::hazmat::PrehashSigner;

@@ -1,5 +1,5 @@
 //! End-to-end tests of the `folkmoot` binary, run as a child process against its own embedded chain. The harness is in
-//! `cli/program.rs`.
+//! `cli/harness.rs`.
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 #[path = "../../wallets/tests/doubles/mod.rs"]
@@ -7,7 +7,6 @@ mod doubles;
 
 mod cli {
     mod backup;
-    mod cells;
     mod charters;
     mod commons;
     mod demo;
@@ -15,6 +14,7 @@ mod cli {
     mod ethereum_keys;
     mod example;
     mod founding;
+    pub mod harness;
     mod input;
     mod joint_venture;
     mod keys;
@@ -27,15 +27,15 @@ mod cli {
     pub mod operator;
     mod orders;
     mod oversight;
-    pub mod program;
     mod proposals;
     mod public_chain;
-    mod reading;
+    mod queries;
     mod recovery;
     pub mod relay;
     mod relay_control;
     mod releases;
     mod serve;
+    mod subgroups;
     mod traces;
     mod treasury;
     mod vote_prediction;

@@ -10,19 +10,19 @@ use folkmoot_wasmd::{Network, Options};
 use crate::wasmd;
 
 /// The step after which the node is killed. The proposal has been fanned out, and nobody has voted yet.
-const THEN: &str = "fanned_out";
+const KILL_AFTER: &str = "fanned_out";
 
-/// Kills the first node when the story reports [`THEN`].
-struct Killer {
+/// Kills the first node when the story reports [`KILL_AFTER`].
+struct NodeKiller {
     network: RefCell<Network>,
     told: RefCell<Vec<&'static str>>,
 }
 
-impl Reporter for Killer {
+impl Reporter for NodeKiller {
     fn tell(&self, step: Step) -> StoryResult<()> {
-        let killed = self.told.borrow().contains(&THEN);
+        let killed = self.told.borrow().contains(&KILL_AFTER);
         self.told.borrow_mut().push(step.step);
-        if step.step != THEN || killed {
+        if step.step != KILL_AFTER || killed {
             return Ok(());
         }
         let killed = self.network.borrow_mut().kill(0);
@@ -35,7 +35,7 @@ impl Reporter for Killer {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs wasmd: scripts/suite-wasmd --validators 4"]
 async fn a_story_goes_on_when_its_node_dies_and_the_relayer_follows_to_another() {
-    crate::stories::logged();
+    crate::stories::init_logging();
     let place = wasmd::place().await.unwrap();
     let [first, others @ ..] = place.nodes.as_slice() else {
         panic!("there is no node");
@@ -44,7 +44,7 @@ async fn a_story_goes_on_when_its_node_dies_and_the_relayer_follows_to_another()
     assert_eq!(others.len(), 3, "scripts/suite-wasmd --validators 4");
     let file = wasmd::network_file().unwrap();
     let home = file.parent().unwrap_or(Path::new("."));
-    let killer = Killer {
+    let killer = NodeKiller {
         network: RefCell::new(Network::start(&Options::new(home).validators(4)).unwrap()),
         told: RefCell::default(),
     };

@@ -4,14 +4,14 @@ use folkmoot_stories::{Host, Recorder, Step, StoryResult, joint_venture};
 use serde_json::{Value, json};
 
 /// Runs the story, and checks the steps that it reports.
-pub async fn holds_its_figures(host: &dyn Host) -> StoryResult<()> {
+pub async fn run_and_check(host: &dyn Host) -> StoryResult<()> {
     let recorder = Recorder::default();
     joint_venture::play(host, &recorder).await?;
-    figures(&recorder.into_steps());
+    check_steps(&recorder.into_steps());
     Ok(())
 }
 
-fn figures(steps: &[Step]) {
+fn check_steps(steps: &[Step]) {
     let told: Vec<Value> = steps.iter().map(|step| json!(step)).collect();
     let kinds: Vec<&str> = steps.iter().map(|step| step.step).collect();
     let expected = [

@@ -5,8 +5,8 @@ use folkmoot_daemon::log;
 use folkmoot_stories::variations::*;
 use folkmoot_stories::{Host, HostError, InProcess, Rpc, Story, StoryResult};
 
+use crate::recording_host::RecordingHost;
 use crate::wasmd;
-use crate::witness::Witness;
 use crate::{fellowship, joint_venture, two_houses};
 
 /// Defines a test on each host for every `name(host) => story;` line.
@@ -27,7 +27,7 @@ macro_rules! stories {
 
             $(#[tokio::test]
             async fn $test() {
-                seen(InProcess::new(), played::$test).await;
+                record(InProcess::new(), played::$test).await;
             })*
         }
 
@@ -36,7 +36,7 @@ macro_rules! stories {
 
             $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             async fn $test() {
-                as_in_memory(Rpc::embedded().await, played::$test).await;
+                assert_matches_in_memory(Rpc::embedded().await, played::$test).await;
             })*
         }
 
@@ -46,7 +46,7 @@ macro_rules! stories {
             $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             #[ignore = "needs wasmd: scripts/suite-wasmd"]
             async fn $test() {
-                as_in_memory(wasmd::host().await, played::$test).await;
+                assert_matches_in_memory(wasmd::host().await, played::$test).await;
             })*
         }
     };
@@ -54,9 +54,9 @@ macro_rules! stories {
 
 stories! {
     s1_is_the_first_row_of_the_variations(host) => play_row(host, "s1");
-    joint_venture_is_decided_and_paid(host) => joint_venture::holds_its_figures(host);
+    joint_venture_is_decided_and_paid(host) => joint_venture::run_and_check(host);
     // This is by far the longest story on real nodes. Its name sorts early, so that it starts first.
-    a_house_stops_and_never_forces(host) => two_houses::holds_its_figures(host);
+    a_house_stops_and_never_forces(host) => two_houses::run_and_check(host);
     a_own_threshold_missed_is_an_abstention(host) => play_row(host, "a");
     a_signal_that_is_not_final_waits(host) => a_rejection_waits_until_its_signal_is_final(host);
     a2_a_group_against_it_says_no(host) => play_row(host, "a2");
@@ -86,7 +86,7 @@ stories! {
         => a_group_that_leaves_mid_vote_counts_as_not_cast(host);
     m_strangers_can_neither_ask_a_group_nor_seat_it(host)
         => strangers_can_neither_ask_a_group_nor_seat_it(host);
-    fellowship_serves_and_never_governs(host) => fellowship::holds_its_figures(host);
+    fellowship_serves_and_never_governs(host) => fellowship::run_and_check(host);
 }
 
 /// `folkmoot demo` must cover every story above, as a story of its own or under `--variations`. The exception is the
@@ -100,12 +100,14 @@ fn the_demo_plays_every_variation() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn five_cooperatives_reach_the_totals_of_a_pilot() {
-    let (host, told) = (
+    let (host, recorder) = (
         Rpc::embedded().await.unwrap(),
         folkmoot_stories::Recorder::default(),
     );
-    folkmoot_stories::commons::play(&host, &told).await.unwrap();
-    let sums = told.into_steps().pop().unwrap().sums;
+    folkmoot_stories::commons::play(&host, &recorder)
+        .await
+        .unwrap();
+    let sums = recorder.into_steps().pop().unwrap().sums;
     for (what, least) in [
         ("decisions", 25),
         ("events", 50),
@@ -119,7 +121,7 @@ async fn five_cooperatives_reach_the_totals_of_a_pilot() {
 
 /// Logs the relayer's activity to standard error, if `FOLKMOOT_LOG` sets a filter.
 #[expect(clippy::unwrap_used, reason = "a helper of tests")]
-pub fn logged() {
+pub fn init_logging() {
     if let Ok(wanted) = std::env::var("FOLKMOOT_LOG") {
         // Another story in this process may already have started the logger.
         let _ = log::start(log::LogFormat::Text, log::filter(&wanted).unwrap(), None);
@@ -128,25 +130,25 @@ pub fn logged() {
 
 /// Runs a story, and returns the normalised result of each transaction.
 #[expect(clippy::unwrap_used, reason = "a helper of tests")]
-async fn seen<H: Host>(
+async fn record<H: Host>(
     host: Result<H, HostError>,
     play: impl AsyncFn(&dyn Host) -> StoryResult<()>,
 ) -> Vec<String> {
-    logged();
-    let host = Witness::of(host.unwrap());
+    init_logging();
+    let host = RecordingHost::of(host.unwrap());
     if let Err(error) = play(&host).await {
         panic!("{error}");
     }
-    host.into_seen()
+    host.into_results()
 }
 
 /// Runs a story on `host` and in memory, and asserts that the results are the same.
-async fn as_in_memory<H: Host>(
+async fn assert_matches_in_memory<H: Host>(
     host: Result<H, HostError>,
     play: impl AsyncFn(&dyn Host) -> StoryResult<()>,
 ) {
-    let here = seen(host, &play).await;
-    let in_memory = seen(InProcess::new(), &play).await;
+    let here = record(host, &play).await;
+    let in_memory = record(InProcess::new(), &play).await;
     for (number, (here, in_memory)) in here.iter().zip(&in_memory).enumerate() {
         assert_eq!(here, in_memory, "transaction {number} of the story");
     }

@@ -4,12 +4,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The folders that have tests.
-const CODE: [&str; 5] = ["contracts", "localnet", "relayer", "scripts", "tests"];
+const TEST_FOLDERS: [&str; 5] = ["contracts", "localnet", "relayer", "scripts", "tests"];
 /// The modules in which the `stories!` macro generates a test for each story.
 const HOSTS: [&str; 3] = ["in_process", "over_rpc", "on_wasmd"];
 
 /// A test's path: its folders, file and modules, followed by its name.
-type Place = Vec<String>;
+type TestPath = Vec<String>;
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
@@ -34,9 +34,9 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
 }
 
 /// Finds every test in the repository.
-fn tests() -> Vec<Place> {
+fn tests() -> Vec<TestPath> {
     let mut files = vec![];
-    for folder in CODE {
+    for folder in TEST_FOLDERS {
         sources(&root().join(folder), &mut files);
     }
     let mut found = vec![];
@@ -45,17 +45,17 @@ fn tests() -> Vec<Place> {
             .strip_prefix(root())
             .unwrap_or(&file)
             .with_extension("");
-        let way = path.iter().map(|part| part.to_string_lossy().into_owned());
-        let way: Place = way
+        let prefix = path.iter().map(|part| part.to_string_lossy().into_owned());
+        let prefix: TestPath = prefix
             .filter(|part| !["src", "mod", "main", "lib"].contains(&part.as_str()))
             .collect();
-        tests_of(&read(&file), &way, &mut found);
+        tests_of(&read(&file), &prefix, &mut found);
     }
     found
 }
 
 /// Finds the tests in one file. Inline modules are tracked by indentation.
-fn tests_of(text: &str, way: &Place, found: &mut Vec<Place>) {
+fn tests_of(text: &str, prefix: &TestPath, found: &mut Vec<TestPath>) {
     let mut inner: Vec<(usize, String)> = vec![];
     let mut marked = false;
     for line in text.lines() {
@@ -75,7 +75,7 @@ fn tests_of(text: &str, way: &Place, found: &mut Vec<Place>) {
             let modules = inner.iter().map(|(_, name)| name.as_str());
             let behind = modules.chain(more.iter().copied()).chain([name]);
             let behind = behind.map(str::to_owned);
-            way.iter().cloned().chain(behind).collect::<Place>()
+            prefix.iter().cloned().chain(behind).collect::<TestPath>()
         };
         let head = word(code);
         let tail = &code[head.len()..];
@@ -109,24 +109,24 @@ fn named(document: &str) -> Vec<&str> {
 }
 
 /// Whether `name` matches some part of a test's path. `…` matches any modules, or the rest of a word.
-fn is_meant(place: &[String], name: &[&str]) -> bool {
-    (0..place.len()).any(|start| goes_on(&place[start..], name))
+fn matches_anywhere(place: &[String], name: &[&str]) -> bool {
+    (0..place.len()).any(|start| matches_prefix(&place[start..], name))
 }
 
-fn goes_on(place: &[String], name: &[&str]) -> bool {
+fn matches_prefix(place: &[String], name: &[&str]) -> bool {
     match (place.split_first(), name.split_first()) {
         // The name of a module or file matches every test inside it.
         (_, None) => true,
         (None, Some(_)) => false,
         (Some((_, rest)), Some((&"…", later))) => {
-            later.is_empty() || goes_on(place, later) || goes_on(rest, name)
+            later.is_empty() || matches_prefix(place, later) || matches_prefix(rest, name)
         }
         (Some((first, rest)), Some((word, later))) => {
             let fits = match word.strip_suffix('…') {
                 Some(beginning) => first.starts_with(beginning),
                 None => first == word,
             };
-            fits && goes_on(rest, later)
+            fits && matches_prefix(rest, later)
         }
     }
 }
@@ -139,7 +139,7 @@ fn every_test_that_the_table_names_is_there() {
         .into_iter()
         .filter(|name| {
             let parts: Vec<&str> = name.split("::").collect();
-            !tests.iter().any(|place| is_meant(place, &parts))
+            !tests.iter().any(|place| matches_anywhere(place, &parts))
         })
         .collect();
     assert_eq!(lost, Vec::<&str>::new(), "named, and not there");
@@ -169,7 +169,7 @@ fn names_are_found_as_tables_write_them() {
     tests_of(file, &vec!["crate".into(), "file".into()], &mut found);
     let found_as = |name: &str| {
         let parts: Vec<&str> = name.split("::").collect();
-        found.iter().any(|place| is_meant(place, &parts))
+        found.iter().any(|place| matches_anywhere(place, &parts))
     };
     let document = "| file::inner::it_is_kept, file::…::a_story_is_told | `not::this_one_here`, a_command_… | plain |";
     let names = named(document);

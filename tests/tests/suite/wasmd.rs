@@ -45,18 +45,18 @@ pub async fn place() -> Result<ChainConfig, HostError> {
         prefix: network.prefix,
         denom: network.denom,
         code_id,
-        time: scale.map(|it| it.parse()).transpose().map_err(broken)?,
-        edition: edition(index)?,
+        time: scale.map(|it| it.parse()).transpose().map_err(host_error)?,
+        edition: key_namespace(index)?,
     })
 }
 
-fn broken(error: impl std::fmt::Display) -> HostError {
+fn host_error(error: impl std::fmt::Display) -> HostError {
     HostError::Broken(error.to_string())
 }
 
 fn variable(name: &str) -> Result<PathBuf, HostError> {
     let found = std::env::var_os(name).map(PathBuf::from);
-    found.ok_or_else(|| broken(format!("{name} is not set: run scripts/suite-wasmd")))
+    found.ok_or_else(|| host_error(format!("{name} is not set: run scripts/suite-wasmd")))
 }
 
 /// The path of the network's description.
@@ -65,44 +65,49 @@ pub fn network_file() -> Result<PathBuf, HostError> {
 }
 
 fn network() -> Result<Description, HostError> {
-    let text = std::fs::read_to_string(network_file()?).map_err(broken)?;
-    serde_json::from_str(&text).map_err(broken)
+    let text = std::fs::read_to_string(network_file()?).map_err(host_error)?;
+    serde_json::from_str(&text).map_err(host_error)
 }
 
 fn gas_price(network: &Description) -> Result<GasPrice, HostError> {
     let price = format!("{}{}", network.gas_price, network.denom);
-    price.parse().map_err(broken)
+    price.parse().map_err(host_error)
 }
 
 fn signer(network: &Description, index: usize) -> Result<LocalSigner, HostError> {
     let account = network.accounts.get(index);
-    let account = account.ok_or_else(|| broken(format!("the network has no account {index}")))?;
+    let account =
+        account.ok_or_else(|| host_error(format!("the network has no account {index}")))?;
     let words = network.mnemonic.as_str().into();
-    LocalSigner::from_mnemonic_at(&words, &account.path).map_err(broken)
+    LocalSigner::from_mnemonic_at(&words, &account.path).map_err(host_error)
 }
 
 /// Returns a unique namespace for a story's keys, so that they differ from those of earlier runs on this network.
-fn edition(index: usize) -> Result<String, HostError> {
+fn key_namespace(index: usize) -> Result<String, HostError> {
     let now = SystemTime::now().duration_since(UNIX_EPOCH);
-    Ok(format!("{index} {}", now.map_err(broken)?.as_nanos()))
+    Ok(format!("{index} {}", now.map_err(host_error)?.as_nanos()))
 }
 
 async fn stored(network: &Description) -> Result<u64, HostError> {
-    let wasm = std::fs::read(variable(WASM)?).map_err(broken)?;
+    let wasm = std::fs::read(variable(WASM)?).map_err(host_error)?;
     let checksum: [u8; 32] = Sha256::digest(&wasm).into();
-    let node = network.nodes.first().ok_or_else(|| broken("no node"))?;
-    let client = Client::connect(&node.rpc).await.map_err(broken)?;
-    let codes = client.codes().await.map_err(broken)?;
+    let node = network.nodes.first().ok_or_else(|| host_error("no node"))?;
+    let client = Client::connect(&node.rpc).await.map_err(host_error)?;
+    let codes = client.codes().await.map_err(host_error)?;
     if let Some(code) = codes.iter().find(|code| code.checksum.0 == checksum) {
         return Ok(code.id);
     }
     let config = WriterConfig::new(&network.prefix, gas_price(network)?);
     let signer = Arc::new(signer(network, 0)?);
-    let writer = Writer::spawn(client, signer, Arc::new(SystemClock), config).map_err(broken)?;
-    let packed = gzipped(&wasm).map_err(broken)?;
+    let writer =
+        Writer::spawn(client, signer, Arc::new(SystemClock), config).map_err(host_error)?;
+    let packed = gzipped(&wasm).map_err(host_error)?;
     let store = store_code(writer.address(), packed);
-    let included = writer.write(Job::of(vec![store])).await.map_err(broken)?;
+    let included = writer
+        .write(Job::of(vec![store]))
+        .await
+        .map_err(host_error)?;
     let id = included.attribute("store_code", "code_id");
-    let id = id.ok_or_else(|| broken("no code_id"))?;
-    id.parse().map_err(broken)
+    let id = id.ok_or_else(|| host_error("no code_id"))?;
+    id.parse().map_err(host_error)
 }

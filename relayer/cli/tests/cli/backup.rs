@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use super::program::{Daemon, Net, has};
+use super::harness::{Daemon, Net, assert_has};
 use super::relay::{command, prepared, run};
 
 #[test]
@@ -10,7 +10,7 @@ fn a_running_relayer_is_saved_and_goes_on_from_another_home() {
     let net = Net::start();
     let group = prepared(&net);
     let folder = net.folder.path();
-    has(
+    assert_has(
         &run(&net, &["backup", "b.age"]).error(),
         &["there is no site or relayer"],
     );
@@ -23,11 +23,11 @@ fn a_running_relayer_is_saved_and_goes_on_from_another_home() {
         &net,
         &["vote", &group, "1", "yes", "--key", "bob", "--relayer", api],
     )
-    .words();
+    .text();
     fs::write(folder.join("sesame.txt"), "sesame\n").unwrap();
     let secret = ["--backup-passphrase-file", "sesame.txt"];
-    has(
-        &run(&net, &[&["backup", "b.age"][..], &secret].concat()).words(),
+    assert_has(
+        &run(&net, &[&["backup", "b.age"][..], &secret].concat()).text(),
         &[
             "the relayer's database",
             "comments",
@@ -37,25 +37,25 @@ fn a_running_relayer_is_saved_and_goes_on_from_another_home() {
             "is encrypted",
         ],
     );
-    has(
+    assert_has(
         &run(&net, &["restore", "b.age"]).error(),
         &["nothing was restored", "is running"],
     );
     relay.stop();
 
     let restore = ["restore", "b.age", "--home", "new", "--json"];
-    has(&run(&net, &restore).error(), &["--backup-passphrase-file"]);
+    assert_has(&run(&net, &restore).error(), &["--backup-passphrase-file"]);
     let restored = run(&net, &[&restore[..], &secret].concat()).json();
     assert_eq!(restored["keys"]["state"], "opened");
-    let duties = |home| run(&net, &["relay", "duties", "--json", "--home", home]).words();
-    has(&duties("new"), &[&group]);
+    let duties = |home| run(&net, &["relay", "duties", "--json", "--home", home]).text();
+    assert_has(&duties("new"), &[&group]);
 
     let mut relay = command(&net, &["relay", "--json", "--home", "new"]);
     relay.env("FOLKMOOT_PAGES", "true");
     let (_relay, started) = Daemon::start(relay);
     let api = started["api"].as_str().unwrap();
     let page = async { reqwest::get(api).await.unwrap().text().await.unwrap() };
-    has(
+    assert_has(
         &tokio::runtime::Runtime::new().unwrap().block_on(page),
         &[
             "restored from a backup",
@@ -67,5 +67,5 @@ fn a_running_relayer_is_saved_and_goes_on_from_another_home() {
         &net,
         &["vote", &group, "2", "yes", "--key", "bob", "--relayer", api],
     )
-    .words();
+    .text();
 }

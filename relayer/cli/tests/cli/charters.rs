@@ -3,18 +3,18 @@
 use serde_json::Value;
 use tempfile::TempDir;
 
-use super::program::{Net, Said, program};
+use super::harness::{CommandOutput, Net, program};
 
-fn run(folder: &TempDir, line: &str) -> Said {
+fn run(folder: &TempDir, line: &str) -> CommandOutput {
     let mut command = program(folder.path());
-    Said::of(&command.args(line.split(' ')).output().unwrap())
+    CommandOutput::of(&command.args(line.split(' ')).output().unwrap())
 }
 
 #[test]
 fn every_preset_is_listed_shown_and_explained() {
     let folder = TempDir::new().unwrap();
     let listed = run(&folder, "charter presets --json").json();
-    let words = run(&folder, "charter presets").words();
+    let words = run(&folder, "charter presets").text();
     for preset in listed["presets"].as_array().unwrap() {
         let name = preset["name"].as_str().unwrap();
         assert!(words.contains(preset["for_whom"].as_str().unwrap()));
@@ -121,15 +121,15 @@ fn a_groups_charter_is_explained_in_figures_for_its_seats() {
         "--budget-above",
         "1000ustake",
     ];
-    let group = net.found("Bakery", &members, &options);
-    let plain = net.found("Choir", &members, &[]);
+    let group = net.create_group("Bakery", &members, &options);
+    let plain = net.create_group("Choir", &members, &[]);
     let shown = |line: &[&str]| net.json(0, line)["charter"].clone();
     assert_eq!(
         shown(&["charter", "show", &plain]),
         shown(&["charter", "show", "--preset", "majority"]),
         "whoever says nothing gets a majority with a quorum"
     );
-    let words = net.words(0, &["charter", "explain", "--group", &group]);
+    let words = net.text(0, &["charter", "explain", "--group", &group]);
     assert!(
         words.starts_with("Bakery, version 1 in plain words"),
         "{words}"

@@ -9,7 +9,7 @@ use folkmoot_chain::keystore::{KeyKind, KeySource, Keystore};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use super::program::program;
+use super::harness::program;
 
 struct Demo(Child);
 
@@ -156,7 +156,7 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
     checks_downloads(home, &site, &exchange, says);
     lists_decisions(&exchange, says);
     import("farmer", "Farm 1");
-    gives_back_with_damage(home, says);
+    returns_damaged(home, says);
     counts_local_days(home, says_in);
 }
 
@@ -238,7 +238,7 @@ async fn download(url: &str, token: &str) -> Value {
 }
 
 /// Lends a ladder that is always available, and returns it at once with damage.
-fn gives_back_with_damage(home: &Path, says: impl Fn(&str, &str) -> String) {
+fn returns_damaged(home: &Path, says: impl Fn(&str, &str) -> String) {
     let [rate, deposit] = [100, 5_000].map(|cents| json!({ "cents": cents, "currency": "EUR" }));
     let cost = json!({ "rate": rate, "per": "hour", "deposit": deposit });
     let ladder = json!({ "name": "Ladder", "resource_type": "tool", "access_model": "open", "cost_model": cost });

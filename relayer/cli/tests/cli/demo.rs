@@ -2,16 +2,16 @@
 
 use serde_json::{Value, json};
 
-use super::program::{Net, on_both_chains};
+use super::harness::{Net, on_both_chains};
 
 on_both_chains! {
-    the_demo_is_told_on_a_chain_that_is_there => told, 1;
+    the_demo_is_told_on_a_chain_that_is_there => run_demo, 1;
 }
 
-fn told(net: Net) {
+fn run_demo(net: Net) {
     let node = net.started["rpc"].as_str().unwrap();
     let demo = ["demo", "--once", "--node", node, "--json"];
-    let told = net.run(0, &demo).words();
+    let told = net.run(0, &demo).text();
     let steps: Vec<Value> = told
         .lines()
         .map(|line| serde_json::from_str(line).unwrap())
@@ -27,7 +27,7 @@ fn told(net: Net) {
 
     // A second run creates its own people and groups, and uses the requested time scale.
     let again = ["demo", "--once", "--node", node, "--time-scale", "5760"];
-    let words = net.words(0, &[&again[..], &["--yes"]].concat());
+    let words = net.text(0, &[&again[..], &["--yes"]].concat());
     assert!(words.contains("Day 3, "), "{words}");
     let error = net.error(0, &["demo", "--node", node, "--key", "nobody"]);
     assert!(error.contains("there is no key nobody"), "{error}");
@@ -49,7 +49,7 @@ fn what_the_demo_needs_is_said_before_it_begins() {
 #[test]
 fn the_demo_does_not_move_the_time_of_other_groups_unasked() {
     let net = Net::start();
-    net.found("Club", &[format!("Ann={}", net.address(0))], &[]);
+    net.create_group("Club", &[format!("Ann={}", net.address(0))], &[]);
     let node = net.started["rpc"].as_str().unwrap();
     let error = net.error(0, &["demo", "--once", "--node", node]);
     assert!(error.contains("already has 1 group"), "{error}");

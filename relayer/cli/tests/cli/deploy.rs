@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use serde_json::Value;
 
-use super::program::{Net, Said, on_both_chains};
+use super::harness::{CommandOutput, Net, on_both_chains};
 
 /// The example from the docs. Its members are the embedded chain's first accounts.
 const EXAMPLE: &str = include_str!("../../../../docs/examples/joint-venture.toml");
@@ -14,14 +14,14 @@ on_both_chains! {
 }
 
 /// Writes the deployment file and returns its name.
-fn written(net: &Net, text: &str) -> &'static str {
+fn write_file(net: &Net, text: &str) -> &'static str {
     std::fs::write(net.folder.path().join("federation.toml"), text).unwrap();
     "federation.toml"
 }
 
 /// Parses the steps that a run printed, one per line.
-fn steps(said: Said) -> Vec<Value> {
-    let lines = said.words();
+fn steps(said: CommandOutput) -> Vec<Value> {
+    let lines = said.text();
     let lines = lines.lines();
     lines
         .map(|line| serde_json::from_str(line).unwrap())
@@ -33,7 +33,7 @@ fn deploy(net: &Net, more: &[&str]) -> Vec<Value> {
     steps(net.run(0, &[command.as_slice(), more].concat()))
 }
 
-fn of<'s>(steps: &'s [Value], kind: &str) -> Vec<&'s Value> {
+fn steps_of_kind<'s>(steps: &'s [Value], kind: &str) -> Vec<&'s Value> {
     steps.iter().filter(|step| step["step"] == kind).collect()
 }
 
@@ -44,7 +44,7 @@ fn manifest(net: &Net) -> Value {
 
 /// Has the members pass each decision that the deployment is waiting for.
 fn decide(net: &Net, steps: &[Value]) {
-    for decision in of(steps, "decision") {
+    for decision in steps_of_kind(steps, "decision") {
         let group = decision["address"].as_str().unwrap();
         // Ann and Ben are accounts 1 and 2, Joe is the deployer, and Sam and Tony are 4 and 5.
         let (voters, number) = match decision["proposal"].as_u64() {
@@ -77,16 +77,16 @@ fn example(net: Net) {
         assert!(text.contains(address), "{address}");
         text = text.replace(address, &net.address(account));
     }
-    written(&net, &text);
+    write_file(&net, &text);
 
     let planned = deploy(&net, &["--dry-run"]);
-    let groups = of(&planned, "group");
+    let groups = steps_of_kind(&planned, "group");
     assert_eq!(groups.len(), 3);
     assert!(groups.iter().all(|group| group["state"] == "dry_run"));
     assert!(!net.folder.path().join("federation.manifest.json").exists());
 
     let first = deploy(&net, &[]);
-    for (planned, founded) in groups.iter().zip(of(&first, "group")) {
+    for (planned, founded) in groups.iter().zip(steps_of_kind(&first, "group")) {
         assert_eq!(planned["address"], founded["address"]);
         assert_eq!(founded["state"], "now");
     }
@@ -97,17 +97,17 @@ fn example(net: Net) {
         (net.funds(oem), net.funds(buddies)),
         ("3000".into(), "400".into())
     );
-    let charter = net.words(0, &["charter", "show", committee]);
+    let charter = net.text(0, &["charter", "show", committee]);
     assert!(charter.contains("7 d"), "{charter}");
 
     decide(&net, &first);
     let second = deploy(&net, &[]);
     assert!(
-        of(&second, "group")
+        steps_of_kind(&second, "group")
             .iter()
             .all(|group| group["state"] == "before")
     );
-    let decisions = of(&second, "decision");
+    let decisions = steps_of_kind(&second, "decision");
     assert_eq!(decisions.len(), 3);
     assert!(
         decisions
@@ -118,7 +118,7 @@ fn example(net: Net) {
     assert_eq!(second.last().unwrap()["complete"], true);
     let shown = net.json(0, &["group", "show", committee]);
     assert_eq!(shown["group"]["electorate"]["seats"], 2);
-    let spoken = net.words(0, &["group", "show", buddies]);
+    let spoken = net.text(0, &["group", "show", buddies]);
     assert!(spoken.contains("Joe"), "{spoken}");
 
     let before = (
@@ -126,7 +126,7 @@ fn example(net: Net) {
         net.json(0, &["group", "show", oem, "--proposals", "--all"]),
     );
     let third = deploy(&net, &[]);
-    assert!(of(&third, "decision").is_empty());
+    assert!(steps_of_kind(&third, "decision").is_empty());
     assert_eq!(third.last().unwrap()["complete"], true);
     let after = (
         manifest(&net),
@@ -140,7 +140,7 @@ fn example(net: Net) {
     );
 
     // Once a group exists, editing the file can't change its charter.
-    written(
+    write_file(
         &net,
         &text.replace("preset = \"majority\"", "preset = \"supermajority\""),
     );
@@ -168,7 +168,7 @@ fn large(net: &Net) {
     );
     let large =
         "[[groups]]\nname = \"Large\"\ndeposit = \"9ustake\"\nmembers_file = \"members.txt\"\n";
-    written(net, &format!("{small}{large}"));
+    write_file(net, &format!("{small}{large}"));
 }
 
 #[test]
@@ -201,7 +201,7 @@ fn an_interrupted_deployment_goes_on_where_it_stopped() {
     assert_eq!(begun["groups"][1]["founded"], false);
 
     let gone_on = deploy(&net, &[]);
-    let groups = of(&gone_on, "group");
+    let groups = steps_of_kind(&gone_on, "group");
     assert_eq!(
         (&groups[0]["state"], &groups[1]["state"]),
         (&"before".into(), &"resumed".into())
@@ -220,7 +220,7 @@ fn an_interrupted_deployment_goes_on_where_it_stopped() {
     std::fs::remove_file(net.folder.path().join("federation.manifest.json")).unwrap();
     let found = deploy(&net, &[]);
     assert!(
-        of(&found, "group")
+        steps_of_kind(&found, "group")
             .iter()
             .all(|group| group["state"] == "before")
     );
@@ -329,7 +329,7 @@ fn what_can_not_be_deployed_is_named_before_anything_is_sent() {
         ),
     ];
     for (text, part) in table {
-        written(&net, &text);
+        write_file(&net, &text);
         let error = net.error(0, &["deploy", "federation.toml"]);
         assert!(error.contains(part), "{text}\n{error}");
     }

@@ -1,6 +1,6 @@
 //! The same commands work for an Ethereum key, through a relayer, as for a Cosmos key, by transaction.
 
-use super::program::{Daemon, Net, Said, has};
+use super::harness::{CommandOutput, Daemon, Net, assert_has};
 use super::relay::{command, prepared_with, run};
 
 #[test]
@@ -14,7 +14,7 @@ fn an_ethereum_key_acts_with_the_commands_that_all_use() {
         command
             .env("FOLKMOOT_KEY", "bob")
             .env("FOLKMOOT_RELAYER", started["api"].as_str().unwrap());
-        Said::of(&command.output().unwrap())
+        CommandOutput::of(&command.output().unwrap())
     };
     net.json(1, &["propose", &group, "--title", "First"]);
     let spend = [
@@ -25,35 +25,35 @@ fn an_ethereum_key_acts_with_the_commands_that_all_use() {
         "--spend",
         "Sam:9ustake",
     ];
-    let dry = bob(&[&spend[..], &["--dry-run"]].concat()).words();
-    has(&dry, &["#2 BBQ would be opened", "Nothing was signed"]);
-    let opened = bob(&spend).words();
+    let dry = bob(&[&spend[..], &["--dry-run"]].concat()).text();
+    assert_has(&dry, &["#2 BBQ would be opened", "Nothing was signed"]);
+    let opened = bob(&spend).text();
     let told = [
         "#2 BBQ is open",
         "Voting is open until",
         "Warning: action 1",
     ];
-    has(&opened, &told);
+    assert_has(&opened, &told);
     let error = bob(&["withdraw", &group, "1"]).error();
-    has(&error, &["the order was refused: "]);
+    assert_has(&error, &["the order was refused: "]);
     let withdrawn = bob(&["withdraw", &group, "2", "--json"]).json();
     assert_eq!(withdrawn["receipt"]["state"], "carried");
     let shown = net.json(0, &["group", "show", &group, "--proposal", "2"]);
-    has(&shown["proposal"]["status"].to_string(), &["withdrawn"]);
+    assert_has(&shown["proposal"]["status"].to_string(), &["withdrawn"]);
 
-    bob(&["delegate", "to", &group, "Sam", "--for", "9d"]).words();
+    bob(&["delegate", "to", &group, "Sam", "--for", "9d"]).text();
     let listed = net.json(0, &["delegate", "list", &group]);
     assert_eq!(listed["delegations"][0]["name"], "Bob");
-    let offered = bob(&["seat", "add-wallet", &group, &net.address(3)]).words();
-    has(
+    let offered = bob(&["seat", "add-wallet", &group, &net.address(3)]).text();
+    assert_has(
         &offered,
         &[&format!("has invited wallet {}", net.address(3))],
     );
-    bob(&["treasury", "pay-out", &group, &net.address(4)]).words();
+    bob(&["treasury", "pay-out", &group, &net.address(4)]).text();
     let error = bob(&["treasury", "stake", &group, "5ustake"]).error();
-    has(&error, &["can't send the transaction that this needs"]);
-    has(&bob(&["leave", &group]).words(), &["Bob gave up seat 2"]);
-    has(&bob(&["leave", &group]).error(), &["holds no seat"]);
+    assert_has(&error, &["can't send the transaction that this needs"]);
+    assert_has(&bob(&["leave", &group]).text(), &["Bob gave up seat 2"]);
+    assert_has(&bob(&["leave", &group]).error(), &["holds no seat"]);
 }
 
 #[test]
@@ -64,7 +64,7 @@ fn an_order_that_opens_a_proposal_above_is_told_its_number() {
         format!("Sam={}", net.address(1)),
         format!("Club=group:{group}@3d"),
     ];
-    let joint = net.found("Joint", &seats, &[]);
+    let joint = net.create_group("Joint", &seats, &[]);
     net.json(1, &["join", &group, &joint, "--lead-time", "3d"]);
     net.json(1, &["propose", &group, "--title", "T", "--appoint", "Bob"]);
     net.json(1, &["propose", &joint, "--title", "First"]);
@@ -83,8 +83,8 @@ fn an_order_that_opens_a_proposal_above_is_told_its_number() {
         started["api"].as_str().unwrap(),
     ];
     let propose = ["propose", &group, "--upstream", &joint, "--title", "BBQ"];
-    let opened = run(&net, &[&propose[..], &bob].concat()).words();
-    has(
+    let opened = run(&net, &[&propose[..], &bob].concat()).text();
+    assert_has(
         &opened,
         &["#2 BBQ is open in Joint", "Voting is open until"],
     );
@@ -95,11 +95,11 @@ fn an_order_that_is_not_carried_is_not_told_as_done() {
     let net = Net::start();
     let group = prepared_with(&net, &[]);
     let leave = |more: &[&str]| run(&net, &[&["leave", &group, "--key", "bob"], more].concat());
-    has(&leave(&[]).error(), &["its order with --relayer"]);
+    assert_has(&leave(&[]).error(), &["its order with --relayer"]);
     let error = leave(&["--relayer", "localhost:8080"]).error();
-    has(&error, &["such as http://localhost:8080"]);
+    assert_has(&error, &["such as http://localhost:8080"]);
     let error = leave(&["--relayer", "https://127.0.0.1:1"]).error();
-    has(&error, &["does not answer", "write http://127.0.0.1:1"]);
+    assert_has(&error, &["does not answer", "write http://127.0.0.1:1"]);
 
     // A fake relayer that accepts everything and submits nothing.
     let runtime = tokio::runtime::Runtime::new().unwrap();
@@ -109,5 +109,5 @@ fn an_order_that_is_not_carried_is_not_told_as_done() {
     let answer = || async { r#"{"receipt":"r1","state":"received"}"# };
     runtime.spawn(axum::serve(listener, axum::Router::new().fallback(answer)).into_future());
     let error = leave(&["--relayer", &idle, "--wait", "1s"]).error();
-    has(&error, &["did not submit it within 1 s", "/receipts/r1"]);
+    assert_has(&error, &["did not submit it within 1 s", "/receipts/r1"]);
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use tempfile::TempDir;
 
-use super::program::{Net, Said, has, program};
+use super::harness::{CommandOutput, Net, assert_has, program};
 
 fn run(arguments: &[&str]) -> std::process::Output {
     let folder = TempDir::new().unwrap();
@@ -13,12 +13,12 @@ fn run(arguments: &[&str]) -> std::process::Output {
 
 #[test]
 fn every_linked_file_is_listed_and_printed_unchanged() {
-    let listing = Said::of(&run(&["example"])).words();
+    let listing = CommandOutput::of(&run(&["example"])).text();
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("files");
     for entry in std::fs::read_dir(folder).unwrap() {
         let entry = entry.unwrap();
         let name = entry.file_name().into_string().unwrap();
-        has(&listing, &[&name]);
+        assert_has(&listing, &[&name]);
         let printed = run(&["example", &name]).stdout;
         assert!(printed == std::fs::read(entry.path()).unwrap(), "{name}");
     }
@@ -32,22 +32,22 @@ fn the_wasm_is_printed_unchanged() {
 
 #[test]
 fn an_unknown_file_is_refused_with_the_known_ones() {
-    let error = Said::of(&run(&["example", "bus.json"])).error();
-    has(&error, &["no example bus.json", "van.json"]);
+    let error = CommandOutput::of(&run(&["example", "bus.json"])).error();
+    assert_has(&error, &["no example bus.json", "van.json"]);
 }
 
 #[test]
 fn the_printed_federation_deploys() {
     let net = Net::start();
-    let text = net.words(0, &["example", "joint-venture.toml"]);
+    let text = net.text(0, &["example", "joint-venture.toml"]);
     std::fs::write(net.folder.path().join("clubs.toml"), text).unwrap();
-    net.words(0, &["deploy", "clubs.toml"]);
-    has(&net.words(0, &["group", "list"]), &["Swim Buddies"]);
+    net.text(0, &["deploy", "clubs.toml"]);
+    assert_has(&net.text(0, &["group", "list"]), &["Swim Buddies"]);
 }
 
 #[test]
 fn the_version_names_the_build() {
-    let version = Said::of(&run(&["--version"])).words();
+    let version = CommandOutput::of(&run(&["--version"])).text();
     let start = concat!("folkmoot ", env!("CARGO_PKG_VERSION"), " (");
     assert!(version.starts_with(start), "{version}");
 }

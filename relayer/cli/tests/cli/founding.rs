@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use bech32::{Bech32, Hrp};
 
-use super::program::Net;
+use super::harness::Net;
 
 fn members(count: u32) -> String {
     let prefix = Hrp::parse("wasm").unwrap();
@@ -44,7 +44,7 @@ fn a_large_founding_that_was_stopped_goes_on() {
         (&200.into(), &().into())
     );
     assert_eq!(begun["address"], planned["address"]);
-    let listed = net.words(0, &["group", "list"]);
+    let listed = net.text(0, &["group", "list"]);
     assert!(listed.contains("setup incomplete"), "{listed}");
 
     let created = net.json(0, &create);
@@ -59,7 +59,7 @@ fn a_large_founding_that_was_stopped_goes_on() {
     assert!(shown["group"]["founded_at"].is_u64());
     assert_eq!(shown["seats"].as_array().unwrap().len(), 450);
     assert_eq!(shown["seats"][449]["name"], "Member 450");
-    let words = net.words(0, &["group", "show", address]);
+    let words = net.text(0, &["group", "show", address]);
     assert!(
         words.contains("… use --seats to list them all") && words.contains("450 core seats"),
         "{words}"
@@ -83,7 +83,7 @@ fn a_group_is_founded_from_a_file_with_another_ones_charter() {
         "--delay",
         "2d",
     ];
-    let first = net.found("Swim Buddies", &members, &options);
+    let first = net.create_group("Swim Buddies", &members, &options);
     let charter = net.json(0, &["charter", "show", &first])["charter"].clone();
     let file = serde_json::json!({"name": "Swim Friends", "charter": charter});
     std::fs::write(net.folder.path().join("group.json"), file.to_string()).unwrap();
@@ -99,7 +99,7 @@ fn a_group_is_founded_from_a_file_with_another_ones_charter() {
         net.json(0, &["charter", "show", &second])["charter"],
         charter
     );
-    let words = net.words(0, &["charter", "show", &second]);
+    let words = net.text(0, &["charter", "show", &second]);
     assert!(
         words.contains("budget (payments above 1000 ustake)."),
         "{words}"

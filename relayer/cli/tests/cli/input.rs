@@ -4,14 +4,14 @@ use std::process::Command;
 
 use serde_json::json;
 
-use super::program::{Net, Said, has, program};
+use super::harness::{CommandOutput, Net, assert_has, program};
 
 fn write(net: &Net, name: &str, content: impl AsRef<[u8]>) {
     std::fs::write(net.folder.path().join(name), content).unwrap();
 }
 
 fn club(net: &Net) -> String {
-    net.found("Club", &[format!("Joe={}", net.address(0))], &[])
+    net.create_group("Club", &[format!("Joe={}", net.address(0))], &[])
 }
 
 #[test]
@@ -28,7 +28,7 @@ fn a_spreadsheets_list_is_read_and_what_is_left_out_is_named() {
     let create = "group create --name Club --weighting fixed --members-file list.csv --json";
     let said = net.run(0, &create.split(' ').collect::<Vec<_>>());
     let created = said.json();
-    has(
+    assert_has(
         &said.stderr,
         &[
             "Windows-1252",
@@ -68,7 +68,7 @@ fn a_new_group_names_the_line_of_a_duplicate_wallet_or_an_open_quote() {
             "--members-file",
             "list",
         ];
-        has(&net.error(0, &create), &[fault]);
+        assert_has(&net.error(0, &create), &[fault]);
     }
 }
 
@@ -91,8 +91,8 @@ fn a_dry_run_tries_as_much_of_a_huge_list_as_a_node_takes() {
             "--dry-run",
         ],
     );
-    has(&said.stderr, &["can't simulate all 5500 seats"]);
-    has(&said.words(), &["with 5500 seats"]);
+    assert_has(&said.stderr, &["can't simulate all 5500 seats"]);
+    assert_has(&said.text(), &["with 5500 seats"]);
 }
 
 #[test]
@@ -110,13 +110,13 @@ fn a_json_file_from_a_word_processor_is_read() {
     let create = ["group", "create", "--file", "group.json"];
     let created = net.json(0, &create);
     assert_eq!(created["name"], "2027");
-    has(
-        &net.words(0, &["seat", "list", created["address"].as_str().unwrap()]),
+    assert_has(
+        &net.text(0, &["seat", "list", created["address"].as_str().unwrap()]),
         &["José"],
     );
 
     write(&net, "group.json", "{\n\"name\": \"Mill\",\n}");
-    has(
+    assert_has(
         &net.error(0, &create),
         &["group.json", "line 3", "remove the comma"],
     );
@@ -135,18 +135,18 @@ fn a_configuration_takes_numbers_for_strings_and_its_errors_name_the_line() {
         command
             .args(["doctor", "--config", "relay.toml"])
             .env("FOLKMOOT_MAX_GAS_PRICE", "0.5");
-        Said::of(&command.output().unwrap()).stdout
+        CommandOutput::of(&command.output().unwrap()).stdout
     };
-    has(
+    assert_has(
         &doctor("gas_price = 0.025\nmax_gas = \"9000000\"\ndenom = “ustake”"),
         &["is valid"],
     );
-    has(
+    assert_has(
         &doctor("\nmax_gas = \"a lot\""),
         &["relay.toml: line 3", "max_gas", "write a whole number"],
     );
     let unquoted = doctor("mail_server = smtps://ann:hunter2@example.org");
-    has(&unquoted, &["relay.toml: line 2", "in double quotes"]);
+    assert_has(&unquoted, &["relay.toml: line 2", "in double quotes"]);
     assert!(!unquoted.contains("hunter2"), "{unquoted}");
 }
 
@@ -157,7 +157,7 @@ fn amounts_take_a_decimal_comma_and_an_ambiguous_one_is_refused() {
     let give = |amount: &str| {
         let mut command = net.command(0);
         command.env("FOLKMOOT_DENOMINATIONS", "ustake:3:KWD");
-        Said::of(
+        CommandOutput::of(
             &command
                 .args(["treasury", "contribute", &group, amount])
                 .output()
@@ -165,15 +165,15 @@ fn amounts_take_a_decimal_comma_and_an_ambiguous_one_is_refused() {
         )
     };
     for amount in ["12,50KWD", "12.50 KWD", "1.500KWD", "1 000ustake"] {
-        give(amount).words();
+        give(amount).text();
     }
-    has(&give("1,500KWD").error(), &["could mean 1500 or 1.5"]);
-    has(&give("1,500ustake").error(), &["if you mean 1500ustake"]);
+    assert_has(&give("1,500KWD").error(), &["could mean 1500 or 1.5"]);
+    assert_has(&give("1,500ustake").error(), &["if you mean 1500ustake"]);
     assert_eq!(net.funds(&group), "27500");
     let search = net.run(0, &["resource", "search", "--max-cost", "1,000EUR"]);
-    has(&search.stderr, &["could mean 1000 or 1."]);
-    let csv = net.words(0, &["treasury", "movements", &group, "--csv"]);
-    has(
+    assert_has(&search.stderr, &["could mean 1000 or 1."]);
+    let csv = net.text(0, &["treasury", "movements", &group, "--csv"]);
+    assert_has(
         &csv,
         &[
             "\"transaction\",\"when_utc\",\"in_minor_units\"",
@@ -199,8 +199,8 @@ fn invisible_characters_are_removed_from_arguments_but_not_from_file_names() {
             file,
         ],
     );
-    let shown = net.words(0, &["group", "show", &group, "--proposal", "1"]);
-    has(&shown, &["Boomgaard", "Call +44 20 7946 0000"]);
+    let shown = net.text(0, &["group", "show", &group, "--proposal", "1"]);
+    assert_has(&shown, &["Boomgaard", "Call +44 20 7946 0000"]);
 }
 
 #[test]
@@ -219,8 +219,8 @@ fn a_plain_transfer_shows_in_the_treasury() {
     let net = Net::start();
     let group = club(&net);
     net.json(0, &["keys", "fund", &group, "70ustake"]);
-    has(
-        &net.words(0, &["treasury", "show", &group]),
+    assert_has(
+        &net.text(0, &["treasury", "show", &group]),
         &["70 ustake in the common fund"],
     );
 }
@@ -237,17 +237,17 @@ fn a_misspelt_denomination_is_refused_before_the_proposal_opens() {
             &["propose", &group, "--title", "Lamp", "--spend", &spend],
         )
     };
-    has(
+    assert_has(
         &propose("5ustak").error(),
         &["denomination ustak,", "The treasury has ustake."],
     );
-    has(&propose("5ibc/AB12").words(), &["#1 Lamp"]);
+    assert_has(&propose("5ibc/AB12").text(), &["#1 Lamp"]);
     let spend = format!("{}:12eur", net.address(1));
     let mut command = net.command(0);
     command.env("FOLKMOOT_DENOMINATIONS", "ustake:2:EUR");
     command.args(["propose", &group, "--title", "Lamp", "--spend", &spend]);
-    has(
-        &Said::of(&command.output().unwrap()).error(),
+    assert_has(
+        &CommandOutput::of(&command.output().unwrap()).error(),
         &["If you mean EUR, write it in capitals"],
     );
 }
@@ -270,7 +270,7 @@ fn doctor_notices_that_nothing_can_be_written() {
     shell
         .args(["-c", script])
         .arg(program(net.folder.path()).get_program());
-    let said = Said::of(&shell.output().unwrap());
-    has(&said.stdout, &["broken  disk: ", "can't be written"]);
+    let said = CommandOutput::of(&shell.output().unwrap());
+    assert_has(&said.stdout, &["broken  disk: ", "can't be written"]);
     assert_eq!(said.code, 1);
 }

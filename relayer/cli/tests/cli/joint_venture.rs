@@ -1,6 +1,6 @@
 //! Two groups run a joint venture from the command line alone, without a relayer.
 
-use super::program::{Net, on_both_chains};
+use super::harness::{Net, on_both_chains};
 
 /// Opens a proposal, has every member vote yes, and executes it.
 fn decide(net: &Net, group: &str, members: &[usize], arguments: &[&str]) {
@@ -18,8 +18,8 @@ on_both_chains! {
 
 fn by_hand(net: Net) {
     let person = |name: &str, account| format!("{name}={}", net.address(account));
-    let swim = net.found("Swim Buddies", &[person("Joe", 0), person("Sam", 1)], &[]);
-    let oem = net.found(
+    let swim = net.create_group("Swim Buddies", &[person("Joe", 0), person("Sam", 1)], &[]);
+    let oem = net.create_group(
         "OEM",
         &[person("Ann", 2), person("Ben", 3)],
         &["--upstream-preset", "majority"],
@@ -44,7 +44,7 @@ fn by_hand(net: Net) {
         error.contains("joint period 6 d < internal 3 d + relay buffer 4 d"),
         "{error}"
     );
-    let committee = net.found("Committee", &seats, &["--preset", "equal-partners"]);
+    let committee = net.create_group("Committee", &seats, &["--preset", "equal-partners"]);
 
     decide(
         &net,
@@ -52,7 +52,7 @@ fn by_hand(net: Net) {
         &[0, 1],
         &["join", &swim, &committee, "--lead-time", "3d"],
     );
-    let shown = net.words(0, &["group", "show", &committee]);
+    let shown = net.text(0, &["group", "show", &committee]);
     assert!(
         shown.contains("1 OEM: ") && shown.contains("; waiting for that group to join"),
         "{shown}"
@@ -63,9 +63,9 @@ fn by_hand(net: Net) {
         &[2, 3],
         &["join", &oem, &committee, "--lead-time", "3d"],
     );
-    let shown = net.words(0, &["group", "show", &committee]);
+    let shown = net.text(0, &["group", "show", &committee]);
     assert!(!shown.contains("waiting for that group"), "{shown}");
-    let above = net.words(0, &["group", "show", &oem]);
+    let above = net.text(0, &["group", "show", &oem]);
     assert!(
         above.contains(&format!(
             "“Committee” ({committee}): linked; decides within 3 d"
@@ -125,12 +125,12 @@ fn by_hand(net: Net) {
     assert_eq!(net.json(0, &propose)["proposal"], 1);
 
     // Anyone can send the fan-out and, once the members have voted, the roll-ups.
-    let asked = net.words(7, &["execute", &committee, "1", "--fan-out"]);
+    let asked = net.text(7, &["execute", &committee, "1", "--fan-out"]);
     assert!(
         asked.contains("The member groups were asked to vote on #1 Joint BBQ."),
         "{asked}"
     );
-    let full = net.words(0, &["group", "show", &committee, "--proposal", "1"]);
+    let full = net.text(0, &["group", "show", &committee, "--proposal", "1"]);
     assert_eq!(full.matches(": asked 2").count(), 2, "{full}");
     let waiting = [
         "group",
@@ -157,13 +157,13 @@ fn by_hand(net: Net) {
                 .contains("is a vote on another group's proposal, so it can't be executed: submit its result with --roll-up"),
             "{error}"
         );
-        let carried = net.words(8, &["execute", group, &number, "--roll-up"]);
+        let carried = net.text(8, &["execute", group, &number, "--roll-up"]);
         assert!(
             carried.contains("submitted as yes on ") && carried.contains(": counted"),
             "{carried}"
         );
     }
-    let executed = net.words(8, &["execute", &committee, "1"]);
+    let executed = net.text(8, &["execute", &committee, "1"]);
     assert!(
         executed.contains("#1 Joint BBQ was executed:\n  pay 500 ustake to "),
         "{executed}"
@@ -180,7 +180,7 @@ fn by_hand(net: Net) {
         &[0, 1],
         &["leave", &swim, "--group", &committee],
     );
-    let shown = net.words(0, &["group", "show", &committee]);
+    let shown = net.text(0, &["group", "show", &committee]);
     assert!(
         shown.contains("2 Swim Buddies: ") && shown.contains("; left on "),
         "{shown}"

@@ -2,14 +2,14 @@
 
 use std::process::Command;
 
-use super::program::{Net, Said};
+use super::harness::{CommandOutput, Net};
 
 /// The key from the ballot format's test vectors, and its address.
 const HEX: &str = "4c0883a69102937d6231471b5dbb6204fe5129617082792ae468d01a3f362318";
 const ETHEREUM: &str = "0x2c7536e3605d9c16a7a3d7b1898e529396a65c23";
 
 /// Runs a command without the test chain's mnemonic, so that it has to use the keystore.
-fn run(net: &Net, arguments: &[&str], passphrase: Option<&str>) -> Said {
+fn run(net: &Net, arguments: &[&str], passphrase: Option<&str>) -> CommandOutput {
     let mut command: Command = net.command(0);
     command.env_remove("FOLKMOOT_MNEMONIC").args(arguments);
     if let ["keys", "import", ..] = arguments {
@@ -19,7 +19,7 @@ fn run(net: &Net, arguments: &[&str], passphrase: Option<&str>) -> Said {
     if let Some(passphrase) = passphrase {
         command.env("FOLKMOOT_PASSPHRASE", passphrase);
     }
-    Said::of(&command.output().unwrap())
+    CommandOutput::of(&command.output().unwrap())
 }
 
 #[test]
@@ -33,7 +33,7 @@ fn a_key_is_kept_signs_and_comes_out_again() {
     std::fs::write(net.folder.path().join("words.txt"), mnemonic).unwrap();
     std::fs::write(net.folder.path().join("hex.txt"), HEX).unwrap();
     let with = Some("correct horse");
-    let none = run(&net, &["keys", "list"], None).words();
+    let none = run(&net, &["keys", "list"], None).text();
     assert!(none.contains("There are no keys yet"), "{none}");
     let error = run(
         &net,
@@ -79,13 +79,13 @@ fn a_key_is_kept_signs_and_comes_out_again() {
     let error = run(&net, &bob, with).error();
     assert!(error.contains("/keys/bob.age already"), "{error}");
     assert_eq!(
-        run(&net, &["keys", "export", "sam"], with).words().trim(),
+        run(&net, &["keys", "export", "sam"], with).text().trim(),
         mnemonic
     );
 
     // With two keys in the keystore, the user has to say which one signs.
     let members = [format!("Sam={}", net.address(1)), format!("Bob={ETHEREUM}")];
-    let group = net.found("Swim Buddies", &members, &[]);
+    let group = net.create_group("Swim Buddies", &members, &[]);
     let give = ["treasury", "contribute", &group, "5ustake", "--json"];
     let error = run(&net, &give, with).error();
     assert!(error.contains("/keys contains bob, sam"), "{error}");
@@ -100,7 +100,7 @@ fn a_key_is_kept_signs_and_comes_out_again() {
     // With an Ethereum key, a dry run needs neither passphrase nor relayer. A real vote needs both.
     net.json(1, &["propose", &group, "--title", "BBQ"]);
     let vote = ["vote", &group, "1", "yes", "--key", "bob"];
-    let words = run(&net, &[vote.as_slice(), &["--dry-run"]].concat(), None).words();
+    let words = run(&net, &[vote.as_slice(), &["--dry-run"]].concat(), None).text();
     assert!(
         words.contains("Bob, seat 2 of Swim Buddies, would vote yes on #1 BBQ."),
         "{words}"

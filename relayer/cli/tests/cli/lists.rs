@@ -1,6 +1,6 @@
 //! The member list and the record of dues, as a secretary and a treasurer use them.
 
-use super::program::{Net, has};
+use super::harness::{Net, assert_has};
 
 #[test]
 fn members_go_out_as_csv_and_into_another_group() {
@@ -18,10 +18,10 @@ fn members_go_out_as_csv_and_into_another_group() {
         ),
     ];
     members.extend((1..=21).map(|number| format!("M{number}=0x{number:040x}")));
-    let old = net.found("Old", &members, &[]);
-    let csv = net.words(0, &["seat", "list", &old, "--csv"]);
+    let old = net.create_group("Old", &members, &[]);
+    let csv = net.text(0, &["seat", "list", &old, "--csv"]);
     let own = format!("1,\"Joe\",\"{0}\",\"core\",\"\",\"{0}\"", net.address(0));
-    has(&csv, &["\"pay_out\"", &own, "\"'+Ann"]);
+    assert_has(&csv, &["\"pay_out\"", &own, "\"'+Ann"]);
     std::fs::write(&list, csv).unwrap();
     let seats = |group: &str| {
         let listed = net.json(0, &["seat", "list", group]);
@@ -30,18 +30,18 @@ fn members_go_out_as_csv_and_into_another_group() {
             .map(|seat| (seat["name"].clone(), seat["holder"].clone()))
             .collect::<Vec<_>>()
     };
-    let copy = net.found("Copy", &[], &["--members-file", "list"]);
+    let copy = net.create_group("Copy", &[], &["--members-file", "list"]);
     assert_eq!(seats(&copy), seats(&old));
 
-    let new = net.found("New", &[joe], &[]);
+    let new = net.create_group("New", &[joe], &[]);
     let admit = ["seat", "admit", &new, "--members-file", "list"];
-    let dry = net.words(0, &[&admit[..], &["--dry-run"]].concat());
-    has(&dry, &["#2 Admit new members, part 2 of 2 would be opened"]);
-    has(
-        &net.words(0, &admit),
+    let dry = net.text(0, &[&admit[..], &["--dry-run"]].concat());
+    assert_has(&dry, &["#2 Admit new members, part 2 of 2 would be opened"]);
+    assert_has(
+        &net.text(0, &admit),
         &["#2 Admit new members, part 2 of 2", "one: Joe."],
     );
-    has(&net.words(0, &admit), &["Nobody is left to admit"]);
+    assert_has(&net.text(0, &admit), &["Nobody is left to admit"]);
     for number in ["1", "2"] {
         net.json(0, &["vote", &new, number, "yes"]);
         net.json(0, &["execute", &new, number]);
@@ -65,7 +65,7 @@ fn members_go_out_as_csv_and_into_another_group() {
         ),
     ] {
         std::fs::write(&list, text).unwrap();
-        has(&net.error(0, &admit), &[fault]);
+        assert_has(&net.error(0, &admit), &[fault]);
     }
 }
 
@@ -74,7 +74,7 @@ fn a_treasurer_sees_who_is_short_of_the_dues() {
     let net = Net::start();
     let members = [("Joe", 0), ("Ann", 1), ("Ben", 2)];
     let members = members.map(|(name, who)| format!("{name}={}", net.address(who)));
-    let group = net.found("Club", &members, &[]);
+    let group = net.create_group("Club", &members, &[]);
     for (who, how, amount) in [
         (0, "contribute", "10ustake"),
         (1, "contribute", "4ustake"),
@@ -98,9 +98,9 @@ fn a_treasurer_sees_who_is_short_of_the_dues() {
         0,
         &["treasury", "dues", &group, "10EUR", "--from=2020-01-01"],
     );
-    has(&unknown.stderr, &["has never received EUR"]);
-    has(
-        &dues(&[]).words(),
+    assert_has(&unknown.stderr, &["has never received EUR"]);
+    assert_has(
+        &dues(&[]).text(),
         &[
             "seat 1 (Joe): paid 10 ustake\n",
             "seat 2 (Ann): paid 4 ustake, 6 ustake short",
@@ -108,16 +108,16 @@ fn a_treasurer_sees_who_is_short_of_the_dues() {
             &format!("7 ustake from {}", net.address(3)),
         ],
     );
-    has(
-        &dues(&["--csv"]).words(),
+    assert_has(
+        &dues(&["--csv"]).text(),
         &["3,\"Ben\",0,10,\"ustake\",\"\""],
     );
     assert_eq!(dues(&["--json"]).json()["seats"][1]["short"], "6");
-    has(
-        &dues(&["--until", "2020-01-01"]).words(),
+    assert_has(
+        &dues(&["--until", "2020-01-01"]).text(),
         &["2020-01-01 23:59:59", "0 of 0"],
     );
-    has(
+    assert_has(
         &dues(&["--until", "2019-12-31"]).error(),
         &["must not be before"],
     );

@@ -2,7 +2,7 @@
 
 use tempfile::TempDir;
 
-use super::program::{Net, Said, program};
+use super::harness::{CommandOutput, Net, program};
 
 #[test]
 fn it_tells_scripts_what_they_need() {
@@ -49,7 +49,7 @@ fn it_tells_scripts_what_they_need() {
 fn it_keeps_its_state_when_it_is_told_to_stop() {
     let state = ["--state", "chain.json"];
     let net = Net::start_with(TempDir::new().unwrap(), &state);
-    let group = net.found("Swim Buddies", &[format!("Joe={}", net.address(0))], &[]);
+    let group = net.create_group("Swim Buddies", &[format!("Joe={}", net.address(0))], &[]);
     let folder = net.stop();
     assert!(folder.path().join("chain.json").exists());
     let again = Net::start_with(folder, &state);
@@ -69,7 +69,7 @@ fn a_port_that_is_taken_is_named() {
     let output = program(net.folder.path())
         .args(["localnet", "--port", port])
         .output();
-    let error = Said::of(&output.unwrap()).error();
+    let error = CommandOutput::of(&output.unwrap()).error();
     assert!(
         error.starts_with(&format!(
             "error: the chain can't start: listen on 127.0.0.1:{port}"

@@ -1,6 +1,6 @@
 //! A member's commands within one group, their dry runs, and their error messages.
 
-use super::program::{Net, on_both_chains};
+use super::harness::{Net, on_both_chains};
 
 on_both_chains! {
     a_proposal_from_opening_to_payment => from_opening_to_payment, 6;
@@ -25,7 +25,7 @@ fn swim_buddies(net: Net) -> Group {
     let members: Vec<String> = members
         .map(|(i, name)| format!("{name}={}", net.address(i)))
         .collect();
-    let address = net.found("Swim Buddies", &members, &[]);
+    let address = net.create_group("Swim Buddies", &members, &[]);
     net.json(3, &["treasury", "contribute", &address, "400ustake"]);
     Group { net, address }
 }
@@ -54,7 +54,7 @@ fn from_opening_to_payment(net: Net) {
         "--as",
         &net.address(1),
     ];
-    let words = net.words(0, &waiting);
+    let words = net.text(0, &waiting);
     for part in [
         "#1 BBQ\n  open until ",
         "no votes yet, out of 3 seats",
@@ -69,7 +69,7 @@ fn from_opening_to_payment(net: Net) {
         error.contains("proposal 1 is undecided; voting is open until"),
         "{error}"
     );
-    let voted = net.words(1, &["vote", &address, "1", "yes"]);
+    let voted = net.text(1, &["vote", &address, "1", "yes"]);
     assert!(
         voted.contains("2 yes, 0 no, 1 without a ballot, of 3 seats"),
         "{voted}"
@@ -106,9 +106,9 @@ fn from_opening_to_payment(net: Net) {
         error.contains("proposal 1 has already been executed"),
         "{error}"
     );
-    let none = net.words(0, &["group", "show", &address, "--proposals"]);
+    let none = net.text(0, &["group", "show", &address, "--proposals"]);
     assert!(none.contains("no open proposal"), "{none}");
-    let all = net.words(0, &["group", "show", &address, "--proposals", "--all"]);
+    let all = net.text(0, &["group", "show", &address, "--proposals", "--all"]);
     assert!(all.contains("#1 BBQ\n  executed"), "{all}");
 }
 
@@ -127,7 +127,7 @@ fn dry_runs(net: Net) {
     net.json(0, &["vote", &address, "1", "yes"]);
     let before = net.json(0, &["group", "show", &address, "--proposals"]);
     let dry = |account: usize, arguments: &[&str]| {
-        let words = net.words(account, &[arguments, &["--dry-run"]].concat());
+        let words = net.text(account, &[arguments, &["--dry-run"]].concat());
         let json = net.json(account, &[arguments, &["--dry-run"]].concat());
         (words, json)
     };
@@ -215,7 +215,7 @@ fn a_node_that_cannot_be_reached_is_told_with_what_to_check() {
             .args(["group", "list", "--node", node])
             .output()
             .unwrap();
-        let error = super::program::Said::of(&output).error();
+        let error = super::harness::CommandOutput::of(&output).error();
         assert!(error.contains(told), "{error}");
     }
 }
@@ -293,7 +293,7 @@ fn amending(net: Net) {
         "--amend-charter",
         "charter.json",
     ];
-    let words = net.words(0, &propose);
+    let words = net.text(0, &propose);
     assert!(
         words.contains("replace version 1 of the charter, with these changes:"),
         "{words}"
@@ -301,12 +301,12 @@ fn amending(net: Net) {
     net.json(0, &["vote", &address, "1", "yes"]);
     net.json(1, &["vote", &address, "1", "yes"]);
     net.json(2, &["execute", &address, "1"]);
-    let now = net.words(0, &["charter", "show", &address]);
+    let now = net.text(0, &["charter", "show", &address]);
     assert!(
         now.contains("version 2") && now.contains("may be executed for 1 d."),
         "{now}"
     );
-    let before = net.words(0, &["charter", "show", &address, "--version", "1"]);
+    let before = net.text(0, &["charter", "show", &address, "--version", "1"]);
     assert!(
         before.contains("version 1") && before.contains("may be executed for 30 d."),
         "{before}"
@@ -330,9 +330,9 @@ fn objecting(net: Net) {
         .enumerate()
         .map(|(i, name)| format!("{name}={}", net.address(i)))
         .collect();
-    let address = net.found("Circle", &members, &["--preset", "sociocratic-circle"]);
+    let address = net.create_group("Circle", &members, &["--preset", "sociocratic-circle"]);
     net.json(0, &["propose", &address, "--title", "Early swim"]);
-    let shown = net.words(
+    let shown = net.text(
         1,
         &[
             "group",
@@ -354,7 +354,7 @@ fn objecting(net: Net) {
         2,
         &["vote", &address, "1", "object", "--reason", "too cold"],
     );
-    let listed = net.words(0, &["objection", "list", &address, "1"]);
+    let listed = net.text(0, &["objection", "list", &address, "1"]);
     assert!(listed.contains("too cold (open)"), "{listed}");
     let error = net.error(4, &["execute", &address, "1"]);
     assert!(
@@ -363,7 +363,7 @@ fn objecting(net: Net) {
     );
     let begun = net.json(4, &["execute", &address, "1", "--move-on"]);
     assert_eq!(begun["step"], "move_on", "{begun}");
-    let amended = net.words(0, &["amend", &address, "1", "--title", "Late swim"]);
+    let amended = net.text(0, &["amend", &address, "1", "--title", "Late swim"]);
     assert!(amended.contains("is version 2 in Circle"), "{amended}");
     let listed = net.json(0, &["objection", "list", &address, "1"]);
     assert_eq!(listed["objections"][0]["state"], "lapsed");
@@ -374,7 +374,7 @@ fn objecting(net: Net) {
     net.json(0, &["vote", &address, "1", "consent"]);
     net.json(1, &["vote", &address, "1", "consent"]);
     net.json(4, &["execute", &address, "1", "--move-on"]);
-    let taken_back = net.words(2, &["objection", "integrated", &address, "1"]);
+    let taken_back = net.text(2, &["objection", "integrated", &address, "1"]);
     assert!(taken_back.contains("has been answered"), "{taken_back}");
     let shown = net.json(0, &["group", "show", &address, "--proposal", "1"]);
     assert_eq!(shown["proposal"]["status"], "passed");
@@ -387,10 +387,10 @@ fn delegating(net: Net) {
     let members: Vec<String> = members
         .map(|(i, name)| format!("{name}={}", net.address(i)))
         .collect();
-    let address = net.found("Choir", &members, &["--delegation", "in-votes"]);
-    let words = net.words(2, &["delegate", "to", &address, "1", "--for", "90d"]);
+    let address = net.create_group("Choir", &members, &["--delegation", "in-votes"]);
+    let words = net.text(2, &["delegate", "to", &address, "1", "--for", "90d"]);
     assert!(words.contains("seat 1 (Joe) votes for you"), "{words}");
-    let listed = net.words(0, &["delegate", "list", &address]);
+    let listed = net.text(0, &["delegate", "list", &address]);
     assert!(
         listed.contains(
             "seat 3 (Tony) delegates to seat 1 (Joe), in all procedures except upstream, until"
@@ -399,14 +399,14 @@ fn delegating(net: Net) {
     );
     net.json(0, &["propose", &address, "--title", "Sing louder"]);
     net.json(0, &["vote", &address, "1", "yes"]);
-    let shown = net.words(1, &["group", "show", &address, "--proposal", "1"]);
+    let shown = net.text(1, &["group", "show", &address, "--proposal", "1"]);
     assert!(shown.contains("yes, carried by seat 1"), "{shown}");
-    let own = net.words(2, &["vote", &address, "1", "no"]);
+    let own = net.text(2, &["vote", &address, "1", "no"]);
     assert!(own.contains("1 yes, 1 no"), "{own}");
     net.json(2, &["delegate", "end", &address]);
-    let none = net.words(0, &["delegate", "list", &address]);
+    let none = net.text(0, &["delegate", "list", &address]);
     assert!(none.contains("has delegated their vote"), "{none}");
-    let explained = net.words(0, &["charter", "explain", "--group", &address]);
+    let explained = net.text(0, &["charter", "explain", "--group", &address]);
     assert!(
         explained.contains("A seat may let another one carry its weight"),
         "{explained}"

@@ -1,6 +1,6 @@
 //! Names in place of addresses and numbers, in arguments and in output.
 
-use super::program::{Net, Said, has};
+use super::harness::{CommandOutput, Net, assert_has};
 use super::relay::run;
 
 const COSMOS: &str = "cosmos1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqnrql8a";
@@ -8,7 +8,7 @@ const COSMOS: &str = "cosmos1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqnrql8a";
 fn club(net: &Net) -> String {
     let members = [("Joe", 0), ("Gül", 1), ("Ann", 2), ("Ann", 3)];
     let members = members.map(|(name, who)| format!("{name}={}", net.address(who)));
-    net.found("Swim Buddies", &members, &[])
+    net.create_group("Swim Buddies", &members, &[])
 }
 
 #[test]
@@ -16,24 +16,24 @@ fn nothing_is_signed_for_a_group_by_its_name_on_the_chain() {
     let net = Net::start();
     let group = club(&net);
     let said = net.run(0, &["treasury", "show", "swim buddies"]);
-    has(&said.stderr, &["to mean", &group]);
-    has(&said.words(), &["Treasury of Swim Buddies"]);
+    assert_has(&said.stderr, &["to mean", &group]);
+    assert_has(&said.text(), &["Treasury of Swim Buddies"]);
     let charter = [
         "charter",
         "show",
         "--preset=cell",
         "--house=Swim Buddies@7d",
     ];
-    has(&net.error(0, &charter), &["folkmoot names add"]);
+    assert_has(&net.error(0, &charter), &["folkmoot names add"]);
     let error = net.error(0, &["group", "show", "Swim"]);
-    has(&error, &["no group is called \"Swim\"", &group]);
+    assert_has(&error, &["no group is called \"Swim\"", &group]);
     let give = ["treasury", "contribute", "Swim Buddies", "5ustake"];
-    has(&net.error(0, &give), &["folkmoot names add", &group]);
+    assert_has(&net.error(0, &give), &["folkmoot names add", &group]);
 
     let members = [format!("Joe={}", net.address(0))];
-    let strangers = net.found("Swim Buddies", &members, &["--salt", "other"]);
+    let strangers = net.create_group("Swim Buddies", &members, &["--salt", "other"]);
     let error = net.error(0, &["treasury", "show", "Swim Buddies"]);
-    has(&error, &["2 groups are called", &group, &strangers]);
+    assert_has(&error, &["2 groups are called", &group, &strangers]);
     net.json(0, &["names", "add", "Swim Buddies", &group]);
     net.json(0, &give);
     assert_eq!(
@@ -42,9 +42,9 @@ fn nothing_is_signed_for_a_group_by_its_name_on_the_chain() {
     );
 
     let error = net.error(0, &["names", "add", "SWIM BUDDIES", &strangers]);
-    has(&error, &["stands for", &group]);
+    assert_has(&error, &["stands for", &group]);
     for name in ["12", "a:b", "a\nb", "", &strangers] {
-        has(
+        assert_has(
             &net.error(0, &["names", "add", name, &group]),
             &["must be 1 to"],
         );
@@ -54,7 +54,7 @@ fn nothing_is_signed_for_a_group_by_its_name_on_the_chain() {
         group
     );
     net.json(0, &["names", "remove", "swim buddies"]);
-    has(&net.words(0, &["names", "list"]), &["is empty"]);
+    assert_has(&net.text(0, &["names", "list"]), &["is empty"]);
 }
 
 #[test]
@@ -65,20 +65,20 @@ fn seats_and_payees_go_by_their_names_and_an_address_is_told_once() {
     net.json(0, &["names", "add", "Plumber", &plumber]);
     let propose = |more: &[&str]| net.run(0, &[&["propose", "club", "--title=-T"], more].concat());
     let spend = ["--spend", "gu\u{308}l:3ustake", "--spend=plumber:4ustake"];
-    let words = propose(&spend).words();
+    let words = propose(&spend).text();
     let paid = format!("pay 3 ustake to “Gül” ({}), seat 2", net.address(1));
-    has(&words, &["#1 -T", &paid, "to “Plumber” ("]);
+    assert_has(&words, &["#1 -T", &paid, "to “Plumber” ("]);
     for address in [&net.address(1), &plumber] {
         assert_eq!(words.matches(address).count(), 1, "{words}");
     }
-    has(&propose(&["--remove", "Gül"]).words(), &["seat 2 (Gül)"]);
+    assert_has(&propose(&["--remove", "Gül"]).text(), &["seat 2 (Gül)"]);
     let error = propose(&["--remove", "Ann"]).error();
-    has(&error, &["2 seats are called", "3 Ann", "4 Ann"]);
+    assert_has(&error, &["2 seats are called", "3 Ann", "4 Ann"]);
     let error = propose(&["--spend", "Bob:1ustake"]).error();
-    has(&error, &["no seat is called \"Bob\"", "1 Joe"]);
+    assert_has(&error, &["no seat is called \"Bob\"", "1 Joe"]);
     net.json(0, &["names", "add", "Joe", &plumber]);
     let error = propose(&["--spend", "Joe:1ustake"]).error();
-    has(&error, &[&plumber, &net.address(0), "write the address"]);
+    assert_has(&error, &[&plumber, &net.address(0), "write the address"]);
 
     net.json(0, &["vote", "club", "1", "yes"]);
     let shown = net.json(0, &["group", "show", "club", "--proposal", "1"]);
@@ -89,7 +89,7 @@ fn seats_and_payees_go_by_their_names_and_an_address_is_told_once() {
     );
     net.json(1, &["leave", &group]);
     let error = propose(&["--spend", "Gül:1ustake"]).error();
-    has(&error, &["was seat 2, which has ended"]);
+    assert_has(&error, &["was seat 2, which has ended"]);
 }
 
 #[test]
@@ -97,18 +97,18 @@ fn a_house_has_its_name_before_it_is_linked() {
     let net = Net::start();
     let joe = [format!("Joe={}", net.address(0))];
     let (cell, house) = (
-        net.found("Cell", &joe, &[]),
-        net.found("Tenants", &joe, &[]),
+        net.create_group("Cell", &joe, &[]),
+        net.create_group("Tenants", &joe, &[]),
     );
     let (named, asked) = (format!("“Tenants” ({house})"), format!("{house}@7d"));
     let decide = |group: &str, number: &str, options: &[&str]| {
-        let opened = net.words(0, &[&["propose", group, "--title", "T"], options].concat());
-        let shown = net.words(0, &["group", "show", group, "--proposal", number]);
+        let opened = net.text(0, &[&["propose", group, "--title", "T"], options].concat());
+        let shown = net.text(0, &["group", "show", group, "--proposal", number]);
         net.json(0, &["vote", group, number, "yes"]);
-        [opened, shown, net.words(0, &["execute", group, number])]
+        [opened, shown, net.text(0, &["execute", group, number])]
     };
     for words in decide(&cell, "1", &["--appoint-house", &asked]) {
-        has(&words, &[&named]);
+        assert_has(&words, &[&named]);
     }
     decide(&house, "1", &["--become-house", &format!("{cell}@7d")]);
     net.json(0, &["names", "add", "Tenants", &house]);
@@ -133,8 +133,8 @@ fn a_house_has_its_name_before_it_is_linked() {
         "charter show --preset cell --house Tenants@7d",
         "group show Cell",
     ] {
-        let words = net.words(0, &line.split(' ').collect::<Vec<_>>());
-        has(&words, &[&named]);
+        let words = net.text(0, &line.split(' ').collect::<Vec<_>>());
+        assert_has(&words, &[&named]);
         assert!(!words.replace(&named, "").contains(&house), "{words}");
     }
 
@@ -146,7 +146,7 @@ fn a_house_has_its_name_before_it_is_linked() {
     net.json(0, &["vote", &cell, "3", "yes"]);
     net.json(0, &["execute", &cell, "3", "--refer"]);
     net.json(0, &["localnet", "time", "forward", "30d"]);
-    has(
+    assert_has(
         &net.error(0, &["execute", &cell, "3"]),
         &["the review needs", "more blocks"],
     );
@@ -171,17 +171,17 @@ fn an_address_of_another_chain_and_a_wrong_node_are_told_in_plain_words() {
     ] {
         let line = line.replace("COSMOS", COSMOS).replace("GROUP", &group);
         let error = net.error(0, &line.split(' ').collect::<Vec<_>>());
-        has(&error, &[COSMOS, "begin with wasm1, not cosmos1"]);
+        assert_has(&error, &[COSMOS, "begin with wasm1, not cosmos1"]);
     }
     let call = format!(r#"{{"contract":"{COSMOS}","msg":{{}}}}"#);
     std::fs::write(net.folder.path().join("call.json"), call).unwrap();
     let error = net.error(0, &["propose", &group, "--title=T", "--call=call.json"]);
-    has(&error, &["belongs to another chain", "begin with wasm1"]);
+    assert_has(&error, &["belongs to another chain", "begin with wasm1"]);
     let node = net.started["rpc"].as_str().unwrap();
     for wrong in ["https://", "", "tcp://"].map(|scheme| node.replace("http://", scheme)) {
         let error = net.error(0, &["group", "list", "--node", &wrong]);
         assert!(error.starts_with("error: node "), "{error}");
-        has(&error, &[node]);
+        assert_has(&error, &[node]);
     }
 }
 
@@ -190,7 +190,7 @@ fn no_error_speaks_of_the_machine() {
     let net = Net::start();
     let (group, joe) = (club(&net), format!("Joe={}", net.address(0)));
     let error = net.error(0, &["group", "create", "--name", "Club ", "--member", &joe]);
-    has(&error, &["name begins or ends with a space"]);
+    assert_has(&error, &["name begins or ends with a space"]);
     let error = net.error(
         0,
         &[
@@ -213,7 +213,7 @@ fn no_error_speaks_of_the_machine() {
     ] {
         let said = net.run(0, &arguments);
         assert_eq!(said.code, 2, "{said:?}");
-        has(&said.stderr, &[words]);
+        assert_has(&said.stderr, &[words]);
     }
 }
 
@@ -227,8 +227,8 @@ fn a_cycle_ends_as_a_day_begins_where_its_proposer_is() {
         "--title=T",
         "--open-cycle=ustake@2020-03-31",
     ];
-    let said = Said::of(&command.env("TZ", "JST-9").args(past).output().unwrap());
-    has(&said.error(), &["2020-03-31 00:00:00 JST"]);
+    let said = CommandOutput::of(&command.env("TZ", "JST-9").args(past).output().unwrap());
+    assert_has(&said.error(), &["2020-03-31 00:00:00 JST"]);
 }
 
 #[test]
@@ -241,15 +241,15 @@ fn a_key_has_a_name_in_any_script() {
         )
     };
     assert_eq!(new("gu\u{308}l").json()["name"], "gül");
-    has(&new("gül").error(), &["is never overwritten"]);
-    has(&new("GÜL").error(), &["only in case"]);
+    assert_has(&new("gül").error(), &["is never overwritten"]);
+    assert_has(&new("GÜL").error(), &["only in case"]);
     new("प्रिया").json();
     let keys = net.folder.path().join("keys");
     for ending in ["age", "json"] {
         let [from, to] = ["gül", "gu\u{308}l"].map(|name| keys.join(format!("{name}.{ending}")));
         std::fs::rename(from, to).unwrap();
     }
-    run(&net, &["keys", "fund", "gu\u{308}l"]).words();
-    run(&net, &["keys", "rename", "gül", "Gül"]).words();
-    has(&run(&net, &["keys", "list"]).words(), &["Gül", "प्रिया"]);
+    run(&net, &["keys", "fund", "gu\u{308}l"]).text();
+    run(&net, &["keys", "rename", "gül", "Gül"]).text();
+    assert_has(&run(&net, &["keys", "list"]).text(), &["Gül", "प्रिया"]);
 }

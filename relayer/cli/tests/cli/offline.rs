@@ -2,11 +2,11 @@
 
 use tempfile::TempDir;
 
-use super::program::{Said, program};
+use super::harness::{CommandOutput, program};
 
-fn run(arguments: &[&str]) -> Said {
+fn run(arguments: &[&str]) -> CommandOutput {
     let folder = TempDir::new().unwrap();
-    Said::of(&program(folder.path()).args(arguments).output().unwrap())
+    CommandOutput::of(&program(folder.path()).args(arguments).output().unwrap())
 }
 
 /// A reserved port on which nothing listens.
@@ -56,7 +56,7 @@ fn colours_are_for_terminals() {
 #[test]
 fn shells_complete_every_command() {
     for shell in ["bash", "zsh", "fish", "powershell", "elvish"] {
-        let script = run(&["completions", shell]).words();
+        let script = run(&["completions", shell]).text();
         for word in ["localnet", "propose", "treasury", "dry-run"] {
             assert!(script.contains(word), "{shell}: {word}");
         }
@@ -91,7 +91,7 @@ fn a_configuration_that_makes_no_sense_is_refused() {
             .arg("relay")
             .args(arguments)
             .args(["--config", "relayer.toml"]);
-        Said::of(&command.output().unwrap())
+        CommandOutput::of(&command.output().unwrap())
     };
     assert!(relay(&[]).error().contains("nodes[0] is ftp://node"));
     assert!(

@@ -2,11 +2,11 @@
 
 use std::process::Command;
 
-use super::program::{Daemon, Net, Said};
+use super::harness::{CommandOutput, Daemon, Net};
 
 /// Runs a command with the keystore's passphrase, and without the test chain's mnemonic.
-pub fn run(net: &Net, arguments: &[&str]) -> Said {
-    Said::of(&command(net, arguments).output().unwrap())
+pub fn run(net: &Net, arguments: &[&str]) -> CommandOutput {
+    CommandOutput::of(&command(net, arguments).output().unwrap())
 }
 
 pub fn command(net: &Net, arguments: &[&str]) -> Command {
@@ -26,10 +26,10 @@ pub fn prepared(net: &Net) -> String {
     let path = account["path"].as_str().unwrap();
     let import = ["keys", "import", "relay", "--from-file", "words.txt"];
     let import = [import.as_slice(), &["--work-factor", "10", "--path", path]].concat();
-    run(net, &import).words();
+    run(net, &import).text();
     let members = [format!("Sam={}", net.address(1))];
     let account = ["--group-account", &net.address(7)];
-    net.found("Swim Buddies", &members, &account)
+    net.create_group("Swim Buddies", &members, &account)
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn keys_where_earlier_versions_kept_them_are_named() {
     prepared(&net);
     let mut new = command(&net, &["keys", "new", "second"]);
     let elsewhere = net.folder.path().join("elsewhere");
-    let said = Said::of(&new.env("FOLKMOOT_HOME", &elsewhere).output().unwrap());
+    let said = CommandOutput::of(&new.env("FOLKMOOT_HOME", &elsewhere).output().unwrap());
     let error = said.error();
     assert!(
         error.contains("lies where earlier versions kept it"),
@@ -88,16 +88,16 @@ fn keys_where_earlier_versions_kept_them_are_named() {
 fn a_key_is_renamed_and_removed_and_a_short_passphrase_refused() {
     let net = Net::start();
     let mut short = command(&net, &["keys", "new", "joe"]);
-    let error = Said::of(&short.env("FOLKMOOT_PASSPHRASE", "a").output().unwrap()).error();
+    let error = CommandOutput::of(&short.env("FOLKMOOT_PASSPHRASE", "a").output().unwrap()).error();
     assert!(error.contains("characters, but this one has 1"), "{error}");
     prepared(&net);
     let keys = || run(&net, &["keys", "list", "--json"]).json()["keys"].take();
     run(&net, &["keys", "rename", "relay", "relay"]).error();
-    run(&net, &["keys", "rename", "relay", "north"]).words();
+    run(&net, &["keys", "rename", "relay", "north"]).text();
     let error = run(&net, &["keys", "remove", "north"]).error();
     assert!(error.contains("--yes"), "{error}");
     assert_eq!(keys()[0]["address"], net.address(7).as_str());
-    run(&net, &["keys", "remove", "north", "--yes"]).words();
+    run(&net, &["keys", "remove", "north", "--yes"]).text();
     assert_eq!(keys(), serde_json::json!([]));
 }
 
@@ -105,7 +105,7 @@ fn a_key_is_renamed_and_removed_and_a_short_passphrase_refused() {
 fn an_address_that_is_mistyped_or_no_group_is_named() {
     let net = Net::start();
     let group = prepared(&net);
-    run(&net, &["relay", "init"]).words();
+    run(&net, &["relay", "init"]).text();
     let path = net.folder.path().join("relay.toml");
     let config = std::fs::read_to_string(&path).unwrap();
     for (address, words) in [

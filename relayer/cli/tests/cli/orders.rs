@@ -4,7 +4,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use super::program::{Net, Said, on_both_chains, program};
+use super::harness::{CommandOutput, Net, on_both_chains, program};
 use crate::doubles::{Double, KINDS, Kind};
 
 on_both_chains! {
@@ -40,14 +40,14 @@ fn group(net: &Net, doubles: &[Double]) -> String {
             .iter()
             .map(|double| format!("{}={}", double.kind.name(), double.wallet())),
     );
-    let address = net.found("Grill Club", &members, &[]);
+    let address = net.create_group("Grill Club", &members, &[]);
     net.json(0, &["propose", &address, "--title", "Meat & bread – 🍖"]);
     address
 }
 
-fn verify(folder: &Path, file: &str) -> Said {
+fn verify(folder: &Path, file: &str) -> CommandOutput {
     // Verifying needs no node, key or environment variable.
-    Said::of(&program(folder).args(["verify", file]).output().unwrap())
+    CommandOutput::of(&program(folder).args(["verify", file]).output().unwrap())
 }
 
 fn every_kind(net: Net) {
@@ -67,7 +67,7 @@ fn every_kind(net: Net) {
         let answer = answer(double, &content["to_sign"], digest);
         content["signatures"] = json!([{ "wallet": wallet, "signature": answer }]);
         write(&net, &file, &content);
-        let told = verify(net.folder.path(), &file).words();
+        let told = verify(net.folder.path(), &file).text();
         assert!(
             told.contains(&format!("Signed by {wallet} ({name}).")),
             "{told}"
@@ -76,7 +76,7 @@ fn every_kind(net: Net) {
         orders.push(file);
     }
     let orders: Vec<&str> = orders.iter().map(String::as_str).collect();
-    let dry = net.words(5, &[&["carry"][..], &orders, &["--dry-run"]].concat());
+    let dry = net.text(5, &[&["carry"][..], &orders, &["--dry-run"]].concat());
     assert!(
         dry.contains("order-passkey.json: would be submitted."),
         "{dry}"
@@ -118,7 +118,7 @@ fn votes(net: &Net, group: &str, doubles: &[Double]) {
         let out = ["--wallet", wallet.as_str(), "--out", &file];
         let signed = net.json(5, &[&sign[..], &out].concat());
         let to_sign = read(net, &file)["to_sign"].clone();
-        let printed = net.words(5, &["sign", "add", &file, "--format", name]);
+        let printed = net.text(5, &["sign", "add", &file, "--format", name]);
         let text = to_sign["text"].as_str().unwrap();
         match double.kind {
             Kind::Eip712 => {
@@ -146,12 +146,12 @@ fn votes(net: &Net, group: &str, doubles: &[Double]) {
             "--signature",
             &answer,
         ];
-        let words = net.words(5, &added);
+        let words = net.text(5, &added);
         assert!(words.contains(&format!("Signed by {wallet}.")), "{words}");
         ballots.push(file);
     }
     let ballots: Vec<&str> = ballots.iter().map(String::as_str).collect();
-    let carried = net.words(4, &[&["carry"][..], &ballots].concat());
+    let carried = net.text(4, &[&["carry"][..], &ballots].concat());
     assert!(
         carried.contains("ballot-eip712.json: submitted. Grill Club, ballot on proposal 1: yes"),
         "{carried}"
@@ -199,7 +199,7 @@ fn several(net: Net) {
         format!("Joe={}", net.address(0)),
         format!("Bob=2of:{}", wallets.join("+")),
     ];
-    let group = net.found("Grill Club", &members, &[]);
+    let group = net.create_group("Grill Club", &members, &[]);
     let key = ["--key", "bob", "--passphrase-file", "pass"];
     let leave = ["sign", "order", &group, "--leave", "--out", "leave.json"];
     let error = net.error(5, &leave);
@@ -235,7 +235,7 @@ fn several(net: Net) {
     assert!(error.contains("has already signed"), "{error}");
     let error = net.error(5, &[&["sign", "add", "leave.json"][..], &key].concat());
     assert!(error.contains("has already signed"), "{error}");
-    let told = verify(net.folder.path(), "leave.json").words();
+    let told = verify(net.folder.path(), "leave.json").text();
     assert!(
         told.contains("(eip191).") && told.contains("(passkey)."),
         "{told}"
@@ -253,7 +253,7 @@ fn several(net: Net) {
 fn refused(net: Net) {
     import(&net);
     let members = [format!("Joe={}", net.address(0)), format!("Bob={BOB}")];
-    let group = net.found("Grill Club", &members, &[]);
+    let group = net.create_group("Grill Club", &members, &[]);
     let key = ["--key", "bob", "--passphrase-file", "pass"];
     let act = |act: &str, file: &str| {
         let sign = ["sign", "order", &group, "--act", act, "--out", file];

@@ -1,22 +1,22 @@
 //! Appointing an oversight group, which approves one decision and tries to veto another, all without JSON.
 
-use super::program::{Net, on_both_chains};
+use super::harness::{Net, on_both_chains};
 
 on_both_chains! {
-    a_house_is_appointed_and_may_stop_what_it_was_told_of => houses, 3;
+    a_house_is_appointed_and_may_stop_what_it_was_told_of => oversight, 3;
 }
 
 fn decided(net: &Net, who: usize, group: &str, number: &str, options: &[&str]) -> String {
     let propose = [&["propose", group, "--title", "T"], options].concat();
-    let words = net.words(who, &propose);
+    let words = net.text(who, &propose);
     net.json(who, &["vote", group, number, "yes"]);
     net.json(who, &["execute", group, number]);
     words
 }
 
-fn houses(net: Net) {
-    let cell = net.found("Cell", &[format!("Joe={}", net.address(0))], &[]);
-    let house = net.found("House", &[format!("Ann={}", net.address(1))], &[]);
+fn oversight(net: Net) {
+    let cell = net.create_group("Cell", &[format!("Joe={}", net.address(0))], &[]);
+    let house = net.create_group("House", &[format!("Ann={}", net.address(1))], &[]);
     let asked = format!("{house}@7d");
     let words = decided(&net, 0, &cell, "1", &["--appoint-house", &asked]);
     assert!(words.contains(&house), "{words}");
@@ -46,7 +46,7 @@ fn houses(net: Net) {
         &answer,
     ]
     .concat();
-    let words = net.words(0, &answer);
+    let words = net.text(0, &answer);
     assert!(
         words.contains("Answer seat 1 of the house about #1") && words.contains("our first one"),
         "{words}"

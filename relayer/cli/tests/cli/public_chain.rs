@@ -9,8 +9,8 @@ use cosmos_sdk_proto::traits::Message;
 use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 
+use super::harness::{CommandOutput, Daemon, Net, assert_has};
 use super::operator;
-use super::program::{Daemon, Net, Said, has};
 
 const NODE_CONFIG: &str = "/cosmos.base.node.v1beta1.Service/Config";
 const FEE_MARKET: &str = "/feemarket.feemarket.v1.Query/GasPrice";
@@ -38,7 +38,7 @@ impl Chain {
             price
         );
         let forward = move |Json(mut request): Json<Value>| async move {
-            let answer = answer_to(request["params"]["path"].as_str(), market);
+            let answer = response_for(request["params"]["path"].as_str(), market);
             if answer.is_some() {
                 request["params"]["path"] = NODE_CONFIG.into();
             }
@@ -62,7 +62,7 @@ impl Chain {
     }
 
     /// Founds a group through the proxy.
-    fn found(&self, more: &[&str]) -> Said {
+    fn create_group(&self, more: &[&str]) -> CommandOutput {
         let member = format!("Sam={}", self.net.address(1));
         let create = [
             "group",
@@ -80,7 +80,7 @@ impl Chain {
 
     /// The fee and the simulated gas of a dry run.
     fn estimate(&self, more: &[&str]) -> (u64, u64) {
-        cost(&self.found(&[more, &["--dry-run"]].concat()).json())
+        cost(&self.create_group(&[more, &["--dry-run"]].concat()).json())
     }
 
     /// The gas used and the gas limit of the chain's last transaction.
@@ -98,7 +98,7 @@ impl Chain {
     }
 }
 
-fn answer_to(path: Option<&str>, market: Option<&str>) -> Option<Vec<u8>> {
+fn response_for(path: Option<&str>, market: Option<&str>) -> Option<Vec<u8>> {
     match path? {
         NODE_CONFIG => {
             let config = ConfigResponse {
@@ -135,37 +135,37 @@ fn the_fee_markets_price_is_paid_for_150_percent_of_the_gas() {
     assert_eq!(fee, 2 * (gas * 150 / 100));
     let (fee, gas) = chain.estimate(&["--gas-percent", "200"]);
     assert_eq!(fee, 2 * 2 * gas);
-    chain.found(&["--gas-percent", "300"]).json();
+    chain.create_group(&["--gas-percent", "300"]).json();
     let (used, limit) = chain.last_gas();
     assert!(limit > 2 * used, "{used} of {limit}");
-    assert_eq!(chain.found(&["--gas-percent", "99"]).code, 2);
+    assert_eq!(chain.create_group(&["--gas-percent", "99"]).code, 2);
 }
 
 #[test]
 fn a_refused_fee_is_raised_unless_the_price_was_given() {
     let chain = Chain::charging("0.075", None);
-    let error = chain.found(&["--gas-price", "0.0025"]).error();
-    has(&error, &["insufficient fees", "FOLKMOOT_GAS_PRICE"]);
-    chain.found(&[]).json();
+    let error = chain.create_group(&["--gas-price", "0.0025"]).error();
+    assert_has(&error, &["insufficient fees", "FOLKMOOT_GAS_PRICE"]);
+    chain.create_group(&[]).json();
 }
 
 #[test]
 fn a_much_higher_price_is_paid_only_when_given() {
     let chain = Chain::charging("5", None);
-    let error = chain.found(&[]).error();
-    has(
+    let error = chain.create_group(&[]).error();
+    assert_has(
         &error,
         &["price of 5ustake", "limit is 0.25ustake", "--gas-price"],
     );
-    chain.found(&["--gas-price", "5"]).json();
+    chain.create_group(&["--gas-price", "5"]).json();
 }
 
 #[test]
 fn a_wrong_denomination_is_refused_with_the_right_one() {
     let error = Chain::charging("0.075", None)
-        .found(&["--denom", "uatom"])
+        .create_group(&["--denom", "uatom"])
         .error();
-    has(&error, &["required: ", "ustake", "FOLKMOOT_DENOM"]);
+    assert_has(&error, &["required: ", "ustake", "FOLKMOOT_DENOM"]);
 }
 
 #[test]
@@ -188,7 +188,7 @@ fn an_embedded_chain_without_a_price_is_free() {
 fn the_pages_give_wallets_the_public_addresses() {
     let net = Net::start();
     operator::prepared(&net);
-    operator::run(&net, &["relay", "init"]).words();
+    operator::run(&net, &["relay", "init"]).text();
     let wallet_page = |settings: &[(&str, &str)]| {
         let mut relay = operator::command(&net, &["relay", "--json"]);
         relay
@@ -208,7 +208,7 @@ fn the_pages_give_wallets_the_public_addresses() {
         ("FOLKMOOT_PUBLIC_RPC", "https://rpc.example.org/"),
         ("FOLKMOOT_PUBLIC_REST", "https://rest.example.org"),
     ]);
-    has(
+    assert_has(
         &page,
         &[
             "suggest",

@@ -1,13 +1,13 @@
 //! Lost and stolen keys, and signed payments.
 
-use super::program::{Daemon, Net, Said, has};
+use super::harness::{CommandOutput, Daemon, Net, assert_has};
 use super::relay::{command, prepared_with};
 
 /// Ann, Ben and Cleo hold the accounts 1 to 3, and Ann has staked 500.
 fn trio(net: &Net) -> String {
     let members = [("Ann", 1), ("Ben", 2), ("Cleo", 3)];
     let members = members.map(|(name, account)| format!("{name}={}", net.address(account)));
-    let group = net.found("Trio", &members, &[]);
+    let group = net.create_group("Trio", &members, &[]);
     net.json(1, &["treasury", "stake", &group, "500ustake"]);
     group
 }
@@ -25,36 +25,36 @@ fn pass(net: &Net, group: &str, proposal: &str) {
 }
 
 fn inbox(net: &Net, account: usize) -> String {
-    net.words(0, &["inbox", "--as", &net.address(account)])
+    net.text(0, &["inbox", "--as", &net.address(account)])
 }
 
 #[test]
 fn a_contested_recovery_is_settled_and_the_stake_stays() {
     let net = Net::start();
     let (group, new) = (&trio(&net), &net.address(4));
-    let opened = net.words(2, &["recovery", "propose", group, "Ann", new]);
-    has(&opened, &["for the same person", new]);
+    let opened = net.text(2, &["recovery", "propose", group, "Ann", new]);
+    assert_has(&opened, &["for the same person", new]);
     pass(&net, group, "1");
-    has(
+    assert_has(
         &inbox(&net, 1),
         &["Somebody is recovering your seat", new, "recovery show"],
     );
-    has(
-        &net.words(1, &["recovery", "contest", group]),
+    assert_has(
+        &net.text(1, &["recovery", "contest", group]),
         &["is contested"],
     );
-    has(&inbox(&net, 1), &["waits for a decision"]);
-    has(
+    assert_has(&inbox(&net, 1), &["waits for a decision"]);
+    assert_has(
         &net.error(1, &["treasury", "take", group, "500ustake"]),
         &["frozen"],
     );
-    has(&net.words(1, &["treasury", "stakes", group]), &["frozen"]);
+    assert_has(&net.text(1, &["treasury", "stakes", group]), &["frozen"]);
     // A simulation runs in the last block, and a settlement must come after the contest.
     forward(&net, "1d");
     net.json(2, &["recovery", "settle", group, "Ann", "--give-to", new]);
     pass(&net, group, "2");
-    has(
-        &net.words(4, &["recovery", "complete", group, "Ann"]),
+    assert_has(
+        &net.text(4, &["recovery", "complete", group, "Ann"]),
         &[new],
     );
     net.json(4, &["treasury", "take", group, "500ustake"]);
@@ -83,23 +83,23 @@ fn guardians_recover_a_seat_and_everything_pending_is_in_the_inbox() {
         "Your payout address is changing",
         "Your guardians or recovery code are changing",
     ];
-    has(&inbox(&net, 1), &pending);
+    assert_has(&inbox(&net, 1), &pending);
     forward(&net, "8d");
-    has(&inbox(&net, 1), &["Nothing needs your attention"]);
-    has(
-        &net.words(2, &["recovery", "approve", group, "Ann", new]),
+    assert_has(&inbox(&net, 1), &["Nothing needs your attention"]);
+    assert_has(
+        &net.text(2, &["recovery", "approve", group, "Ann", new]),
         &["approves wallet"],
     );
-    has(
+    assert_has(
         &inbox(&net, 1),
         &["approved a new wallet for your seat", new],
     );
     net.json(3, &["recovery", "approve", group, "Ann", new]);
-    has(
-        &net.words(0, &["recovery", "show", group, "Ann"]),
+    assert_has(
+        &net.text(0, &["recovery", "show", group, "Ann"]),
         &["the member's guardians"],
     );
-    has(
+    assert_has(
         &net.error(4, &["recovery", "complete", group, "Ann"]),
         &["the notice of the recovery ends"],
     );
@@ -118,24 +118,24 @@ fn proposer_and_voters_are_warned_when_a_seat_with_money_changes_hands() {
     let change = [
         "seat", "change", group, "Ann", "--holder", &eve, "--name", "Eve",
     ];
-    has(&net.words(2, &change), &warning);
-    has(
-        &net.words(3, &["group", "show", group, "--proposal", "1"]),
+    assert_has(&net.text(2, &change), &warning);
+    assert_has(
+        &net.text(3, &["group", "show", group, "--proposal", "1"]),
         &warning,
     );
     let vote = net.run(3, &["vote", group, "1", "yes", "--dry-run", "--json"]);
-    has(&vote.stderr, &warning);
+    assert_has(&vote.stderr, &warning);
     assert_eq!(vote.json()["dry_run"], true);
     for account in [2, 3] {
-        has(
+        assert_has(
             &net.run(account, &["vote", group, "1", "yes"]).stderr,
             &warning,
         );
     }
     forward(&net, "8d");
     net.json(2, &["execute", group, "1"]);
-    has(
-        &net.words(3, &["treasury", "claims", group]),
+    assert_has(
+        &net.text(3, &["treasury", "claims", group]),
         &["(Ann): 500"],
     );
 }
@@ -144,7 +144,7 @@ fn proposer_and_voters_are_warned_when_a_seat_with_money_changes_hands() {
 fn keys_without_coins_recover_a_seat_through_a_relayer() {
     let net = Net::start();
     let group = &prepared_with(&net, &[]);
-    let run = |arguments: &[&str]| Said::of(&command(&net, arguments).output().unwrap());
+    let run = |arguments: &[&str]| CommandOutput::of(&command(&net, arguments).output().unwrap());
     let [code, new] = ["code", "new"].map(|name| {
         let key = run(&["keys", "new", name, "--ethereum", "--json"]).json();
         key["address"].as_str().unwrap().to_owned()
@@ -158,17 +158,17 @@ fn keys_without_coins_recover_a_seat_through_a_relayer() {
         run(&[arguments, &["--key", key, "--relayer", relayer]].concat())
     };
     let use_code = ["recovery", "use-code", group, "Sam", &new];
-    has(
+    assert_has(
         &by("new", &use_code).error(),
         &["does not belong to the seat"],
     );
-    has(
-        &by("code", &use_code).words(),
+    assert_has(
+        &by("code", &use_code).text(),
         &["started by the recovery code"],
     );
     forward(&net, "8d");
-    has(
-        &by("new", &["recovery", "complete", group, "Sam"]).words(),
+    assert_has(
+        &by("new", &["recovery", "complete", group, "Sam"]).text(),
         &[&new],
     );
 }
@@ -179,7 +179,7 @@ fn a_signed_payment_shows_payee_and_amount_and_can_be_cancelled() {
     let group = &prepared_with(&net, &[]);
     let (_relay, started) = Daemon::start(command(&net, &["relay", "--json"]));
     let relayer = ["--relayer", started["api"].as_str().unwrap()];
-    let run = |arguments: &[&str]| Said::of(&command(&net, arguments).output().unwrap());
+    let run = |arguments: &[&str]| CommandOutput::of(&command(&net, arguments).output().unwrap());
     let payee = net.address(4);
     let spend = serde_json::json!({ "spend": { "to": payee, "amount": [{ "denom": "ustake", "amount": "987" }] } });
     let proposal = serde_json::json!({ "title": "Bread", "text": { "stored": "Bread.".repeat(100) }, "actions": [spend] });
@@ -188,29 +188,26 @@ fn a_signed_payment_shows_payee_and_amount_and_can_be_cancelled() {
         "sign", "order", group, "--act", &act, "--key", "bob", "--out",
     ];
     let line = format!("Pay: 987ustake to {payee}");
-    has(
-        &run(&[&sign[..], &["node.json"]].concat()).words(),
+    assert_has(&run(&[&sign[..], &["node.json"]].concat()).text(), &[&line]);
+    assert_has(
+        &run(&[&sign[..], &["relayer.json"], &relayer].concat()).text(),
         &[&line],
     );
-    has(
-        &run(&[&sign[..], &["relayer.json"], &relayer].concat()).words(),
-        &[&line],
-    );
-    has(&run(&["verify", "node.json"]).words(), &[&line]);
-    let carried = run(&[&["carry", "relayer.json"], &relayer[..]].concat()).words();
-    has(&carried, &["relayer.json: submitted"]);
-    has(
+    assert_has(&run(&["verify", "node.json"]).text(), &[&line]);
+    let carried = run(&[&["carry", "relayer.json"], &relayer[..]].concat()).text();
+    assert_has(&carried, &["relayer.json: submitted"]);
+    assert_has(
         &net.error(1, &["cancel", "node.json"]),
         &["is an order from seat 2"],
     );
     let cancelled = run(&[&["cancel", "node.json", "--key", "bob"], &relayer[..]].concat());
-    has(&cancelled.words(), &["is cancelled"]);
+    assert_has(&cancelled.text(), &["is cancelled"]);
     let refused = net
         .command(0)
         .args(["carry", "node.json"])
         .output()
         .unwrap();
-    has(
+    assert_has(
         &String::from_utf8_lossy(&refused.stdout),
         &["was cancelled"],
     );
@@ -224,7 +221,7 @@ fn a_payment_that_the_relayer_reports_as_refused_can_not_be_made_later() {
     let take = r#"{"take_stake":{"amount":{"denom":"ustake","amount":"5"}}}"#;
     let sign = ["sign", "order", group, "--act", take, "--key", "bob"];
     let signed = command(&net, &[&sign[..], &["--out", "take.json"]].concat()).output();
-    Said::of(&signed.unwrap()).words();
+    CommandOutput::of(&signed.unwrap()).text();
     let carry = |more: &[&str]| {
         let output = net
             .command(0)
@@ -234,7 +231,7 @@ fn a_payment_that_the_relayer_reports_as_refused_can_not_be_made_later() {
         String::from_utf8(output.unwrap().stdout).unwrap()
     };
     let relayer = ["--relayer", started["api"].as_str().unwrap()];
-    has(
+    assert_has(
         &carry(&relayer),
         &[
             "refused",
@@ -242,26 +239,26 @@ fn a_payment_that_the_relayer_reports_as_refused_can_not_be_made_later() {
             "is probably cancelled",
         ],
     );
-    has(&carry(&[]), &["was cancelled"]);
+    assert_has(&carry(&[]), &["was cancelled"]);
 
     let signed = command(&net, &[&sign[..], &["--out", "again.json"]].concat()).output();
-    Said::of(&signed.unwrap()).words();
+    CommandOutput::of(&signed.unwrap()).text();
     let again = |more: &[&str]| net.run(0, &[&["carry", "again.json"][..], more].concat());
     let broken = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let url = format!("http://{}", broken.local_addr().unwrap());
     std::thread::spawn(move || broken.incoming().for_each(drop));
     let down = again(&["--relayer", &url]);
     assert_eq!(down.code, 1, "{down:?}");
-    has(
+    assert_has(
         &down.stdout,
         &["again.json: not confirmed: ", "does not answer"],
     );
-    has(&down.stderr, &["1 of 1 were not confirmed"]);
-    has(
+    assert_has(&down.stderr, &["1 of 1 were not confirmed"]);
+    assert_has(
         &again(&["--dry-run"]).stdout,
         &["The payment would be cancelled."],
     );
-    has(
+    assert_has(
         &again(&[]).stdout,
         &["refused", "The payment is cancelled."],
     );
@@ -278,13 +275,13 @@ fn a_contest_stops_freezing_a_stake_when_the_group_ends() {
     std::fs::write(net.folder.path().join("group.json"), file.to_string()).unwrap();
     let members = [("Ann", 1), ("Ben", 2), ("Cleo", 3)];
     let members = members.map(|(name, account)| format!("{name}={}", net.address(account)));
-    let group = &net.found("Season", &members, &["--file", "group.json"]);
+    let group = &net.create_group("Season", &members, &["--file", "group.json"]);
     net.json(1, &["treasury", "stake", group, "500ustake"]);
     net.json(2, &["recovery", "propose", group, "Ann", &net.address(4)]);
     pass(&net, group, "1");
     net.json(1, &["recovery", "contest", group]);
-    let stakes = || net.words(1, &["treasury", "stakes", group]);
-    has(&stakes(), &["frozen"]);
+    let stakes = || net.text(1, &["treasury", "stakes", group]);
+    assert_has(&stakes(), &["frozen"]);
     forward(&net, "60d");
     let ended = stakes();
     assert!(
@@ -298,7 +295,7 @@ fn a_proposal_about_a_seat_is_in_its_inbox_until_it_is_executed() {
     let net = Net::start();
     let (group, dan) = (&trio(&net), &net.address(4));
     net.json(2, &["seat", "change", group, "Ann", "--holder", dan]);
-    has(
+    assert_has(
         &inbox(&net, 1),
         &[
             "Vote: #1",
@@ -310,7 +307,7 @@ fn a_proposal_about_a_seat_is_in_its_inbox_until_it_is_executed() {
         net.json(account, &["vote", group, "1", "yes"]);
     }
     forward(&net, "8d");
-    has(
+    assert_has(
         &inbox(&net, 1),
         &[
             "A proposal has passed to give your seat to another person: #1",
@@ -318,10 +315,10 @@ fn a_proposal_about_a_seat_is_in_its_inbox_until_it_is_executed() {
         ],
     );
     net.json(2, &["execute", group, "1"]);
-    has(&inbox(&net, 4), &["Nothing needs your attention"]);
+    assert_has(&inbox(&net, 4), &["Nothing needs your attention"]);
     net.json(2, &["seat", "change", group, "3", "--name", "Clio"]);
     net.json(2, &["recovery", "propose", group, "3", &net.address(5)]);
-    has(
+    assert_has(
         &inbox(&net, 3),
         &[
             "would change your seat: #2",
@@ -338,8 +335,8 @@ fn a_member_whose_wallet_is_being_removed_is_told_how_to_keep_it() {
     net.json(4, &["seat", "confirm-wallet", group, "1"]);
     net.json(4, &["seat", "drop-wallet", group, ann]);
     let remedy = format!("folkmoot seat keep-wallet {group} {ann}");
-    has(&inbox(&net, 1), &["is being dropped: Ann", &remedy]);
-    has(
+    assert_has(&inbox(&net, 1), &["is being dropped: Ann", &remedy]);
+    assert_has(
         &net.error(1, &["seat", "drop-wallet", group, thief]),
         &[&remedy],
     );
@@ -352,14 +349,14 @@ fn a_contest_in_a_group_of_two_says_that_the_recovery_has_ended() {
     let net = Net::start();
     let members = [("Ann", 1), ("Ben", 2)];
     let members = members.map(|(name, account)| format!("{name}={}", net.address(account)));
-    let group = &net.found("Pair", &members, &[]);
+    let group = &net.create_group("Pair", &members, &[]);
     net.json(2, &["recovery", "approve", group, "Ann", &net.address(4)]);
-    has(
-        &net.words(1, &["recovery", "contest", group, "--dry-run"]),
+    assert_has(
+        &net.text(1, &["recovery", "contest", group, "--dry-run"]),
         &["The recovery would end"],
     );
-    has(
-        &net.words(1, &["recovery", "contest", group]),
+    assert_has(
+        &net.text(1, &["recovery", "contest", group]),
         &["The recovery has ended"],
     );
 }

@@ -1,20 +1,20 @@
 //! `folkmoot relay`: running the relayer, submitting through it with an Ethereum key, and inspecting its state.
 
-use super::program::{Daemon, Net, Said, on_both_chains, program};
+use super::harness::{CommandOutput, Daemon, Net, on_both_chains, program};
 
 const HEX: &str = "4c0883a69102937d6231471b5dbb6204fe5129617082792ae468d01a3f362318";
 pub const ETHEREUM: &str = "0x2c7536e3605d9c16a7a3d7b1898e529396a65c23";
 
 on_both_chains! {
-    a_ballot_of_an_ethereum_key_is_carried => carrying, 8;
+    a_ballot_of_an_ethereum_key_is_carried => submitting, 8;
     an_ethereum_key_takes_its_objection_back => objecting, 8;
-    what_a_relayer_remembers_can_be_looked_at_and_set_back => looking_inside, 8;
+    what_a_relayer_remembers_can_be_looked_at_and_set_back => inspecting, 8;
     whoever_has_no_node_signs_and_hands_in_by_a_relayer => without_a_node, 8;
 }
 
 /// Runs a command that signs with the keystore and reads `relayer.toml`.
-pub fn run(net: &Net, arguments: &[&str]) -> Said {
-    Said::of(&command(net, arguments).output().unwrap())
+pub fn run(net: &Net, arguments: &[&str]) -> CommandOutput {
+    CommandOutput::of(&command(net, arguments).output().unwrap())
 }
 
 pub fn command(net: &Net, arguments: &[&str]) -> std::process::Command {
@@ -38,7 +38,7 @@ fn import(net: &Net, name: &str, secret: &str, more: &[&str]) {
         "--work-factor",
         "10",
     ];
-    run(net, &[import.as_slice(), more].concat()).words();
+    run(net, &[import.as_slice(), more].concat()).text();
 }
 
 /// Sets up the relayer's keys and configuration, and a group of Sam and Bob, who has only an Ethereum wallet.
@@ -48,7 +48,7 @@ pub fn prepared(net: &Net) -> String {
 
 pub fn prepared_with(net: &Net, options: &[&str]) -> String {
     let members = [format!("Sam={}", net.address(1)), format!("Bob={ETHEREUM}")];
-    let group = net.found(
+    let group = net.create_group(
         "Swim Buddies",
         &members,
         &[&["--group-account", &net.address(7)], options].concat(),
@@ -90,22 +90,22 @@ fn objecting(net: Net) {
         let error = bob(&["objection", how, &group, number]).error();
         assert!(error.contains("the order was refused: "), "{error}");
         net.json(2, &["vote", &group, number, "consent"]);
-        let voted = net.words(1, &["vote", &group, number, "consent"]);
+        let voted = net.text(1, &["vote", &group, number, "consent"]);
         assert!(voted.contains("voted consent"), "{voted}");
-        bob(&["vote", &group, number, "object", "--reason", "rain"]).words();
+        bob(&["vote", &group, number, "object", "--reason", "rain"]).text();
         // This fails if the relayer got there first. Either way, the proposal moves on to resolving.
         let moved = net.run(1, &["execute", &group, number, "--move-on"]);
-        let shown = net.words(0, &["group", "show", &group, "--proposal", number]);
+        let shown = net.text(0, &["group", "show", &group, "--proposal", number]);
         assert!(shown.contains("can be resolved"), "{shown}{moved:?}");
-        bob(&["objection", how, &group, number]).words();
+        bob(&["objection", how, &group, number]).text();
         let listed = net.json(0, &["objection", "list", &group, number]);
         assert_eq!(listed["objections"][0]["state"], state);
     }
 }
 
-fn carrying(net: Net) {
+fn submitting(net: Net) {
     let group = prepared(&net);
-    let doctor = run(&net, &["doctor"]).words();
+    let doctor = run(&net, &["doctor"]).text();
     assert!(
         doctor.contains("ok      configuration: relayer.toml is valid"),
         "{doctor}"
@@ -149,13 +149,13 @@ fn carrying(net: Net) {
     let status = run(&net, &["relay", "status", "--json"]).json();
     assert_eq!(status["ballots"]["carried"], 1);
     assert_eq!(status["chain_id"], "folkmoot-local-1");
-    let words = run(&net, &["relay", "status"]).words();
+    let words = run(&net, &["relay", "status"]).text();
     assert!(
         words.contains("Ballots: 1 carried, 0 received, 0 refused"),
         "{words}"
     );
     relay.stop();
-    let doctor = run(&net, &["doctor"]).words();
+    let doctor = run(&net, &["doctor"]).text();
     assert!(doctor.contains("/folkmoot.sqlite opens"), "{doctor}");
 }
 
@@ -170,20 +170,20 @@ fn without_a_node(net: Net) {
             .env("FOLKMOOT_PASSPHRASE", "correct horse")
             .args(arguments)
             .args(["--relayer", api]);
-        Said::of(&command.output().unwrap())
+        CommandOutput::of(&command.output().unwrap())
     };
     let act = r#"{"propose":{"proposal":{"title":"BBQ"}}}"#;
     let by_bob = ["--key", "bob", "--out"];
     let order = ["sign", "order", &group, "--act", act];
-    alone(&[&order[..], &by_bob, &["order.json"]].concat()).words();
+    alone(&[&order[..], &by_bob, &["order.json"]].concat()).text();
     let carried = alone(&["carry", "order.json", "--json"]).json();
     assert_eq!(carried["files"][0]["carried"], true, "{carried}");
 
     for (choice, file) in [("yes", "ballot.json"), ("no", "other.json")] {
         let ballot = ["sign", "ballot", &group, "1", choice, "--reason", "hungry"];
-        alone(&[&ballot[..], &by_bob, &[file]].concat()).words();
+        alone(&[&ballot[..], &by_bob, &[file]].concat()).text();
     }
-    let carried = alone(&["carry", "ballot.json"]).words();
+    let carried = alone(&["carry", "ballot.json"]).text();
     assert!(carried.contains("ballot.json: submitted. "), "{carried}");
     let shown = net.json(0, &["group", "show", &group, "--proposal", "1"]);
     assert_eq!(shown["ballots"][0]["reason"], "hungry", "{shown}");
@@ -196,7 +196,7 @@ fn without_a_node(net: Net) {
     }
 }
 
-fn looking_inside(net: Net) {
+fn inspecting(net: Net) {
     let group = prepared(&net);
     let (relay, _) = Daemon::start(command(&net, &["relay", "--json"]));
     net.json(1, &["propose", &group, "--title", "BBQ"]);
@@ -209,7 +209,7 @@ fn looking_inside(net: Net) {
     );
     let error = run(&net, &["relay", "retry", "no-such-duty"]).error();
     assert!(error.contains("duty no-such-duty is unknown"), "{error}");
-    let none = run(&net, &["relay", "retry", "--all"]).words();
+    let none = run(&net, &["relay", "retry", "--all"]).text();
     assert!(none.contains("No duty has failed."), "{none}");
     let moved = run(&net, &["relay", "replay", "--from", "1", "--json"]).json();
     assert_eq!(moved["next_height"], 1);
@@ -228,10 +228,11 @@ fn a_relayer_without_keys_or_with_a_wrong_passphrase_does_not_start() {
     let net = Net::start();
     prepared(&net);
     let mut wrong = command(&net, &["relay"]);
-    let error = Said::of(&wrong.env("FOLKMOOT_PASSPHRASE", "wrong").output().unwrap()).error();
+    let error =
+        CommandOutput::of(&wrong.env("FOLKMOOT_PASSPHRASE", "wrong").output().unwrap()).error();
     assert!(error.contains("/keys/relay.age"), "{error}");
     let mut none = command(&net, &["relay"]);
-    let error = Said::of(&none.env("FOLKMOOT_GROUPS", "[]").output().unwrap()).error();
+    let error = CommandOutput::of(&none.env("FOLKMOOT_GROUPS", "[]").output().unwrap()).error();
     assert!(
         error.contains("the configuration names no key to sign with"),
         "{error}"

@@ -4,11 +4,11 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
+use super::harness::{CommandOutput, Daemon, Net};
 use super::operator::{command, prepared, run};
-use super::program::{Daemon, Net, Said};
 
 /// The timeout for a step that normally takes a second. It allows for a busy machine.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 fn relay(net: &Net) -> Daemon {
     let mut relay = command(net, &["relay", "--json"]);
@@ -25,7 +25,7 @@ fn until(what: &str, ask: impl Fn() -> Value, is_right: impl Fn(&Value) -> bool)
         if is_right(&answer) {
             return;
         }
-        assert!(begun.elapsed() < PATIENCE, "{what}: {answer}");
+        assert!(begun.elapsed() < TIMEOUT, "{what}: {answer}");
         std::thread::sleep(Duration::from_millis(100));
     }
 }
@@ -34,10 +34,10 @@ fn until(what: &str, ask: impl Fn() -> Value, is_right: impl Fn(&Value) -> bool)
 fn a_duty_is_left_alone_and_taken_up_by_a_relayer_that_runs() {
     let net = Net::start();
     let group = prepared(&net);
-    run(&net, &["relay", "init"]).words();
+    run(&net, &["relay", "init"]).text();
     relay(&net).stop();
     let key = format!("{group}/1/execute");
-    run(&net, &["relay", "skip", &key]).words();
+    run(&net, &["relay", "skip", &key]).text();
     let running = relay(&net);
     net.json(1, &["treasury", "contribute", &group, "50ustake"]);
     let spend = format!("{}:20ustake", net.address(2));
@@ -50,12 +50,12 @@ fn a_duty_is_left_alone_and_taken_up_by_a_relayer_that_runs() {
     let plan = run(&net, &["relay", "plan", "--json"]).json();
     assert_eq!(plan["due"][0]["key"], key.as_str(), "{plan}");
     assert_eq!(plan["due"][0]["next"], "skipped");
-    let words = run(&net, &["relay", "explain", &key]).words();
+    let words = run(&net, &["relay", "explain", &key]).text();
     assert!(words.contains("skipped by the operator"), "{words}");
-    let duties = run(&net, &["relay", "duties"]).words();
+    let duties = run(&net, &["relay", "duties"]).text();
     assert!(duties.contains(&key), "{duties}");
 
-    run(&net, &["relay", "skip", &key, "--undo"]).words();
+    run(&net, &["relay", "skip", &key, "--undo"]).text();
     let proposal = || net.json(0, &["group", "show", &group, "--proposal", "1"]);
     until("it is executed", proposal, |shown| {
         shown["proposal"]["status"] == "executed" || shown["status"] == "executed"
@@ -85,7 +85,7 @@ fn a_duty_is_left_alone_and_taken_up_by_a_relayer_that_runs() {
 fn the_check_names_what_to_mend_and_the_book_answers_without_a_node() {
     let net = Net::start();
     let group = prepared(&net);
-    run(&net, &["relay", "init"]).words();
+    run(&net, &["relay", "init"]).text();
     let said = run(&net, &["relay", "check"]);
     assert_eq!(said.code, 0, "{said:?}");
     for found in [
@@ -121,8 +121,8 @@ fn the_check_names_what_to_mend_and_the_book_answers_without_a_node() {
 
     let folder = net.stop();
     let alone = |arguments: &[&str]| {
-        let mut command = super::program::program(folder.path());
-        Said::of(&command.arg("relay").args(arguments).output().unwrap())
+        let mut command = super::harness::program(folder.path());
+        CommandOutput::of(&command.arg("relay").args(arguments).output().unwrap())
     };
     let status = alone(&["status", "--json"]).json();
     assert!(
@@ -130,23 +130,23 @@ fn the_check_names_what_to_mend_and_the_book_answers_without_a_node() {
         "{status}"
     );
     let key = format!("{group}/1/execute");
-    alone(&["skip", &key]).words();
-    assert!(alone(&["duties"]).words().contains(&key));
+    alone(&["skip", &key]).text();
+    assert!(alone(&["duties"]).text().contains(&key));
     assert!(
         alone(&["retry", "--all"])
-            .words()
+            .text()
             .contains("No duty has failed")
     );
-    alone(&["replay", "--from", "1"]).words();
+    alone(&["replay", "--from", "1"]).text();
 }
 
 #[test]
 fn a_fresh_key_gets_coins_and_the_test_chain_moves_on() {
     let net = Net::start();
-    run(&net, &["keys", "new", "anna", "--work-factor", "10"]).words();
+    run(&net, &["keys", "new", "anna", "--work-factor", "10"]).text();
     let funded = run(&net, &["keys", "fund", "anna", "70000ustake", "--json"]).json();
     assert_eq!(funded["amount"]["amount"], "70000");
-    let doctor = run(&net, &["doctor"]).words();
+    let doctor = run(&net, &["doctor"]).text();
     assert!(doctor.contains("has 70000 ustake"), "{doctor}");
 
     let mined = run(&net, &["localnet", "mine", "1", "--json"]).json();

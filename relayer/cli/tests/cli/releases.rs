@@ -3,8 +3,8 @@
 use faults::{Fault, Proxy, Rule};
 use folkmoot_group::contract::CONTRACT_VERSION;
 
+use super::harness::{CommandOutput, Net, assert_has};
 use super::operator::{command, prepared, run};
-use super::program::{Net, Said, has};
 
 /// A group with one proposal and a relayer's configuration, behind a node that changes the group's answers.
 struct Setup {
@@ -18,7 +18,7 @@ impl Setup {
         let net = Net::start();
         let group = prepared(&net);
         net.json(1, &["propose", &group, "--title", "BBQ"]);
-        run(&net, &["relay", "init"]).words();
+        run(&net, &["relay", "init"]).text();
         let proxy = Proxy::before(net.started["rpc"].as_str().unwrap());
         let proxy = proxy.await.unwrap();
         Self { net, group, proxy }
@@ -33,24 +33,24 @@ impl Setup {
             .set(Rule::of(Fault::Reworded(pairs.collect())).about(&self.group));
     }
 
-    fn run(&self, arguments: &[&str]) -> Said {
+    fn run(&self, arguments: &[&str]) -> CommandOutput {
         let mut command = command(&self.net, arguments);
         command.env("FOLKMOOT_NODE", self.proxy.url());
         command.env("FOLKMOOT_NODES", format!("[{:?}]", self.proxy.url()));
-        Said::of(&command.output().unwrap())
+        CommandOutput::of(&command.output().unwrap())
     }
 
     #[track_caller]
     fn assert_reported(&self, cause: &str, remedy: &str) {
         let checked = self.run(&["relay", "check"]);
         assert_eq!(checked.code, 1, "{checked:?}");
-        has(
+        assert_has(
             &checked.stdout,
             &[&format!("broken  group: {}", self.group), cause, remedy],
         );
         let planned = self.run(&["relay", "plan"]);
-        has(
-            &planned.words(),
+        assert_has(
+            &planned.text(),
             &[&format!("can't be read {}", self.group), cause, remedy],
         );
     }
@@ -59,8 +59,8 @@ impl Setup {
 #[tokio::test(flavor = "multi_thread", worker_threads = 1)]
 async fn relay_check_fails_and_names_the_group_and_the_remedy() {
     let setup = Setup::new().await;
-    has(
-        &setup.run(&["relay", "check"]).words(),
+    assert_has(
+        &setup.run(&["relay", "check"]).text(),
         &["ok      group: Swim Buddies"],
     );
 
@@ -70,7 +70,7 @@ async fn relay_check_fails_and_names_the_group_and_the_remedy() {
     );
     setup.assert_reported("is older than this release", "folkmoot group upgrade");
     let shown = setup.run(&["group", "show", &setup.group, "--proposals"]);
-    has(&shown.error(), &["is older than this release"]);
+    assert_has(&shown.error(), &["is older than this release"]);
 
     setup.as_version("99.0.0", &[("core_seats", "renamed")]);
     setup.assert_reported("(99.0.0) is newer than this release", "update folkmoot");

@@ -5,7 +5,7 @@ mod site;
 
 use serde_json::{Value, json};
 
-use super::program::{Said, has, program};
+use super::harness::{CommandOutput, assert_has, program};
 use site::{Site, Voter, eventually};
 
 /// Founds a club from a spreadsheet. Its first member has a key in the site's keystore.
@@ -45,7 +45,7 @@ fn decide(site: &Site, group: &str, secretary: &str, others: &[Voter], propose: 
     ]);
     site.vote(group, number, &others[0]).unwrap();
     eventually("the decision is carried out", || {
-        let shown = site.words(&["group", "show", group, "--proposal", &number.to_string()]);
+        let shown = site.text(&["group", "show", group, "--proposal", &number.to_string()]);
         shown.contains("executed").then_some(())
     });
 }
@@ -67,7 +67,7 @@ fn two_clubs_decide_together_through_a_crash_and_a_restore() {
     ];
     let seats = ["--member", &seats[0], "--member", &seats[1]];
     let joint = text(&site.json(&[&create[..], &seats].concat())["address"]);
-    site.words(&["site", "issue", &joint, "900ustake"]);
+    site.text(&["site", "issue", &joint, "900ustake"]);
     for (club, secretary, others) in [(&north, "ann", &members[0]), (&south, "bob", &members[1])] {
         let join = ["join", club, &joint, "--lead-time", "3d"];
         decide(&site, club, secretary, others, &join);
@@ -95,7 +95,7 @@ fn two_clubs_decide_together_through_a_crash_and_a_restore() {
         (site.funds(&joint) == "400").then_some(())
     });
 
-    site.words(&["backup", "site.backup"]);
+    site.text(&["backup", "site.backup"]);
     site.kill();
     std::fs::rename(
         site.home().join("passphrase"),
@@ -103,7 +103,7 @@ fn two_clubs_decide_together_through_a_crash_and_a_restore() {
     )
     .unwrap();
     std::fs::remove_dir_all(site.home()).unwrap();
-    site.words(&["restore", "site.backup", "--passphrase-file", "kept"]);
+    site.text(&["restore", "site.backup", "--passphrase-file", "kept"]);
     site.restart();
     assert_eq!([site.funds(&joint), site.funds(&south)], ["400", "500"]);
     assert_eq!(site.counted(&text(&first["receipt"])), first);
@@ -111,8 +111,8 @@ fn two_clubs_decide_together_through_a_crash_and_a_restore() {
         let (_, page) = site.get(&format!("/groups/{joint}/treasury"));
         (page.contains("the site&#39;s operator") && page.contains("A van")).then_some(())
     });
-    let charter = site.words(&["charter", "explain", "--group", &north]);
-    has(&charter, &["nobody gets that money"]);
+    let charter = site.text(&["charter", "explain", "--group", &north]);
+    assert_has(&charter, &["nobody gets that money"]);
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn a_receipt_proves_that_history_was_rewritten() {
     let voters = [1, 2, 3].map(Voter::new);
     let group = club(&site, "Club", &["ann", "--ethereum"], &voters);
     let opened = site.json(&["propose", &group, "--title", "A van", "--key", "ann"]);
-    site.words(&["backup", "before.backup"]);
+    site.text(&["backup", "before.backup"]);
     let receipt = site.counted(&site.vote(&group, 1, &voters[0]).unwrap());
     let save = |name: &str, receipt: &Value| {
         std::fs::write(site.folder.path().join(name), receipt.to_string()).unwrap();
@@ -132,14 +132,14 @@ fn a_receipt_proves_that_history_was_rewritten() {
     forged["seat"] = json!(4);
     save("forged.json", &forged);
     site.download("/chain/export", "honest.gz");
-    let honest = site.words(&[
+    let honest = site.text(&[
         "verify",
         "--chain",
         "honest.gz",
         "receipt.json",
         "opened.json",
     ]);
-    has(
+    assert_has(
         &honest,
         &["Replayed chain", "seat 2 on proposal 1", "and it is."],
     );
@@ -148,21 +148,21 @@ fn a_receipt_proves_that_history_was_rewritten() {
     // The host restores a backup from before the vote, without the passphrase, and other members vote.
     site.kill();
     std::fs::remove_dir_all(site.home()).unwrap();
-    site.words(&["restore", "before.backup"]);
+    site.text(&["restore", "before.backup"]);
     site.restart();
     let locked = site
         .run(&["vote", &group, "1", "yes", "--key", "ann"])
         .error();
-    has(&locked, &["import its recovery words"]);
+    assert_has(&locked, &["import its recovery words"]);
     let height = |receipt: &Value| receipt["height"].as_u64().unwrap();
     site.counted(&site.vote(&group, 1, &voters[1]).unwrap());
     while site.json(&["site", "issue", &group, "1ustake"])["height"].as_u64()
         < Some(height(&receipt))
     {}
-    site.words(&["site", "export", "rewritten.gz"]);
+    site.text(&["site", "export", "rewritten.gz"]);
     let said = site.run(&["verify", "--chain", "rewritten.gz", "receipt.json"]);
     assert_eq!(said.code, 1);
-    has(&said.stdout, &["history was rewritten"]);
+    assert_has(&said.stdout, &["history was rewritten"]);
 }
 
 #[test]
@@ -182,8 +182,8 @@ fn the_public_rpc_steers_nothing_founds_nothing_and_is_rate_limited() {
         .args(["group", "create", "--name", "Mine", "--member", &member])
         .args(["--node", &text(&site.started["rpc"])])
         .output();
-    let refusal = Said::of(&founding.unwrap()).error();
-    has(&refusal, &["only this site's operator"]);
+    let refusal = CommandOutput::of(&founding.unwrap()).error();
+    assert_has(&refusal, &["only this site's operator"]);
 
     assert!((0..1_000).any(|_| site.get("/rpc/health").0 == 429));
 }
@@ -211,18 +211,18 @@ fn a_start_that_would_lose_something_is_refused() {
         let arguments = [&["serve", "--listen", "127.0.0.1:0"], more].concat();
         site.run(&arguments).error()
     };
-    has(&serve(&site, &[]), &["already running"]);
+    assert_has(&serve(&site, &[]), &["already running"]);
     site.kill();
     assert!(!site.log().contains(&token) && !site.started.to_string().contains(&token));
 
-    has(&site.run(&["group", "list"]).error(), &["is not running"]);
-    has(&site.run(&["doctor"]).stdout, &["start the site with"]);
+    assert_has(&site.run(&["group", "list"]).error(), &["is not running"]);
+    assert_has(&site.run(&["doctor"]).stdout, &["start the site with"]);
     let moved = serve(&site, &["--public-url", "https://other.example"]);
-    has(&moved, &["passkeys would stop working"]);
+    assert_has(&moved, &["passkeys would stop working"]);
     std::fs::remove_file(site.home().join("passphrase")).unwrap();
-    has(&serve(&site, &[]), &["their passphrase is not in"]);
+    assert_has(&serve(&site, &[]), &["their passphrase is not in"]);
     std::fs::remove_file(site.home().join("chain.sqlite")).unwrap();
-    has(&serve(&site, &[]), &["chain.sqlite is missing"]);
+    assert_has(&serve(&site, &[]), &["chain.sqlite is missing"]);
 }
 
 #[test]
@@ -235,21 +235,21 @@ fn a_deploy_file_needs_no_flags_and_a_deadline_passes_by_the_clock() {
          seats = [{{ name = 'Ann', wallet = '{ann}' }}]"
     );
     std::fs::write(site.folder.path().join("club.toml"), file).unwrap();
-    site.words(&["deploy", "club.toml"]);
+    site.text(&["deploy", "club.toml"]);
     assert_eq!(site.funds("Club"), "70");
     let group = text(&site.json(&["group", "list"])["groups"][0]["address"]);
-    has(
-        &site.words(&["relay", "check"]),
+    assert_has(
+        &site.text(&["relay", "check"]),
         &[&format!("Club, {group}, names")],
     );
-    has(&site.words(&["relay", "plan"]), &["1 group"]);
+    assert_has(&site.text(&["relay", "plan"]), &["1 group"]);
     assert_eq!(site.json(&["relay", "status"])["running"], true);
     let as_operator = site.run(&["propose", &group, "--title", "Mine"]).error();
-    has(&as_operator, &["name a member's key with --key"]);
+    assert_has(&as_operator, &["name a member's key with --key"]);
     let euros = site.run(&["site", "issue", &group, "50EUR"]).error();
-    has(&euros, &["the site's coin is ustake"]);
+    assert_has(&euros, &["the site's coin is ustake"]);
     let without_rpc = site.run(&["group", "list", "--node", &text(&site.started["url"])]);
-    has(&without_rpc.error(), &["followed by /rpc"]);
+    assert_has(&without_rpc.error(), &["followed by /rpc"]);
     site.json(&["propose", &group, "--title", "Nobody votes", "--key", "ann"]);
     eventually("the deadline passes", || {
         let open = site.json(&["group", "show", "Club", "--proposals"]);
@@ -291,7 +291,7 @@ fn the_commons_and_daily_backups_stay_on_once_asked_for() {
         (said.code == 0).then(|| said.json())
     });
     let id = text(&registered["aggregate_id"]);
-    site.words(&["coop", "put-to-vote", &id, "--key", "ann"]);
+    site.text(&["coop", "put-to-vote", &id, "--key", "ann"]);
     eventually("the registration is proposed", || {
         (site.run(&["group", "show", &farm, "--proposal", "2"]).code == 0).then_some(())
     });
@@ -299,7 +299,7 @@ fn the_commons_and_daily_backups_stay_on_once_asked_for() {
         site.vote(&farm, 2, voter).unwrap();
     }
     eventually("the cooperative is registered", || {
-        let shown = site.words(&["coop", "show", &id, "--key", "ann"]);
+        let shown = site.text(&["coop", "show", &id, "--key", "ann"]);
         shown.contains("active").then_some(())
     });
     eventually("there is a daily backup", || {
@@ -315,9 +315,9 @@ fn commands_use_the_currency_of_their_site() {
     let setting = r#"denominations = ["ustake:2:EUR"]"#;
     std::fs::write(site.home().join("relay.toml"), setting).unwrap();
     let group = club(&site, "Bread", &["ann"], &[Voter::new(1)]);
-    site.words(&["site", "issue", &group, "12,50EUR"]);
+    site.text(&["site", "issue", &group, "12,50EUR"]);
     assert_eq!(site.funds(&group), "1250");
-    has(&site.words(&["treasury", "show", &group]), &["12.50 EUR"]);
+    assert_has(&site.text(&["treasury", "show", &group]), &["12.50 EUR"]);
 }
 
 #[test]
@@ -343,8 +343,8 @@ fn new_rules_from_a_file_keep_the_heir() {
         "--key",
         "ann",
     ];
-    site.words(&[&["propose", &group], &amend[..]].concat());
-    has(
+    site.text(&[&["propose", &group], &amend[..]].concat());
+    assert_has(
         &site
             .json(&["group", "show", &group, "--proposal", "1"])
             .to_string(),

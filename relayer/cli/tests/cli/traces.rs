@@ -7,7 +7,7 @@ use axum::body::Bytes;
 use axum::routing::post;
 use sha2::{Digest, Sha256};
 
-use super::program::{Daemon, Net};
+use super::harness::{Daemon, Net};
 use super::relay::{ETHEREUM, command, prepared, run};
 
 /// Starts a fake collector. Returns its address, and a channel of the requests that it receives.
@@ -46,7 +46,7 @@ fn a_ballot_and_what_follows_are_one_trace() {
         "--relayer",
         started["api"].as_str().unwrap(),
     ];
-    run(&net, &[&["vote", &group, "1", "yes"][..], &by].concat()).words();
+    run(&net, &[&["vote", &group, "1", "yes"][..], &by].concat()).text();
     relay.stop();
 
     let sent: Vec<u8> = spans.try_iter().flatten().collect();

@@ -3,7 +3,7 @@
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use super::program::{Net, on_both_chains};
+use super::harness::{Net, on_both_chains};
 
 on_both_chains! {
     a_stake_from_its_cycle_to_its_payment => from_stake_to_payment, 6;
@@ -24,7 +24,7 @@ fn warned_before_the_vote(net: &Net, group: &str) {
     let pay = |to: &str, amount: &str| format!("{to}:{amount}");
     let much = pay(&net.address(0), "40000ustake");
     let propose = ["propose", group, "--title", "Much", "--spend"];
-    let words = net.words(0, &[&propose[..], &[much.as_str(), "--dry-run"]].concat());
+    let words = net.text(0, &[&propose[..], &[much.as_str(), "--dry-run"]].concat());
     for part in [
         "Warning: action 1 would fail if it were executed today: the common fund has 70 ustake, 40000 are asked for.",
         &format!("“Joe” ({}), seat 1", net.address(0)),
@@ -41,17 +41,17 @@ fn from_stake_to_payment(net: Net) {
     let members: Vec<String> = names
         .map(|(i, name)| format!("{name}={}", net.address(i)))
         .collect();
-    let group = net.found("Swim Buddies", &members, &[]);
+    let group = net.create_group("Swim Buddies", &members, &[]);
     let group = group.as_str();
     net.json(3, &["treasury", "contribute", group, "70ustake"]);
     warned_before_the_vote(&net, group);
-    let dry = net.words(2, &["treasury", "stake", group, "100ustake", "--dry-run"]);
+    let dry = net.text(2, &["treasury", "stake", group, "100ustake", "--dry-run"]);
     assert!(
         dry.contains("If you sent this, the stake goes into Swim Buddies"),
         "{dry}"
     );
     net.json(2, &["treasury", "stake", group, "100ustake"]);
-    let pledged = net.words(2, &["treasury", "pledge", group, "60ustake"]);
+    let pledged = net.text(2, &["treasury", "pledge", group, "60ustake"]);
     assert!(
         pledged.contains("60 ustake of your stake goes into the next cycle"),
         "{pledged}"
@@ -62,15 +62,15 @@ fn from_stake_to_payment(net: Net) {
     decide(&net, group, "A cycle", &["--open-cycle", &cycle]);
     let caterer = format!("{}:20ustake", net.address(5));
     decide(&net, group, "Food", &["--spend", &caterer, "--cycle", "1"]);
-    let cycles = net.words(0, &["treasury", "cycles", group, "ustake"]);
+    let cycles = net.text(0, &["treasury", "cycles", group, "ustake"]);
     assert!(
         cycles.contains("1 runs until ") && cycles.contains(": 40 of 60 ustake are left"),
         "{cycles}"
     );
-    let stakes = net.words(0, &["treasury", "stakes", group, "3"]);
-    assert_eq!(net.words(0, &["treasury", "cycles", group]), cycles);
+    let stakes = net.text(0, &["treasury", "stakes", group, "3"]);
+    assert_eq!(net.text(0, &["treasury", "cycles", group]), cycles);
     assert!(
-        net.words(0, &["treasury", "stakes", group])
+        net.text(0, &["treasury", "stakes", group])
             .contains(&stakes)
     );
     for part in [
@@ -85,7 +85,7 @@ fn from_stake_to_payment(net: Net) {
     let told = "the free stake of seat 3 has 30 ustake, 31 are asked for";
     assert!(error.contains(told), "{error}");
     net.json(2, &["leave", group]);
-    let claims = net.words(0, &["treasury", "claims", group]);
+    let claims = net.text(0, &["treasury", "claims", group]);
     let due = format!("seat 3 (Tony): 30 ustake, paid to {}", net.address(2));
     assert!(claims.contains(&due), "{claims}");
     let error = net.error(0, &["treasury", "settle", group, "3", "ustake"]);
@@ -93,12 +93,12 @@ fn from_stake_to_payment(net: Net) {
         error.contains("has no share of an ended cycle of ustake"),
         "{error}"
     );
-    let paid = net.words(0, &["treasury", "pay", group, "3", "ustake"]);
+    let paid = net.text(0, &["treasury", "pay", group, "3", "ustake"]);
     assert!(
         paid.contains("Swim Buddies pays seat 3 (Tony) the ustake that it owes."),
         "{paid}"
     );
-    let shown = net.words(0, &["treasury", "show", group]);
+    let shown = net.text(0, &["treasury", "show", group]);
     for part in [
         "70 ustake in the common fund; 70 donated and 20 paid",
         "40 in funding cycle pools",
@@ -111,18 +111,18 @@ fn from_stake_to_payment(net: Net) {
         (&page["sums"][0]["balance"]["amount"], &page["more"]),
         (&"110".into(), &false.into())
     );
-    let behind = net.words(0, &["treasury", "sums", group, "--after", "ustake"]);
+    let behind = net.text(0, &["treasury", "sums", group, "--after", "ustake"]);
     assert!(behind.contains("nothing"), "{behind}");
-    let gifts = net.words(0, &["treasury", "gifts", group]);
+    let gifts = net.text(0, &["treasury", "gifts", group]);
     assert!(
         gifts.contains("Treasury of Swim Buddies\n  nothing"),
         "{gifts}"
     );
-    let staked = net.words(3, &["treasury", "stake", group, "5ustake", "--for", "1"]);
+    let staked = net.text(3, &["treasury", "stake", group, "5ustake", "--for", "1"]);
     assert!(staked.contains("and belongs to seat 1 (Joe)."), "{staked}");
     let safe = net.address(4);
-    let named = net.words(1, &["treasury", "pay-out", group, &safe]);
+    let named = net.text(1, &["treasury", "pay-out", group, &safe]);
     assert!(named.contains("after the waiting period"), "{named}");
-    let kept = net.words(1, &["treasury", "pay-out", group, "--keep"]);
+    let kept = net.text(1, &["treasury", "pay-out", group, "--keep"]);
     assert!(kept.contains("the pending change is cancelled"), "{kept}");
 }

@@ -2,15 +2,15 @@
 
 use serde_json::Value;
 
-use super::program::Net;
+use super::harness::Net;
 
 const SEED: u64 = 2_029;
 const PEOPLE: usize = 5;
 
 /// A deterministic random number generator.
-struct Dice(u64);
+struct Rng(u64);
 
-impl Dice {
+impl Rng {
     fn below(&mut self, limit: usize) -> usize {
         self.0 = self
             .0
@@ -21,11 +21,11 @@ impl Dice {
 }
 
 /// Creates a group of five, in which seats 3 and 4 delegate to seat 1, and seat 5 to seat 2.
-fn found(net: &Net, name: &str, more: &[&str]) -> String {
+fn create_group(net: &Net, name: &str, more: &[&str]) -> String {
     let members: Vec<String> = (0..PEOPLE)
         .map(|i| format!("Person{i}={}", net.address(i)))
         .collect();
-    let address = net.found(name, &members, more);
+    let address = net.create_group(name, &members, more);
     for (giver, to) in [(2, "1"), (3, "1"), (4, "2")] {
         net.json(giver, &["delegate", "to", &address, to, "--for", "90d"]);
     }
@@ -54,7 +54,7 @@ fn vote(net: &Net, person: usize, group: &str, proposal: &str, choice: &str) -> 
 #[test]
 fn a_dry_run_announces_what_the_contract_counts() {
     let net = Net::start();
-    let mut dice = Dice(SEED);
+    let mut rng = Rng(SEED);
     let (mut carried, mut blocked, mut decided) = (0, 0, 0);
     for (name, more, choices) in [
         (
@@ -83,16 +83,16 @@ fn a_dry_run_announces_what_the_contract_counts() {
             &["yes", "block"],
         ),
     ] {
-        let group = found(&net, name, more);
+        let group = create_group(&net, name, more);
         for about in [&[][..], &["--remove", "2"]] {
-            let opener = dice.below(2);
+            let opener = rng.below(2);
             let propose = ["propose", group.as_str(), "--title", "This or that"];
             let opened = net.json(opener, &[&propose[..], about].concat());
             let proposal = opened["proposal"].to_string();
-            let first = dice.below(PEOPLE);
+            let first = rng.below(PEOPLE);
             for place in 0..PEOPLE {
                 let person = (first + 2 * place) % PEOPLE;
-                let choice = choices[dice.below(choices.len())];
+                let choice = choices[rng.below(choices.len())];
                 let Some(view) = vote(&net, person, &group, &proposal, choice) else {
                     continue;
                 };

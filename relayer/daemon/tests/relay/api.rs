@@ -5,12 +5,14 @@ use std::time::Duration;
 use folkmoot_chain::Node;
 use serde_json::{Value, json};
 
-use super::people::{charter, ethereum, member, signer};
+use super::builders::{charter, ethereum, member, signer};
 use super::world::World;
 
 async fn group() -> (World, String) {
     let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
-    let north = world.found("north", charter(3), vec![member("Ann")]).await;
+    let north = world
+        .create_group("north", charter(3), vec![member("Ann")])
+        .await;
     (world, north)
 }
 
@@ -83,7 +85,7 @@ async fn members_see_whether_the_relayer_is_ready_but_no_details() {
 async fn a_ballot_form_is_the_same_by_get_and_by_post() {
     let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
     let seats = vec![member("Ann"), signer("Eve")];
-    let north = world.found("north", charter(3), seats).await;
+    let north = world.create_group("north", charter(3), seats).await;
     let id = world.propose("Ann", &north, "A tent", vec![]).await;
     let relay = world.relay(&[("north", &north)]).await;
     relay.settle().await.unwrap();

@@ -8,7 +8,7 @@ use std::time::Duration;
 use folkmoot_daemon::duty::NoFaults;
 use folkmoot_rules::{Choice, Status};
 
-use super::people::spend;
+use super::builders::spend;
 use super::restarts::events;
 use super::venture::Venture;
 

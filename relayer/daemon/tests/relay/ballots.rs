@@ -16,8 +16,8 @@ use folkmoot_wallets::{SignatureError, check_signature};
 use serde_json::{Value, json};
 use tokio::sync::Semaphore;
 
-use super::people::{charter, ethereum, member, signer};
-use super::promises::Gate;
+use super::builders::{charter, ethereum, member, signer};
+use super::receipts::Gate;
 use super::world::{DAY, World};
 
 /// Creates the group `north` with an open proposal. Ann has a Cosmos account, and Eve, Eli and Eno have Ethereum
@@ -30,7 +30,7 @@ pub async fn group(revoting: bool) -> (World, String, ProposalId) {
     }
     let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
     let seats = vec![member("Ann"), signer("Eve"), signer("Eli"), signer("Eno")];
-    let north = world.found("north", rules, seats).await;
+    let north = world.create_group("north", rules, seats).await;
     let id = world.propose("Ann", &north, "A tent", vec![]).await;
     (world, north, id)
 }
@@ -89,7 +89,7 @@ async fn a_ballot_may_be_changed_where_the_charter_says_so() {
         |choice, revision| world.ballot_on(&view, "Eve", &north, choice, revision, view.deadline);
     // Only one ballot per seat is pending. A later one replaces it, and the receipt says so.
     let batch = json!({ "ballots": [ballot(Choice::Yes, 1), ballot(Choice::No, 2), ballot(Choice::No, 1)] });
-    let (_, answer) = world.hand_in(&relay, &north, id, &batch).await;
+    let (_, answer) = world.submit(&relay, &north, id, &batch).await;
     let results = &answer["results"];
     assert_eq!(
         results[1]["problem"]["type"], "/problems/revision",
@@ -105,10 +105,10 @@ async fn a_ballot_may_be_changed_where_the_charter_says_so() {
     );
     assert_eq!(world.receipt(&relay, last).await["state"], "carried");
     let body = serde_json::to_value(ballot(Choice::Yes, 2)).unwrap();
-    assert_eq!(world.hand_in(&relay, &north, id, &body).await.0, 202);
+    assert_eq!(world.submit(&relay, &north, id, &body).await.0, 202);
     relay.settle().await.unwrap();
     let body = serde_json::to_value(ballot(Choice::Abstain, 3)).unwrap();
-    assert_eq!(world.hand_in(&relay, &north, id, &body).await.0, 202);
+    assert_eq!(world.submit(&relay, &north, id, &body).await.0, 202);
     relay.settle().await.unwrap();
     let tally = world.proposal(&north, id).await.tally.seats;
     assert_eq!((tally.yes, tally.no, tally.abstain), (0, 0, 1));
@@ -122,7 +122,7 @@ async fn a_bad_ballot_of_a_batch_spoils_no_other() {
     let good = world.ballot("Eve", &north, id, Choice::Yes).await;
     let stranger = world.ballot("Mallory", &north, id, Choice::No).await;
     let body = json!({ "ballots": [stranger, good, { "choice": "maybe" }] });
-    let (status, answer) = world.hand_in(&relay, &north, id, &body).await;
+    let (status, answer) = world.submit(&relay, &north, id, &body).await;
     assert_eq!(status, 202);
     assert_eq!(
         answer["results"][0]["problem"]["type"],
@@ -335,7 +335,7 @@ async fn bad_ballots_are_refused_with_a_type_that_programs_can_rely_on() {
         ),
     ];
     for (name, body, status, slug) in rows {
-        let (found, answer) = world.hand_in(&relay, &north, id, &body).await;
+        let (found, answer) = world.submit(&relay, &north, id, &body).await;
         assert_eq!(found, status, "{name}: {answer}");
         assert_eq!(
             answer["type"],
@@ -348,15 +348,15 @@ async fn bad_ballots_are_refused_with_a_type_that_programs_can_rely_on() {
         );
     }
     assert_eq!(
-        world.hand_in(&relay, &north, id.next(), &good).await.1["type"],
+        world.submit(&relay, &north, id.next(), &good).await.1["type"],
         "/problems/proposal-unknown"
     );
     assert_eq!(
-        world.hand_in(&relay, "wasm1x", id, &good).await.1["type"],
+        world.submit(&relay, "wasm1x", id, &good).await.1["type"],
         "/problems/group-not-followed"
     );
     let huge = json!({ "ballots": [], "padding": "x".repeat(70_000) });
-    let (status, answer) = world.hand_in(&relay, &north, id, &huge).await;
+    let (status, answer) = world.submit(&relay, &north, id, &huge).await;
     assert_eq!(
         (status, &answer["type"]),
         (413, &json!("/problems/body-too-large"))
@@ -369,17 +369,17 @@ async fn bad_ballots_are_refused_with_a_type_that_programs_can_rely_on() {
         (0, 0)
     );
 
-    assert_eq!(world.hand_in(&relay, &north, id, &good).await.0, 202);
+    assert_eq!(world.submit(&relay, &north, id, &good).await.0, 202);
     let other = world.ballot_on(&view, "Eve", &north, Choice::No, 1, view.deadline);
     let other = serde_json::to_value(other).unwrap();
     assert_eq!(
-        world.hand_in(&relay, &north, id, &other).await.1["type"],
+        world.submit(&relay, &north, id, &other).await.1["type"],
         "/problems/already-voted"
     );
     world.advance(3 * DAY).await;
     relay.settle().await.unwrap();
     let late = ballot("Eli", 1, view.deadline + DAY);
-    let (status, answer) = world.hand_in(&relay, &north, id, &late).await;
+    let (status, answer) = world.submit(&relay, &north, id, &late).await;
     assert_eq!(
         (status, &answer["type"]),
         (409, &json!("/problems/proposal-not-open")),
@@ -413,7 +413,7 @@ async fn vote_by_form(
         "wallet": form["wallet"], "choice": form["choice"], "revision": form["revision"],
         "expires": form["expires"], "signature": hex::encode(signature),
     });
-    let (status, answer) = world.hand_in(relay, group, id, &body).await;
+    let (status, answer) = world.submit(relay, group, id, &body).await;
     assert_eq!(status, 202, "{answer}");
     answer["receipt"].as_str().unwrap().to_owned()
 }
@@ -482,7 +482,7 @@ async fn a_form_only_lacks_the_signature() {
         "revision": form["revision"], "expires": form["expires"],
         "signature": format!("0x{}", hex::encode(eve.sign_digest(&digest).unwrap())),
     });
-    let (status, answer) = world.hand_in(&relay, &north, id, &body).await;
+    let (status, answer) = world.submit(&relay, &north, id, &body).await;
     assert_eq!(status, 202, "{answer}");
     relay.settle().await.unwrap();
     let receipt = world

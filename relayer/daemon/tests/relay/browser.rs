@@ -1,7 +1,7 @@
 //! Test clients for the web app: a browser without JavaScript, and a mail server.
 //!
 //! A `Browser` keeps cookies, follows redirects and holds the last page. Its calls chain: `open` a path, `send` a form,
-//! and check the status and text with `says`.
+//! and check the status and text with `shows`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufRead, BufReader, Write};
@@ -13,7 +13,7 @@ use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::wallet_formats::eip191_digest;
 use reqwest::redirect::Policy;
 
-use super::people::ethereum;
+use super::builders::ethereum;
 
 pub struct Browser {
     http: reqwest::Client,
@@ -102,7 +102,7 @@ impl Browser {
             if !path.starts_with(below) || !seen.insert(path.to_owned()) {
                 continue;
             }
-            let html = self.open(&link).await.says(200, "").html.clone();
+            let html = self.open(&link).await.shows(200, "").html.clone();
             let all = |start| {
                 html.split(start)
                     .skip(1)
@@ -174,7 +174,7 @@ impl Browser {
     }
 
     #[track_caller]
-    pub fn says(&mut self, status: u16, text: &str) -> &mut Self {
+    pub fn shows(&mut self, status: u16, text: &str) -> &mut Self {
         assert!(
             self.status == status && self.html.contains(text),
             "{} {}: {}",
@@ -210,9 +210,9 @@ pub struct Mailbox {
 
 impl Mailbox {
     pub fn open() -> Self {
-        let (listener, (taken, mails)) =
+        let (listener, (mail_tx, mails)) =
             (TcpListener::bind("127.0.0.1:0").unwrap(), mpsc::channel());
-        let (heard, commands) = mpsc::channel();
+        let (command_tx, commands) = mpsc::channel();
         let mailbox = Self {
             url: format!("smtp://club:secret@{}", listener.local_addr().unwrap()),
             is_down: Arc::default(),
@@ -235,13 +235,13 @@ impl Mailbox {
                 let mut lines = BufReader::new(&stream).lines().map_while(Result::ok);
                 say("220 here");
                 while let Some(line) = lines.next() {
-                    drop(heard.send(line.clone()));
+                    drop(command_tx.send(line.clone()));
                     if line == "DATA" {
                         say("354 go on");
                         let mail: Vec<String> =
                             lines.by_ref().take_while(|line| line != ".").collect();
                         let is_cut = hangs.load(Ordering::SeqCst);
-                        taken.send(mail.join("\n").replace("=\n", "")).unwrap();
+                        mail_tx.send(mail.join("\n").replace("=\n", "")).unwrap();
                         while (is_cut && hangs.load(Ordering::SeqCst))
                             || is_slow.load(Ordering::SeqCst)
                         {

@@ -7,7 +7,7 @@ use folkmoot_group::msg::Verdict;
 use folkmoot_rules::{Choice, Outcome, Seconds, Signal, Status, UpstreamBallot};
 use serde_json::json;
 
-use super::people::{account, charter, member, spend};
+use super::builders::{account, charter, member, spend};
 use super::venture::Venture;
 use super::world::{DAY, World};
 
@@ -70,7 +70,7 @@ async fn the_roll_up_goes_up_in_the_transaction_of_the_deciding_ballots() {
         ballots.push(world.ballot(name, &venture.south, mirror, Choice::No).await);
     }
     let body = json!({ "ballots": ballots });
-    let (status, answer) = world.hand_in(&relay, &venture.south, mirror, &body).await;
+    let (status, answer) = world.submit(&relay, &venture.south, mirror, &body).await;
     assert_eq!(status, 202, "{answer}");
     relay.settle().await.unwrap();
 
@@ -159,7 +159,7 @@ async fn an_execution_that_failed_is_tried_again_once_the_coins_are_there() {
     let view = world.proposal(&venture.north, id).await;
     assert_eq!(view.status, Status::ExecutionFailed, "north has nothing");
 
-    world.give(&venture.north, 700).await;
+    world.contribute(&venture.north, 700).await;
     relay.settle().await.unwrap();
     assert_eq!(
         world.proposal(&venture.north, id).await.status,
@@ -174,7 +174,9 @@ async fn a_decision_that_has_to_rest_is_moved_on_and_executed_afterwards() {
         duration: Seconds(2 * DAY),
     });
     let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
-    let north = world.found("north", careful, vec![member("Ann")]).await;
+    let north = world
+        .create_group("north", careful, vec![member("Ann")])
+        .await;
     let relay = world.relay(&[("north", &north)]).await;
     let id = world.propose("Ann", &north, "Slowly", vec![]).await;
     world.vote("Ann", &north, id, Choice::Yes).await;

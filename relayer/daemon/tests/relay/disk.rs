@@ -11,12 +11,12 @@ use folkmoot_daemon::relay::{Signers, start};
 use folkmoot_rules::Choice;
 use serde_json::Value;
 
-use super::people::{account, charter, member, signer};
+use super::builders::{account, charter, member, signer};
 use super::venture::Venture;
 use super::world::{DAY, World};
 
 /// Longer than the scheduler's delay between retries.
-const A_WHILE: Duration = Duration::from_secs(60);
+const RETRY_DELAY: Duration = Duration::from_secs(60);
 
 /// Mounts a small disk for the database `small/relay.db` in the world's folder. Returns `None` if mounting isn't
 /// possible.
@@ -62,11 +62,11 @@ async fn a_full_disk_stops_no_vote_and_heals_by_itself() {
         .ballot("Eno", &venture.north, mirror.proposal, Choice::Yes)
         .await;
     let ballot = serde_json::to_value(ballot).unwrap();
-    let hand_in = async || -> (u16, Value) {
+    let submit = async || -> (u16, Value) {
         let group = &venture.north;
-        world.hand_in(&relay, group, mirror.proposal, &ballot).await
+        world.submit(&relay, group, mirror.proposal, &ballot).await
     };
-    let (status, problem) = hand_in().await;
+    let (status, problem) = submit().await;
     assert_eq!(
         (status, &problem["type"]),
         (503, &"/problems/book-closed".into())
@@ -85,12 +85,12 @@ async fn a_full_disk_stops_no_vote_and_heals_by_itself() {
     let cast = folkmoot_group::msg::ExecuteMsg::CastBallots { proposal, ballots };
     world.call("founder", &venture.north, &cast).await.unwrap();
     while world.proposal(&venture.joint, id).await.tally.seats.yes == 0 {
-        world.clock.advance(A_WHILE);
+        world.clock.advance(RETRY_DELAY);
         relay.nudge().await.unwrap();
     }
 
     disk.free().unwrap();
-    world.clock.advance(A_WHILE);
+    world.clock.advance(RETRY_DELAY);
     relay.settle().await.unwrap();
     assert_eq!(ready().await.0, 200);
     let second = venture.mirror(&venture.south, id).await.proposal;
@@ -107,7 +107,9 @@ async fn a_full_disk_stops_no_vote_and_heals_by_itself() {
 #[tokio::test]
 async fn a_second_relayer_on_a_database_is_told_whose_it_is() {
     let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
-    let north = world.found("north", charter(3), vec![member("Ann")]).await;
+    let north = world
+        .create_group("north", charter(3), vec![member("Ann")])
+        .await;
     let relay = world.relay(&[("north", &north)]).await;
     let signers = Signers::default().with_carrier(Arc::new(account("carrier")));
     let config = world.config("relay.db");
@@ -127,7 +129,7 @@ async fn a_receipt_is_known_for_ninety_days_after_its_ballot() {
     for behind in [0, 365 * DAY] {
         let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
         let seats = vec![member("Ann"), signer("Eve"), signer("Eli")];
-        let north = world.found("north", charter(3), seats).await;
+        let north = world.create_group("north", charter(3), seats).await;
         let id = world.propose("Ann", &north, "A tent", vec![]).await;
         let relay = world.relay(&[("north", &north)]).await;
         relay.settle().await.unwrap();

@@ -5,8 +5,8 @@ use folkmoot_group::msg::SeatSpec;
 use folkmoot_group::wallet::{Holder, Wallet};
 use serde_json::{Value, json};
 
-use super::openapi::Described;
-use super::people::{charter, member, signer};
+use super::builders::{charter, member, signer};
+use super::openapi::ApiSpec;
 use super::world::World;
 
 const TEXT: &str = include_str!("../../../../docs/api.md");
@@ -45,14 +45,16 @@ fn examples() -> Vec<Example> {
 }
 
 /// Returns whether the response `found` matches the documented response `told`.
-fn fits(told: &Value, found: &Value) -> bool {
+fn matches_example(told: &Value, found: &Value) -> bool {
     match (told, found) {
         (Value::String(text), _) if text == ANY => true,
         (Value::Object(told), Value::Object(found)) => {
             told.len() == found.len()
-                && told
-                    .iter()
-                    .all(|(key, told)| found.get(key).is_some_and(|found| fits(told, found)))
+                && told.iter().all(|(key, told)| {
+                    found
+                        .get(key)
+                        .is_some_and(|found| matches_example(told, found))
+                })
         }
         (Value::Number(told), Value::Number(found)) => {
             let is_time = |number: &serde_json::Number| number.as_u64() >= Some(TIMES);
@@ -93,13 +95,13 @@ async fn the_examples_of_the_api_work_as_they_stand() {
         ..signer("Bob")
     };
     let group = world
-        .found("Grill Club", charter(3), vec![member("Ann"), bob])
+        .create_group("Grill Club", charter(3), vec![member("Ann"), bob])
         .await;
     world.propose("Ann", &group, "A barbecue", vec![]).await;
     let relay = world.relay(&[("Grill Club", &group)]).await;
     relay.settle().await.unwrap();
     let (mut form, mut receipt) = (Value::Null, String::new());
-    let (examples, described) = (examples(), Described::by(&world, &relay).await);
+    let (examples, described) = (examples(), ApiSpec::by(&world, &relay).await);
     assert!(examples.len() >= 6, "{}", examples.len());
     for Example {
         method,
@@ -112,7 +114,7 @@ async fn the_examples_of_the_api_work_as_they_stand() {
         let (status, found) = match body {
             Some(mut body) => {
                 fill(&mut body, &form);
-                described.takes(&path, &body).unwrap();
+                described.check_request(&path, &body).unwrap();
                 world.post(&relay, &path, &body).await
             }
             None => loop {
@@ -122,7 +124,10 @@ async fn the_examples_of_the_api_work_as_they_stand() {
                 }
             },
         };
-        assert!(fits(&told, &found), "{method} {path}:\n{told:#}\n{found:#}");
+        assert!(
+            matches_example(&told, &found),
+            "{method} {path}:\n{told:#}\n{found:#}"
+        );
         described.answers(&path, status, &found).unwrap();
         if let Some(number) = found["receipt"].as_str() {
             receipt = number.to_owned();

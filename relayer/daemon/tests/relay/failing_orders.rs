@@ -9,12 +9,12 @@ use folkmoot_daemon::relay::Relay;
 use folkmoot_group::msg::Text;
 use serde_json::json;
 
+use super::builders::{charter, signer};
 use super::orders::proposes;
-use super::people::{charter, signer};
 use super::world::World;
 
 /// Two groups that Eve belongs to, on a chain behind a proxy.
-struct Two {
+struct TwoGroups {
     world: World,
     proxy: Proxy,
     config: Config,
@@ -22,7 +22,7 @@ struct Two {
     south: String,
 }
 
-impl Two {
+impl TwoGroups {
     async fn new() -> Self {
         let world =
             World::with(&["founder", "carrier", "north's relayer", "south's relayer"]).await;
@@ -30,8 +30,12 @@ impl Two {
         let mut config = world.config("relay.db");
         config.nodes = vec![proxy.url()];
         Self {
-            north: world.found("north", charter(3), vec![signer("Eve")]).await,
-            south: world.found("south", charter(3), vec![signer("Eve")]).await,
+            north: world
+                .create_group("north", charter(3), vec![signer("Eve")])
+                .await,
+            south: world
+                .create_group("south", charter(3), vec![signer("Eve")])
+                .await,
             world,
             proxy,
             config,
@@ -40,7 +44,7 @@ impl Two {
 
     async fn relay(&self) -> Relay {
         let groups = [("north", self.north.as_str()), ("south", &self.south)];
-        let relay = self.world.relay_by(&self.config, &groups).await;
+        let relay = self.world.relay_from(&self.config, &groups).await;
         relay.settle().await.unwrap();
         relay
     }
@@ -66,22 +70,22 @@ impl Two {
         receipt
     }
 
-    async fn is_carried(&self, relay: &Relay, receipt: &str) {
-        let found = self.world.ended(relay, receipt).await;
+    async fn assert_submitted(&self, relay: &Relay, receipt: &str) {
+        let found = self.world.final_receipt(relay, receipt).await;
         assert_eq!(found["state"], "carried", "{found}");
     }
 }
 
 #[tokio::test]
 async fn an_order_that_takes_too_much_gas_is_refused_and_the_next_is_carried() {
-    let mut two = Two::new().await;
+    let mut two = TwoGroups::new().await;
     two.config.fees.max_gas = 600_000;
     let relay = two.relay().await;
     let long = json!({ "title": "A book", "text": Text::Stored("word".repeat(5_000)) });
     let dear = proposes(&two.world, &relay, &two.north, "Eve", long).await;
     let cheap = two.order(&relay, &two.north).await;
-    two.is_carried(&relay, &cheap).await;
-    let found = two.world.ended(&relay, &dear).await;
+    two.assert_submitted(&relay, &cheap).await;
+    let found = two.world.final_receipt(&relay, &dear).await;
     assert!(
         found["reason"].as_str().unwrap().contains("max_gas"),
         "{found}"
@@ -90,11 +94,11 @@ async fn an_order_that_takes_too_much_gas_is_refused_and_the_next_is_carried() {
 
 #[tokio::test]
 async fn an_order_under_way_delays_no_other_group_and_is_counted_as_undone() {
-    let two = Two::new().await;
+    let two = TwoGroups::new().await;
     let relay = two.relay().await;
     let held = two.held_order(&relay).await;
     let other = two.order(&relay, &two.south).await;
-    two.is_carried(&relay, &other).await;
+    two.assert_submitted(&relay, &other).await;
     assert_eq!(two.world.receipt(&relay, &held).await["state"], "received");
     let kind = "carry_orders".to_owned();
     let undone = &relay.metrics().duties_undone;
@@ -103,7 +107,7 @@ async fn an_order_under_way_delays_no_other_group_and_is_counted_as_undone() {
 
 #[tokio::test]
 async fn an_order_is_carried_where_no_block_tells_what_became_of_its_transaction() {
-    let two = Two::new().await;
+    let two = TwoGroups::new().await;
     let relay = two.relay().await;
     let receipt = two.held_order(&relay).await;
     drop(relay);
@@ -112,12 +116,12 @@ async fn an_order_is_carried_where_no_block_tells_what_became_of_its_transaction
     }
     let below = two.proxy.height().await.unwrap();
     two.proxy.set(Fault::Pruned { below });
-    two.is_carried(&two.relay().await, &receipt).await;
+    two.assert_submitted(&two.relay().await, &receipt).await;
 }
 
 #[tokio::test]
 async fn an_order_that_fails_in_its_block_waits_longer_each_time() {
-    let two = Two::new().await;
+    let two = TwoGroups::new().await;
     let (world, relay) = (&two.world, two.relay().await);
     two.proxy.set(Fault::Underestimated);
     let receipt = two.order(&relay, &two.north).await;
@@ -129,5 +133,5 @@ async fn an_order_that_fails_in_its_block_waits_longer_each_time() {
     assert!((1..=3).contains(&paid), "{paid} in half an hour");
     two.proxy.clear();
     world.clock.advance(Duration::from_secs(1_800));
-    two.is_carried(&relay, &receipt).await;
+    two.assert_submitted(&relay, &receipt).await;
 }

@@ -10,7 +10,7 @@ use folkmoot_daemon::relay::{Signers, start};
 use folkmoot_rules::{Choice, Status};
 use folkmoot_store::{SqliteStore, Store};
 
-use super::people::{account, charter, member, spend};
+use super::builders::{account, charter, member, spend};
 use super::venture::Venture;
 use super::world::World;
 
@@ -88,7 +88,9 @@ async fn a_locked_database_is_waited_for() {
 #[tokio::test]
 async fn a_node_that_is_gone_is_waited_for() {
     let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
-    let north = world.found("north", charter(3), vec![member("Ann")]).await;
+    let north = world
+        .create_group("north", charter(3), vec![member("Ann")])
+        .await;
     let signers = Signers::default().with_group(&north, Arc::new(account("north's relayer")));
     let clock = Arc::new(SystemClock);
     let relay = start(&world.config("relay.db"), signers.clone(), clock.clone())

@@ -10,22 +10,24 @@ use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, ProposalId, Status};
 use folkmoot_store::{DutyFilter, PageRequest};
 
-use super::people::{charter, member, spend};
+use super::builders::{charter, member, spend};
 use super::venture::Venture;
 use super::world::{DAY, World};
 
 /// Ann's funded group. Its relayer pays a fee for each transaction.
-struct Cell {
+struct Fixture {
     world: World,
     north: String,
 }
 
-impl Cell {
+impl Fixture {
     async fn new() -> Self {
         let names = ["founder", "carrier", "Ann", "caterer", "north's relayer"];
         let world = World::with(&names).await;
-        let north = world.found("north", charter(3), vec![member("Ann")]).await;
-        world.give(&north, 10_000).await;
+        let north = world
+            .create_group("north", charter(3), vec![member("Ann")])
+            .await;
+        world.contribute(&north, 10_000).await;
         Self { world, north }
     }
 
@@ -37,7 +39,9 @@ impl Cell {
     }
 
     async fn relay(&self, config: &Config) -> Relay {
-        self.world.relay_by(config, &[("north", &self.north)]).await
+        self.world
+            .relay_from(config, &[("north", &self.north)])
+            .await
     }
 
     /// Has Ann pass one proposal with this number of payments.
@@ -56,22 +60,22 @@ impl Cell {
 
 #[tokio::test]
 async fn a_price_that_rises_is_followed_up_to_the_ceiling() {
-    let cell = Cell::new().await;
-    let world = &cell.world;
-    let relay = cell.relay(&cell.config()).await;
+    let fixture = Fixture::new().await;
+    let world = &fixture.world;
+    let relay = fixture.relay(&fixture.config()).await;
     relay.settle().await.unwrap();
     world.set_gas_price("0.5").await;
-    let id = cell.decides(1).await;
+    let id = fixture.decides(1).await;
     let height = world.client.status().await.unwrap().height;
     relay.settle().await.unwrap();
-    assert_eq!(cell.status(id).await, Status::Executed);
+    assert_eq!(fixture.status(id).await, Status::Executed);
     let now = world.client.status().await.unwrap().height;
     assert!(now <= height + 3, "{} blocks later", now - height);
 
     world.set_gas_price("3").await;
-    let id = cell.decides(1).await;
+    let id = fixture.decides(1).await;
     relay.settle().await.unwrap();
-    assert_ne!(cell.status(id).await, Status::Executed);
+    assert_ne!(fixture.status(id).await, Status::Executed);
     let (status, answer) = world.get(&relay, "/readyz").await;
     let detail = answer["fees"]["detail"].as_str().unwrap();
     let words = "a unit of gas costs 3ustake, and max_gas_price is 1ustake";
@@ -81,19 +85,19 @@ async fn a_price_that_rises_is_followed_up_to_the_ceiling() {
     world.clock.advance(Duration::from_secs(60));
     world.ready(&relay).await;
     relay.settle().await.unwrap();
-    assert_eq!(cell.status(id).await, Status::Executed);
+    assert_eq!(fixture.status(id).await, Status::Executed);
 }
 
 #[tokio::test]
 async fn what_takes_too_much_gas_is_refused_and_named() {
-    let cell = Cell::new().await;
-    let mut config = cell.config();
+    let fixture = Fixture::new().await;
+    let mut config = fixture.config();
     config.fees.max_gas = 600_000;
-    let relay = cell.relay(&config).await;
-    let (dear, cheap) = (cell.decides(20).await, cell.decides(1).await);
+    let relay = fixture.relay(&config).await;
+    let (dear, cheap) = (fixture.decides(20).await, fixture.decides(1).await);
     relay.settle().await.unwrap();
-    assert_ne!(cell.status(dear).await, Status::Executed);
-    assert_eq!(cell.status(cheap).await, Status::Executed);
+    assert_ne!(fixture.status(dear).await, Status::Executed);
+    assert_eq!(fixture.status(cheap).await, Status::Executed);
     let store = relay.store();
     let mut book = store.begin().await.unwrap();
     let about = DutyFilter {
@@ -110,9 +114,9 @@ async fn what_takes_too_much_gas_is_refused_and_named() {
 
 #[tokio::test]
 async fn an_account_that_can_not_pay_is_named_within_half_a_minute() {
-    let cell = Cell::new().await;
-    let world = &cell.world;
-    let relay = cell.relay(&cell.config()).await;
+    let fixture = Fixture::new().await;
+    let world = &fixture.world;
+    let relay = fixture.relay(&fixture.config()).await;
     world.clock.advance(Duration::from_secs(10));
     world.ready(&relay).await;
     world.send_all("north's relayer", "founder").await;
@@ -145,13 +149,13 @@ async fn decide(venture: &Venture, proposal: ProposalId) {
 async fn a_budget_that_is_spent_leaves_something_for_votes() {
     let venture = Venture::new().await;
     let (world, north) = (&venture.world, &venture.north);
-    world.give(north, 10_000).await;
+    world.contribute(north, 10_000).await;
     let mut config = world.config("relay.db");
     config.fees.gas_price = "1ustake".parse().unwrap();
     config.fees.max_gas_price = "1ustake".parse().unwrap();
     config.fees.budget = 3_000_000;
     let groups = [("north", north.as_str()), ("joint", &venture.joint)];
-    let relay = world.relay_by(&config, &groups).await;
+    let relay = world.relay_from(&config, &groups).await;
     let joint = venture.propose(vec![]).await;
     relay.settle().await.unwrap();
     let mut left = None;
@@ -183,7 +187,7 @@ async fn a_budget_that_is_spent_leaves_something_for_votes() {
     assert!(before[0] > 0.0 && before[1] > 0.0, "{before:?}");
     assert!(before.iter().sum::<f64>() <= 3_000_000.0, "{before:?}");
     relay.stop().await.unwrap();
-    let relay = world.relay_by(&config, &groups).await;
+    let relay = world.relay_from(&config, &groups).await;
     assert_eq!(spent(&relay), before, "a restart forgets nothing");
     world.clock.advance(Duration::from_secs(DAY));
     relay.settle().await.unwrap();
@@ -204,7 +208,7 @@ async fn accounts_without_a_coin_carry_votes_up_by_a_fee_grant() {
     config.fees.gas_price = "0.01ustake".parse().unwrap();
     config.fees.granter = Some(granter.clone());
     let groups = [("north", north.as_str()), ("joint", &venture.joint)];
-    let relay = world.relay_by(&config, &groups).await;
+    let relay = world.relay_from(&config, &groups).await;
     let before = world.balance(&granter).await;
     let joint = venture.propose(vec![]).await;
     relay.settle().await.unwrap();
@@ -221,15 +225,15 @@ async fn accounts_without_a_coin_carry_votes_up_by_a_fee_grant() {
 
 #[tokio::test]
 async fn duties_that_share_a_transaction_stay_within_the_budget_together() {
-    let cell = Cell::new().await;
+    let fixture = Fixture::new().await;
     for _ in 0..20 {
-        cell.decides(1).await;
+        fixture.decides(1).await;
     }
-    let account = cell.world.address("north's relayer");
-    let before = cell.world.balance(&account).await;
-    let mut config = cell.config();
+    let account = fixture.world.address("north's relayer");
+    let before = fixture.world.balance(&account).await;
+    let mut config = fixture.config();
     config.fees.budget = 10_000;
-    cell.relay(&config).await.settle().await.unwrap();
-    let spent = before - cell.world.balance(&account).await;
+    fixture.relay(&config).await.settle().await.unwrap();
+    let spent = before - fixture.world.balance(&account).await;
     assert!((1..=8_000).contains(&spent), "{spent}");
 }

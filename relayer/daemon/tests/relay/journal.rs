@@ -12,7 +12,7 @@ use folkmoot_group::msg::{Cast, ExecuteMsg};
 use folkmoot_journal::{Event, Follower, Group, Record, RecordError, SqliteStore, Store};
 use folkmoot_rules::{Choice, Outcome, ProposalId, SeatId, Status};
 
-use super::people::{charter, member, signer, spend};
+use super::builders::{charter, member, signer, spend};
 use super::world::{DAY, World};
 
 struct Club {
@@ -31,9 +31,9 @@ impl Club {
     async fn founded() -> Self {
         let world = World::with(&["founder", "club's relayer", "Ann", "Bea", "Cy"]).await;
         let group = world
-            .found("club", charter(3), ["Ann", "Bea", "Cy"].map(member).into())
+            .create_group("club", charter(3), ["Ann", "Bea", "Cy"].map(member).into())
             .await;
-        world.give(&group, 100).await;
+        world.contribute(&group, 100).await;
         Self { world, group }
     }
 
@@ -92,7 +92,7 @@ impl Kept {
             .collect()
     }
 
-    async fn is_right(&mut self) {
+    async fn assert_consistent(&mut self) {
         assert_eq!(
             self.follower.check(&self.groups).await.unwrap().differences,
             []
@@ -168,7 +168,7 @@ async fn events_have_both_names_and_only_coins_that_moved_are_movements() {
         (vote.kind(), &vote.place.as_ref().unwrap().sender),
         ("ballot_cast", &club.world.address("Bea"))
     );
-    kept.is_right().await;
+    kept.assert_consistent().await;
 
     let before = kept.follower.model().position;
     let mut again = club.journal("live", &club.world.client).await;
@@ -211,7 +211,7 @@ async fn the_past_is_found_with_an_index_or_without_and_what_is_gone_is_said() {
         assert_eq!(movements(&group), expected);
         assert_eq!(group.history.missing_to.is_some(), nth == 2);
         assert_eq!(proxy.requests()["block"] > 50, nth == 1);
-        kept.is_right().await;
+        kept.assert_consistent().await;
     }
 }
 
@@ -225,7 +225,7 @@ async fn what_a_chain_has_lost_stays_in_the_journal_and_leaves_the_read_models()
         club.pays(30).await;
         club.pays(1).await;
         kept.group().await;
-        club.world.set_back(snapshot).await;
+        club.world.roll_back(snapshot).await;
         club.pays(40).await;
         if grows_beyond {
             club.idles().await;
@@ -250,7 +250,7 @@ async fn what_a_chain_has_lost_stays_in_the_journal_and_leaves_the_read_models()
             ),
             (3, 1)
         );
-        kept.is_right().await;
+        kept.assert_consistent().await;
     }
 }
 
@@ -294,7 +294,7 @@ async fn a_check_names_what_differs_as_an_event_and_a_running_relayer_reads_it_a
         running.group().await.proposal(proposal).unwrap().view.title,
         "A tent"
     );
-    checker.is_right().await;
+    checker.assert_consistent().await;
 }
 
 #[tokio::test]
@@ -391,7 +391,7 @@ async fn coins_that_moved_without_a_trace_are_listed_as_unexplained_and_a_check_
         matches!(&told[..], [one] if one.path.contains("unexplained") && one.found == "30"),
         "{told:?}"
     );
-    kept.is_right().await;
+    kept.assert_consistent().await;
 
     // A payment without events goes unnoticed while the journal reads every block, but a check finds it.
     proxy.set(Fault::Eventless);

@@ -9,7 +9,7 @@ use folkmoot_group::charter::{Basis, CharterSpec, Round, Stage};
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, ProposalView, Text};
 use folkmoot_rules::{Choice, Fallback, ProposalId, Resolving, Rule, Seconds, Status};
 
-use super::people::{charter, member, signer};
+use super::builders::{charter, member, signer};
 use super::venture::Venture;
 use super::world::{DAY, World};
 
@@ -82,13 +82,13 @@ async fn group_seats_weigh_what_their_groups_have_after_the_notice() {
 
 /// A group of Ann, Bob and Cat. They decide by consensus, allow two days to resolve blocks, and fall back on a
 /// majority.
-struct Circle {
+struct Fixture {
     world: World,
     group: String,
 }
 
-impl Circle {
-    async fn found() -> Self {
+impl Fixture {
+    async fn new() -> Self {
         let names = [
             "founder",
             "carrier",
@@ -99,7 +99,7 @@ impl Circle {
         ];
         let world = World::with(&names).await;
         let seats = ["Ann", "Bob", "Cat"].map(member).to_vec();
-        let group = world.found("circle", by_consensus(), seats).await;
+        let group = world.create_group("circle", by_consensus(), seats).await;
         Self { world, group }
     }
 
@@ -176,9 +176,9 @@ fn counted_absent(relay: &Relay) -> u64 {
 
 #[tokio::test]
 async fn a_seat_whose_ballot_lapsed_and_that_left_is_counted_once() {
-    let circle = Circle::found().await;
-    let relay = circle.relay().await;
-    let id = circle.blocked(&relay).await;
+    let fixture = Fixture::new().await;
+    let relay = fixture.relay().await;
+    let id = fixture.blocked(&relay).await;
     let spec = ProposalSpec {
         title: "A smaller boat".to_owned(),
         text: Text::None,
@@ -186,13 +186,13 @@ async fn a_seat_whose_ballot_lapsed_and_that_left_is_counted_once() {
         parties: vec![],
     };
     let amend = ExecuteMsg::Amend { proposal: id, spec };
-    circle.send("Ann", amend).await;
-    circle.send("Cat", ExecuteMsg::Leave {}).await;
+    fixture.send("Ann", amend).await;
+    fixture.send("Cat", ExecuteMsg::Leave {}).await;
     for name in ["Ann", "Bob"] {
-        circle.vote(name, id, Choice::Yes).await;
+        fixture.vote(name, id, Choice::Yes).await;
     }
     settles(&relay).await;
-    let view = circle.view(id).await;
+    let view = fixture.view(id).await;
     assert_eq!(view.tally.seats.not_cast, 1);
     assert_eq!((view.version, view.status), (2, Status::Executed));
     assert_eq!(counted_absent(&relay), 1);
@@ -200,15 +200,15 @@ async fn a_seat_whose_ballot_lapsed_and_that_left_is_counted_once() {
 
 #[tokio::test]
 async fn a_seat_that_leaves_in_the_fallback_round_is_counted_once() {
-    let circle = Circle::found().await;
-    let relay = circle.relay().await;
-    let id = circle.blocked(&relay).await;
-    circle.world.advance(2 * DAY).await;
-    circle.send("Cat", ExecuteMsg::Leave {}).await;
-    circle.vote("Ann", id, Choice::Yes).await;
-    circle.vote("Bob", id, Choice::No).await;
+    let fixture = Fixture::new().await;
+    let relay = fixture.relay().await;
+    let id = fixture.blocked(&relay).await;
+    fixture.world.advance(2 * DAY).await;
+    fixture.send("Cat", ExecuteMsg::Leave {}).await;
+    fixture.vote("Ann", id, Choice::Yes).await;
+    fixture.vote("Bob", id, Choice::No).await;
     settles(&relay).await;
-    let view = circle.view(id).await;
+    let view = fixture.view(id).await;
     assert_eq!(view.tally.seats.not_cast, 1);
     assert_eq!(counted_absent(&relay), 1);
 }

@@ -5,22 +5,22 @@ use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::Choice;
 use serde_json::{Value, json};
 
-use super::people::{charter, member, signer};
+use super::builders::{charter, member, signer};
 use super::world::World;
 
 /// The OpenAPI document that a relayer serves.
-pub struct Described(Value);
+pub struct ApiSpec(Value);
 
-impl Described {
+impl ApiSpec {
     pub async fn by(world: &World, relay: &Relay) -> Self {
         let (status, document) = world.get(relay, "/api/v1/relayer/openapi.json").await;
         assert_eq!(status, 200, "{document}");
         Self(document)
     }
 
-    pub fn takes(&self, path: &str, body: &Value) -> Result<(), String> {
+    pub fn check_request(&self, path: &str, body: &Value) -> Result<(), String> {
         let content = &self.operation(path)["requestBody"]["content"];
-        self.fits(&content["application/json"]["schema"], body)
+        self.validate(&content["application/json"]["schema"], body)
     }
 
     pub fn answers(&self, path: &str, status: u16, body: &Value) -> Result<(), String> {
@@ -32,7 +32,7 @@ impl Described {
                 "application/problem+json",
             ),
         };
-        self.fits(&response["content"][kind]["schema"], body)
+        self.validate(&response["content"][kind]["schema"], body)
     }
 
     fn operation(&self, path: &str) -> &Value {
@@ -53,9 +53,13 @@ impl Described {
 
     /// Validates a value. Unlike JSON Schema, this rejects undocumented properties unless the schema explicitly allows
     /// them.
-    fn fits(&self, schema: &Value, value: &Value) -> Result<(), String> {
+    fn validate(&self, schema: &Value, value: &Value) -> Result<(), String> {
         let all = |key: &str| schema[key].as_array().into_iter().flatten();
-        let fitting = |key| all(key).filter(|one| self.fits(one, value).is_ok()).count();
+        let fitting = |key| {
+            all(key)
+                .filter(|one| self.validate(one, value).is_ok())
+                .count()
+        };
         let kind = match value {
             Value::Null => "null",
             Value::Bool(_) => "boolean",
@@ -83,14 +87,16 @@ impl Described {
             return Err(format!("{value} does not fit {schema}"));
         }
         if schema.get("$ref").is_some() {
-            self.fits(self.named(schema), value)?;
+            self.validate(self.named(schema), value)?;
         }
         if let Some((items, values)) = schema.get("items").zip(value.as_array()) {
-            values.iter().try_for_each(|one| self.fits(items, one))?;
+            values
+                .iter()
+                .try_for_each(|one| self.validate(items, one))?;
         }
         if let Some((known, members)) = schema.get("properties").zip(value.as_object()) {
             for (key, one) in members {
-                self.fits(
+                self.validate(
                     known.get(key).unwrap_or(&schema["additionalProperties"]),
                     one,
                 )?;
@@ -104,11 +110,11 @@ impl Described {
 async fn the_openapi_document_has_the_routes_and_real_answers_fit_it() {
     let world = World::with(&["founder", "carrier", "Ann", "club's relayer"]).await;
     let seats = vec![member("Ann"), signer("Eve")];
-    let group = world.found("club", charter(3), seats).await;
+    let group = world.create_group("club", charter(3), seats).await;
     let proposal = world.propose("Ann", &group, "A tent", vec![]).await;
     let relay = world.relay(&[("club", &group)]).await;
     relay.settle().await.unwrap();
-    let described = Described::by(&world, &relay).await;
+    let described = ApiSpec::by(&world, &relay).await;
     let kept = include_str!("../../../../schema/relayer/openapi.json");
     assert!(
         described.0 == serde_json::from_str::<Value>(kept).unwrap(),
@@ -160,7 +166,7 @@ async fn the_openapi_document_has_the_routes_and_real_answers_fit_it() {
         ballots.push(world.ballot(name, &group, proposal, Choice::Yes).await);
     }
     let batch = json!({ "ballots": ballots });
-    described.takes(&path, &batch).unwrap();
+    described.check_request(&path, &batch).unwrap();
     let (status, answer) = world.post(&relay, &path, &batch).await;
     assert_eq!(answer["results"][1]["problem"]["status"], 403, "{answer}");
     described.answers(&path, status, &answer).unwrap();
@@ -173,5 +179,5 @@ async fn the_openapi_document_has_the_routes_and_real_answers_fit_it() {
         described.answers(&path, 202, &wrong).unwrap_err();
     }
     let maybe = json!({ "choice": "maybe", "revision": 1, "expires": 1 });
-    described.takes(&path, &maybe).unwrap_err();
+    described.check_request(&path, &maybe).unwrap_err();
 }

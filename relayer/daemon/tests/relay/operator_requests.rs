@@ -5,18 +5,20 @@ use std::time::Duration;
 use folkmoot_rules::{Choice, Status};
 use folkmoot_store::{DutyState, SqliteStore, Store};
 
-use super::people::{charter, member, spend};
+use super::builders::{charter, member, spend};
 use super::world::World;
 
 /// The maximum number of times to poll the relayer.
-const LOOKS: usize = 1_000;
+const MAX_POLLS: usize = 1_000;
 
 #[tokio::test]
 async fn a_duty_is_left_alone_until_the_operator_wants_it_done() {
     let names = ["founder", "carrier", "Ann", "caterer", "north's relayer"];
     let world = World::with(&names).await;
-    let north = world.found("north", charter(3), vec![member("Ann")]).await;
-    world.give(&north, 1_000).await;
+    let north = world
+        .create_group("north", charter(3), vec![member("Ann")])
+        .await;
+    world.contribute(&north, 1_000).await;
     let key = format!("{}/{north}/1/execute", world.chain.chain_id());
     let store = SqliteStore::open(&world.config("relay.db").database)
         .await
@@ -35,7 +37,7 @@ async fn a_duty_is_left_alone_until_the_operator_wants_it_done() {
     let mut book = store.begin().await.unwrap();
     assert!(book.skips().take_up(&key).await.unwrap());
     book.save().await.unwrap();
-    for _ in 0..LOOKS {
+    for _ in 0..MAX_POLLS {
         world.clock.advance(Duration::from_secs(1));
         relay.settle().await.unwrap();
         if world.proposal(&north, id).await.status == Status::Executed {

@@ -6,7 +6,7 @@ use folkmoot_group::wallet::Holder;
 use folkmoot_rules::ProposalId;
 use serde_json::{Value, json};
 
-use super::people::{charter, ethereum, member, signer};
+use super::builders::{charter, ethereum, member, signer};
 use super::world::World;
 use crate::doubles::{Double, KINDS};
 
@@ -15,7 +15,7 @@ pub async fn form(world: &World, relay: &Relay, group: &str, wanted: &Value) -> 
     world.post(relay, &path, wanted).await
 }
 
-pub async fn hand_in(world: &World, relay: &Relay, group: &str, order: &Value) -> (u16, Value) {
+pub async fn submit(world: &World, relay: &Relay, group: &str, order: &Value) -> (u16, Value) {
     let path = format!("/api/v1/groups/{group}/orders");
     world.post(relay, &path, order).await
 }
@@ -51,7 +51,7 @@ pub async fn proposes(
     assert_eq!(status, 200, "{form}");
     let mut order = form["order"].clone();
     order["signatures"] = json!([sign(&form, by)]);
-    let (status, answer) = hand_in(world, relay, group, &order).await;
+    let (status, answer) = submit(world, relay, group, &order).await;
     assert_eq!(status, 202, "{answer}");
     answer["receipt"].as_str().unwrap().to_owned()
 }
@@ -70,7 +70,7 @@ async fn an_order_is_signed_by_its_form_and_carried_once() {
         ..signer("Bea")
     };
     let seats = vec![member("Ann"), signer("Eve"), board];
-    let north = world.found("north", charter(3), seats).await;
+    let north = world.create_group("north", charter(3), seats).await;
     let relay = world.relay(&[("north", &north)]).await;
     relay.settle().await.unwrap();
 
@@ -85,7 +85,7 @@ async fn an_order_is_signed_by_its_form_and_carried_once() {
     );
     let mut order = eves["order"].clone();
     order["signatures"] = json!([sign(&eves, "Eve")]);
-    let (status, answer) = hand_in(&world, &relay, &north, &order).await;
+    let (status, answer) = submit(&world, &relay, &north, &order).await;
     assert_eq!(status, 202, "{answer}");
     relay.settle().await.unwrap();
     let receipt = world
@@ -93,7 +93,7 @@ async fn an_order_is_signed_by_its_form_and_carried_once() {
         .await;
     assert_eq!(receipt["state"], "carried", "{receipt}");
     assert_eq!(world.proposal(&north, ProposalId(1)).await.title, "A tent");
-    let again = hand_in(&world, &relay, &north, &order).await;
+    let again = submit(&world, &relay, &north, &order).await;
     assert_eq!(again, (202, answer));
 
     // Two wallets sign the same form.
@@ -103,7 +103,7 @@ async fn an_order_is_signed_by_its_form_and_carried_once() {
     assert_eq!(boards["signatures"], 2, "{boards}");
     let mut order = boards["order"].clone();
     order["signatures"] = json!([sign(&boards, "Bea")]);
-    let (status, problem) = hand_in(&world, &relay, &north, &order).await;
+    let (status, problem) = submit(&world, &relay, &north, &order).await;
     assert_eq!(
         (status, &problem["type"]),
         (422, &json!("/problems/signature-count"))
@@ -111,7 +111,7 @@ async fn an_order_is_signed_by_its_form_and_carried_once() {
     order["signatures"] = json!([sign(&boards, "Ben"), sign(&boards, "Bea")]);
     let mut forged = order.clone();
     forged["signatures"][0]["signature"] = forged["signatures"][1]["signature"].clone();
-    let (status, answer) = hand_in(
+    let (status, answer) = submit(
         &world,
         &relay,
         &north,
@@ -136,7 +136,7 @@ async fn an_order_is_taken_in_all_four_forms() {
             ..signer("Eve")
         });
     }
-    let north = world.found("north", charter(3), seats).await;
+    let north = world.create_group("north", charter(3), seats).await;
     let relay = world.relay(&[("north", &north)]).await;
     relay.settle().await.unwrap();
     for double in &doubles {
@@ -151,7 +151,7 @@ async fn an_order_is_taken_in_all_four_forms() {
         let signed = json!({ "wallet": double.wallet().key(), "signature": answer });
         let mut order = form["order"].clone();
         order["signatures"] = json!([signed]);
-        let (status, answer) = hand_in(&world, &relay, &north, &order).await;
+        let (status, answer) = submit(&world, &relay, &north, &order).await;
         assert_eq!(status, 202, "{:?}: {answer}", double.kind);
         let receipt = settled(&world, &relay, &answer["receipt"]).await;
         assert_eq!(receipt["state"], "carried", "{:?}: {receipt}", double.kind);
@@ -162,7 +162,7 @@ async fn an_order_is_taken_in_all_four_forms() {
 async fn a_bad_order_is_refused_with_a_reason() {
     let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
     let north = world
-        .found("north", charter(3), vec![member("Ann"), signer("Eve")])
+        .create_group("north", charter(3), vec![member("Ann"), signer("Eve")])
         .await;
     let relay = world.relay(&[("north", &north)]).await;
     relay.settle().await.unwrap();
@@ -210,7 +210,7 @@ async fn a_bad_order_is_refused_with_a_reason() {
     let (_, form) = form(&world, &relay, &north, &wanted).await;
     let mut order = form["order"].clone();
     order["signatures"] = json!([sign(&form, "Eve")]);
-    let (status, answer) = hand_in(&world, &relay, &north, &order).await;
+    let (status, answer) = submit(&world, &relay, &north, &order).await;
     assert_eq!(status, 202, "{answer}");
     let receipt = settled(&world, &relay, &answer["receipt"]).await;
     assert_eq!(receipt["state"], "refused", "{receipt}");

@@ -4,20 +4,20 @@
 
 mod calendars;
 mod charters;
+mod escaping;
 mod files;
 mod founding;
-mod hostile;
 mod input;
 mod mail;
 mod names;
 mod new_wallets;
+mod outages;
 mod payments;
 mod polls;
 mod recovery;
 mod restores;
 mod rollbacks;
 mod sessions;
-mod troubles;
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -32,7 +32,7 @@ use folkmoot_pages::Mail;
 use folkmoot_rules::{Choice, ProposalId, Seconds};
 
 use super::browser::{Browser, Mailbox, between};
-use super::people::{charter, ethereum, member, signer, spend};
+use super::builders::{charter, ethereum, member, signer, spend};
 use super::world::{DAY, World};
 
 struct Club {
@@ -47,10 +47,10 @@ impl Club {
     /// Creates a club with a proposed payment. Ann has a Cosmos account, Eve and Fay have Ethereum wallets, and a board
     /// seat needs the signatures of both Bea and Ben.
     async fn open() -> Self {
-        Self::under(charter(3)).await
+        Self::with_charter(charter(3)).await
     }
 
-    async fn under(charter: CharterSpec) -> Self {
+    async fn with_charter(charter: CharterSpec) -> Self {
         let (world, mailbox) = (
             World::with(&[
                 "founder",
@@ -74,13 +74,13 @@ impl Club {
             ..signer("=1+1")
         };
         let group = world
-            .found(
+            .create_group(
                 "club",
                 charter,
                 vec![member("Ann"), signer("Eve"), signer("Fay"), board],
             )
             .await;
-        world.give(&group, 10_000).await;
+        world.contribute(&group, 10_000).await;
         world
             .propose(
                 "Ann",
@@ -100,7 +100,7 @@ impl Club {
             pages: Some(site),
             ..world.config("relay.db")
         };
-        let relay = world.relay_by(&config, &[("club", &group)]).await;
+        let relay = world.relay_from(&config, &[("club", &group)]).await;
         let club = Self {
             world,
             relay,
@@ -128,7 +128,7 @@ impl Club {
                 period: Seconds::days(30),
             }),
         });
-        Self::under(charter).await
+        Self::with_charter(charter).await
     }
 
     async fn actions_of(&self, proposal: u64) -> Vec<Action> {
@@ -145,7 +145,7 @@ impl Club {
     }
 
     /// Keeps the relayer working while `work` runs. Its clock is stopped, so it wouldn't poll by itself.
-    async fn meanwhile<T>(&self, work: impl Future<Output = T>) -> T {
+    async fn while_polling<T>(&self, work: impl Future<Output = T>) -> T {
         let (done, mut is_done) = tokio::sync::oneshot::channel();
         let working = async {
             while is_done.try_recv().is_err() {
@@ -173,16 +173,16 @@ impl Club {
 async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other() {
     let club = Club::open().await;
     let mut bea = Browser::of(&club.relay, "Bea").await;
-    bea.says(200, "#1 &#60;b&#62;Tent")
+    bea.shows(200, "#1 &#60;b&#62;Tent")
         .open(&club.at("proposals/1"))
         .await;
-    bea.says(200, "pay 12.50 EUR to “Ann”")
-        .says(200, "87.50 EUR would be left")
-        .says(200, "the yes of 2 more seats")
-        .says(200, "0; it takes 2");
+    bea.shows(200, "pay 12.50 EUR to “Ann”")
+        .shows(200, "87.50 EUR would be left")
+        .shows(200, "the yes of 2 more seats")
+        .shows(200, "0; it takes 2");
     bea.send("vote1", &[("choice", "yes"), ("reason", "dry\u{202e}")])
         .await
-        .says(422, "Character 4");
+        .shows(422, "Character 4");
     bea.send(
         "vote1",
         &[("choice", "yes"), ("reason", "It rains\r\na lot")],
@@ -195,28 +195,28 @@ async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other(
     );
     bea.send("sign", &[("signature", &foreign)])
         .await
-        .says(403, "sign again");
-    bea.sign().await.says(200, "1 so far, 1 to go");
+        .shows(403, "sign again");
+    bea.sign().await.shows(200, "1 so far, 1 to go");
     bea.send("sign", &[("signature", &own)])
         .await
-        .says(403, "1 so far");
+        .shows(403, "1 so far");
     let mut ben = Browser::of(&club.relay, "Ben").await;
     ben.open(&paper)
         .await
-        .says(200, "prepared in another browser");
-    club.meanwhile(ben.sign()).await;
+        .shows(200, "prepared in another browser");
+    club.while_polling(ben.sign()).await;
     bea.open(&paper)
         .await
-        .says(200, "Your vote was counted in block")
-        .says(200, "Tent")
-        .says(200, "<dt>Vote</dt>");
-    bea.open("/").await.says(200, "Nothing waits for you");
+        .shows(200, "Your vote was counted in block")
+        .shows(200, "Tent")
+        .shows(200, "<dt>Vote</dt>");
+    bea.open("/").await.shows(200, "Nothing waits for you");
     bea.open(&club.at("proposals/1?table=ballots&format=csv"))
         .await
-        .says(200, "\"'=1+1 (4)\",\"yes\",1,\"It rains\na lot\"");
+        .shows(200, "\"'=1+1 (4)\",\"yes\",1,\"It rains\na lot\"");
     bea.open(&club.at("proposals/1?table=silent&format=json"))
         .await
-        .says(
+        .shows(
             200,
             r#"[{"member":"Ann (1)"},{"member":"Eve (2)"},{"member":"Fay (3)"}]"#,
         );
@@ -232,12 +232,12 @@ async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other(
     club.settles().await;
     fay.send("vote1", &[("choice", "no"), ("reason", "Too big")])
         .await
-        .says(409, "closed in the meantime")
-        .says(409, "Too big");
+        .shows(409, "closed in the meantime")
+        .shows(409, "Too big");
     eve.sign()
         .await
-        .says(409, "closed in the meantime")
-        .says(409, "Too dear");
+        .shows(409, "closed in the meantime")
+        .shows(409, "Too dear");
 }
 
 #[tokio::test]
@@ -252,7 +252,7 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
         .await
         .send("sign-in", &[])
         .await
-        .says(200, "wants you to sign in with your Ethereum account");
+        .shows(200, "wants you to sign in with your Ethereum account");
     let (paper, signature) = (eve.path.clone(), eve.signature_of("Eve"));
     let signed = [("signature", signature.as_str())];
     thief
@@ -260,13 +260,13 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
         .await
         .send("sign", &signed)
         .await
-        .says(404, "expired");
-    eve.send("sign", &signed).await.says(200, "Sharing rounds");
+        .shows(404, "expired");
+    eve.send("sign", &signed).await.shows(200, "Sharing rounds");
     eve.open(&paper)
         .await
         .send("sign", &signed)
         .await
-        .says(404, "expired");
+        .shows(404, "expired");
     thief
         .open(&talk)
         .await
@@ -274,14 +274,14 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
         .await
         .send("sign", &signed)
         .await
-        .says(403, "sign again");
+        .shows(403, "sign again");
 
     // A stranger's session doesn't work under a member's name.
     let mut stranger = Browser::of(&club.relay, "Mallory").await;
     stranger
         .sign_in(&talk)
         .await
-        .says(403, "no seat in this group");
+        .shows(403, "no seat in this group");
     for session in [stranger.cookies["folkmoot-session"].clone(), "0".repeat(32)] {
         thief.cookies.insert("folkmoot-session".to_owned(), session);
         thief
@@ -289,23 +289,23 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
             .await
             .send("round", &[("question", "Who?")])
             .await
-            .says(403, "not signed in");
+            .shows(403, "not signed in");
     }
     eve.open(&talk)
         .await
         .send("round", &[("question", "Who?"), ("csrf", "guessed")])
         .await
-        .says(403, "did not come from this site");
+        .shows(403, "did not come from this site");
     eve.send("round", &[("question", &"x".repeat(100_000))])
         .await
-        .says(413, "shorten it");
+        .shows(413, "shorten it");
     eve.open("/preferences?back=//example.org")
         .await
         .send("preferences", &[("language", "es"), ("zone", "UTC")])
         .await
-        .says(200, "Inicio");
+        .shows(200, "Inicio");
     club.world.clock.advance(Duration::from_secs(3_600));
-    eve.open(&talk).await.says(200, "Inicia sesión");
+    eve.open(&talk).await.shows(200, "Inicia sesión");
 }
 
 #[tokio::test]
@@ -322,42 +322,42 @@ async fn each_speaks_once_and_only_authors_delete_their_words_which_leave_the_di
         .await;
     eve.send("post", &[("words", WORDS)])
         .await
-        .says(200, WORDS)
+        .shows(200, WORDS)
         .send("post", &[("words", "Also")])
         .await
-        .says(409, "spoken");
+        .shows(409, "spoken");
     eve.open(&club.at("propose/statement"))
         .await
         .send("review", &[("title", "An idea"), ("button", "draft")])
         .await
-        .says(200, "Edit and open it");
+        .shows(200, "Edit and open it");
     assert!(!fay.open(&club.at("talk/1")).await.html.contains("afraid"));
     fay.sign_in(&club.at("talk/1"))
         .await
-        .says(200, WORDS)
+        .shows(200, WORDS)
         .send("delete2", &[])
         .await
-        .says(403, "Only its author");
+        .shows(403, "Only its author");
     assert!(
         !fay.open(&eve.path)
             .await
-            .says(200, "An idea")
+            .shows(200, "An idea")
             .html
             .contains("Edit and open it")
     );
-    fay.send("delete3", &[]).await.says(403, "Only its author");
+    fay.send("delete3", &[]).await.shows(403, "Only its author");
 
-    eve.open("/my-words?format=json").await.says(200, WORDS);
+    eve.open("/my-words?format=json").await.shows(200, WORDS);
     assert!(club.world.has_on_disk(WORDS));
     eve.open(&club.at("talk/1"))
         .await
         .send("delete2", &[])
         .await
-        .says(200, "Deleted by its author");
+        .shows(200, "Deleted by its author");
     assert!(!club.world.has_on_disk(WORDS));
     eve.send("post", &[("words", "Again")])
         .await
-        .says(409, "spoken");
+        .shows(409, "spoken");
 }
 
 #[tokio::test]
@@ -379,14 +379,14 @@ async fn mail_goes_once_to_who_has_confirmed_and_reminds_only_who_has_not_voted(
                 &[("mail", "root@db.internal"), ("often", often)],
             )
             .await
-            .says(422, "public internet");
+            .shows(422, "public internet");
         browser
             .send(
                 "subscribe",
                 &[("mail", &format!("{name}@example.org")), ("often", often)],
             )
             .await
-            .says(200, "gets nothing until");
+            .shows(200, "gets nothing until");
         let token = between(&club.mailbox.new_mail()[0], "/mail/", ">").to_owned();
         assert!(!browser.html.contains(&token));
         browser.open(&format!("/mail/{token}/confirm")).await;
@@ -394,7 +394,7 @@ async fn mail_goes_once_to_who_has_confirmed_and_reminds_only_who_has_not_voted(
             browser
                 .send("confirm-mail", &[])
                 .await
-                .says(200, "Confirmed");
+                .shows(200, "Confirmed");
         }
         tokens.push(token);
     }
@@ -450,7 +450,7 @@ async fn mail_goes_once_to_who_has_confirmed_and_reminds_only_who_has_not_voted(
         .await
         .send("review", &[])
         .await;
-    club.meanwhile(eve.sign()).await;
+    club.while_polling(eve.sign()).await;
     club.world.advance(28 * DAY).await;
     club.mail().await;
     assert_eq!(are_kept(), [false, false, true]);
@@ -466,7 +466,7 @@ async fn feeds_calendars_and_streams_tell_and_a_calendar_can_be_revoked() {
     ] {
         eve.open(&feed)
             .await
-            .says(200, "<title>club: “&#60;b&#62;Tent");
+            .shows(200, "<title>club: “&#60;b&#62;Tent");
     }
     let meeting = [
         ("title", "Assembly"),
@@ -477,11 +477,11 @@ async fn feeds_calendars_and_streams_tell_and_a_calendar_can_be_revoked() {
         .await
         .send("meeting", &meeting)
         .await
-        .says(200, "2026-02-01 19:30:00 UTC");
+        .shows(200, "2026-02-01 19:30:00 UTC");
     eve.open(&club.at("calendar.ics"))
         .await
-        .says(200, "</b>\\; \"big\"\\, & dry")
-        .says(200, "DTSTART:20260104T");
+        .shows(200, "</b>\\; \"big\"\\, & dry")
+        .shows(200, "DTSTART:20260104T");
     assert!(!eve.html.contains("Assembly") && eve.html.split("\r\n").all(|line| line.len() <= 75));
     eve.open("/notifications").await.send("calendar", &[]).await;
     let own = format!(
@@ -494,15 +494,15 @@ async fn feeds_calendars_and_streams_tell_and_a_calendar_can_be_revoked() {
     );
     eve.open(&own)
         .await
-        .says(200, "DTSTART:20260201T193000Z")
-        .says(200, "URL:https://meet.example.org/x");
+        .shows(200, "DTSTART:20260201T193000Z")
+        .shows(200, "URL:https://meet.example.org/x");
     eve.open("/notifications")
         .await
         .send("calendar", &[])
         .await
         .open(&own)
         .await
-        .says(404, "nothing at this address");
+        .shows(404, "nothing at this address");
 
     let mut stream = club
         .world
@@ -548,6 +548,6 @@ async fn each_link_of_a_group_leads_to_a_page_and_no_empty_form_breaks_one() {
         format!("/groups/{}", club.group),
     );
     eve.sign_in(&format!("{group}/talk")).await;
-    let pages = club.meanwhile(eve.crawl(&group)).await;
+    let pages = club.while_polling(eve.crawl(&group)).await;
     assert!(pages > 50, "{pages}");
 }

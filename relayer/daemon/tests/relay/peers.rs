@@ -18,8 +18,8 @@ use folkmoot_store::ReceiptId;
 use futures::future::BoxFuture;
 use serde_json::json;
 
+use super::builders::{account, charter, member, signer};
 use super::orders;
-use super::people::{account, charter, member, signer};
 use super::world::{DAY, DENOM, World};
 
 /// The block interval, in seconds.
@@ -41,10 +41,10 @@ impl Faults for StuckAt {
 }
 
 /// Creates and funds the group.
-async fn found(world: &World) -> String {
+async fn create_group(world: &World) -> String {
     let seats = vec![member("Ann"), signer("Eve"), signer("Eli"), signer("Eno")];
-    let north = world.found("north", charter(3), seats).await;
-    world.give(&north, 100_000).await;
+    let north = world.create_group("north", charter(3), seats).await;
+    world.contribute(&north, 100_000).await;
     north
 }
 
@@ -58,7 +58,7 @@ struct Pair {
 impl Pair {
     async fn new() -> Self {
         let world = World::with(&NAMES).await;
-        let north = found(&world).await;
+        let north = create_group(&world).await;
         Self::of(world, north)
     }
 
@@ -101,7 +101,7 @@ impl Pair {
 
     /// Passes a payment by direct transactions, without executing it.
     async fn decided(&self) -> ProposalId {
-        let pay = super::people::spend(&self.world.address("caterer"), 5);
+        let pay = super::builders::spend(&self.world.address("caterer"), 5);
         let id = self
             .world
             .propose("Ann", &self.north, "Lunch", vec![pay])
@@ -172,7 +172,7 @@ async fn a_ballot_outlives_the_disk_that_it_was_handed_in_on() {
     let body = serde_json::to_value(ballot).unwrap();
     // Retry until the first relayer has loaded the group.
     let receipt = loop {
-        let (status, answer) = world.hand_in(&first, north, id, &body).await;
+        let (status, answer) = world.submit(&first, north, id, &body).await;
         match status {
             202 => break answer["receipt"].as_str().unwrap().to_owned(),
             _ => assert_eq!(status, 503, "{answer}"),
@@ -317,7 +317,7 @@ async fn with_slow_blocks<T>(world: &World, relays: &[&Relay], act: impl Future<
 async fn fees(relayers: usize) -> u128 {
     const DECISIONS: usize = 25;
     let world = World::with_blocks(&NAMES, BlockMode::Interval(Duration::from_secs(DAY))).await;
-    let north = with_slow_blocks(&world, &[], found(&world)).await;
+    let north = with_slow_blocks(&world, &[], create_group(&world)).await;
     let pair = Pair::of(world, north);
     let mut relays = Vec::new();
     for nth in 0..relayers {
@@ -359,7 +359,7 @@ async fn two_relayers_pay_no_more_than_one() {
 #[tokio::test]
 async fn an_idle_relayer_has_broadcast_what_is_due_and_waits_for_its_block() {
     let world = World::with_blocks(&NAMES, BlockMode::Interval(Duration::from_secs(DAY))).await;
-    let north = with_slow_blocks(&world, &[], found(&world)).await;
+    let north = with_slow_blocks(&world, &[], create_group(&world)).await;
     let pair = Pair::of(world, north);
     let (world, north) = (&pair.world, &pair.north);
     let id = with_slow_blocks(world, &[], pair.decided()).await;

@@ -21,20 +21,20 @@ const NOWHERE: &str = "/api/v1/nowhere";
 async fn relay(world: &World, north: &str, change: impl FnOnce(&mut Config)) -> Relay {
     let mut config = world.config("relay.db");
     change(&mut config);
-    let relay = world.relay_by(&config, &[("north", north)]).await;
+    let relay = world.relay_from(&config, &[("north", north)]).await;
     relay.settle().await.unwrap();
     relay
 }
 
 /// Sends a request as a reverse proxy would, on behalf of `client`.
-async fn ask_for(world: &World, relay: &Relay, client: &str) -> reqwest::Response {
+async fn request_as(world: &World, relay: &Relay, client: &str) -> reqwest::Response {
     let url = format!("{}{NOWHERE}", relay.api_url());
     let request = world.http.get(url).header("x-forwarded-for", client);
     request.send().await.unwrap()
 }
 
 /// Reads the number of requests rejected for `reason` from the metrics.
-async fn turned_away(world: &World, relay: &Relay, reason: &str) -> u64 {
+async fn rejected_count(world: &World, relay: &Relay, reason: &str) -> u64 {
     let url = format!("{}/metrics", relay.admin_url());
     let figures = world.http.get(url).send().await.unwrap();
     let figures = figures.text().await.unwrap();
@@ -45,7 +45,7 @@ async fn turned_away(world: &World, relay: &Relay, reason: &str) -> u64 {
 }
 
 /// Sends raw bytes, and returns everything received until the connection closes.
-async fn say(relay: &Relay, bytes: &[u8]) -> String {
+async fn send_raw(relay: &Relay, bytes: &[u8]) -> String {
     let address: SocketAddr = relay.api_url().replace("http://", "").parse().unwrap();
     let mut stream = TcpStream::connect(address).await.unwrap();
     stream.write_all(bytes).await.unwrap();
@@ -79,10 +79,10 @@ async fn an_address_makes_so_many_requests_and_is_told_when_to_come_again() {
     let few = |config: &mut Config| config.limits.max_requests_per_minute = 3.try_into().unwrap();
     let relay = relay(&world, &north, few).await;
     for _ in 0..3 {
-        let answer = ask_for(&world, &relay, "203.0.113.7").await;
+        let answer = request_as(&world, &relay, "203.0.113.7").await;
         assert_eq!(answer.status(), StatusCode::NOT_FOUND);
     }
-    let answer = ask_for(&world, &relay, "203.0.113.7").await;
+    let answer = request_as(&world, &relay, "203.0.113.7").await;
     assert_eq!(answer.status(), StatusCode::TOO_MANY_REQUESTS);
     let wait: u64 = answer.headers()["retry-after"]
         .to_str()
@@ -99,7 +99,7 @@ async fn an_address_makes_so_many_requests_and_is_told_when_to_come_again() {
             &json!(wait)
         )
     );
-    assert_eq!(turned_away(&world, &relay, "too-many-requests").await, 1);
+    assert_eq!(rejected_count(&world, &relay, "too-many-requests").await, 1);
 
     // Another client is unaffected, and each ballot in a batch counts towards its limit.
     let path = format!("/api/v1/groups/{north}/proposals/{id}/ballots");
@@ -107,7 +107,7 @@ async fn an_address_makes_so_many_requests_and_is_told_when_to_come_again() {
     let batch = batch.header("x-forwarded-for", "203.0.113.8");
     let answer = batch.json(&json!({ "ballots": [1, 2, 3] })).send().await;
     assert_eq!(answer.unwrap().status(), StatusCode::ACCEPTED);
-    let answer = ask_for(&world, &relay, "203.0.113.8").await;
+    let answer = request_as(&world, &relay, "203.0.113.8").await;
     assert_eq!(answer.status(), StatusCode::TOO_MANY_REQUESTS);
     // A proxy that names no client isn't limited, because its clients can't be told apart.
     for _ in 0..5 {
@@ -125,7 +125,7 @@ async fn nobody_is_believed_but_the_proxies() {
     let relay = relay(&world, &north, limits).await;
     let mut found = Vec::new();
     for client in ["203.0.113.7", "203.0.113.8", "203.0.113.9"] {
-        found.push(ask_for(&world, &relay, client).await.status().as_u16());
+        found.push(request_as(&world, &relay, client).await.status().as_u16());
     }
     assert_eq!(found, [404, 404, 429]);
 }
@@ -143,18 +143,18 @@ async fn a_seat_hands_in_so_much_a_day() {
     );
     let other = world.propose("Ann", &north, "A second tent", vec![]).await;
     relay.settle().await.unwrap();
-    let hand_in = async |by: &str, id: ProposalId| {
+    let submit = async |by: &str, id: ProposalId| {
         let ballot = world.ballot(by, &north, id, Choice::Yes).await;
         let body = serde_json::to_value(ballot).unwrap();
-        world.hand_in(&relay, &north, id, &body).await
+        world.submit(&relay, &north, id, &body).await
     };
-    let (status, problem) = hand_in("Eve", other).await;
+    let (status, problem) = submit("Eve", other).await;
     assert_eq!(
         (status, &problem["type"], &problem["limit"]),
         (429, &json!("/problems/too-many-acts"), &json!(1)),
         "{problem}"
     );
-    assert_eq!(hand_in("Eli", other).await.0, 202);
+    assert_eq!(submit("Eli", other).await.0, 202);
 }
 
 #[tokio::test]
@@ -163,17 +163,17 @@ async fn who_dawdles_or_sends_too_much_is_turned_away() {
     let hasty = |config: &mut Config| config.limits.client_timeout = Duration::from_millis(200);
     let relay = relay(&world, &north, hasty).await;
     let half_a_body = b"POST /api/v1/nowhere HTTP/1.1\r\nhost: a\r\ncontent-length: 9\r\n\r\n{";
-    let answer = say(&relay, half_a_body).await;
+    let answer = send_raw(&relay, half_a_body).await;
     assert!(answer.starts_with("HTTP/1.1 408"), "{answer}");
     assert!(answer.contains("/problems/too-slow"), "{answer}");
     let half_a_head = b"POST /api/v1/nowhere HTTP/1.1\r\nhost:";
-    assert!(!say(&relay, half_a_head).await.contains(" 200 "));
+    assert!(!send_raw(&relay, half_a_head).await.contains(" 200 "));
     let long_head = format!(
         "GET / HTTP/1.1\r\nhost: a\r\nx: {}\r\n\r\n",
         "x".repeat(20_000)
     );
     assert!(
-        say(&relay, long_head.as_bytes())
+        send_raw(&relay, long_head.as_bytes())
             .await
             .starts_with("HTTP/1.1 431")
     );
@@ -185,7 +185,7 @@ async fn who_dawdles_or_sends_too_much_is_turned_away() {
         (413, &json!("/problems/body-too-large"))
     );
     for reason in ["too-slow", "body-too-large"] {
-        assert_eq!(turned_away(&world, &relay, reason).await, 1, "{reason}");
+        assert_eq!(rejected_count(&world, &relay, reason).await, 1, "{reason}");
     }
 }
 
@@ -200,9 +200,9 @@ async fn an_address_has_a_quarter_of_the_connections() {
     let address: SocketAddr = relay.api_url().replace("http://", "").parse().unwrap();
     let first = TcpStream::connect(address).await.unwrap();
     let request = b"GET /api/v1/nowhere HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n";
-    assert_eq!(say(&relay, request).await, "");
-    assert_eq!(turned_away(&world, &relay, "connections").await, 1);
+    assert_eq!(send_raw(&relay, request).await, "");
+    assert_eq!(rejected_count(&world, &relay, "connections").await, 1);
     drop(first);
     // Retry until the server notices that the first connection has closed.
-    while !say(&relay, request).await.starts_with("HTTP/1.1 404") {}
+    while !send_raw(&relay, request).await.starts_with("HTTP/1.1 404") {}
 }

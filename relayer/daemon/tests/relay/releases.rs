@@ -4,10 +4,10 @@ use faults::{Fault, Rule};
 use folkmoot_group::contract::CONTRACT_VERSION;
 use folkmoot_rules::{Choice, Status};
 
-use super::blind::Behind;
+use super::faulty_nodes::ProxiedChain;
 
 /// Makes the group `north` answer as another version, with some fields renamed.
-fn as_version(behind: &Behind, version: &str, renamed: &[(&str, &str)]) {
+fn as_version(behind: &ProxiedChain, version: &str, renamed: &[(&str, &str)]) {
     let named = |version| format!("folkmoot-group {version}");
     let fields = renamed.iter();
     let fields = fields.map(|(from, to)| (format!("\"{from}\""), format!("\"{to}\"")));
@@ -17,7 +17,7 @@ fn as_version(behind: &Behind, version: &str, renamed: &[(&str, &str)]) {
 }
 
 /// Checks that `north` is reported and gets no receipts while `south` is served, and returns the report.
-async fn report_on_north(behind: &Behind) -> String {
+async fn report_on_north(behind: &ProxiedChain) -> String {
     let (world, north) = (&behind.world, &behind.north);
     let open = world.propose("Ann", north, "A tent", vec![]).await;
     let decided = behind.decided(&["Bob"], &behind.south).await;
@@ -30,7 +30,7 @@ async fn report_on_north(behind: &Behind) -> String {
     assert_eq!(status, 503, "{health}");
     let ballot = world.ballot("Eve", north, open, Choice::Yes).await;
     let ballot = serde_json::to_value(ballot).unwrap();
-    let (_, problem) = world.hand_in(&relay, north, open, &ballot).await;
+    let (_, problem) = world.submit(&relay, north, open, &ballot).await;
     assert_eq!(problem["type"], "/problems/group-unreadable", "{problem}");
     let detail = health["groups"]["detail"].as_str().unwrap();
     assert!(detail.contains(north), "{detail}");
@@ -39,7 +39,7 @@ async fn report_on_north(behind: &Behind) -> String {
 
 #[tokio::test]
 async fn a_group_that_is_too_old_is_called_older() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let renamed = [("max_lead_time", "longest_lead"), ("rounds", "course")];
     as_version(&behind, "0.2.0", &renamed);
     let report = report_on_north(&behind).await;
@@ -52,7 +52,7 @@ async fn a_group_that_is_too_old_is_called_older() {
 
 #[tokio::test]
 async fn proposals_that_were_unreadable_are_read_again_after_a_restart() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let id = behind.decided(&["Bob"], &behind.south).await;
     let unheard = Rule::of(Fault::Unheard { proposal: id.0 });
     behind.proxy.set(unheard.about(&behind.south));
@@ -70,7 +70,7 @@ async fn proposals_that_were_unreadable_are_read_again_after_a_restart() {
 #[tokio::test]
 async fn a_newer_group_that_can_not_be_read_is_called_newer() {
     for field in ["core_seats", "seat"] {
-        let behind = Behind::new().await;
+        let behind = ProxiedChain::new().await;
         as_version(&behind, "99.0.0", &[(field, "renamed")]);
         let report = report_on_north(&behind).await;
         assert!(
@@ -82,7 +82,7 @@ async fn a_newer_group_that_can_not_be_read_is_called_newer() {
 
 #[tokio::test]
 async fn a_newer_group_that_can_be_read_is_served() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let (world, north) = (&behind.world, &behind.north);
     let id = behind.decided(&["Ann"], north).await;
     as_version(&behind, "99.0.0", &[]);

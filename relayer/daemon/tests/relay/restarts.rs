@@ -12,25 +12,25 @@ use folkmoot_rules::{Choice, Status};
 use futures::future::BoxFuture;
 use tokio::sync::Notify;
 
-use super::people::spend;
+use super::builders::spend;
 use super::venture::Venture;
 use super::world::World;
 
 /// Longer than the relayer's first retry delay.
-const BEFORE_ANOTHER_TRY: Duration = Duration::from_secs(120);
+const RETRY_DELAY: Duration = Duration::from_secs(120);
 
 /// Simulates a crash the nth time that the relayer reaches a fault point.
-struct Death {
+struct Crash {
     point: Point,
     left: AtomicU32,
-    died: Notify,
+    crashed: Notify,
 }
 
-impl Faults for Death {
+impl Faults for Crash {
     fn reach(&self, point: Point) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             if point == self.point && self.left.fetch_sub(1, Ordering::SeqCst) == 1 {
-                self.died.notify_one();
+                self.crashed.notify_one();
                 std::future::pending::<()>().await;
             }
         })
@@ -39,49 +39,49 @@ impl Faults for Death {
 
 /// Whether the relayer's database survives the crash.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Memory {
+enum Database {
     Kept,
     Lost,
 }
 
 /// A relayer that is restarted when it crashes.
-struct Survivor<'a> {
+struct RestartingRelay<'a> {
     venture: &'a Venture,
     relay: Option<Relay>,
-    death: Arc<Death>,
-    memory: Memory,
+    crash: Arc<Crash>,
+    memory: Database,
     deaths: u32,
 }
 
-impl<'a> Survivor<'a> {
-    async fn start(venture: &'a Venture, point: Point, nth: u32, memory: Memory) -> Self {
-        let death = Arc::new(Death {
+impl<'a> RestartingRelay<'a> {
+    async fn start(venture: &'a Venture, point: Point, nth: u32, memory: Database) -> Self {
+        let crash = Arc::new(Crash {
             point,
             left: AtomicU32::new(nth),
-            died: Notify::new(),
+            crashed: Notify::new(),
         });
         Self {
-            relay: Some(venture.relay_with("first.db", death.clone()).await),
+            relay: Some(venture.relay_with("first.db", crash.clone()).await),
             venture,
-            death,
+            crash,
             memory,
             deaths: 0,
         }
     }
 
     /// Runs `act`. If the relayer crashes meanwhile, restarts it and runs `act` again.
-    async fn does<T>(&mut self, act: impl AsyncFn(&Relay) -> T) -> T {
+    async fn run_with_restarts<T>(&mut self, act: impl AsyncFn(&Relay) -> T) -> T {
         loop {
             let relay = self.relay.as_ref().unwrap();
             tokio::select! {
                 done = act(relay) => return done,
-                () = self.death.died.notified() => {}
+                () = self.crash.crashed.notified() => {}
             }
             self.deaths += 1;
             self.relay = None;
             let database = match self.memory {
-                Memory::Kept => "first.db",
-                Memory::Lost => "second.db",
+                Database::Kept => "first.db",
+                Database::Lost => "second.db",
             };
             let again = self.venture.relay_with(database, Arc::new(NoFaults)).await;
             self.relay = Some(again);
@@ -91,10 +91,12 @@ impl<'a> Survivor<'a> {
     /// Runs until no work is left. A transaction from the crashed relayer may have used the account's sequence first,
     /// so this also waits out the new relayer's retry delay.
     async fn settles(&mut self) {
-        self.does(async |relay| relay.settle().await.unwrap()).await;
+        self.run_with_restarts(async |relay| relay.settle().await.unwrap())
+            .await;
         if self.deaths > 0 {
-            self.venture.world.clock.advance(BEFORE_ANOTHER_TRY);
-            self.does(async |relay| relay.settle().await.unwrap()).await;
+            self.venture.world.clock.advance(RETRY_DELAY);
+            self.run_with_restarts(async |relay| relay.settle().await.unwrap())
+                .await;
         }
     }
 }
@@ -127,12 +129,12 @@ pub async fn events(world: &World) -> BTreeMap<String, u32> {
 }
 
 /// Runs a joint decision with a crash, and checks that the outcome is unaffected. Returns the number of crashes.
-async fn play(point: Point, nth: u32, memory: Memory) -> u32 {
+async fn play(point: Point, nth: u32, memory: Database) -> u32 {
     let venture = Venture::new().await;
     let (world, joint) = (&venture.world, &venture.joint);
     let caterer = world.address("caterer");
     let before = world.balance(&caterer).await;
-    let mut relay = Survivor::start(&venture, point, nth, memory).await;
+    let mut relay = RestartingRelay::start(&venture, point, nth, memory).await;
     let id = venture.propose(vec![spend(&caterer, 500)]).await;
     relay.settles().await;
 
@@ -148,11 +150,11 @@ async fn play(point: Point, nth: u32, memory: Memory) -> u32 {
         for name in people {
             let cast =
                 async |relay: &Relay| world.cast(relay, name, group, mirror, Choice::Yes).await;
-            receipts.push(relay.does(cast).await);
+            receipts.push(relay.run_with_restarts(cast).await);
         }
         relay.settles().await;
         let waits = venture.mirror(group, id).await.roll_up.is_none();
-        if memory == Memory::Lost && relay.deaths > deaths && waits {
+        if memory == Database::Lost && relay.deaths > deaths && waits {
             // Pending ballots exist only in the database. Submitting one again gives the same receipt.
             for (name, receipt) in people.iter().zip(&receipts[first..]) {
                 let living = relay.relay.as_ref().unwrap();
@@ -166,9 +168,9 @@ async fn play(point: Point, nth: u32, memory: Memory) -> u32 {
     for receipt in &receipts {
         let path = format!("/api/v1/receipts/{receipt}");
         let (status, found) = relay
-            .does(async |relay| world.get(relay, &path).await)
+            .run_with_restarts(async |relay| world.get(relay, &path).await)
             .await;
-        let forgotten = memory == Memory::Lost && status == 404;
+        let forgotten = memory == Database::Lost && status == 404;
         assert!(
             found["state"] == "carried" || forgotten,
             "{point:?} {nth}: {found}"
@@ -203,11 +205,11 @@ async fn play(point: Point, nth: u32, memory: Memory) -> u32 {
 /// Crashes at each of the first few times that `point` is reached, with and without losing the database.
 async fn survives(point: Point) {
     for (nth, memory) in [
-        (1, Memory::Kept),
-        (1, Memory::Lost),
-        (2, Memory::Kept),
-        (2, Memory::Lost),
-        (4, Memory::Kept),
+        (1, Database::Kept),
+        (1, Database::Lost),
+        (2, Database::Kept),
+        (2, Database::Lost),
+        (4, Database::Kept),
     ] {
         let deaths = play(point, nth, memory).await;
         assert!(

@@ -11,7 +11,7 @@ use super::orders::proposes;
 use super::world::{DAY, World};
 
 /// Gives the relayer time to detect the rollback.
-async fn finds_out(world: &World, relay: &Relay) {
+async fn wait_for_detection(world: &World, relay: &Relay) {
     for _ in 0..3 {
         world.clock.advance(Duration::from_secs(10));
         relay.settle().await.unwrap();
@@ -27,13 +27,16 @@ async fn what_was_carried_in_lost_blocks_is_carried_again() {
     let ballot = world.cast(&relay, "Eve", &north, id, Choice::Yes).await;
     let order = proposes(&world, &relay, &north, "Eli", json!({ "title": "A grill" })).await;
     for receipt in [&ballot, &order] {
-        world.ended(&relay, receipt).await;
+        world.final_receipt(&relay, receipt).await;
     }
     relay.settle().await.unwrap();
-    world.set_back(snapshot).await;
-    finds_out(&world, &relay).await;
+    world.roll_back(snapshot).await;
+    wait_for_detection(&world, &relay).await;
     for receipt in [&ballot, &order] {
-        assert_eq!(world.ended(&relay, receipt).await["state"], "carried");
+        assert_eq!(
+            world.final_receipt(&relay, receipt).await["state"],
+            "carried"
+        );
     }
     assert_eq!(world.proposal(&north, id).await.tally.seats.yes, 1);
     assert_eq!(world.contract(&north).group().await.unwrap().proposals, 2);
@@ -45,11 +48,11 @@ async fn what_was_carried_before_them_is_not_paid_for_again() {
     let relay = world.relay(&[("north", &north)]).await;
     let view = world.proposal(&north, id).await;
     let order = proposes(&world, &relay, &north, "Eli", json!({ "title": "A grill" })).await;
-    world.ended(&relay, &order).await;
+    world.final_receipt(&relay, &order).await;
     let mut receipts = vec![order];
     for (revision, choice) in [(1, Choice::Yes), (2, Choice::No)] {
         let ballot = world.ballot_on(&view, "Eve", &north, choice, revision, view.deadline);
-        let (_, answer) = world.hand_in(&relay, &north, id, &json!(ballot)).await;
+        let (_, answer) = world.submit(&relay, &north, id, &json!(ballot)).await;
         receipts.push(answer["receipt"].as_str().unwrap().to_owned());
         relay.settle().await.unwrap();
     }
@@ -57,10 +60,10 @@ async fn what_was_carried_before_them_is_not_paid_for_again() {
     let paid = world.transactions("north's relayer").await;
     world.advance(60).await;
     relay.settle().await.unwrap();
-    world.set_back(snapshot).await;
-    finds_out(&world, &relay).await;
+    world.roll_back(snapshot).await;
+    wait_for_detection(&world, &relay).await;
     for receipt in &receipts {
-        let found = world.ended(&relay, receipt).await;
+        let found = world.final_receipt(&relay, receipt).await;
         assert_eq!(found["state"], "carried", "{found}");
     }
     assert_eq!(world.transactions("north's relayer").await, paid);
@@ -74,10 +77,10 @@ async fn a_ballot_whose_proposal_was_lost_ends_when_it_has_expired() {
     let id = world.propose("Ann", &north, "A boat", vec![]).await;
     let receipt = world.cast(&relay, "Eve", &north, id, Choice::Yes).await;
     relay.settle().await.unwrap();
-    world.set_back(snapshot).await;
-    finds_out(&world, &relay).await;
+    world.roll_back(snapshot).await;
+    wait_for_detection(&world, &relay).await;
     world.advance(4 * DAY).await;
-    let found = world.ended(&relay, &receipt).await;
+    let found = world.final_receipt(&relay, &receipt).await;
     assert_eq!(found["state"], "refused", "{found}");
 }
 
@@ -93,11 +96,14 @@ async fn a_lost_ballot_that_has_expired_meanwhile_is_not_told_as_carried() {
     }
     relay.settle().await.unwrap();
     relay.stop().await.unwrap();
-    world.set_back(snapshot).await;
+    world.roll_back(snapshot).await;
     for _ in 0..32 {
         world.advance(DAY / 8).await;
     }
     let relay = world.relay(&[("north", &north)]).await;
-    finds_out(&world, &relay).await;
-    assert_eq!(world.ended(&relay, &receipt).await["state"], "refused");
+    wait_for_detection(&world, &relay).await;
+    assert_eq!(
+        world.final_receipt(&relay, &receipt).await["state"],
+        "refused"
+    );
 }

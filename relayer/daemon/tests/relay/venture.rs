@@ -10,7 +10,7 @@ use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, ProposalView, SeatSpec, Stan
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::{Choice, ProposalId, Seconds};
 
-use super::people::{charter, member, signer};
+use super::builders::{charter, member, signer};
 use super::world::{DAY, World};
 
 /// The groups `north` and `south`, which hold the two seats of `joint`.
@@ -43,9 +43,9 @@ impl Venture {
     pub async fn by(north: CharterSpec, south: CharterSpec, joint: CharterSpec) -> Self {
         let world = World::with(&NAMES).await;
         let people = [member("Ann"), signer("Eve"), signer("Eli"), signer("Eno")];
-        let north = world.found("north", north, people.to_vec()).await;
+        let north = world.create_group("north", north, people.to_vec()).await;
         let people = [member("Bob"), signer("Sam"), signer("Sue"), signer("Sid")];
-        let south = world.found("south", south, people.to_vec()).await;
+        let south = world.create_group("south", south, people.to_vec()).await;
         let group = |name: &str, address: &str| SeatSpec {
             name: name.to_owned(),
             holder: Holder::Group {
@@ -56,7 +56,7 @@ impl Venture {
             weight: None,
         };
         let seats = vec![group("north", &north), group("south", &south)];
-        let joint = world.found("joint", joint, seats).await;
+        let joint = world.create_group("joint", joint, seats).await;
         let venture = Self {
             world,
             north,
@@ -69,7 +69,7 @@ impl Venture {
         venture
             .link("Bob", ["Sam", "Sue", "Sid"], &venture.south)
             .await;
-        venture.world.give(&venture.joint, 10_000).await;
+        venture.world.contribute(&venture.joint, 10_000).await;
         venture
     }
 

@@ -6,7 +6,7 @@ use folkmoot_rules::{BallotFields, Choice, ProposalId};
 use folkmoot_wallets::normalize_signature;
 use serde_json::{Value, json};
 
-use super::people::{charter, member};
+use super::builders::{charter, member};
 use super::world::World;
 use crate::doubles::{Double, KINDS};
 
@@ -28,7 +28,7 @@ async fn group(doubles: &[Double]) -> (World, String, ProposalId) {
     if let folkmoot_group::charter::Stage::Decide(round) = &mut rules.procedures[0].stages[0] {
         round.early_finish = false;
     }
-    let north = world.found("north", rules, seats).await;
+    let north = world.create_group("north", rules, seats).await;
     let id = world.propose("Ann", &north, "A tent – ⛺", vec![]).await;
     (world, north, id)
 }
@@ -75,7 +75,7 @@ async fn ballots_of_every_kind_of_wallet_are_carried() {
         assert!(text.starts_with("Folkmoot ballot\nVote: yes\n"), "{text}");
         assert!(text.contains("\nGroup: north\n"), "{text}");
         let body = serde_json::to_value(&signed).unwrap();
-        let (status, answer) = world.hand_in(&relay, &north, id, &body).await;
+        let (status, answer) = world.submit(&relay, &north, id, &body).await;
         assert_eq!(status, 202, "{:?}: {answer}", double.kind);
         relay.settle().await.unwrap();
         let receipt = answer["receipt"].as_str().unwrap();
@@ -130,7 +130,7 @@ async fn what_is_wrong_with_a_signature_is_named() {
     smart["signatures"][0]["wallet"] = json!({ "passkey": "02ff" });
     rows.push((smart, "malformed", "66 hexadecimal digits"));
     for (body, slug, part) in rows {
-        let (_, answer) = world.hand_in(&relay, &north, id, &body).await;
+        let (_, answer) = world.submit(&relay, &north, id, &body).await;
         assert_eq!(answer["type"], format!("/problems/{slug}"), "{answer}");
         let detail = answer["detail"].as_str().unwrap();
         assert!(detail.contains(part), "{part}: {detail}");
@@ -158,7 +158,7 @@ async fn a_wallets_answer_is_taken_as_it_came() {
         for field in ["choice", "revision", "expires"] {
             body[field] = form[field].clone();
         }
-        let (status, answer) = world.hand_in(&relay, &north, id, &body).await;
+        let (status, answer) = world.submit(&relay, &north, id, &body).await;
         assert_eq!(status, 202, "{body}: {answer}");
     }
     relay.settle().await.unwrap();

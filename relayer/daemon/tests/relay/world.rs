@@ -1,9 +1,9 @@
 //! The main test harness: an embedded chain, and helpers to create groups, vote and run relayers.
 //!
-//! A typical test calls `World::with`, creates a group with `found`, and starts a relayer with `relay`. It then acts
+//! A typical test calls `World::with`, creates a group with `create_group`, and starts a relayer with `relay`. It then acts
 //! with `propose`, `vote` or `cast`, and awaits `Relay::settle` before checking the result.
 //!
-//! People are identified by name (see `people.rs`). The account `founder` creates and funds groups, `<name>'s relayer`
+//! People are identified by name (see `builders.rs`). The account `founder` creates and funds groups, `<name>'s relayer`
 //! signs for the group `<name>`, and `carrier` signs for all other groups.
 //!
 //! There are two manual clocks: `advance` moves the chain's, and `clock.advance` moves the relayers'.
@@ -37,7 +37,7 @@ use prost::{Message, Name};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use super::people::{account, ethereum};
+use super::builders::{account, ethereum};
 
 pub const DENOM: &str = "ustake";
 pub const GENESIS: u64 = 1_767_225_600;
@@ -51,33 +51,33 @@ pub struct World {
     pub clock: Arc<ManualClock>,
     pub folder: TempDir,
     pub http: reqwest::Client,
-    setup: ChainConfig,
+    chain_config: ChainConfig,
     writers: BTreeMap<String, Writer>,
 }
 
 /// A world whose chain has been stopped.
-pub struct Stopped {
+pub struct StoppedWorld {
     folder: TempDir,
-    setup: ChainConfig,
+    chain_config: ChainConfig,
     writers: BTreeMap<String, Writer>,
 }
 
-impl Stopped {
+impl StoppedWorld {
     /// Restarts the chain at the same address.
     pub async fn start(self) -> World {
         let Self {
             folder,
-            setup,
+            chain_config,
             writers,
         } = self;
-        let chain = spawn(setup.clone()).await.unwrap();
+        let chain = spawn(chain_config.clone()).await.unwrap();
         World {
             client: Client::connect(&chain.rpc_url()).await.unwrap(),
             clock: Arc::new(ManualClock::at(GENESIS)),
             http: reqwest::Client::new(),
             chain,
             folder,
-            setup,
+            chain_config,
             writers,
         }
     }
@@ -85,20 +85,20 @@ impl Stopped {
 
 impl World {
     /// Stops the chain, which keeps its state in a file.
-    pub async fn stopped(self) -> Stopped {
+    pub async fn stopped(self) -> StoppedWorld {
         let Self {
             chain,
             folder,
-            mut setup,
+            mut chain_config,
             writers,
             ..
         } = self;
         let url = chain.rpc_url();
-        setup.port = url.rsplit_once(':').unwrap().1.parse().unwrap();
+        chain_config.port = url.rsplit_once(':').unwrap().1.parse().unwrap();
         chain.shutdown().await.unwrap();
-        Stopped {
+        StoppedWorld {
             folder,
-            setup,
+            chain_config,
             writers,
         }
     }
@@ -112,7 +112,7 @@ impl World {
     pub async fn with_blocks(names: &[&str], block: BlockMode) -> Self {
         let address = |name: &&str| account(name).address("wasm").unwrap();
         let folder = tempfile::tempdir().unwrap();
-        let setup = ChainConfig {
+        let chain_config = ChainConfig {
             state: Some(folder.path().join("chain.json")),
             block,
             clock: Clock::Manual {
@@ -124,24 +124,24 @@ impl World {
             extra_balances: names.iter().map(|name| (address(name), FUNDS)).collect(),
             ..ChainConfig::default()
         };
-        let chain = spawn(setup.clone()).await.unwrap();
+        let chain = spawn(chain_config.clone()).await.unwrap();
         let client = Client::connect(&chain.rpc_url()).await.unwrap();
         let clock = Arc::new(ManualClock::at(GENESIS));
-        let mut writing = WriterConfig::new("wasm", format!("0{DENOM}").parse().unwrap());
-        writing.poll = Duration::from_millis(5);
+        let mut writer_config = WriterConfig::new("wasm", format!("0{DENOM}").parse().unwrap());
+        writer_config.poll = Duration::from_millis(5);
         // People pay whatever gas price the chain requires.
         let price = |number: u32| format!("{number}{DENOM}").parse().unwrap();
-        writing.prices = Some(Prices::between(price(0), price(1_000), 100));
+        writer_config.prices = Some(Prices::between(price(0), price(1_000), 100));
         // If blocks come later, people poll by the system clock, since the relayers' clock may be stopped.
-        let of_people: Arc<dyn clock::Clock> = match setup.block {
+        let writer_clock: Arc<dyn clock::Clock> = match chain_config.block {
             BlockMode::PerTransaction => clock.clone(),
             _ => Arc::new(SystemClock),
         };
         let mut writers = BTreeMap::new();
         for name in names {
             let signer = Arc::new(account(name));
-            let (client, clock) = (client.clone(), Arc::clone(&of_people));
-            let writer = Writer::spawn(client, signer, clock, writing.clone()).unwrap();
+            let (client, clock) = (client.clone(), Arc::clone(&writer_clock));
+            let writer = Writer::spawn(client, signer, clock, writer_config.clone()).unwrap();
             writers.insert((*name).to_owned(), writer);
         }
         Self {
@@ -149,7 +149,7 @@ impl World {
             client,
             clock,
             folder,
-            setup,
+            chain_config,
             http: reqwest::Client::new(),
             writers,
         }
@@ -160,7 +160,7 @@ impl World {
     }
 
     pub async fn set_gas_price(&self, price: &str) {
-        self.ask("folkmoot_set_gas_price", json!({ "price": price }))
+        self.rpc("folkmoot_set_gas_price", json!({ "price": price }))
             .await;
     }
 
@@ -170,29 +170,29 @@ impl World {
 
     /// Advances the chain's time and produces a block. The relayers' clock doesn't move.
     pub async fn advance(&self, seconds: u64) {
-        self.ask("folkmoot_advance_time", json!({ "seconds": seconds }))
+        self.rpc("folkmoot_advance_time", json!({ "seconds": seconds }))
             .await;
     }
 
     /// Returns the number of transactions in the mempool.
     pub async fn unconfirmed(&self) -> u64 {
-        let mempool = self.ask("num_unconfirmed_txs", json!({})).await;
+        let mempool = self.rpc("num_unconfirmed_txs", json!({})).await;
         mempool["total"].as_str().unwrap().parse().unwrap()
     }
 
-    /// Takes a snapshot of the chain, for `set_back`.
+    /// Takes a snapshot of the chain, for `roll_back`.
     pub async fn snapshot(&self) -> Value {
-        self.ask("folkmoot_snapshot", json!({})).await
+        self.rpc("folkmoot_snapshot", json!({})).await
     }
 
     /// Rolls the chain back to a snapshot, and produces a new block on top of it.
-    pub async fn set_back(&self, snapshot: Value) {
-        self.ask("folkmoot_revert", snapshot).await;
+    pub async fn roll_back(&self, snapshot: Value) {
+        self.rpc("folkmoot_revert", snapshot).await;
         self.client.set_back_to(0);
         self.advance(7).await;
     }
 
-    async fn ask(&self, method: &str, params: Value) -> Value {
+    async fn rpc(&self, method: &str, params: Value) -> Value {
         let call = json!({"jsonrpc": "2.0", "id": 1, "method": method, "params": params});
         let answer = self.http.post(self.chain.rpc_url()).json(&call).send();
         let answer: Value = answer.await.unwrap().json().await.unwrap();
@@ -201,7 +201,7 @@ impl World {
     }
 
     /// Creates a group that is its own admin, with `<name>'s relayer` as its group account. Returns its address.
-    pub async fn found(
+    pub async fn create_group(
         &self,
         name: &str,
         mut charter: CharterSpec,
@@ -244,7 +244,7 @@ impl World {
     }
 
     /// Contributes the founder's coins to a group's common fund.
-    pub async fn give(&self, group: &str, amount: u128) {
+    pub async fn contribute(&self, group: &str, amount: u128) {
         let writer = &self.writers["founder"];
         let funds = vec![folkmoot_chain::coin(amount, DENOM)];
         let gift = execute(writer.address(), group, &ExecuteMsg::Contribute {}, funds).unwrap();
@@ -396,15 +396,15 @@ impl World {
         faults: Arc<dyn Faults>,
     ) -> Relay {
         let config = self.config(database);
-        self.relay_as(&config, groups, faults).await
+        self.start_relay(&config, groups, faults).await
     }
 
     /// Like `relay`, but with the given configuration.
-    pub async fn relay_by(&self, config: &Config, groups: &[(&str, &str)]) -> Relay {
-        self.relay_as(config, groups, Arc::new(NoFaults)).await
+    pub async fn relay_from(&self, config: &Config, groups: &[(&str, &str)]) -> Relay {
+        self.start_relay(config, groups, Arc::new(NoFaults)).await
     }
 
-    async fn relay_as(
+    async fn start_relay(
         &self,
         config: &Config,
         groups: &[(&str, &str)],
@@ -453,7 +453,7 @@ impl World {
     }
 
     /// Posts one ballot or a batch to the relayer. Returns the status and the body.
-    pub async fn hand_in(
+    pub async fn submit(
         &self,
         relay: &Relay,
         group: &str,
@@ -506,7 +506,7 @@ impl World {
     ) -> String {
         let ballot = self.ballot(by, group, proposal, choice).await;
         let body = serde_json::to_value(ballot).unwrap();
-        let (status, answer) = self.hand_in(relay, group, proposal, &body).await;
+        let (status, answer) = self.submit(relay, group, proposal, &body).await;
         assert_eq!(status, 202, "{answer}");
         answer["receipt"].as_str().unwrap().to_owned()
     }
@@ -520,9 +520,9 @@ impl World {
     }
 
     /// Advances the relayers' clock a second at a time until the condition holds. Panics after 2,000 steps.
-    pub async fn until(&self, what: &str, is_so: impl AsyncFn() -> bool) {
+    pub async fn until(&self, what: &str, condition: impl AsyncFn() -> bool) {
         for _ in 0..2_000 {
-            if is_so().await {
+            if condition().await {
                 return;
             }
             self.clock.advance(Duration::from_secs(1));
@@ -533,7 +533,7 @@ impl World {
     }
 
     /// Waits until a receipt has left the state `received`, and returns it.
-    pub async fn ended(&self, relay: &Relay, receipt: &str) -> Value {
+    pub async fn final_receipt(&self, relay: &Relay, receipt: &str) -> Value {
         let has_ended = async || self.receipt(relay, receipt).await["state"] != "received";
         self.until("a receipt ends", has_ended).await;
         self.receipt(relay, receipt).await

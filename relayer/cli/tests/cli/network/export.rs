@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use super::home::{Home, JOE, PUBLIC_URL, validator};
-use crate::cli::program::has;
+use crate::cli::harness::assert_has;
 
 /// The fields of `wasmd init`'s file that the export reads or replaces.
 const TEMPLATE: &str = include_str!("template.json");
@@ -32,7 +32,7 @@ fn stopped_site() -> (Home, String) {
     let home = Home::new();
     let (site, _) = home.serve();
     let members = [format!("Joe={JOE}"), format!("Ann={OTHER}")];
-    let group = home.found("Swim Buddies", "majority", &members);
+    let group = home.create_group("Swim Buddies", "majority", &members);
     home.operator(&["site", "issue", &group, "900ustake"]);
     home.operator(&["keys", "fund", JOE, "50ustake"]);
     home.operator(&["keys", "fund", GOV, "3ustake"]);
@@ -111,15 +111,15 @@ fn a_moved_site_serves_again_only_by_the_documented_way_back() {
     let (home, group) = stopped_site();
     let own = "max_acts_per_day = 7\n";
     home.write("relay.toml", own);
-    let said = home.export("genesis.json", &[]).words();
-    has(
+    let said = home.export("genesis.json", &[]).text();
+    assert_has(
         &said,
         &["Left out: the operator's reserve", "1 proposal open"],
     );
-    has(&home.read("relay.toml"), &[own, PUBLIC_URL, RPC, &group]);
+    assert_has(&home.read("relay.toml"), &[own, PUBLIC_URL, RPC, &group]);
     assert_eq!(home.read("relay.before-move.toml"), own);
     for refused in [home.run(&["serve"]), home.export("second.json", &[])] {
-        has(&refused.error(), &["has moved", "moved_at_height"]);
+        assert_has(&refused.error(), &["has moved", "moved_at_height"]);
     }
 
     let go_back = || {
@@ -130,9 +130,9 @@ fn a_moved_site_serves_again_only_by_the_documented_way_back() {
     let restore = || std::fs::rename(home.path("relay.before-move.toml"), home.path("relay.toml"));
     go_back();
     let error = home.export("second.json", &[]).error();
-    has(&error, &["relay.before-move.toml already exists"]);
+    assert_has(&error, &["relay.before-move.toml already exists"]);
     restore().unwrap();
-    home.export("second.json", &[]).words();
+    home.export("second.json", &[]).text();
     assert!(home.read("second.json") == home.read("genesis.json"));
 
     go_back();
@@ -149,7 +149,7 @@ fn a_refused_export_changes_nothing() {
     let settings = home.read("site.toml");
     let refuses = |file: &str, reason: &str| {
         let error = home.export(file, &[]).error();
-        has(&error, &[reason]);
+        assert_has(&error, &[reason]);
         assert_eq!(home.read("site.toml"), settings);
         assert!(!home.path("genesis.json").exists() && !home.path("relay.toml").exists());
         error

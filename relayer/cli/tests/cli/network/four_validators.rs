@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::eventually;
 use super::home::{Home, JOE, PUBLIC_URL, validator};
 use super::member::Member;
-use crate::cli::program::{Daemon, has};
+use crate::cli::harness::{Daemon, assert_has};
 use crate::doubles::{Double, Kind};
 
 const COMMENT: &str = "The lake is warm in June";
@@ -48,7 +48,7 @@ fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
 
     let url = started["api"].as_str().unwrap();
     let mut pia = Member::visit(url, Kind::Passkey, "Pia");
-    venture.has_its_past(&mut pia);
+    venture.assert_history(&mut pia);
     assert_eq!(venture.picnic_timeline(&mut pia), timeline);
     // Each validator has a quarter of the voting power, so the other three continue.
     network.kill(0).unwrap();
@@ -57,12 +57,12 @@ fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
     // A restarted node can't simulate until it has a new block.
     let height = network.progress(1).unwrap().height;
     assert!(eventually(|| network.progress(0).unwrap().height > height));
-    venture.has_its_past(&mut pia);
+    venture.assert_history(&mut pia);
 
     let checked = home.operator(&["journal", "check"]);
     assert_eq!(checked["differences"], serde_json::json!([]), "{checked}");
     assert_eq!(checked["incomplete"], serde_json::json!({}), "{checked}");
-    home.found("Choir", "majority", &[format!("Joe={JOE}")]);
+    home.create_group("Choir", "majority", &[format!("Joe={JOE}")]);
     relay.stop();
 }
 
@@ -85,8 +85,8 @@ fn export(home: &Home) -> Network {
     home.write("validators.toml", &(0..4).map(entry).collect::<String>());
     let template = network.nodes()[0].home.join("config/genesis.json");
     std::fs::copy(template, home.path("template.json")).unwrap();
-    let said = home.export("genesis.json", &[]).words();
-    has(&said, &["3 groups", "2 proposals open"]);
+    let said = home.export("genesis.json", &[]).text();
+    assert_has(&said, &["3 groups", "2 proposals open"]);
     network.install_genesis(&home.path("genesis.json")).unwrap();
     network
 }
@@ -95,12 +95,13 @@ impl Venture {
     /// Founds the groups, pays for one joint proposal, and leaves a second one half voted.
     fn start(home: &Home, url: &str) -> Self {
         let seat = |name, kind| format!("{name}={}", Double::new(kind, name).wallet());
-        let club = |name, other| home.found(name, "majority", &[format!("Joe={JOE}"), other]);
+        let club =
+            |name, other| home.create_group(name, "majority", &[format!("Joe={JOE}"), other]);
         let swim = club("Swim Buddies", seat("Pia", Kind::Passkey));
         let hikers = club("Hikers", seat("Ann", Kind::Eip191));
         let seats = [("Swim Buddies", &swim), ("Hikers", &hikers)];
         let seats = seats.map(|(name, club)| format!("{name}=group:{club}@3d"));
-        let committee = home.found("Committee", "equal-partners", &seats);
+        let committee = home.create_group("Committee", "equal-partners", &seats);
         home.operator(&["keys", "fund", JOE, "1000000ustake"]);
         home.operator(&["site", "issue", &committee, "900ustake"]);
 
@@ -143,20 +144,20 @@ impl Venture {
         let page = pia.waits_for(&page, "What happened when").main();
         let (_, timeline) = page.split_once("What happened when").unwrap();
         let (timeline, _) = timeline.split_once("</table>").unwrap();
-        has(timeline, &["block "]);
+        assert_has(timeline, &["block "]);
         timeline.to_owned()
     }
 
     /// Checks the history from before the move. Only the site's databases have it, since the network has none of those
     /// blocks.
-    fn has_its_past(&self, pia: &mut Member) {
+    fn assert_history(&self, pia: &mut Member) {
         let Self { swim, hikers, .. } = self;
         pia.sign_out();
         pia.sign_in(&format!("/groups/{swim}/proposals/4/talk"));
-        has(pia.main(), &[COMMENT]);
+        assert_has(pia.main(), &[COMMENT]);
         let treasury = pia.open(&format!("/groups/{hikers}/treasury")).main();
-        has(treasury, &[">100<", ">77<"]);
-        has(pia.open(&self.receipt).main(), &["was counted in block"]);
+        assert_has(treasury, &[">100<", ">77<"]);
+        assert_has(pia.open(&self.receipt).main(), &["was counted in block"]);
     }
 
     fn finish_the_vote(&self, home: &Home, network: &Network, pia: &mut Member) {

@@ -7,7 +7,7 @@ use folkmoot_wasmd::MNEMONIC;
 use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::cli::program::{Daemon, Said, program};
+use crate::cli::harness::{CommandOutput, Daemon, program};
 
 pub const PUBLIC_URL: &str = "http://vote.example";
 /// The first account of [`MNEMONIC`].
@@ -50,8 +50,8 @@ impl Home {
         (site, rpc.trim_end_matches("/rpc").to_owned())
     }
 
-    pub fn run(&self, arguments: &[&str]) -> Said {
-        Said::of(&self.command(arguments).output().unwrap())
+    pub fn run(&self, arguments: &[&str]) -> CommandOutput {
+        CommandOutput::of(&self.command(arguments).output().unwrap())
     }
 
     #[track_caller]
@@ -63,11 +63,11 @@ impl Home {
     pub fn joe(&self, arguments: &[&str]) -> Value {
         let mut command = self.command(&[arguments, &["--json"]].concat());
         command.env("FOLKMOOT_MNEMONIC", MNEMONIC);
-        Said::of(&command.output().unwrap()).json()
+        CommandOutput::of(&command.output().unwrap()).json()
     }
 
     /// Founds a group and returns its address. Members are NAME=HOLDER.
-    pub fn found(&self, name: &str, preset: &str, members: &[String]) -> String {
+    pub fn create_group(&self, name: &str, preset: &str, members: &[String]) -> String {
         let mut arguments = vec!["group", "create", "--name", name, "--preset", preset];
         arguments.extend(members.iter().flat_map(|member| ["--member", member]));
         let created = self.operator(&arguments);
@@ -81,10 +81,10 @@ impl Home {
     }
 
     /// Runs `site genesis` on `validators.toml` and `template.json` in the home folder.
-    pub fn export(&self, file: &str, more: &[&str]) -> Said {
+    pub fn export(&self, file: &str, more: &[&str]) -> CommandOutput {
         let inputs = "--validators validators.toml --template template.json";
         let mut command = self.command(&["site", "genesis", file]);
-        Said::of(&command.args(inputs.split(' ')).args(more).output().unwrap())
+        CommandOutput::of(&command.args(inputs.split(' ')).args(more).output().unwrap())
     }
 }
 

@@ -11,7 +11,7 @@ use super::site::{Site, Voter};
 
 const VOTERS: usize = 100;
 /// Members vote this many times at most between two kills.
-const BALLOTS_A_ROUND: usize = 4;
+const BALLOTS_PER_ROUND: usize = 4;
 /// Long enough for a ballot to be received, submitted and counted.
 const MAX_UPTIME_MS: u64 = 400;
 
@@ -32,7 +32,7 @@ struct Election {
 }
 
 impl Election {
-    fn found(site: &Site, proposals: usize) -> Self {
+    fn new(site: &Site, proposals: usize) -> Self {
         let voters: Vec<Voter> = (1..=VOTERS).map(Voter::new).collect();
         let ann = site.json(&["keys", "new", "ann", "--ethereum"]);
         let mut members = format!("Ann={}\n", ann["address"].as_str().unwrap());
@@ -69,7 +69,7 @@ impl Election {
     }
 
     fn collect_proofs(&mut self, site: &Site) -> Option<()> {
-        for id in self.receipts.iter().rev().take(BALLOTS_A_ROUND) {
+        for id in self.receipts.iter().rev().take(BALLOTS_PER_ROUND) {
             let receipt = site.receipt(id)?;
             if receipt.get("proof").is_some() {
                 self.proven.entry(id.clone()).or_insert(receipt);
@@ -85,8 +85,8 @@ fn nothing_acknowledged_is_lost_or_doubled() {
     println!("FOLKMOOT_KILLS={kills} FOLKMOOT_SEED={seed}");
     let mut random = StdRng::seed_from_u64(seed);
     let mut site = Site::start();
-    let most = (usize::try_from(kills).unwrap() + 1) * BALLOTS_A_ROUND;
-    let mut election = Election::found(&site, most.div_ceil(VOTERS));
+    let most = (usize::try_from(kills).unwrap() + 1) * BALLOTS_PER_ROUND;
+    let mut election = Election::new(&site, most.div_ceil(VOTERS));
     for _ in 0..kills {
         let process = site.take_process();
         let uptime = Duration::from_millis(random.gen_range(0..MAX_UPTIME_MS));
@@ -94,7 +94,7 @@ fn nothing_acknowledged_is_lost_or_doubled() {
             std::thread::sleep(uptime);
             drop(process);
         });
-        for _ in 0..BALLOTS_A_ROUND {
+        for _ in 0..BALLOTS_PER_ROUND {
             if election
                 .vote(&site)
                 .and_then(|()| election.collect_proofs(&site))
@@ -102,7 +102,7 @@ fn nothing_acknowledged_is_lost_or_doubled() {
             {
                 break;
             }
-            std::thread::sleep(uptime / BALLOTS_A_ROUND as u32);
+            std::thread::sleep(uptime / BALLOTS_PER_ROUND as u32);
         }
         killer.join().unwrap();
         site.restart();
@@ -127,7 +127,7 @@ fn nothing_acknowledged_is_lost_or_doubled() {
         verify.push(id);
     }
     site.download("/chain/export", "chain.gz");
-    site.words(&verify);
+    site.text(&verify);
     let proven = election.proven.len();
     println!("{counted} ballots acknowledged and counted once; {proven} earlier proofs still hold");
 }

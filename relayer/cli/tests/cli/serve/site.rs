@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 use tokio::runtime::Runtime;
 
-use crate::cli::program::{Daemon, Said, program};
+use crate::cli::harness::{CommandOutput, Daemon, program};
 
 /// Polls until `look` returns a value. Panics after a generous timeout.
 pub fn eventually<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
@@ -106,12 +106,12 @@ impl Site {
         std::fs::read_to_string(self.folder.path().join("log")).unwrap()
     }
 
-    pub fn run(&self, arguments: &[&str]) -> Said {
-        Said::of(&self.command(arguments).output().unwrap())
+    pub fn run(&self, arguments: &[&str]) -> CommandOutput {
+        CommandOutput::of(&self.command(arguments).output().unwrap())
     }
 
-    pub fn words(&self, arguments: &[&str]) -> String {
-        self.run(arguments).words()
+    pub fn text(&self, arguments: &[&str]) -> String {
+        self.run(arguments).text()
     }
 
     pub fn json(&self, arguments: &[&str]) -> Value {

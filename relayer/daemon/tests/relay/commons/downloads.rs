@@ -3,26 +3,26 @@
 use folkmoot_hub::{DownloadSignature, proposal_id};
 use serde_json::{Value, json};
 
+use super::cluster::Cluster;
 use super::governance::get;
-use super::valley::Valley;
 use crate::relay::browser::{Browser, between};
 
 #[tokio::test]
 async fn results_records_and_trails_are_signed_and_no_change_goes_unnoticed() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let (id, group) = (valley.exchange(0, 1).await, &valley.groups[0]);
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let (id, group) = (cluster.exchange(0, 1).await, &cluster.groups[0]);
     for side in [0, 1] {
-        valley.adopt(side, id).await;
+        cluster.adopt(side, id).await;
     }
-    valley.settle().await;
-    let baker = valley.client("bakery").await;
-    let mut browser = Browser::of(valley.relay(0), "bakery's hand").await;
+    cluster.settle().await;
+    let baker = cluster.client("bakery").await;
+    let mut browser = Browser::of(cluster.relay(0), "bakery's hand").await;
     let record_page = format!("/groups/{group}/proposals/3/record");
     browser.sign_in("/commons").await.open(&record_page).await;
     let link = format!("{record_page}.json");
     let signed_record = format!("{link}{}", between(&browser.html, &link, "\""));
     let mut download = async |path: &str| {
-        let file = &browser.open(path).await.says(200, "").html;
+        let file = &browser.open(path).await.shows(200, "").html;
         file.parse::<Value>().unwrap()
     };
     // Released readers of a record refuse unknown fields.
@@ -41,13 +41,13 @@ async fn results_records_and_trails_are_signed_and_no_change_goes_unnoticed() {
             "/1/position",
         ),
     ];
-    let account = valley.world.address("bakery's relayer");
+    let account = cluster.world.address("bakery's relayer");
     for (mut file, field) in files {
         let signature = DownloadSignature::take(&mut file).unwrap().expect(field);
         assert_eq!((&signature.account, &signature.group), (&account, group));
         assert!(signature.covers(&file), "{field}");
         let mut for_another_group = signature.clone();
-        for_another_group.group.clone_from(&valley.groups[1]);
+        for_another_group.group.clone_from(&cluster.groups[1]);
         assert!(!for_another_group.covers(&file), "{field}");
         *file.pointer_mut(field).expect(field) = json!(0);
         assert!(!signature.covers(&file), "{field}");
@@ -56,8 +56,8 @@ async fn results_records_and_trails_are_signed_and_no_change_goes_unnoticed() {
 
 #[tokio::test]
 async fn a_third_cooperative_gets_neither_the_trail_nor_the_proposals_of_an_exchange() {
-    let valley = Valley::shared().await;
-    let (id, farmer) = (valley.exchange(0, 1).await, valley.client("farm").await);
+    let cluster = Cluster::shared().await;
+    let (id, farmer) = (cluster.exchange(0, 1).await, cluster.client("farm").await);
     for part in ["trail", "proposals"] {
         let request = farmer.request(reqwest::Method::GET, &format!("aggregates/{id}/{part}"));
         assert_eq!(request.send().await.unwrap().status(), 404);

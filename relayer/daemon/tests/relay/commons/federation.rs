@@ -9,16 +9,16 @@ use folkmoot_hub::{FeedEntry, FeedRequest};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
-use super::valley::{NAMES, Valley, hour, request, run};
-use crate::relay::people::account;
+use super::cluster::{Cluster, NAMES, hour, request, run};
+use crate::relay::builders::account;
 use crate::relay::world::GENESIS;
 
-impl Valley {
+impl Cluster {
     /// Disconnects every server outside `side`, and lets those inside it settle.
-    async fn apart(&self, side: &[usize]) {
+    async fn partition(&self, side: &[usize]) {
         for (nth, server) in self.servers.iter().enumerate() {
             server.line.send_replace(None);
-            side.contains(&nth).then(|| self.mend(nth));
+            side.contains(&nth).then(|| self.reconnect(nth));
         }
         self.settle_among(side).await;
     }
@@ -73,59 +73,59 @@ impl Valley {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn five_servers_heal_a_partition_with_nothing_lost_and_each_difference_named() {
-    let mut valley = Valley::of(5, 5, |_| {}).await;
+    let mut cluster = Cluster::of(5, 5, |_| {}).await;
     let (van, tractor, across) = (
-        valley.offer(1, "Van", "open").await,
-        valley.offer(2, "Tractor", "open").await,
-        valley.exchange(0, 4).await,
+        cluster.offer(1, "Van", "open").await,
+        cluster.offer(2, "Tractor", "open").await,
+        cluster.exchange(0, 4).await,
     );
-    valley.settle().await;
-    let backed_up = valley.hub(2).position();
-    let forgotten = valley.book(0, tractor, 0).await.unwrap();
+    cluster.settle().await;
+    let backed_up = cluster.hub(2).position();
+    let forgotten = cluster.book(0, tractor, 0).await.unwrap();
 
-    valley.apart(&[0, 1]).await;
+    cluster.partition(&[0, 1]).await;
     let mut written = vec![
         van,
         across,
-        valley.book(0, van, 0).await.unwrap(),
-        valley.offer(0, "Oven", "open").await,
+        cluster.book(0, van, 0).await.unwrap(),
+        cluster.offer(0, "Oven", "open").await,
     ];
     assert_eq!(
-        valley.book(1, tractor, 5).await.unwrap_err().rule,
+        cluster.book(1, tractor, 5).await.unwrap_err().rule,
         Rule::Unavailable
     );
-    valley.adopt(0, across).await;
-    valley.adopt(4, across).await;
+    cluster.adopt(0, across).await;
+    cluster.adopt(4, across).await;
     // Across the partition, the farm restores its backup and books the same hour again.
-    valley.stop(2).await;
-    valley.tamper(2, &format!("DELETE FROM log WHERE position > {backed_up}; DELETE FROM snapshots WHERE position > {backed_up}")).await;
-    valley.start(2).await;
-    valley.apart(&[2, 3, 4]).await;
+    cluster.stop(2).await;
+    cluster.tamper(2, &format!("DELETE FROM log WHERE position > {backed_up}; DELETE FROM snapshots WHERE position > {backed_up}")).await;
+    cluster.start(2).await;
+    cluster.partition(&[2, 3, 4]).await;
     written.extend([
-        valley.book(3, tractor, 0).await.unwrap(),
-        valley
+        cluster.book(3, tractor, 0).await.unwrap(),
+        cluster
             .record(4, "mutual_aid_requested", None, json!({ "need": "A roof" }))
             .await
             .unwrap(),
     ]);
     assert_eq!(
-        [0, 4].map(|nth| valley.status(nth, across)),
+        [0, 4].map(|nth| cluster.status(nth, across)),
         ["proposed", "approved"]
     );
-    assert!((0..5).all(|nth| valley.disputes(nth).is_empty()));
+    assert!((0..5).all(|nth| cluster.disputes(nth).is_empty()));
 
-    valley.apart(&[0, 1, 2, 3, 4]).await;
-    assert_eq!(valley.status(0, across), "approved");
-    let disputes = valley.disputes(2);
+    cluster.partition(&[0, 1, 2, 3, 4]).await;
+    assert_eq!(cluster.status(0, across), "approved");
+    let disputes = cluster.disputes(2);
     for id in written
         .into_iter()
         .chain(disputes.iter().map(|one| one.head.id))
     {
-        let any = (0..5).find_map(|nth| valley.get(nth, id)).unwrap();
+        let any = (0..5).find_map(|nth| cluster.get(nth, id)).unwrap();
         for (nth, name) in NAMES.iter().enumerate() {
-            let is_theirs = any.head.public || any.head.participants.contains(&valley.ids[nth]);
+            let is_theirs = any.head.public || any.head.participants.contains(&cluster.ids[nth]);
             assert_eq!(
-                valley.get(nth, id),
+                cluster.get(nth, id),
                 is_theirs.then(|| any.clone()),
                 "{name}"
             );
@@ -141,7 +141,7 @@ async fn five_servers_heal_a_partition_with_nothing_lost_and_each_difference_nam
             .clone()
     };
     assert!(
-        about(valley.ids[2])
+        about(cluster.ids[2])
             .reason
             .ends_with("is not the one that it signed")
     );
@@ -152,11 +152,11 @@ async fn five_servers_heal_a_partition_with_nothing_lost_and_each_difference_nam
         forgotten
     );
     assert_eq!(
-        [0, 1, 2, 3, 4].map(|nth| valley.disputes(nth).len()),
+        [0, 1, 2, 3, 4].map(|nth| cluster.disputes(nth).len()),
         [2, 0, 2, 0, 0]
     );
     for nth in 0..5 {
-        let hub = valley.hub(nth);
+        let hub = cluster.hub(nth);
         assert_eq!(
             hub.read(|state| state.of(Kind::Member).count()),
             1,
@@ -170,24 +170,24 @@ async fn five_servers_heal_a_partition_with_nothing_lost_and_each_difference_nam
 
 #[tokio::test]
 async fn a_server_that_lies_is_noticed_and_not_believed() {
-    let valley = Valley::of(2, 2, |_| {}).await;
+    let cluster = Cluster::of(2, 2, |_| {}).await;
     let (id, van) = (
-        valley.exchange(0, 1).await,
-        valley.offer(1, "Van", "open").await,
+        cluster.exchange(0, 1).await,
+        cluster.offer(1, "Van", "open").await,
     );
-    valley.settle().await;
+    cluster.settle().await;
     let (late, high, booking, dear) = (
-        valley.book(0, van, 3).await.unwrap(),
-        valley.book(0, van, 2).await.unwrap(),
-        valley.book(0, van, 1).await.unwrap(),
-        valley.book(0, van, 0).await.unwrap(),
+        cluster.book(0, van, 3).await.unwrap(),
+        cluster.book(0, van, 2).await.unwrap(),
+        cluster.book(0, van, 1).await.unwrap(),
+        cluster.book(0, van, 0).await.unwrap(),
     );
-    let (hub, proposed) = (valley.hub(1), valley.get(1, id).unwrap());
+    let (hub, proposed) = (cluster.hub(1), cluster.get(1, id).unwrap());
     let motion = proposed.head.motion.clone().unwrap();
     let proof = |id: &Uuid| Proof {
         document: motion.document.clone(),
         sha256: motion.sha256.clone(),
-        ..valley.get(1, *id).unwrap().head.proofs[0].clone()
+        ..cluster.get(1, *id).unwrap().head.proofs[0].clone()
     };
     let made = |command: Command| {
         hub.read(|state| decide(state, &command, hub.now().unwrap()))
@@ -196,7 +196,7 @@ async fn a_server_that_lies_is_noticed_and_not_believed() {
     };
     let by = |side: usize, about, fact: Fact| {
         made(Command::new(
-            valley.caller(side, NAMES[side]).actor.unwrap(),
+            cluster.caller(side, NAMES[side]).actor.unwrap(),
             &format!("lie {about}"),
             Some(about),
             fact,
@@ -219,7 +219,7 @@ async fn a_server_that_lies_is_noticed_and_not_believed() {
         (
             Event {
                 timestamp: now - day,
-                governance_approval: valley.ids.iter().map(of_no_block).collect(),
+                governance_approval: cluster.ids.iter().map(of_no_block).collect(),
                 ..by(1, high, cancelled.clone())
             },
             "had no block",
@@ -227,7 +227,7 @@ async fn a_server_that_lies_is_noticed_and_not_believed() {
         (
             made(adoption_command(
                 &proposed,
-                valley.ids.iter().map(proof).collect(),
+                cluster.ids.iter().map(proof).collect(),
             )),
             "the chain does not bear out",
         ),
@@ -241,18 +241,18 @@ async fn a_server_that_lies_is_noticed_and_not_believed() {
         ),
     ];
     for (lie, noticed) in lies {
-        valley.forge(1, &lie).await;
-        valley.hub(0).settle().await.unwrap();
-        let title = valley.disputes(0).pop().unwrap().head.title;
+        cluster.forge(1, &lie).await;
+        cluster.hub(0).settle().await.unwrap();
+        let title = cluster.disputes(0).pop().unwrap().head.title;
         assert!(title.contains(noticed), "{title}");
-        assert_eq!(valley.get(0, lie.aggregate_id).unwrap().head.version, 1);
+        assert_eq!(cluster.get(0, lie.aggregate_id).unwrap().head.version, 1);
     }
 }
 
 #[tokio::test]
 async fn a_feed_and_a_forwarded_command_need_the_seal_of_the_right_account() {
-    let valley = Valley::shared().await;
-    let (hub, id) = (valley.hub(0), valley.exchange(0, 1).await);
+    let cluster = Cluster::shared().await;
+    let (hub, id) = (cluster.hub(0), cluster.exchange(0, 1).await);
     let ask = async |group, by, server: &str, at| {
         let mut request = FeedRequest {
             server: server.to_owned(),
@@ -262,7 +262,7 @@ async fn a_feed_and_a_forwarded_command_need_the_seal_of_the_right_account() {
         };
         request
             .seals
-            .push(valley.seal(group, by, &request.statement()).await);
+            .push(cluster.seal(group, by, &request.statement()).await);
         let feed = hub.feed(&request).await.map_err(|refusal| refusal.rule)?;
         Ok(feed
             .entries
@@ -284,10 +284,10 @@ async fn a_feed_and_a_forwarded_command_need_the_seal_of_the_right_account() {
         ask(0, "bakery's relayer", here, GENESIS - 301).await,
         Err(Rule::Forbidden)
     );
-    let baker = valley.caller(0, "bakery").actor.unwrap();
+    let baker = cluster.caller(0, "bakery").actor.unwrap();
     for (actor, group, is_taken) in [
         (baker, 2, false),
-        (Actor::server(valley.ids[0]), 0, false),
+        (Actor::server(cluster.ids[0]), 0, false),
         (baker, 0, true),
     ] {
         let mut command = Command::new(
@@ -297,7 +297,7 @@ async fn a_feed_and_a_forwarded_command_need_the_seal_of_the_right_account() {
             request("withdrawn", None, json!({})).fact,
         );
         command.seal = Some(
-            valley
+            cluster
                 .seal(
                     group,
                     &format!("{}'s relayer", NAMES[group]),
@@ -311,32 +311,32 @@ async fn a_feed_and_a_forwarded_command_need_the_seal_of_the_right_account() {
 
 #[tokio::test]
 async fn three_servers_agree_on_who_has_paid_and_on_aid_that_two_annul() {
-    let valley = Valley::of(3, 3, |_| {}).await;
+    let cluster = Cluster::of(3, 3, |_| {}).await;
     let adopt = async |id, deciders: &[usize]| {
-        valley.settle().await;
-        futures::future::join_all(deciders.iter().map(|by| valley.adopt(*by, id))).await;
-        valley.settle().await;
+        cluster.settle().await;
+        futures::future::join_all(deciders.iter().map(|by| cluster.adopt(*by, id))).await;
+        cluster.settle().await;
     };
-    let shares = [1, 2].map(|nth| json!({ "cooperative": valley.ids[nth], "weight": 1 }));
-    let terms = json!({ "title": "A roof", "recipient": valley.ids[0], "shares": shares, "tranches": [{ "cents": 101, "currency": "EUR" }] });
-    let roof = valley
+    let shares = [1, 2].map(|nth| json!({ "cooperative": cluster.ids[nth], "weight": 1 }));
+    let terms = json!({ "title": "A roof", "recipient": cluster.ids[0], "shares": shares, "tranches": [{ "cents": 101, "currency": "EUR" }] });
+    let roof = cluster
         .record(1, "infrastructure_investment_proposed", None, terms)
         .await
         .unwrap();
-    let aid = valley
+    let aid = cluster
         .record(0, "mutual_aid_requested", None, json!({ "need": "A pump" }))
         .await
         .unwrap();
     adopt(roof, &[0, 1, 2]).await;
-    valley
+    cluster
         .record(0, "infrastructure_tranche_called", Some(roof), json!({}))
         .await
         .unwrap();
     adopt(roof, &[1]).await;
-    assert_eq!(valley.proposal(1, roof).unwrap_err().rule, Rule::OutOfTurn);
-    assert_eq!(valley.get(2, roof).unwrap().head.paid.len(), 1);
+    assert_eq!(cluster.proposal(1, roof).unwrap_err().rule, Rule::OutOfTurn);
+    assert_eq!(cluster.get(2, roof).unwrap().head.paid.len(), 1);
     adopt(roof, &[2]).await;
-    valley
+    cluster
         .record(
             1,
             "mutual_aid_offered",
@@ -345,16 +345,16 @@ async fn three_servers_agree_on_who_has_paid_and_on_aid_that_two_annul() {
         )
         .await
         .unwrap();
-    valley
+    cluster
         .record(
             0,
             "mutual_aid_accepted",
             Some(aid),
-            json!({ "cooperative": valley.ids[1] }),
+            json!({ "cooperative": cluster.ids[1] }),
         )
         .await
         .unwrap();
-    let dispute = valley
+    let dispute = cluster
         .record(
             0,
             "dispute_raised",
@@ -363,7 +363,7 @@ async fn three_servers_agree_on_who_has_paid_and_on_aid_that_two_annul() {
         )
         .await
         .unwrap();
-    valley
+    cluster
         .record(
             0,
             "dispute_resolution_proposed",
@@ -375,9 +375,9 @@ async fn three_servers_agree_on_who_has_paid_and_on_aid_that_two_annul() {
     adopt(dispute, &[0, 1]).await;
     assert_eq!(
         [0, 1, 2].map(|nth| (
-            valley.status(nth, roof),
-            valley.status(nth, aid),
-            valley.disputes(nth).len()
+            cluster.status(nth, roof),
+            cluster.status(nth, aid),
+            cluster.disputes(nth).len()
         )),
         [("settled", "annulled", 1); 3]
     );
@@ -385,17 +385,17 @@ async fn three_servers_agree_on_who_has_paid_and_on_aid_that_two_annul() {
 
 #[tokio::test]
 async fn a_sealed_booking_is_not_held_back_until_it_costs_more() {
-    let valley = Valley::of(2, 2, |_| {}).await;
+    let cluster = Cluster::of(2, 2, |_| {}).await;
     let terms = |cents: i64| {
         let cost = json!({ "rate": { "cents": cents, "currency": "EUR" }, "per": "hour" });
         json!({ "name": "Van", "resource_type": "tool", "access_model": "open", "cost_model": cost })
     };
-    let van = valley
+    let van = cluster
         .record(1, "resource_registered", None, terms(100))
         .await
         .unwrap();
-    valley.settle().await;
-    let (booker, owner) = (valley.hub(0), valley.hub(1));
+    cluster.settle().await;
+    let (booker, owner) = (cluster.hub(0), cluster.hub(1));
     let sealed = async |nth| {
         let fact = request(
             "booking_requested",
@@ -403,10 +403,10 @@ async fn a_sealed_booking_is_not_held_back_until_it_costs_more() {
             json!({ "resource_id": van, "period": hour(nth) }),
         )
         .fact;
-        let baker = valley.caller(0, "bakery").actor.unwrap();
+        let baker = cluster.caller(0, "bakery").actor.unwrap();
         let mut command = Command::new(baker, &nth.to_string(), None, fact);
         let caveats = Some(booker.read(|state| command.caveats(state, booker.now().unwrap())));
-        let seal = valley
+        let seal = cluster
             .seal(0, "bakery's relayer", &command.text_to_seal(caveats))
             .await;
         command.seal = Some(Seal { caveats, ..seal });
@@ -421,7 +421,7 @@ async fn a_sealed_booking_is_not_held_back_until_it_costs_more() {
     };
 
     let cheap = sealed(0).await;
-    valley
+    cluster
         .record(1, "resource_revised", Some(van), terms(4_000))
         .await
         .unwrap();
@@ -431,11 +431,11 @@ async fn a_sealed_booking_is_not_held_back_until_it_costs_more() {
             .starts_with("the terms of Van have changed")
     );
     // An honest member's first attempt is rejected as stale, and the second uses the new price.
-    assert_eq!(valley.book(0, van, 1).await.unwrap_err().rule, Rule::Stale);
-    valley.book(0, van, 1).await.unwrap();
+    assert_eq!(cluster.book(0, van, 1).await.unwrap_err().rule, Rule::Stale);
+    cluster.book(0, van, 1).await.unwrap();
     let late = sealed(2).await;
-    valley.world.advance(601).await;
-    valley.settle().await;
+    cluster.world.advance(601).await;
+    cluster.settle().await;
     assert!(
         refused(late)
             .await
@@ -471,7 +471,7 @@ async fn a_sealed_booking_is_not_held_back_until_it_costs_more() {
             .await
             .is_err()
     );
-    valley
+    cluster
         .forge(
             1,
             &Event {
@@ -482,7 +482,7 @@ async fn a_sealed_booking_is_not_held_back_until_it_costs_more() {
         .await;
     booker.settle().await.unwrap();
     assert!(
-        valley
+        cluster
             .disputes(0)
             .pop()
             .unwrap()
@@ -490,14 +490,14 @@ async fn a_sealed_booking_is_not_held_back_until_it_costs_more() {
             .title
             .contains("have changed")
     );
-    assert_eq!(valley.get(0, event.aggregate_id), None);
+    assert_eq!(cluster.get(0, event.aggregate_id), None);
 }
 
 #[tokio::test]
 async fn an_event_that_cannot_be_read_is_named_once() {
-    let valley = Valley::of(2, 2, |_| {}).await;
+    let cluster = Cluster::of(2, 2, |_| {}).await;
     let need = request("mutual_aid_requested", None, json!({ "need": "Rain" })).fact;
-    let (hub, actor) = (valley.hub(1), valley.caller(1, "couriers").actor.unwrap());
+    let (hub, actor) = (cluster.hub(1), cluster.caller(1, "couriers").actor.unwrap());
     let command = Command::new(actor, "key", None, need);
     let event = hub
         .read(|state| decide(state, &command, hub.now().unwrap()))
@@ -506,11 +506,11 @@ async fn an_event_that_cannot_be_read_is_named_once() {
     let body = json!(event)
         .to_string()
         .replace("mutual_aid_requested", "rain_made");
-    valley.forge_as(1, &event, body).await;
+    cluster.forge_as(1, &event, body).await;
     for _ in 0..2 {
-        valley.hub(0).settle().await.unwrap();
-        let [dispute] = &valley.disputes(0)[..] else {
-            panic!("{:?}", valley.disputes(0))
+        cluster.hub(0).settle().await.unwrap();
+        let [dispute] = &cluster.disputes(0)[..] else {
+            panic!("{:?}", cluster.disputes(0))
         };
         assert!(dispute.dispute().unwrap().complaint.evidence[0].contains("rain_made"));
     }
@@ -518,11 +518,11 @@ async fn an_event_that_cannot_be_read_is_named_once() {
 
 #[tokio::test]
 async fn an_event_that_names_what_nobody_has_is_a_dispute_after_an_hour() {
-    let valley = Valley::of(2, 2, |_| {}).await;
-    let id = valley.record(1, "mutual_aid_requested", None, json!({ "need": "Rain" }));
+    let cluster = Cluster::of(2, 2, |_| {}).await;
+    let id = cluster.record(1, "mutual_aid_requested", None, json!({ "need": "Rain" }));
     let id = id.await.unwrap();
-    valley.settle().await;
-    let (hub, actor) = (valley.hub(1), valley.caller(1, "couriers").actor.unwrap());
+    cluster.settle().await;
+    let (hub, actor) = (cluster.hub(1), cluster.caller(1, "couriers").actor.unwrap());
     let honest = Command::new(
         actor,
         "key",
@@ -534,16 +534,20 @@ async fn an_event_that_names_what_nobody_has_is_a_dispute_after_an_hour() {
         fact: request("annulled", None, json!({ "dispute": Uuid::new_v4() })).fact,
         ..honest.unwrap().event
     };
-    valley.forge(1, &lie).await;
+    cluster.forge(1, &lie).await;
     for (seconds, disputes) in [(0, 0), (3_599, 0), (1, 1), (3_600, 1)] {
-        valley.world.clock.advance(Duration::from_secs(seconds));
-        valley.hub(0).settle().await.unwrap();
-        assert_eq!(valley.disputes(0).len(), disputes, "after {seconds} s more");
+        cluster.world.clock.advance(Duration::from_secs(seconds));
+        cluster.hub(0).settle().await.unwrap();
+        assert_eq!(
+            cluster.disputes(0).len(),
+            disputes,
+            "after {seconds} s more"
+        );
     }
-    let dispute = json!(valley.disputes(0)).to_string();
+    let dispute = json!(cluster.disputes(0)).to_string();
     assert!(
         dispute.contains("for an hour") && !dispute.contains(&id.to_string()),
         "{dispute}"
     );
-    assert_eq!(valley.status(0, id), "open");
+    assert_eq!(cluster.status(0, id), "open");
 }

@@ -11,7 +11,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use tonic::transport::{Certificate, Channel, ClientTlsConfig};
 
-use super::valley::{Valley, sign};
+use super::cluster::{Cluster, sign};
 use crate::relay::world::DAY;
 
 /// The number of each group's first proposal after joining and registering.
@@ -25,8 +25,8 @@ pub async fn get(client: &Client, path: &str) -> Value {
 }
 
 /// Opens a proposal by REST, and returns its receipt.
-async fn propose(valley: &Valley, name: &str, about: Option<Uuid>, title: &str) -> String {
-    let client = valley.client(name).await;
+async fn propose(cluster: &Cluster, name: &str, about: Option<Uuid>, title: &str) -> String {
+    let client = cluster.client(name).await;
     let mut new = NewProposal {
         aggregate_id: about,
         title: Some(title.to_owned()),
@@ -42,31 +42,31 @@ async fn propose(valley: &Valley, name: &str, about: Option<Uuid>, title: &str) 
 }
 
 /// An exchange that the bakery has approved and the couriers are voting on.
-async fn half_approved(valley: &Valley) -> Uuid {
-    let id = valley.exchange(0, 1).await;
-    valley.adopt(0, id).await;
-    propose(valley, "couriers", Some(id), "Lend the press").await;
-    valley.settle().await;
+async fn half_approved(cluster: &Cluster) -> Uuid {
+    let id = cluster.exchange(0, 1).await;
+    cluster.adopt(0, id).await;
+    propose(cluster, "couriers", Some(id), "Lend the press").await;
+    cluster.settle().await;
     id
 }
 
-async fn vote_no(valley: &Valley) {
-    let (world, group) = (&valley.world, &valley.groups[1]);
+async fn vote_no(cluster: &Cluster) {
+    let (world, group) = (&cluster.world, &cluster.groups[1]);
     world
         .vote("couriers", group, ProposalId(NEXT), Choice::No)
         .await;
-    valley.settle().await;
+    cluster.settle().await;
 }
 
-async fn vote_down(valley: &Valley) {
-    vote_no(valley).await;
-    valley.world.advance(4 * DAY).await;
-    valley.settle().await;
+async fn vote_down(cluster: &Cluster) {
+    vote_no(cluster).await;
+    cluster.world.advance(4 * DAY).await;
+    cluster.settle().await;
 }
 
-async fn grpc(valley: &Valley) -> Channel {
-    let address = valley.relay(0).commons().unwrap().grpc.unwrap();
-    let tls = ClientTlsConfig::new().ca_certificate(Certificate::from_pem(&valley.certificate));
+async fn grpc(cluster: &Cluster) -> Channel {
+    let address = cluster.relay(0).commons().unwrap().grpc.unwrap();
+    let tls = ClientTlsConfig::new().ca_certificate(Certificate::from_pem(&cluster.certificate));
     let endpoint = Channel::from_shared(format!("https://{address}")).unwrap();
     endpoint.tls_config(tls).unwrap().connect().await.unwrap()
 }
@@ -80,13 +80,13 @@ fn authorized<T>(token: &str, message: T) -> tonic::Request<T> {
 
 #[tokio::test]
 async fn each_receipt_names_the_proposal_that_its_order_opened() {
-    let valley = Valley::of(2, 1, |_| {}).await;
+    let cluster = Cluster::of(2, 1, |_| {}).await;
     let (rye, oats) = tokio::join!(
-        propose(&valley, "bakery", None, "Rye"),
-        propose(&valley, "bakery", None, "Oats")
+        propose(&cluster, "bakery", None, "Rye"),
+        propose(&cluster, "bakery", None, "Oats")
     );
-    valley.settle().await;
-    let baker = valley.client("bakery").await;
+    cluster.settle().await;
+    let baker = cluster.client("bakery").await;
     for (receipt, title) in [(&rye, "Rye"), (&oats, "Oats")] {
         let receipt = get(&baker, &format!("receipts/{receipt}")).await;
         let opened = &receipt["opened"];
@@ -102,17 +102,17 @@ async fn each_receipt_names_the_proposal_that_its_order_opened() {
 
 #[tokio::test]
 async fn a_payment_names_the_event_that_it_pays_for() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let id = valley.exchange(0, 1).await;
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let id = cluster.exchange(0, 1).await;
     for side in [0, 1] {
-        valley.adopt(side, id).await;
+        cluster.adopt(side, id).await;
     }
-    valley.settle().await;
-    valley.execute(id).await;
-    let document = valley.get(0, id).unwrap().head.motion.unwrap().document;
-    valley.adopt(0, id).await;
-    valley.settle().await;
-    let baker = valley.client("bakery").await;
+    cluster.settle().await;
+    cluster.execute(id).await;
+    let document = cluster.get(0, id).unwrap().head.motion.unwrap().document;
+    cluster.adopt(0, id).await;
+    cluster.settle().await;
+    let baker = cluster.client("bakery").await;
     let payment = baker.proposals(NEXT).await.unwrap().pop().unwrap();
     let event = payment.related_event_id.map(|id| format!("icn:{id}"));
     assert_eq!(event, Some(document));
@@ -120,15 +120,15 @@ async fn a_payment_names_the_event_that_it_pays_for() {
 
 #[tokio::test]
 async fn a_record_shows_that_one_party_said_no() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let id = half_approved(&valley).await;
-    let (baker, path) = (valley.client("bakery").await, format!("aggregates/{id}"));
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let id = half_approved(&cluster).await;
+    let (baker, path) = (cluster.client("bakery").await, format!("aggregates/{id}"));
     let states = async || {
         // The record's version stays 1 while its parties vote.
         let request = baker.request(Method::GET, &path);
         let response = request.header("if-none-match", "\"1\"").send().await;
         let record: Value = response.unwrap().json().await.unwrap();
-        valley.ids[..2].iter().fold(Vec::new(), |mut found, id| {
+        cluster.ids[..2].iter().fold(Vec::new(), |mut found, id| {
             let mut decisions = record["decisions"].as_array().unwrap().iter();
             let own = decisions.find(|one| one["cooperative"] == json!(id));
             found.push(own.unwrap()["state"].as_str().unwrap().to_owned());
@@ -136,29 +136,29 @@ async fn a_record_shows_that_one_party_said_no() {
         })
     };
     assert_eq!(states().await, ["approved", "pending"]);
-    vote_no(&valley).await;
+    vote_no(&cluster).await;
     assert_eq!(states().await, ["approved", "rejected"], "already certain");
-    valley.world.advance(4 * DAY).await;
-    valley.settle().await;
+    cluster.world.advance(4 * DAY).await;
+    cluster.settle().await;
     assert_eq!(states().await, ["approved", "rejected"]);
     let listed = get(&baker, &format!("{path}/proposals")).await;
     let mut outcomes: Vec<_> = listed.as_array().unwrap().iter().collect();
     outcomes.sort_by_key(|one| one["outcome"].to_string());
     assert_eq!(
         json!([outcomes[0]["outcome"], outcomes[1]["id"], outcomes.len()]),
-        json!(["passed", proposal_id(&valley.groups[1], NEXT), 2])
+        json!(["passed", proposal_id(&cluster.groups[1], NEXT), 2])
     );
 }
 
 #[tokio::test]
 async fn a_rejection_is_an_event_in_rest_and_in_the_stream() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let id = half_approved(&valley).await;
-    let baker = valley.client("bakery").await;
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let id = half_approved(&cluster).await;
+    let baker = cluster.client("bakery").await;
     let path = format!("events/stream?type=proposal_rejected&aggregate_id={id}");
     let mut stream = baker.request(Method::GET, &path).send().await.unwrap();
     assert_eq!(stream.status(), 200);
-    vote_down(&valley).await;
+    vote_down(&cluster).await;
     let page = get(&baker, "events?type=proposal_rejected").await;
     let [rejection] = page["items"].as_array().unwrap().as_slice() else {
         panic!("{page}");
@@ -166,7 +166,7 @@ async fn a_rejection_is_an_event_in_rest_and_in_the_stream() {
     let event = &rejection["event"];
     assert_eq!(
         json!([event["aggregate_id"], event["related_aggregate_id"]]),
-        json!([proposal_id(&valley.groups[1], NEXT), id])
+        json!([proposal_id(&cluster.groups[1], NEXT), id])
     );
     let start = format!("id: {}\nevent: proposal_rejected\n", rejection["position"]);
     let mut received = String::new();
@@ -190,17 +190,17 @@ async fn a_rejection_is_an_event_in_rest_and_in_the_stream() {
 
 #[tokio::test]
 async fn a_rejection_is_in_graphql_and_grpc() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let id = half_approved(&valley).await;
-    vote_down(&valley).await;
-    let rejected = proposal_id(&valley.groups[1], NEXT);
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let id = half_approved(&cluster).await;
+    vote_down(&cluster).await;
+    let rejected = proposal_id(&cluster.groups[1], NEXT);
     let query = format!(
         r#"{{ aggregate(id: "{id}") {{ decisions {{ state }} }}
             proposal(id: "{rejected}") {{ title }}
             proposals(after: 2) {{ outcome }}
             governanceEvents(eventType: "proposal_rejected") {{ items {{ aggregateId }} }} }}"#
     );
-    let request = valley.client("bakery").await;
+    let request = cluster.client("bakery").await;
     let request = request.request(Method::POST, "graphql");
     let response = request.json(&json!({ "query": query })).send().await;
     let response: Value = response.unwrap().json().await.unwrap();
@@ -212,7 +212,7 @@ async fn a_rejection_is_in_graphql_and_grpc() {
     let decisions = data["aggregate"]["decisions"].as_array().unwrap();
     assert!(decisions.contains(&json!({ "state": "rejected" })));
 
-    let (channel, token) = (grpc(&valley).await, valley.token("bakery").await);
+    let (channel, token) = (grpc(&cluster).await, cluster.token("bakery").await);
     let query = icn::EventQuery {
         event_type: "proposal_rejected".to_owned(),
         ..Default::default()
@@ -229,9 +229,9 @@ async fn a_rejection_is_in_graphql_and_grpc() {
     let mut decisions = listed.unwrap().into_inner().decisions;
     decisions.retain(|one| one.state == "rejected");
     assert_eq!(decisions[0].proposal_id, rejected.to_string());
-    let receipt = propose(&valley, "bakery", None, "Rye").await;
-    valley.settle().await;
+    let receipt = propose(&cluster, "bakery", None, "Rye").await;
+    cluster.settle().await;
     let status = outcomes.get_receipt(authorized(&token, icn::ReceiptRef { receipt }));
-    let opened = proposal_id(&valley.groups[0], NEXT + 1).to_string();
+    let opened = proposal_id(&cluster.groups[0], NEXT + 1).to_string();
     assert_eq!(status.await.unwrap().get_ref().proposal_id, opened);
 }

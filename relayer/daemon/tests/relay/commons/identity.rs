@@ -10,19 +10,19 @@ use folkmoot_daemon::relay::{Signers, start};
 use folkmoot_group::action::Action;
 use serde_json::json;
 
-use super::valley::{Valley, count, request, sign};
-use crate::relay::people::{account, signer};
+use super::cluster::{Cluster, count, request, sign};
+use crate::relay::builders::{account, signer};
 
 #[tokio::test]
 async fn a_challenge_and_a_refresh_token_are_good_once_and_an_access_token_ten_minutes() {
-    let valley = Valley::shared().await;
-    let door = valley.stranger();
+    let cluster = Cluster::shared().await;
+    let door = cluster.anonymous_client();
     let refused = async |grant: Grant| door.token(&grant).await.err().map(|refusal| refusal.rule);
     let is_good = async |token: &str| door.clone().with_token(token).me().await.is_ok();
     let refresh = |token: &String| Grant::RefreshToken {
         refresh_token: token.clone(),
     };
-    let text = door.challenge(&valley.wallet("bakery")).await.unwrap();
+    let text = door.challenge(&cluster.wallet("bakery")).await.unwrap();
     assert_eq!(
         refused(Grant::Wallet {
             signature: sign("farm", &text).await,
@@ -34,10 +34,10 @@ async fn a_challenge_and_a_refresh_token_are_good_once_and_an_access_token_ten_m
         Some(Rule::SignedOut)
     );
     assert_eq!(
-        refused(valley.grant("nobody", None).await).await,
+        refused(cluster.grant("nobody", None).await).await,
         Some(Rule::Forbidden)
     );
-    let grant = valley.grant("bakery", None).await;
+    let grant = cluster.grant("bakery", None).await;
     let first = door.token(&grant).await.unwrap();
     assert_eq!(refused(grant).await, Some(Rule::SignedOut));
     assert_eq!(
@@ -45,8 +45,8 @@ async fn a_challenge_and_a_refresh_token_are_good_once_and_an_access_token_ten_m
         Some(Rule::SignedOut)
     );
     assert!(is_good(&first.access_token).await && !is_good(&first.refresh_token).await);
-    let slow = valley.grant("bakery", None).await;
-    valley.world.clock.advance(Duration::from_secs(600));
+    let slow = cluster.grant("bakery", None).await;
+    cluster.world.clock.advance(Duration::from_secs(600));
     assert_eq!(
         (is_good(&first.access_token).await, refused(slow).await),
         (false, Some(Rule::SignedOut))
@@ -61,13 +61,13 @@ async fn a_challenge_and_a_refresh_token_are_good_once_and_an_access_token_ten_m
 
 #[tokio::test]
 async fn roles_hold_in_their_cooperative_and_each_refusal_is_kept() {
-    let valley = Valley::shared().await;
+    let cluster = Cluster::shared().await;
     let (hand, farmer, auditor) = (
-        valley.client("bakery's hand").await,
-        valley.client("farm").await,
-        valley.client("auditor").await,
+        cluster.client("bakery's hand").await,
+        cluster.client("farm").await,
+        cluster.client("auditor").await,
     );
-    let (id, exchange) = (Member::id(valley.ids[0], 2), valley.exchange(0, 1).await);
+    let (id, exchange) = (Member::id(cluster.ids[0], 2), cluster.exchange(0, 1).await);
     let offer = || {
         request(
             "resource_registered",
@@ -93,7 +93,7 @@ async fn roles_hold_in_their_cooperative_and_each_refusal_is_kept() {
     ] {
         assert_eq!(who.submit("2", promote()).await.unwrap_err().rule, rule);
     }
-    valley
+    cluster
         .client("admin")
         .await
         .submit("2", promote())
@@ -116,9 +116,9 @@ async fn roles_hold_in_their_cooperative_and_each_refusal_is_kept() {
     }
     for (who, kept) in [("bakery", 2), ("couriers", 0), ("auditor", 5)] {
         assert_eq!(
-            valley
+            cluster
                 .hub(0)
-                .refusals(&valley.caller(0, who))
+                .refusals(&cluster.caller(0, who))
                 .await
                 .unwrap()
                 .len(),
@@ -130,8 +130,8 @@ async fn roles_hold_in_their_cooperative_and_each_refusal_is_kept() {
 
 #[tokio::test]
 async fn a_token_alone_never_votes() {
-    let valley = Valley::shared().await;
-    let (baker, id) = (valley.client("bakery").await, valley.exchange(0, 1).await);
+    let cluster = Cluster::shared().await;
+    let (baker, id) = (cluster.client("bakery").await, cluster.exchange(0, 1).await);
     let mut new = folkmoot_commons::wire::NewProposal {
         aggregate_id: Some(id),
         title: None,
@@ -139,14 +139,14 @@ async fn a_token_alone_never_votes() {
         signed: None,
     };
     let form = baker.propose(&new).await.unwrap();
-    valley.world.advance(60).await;
-    valley.settle().await;
+    cluster.world.advance(60).await;
+    cluster.settle().await;
     new.signed = Some(Signature {
         signature: sign("bakery", &form.text).await,
         expires: form.expires,
     });
     assert!(baker.propose(&new).await.unwrap().receipt.is_some());
-    valley.settle().await;
+    cluster.settle().await;
     assert_eq!(baker.propose(&new).await.unwrap_err().rule, Rule::Duplicate);
     let proposal = baker.proposals(2).await.unwrap().pop().unwrap();
     assert_eq!(proposal.related_event_id, Some(id));
@@ -162,7 +162,7 @@ async fn a_token_alone_never_votes() {
             expires: form.expires,
         });
         assert_eq!(baker.vote(proposal.id, &vote).await.iter().len(), votes);
-        valley.settle().await;
+        cluster.settle().await;
         let results = baker.results(proposal.id).await.unwrap();
         let rules = &results.voting_rules;
         assert_eq!(
@@ -184,22 +184,22 @@ async fn a_token_alone_never_votes() {
 
 #[tokio::test]
 async fn personal_data_is_erased_on_request_or_after_leaving_and_the_hashes_hold() {
-    let valley = Valley::shared().await;
+    let cluster = Cluster::shared().await;
     let (hub, hand, steward) = (
-        valley.hub(0),
-        valley.client("bakery's hand").await,
-        valley.client("bakery").await,
+        cluster.hub(0),
+        cluster.client("bakery's hand").await,
+        cluster.client("bakery").await,
     );
     let (id, personal) = (
-        Member::id(valley.ids[0], 2),
+        Member::id(cluster.ids[0], 2),
         Personal {
             email: Some("ana@bakery.example".to_owned()),
             skills: vec!["sourdough".to_owned()],
         },
     );
     let kept = async || {
-        valley.settle().await;
-        let mut db = valley.database(0).await;
+        cluster.settle().await;
+        let mut db = cluster.database(0).await;
         assert_eq!(
             count(
                 &mut db,
@@ -226,7 +226,7 @@ async fn personal_data_is_erased_on_request_or_after_leaving_and_the_hashes_hold
         (personal.clone(), (1, 1))
     );
     for other in ["farm", "auditor"] {
-        let other = valley.client(other).await;
+        let other = cluster.client(other).await;
         assert!(other.personal(id).await.is_err() && other.erase(id).await.is_err());
     }
     hand.erase(id).await.unwrap();
@@ -234,9 +234,9 @@ async fn personal_data_is_erased_on_request_or_after_leaving_and_the_hashes_hold
         (steward.personal(id).await.unwrap(), kept().await),
         (Personal::default(), (0, 0))
     );
-    assert!(!valley.world.has_on_disk("ana@bakery"));
+    assert!(!cluster.world.has_on_disk("ana@bakery"));
     hand.enrol("2", &personal).await.unwrap();
-    valley
+    cluster
         .decide(
             0,
             vec![Action::RemoveSeat {
@@ -248,7 +248,7 @@ async fn personal_data_is_erased_on_request_or_after_leaving_and_the_hashes_hold
         (kept().await, hand.me().await.unwrap_err().rule),
         ((1, 1), Rule::Forbidden)
     );
-    valley.world.advance(90 * 86_400).await;
+    cluster.world.advance(90 * 86_400).await;
     assert_eq!(kept().await, (0, 0));
     folkmoot_hub::verify(&hub.settings.database, &*hub.journal, Vec::new())
         .await
@@ -257,54 +257,54 @@ async fn personal_data_is_erased_on_request_or_after_leaving_and_the_hashes_hold
 
 #[tokio::test]
 async fn a_second_seat_does_not_confirm_the_labour_of_the_first() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let seat = crate::relay::people::member("bakery");
-    valley.decide(1, vec![Action::AdmitSeat { seat }]).await;
-    valley.settle().await;
-    let work = json!({ "work": "Sweeping", "beneficiary": valley.ids[1], "date": "2020-01-01", "minutes": 60 });
-    let id = valley
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let seat = crate::relay::builders::member("bakery");
+    cluster.decide(1, vec![Action::AdmitSeat { seat }]).await;
+    cluster.settle().await;
+    let work = json!({ "work": "Sweeping", "beneficiary": cluster.ids[1], "date": "2020-01-01", "minutes": 60 });
+    let id = cluster
         .record(0, "labor_contribution_recorded", None, work)
         .await
         .unwrap();
-    let (hub, name) = (valley.hub(0), "labor_contribution_confirmed");
+    let (hub, name) = (cluster.hub(0), "labor_contribution_confirmed");
     let mut twin = hub
-        .caller(&valley.wallet("bakery"), Some(valley.ids[1]))
+        .caller(&cluster.wallet("bakery"), Some(cluster.ids[1]))
         .unwrap();
     twin.roles.insert(Role::Coordinator);
     let refused = hub
         .submit(&twin, "key", request(name, Some(id), json!({})))
         .await;
     assert_eq!(refused.unwrap_err().rule, Rule::OwnLabour);
-    valley.record(1, name, Some(id), json!({})).await.unwrap();
+    cluster.record(1, name, Some(id), json!({})).await.unwrap();
 }
 
 #[tokio::test]
 async fn a_members_key_is_encrypted_with_the_groups_account_and_follows_a_new_one() {
-    let mut valley = Valley::of(2, 1, |_| {}).await;
+    let mut cluster = Cluster::of(2, 1, |_| {}).await;
     let (id, personal) = (
-        Member::id(valley.ids[0], 2),
+        Member::id(cluster.ids[0], 2),
         Personal {
             email: None,
             skills: vec!["sourdough".to_owned()],
         },
     );
-    let hand = valley.caller(0, "bakery's hand");
-    valley.hub(0).enrol(&hand, "2", &personal).await.unwrap();
-    valley.stop(0).await;
+    let hand = cluster.caller(0, "bakery's hand");
+    cluster.hub(0).enrol(&hand, "2", &personal).await.unwrap();
+    cluster.stop(0).await;
     // Columns: current signer, former signer, the key's owner afterwards, and whether the profile is readable.
     for (now, former, by, is_read) in [
         ("new", None, "bakery's relayer", false),
         ("new", Some("bakery's relayer"), "new", true),
         ("new", None, "new", true),
     ] {
-        let signers = Signers::default().with_group(&valley.groups[0], Arc::new(account(now)));
+        let signers = Signers::default().with_group(&cluster.groups[0], Arc::new(account(now)));
         let signers = former.into_iter().fold(signers, |all, name| {
             all.with_former(Arc::new(account(name)))
         });
         let relay = start(
-            &valley.servers[0].config,
+            &cluster.servers[0].config,
             signers,
-            valley.world.clock.clone(),
+            cluster.world.clock.clone(),
         )
         .await
         .unwrap();
@@ -318,28 +318,28 @@ async fn a_members_key_is_encrypted_with_the_groups_account_and_follows_a_new_on
             "member_keys WHERE id = '{id}' AND secret LIKE '{} %'",
             account(by).address("wasm").unwrap()
         );
-        assert_eq!(count(&mut valley.database(0).await, &kept).await, 1);
+        assert_eq!(count(&mut cluster.database(0).await, &kept).await, 1);
         relay.stop().await.unwrap();
     }
 }
 
 #[tokio::test]
 async fn the_next_holder_of_a_seat_gets_neither_profile_nor_roles_of_the_last() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let (hub, id) = (valley.hub(0), Member::id(valley.ids[0], 2));
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let (hub, id) = (cluster.hub(0), Member::id(cluster.ids[0], 2));
     let profile = |email: &str| Personal {
         email: Some(email.to_owned()),
         skills: Vec::new(),
     };
     hub.enrol(
-        &valley.caller(0, "bakery's hand"),
+        &cluster.caller(0, "bakery's hand"),
         "2",
         &profile("ana@bakery.example"),
     )
     .await
     .unwrap();
     let roles = json!({ "roles": ["member", "coordinator"] });
-    valley
+    cluster
         .record(0, "member_roles_assigned", Some(id), roles)
         .await
         .unwrap();
@@ -351,12 +351,12 @@ async fn the_next_holder_of_a_seat_gets_neither_profile_nor_roles_of_the_last() 
         holder: Some(signer("nina").holder),
         weight: None,
     };
-    let second = valley.twin().await;
-    valley.decide(0, vec![change]).await;
-    valley.relay(0).refresh_pages().await.unwrap();
-    let nina = valley.caller(0, "nina");
+    let second = cluster.start_replica().await;
+    cluster.decide(0, vec![change]).await;
+    cluster.relay(0).refresh_pages().await.unwrap();
+    let nina = cluster.caller(0, "nina");
     assert_eq!(hub.personal(&nina, id).await.unwrap(), Personal::default());
-    assert!(!valley.caller(0, "nina").roles.contains(&Role::Coordinator));
+    assert!(!cluster.caller(0, "nina").roles.contains(&Role::Coordinator));
     // The profile is erased only once, even by a process that didn't see the first erasure.
     hub.enrol(&nina, "3", &profile("nina@bakery.example"))
         .await
@@ -364,7 +364,7 @@ async fn the_next_holder_of_a_seat_gets_neither_profile_nor_roles_of_the_last() 
     second.refresh_pages().await.unwrap();
     let other = &second.commons().unwrap().hub;
     other.personal(&nina, id).await.unwrap();
-    valley.settle().await;
+    cluster.settle().await;
     assert_eq!(
         hub.personal(&nina, id).await.unwrap(),
         profile("nina@bakery.example")
@@ -373,10 +373,10 @@ async fn the_next_holder_of_a_seat_gets_neither_profile_nor_roles_of_the_last() 
 
 #[tokio::test]
 async fn a_refresh_token_that_is_used_twice_is_in_the_audit() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let hub = valley.hub(0);
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let hub = cluster.hub(0);
     let refresh_token = hub
-        .grant(valley.grant("bakery's hand", None).await)
+        .grant(cluster.grant("bakery's hand", None).await)
         .await
         .unwrap()
         .refresh_token;
@@ -390,29 +390,32 @@ async fn a_refresh_token_that_is_used_twice_is_in_the_audit() {
         );
     }
     // Anyone can create a wallet, so a stranger's refusal is not recorded.
-    let stranger = valley.grant("stranger", None).await;
+    let stranger = cluster.grant("stranger", None).await;
     assert!(hub.grant(stranger).await.is_err());
-    let kept = hub.refusals(&valley.caller(0, "auditor")).await.unwrap();
+    let kept = hub.refusals(&cluster.caller(0, "auditor")).await.unwrap();
     let kept: Vec<_> = kept.iter().map(|one| (&one.wallet, &*one.action)).collect();
-    assert_eq!(kept, [(&valley.wallet("bakery's hand"), "refresh a token")]);
+    assert_eq!(
+        kept,
+        [(&cluster.wallet("bakery's hand"), "refresh a token")]
+    );
 }
 
 #[tokio::test]
 async fn an_account_that_claims_another_cooperative_is_in_the_audit() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let hub = valley.hub(0);
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let hub = cluster.hub(0);
     let claims = |nth: usize| {
-        let one = valley.get(0, valley.ids[nth]).unwrap();
+        let one = cluster.get(0, cluster.ids[nth]).unwrap();
         let domain = &one.cooperative().unwrap().registration.domain;
         let claims = json!({ "iss": "https://id.example", "sub": "ana", "iat": 0, "exp": 1, "cooperative": domain });
         serde_json::from_value(claims).unwrap()
     };
-    hub.bind(&valley.caller(0, "bakery"), &claims(0))
+    hub.bind(&cluster.caller(0, "bakery"), &claims(0))
         .await
         .unwrap();
     hub.federated(&claims(0)).await.unwrap();
     hub.federated(&claims(1)).await.unwrap_err();
-    let kept = hub.refusals(&valley.caller(0, "auditor")).await.unwrap();
+    let kept = hub.refusals(&cluster.caller(0, "auditor")).await.unwrap();
     let kept: Vec<_> = kept.iter().map(|one| (&one.wallet, &*one.action)).collect();
-    assert_eq!(kept, [(&valley.wallet("bakery"), "use an account")]);
+    assert_eq!(kept, [(&cluster.wallet("bakery"), "use an account")]);
 }

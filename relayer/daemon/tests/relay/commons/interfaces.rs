@@ -11,12 +11,12 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use tonic::transport::{Certificate, Channel, ClientTlsConfig};
 
-use super::valley::{Valley, request, service};
+use super::cluster::{Cluster, request, service};
 
 #[tokio::test]
 async fn rest_has_tags_versions_pages_problems_and_a_stream() {
-    let valley = Valley::shared().await;
-    let (baker, id) = (valley.client("bakery").await, valley.exchange(0, 1).await);
+    let cluster = Cluster::shared().await;
+    let (baker, id) = (cluster.client("bakery").await, cluster.exchange(0, 1).await);
     let read = |tag| {
         baker
             .request(Method::GET, &format!("aggregates/{id}"))
@@ -26,11 +26,11 @@ async fn rest_has_tags_versions_pages_problems_and_a_stream() {
     assert_eq!(read("\"1\"").await.unwrap().status(), 304);
     let mut stream = baker
         .request(Method::GET, "events/stream")
-        .header("last-event-id", valley.hub(0).position())
+        .header("last-event-id", cluster.hub(0).position())
         .send()
         .await
         .unwrap();
-    valley.offer(2, "Tractor", "internal").await;
+    cluster.offer(2, "Tractor", "internal").await;
     for (key, version, status) in [
         ("", "\"1\"", 422),
         ("key", "\"2\"", 412),
@@ -60,7 +60,7 @@ async fn rest_has_tags_versions_pages_problems_and_a_stream() {
     assert!(
         told.starts_with(&format!(
             "id: {}\nevent: withdrawn\n",
-            valley.hub(0).position()
+            cluster.hub(0).position()
         )),
         "{told}"
     );
@@ -79,9 +79,9 @@ async fn rest_has_tags_versions_pages_problems_and_a_stream() {
         query.after = page.next;
     }
     assert_eq!((paged.len(), paged), (11, whole));
-    let metrics = valley
+    let metrics = cluster
         .http
-        .get(valley.relay(0).admin_url() + "/metrics")
+        .get(cluster.relay(0).admin_url() + "/metrics")
         .send()
         .await
         .unwrap()
@@ -97,8 +97,8 @@ async fn rest_has_tags_versions_pages_problems_and_a_stream() {
 
 #[tokio::test]
 async fn graphql_asks_the_database_once_for_any_list_and_bounds_its_cost() {
-    let valley = Valley::shared().await;
-    let baker = valley.client("bakery").await;
+    let cluster = Cluster::shared().await;
+    let baker = cluster.client("bakery").await;
     let ask = async |query: &str| {
         baker
             .request(Method::POST, "graphql")
@@ -114,7 +114,7 @@ async fn graphql_asks_the_database_once_for_any_list_and_bounds_its_cost() {
         let answer = ask(&format!(r#"mutation {{ record(idempotencyKey: "{nth}", eventType: "mutual_aid_requested", data: {{ need: "Flour" }}) {{ status }} }}"#)).await;
         assert_eq!(answer["data"]["record"]["status"], "open", "{answer}");
     }
-    let uses = || valley.hub(0).metrics.database_uses.get();
+    let uses = || cluster.hub(0).metrics.database_uses.get();
     let before = uses();
     let answer = ask(
         r#"{ aggregates(kind: "mutual_aid") { participants { domain } events { valueflows } } }"#,
@@ -127,7 +127,7 @@ async fn graphql_asks_the_database_once_for_any_list_and_bounds_its_cost() {
     );
     let foreign = ask(&format!(
         r#"{{ aggregate(id: "{}") {{ title }} }}"#,
-        valley.exchange(1, 2).await
+        cluster.exchange(1, 2).await
     ))
     .await;
     assert_eq!(foreign["errors"][0]["extensions"]["rule"], "unknown");
@@ -156,21 +156,21 @@ async fn grpc_appends_streams_and_tallies_by_tls_with_health_and_reflection() {
         ServerReflectionRequest, server_reflection_client::ServerReflectionClient,
         server_reflection_request::MessageRequest,
     };
-    let valley = Valley::shared().await;
+    let cluster = Cluster::shared().await;
     let endpoint = Channel::from_shared(format!(
         "https://{}",
-        valley.relay(0).commons().unwrap().grpc.unwrap()
+        cluster.relay(0).commons().unwrap().grpc.unwrap()
     ))
     .unwrap();
     let channel = endpoint
         .tls_config(
-            ClientTlsConfig::new().ca_certificate(Certificate::from_pem(&valley.certificate)),
+            ClientTlsConfig::new().ca_certificate(Certificate::from_pem(&cluster.certificate)),
         )
         .unwrap()
         .connect()
         .await
         .unwrap();
-    let bearer = &format!("Bearer {}", valley.token("bakery").await);
+    let bearer = &format!("Bearer {}", cluster.token("bakery").await);
     let signed = move |mut request: tonic::Request<()>| {
         request
             .metadata_mut()
@@ -237,7 +237,7 @@ async fn grpc_appends_streams_and_tallies_by_tls_with_health_and_reflection() {
         .unwrap()
         .into_inner();
     (asked.signature, asked.expires) = (
-        super::valley::sign("bakery", &session.text)
+        super::cluster::sign("bakery", &session.text)
             .await
             .as_str()
             .unwrap()
@@ -245,11 +245,11 @@ async fn grpc_appends_streams_and_tallies_by_tls_with_health_and_reflection() {
         session.expires,
     );
     governance.initiate_voting(asked).await.unwrap();
-    valley.settle().await;
+    cluster.settle().await;
     for (proposal, outcome, yes) in [(2, "passed", Some(&1)), (3, "undecided", None)] {
         let tally = governance
             .tally(icn::ProposalRef {
-                group: valley.groups[0].clone(),
+                group: cluster.groups[0].clone(),
                 proposal,
                 id: String::new(),
             })
@@ -284,12 +284,12 @@ async fn grpc_appends_streams_and_tallies_by_tls_with_health_and_reflection() {
 /// Completes an exchange while the broker is unreachable or untrusted. Then connects, and compares the topics with the
 /// log.
 async fn published(broker: &str, read: impl AsyncFn(&str) -> Vec<Value>) {
-    let (port, _leads_nowhere) = super::valley::line().await;
-    let mut valley = Valley::of(2, 1, |_| {}).await;
-    let id = valley.exchange(0, 1).await;
-    futures::join!(valley.adopt(0, id), valley.adopt(1, id));
-    valley.settle().await;
-    valley.execute(id).await;
+    let (port, _leads_nowhere) = super::cluster::line().await;
+    let mut cluster = Cluster::of(2, 1, |_| {}).await;
+    let id = cluster.exchange(0, 1).await;
+    futures::join!(cluster.adopt(0, id), cluster.adopt(1, id));
+    cluster.settle().await;
+    cluster.execute(id).await;
     let authority = PathBuf::from(service("AUTHORITY").unwrap());
     let mut tries = vec![
         (format!("nats://127.0.0.1:{port}"), None),
@@ -301,17 +301,17 @@ async fn published(broker: &str, read: impl AsyncFn(&str) -> Vec<Value>) {
     tries.push((broker.to_owned(), Some(authority)));
     let last = tries.len() - 1;
     for (nth, (url, authorities)) in tries.into_iter().enumerate() {
-        valley.stop(0).await;
-        let config = &mut valley.servers[0].config;
+        cluster.stop(0).await;
+        let config = &mut cluster.servers[0].config;
         (
             config.commons.as_mut().unwrap().broker,
             config.tls.authorities,
         ) = (Some(Secret(url)), authorities);
-        valley.start(0).await;
-        let publisher = valley.relay(0).commons().unwrap().publisher.as_ref();
+        cluster.start(0).await;
+        let publisher = cluster.relay(0).commons().unwrap().publisher.as_ref();
         let sent = publisher.unwrap().publish().await;
         assert_eq!(
-            (sent.is_ok(), valley.hub(0).metrics.topic_lag.get() == 0),
+            (sent.is_ok(), cluster.hub(0).metrics.topic_lag.get() == 0),
             (nth == last, nth == last),
             "{nth}: {sent:?}"
         );
@@ -336,7 +336,7 @@ async fn published(broker: &str, read: impl AsyncFn(&str) -> Vec<Value>) {
             read(TOPICS[topic].0)
                 .await
                 .iter()
-                .any(|one| one["event_type"] == name && one["group"] == valley.groups[0]),
+                .any(|one| one["event_type"] == name && one["group"] == cluster.groups[0]),
             "{name}"
         );
     }

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use tonic::Code;
 use tonic::transport::{Certificate, Channel, ClientTlsConfig};
 
-use super::valley::{Valley, hour, request};
+use super::cluster::{Cluster, hour, request};
 
 /// The query that GraphiQL and code generators send.
 const INTROSPECTION: &str = "
@@ -40,11 +40,11 @@ fn numbered(count: usize, text: impl Fn(usize) -> String) -> String {
 
 #[tokio::test]
 async fn graphql_refuses_queries_that_multiply() {
-    let valley = Valley::shared().await;
-    let baker = valley.client("bakery").await;
+    let cluster = Cluster::shared().await;
+    let baker = cluster.client("bakery").await;
     let large = json!({ "name": "Van", "resource_type": "van", "access_model": "open", "description": "x".repeat(4_000) });
     for _ in 0..10 {
-        let registered = valley.record(0, "resource_registered", None, large.clone());
+        let registered = cluster.record(0, "resource_registered", None, large.clone());
         registered.await.unwrap();
     }
     let doubling = numbered(16, |nth| {
@@ -83,8 +83,8 @@ async fn graphql_refuses_queries_that_multiply() {
 
 #[tokio::test]
 async fn graphql_refuses_deep_brackets_before_parsing() {
-    let valley = Valley::shared().await;
-    let baker = valley.client("bakery").await;
+    let cluster = Cluster::shared().await;
+    let baker = cluster.client("bakery").await;
     for level in ["[", "[\"]\"", "[#]\n", "[\"\"\"\"]\"\"\""] {
         let brackets = level.repeat(40_000 / json!(level).to_string().len());
         let query = format!("{{ resources(filter: {brackets}) {{ id }} }}");
@@ -98,11 +98,11 @@ async fn graphql_refuses_deep_brackets_before_parsing() {
 
 #[tokio::test]
 async fn a_batch_of_slow_schedules_is_refused() {
-    let valley = Valley::shared().await;
+    let cluster = Cluster::shared().await;
     let rule = json!({ "start": "2026-01-01T09:00:00", "end": "2026-01-01T17:00:00", "time_zone": "UTC", "rrule": "FREQ=DAILY;COUNT=25000" });
     let shed = json!({ "name": "Shed", "resource_type": "shed", "access_model": "open", "availability_schedule": vec![rule; 14] });
     let shed = request("resource_registered", None, shed);
-    let (hub, baker) = (valley.hub(0), valley.caller(0, "bakery"));
+    let (hub, baker) = (cluster.hub(0), cluster.caller(0, "bakery"));
     let batch = (0..10).map(|nth| (nth.to_string(), shed.clone())).collect();
     let refused = hub.submit_all(&baker, batch).await.map(drop).unwrap_err();
     assert_eq!(refused.rule, Rule::Invalid);
@@ -112,9 +112,9 @@ async fn a_batch_of_slow_schedules_is_refused() {
 
 #[tokio::test]
 async fn a_batch_has_at_most_sixty_bookings() {
-    let valley = Valley::shared().await;
-    let van = valley.offer(0, "Van", "open").await;
-    let (hub, courier) = (valley.hub(1), valley.caller(1, "couriers"));
+    let cluster = Cluster::shared().await;
+    let van = cluster.offer(0, "Van", "open").await;
+    let (hub, courier) = (cluster.hub(1), cluster.caller(1, "couriers"));
     let booking = |nth: i64| {
         let data = json!({ "resource_id": van, "period": hour(nth) });
         (nth.to_string(), request("booking_requested", None, data))
@@ -127,9 +127,9 @@ async fn a_batch_has_at_most_sixty_bookings() {
     allowed.await.unwrap();
 }
 
-async fn event_store(valley: &Valley) -> icn::event_store_client::EventStoreClient<Channel> {
-    let address = valley.relay(0).commons().unwrap().grpc.unwrap();
-    let tls = ClientTlsConfig::new().ca_certificate(Certificate::from_pem(&valley.certificate));
+async fn event_store(cluster: &Cluster) -> icn::event_store_client::EventStoreClient<Channel> {
+    let address = cluster.relay(0).commons().unwrap().grpc.unwrap();
+    let tls = ClientTlsConfig::new().ca_certificate(Certificate::from_pem(&cluster.certificate));
     let endpoint = Channel::from_shared(format!("https://{address}")).unwrap();
     let channel = endpoint.tls_config(tls).unwrap().connect().await.unwrap();
     icn::event_store_client::EventStoreClient::new(channel)
@@ -137,9 +137,9 @@ async fn event_store(valley: &Valley) -> icn::event_store_client::EventStoreClie
 
 #[tokio::test]
 async fn grpc_takes_at_most_128_kib_of_event_data() {
-    let valley = Valley::shared().await;
-    let mut store = event_store(&valley).await;
-    let bearer = format!("Bearer {}", valley.token("bakery").await);
+    let cluster = Cluster::shared().await;
+    let mut store = event_store(&cluster).await;
+    let bearer = format!("Bearer {}", cluster.token("bakery").await);
     let padded = |bytes: usize| {
         let mut event_data = br#"{ "need": "Flour" }"#.to_vec();
         event_data.resize(bytes, b' ');
@@ -164,8 +164,8 @@ async fn grpc_takes_at_most_128_kib_of_event_data() {
 
 #[tokio::test]
 async fn grpc_counts_a_batch_before_decoding_it() {
-    let valley = Valley::shared().await;
-    let mut store = event_store(&valley).await;
+    let cluster = Cluster::shared().await;
+    let mut store = event_store(&cluster).await;
     for (events, code) in [
         (1_000, Code::Unauthenticated),
         (10_001, Code::InvalidArgument),
@@ -178,37 +178,37 @@ async fn grpc_counts_a_batch_before_decoding_it() {
 
 #[tokio::test]
 async fn a_report_reads_each_event_once() {
-    let valley = Valley::shared().await;
-    let (hub, baker) = (valley.hub(0), valley.caller(0, "bakery"));
+    let cluster = Cluster::shared().await;
+    let (hub, baker) = (cluster.hub(0), cluster.caller(0, "bakery"));
     let need = request("mutual_aid_requested", None, json!({ "need": "Flour" }));
     let batch = (0..1_000).map(|nth| (nth.to_string(), need.clone()));
     hub.submit_all(&baker, batch.collect()).await.unwrap();
     let first = hub.report(&baker).await.unwrap();
-    valley.offer(1, "Bike", "open").await;
-    valley.offer(1, "Safe", "internal").await;
+    cluster.offer(1, "Bike", "open").await;
+    cluster.offer(1, "Safe", "internal").await;
     let before = hub.metrics.database_uses.get();
     let second = hub.report(&baker).await.unwrap();
     let pages = hub.metrics.database_uses.get() - before;
     assert_eq!((second.events - first.events, pages), (1, 1));
-    let couriers = hub.report(&valley.caller(1, "couriers")).await.unwrap();
+    let couriers = hub.report(&cluster.caller(1, "couriers")).await.unwrap();
     assert_eq!(couriers.events, second.events + 1);
 }
 
 #[tokio::test]
 async fn availability_leaves_out_held_days_and_withdrawn_resources() {
-    let valley = Valley::shared().await;
-    let (van, time) = (valley.offer(0, "Van", "open").await, hour(1));
+    let cluster = Cluster::shared().await;
+    let (van, time) = (cluster.offer(0, "Van", "open").await, hour(1));
     let day = time.start.date_naive();
-    let terms = json!({ "resource_id": van, "requesting_cooperative": valley.ids[1], "offering_cooperative": valley.ids[0], "requested_period": { "start_date": day, "end_date": day } });
-    let proposed = valley.record(1, "resource_exchange_proposed", None, terms);
+    let terms = json!({ "resource_id": van, "requesting_cooperative": cluster.ids[1], "offering_cooperative": cluster.ids[0], "requested_period": { "start_date": day, "end_date": day } });
+    let proposed = cluster.record(1, "resource_exchange_proposed", None, terms);
     let exchange = proposed.await.unwrap();
     let free = |by, name| {
-        let caller = valley.caller(by, name);
-        valley.hub(0).availability(&caller, van, time).unwrap()
+        let caller = cluster.caller(by, name);
+        cluster.hub(0).availability(&caller, van, time).unwrap()
     };
     assert_eq!((free(1, "couriers"), free(2, "farm")), (vec![], vec![]));
     for id in [exchange, van] {
-        let withdrawn = valley.record(0, "withdrawn", Some(id), json!({}));
+        let withdrawn = cluster.record(0, "withdrawn", Some(id), json!({}));
         withdrawn.await.unwrap();
     }
     assert_eq!(free(2, "farm"), []);
@@ -217,8 +217,8 @@ async fn availability_leaves_out_held_days_and_withdrawn_resources() {
 /// The runtime has one worker, so the probe is answered only if no request blocks that worker.
 #[tokio::test(flavor = "multi_thread", worker_threads = 1)]
 async fn health_is_answered_while_requests_wait_for_the_lock() {
-    let valley = Valley::shared().await;
-    let (hub, baker) = (Arc::clone(valley.hub(0)), valley.client("bakery").await);
+    let cluster = Cluster::shared().await;
+    let (hub, baker) = (Arc::clone(cluster.hub(0)), cluster.client("bakery").await);
     let ((locked, is_locked), (release, released)) = (mpsc::channel(), mpsc::channel());
     let reader = std::thread::spawn(move || {
         hub.read(|_| {
@@ -229,9 +229,9 @@ async fn health_is_answered_while_requests_wait_for_the_lock() {
     is_locked.recv().unwrap();
     let need = request("mutual_aid_requested", None, json!({ "need": "Flour" }));
     let probes = async {
-        let url = format!("{}/healthz", valley.relay(0).api_url());
+        let url = format!("{}/healthz", cluster.relay(0).api_url());
         for _ in 0..50 {
-            let answer = valley.http.get(&url).send().await.unwrap();
+            let answer = cluster.http.get(&url).send().await.unwrap();
             assert_eq!(answer.status(), 200);
         }
         release.send(()).unwrap();

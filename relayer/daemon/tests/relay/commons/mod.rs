@@ -1,7 +1,8 @@
-//! The commons server, on the embedded chain and over real sockets. The harness is in `valley.rs`.
+//! The commons server, on the embedded chain and over real sockets. The harness is in `cluster.rs`.
 //!
 //! The tests use SQLite by default, and PostgreSQL when run by `scripts/commons-tests`.
 
+mod cluster;
 mod downloads;
 mod federation;
 mod governance;
@@ -9,7 +10,7 @@ mod identity;
 mod interfaces;
 mod limits;
 mod openid;
-mod operating;
+mod operations;
 mod pages;
 mod postgres;
 mod proofs;
@@ -17,6 +18,5 @@ mod requests;
 mod sessions;
 mod storage;
 mod tables;
+mod tampering;
 mod topics;
-mod valley;
-mod verifying;

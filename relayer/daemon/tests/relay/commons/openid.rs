@@ -14,7 +14,7 @@ use p256::ecdsa::signature::Signer;
 use p256::ecdsa::{Signature, SigningKey};
 use serde_json::{Value, json};
 
-use super::valley::Valley;
+use super::cluster::Cluster;
 use crate::relay::browser::{Browser, between};
 
 const CLIENT_ID: &str = "1234.apps.example";
@@ -74,8 +74,8 @@ pub async fn provider() -> String {
     issuer
 }
 
-pub async fn valley_with(issuer: &str) -> Valley {
-    Valley::of(2, 1, |config| {
+pub async fn cluster_with(issuer: &str) -> Cluster {
+    Cluster::of(2, 1, |config| {
         config.commons.as_mut().unwrap().provider = Some(Provider {
             // The configuration drops a trailing slash.
             issuer: issuer.trim_end_matches('/').to_owned(),
@@ -88,12 +88,12 @@ pub async fn valley_with(issuer: &str) -> Valley {
 #[tokio::test]
 async fn a_token_of_an_hour_is_accepted_for_its_first_ten_minutes() {
     let issuer = provider().await;
-    let valley = valley_with(&issuer).await;
+    let cluster = cluster_with(&issuer).await;
     let claims =
         json!({ "aud": "folkmoot", "cooperative": "bakery.example", "roles": ["coordinator", 7] });
     let fresh = token(&issuer, 0, claims.clone());
-    let hub = valley.hub(0);
-    let grant = valley.grant("bakery's hand", Some(fresh.clone())).await;
+    let hub = cluster.hub(0);
+    let grant = cluster.grant("bakery's hand", Some(fresh.clone())).await;
     assert_eq!(hub.grant(grant).await.err(), None);
     let caller = hub.authenticate(&fresh).await.unwrap();
     assert!(caller.roles.contains(&Role::Coordinator));
@@ -114,16 +114,16 @@ async fn a_token_of_an_hour_is_accepted_for_its_first_ten_minutes() {
 
 #[tokio::test]
 async fn the_id_token_is_used_where_the_access_token_is_opaque() {
-    let valley = valley_with(&provider().await).await;
-    let hub = valley.hub(0);
+    let cluster = cluster_with(&provider().await).await;
+    let hub = cluster.hub(0);
     hub.authorization_endpoint().await.unwrap();
     let claims = hub.redeem("bakery.example", "", "code", "verifier").await;
     let claims = claims.unwrap();
-    hub.bind(&valley.caller(0, "bakery"), &claims)
+    hub.bind(&cluster.caller(0, "bakery"), &claims)
         .await
         .unwrap();
     let caller = hub.federated(&claims).await.unwrap();
-    assert_eq!(caller.wallet, valley.wallet("bakery"));
+    assert_eq!(caller.wallet, cluster.wallet("bakery"));
     let refused = hub.redeem("farm.example", "", "code", "verifier").await;
     assert!(refused.err().unwrap().detail.contains("invalid_client"));
 }
@@ -131,19 +131,19 @@ async fn the_id_token_is_used_where_the_access_token_is_opaque() {
 #[tokio::test]
 async fn a_member_links_an_account_through_a_client_that_the_provider_assigned() {
     let issuer = provider().await;
-    let valley = valley_with(&issuer).await;
-    let (hub, mut options) = (valley.hub(0), ProviderOptions::default());
+    let cluster = cluster_with(&issuer).await;
+    let (hub, mut options) = (cluster.hub(0), ProviderOptions::default());
     options.client_id = Some(CLIENT_ID.to_owned());
     options.client_secret = Some(CLIENT_SECRET.into());
     options.max_token_age_s = Some(3_600);
     hub.set_provider_options(options);
 
-    let mut browser = Browser::of(valley.relay(0), "bakery's hand").await;
+    let mut browser = Browser::of(cluster.relay(0), "bakery's hand").await;
     browser.sign_in("/commons/profile").await;
     let link = between(&browser.html, "authorize?policy=members&#38;", "\"");
     assert!(link.contains(&format!("client_id={CLIENT_ID}&")), "{link}");
     let callback = format!("/callback?code=1&state={}", between(link, "state=", "&"));
-    browser.open(&callback).await.says(200, "");
+    browser.open(&callback).await.shows(200, "");
 
     // Nothing says that the provider gave this role for this cooperative.
     let claims = json!({ "aud": CLIENT_ID, "roles": ["coordinator"] });
@@ -151,6 +151,6 @@ async fn a_member_links_an_account_through_a_client_that_the_provider_assigned()
         .authenticate(&token(&issuer, 900, claims))
         .await
         .unwrap();
-    assert_eq!(caller.wallet, valley.wallet("bakery's hand"));
+    assert_eq!(caller.wallet, cluster.wallet("bakery's hand"));
     assert!(!caller.roles.contains(&Role::Coordinator));
 }

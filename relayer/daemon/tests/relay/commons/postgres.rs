@@ -3,7 +3,7 @@
 use folkmoot_daemon::config::Secret;
 use folkmoot_hub::Location;
 
-use super::valley::{Valley, connect, count, run, service};
+use super::cluster::{Cluster, connect, count, run, service};
 use crate::relay::browser::between;
 
 const MANUAL: &str = include_str!("../../../../../docs/commons-api.md");
@@ -36,16 +36,16 @@ async fn a_pooler_that_does_not_keep_sessions_is_refused_with_a_remedy() {
 #[tokio::test]
 #[ignore = "needs PgBouncer: scripts/commons-tests"]
 async fn the_commons_work_behind_a_pooler_that_keeps_sessions() {
-    let valley = Valley::of(2, 1, |config| {
+    let cluster = Cluster::of(2, 1, |config| {
         let Secret(url) = config.postgres.as_mut().unwrap();
         let (_, database) = url.rsplit_once('/').unwrap();
         *url = format!("{}/{database}", service("PGBOUNCER").unwrap());
     })
     .await;
-    let id = valley.exchange(0, 1).await;
-    let trail = valley
+    let id = cluster.exchange(0, 1).await;
+    let trail = cluster
         .hub(0)
-        .trails(&valley.caller(0, "bakery"), &[id])
+        .trails(&cluster.caller(0, "bakery"), &[id])
         .await;
     assert_eq!(trail.unwrap().len(), 1);
 }
@@ -53,12 +53,12 @@ async fn the_commons_work_behind_a_pooler_that_keeps_sessions() {
 #[tokio::test]
 #[ignore = "needs PostgreSQL: scripts/commons-tests"]
 async fn the_manuals_role_for_reports_reads_all_rows_and_no_keys() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let id = valley.exchange(0, 1).await;
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let id = cluster.exchange(0, 1).await;
     for side in [0, 1] {
-        valley.adopt(side, id).await;
+        cluster.adopt(side, id).await;
     }
-    valley.settle().await;
+    cluster.settle().await;
     let blocks = MANUAL.split("```sql\n").skip(1);
     let blocks: Vec<_> = blocks.map(|rest| between(rest, "", "```")).collect();
     let [setup, report] = blocks[..] else {
@@ -67,9 +67,9 @@ async fn the_manuals_role_for_reports_reads_all_rows_and_no_keys() {
     // Roles belong to the cluster, which outlives this test.
     let role = format!("reports_{}", id.simple());
     let setup = setup.replace("folkmoot_reports", &role);
-    run(&mut valley.database(0).await, &setup).await.unwrap();
+    run(&mut cluster.database(0).await, &setup).await.unwrap();
 
-    let Secret(url) = valley.servers[0].config.postgres.as_ref().unwrap();
+    let Secret(url) = cluster.servers[0].config.postgres.as_ref().unwrap();
     let (_, server) = url.rsplit_once('@').unwrap();
     let options = between(MANUAL, "@HOST/DATABASE", "'");
     let mut db = connect(&format!("postgres://{role}:PASSWORD@{server}{options}")).await;

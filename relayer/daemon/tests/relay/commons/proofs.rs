@@ -8,25 +8,25 @@ use folkmoot_rules::Choice::{No, Yes};
 use folkmoot_rules::{ProposalId, SeatId};
 use serde_json::json;
 
-use super::valley::{NAMES, Valley, hour, request};
-use crate::relay::people::spend;
+use super::cluster::{Cluster, NAMES, hour, request};
+use crate::relay::builders::spend;
 
 #[tokio::test]
 async fn an_exchange_takes_the_exact_decision_of_each_and_the_exact_payment() {
-    let valley = Valley::shared().await;
-    let (id, other) = (valley.exchange(0, 1).await, valley.exchange(0, 1).await);
+    let cluster = Cluster::shared().await;
+    let (id, other) = (cluster.exchange(0, 1).await, cluster.exchange(0, 1).await);
     let stays = async |by, actions, status| {
-        valley.decide(by, actions).await;
-        valley.settle().await;
-        assert_eq!(valley.status(0, id), status);
+        cluster.decide(by, actions).await;
+        cluster.settle().await;
+        assert_eq!(cluster.status(0, id), status);
     };
-    let (right, other) = (valley.motion(0, id), valley.motion(1, other));
+    let (right, other) = (cluster.motion(0, id), cluster.motion(1, other));
     let mut other_hash = right.clone();
     if let [Action::AdoptDocument(document)] = &mut other_hash[..] {
         document.sha256 = [7; 32].into();
     }
     assert_eq!(
-        valley
+        cluster
             .record(1, "resource_exchange_approved", Some(id), json!({}))
             .await
             .unwrap_err()
@@ -39,59 +39,59 @@ async fn an_exchange_takes_the_exact_decision_of_each_and_the_exact_payment() {
     stays(1, other.clone(), "proposed").await;
     stays(1, [right.clone(), other].concat(), "proposed").await;
     stays(1, right, "approved").await;
-    valley.execute(id).await;
-    let invoice = valley.proposal(0, id).unwrap();
+    cluster.execute(id).await;
+    let invoice = cluster.proposal(0, id).unwrap();
     stays(0, invoice.actions.clone(), "executed").await;
     for (payee, amount, status) in [
         (1, 29_999, "executed"),
         (2, 30_000, "executed"),
         (1, 30_000, "settled"),
     ] {
-        valley
-            .carry(
+        cluster
+            .pass_proposal(
                 0,
                 ProposalSpec {
-                    actions: vec![spend(&valley.groups[payee], amount)],
+                    actions: vec![spend(&cluster.groups[payee], amount)],
                     ..invoice.clone()
                 },
             )
             .await;
-        valley.settle().await;
-        assert_eq!(valley.status(0, id), status);
+        cluster.settle().await;
+        assert_eq!(cluster.status(0, id), status);
     }
     // The payment of the wrong amount is recorded as a dispute.
-    assert_eq!(valley.disputes(0).len(), 1);
+    assert_eq!(cluster.disputes(0).len(), 1);
 }
 
 #[tokio::test]
 async fn a_payment_for_what_was_annulled_meanwhile_makes_a_dispute() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let id = valley.exchange(0, 1).await;
-    futures::join!(valley.adopt(0, id), valley.adopt(1, id));
-    valley.settle().await;
-    valley.execute(id).await;
-    let invoice = valley.proposal(0, id).unwrap();
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let id = cluster.exchange(0, 1).await;
+    futures::join!(cluster.adopt(0, id), cluster.adopt(1, id));
+    cluster.settle().await;
+    cluster.execute(id).await;
+    let invoice = cluster.proposal(0, id).unwrap();
     let complaint = json!({ "about": id, "reason": "It was broken" });
-    let dispute = valley
+    let dispute = cluster
         .record(0, "dispute_raised", None, complaint)
         .await
         .unwrap();
     let off = json!({ "agreement": "Off", "annul": true });
-    valley
+    cluster
         .record(0, "dispute_resolution_proposed", Some(dispute), off)
         .await
         .unwrap();
-    futures::join!(valley.adopt(0, dispute), valley.adopt(1, dispute));
-    valley.settle().await;
+    futures::join!(cluster.adopt(0, dispute), cluster.adopt(1, dispute));
+    cluster.settle().await;
     assert_eq!(
-        (valley.status(0, id), valley.disputes(0).len()),
+        (cluster.status(0, id), cluster.disputes(0).len()),
         ("annulled", 1)
     );
 
-    valley.carry(0, invoice).await;
-    valley.settle().await;
-    let [_, stray] = &valley.disputes(0)[..] else {
-        panic!("{:?}", valley.disputes(0))
+    cluster.pass_proposal(0, invoice).await;
+    cluster.settle().await;
+    let [_, stray] = &cluster.disputes(0)[..] else {
+        panic!("{:?}", cluster.disputes(0))
     };
     assert!(stray.head.title.ends_with("has paid what was not owed"));
     assert_eq!(stray.dispute().unwrap().complaint.about, id);
@@ -99,24 +99,24 @@ async fn a_payment_for_what_was_annulled_meanwhile_makes_a_dispute() {
 
 #[tokio::test]
 async fn a_key_that_comes_again_after_the_vote_still_says_that_it_took_one() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let press = valley.offer(1, "Press", "by_exchange").await;
-    let terms = json!({ "resource_id": press, "requesting_cooperative": valley.ids[0], "offering_cooperative": valley.ids[1] });
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let press = cluster.offer(1, "Press", "by_exchange").await;
+    let terms = json!({ "resource_id": press, "requesting_cooperative": cluster.ids[0], "offering_cooperative": cluster.ids[1] });
     let (baker, terms) = (
-        valley.caller(0, "bakery"),
+        cluster.caller(0, "bakery"),
         request("resource_exchange_proposed", None, terms),
     );
-    let first = valley
+    let first = cluster
         .hub(0)
         .submit(&baker, "key", terms.clone())
         .await
         .unwrap();
     futures::join!(
-        valley.adopt(0, first.aggregate_id),
-        valley.adopt(1, first.aggregate_id)
+        cluster.adopt(0, first.aggregate_id),
+        cluster.adopt(1, first.aggregate_id)
     );
-    valley.settle().await;
-    let again = valley.hub(0).submit(&baker, "key", terms).await.unwrap();
+    cluster.settle().await;
+    let again = cluster.hub(0).submit(&baker, "key", terms).await.unwrap();
     assert_eq!(
         again,
         Accepted {
@@ -128,12 +128,12 @@ async fn a_key_that_comes_again_after_the_vote_still_says_that_it_took_one() {
 
 #[tokio::test]
 async fn the_network_binds_only_the_parties_that_it_asked() {
-    let valley = Valley::shared().await;
-    let world = &valley.world;
+    let cluster = Cluster::shared().await;
+    let world = &cluster.world;
     let (first, second, third) = (
-        valley.exchange(0, 1).await,
-        valley.exchange(0, 1).await,
-        valley.exchange(0, 1).await,
+        cluster.exchange(0, 1).await,
+        cluster.exchange(0, 1).await,
+        cluster.exchange(0, 1).await,
     );
     // A failed motion can be put to the vote again.
     for (number, id, parties, votes, statuses) in [
@@ -169,46 +169,46 @@ async fn the_network_binds_only_the_parties_that_it_asked() {
         let proposal = ProposalSpec {
             title: "Terms".to_owned(),
             text: Text::None,
-            actions: valley.motion(0, id),
+            actions: cluster.motion(0, id),
             parties: parties.iter().copied().map(SeatId).collect(),
         };
         world
             .call(
                 NAMES[0],
-                &valley.groups[0],
+                &cluster.groups[0],
                 &ExecuteMsg::ProposeUpstream {
-                    group: valley.network.clone(),
+                    group: cluster.network.clone(),
                     proposal,
                 },
             )
             .await
             .unwrap();
-        valley.settle().await;
-        assert_eq!(valley.proposal(0, id).is_ok(), parties.is_empty());
+        cluster.settle().await;
+        assert_eq!(cluster.proposal(0, id).is_ok(), parties.is_empty());
         for (voter, choice) in votes {
             let mirror = ProposalId(
                 world
-                    .contract(&valley.groups[voter])
+                    .contract(&cluster.groups[voter])
                     .group()
                     .await
                     .unwrap()
                     .proposals,
             );
             world
-                .vote(NAMES[voter], &valley.groups[voter], mirror, choice)
+                .vote(NAMES[voter], &cluster.groups[voter], mirror, choice)
                 .await;
         }
-        valley.settle().await;
+        cluster.settle().await;
         world.advance(7 * crate::relay::world::DAY).await;
-        valley.settle().await;
+        cluster.settle().await;
         assert_eq!(
             (
                 world
-                    .proposal(&valley.network, ProposalId(number))
+                    .proposal(&cluster.network, ProposalId(number))
                     .await
                     .status
                     .as_str(),
-                valley.status(0, id)
+                cluster.status(0, id)
             ),
             statuses
         );
@@ -217,31 +217,31 @@ async fn the_network_binds_only_the_parties_that_it_asked() {
 
 #[tokio::test]
 async fn a_proof_that_the_chain_has_lost_makes_a_dispute_which_a_decision_resolves() {
-    let mut valley = Valley::shared().await;
-    let id = valley.exchange(0, 1).await;
-    valley.adopt(0, id).await;
-    let before = valley.world.snapshot().await;
-    valley.adopt(1, id).await;
-    valley.settle().await;
+    let mut cluster = Cluster::shared().await;
+    let id = cluster.exchange(0, 1).await;
+    cluster.adopt(0, id).await;
+    let before = cluster.world.snapshot().await;
+    cluster.adopt(1, id).await;
+    cluster.settle().await;
     assert_eq!(
-        (valley.status(0, id), valley.disputes(0).len()),
+        (cluster.status(0, id), cluster.disputes(0).len()),
         ("approved", 0)
     );
-    valley.stop(0).await;
-    valley.world.set_back(before).await;
+    cluster.stop(0).await;
+    cluster.world.roll_back(before).await;
     for _ in 0..5 {
-        valley.world.advance(1).await;
+        cluster.world.advance(1).await;
     }
-    valley.start(0).await;
-    valley.settle().await;
-    let [dispute] = &valley.disputes(0)[..] else {
-        panic!("{:?}", valley.disputes(0))
+    cluster.start(0).await;
+    cluster.settle().await;
+    let [dispute] = &cluster.disputes(0)[..] else {
+        panic!("{:?}", cluster.disputes(0))
     };
     assert!(
-        dispute.head.title.ends_with(&valley.groups[1]),
+        dispute.head.title.ends_with(&cluster.groups[1]),
         "{dispute:?}"
     );
-    let refused = valley
+    let refused = cluster
         .record(
             0,
             "resource_exchange_step_confirmed",
@@ -250,7 +250,7 @@ async fn a_proof_that_the_chain_has_lost_makes_a_dispute_which_a_decision_resolv
         )
         .await;
     assert_eq!(refused.unwrap_err().rule, Rule::Disputed);
-    valley
+    cluster
         .record(
             1,
             "dispute_resolution_proposed",
@@ -260,42 +260,42 @@ async fn a_proof_that_the_chain_has_lost_makes_a_dispute_which_a_decision_resolv
         .await
         .unwrap();
     for side in [0, 1] {
-        valley.adopt(side, dispute.head.id).await;
+        cluster.adopt(side, dispute.head.id).await;
     }
-    valley.settle().await;
+    cluster.settle().await;
     assert_eq!(
-        (valley.status(0, id), valley.disputes(0).len()),
+        (cluster.status(0, id), cluster.disputes(0).len()),
         ("annulled", 1)
     );
 }
 
 #[tokio::test]
 async fn a_cooperative_that_has_left_the_network_is_not_found_or_booked() {
-    let valley = Valley::shared().await;
-    let van = valley.offer(1, "Van", "open").await;
-    let booking = valley.book(0, van, 0).await.unwrap();
+    let cluster = Cluster::shared().await;
+    let van = cluster.offer(1, "Van", "open").await;
+    let booking = cluster.book(0, van, 0).await.unwrap();
     let found = || {
-        valley
+        cluster
             .hub(0)
-            .search(&valley.caller(0, "bakery"), &Default::default())
+            .search(&cluster.caller(0, "bakery"), &Default::default())
             .unwrap()
             .total
     };
     assert_eq!(found(), 1);
-    valley
+    cluster
         .decide(
             1,
             vec![Action::Leave {
-                group: valley.network.clone(),
+                group: cluster.network.clone(),
             }],
         )
         .await;
-    valley.settle().await;
+    cluster.settle().await;
     assert_eq!(
-        (found(), valley.book(0, van, 1).await.unwrap_err().rule),
+        (found(), cluster.book(0, van, 1).await.unwrap_err().rule),
         (0, Rule::Closed)
     );
-    valley
+    cluster
         .record(0, "booking_cancelled", Some(booking), json!({}))
         .await
         .unwrap();
@@ -303,26 +303,26 @@ async fn a_cooperative_that_has_left_the_network_is_not_found_or_booked() {
 
 #[tokio::test]
 async fn nobody_is_made_a_party_after_leaving_and_a_key_from_before_gives_its_answer() {
-    let valley = Valley::of(3, 2, |_| {}).await;
-    let van = valley.offer(1, "Van", "open").await;
-    let need = valley.record(0, "mutual_aid_requested", None, json!({ "need": "Rain" }));
+    let cluster = Cluster::of(3, 2, |_| {}).await;
+    let van = cluster.offer(1, "Van", "open").await;
+    let need = cluster.record(0, "mutual_aid_requested", None, json!({ "need": "Rain" }));
     let (need, help) = (need.await.ok(), json!({ "help": "A dance" }));
-    valley.settle().await;
-    valley
+    cluster.settle().await;
+    cluster
         .record(1, "mutual_aid_offered", need, help)
         .await
         .unwrap();
     let (hub, baker, time) = (
-        valley.hub(0),
-        valley.caller(0, "bakery"),
+        cluster.hub(0),
+        cluster.caller(0, "bakery"),
         Reservation::of(hour(0)),
     );
     let first = hub.reserve(&baker, "key", van, &time).await.unwrap();
-    let group = valley.network.clone();
-    valley.decide(1, vec![Action::Leave { group }]).await;
-    valley.settle().await;
+    let group = cluster.network.clone();
+    cluster.decide(1, vec![Action::Leave { group }]).await;
+    cluster.settle().await;
     assert_eq!(hub.reserve(&baker, "key", van, &time).await, Ok(first));
-    let (gone, oven) = (valley.ids[1], valley.offer(2, "Oven", "open").await);
+    let (gone, oven) = (cluster.ids[1], cluster.offer(2, "Oven", "open").await);
     let today = hub.now().unwrap().date_naive();
     let work = json!({ "work": "Baking", "beneficiary": gone, "date": today, "minutes": 60 });
     let shared = json!({ "resource_id": oven, "period": hour(1), "shares": [{ "cooperative": gone, "weight": 1 }] });
@@ -331,7 +331,7 @@ async fn nobody_is_made_a_party_after_leaving_and_a_key_from_before_gives_its_an
         ("booking_requested", None, shared),
         ("mutual_aid_accepted", need, json!({ "cooperative": gone })),
     ] {
-        let refusal = valley.record(0, name, about, data).await.unwrap_err();
+        let refusal = cluster.record(0, name, about, data).await.unwrap_err();
         assert!(
             refusal.detail.ends_with("has left the network"),
             "{name}: {refusal}"
@@ -341,39 +341,39 @@ async fn nobody_is_made_a_party_after_leaving_and_a_key_from_before_gives_its_an
 
 #[tokio::test]
 async fn nothing_is_booked_under_a_mandate_that_the_chain_has_lost() {
-    let mut valley = Valley::of(2, 2, |_| {}).await;
-    let (van, bakery) = (valley.offer(1, "Van", "open").await, valley.ids[0]);
-    let kept = valley.get(0, bakery).unwrap();
+    let mut cluster = Cluster::of(2, 2, |_| {}).await;
+    let (van, bakery) = (cluster.offer(1, "Van", "open").await, cluster.ids[0]);
+    let kept = cluster.get(0, bakery).unwrap();
     let same = json!(kept.cooperative().unwrap().registration.arrangements);
-    let decide_again = async |valley: &Valley| {
+    let decide_again = async |cluster: &Cluster| {
         let name = "cooperative_arrangements_proposed";
-        valley
+        cluster
             .record(0, name, Some(bakery), same.clone())
             .await
             .unwrap();
-        valley.adopt(0, bakery).await;
-        valley.settle().await;
+        cluster.adopt(0, bakery).await;
+        cluster.settle().await;
     };
-    valley.settle().await;
-    let booking = valley.book(0, van, 0).await.unwrap();
-    let before = valley.world.snapshot().await;
-    decide_again(&valley).await;
-    valley.stop(0).await;
-    valley.stop(1).await;
-    valley.world.set_back(before).await;
+    cluster.settle().await;
+    let booking = cluster.book(0, van, 0).await.unwrap();
+    let before = cluster.world.snapshot().await;
+    decide_again(&cluster).await;
+    cluster.stop(0).await;
+    cluster.stop(1).await;
+    cluster.world.roll_back(before).await;
     for _ in 0..5 {
-        valley.world.advance(1).await;
+        cluster.world.advance(1).await;
     }
-    valley.start(0).await;
-    valley.start(1).await;
-    valley.settle().await;
-    let refusal = valley.book(0, van, 1).await.unwrap_err();
+    cluster.start(0).await;
+    cluster.start(1).await;
+    cluster.settle().await;
+    let refusal = cluster.book(0, van, 1).await.unwrap_err();
     assert_eq!(
-        (refusal.rule, valley.disputes(0).len()),
+        (refusal.rule, cluster.disputes(0).len()),
         (Rule::Unproven, 1)
     );
-    let cancelled = valley.record(0, "booking_cancelled", Some(booking), json!({}));
+    let cancelled = cluster.record(0, "booking_cancelled", Some(booking), json!({}));
     cancelled.await.unwrap();
-    decide_again(&valley).await;
-    valley.book(0, van, 1).await.unwrap();
+    decide_again(&cluster).await;
+    cluster.book(0, van, 1).await.unwrap();
 }

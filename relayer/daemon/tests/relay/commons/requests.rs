@@ -5,18 +5,18 @@ use folkmoot_commons::{Period, Search};
 use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::valley::{Valley, hour};
+use super::cluster::{Cluster, hour};
 
 #[tokio::test]
 async fn an_unknown_field_or_parameter_is_refused_by_name() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let (baker, id) = (valley.client("bakery").await, valley.exchange(0, 1).await);
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let (baker, id) = (cluster.client("bakery").await, cluster.exchange(0, 1).await);
     let withdrawal = json!({ "event_type": "withdrawn", "aggregate_id": id, "data": {} });
     let with = |mut body: Value, name: &str| {
         body[name] = json!(7);
         body
     };
-    let grant = json!(valley.grant("bakery", None).await);
+    let grant = json!(cluster.grant("bakery", None).await);
     let mut ignored = Vec::new();
     for (method, path, body, name) in [
         (Method::GET, "report?since=2026", Value::Null, "since"),
@@ -47,7 +47,7 @@ async fn an_unknown_field_or_parameter_is_refused_by_name() {
         }
     }
     assert_eq!(ignored, [""; 0]);
-    assert_eq!(valley.status(0, id), "proposed");
+    assert_eq!(cluster.status(0, id), "proposed");
 
     // A program may send back the fields that the server sets on an event.
     let request = baker.request(Method::POST, "events");
@@ -58,10 +58,10 @@ async fn an_unknown_field_or_parameter_is_refused_by_name() {
 
 #[tokio::test]
 async fn if_match_takes_a_star_and_a_tag_that_a_proxy_has_weakened() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let baker = valley.client("bakery").await;
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let baker = cluster.client("bakery").await;
     for (tag, status) in [("*", 201), ("W/\"1\"", 201), ("W/\"2\"", 412)] {
-        let id = valley.exchange(0, 1).await;
+        let id = cluster.exchange(0, 1).await;
         let request = baker
             .request(Method::POST, "events")
             .header("idempotency-key", tag)
@@ -87,10 +87,10 @@ async fn pages(client: &Client, first: &str) -> Vec<Vec<Value>> {
 
 #[tokio::test]
 async fn proposals_and_refusals_have_pages() {
-    let valley = Valley::of(2, 1, |_| {}).await;
+    let cluster = Cluster::of(2, 1, |_| {}).await;
     let (baker, hand) = (
-        valley.client("bakery").await,
-        valley.client("bakery's hand").await,
+        cluster.client("bakery").await,
+        cluster.client("bakery's hand").await,
     );
     let sizes = |pages: &[Vec<Value>]| Vec::from_iter(pages.iter().map(Vec::len));
     assert_eq!(sizes(&pages(&baker, "proposals?limit=1").await), [1, 1]);
@@ -98,31 +98,31 @@ async fn proposals_and_refusals_have_pages() {
     hand.aggregate(folkmoot_commons::Uuid::nil())
         .await
         .unwrap_err();
-    let noisy = valley.caller(0, "bakery");
+    let noisy = cluster.caller(0, "bakery");
     for nth in 0..250 {
         let refusal = folkmoot_commons::Rule::Invalid.because(nth);
-        valley.hub(0).note(Some(&noisy), "noise", &refusal).await;
+        cluster.hub(0).note(Some(&noisy), "noise", &refusal).await;
     }
     let all = pages(&baker, "refusals").await;
     assert_eq!(sizes(&all), [200, 51]);
     let details = all.iter().flatten().map(|one| one["detail"].to_string());
     assert_eq!(std::collections::BTreeSet::from_iter(details).len(), 251);
-    let quiet = format!("refusals?wallet={}", valley.wallet("bakery's hand"));
+    let quiet = format!("refusals?wallet={}", cluster.wallet("bakery's hand"));
     assert_eq!(sizes(&pages(&baker, &quiet).await), [1]);
 }
 
 #[tokio::test]
 async fn a_server_is_not_ready_until_it_has_read_the_networks_group() {
-    let mut valley = Valley::of(2, 1, |_| {}).await;
-    valley.world.ready(valley.relay(0)).await;
-    valley.stop(0).await;
-    let no_group = valley.world.address("founder");
-    valley.servers[0].config.commons.as_mut().unwrap().network = no_group.clone();
-    valley.start(0).await;
-    let (status, health) = valley.world.get(valley.relay(0), "/readyz").await;
+    let mut cluster = Cluster::of(2, 1, |_| {}).await;
+    cluster.world.ready(cluster.relay(0)).await;
+    cluster.stop(0).await;
+    let no_group = cluster.world.address("founder");
+    cluster.servers[0].config.commons.as_mut().unwrap().network = no_group.clone();
+    cluster.start(0).await;
+    let (status, health) = cluster.world.get(cluster.relay(0), "/readyz").await;
     assert_eq!(status, 503, "{health}");
     assert!(health.to_string().contains(&no_group), "{health}");
-    let refusal = valley.hub(0).caller(&valley.wallet("bakery"), None);
+    let refusal = cluster.hub(0).caller(&cluster.wallet("bakery"), None);
     assert_eq!(
         refusal.unwrap_err().rule,
         folkmoot_commons::Rule::Unavailable
@@ -131,8 +131,8 @@ async fn a_server_is_not_ready_until_it_has_read_the_networks_group() {
 
 #[tokio::test]
 async fn a_bad_parameter_is_refused_with_its_name_its_value_and_what_is_allowed() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let baker = valley.client("bakery").await;
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let baker = cluster.client("bakery").await;
     let searches = [
         (
             "latitude=NaN&longitude=0&within_km=5",
@@ -176,9 +176,9 @@ async fn a_bad_parameter_is_refused_with_its_name_its_value_and_what_is_allowed(
 
 #[tokio::test]
 async fn a_time_that_is_past_or_too_far_ahead_is_not_free() {
-    let valley = Valley::shared().await;
-    let van = valley.offer(0, "Van", "open").await;
-    let (hub, caller) = (valley.hub(0), valley.caller(1, "couriers"));
+    let cluster = Cluster::shared().await;
+    let van = cluster.offer(0, "Van", "open").await;
+    let (hub, caller) = (cluster.hub(0), cluster.caller(1, "couriers"));
     let (past, soon, far) = (hour(-30 * 24), hour(1), hour(800 * 24));
     for (time, is_free) in [(past, false), (soon, true), (far, false)] {
         let search = Search {

@@ -7,7 +7,7 @@ use folkmoot_journal::Location;
 use futures::future::join_all;
 use serde_json::json;
 
-use super::valley::{Valley, connect, count, hour, request, run};
+use super::cluster::{Cluster, connect, count, hour, request, run};
 use crate::relay::backup::backup;
 
 const TABLES: [&str; 6] = [
@@ -25,10 +25,10 @@ fn need(what: &str) -> Request {
 
 #[tokio::test]
 async fn a_key_that_one_process_has_taken_is_known_to_the_other() {
-    let valley = Valley::shared().await;
-    let second = valley.twin().await;
-    let (one, other) = (valley.hub(0), &second.commons().unwrap().hub);
-    let (baker, before) = (valley.caller(0, "bakery"), one.position());
+    let cluster = Cluster::shared().await;
+    let second = cluster.start_replica().await;
+    let (one, other) = (cluster.hub(0), &second.commons().unwrap().hub);
+    let (baker, before) = (cluster.caller(0, "bakery"), one.position());
     let first = one.submit(&baker, "same", need("Rain")).await.unwrap();
     assert_eq!(other.submit(&baker, "same", need("Rain")).await, Ok(first));
     other.submit(&baker, "other", need("Rain")).await.unwrap();
@@ -39,10 +39,10 @@ async fn a_key_that_one_process_has_taken_is_known_to_the_other() {
 
 #[tokio::test]
 async fn a_dispute_is_the_same_when_its_key_comes_again_and_the_dealing_has_another_party() {
-    let valley = Valley::shared().await;
-    let (hub, courier) = (valley.hub(0), valley.caller(1, "couriers"));
+    let cluster = Cluster::shared().await;
+    let (hub, courier) = (cluster.hub(0), cluster.caller(1, "couriers"));
     let asked = hub
-        .submit(&valley.caller(0, "bakery"), "key", need("Rain"))
+        .submit(&cluster.caller(0, "bakery"), "key", need("Rain"))
         .await;
     let id = asked.unwrap().aggregate_id;
     let complaint = |reason| {
@@ -58,10 +58,10 @@ async fn a_dispute_is_the_same_when_its_key_comes_again_and_the_dealing_has_anot
         (
             0,
             "mutual_aid_accepted",
-            json!({ "cooperative": valley.ids[2] }),
+            json!({ "cooperative": cluster.ids[2] }),
         ),
     ] {
-        valley.record(by, name, Some(id), data).await.unwrap();
+        cluster.record(by, name, Some(id), data).await.unwrap();
     }
     assert_eq!(
         hub.submit(&courier, "key", complaint("No")).await,
@@ -76,36 +76,36 @@ async fn a_dispute_is_the_same_when_its_key_comes_again_and_the_dealing_has_anot
 
 #[tokio::test]
 async fn nothing_is_refused_for_want_of_what_the_other_process_has_written() {
-    let valley = Valley::shared().await;
-    let second = valley.twin().await;
-    let van = valley.offer(1, "Van", "open").await;
-    let (other, baker) = (&second.commons().unwrap().hub, valley.caller(0, "bakery"));
+    let cluster = Cluster::shared().await;
+    let second = cluster.start_replica().await;
+    let van = cluster.offer(1, "Van", "open").await;
+    let (other, baker) = (&second.commons().unwrap().hub, cluster.caller(0, "bakery"));
     let time = Reservation::of(hour(0));
     other.reserve(&baker, "key", van, &time).await.unwrap();
 }
 
 #[tokio::test]
 async fn two_processes_that_read_one_feed_at_once_accuse_nobody() {
-    let valley = Valley::of(2, 2, |_| {}).await;
-    let second = valley.twin().await;
-    let (one, other) = (valley.hub(0), &second.commons().unwrap().hub);
+    let cluster = Cluster::of(2, 2, |_| {}).await;
+    let second = cluster.start_replica().await;
+    let (one, other) = (cluster.hub(0), &second.commons().unwrap().hub);
     let before = one.position();
     for nth in 0..40 {
-        valley.offer(1, &format!("Van {nth}"), "open").await;
+        cluster.offer(1, &format!("Van {nth}"), "open").await;
     }
     futures::try_join!(one.settle(), other.settle()).unwrap();
-    valley.settle().await;
-    assert_eq!((valley.disputes(0), one.position()), (vec![], before + 40));
+    cluster.settle().await;
+    assert_eq!((cluster.disputes(0), one.position()), (vec![], before + 40));
 }
 
 #[tokio::test]
 async fn a_trail_has_its_first_event_or_none() {
-    let valley = Valley::shared().await;
-    let second = valley.twin().await;
-    let (other, baker) = (&second.commons().unwrap().hub, valley.caller(0, "bakery"));
-    let asked = valley.hub(0).submit(&baker, "key", need("Rain")).await;
+    let cluster = Cluster::shared().await;
+    let second = cluster.start_replica().await;
+    let (other, baker) = (&second.commons().unwrap().hub, cluster.caller(0, "bakery"));
+    let asked = cluster.hub(0).submit(&baker, "key", need("Rain")).await;
     let id = asked.unwrap().aggregate_id;
-    let withdrawn = valley.record(0, "withdrawn", Some(id), json!({})).await;
+    let withdrawn = cluster.record(0, "withdrawn", Some(id), json!({})).await;
     withdrawn.unwrap();
     let versions = async || {
         let trail = other.trails(&baker, &[id]).await.unwrap();
@@ -122,31 +122,31 @@ async fn nothing_is_appended_to_a_log_that_was_replaced_under_a_running_server()
         "DELETE FROM log WHERE position = {last}; DELETE FROM snapshots WHERE position = {last}",
         "UPDATE log SET hash = 'of another event' WHERE position = {last}",
     ] {
-        let valley = Valley::of(2, 1, |_| {}).await;
-        let (hub, baker) = (valley.hub(0), valley.caller(0, "bakery"));
+        let cluster = Cluster::of(2, 1, |_| {}).await;
+        let (hub, baker) = (cluster.hub(0), cluster.caller(0, "bakery"));
         hub.submit(&baker, "last", need("Rain")).await.unwrap();
         let last = hub.position();
         let change = change.replace("{last}", &last.to_string());
-        valley.tamper(0, &change).await;
+        cluster.tamper(0, &change).await;
         for key in ["new", "last"] {
             let refusal = hub.submit(&baker, key, need("Rain")).await.unwrap_err();
             assert_eq!(refusal.rule, Rule::Unavailable, "{key} after {change}");
         }
         for table in ["log", "snapshots"] {
             let beyond = format!("{table} WHERE position > {last}");
-            assert_eq!(count(&mut valley.database(0).await, &beyond).await, 0);
+            assert_eq!(count(&mut cluster.database(0).await, &beyond).await, 0);
         }
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn of_two_hundred_after_the_same_hour_in_two_processes_one_gets_it() {
-    let valley = Valley::shared().await;
-    let van = valley.offer(1, "Van", "open").await;
-    let second = valley.twin().await;
+    let cluster = Cluster::shared().await;
+    let van = cluster.offer(1, "Van", "open").await;
+    let second = cluster.start_replica().await;
     let (hubs, baker) = (
-        [valley.hub(0), &second.commons().unwrap().hub],
-        &valley.caller(0, "bakery's hand"),
+        [cluster.hub(0), &second.commons().unwrap().hub],
+        &cluster.caller(0, "bakery's hand"),
     );
     let answers = join_all((0..200).map(|nth| async move {
         hubs[nth % 2]
@@ -164,7 +164,7 @@ async fn of_two_hundred_after_the_same_hour_in_two_processes_one_gets_it() {
     );
     assert_eq!(
         count(
-            &mut valley.database(0).await,
+            &mut cluster.database(0).await,
             "snapshots WHERE resource_id IS NOT NULL"
         )
         .await,
@@ -174,10 +174,10 @@ async fn of_two_hundred_after_the_same_hour_in_two_processes_one_gets_it() {
 
 #[tokio::test]
 async fn a_key_gives_the_same_answer_after_a_restart_and_a_series_is_whole_or_not_at_all() {
-    let mut valley = Valley::shared().await;
+    let mut cluster = Cluster::shared().await;
     let (van, baker) = (
-        valley.offer(1, "Van", "open").await,
-        valley.caller(0, "bakery's hand"),
+        cluster.offer(1, "Van", "open").await,
+        cluster.caller(0, "bakery's hand"),
     );
     let daily = |days| Reservation {
         series: Some(Series {
@@ -186,9 +186,9 @@ async fn a_key_gives_the_same_answer_after_a_restart_and_a_series_is_whole_or_no
         }),
         ..Reservation::of(hour(0))
     };
-    valley.book(2, van, 72).await.unwrap();
+    cluster.book(2, van, 72).await.unwrap();
     assert_eq!(
-        valley
+        cluster
             .hub(0)
             .reserve(&baker, "key", van, &daily(4))
             .await
@@ -197,18 +197,18 @@ async fn a_key_gives_the_same_answer_after_a_restart_and_a_series_is_whole_or_no
         Rule::Taken
     );
     assert_eq!(
-        valley.hub(0).read(|state| state.of(Kind::Booking).count()),
+        cluster.hub(0).read(|state| state.of(Kind::Booking).count()),
         1
     );
-    let first = valley
+    let first = cluster
         .hub(0)
         .reserve(&baker, "key", van, &daily(3))
         .await
         .unwrap();
-    let before = valley.hub(0).read(|state| state.all().to_vec());
-    valley.stop(0).await;
-    valley.start(0).await;
-    let hub = valley.hub(0);
+    let before = cluster.hub(0).read(|state| state.all().to_vec());
+    cluster.stop(0).await;
+    cluster.start(0).await;
+    let hub = cluster.hub(0);
     assert_eq!(hub.reserve(&baker, "key", van, &daily(3)).await, Ok(first));
     assert_eq!(
         hub.reserve(&baker, "key", van, &daily(2))
@@ -218,16 +218,16 @@ async fn a_key_gives_the_same_answer_after_a_restart_and_a_series_is_whole_or_no
         Rule::KeyReused
     );
     assert_eq!(hub.read(|state| state.all().to_vec()), before);
-    let farmer = valley.caller(0, "farm");
+    let farmer = cluster.caller(0, "farm");
     hub.submit(&farmer, "key", need("Rain")).await.unwrap();
 }
 
 #[tokio::test]
 async fn migrations_go_down_and_up_with_data_and_the_tables_fill_again() {
-    let mut valley = Valley::shared().await;
-    valley.exchange(0, 1).await;
-    let location = valley.hub(0).settings.database.clone();
-    let events = valley.hub(0).position();
+    let mut cluster = Cluster::shared().await;
+    cluster.exchange(0, 1).await;
+    let location = cluster.hub(0).settings.database.clone();
+    let events = cluster.hub(0).position();
     for (version, expected) in [
         (4, [3, 3, 1, 6, 6, 1]),
         (3, [3, 3, 1, 6, 6, 1]),
@@ -235,21 +235,21 @@ async fn migrations_go_down_and_up_with_data_and_the_tables_fill_again() {
         (1, [3, 3, 1, 6, 6, 1]),
         (0, [0, 0, 0, 6, 6, 0]),
     ] {
-        valley.settle().await;
-        valley.stop(0).await;
+        cluster.settle().await;
+        cluster.stop(0).await;
         migrate(&location, Some(version)).await.unwrap();
         assert_eq!(
             run(
-                &mut valley.database(0).await,
+                &mut cluster.database(0).await,
                 "SELECT id FROM votes WHERE false"
             )
             .await
             .is_ok(),
             version > 1
         );
-        valley.start(0).await;
-        valley.settle().await;
-        let mut db = valley.database(0).await;
+        cluster.start(0).await;
+        cluster.settle().await;
+        let mut db = cluster.database(0).await;
         for (table, rows) in TABLES.into_iter().zip(expected) {
             assert_eq!(
                 count(&mut db, table).await,
@@ -257,7 +257,7 @@ async fn migrations_go_down_and_up_with_data_and_the_tables_fill_again() {
                 "{table} after version {version}"
             );
         }
-        let hub = valley.hub(0);
+        let hub = cluster.hub(0);
         let verified = verify(&location, &*hub.journal, Vec::new()).await.unwrap();
         assert_eq!(verified.events, if version > 0 { events } else { 0 });
     }
@@ -266,17 +266,17 @@ async fn migrations_go_down_and_up_with_data_and_the_tables_fill_again() {
 #[tokio::test]
 #[ignore = "needs PostgreSQL: scripts/commons-tests"]
 async fn no_role_reads_the_rows_of_another_cooperative() {
-    let valley = Valley::shared().await;
-    let tractor = valley.offer(2, "Tractor", "internal").await;
-    valley.book(2, tractor, 0).await.unwrap();
-    valley
+    let cluster = Cluster::shared().await;
+    let tractor = cluster.offer(2, "Tractor", "internal").await;
+    cluster.book(2, tractor, 0).await.unwrap();
+    cluster
         .client("farm")
         .await
         .aggregate(folkmoot_commons::Uuid::nil())
         .await
         .unwrap_err();
-    valley.settle().await;
-    let (mut db, farm) = (valley.database(0).await, valley.ids[2].to_string());
+    cluster.settle().await;
+    let (mut db, farm) = (cluster.database(0).await, cluster.ids[2].to_string());
     run(
         &mut db,
         &format!("INSERT INTO identities VALUES ('account', '{farm}', 'member', 'wallet')"),
@@ -315,7 +315,7 @@ async fn no_role_reads_the_rows_of_another_cooperative() {
             }
             for (scope, sees) in [
                 (&*farm, true),
-                (&valley.ids[0].to_string(), false),
+                (&cluster.ids[0].to_string(), false),
                 ("", false),
                 ("server", role != "folkmoot_reader"),
             ] {
@@ -342,63 +342,63 @@ async fn no_role_reads_the_rows_of_another_cooperative() {
 #[tokio::test]
 #[ignore = "needs PostgreSQL: scripts/commons-tests"]
 async fn a_database_that_was_gone_is_used_again() {
-    let (port, line) = super::valley::line().await;
+    let (port, line) = super::cluster::line().await;
     let real =
-        crate::relay::browser::between(&super::valley::service("POSTGRES").unwrap(), "@", "/")
+        crate::relay::browser::between(&super::cluster::service("POSTGRES").unwrap(), "@", "/")
             .to_owned();
     line.send_replace(real.parse().ok());
-    let valley = Valley::of(2, 1, |config| {
+    let cluster = Cluster::of(2, 1, |config| {
         config
             .postgres
             .iter_mut()
             .for_each(|url| url.0 = url.0.replace(&real, &format!("127.0.0.1:{port}")))
     })
     .await;
-    let van = valley.offer(1, "Van", "open").await;
+    let van = cluster.offer(1, "Van", "open").await;
     line.send_replace(None);
     assert_eq!(
-        valley.book(0, van, 0).await.unwrap_err().rule,
+        cluster.book(0, van, 0).await.unwrap_err().rule,
         Rule::Unavailable
     );
     line.send_replace(real.parse().ok());
-    valley.book(0, van, 0).await.unwrap();
-    valley.settle().await;
+    cluster.book(0, van, 0).await.unwrap();
+    cluster.settle().await;
 }
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL: scripts/commons-tests"]
 async fn no_command_fails_for_a_connection_that_was_ended_in_a_pause() {
-    let valley = Valley::of(2, 1, |_| {}).await;
+    let cluster = Cluster::of(2, 1, |_| {}).await;
     let others = "pg_stat_activity WHERE datname = current_database() AND usename = current_user AND pid <> pg_backend_pid()";
     for name in ["Van", "Oven", "Press"] {
-        valley.offer(1, name, "open").await;
+        cluster.offer(1, name, "open").await;
         // Wait until the writer no longer assumes that its last connection is alive.
         tokio::time::sleep(std::time::Duration::from_millis(100)).await;
         let ending = format!("SELECT pg_terminate_backend(pid, 10000) FROM {others}");
-        assert!(run(&mut valley.database(0).await, &ending).await.unwrap() > 0);
+        assert!(run(&mut cluster.database(0).await, &ending).await.unwrap() > 0);
     }
 }
 
 #[tokio::test]
 #[ignore = "needs sqlite3: scripts/commons-tests"]
 async fn a_backup_brings_the_commons_in_sqlite_back() {
-    let mut valley = Valley::of(2, 1, |config| {
+    let mut cluster = Cluster::of(2, 1, |config| {
         config.postgres = None;
         config.database.set_file_name("folkmoot.sqlite");
     })
     .await;
-    let van = valley.offer(1, "Van", "open").await;
-    valley.book(0, van, 0).await.unwrap();
-    valley.settle().await;
-    let old = valley.world.folder.path();
+    let van = cluster.offer(1, "Van", "open").await;
+    cluster.book(0, van, 0).await.unwrap();
+    cluster.settle().await;
+    let old = cluster.world.folder.path();
     let (file, new) = (old.join("relay.tar"), old.join("new"));
     backup("save", &file, old).unwrap();
-    valley.stop(0).await;
+    cluster.stop(0).await;
     backup("restore", &file, &new).unwrap();
-    valley.servers[0].config.database = new.join("folkmoot.sqlite");
-    valley.start(0).await;
-    assert_eq!(valley.book(1, van, 0).await.unwrap_err().rule, Rule::Taken);
-    let hub = valley.hub(0);
+    cluster.servers[0].config.database = new.join("folkmoot.sqlite");
+    cluster.start(0).await;
+    assert_eq!(cluster.book(1, van, 0).await.unwrap_err().rule, Rule::Taken);
+    let hub = cluster.hub(0);
     verify(&hub.settings.database, &*hub.journal, Vec::new())
         .await
         .unwrap();
@@ -406,10 +406,10 @@ async fn a_backup_brings_the_commons_in_sqlite_back() {
 
 #[tokio::test]
 async fn the_journal_goes_down_and_up_and_is_read_from_the_chain_again() {
-    let mut valley = Valley::of(2, 1, |_| {}).await;
-    let (mut db, migrator) = match &valley.hub(0).settings.journal {
+    let mut cluster = Cluster::of(2, 1, |_| {}).await;
+    let (mut db, migrator) = match &cluster.hub(0).settings.journal {
         Location::Postgres(_) => (
-            valley.database(0).await,
+            cluster.database(0).await,
             sqlx::migrate!("../journal/migrations/postgres"),
         ),
         Location::Sqlite(path) => (
@@ -419,19 +419,19 @@ async fn the_journal_goes_down_and_up_and_is_read_from_the_chain_again() {
     };
     let votes = "events WHERE body LIKE '%vote_cast%'";
     assert_eq!(count(&mut db, votes).await, 4);
-    valley.stop(0).await;
+    cluster.stop(0).await;
     migrator.undo(&mut db, 0).await.unwrap();
     run(&mut db, "SELECT 1 FROM events").await.unwrap_err();
-    valley.start(0).await;
-    valley.settle().await;
+    cluster.start(0).await;
+    cluster.settle().await;
     assert_eq!(count(&mut db, votes).await, 4);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_batch_that_is_decided_while_the_last_is_stored_sees_all_of_it() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let (van, hub) = (valley.offer(1, "Van", "open").await, valley.hub(0));
-    let (baker, mut db) = (valley.caller(0, "bakery"), valley.database(0).await);
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let (van, hub) = (cluster.offer(1, "Van", "open").await, cluster.hub(0));
+    let (baker, mut db) = (cluster.caller(0, "bakery"), cluster.database(0).await);
     // A repeated idempotency key makes the writer query the database, which lets the test track its progress.
     hub.submit(&baker, "old", need("Rain")).await.unwrap();
     let submit = async |key: &str, nth| {
@@ -444,7 +444,7 @@ async fn a_batch_that_is_decided_while_the_last_is_stored_sees_all_of_it() {
         let written = hub.submit_all(&baker, needs.chain([booking]).collect());
         written.await.map_err(|refusal| refusal.rule)
     };
-    let lock = match valley.servers[0].config.postgres {
+    let lock = match cluster.servers[0].config.postgres {
         Some(_) => "BEGIN; LOCK log IN SHARE MODE",
         None => "BEGIN IMMEDIATE",
     };
@@ -480,7 +480,7 @@ async fn a_batch_that_is_decided_while_the_last_is_stored_sees_all_of_it() {
             }
         );
     }
-    valley.settle().await;
+    cluster.settle().await;
     verify(&hub.settings.database, &*hub.journal, Vec::new())
         .await
         .unwrap();

@@ -4,7 +4,7 @@ use folkmoot_commons::Event;
 use serde_json::{Value, json};
 use sqlx::{AnyConnection, AssertSqlSafe};
 
-use super::valley::{Valley, count};
+use super::cluster::{Cluster, count};
 
 /// A column of an event's row, as text.
 async fn cell(db: &mut AnyConnection, event: &Event, column: &str) -> Option<String> {
@@ -16,21 +16,21 @@ async fn cell(db: &mut AnyConnection, event: &Event, column: &str) -> Option<Str
 
 #[tokio::test]
 async fn each_economic_event_has_a_row_that_says_the_same() {
-    let valley = Valley::shared().await;
-    let before = valley.hub(0).position();
+    let cluster = Cluster::shared().await;
+    let before = cluster.hub(0).position();
     let need =
         json!({ "need": "Flour, \"00\" {or} \\N, NULL 'y' añejo", "description": "Two\nlines" });
-    let asked = valley.record(0, "mutual_aid_requested", None, need).await;
+    let asked = cluster.record(0, "mutual_aid_requested", None, need).await;
     asked.unwrap();
-    let exchange = valley.exchange(0, 1).await;
+    let exchange = cluster.exchange(0, 1).await;
     for by in [0, 1] {
-        valley.adopt(by, exchange).await;
+        cluster.adopt(by, exchange).await;
     }
-    valley.settle().await;
-    let log = valley.hub(0).log_after(before).await.unwrap();
+    cluster.settle().await;
+    let log = cluster.hub(0).log_after(before).await.unwrap();
     let mut events: Vec<_> = log.iter().map(|entry| entry.event().unwrap()).collect();
     events.retain(|event| event.fact.name() != "resource_registered");
-    let (mut db, mut seen) = (valley.database(0).await, Vec::new());
+    let (mut db, mut seen) = (cluster.database(0).await, Vec::new());
     assert_eq!(count(&mut db, "economic_events").await, 3);
     for event in &events {
         let whole = json!(event);

@@ -16,7 +16,7 @@ use tokio::io::AsyncReadExt;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 
-use super::valley::{Valley, request};
+use super::cluster::{Cluster, request};
 
 /// A NATS server for one test. All tests produce the same event ids, so a shared server would drop them as duplicates.
 struct Nats {
@@ -25,12 +25,12 @@ struct Nats {
 }
 
 impl Nats {
-    fn start(valley: &Valley) -> Self {
+    fn start(cluster: &Cluster) -> Self {
         let path = std::env::var("PATH").unwrap() + ":/usr/sbin";
         let mut process = Command::new("nats-server")
             .env("PATH", path)
             .args(["-js", "-a", "127.0.0.1", "-p", "-1", "-sd"])
-            .arg(valley.world.folder.path())
+            .arg(cluster.world.folder.path())
             .stderr(Stdio::piped())
             .spawn()
             .unwrap();
@@ -95,8 +95,8 @@ impl Relayer for WithoutAccounts {
 #[tokio::test]
 #[ignore = "needs NATS: scripts/commons-tests"]
 async fn no_event_is_skipped_while_the_networks_group_is_still_being_read() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let (nats, world, running) = (Nats::start(&valley), &valley.world, valley.hub(0));
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let (nats, world, running) = (Nats::start(&cluster), &cluster.world, cluster.hub(0));
     let (model, unread) = watch::channel(Arc::default());
     let starting = Hub::open(
         running.settings.clone(),
@@ -142,13 +142,13 @@ async fn failing_after(bytes: u64, server: String) -> String {
 #[tokio::test]
 #[ignore = "needs NATS: scripts/commons-tests"]
 async fn a_broker_that_never_takes_the_whole_backlog_at_once_gets_all_of_it() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let (nats, hub) = (Nats::start(&valley), valley.hub(0));
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let (nats, hub) = (Nats::start(&cluster), cluster.hub(0));
     let need = |nth: u32| {
         let fact = request("mutual_aid_requested", None, json!({ "need": "Flour" }));
         (nth.to_string(), fact)
     };
-    let baker = valley.caller(0, "bakery");
+    let baker = cluster.caller(0, "bakery");
     hub.submit_all(&baker, (0..200).map(need).collect())
         .await
         .unwrap();

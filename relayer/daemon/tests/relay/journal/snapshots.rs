@@ -48,7 +48,7 @@ impl Club {
                 assert_eq!(found.ballot_transaction(id, seat), last);
             }
         }
-        kept.is_right().await;
+        kept.assert_consistent().await;
     }
 }
 
@@ -91,7 +91,7 @@ async fn a_rollback_reaches_into_the_snapshot_and_the_archive() {
     club.pays(30).await;
     kept.group().await;
     club.save(&mut kept);
-    club.world.set_back(before).await;
+    club.world.roll_back(before).await;
     vote("Cy", Choice::No).await;
 
     let mut resumed = club.resume("live").await;

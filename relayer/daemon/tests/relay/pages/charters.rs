@@ -21,13 +21,15 @@ async fn decide(world: &World, group: &str, action: Action) {
 }
 
 /// Returns a club whose first procedure includes a review, and the address of its oversight group.
-async fn with_house(mut next: CharterSpec, mode: ReviewMode) -> (Club, String) {
+async fn with_oversight(mut next: CharterSpec, mode: ReviewMode) -> (Club, String) {
     let mut club = Club::open().await;
     let (world, response_time) = (&club.world, Seconds::days(7));
     let cell = world
-        .found("cell", charter(3), vec![member("Ann"), signer("Eve")])
+        .create_group("cell", charter(3), vec![member("Ann"), signer("Eve")])
         .await;
-    let house = world.found("house", charter(3), vec![member("Ann")]).await;
+    let house = world
+        .create_group("house", charter(3), vec![member("Ann")])
+        .await;
     decide(
         world,
         &cell,
@@ -62,7 +64,7 @@ async fn with_house(mut next: CharterSpec, mode: ReviewMode) -> (Club, String) {
     )
     .await;
     club.config.database.set_file_name("cell.db");
-    club.relay = world.relay_by(&club.config, &[("cell", &cell)]).await;
+    club.relay = world.relay_from(&club.config, &[("cell", &cell)]).await;
     club.group = cell;
     club.settles().await;
     (club, house)
@@ -75,10 +77,10 @@ async fn proposed(club: &Club, kind: &str, field: (&str, &str)) -> [Option<Revie
         .await
         .send("review", &[("title", "Anew"), field])
         .await
-        .says(200, "<pre");
+        .shows(200, "<pre");
     let paper = eve.path.clone();
-    club.meanwhile(eve.sign()).await;
-    eve.open(&paper).await.says(200, "Done, in block");
+    club.while_polling(eve.sign()).await;
+    eve.open(&paper).await.shows(200, "Done, in block");
     let proposal = between(&eve.html, "/proposals/", "\"").parse().unwrap();
     let content: ContentView = club
         .world
@@ -102,7 +104,7 @@ async fn another_charter_keeps_what_the_house_looks_at() {
     old.procedures.push(old.procedures[0].clone());
     old.procedures[0].name = "payments".to_owned();
     old.procedures[0].covers = Covers::Kinds(vec![ActionKind::Spend]);
-    let (club, _) = with_house(old, ReviewMode::Ratify).await;
+    let (club, _) = with_oversight(old, ReviewMode::Ratify).await;
     for preset in ["association", "housing-cooperative"] {
         assert_eq!(
             proposed(&club, "charter", ("preset", preset)).await,
@@ -121,7 +123,7 @@ async fn a_house_that_only_heard_escalations_comes_to_guard_payments() {
         }),
         ..Round::new(Rule::consensus(), Seconds::days(3))
     })];
-    let (club, house) = with_house(old, ReviewMode::Escalate).await;
+    let (club, house) = with_oversight(old, ReviewMode::Escalate).await;
     assert_eq!(
         proposed(&club, "guard", ("group", &house)).await,
         [ReviewMode::Optimistic, ReviewMode::Escalate].map(Some)

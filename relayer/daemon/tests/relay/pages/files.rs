@@ -13,20 +13,20 @@ async fn a_file_is_only_a_download_for_members_and_leaves_the_disk_when_its_auth
         club.at("proposals/1/talk"),
         Browser::of(&club.relay, "Eve").await,
     );
-    eve.sign_in(&thread).await.says(200, "multipart/form-data");
+    eve.sign_in(&thread).await.shows(200, "multipart/form-data");
     eve.attach_with("guessed", "offer.html", OFFER)
         .await
-        .says(403, "did not come from this site");
+        .shows(403, "did not come from this site");
     eve.attach("offer\u{202e}fdp.exe", OFFER)
         .await
-        .says(422, "Character 6");
+        .shows(422, "Character 6");
     eve.attach("../<b>año;.html", OFFER)
         .await
-        .says(200, "<a href=\"/files/1\">&#60;b&#62;año;.html</a>")
-        .says(200, &hex::encode(Sha256::digest(OFFER)));
+        .shows(200, "<a href=\"/files/1\">&#60;b&#62;año;.html</a>")
+        .shows(200, &hex::encode(Sha256::digest(OFFER)));
 
     let mut fay = Browser::of(&club.relay, "Fay").await;
-    fay.open("/files/1").await.says(200, "Sign in");
+    fay.open("/files/1").await.shows(200, "Sign in");
     assert_eq!(fay.sign_in("/files/1").await.html, OFFER);
     for (name, value) in [
         ("content-type", "application/octet-stream"),
@@ -43,39 +43,39 @@ async fn a_file_is_only_a_download_for_members_and_leaves_the_disk_when_its_auth
         .await
         .send("delete1", &[])
         .await
-        .says(403, "Only its author");
+        .shows(403, "Only its author");
     let mut stranger = Browser::of(&club.relay, "Mallory").await;
-    stranger.sign_in("/files/1").await.says(403, "no seat");
+    stranger.sign_in("/files/1").await.shows(403, "no seat");
     stranger
         .open(&thread)
         .await
         .attach("a", "b")
         .await
-        .says(403, "no seat");
+        .shows(403, "no seat");
 
     // Former members can read their own files, but nobody else's.
     fay.attach("mine.txt", "Fay's own")
         .await
-        .says(200, "/files/2");
+        .shows(200, "/files/2");
     fay.open(&club.at("do/leave"))
         .await
         .send("review", &[])
         .await;
-    club.meanwhile(fay.sign()).await;
-    fay.open("/files/1").await.says(403, "no seat");
+    club.while_polling(fay.sign()).await;
+    fay.open("/files/1").await.shows(403, "no seat");
     fay.open("/my-words?format=json")
         .await
-        .says(200, "/files/2");
-    fay.open("/files/2").await.says(200, "Fay's own");
+        .shows(200, "/files/2");
+    fay.open("/files/2").await.shows(200, "Fay's own");
 
     assert!(club.world.has_on_disk(OFFER));
     eve.send("delete1", &[])
         .await
-        .says(200, "Deleted by its author");
+        .shows(200, "Deleted by its author");
     assert!(!club.world.has_on_disk(OFFER) && !club.world.has_on_disk("año"));
     eve.open("/files/1")
         .await
-        .says(404, "nothing at this address");
+        .shows(404, "nothing at this address");
 }
 
 #[tokio::test]
@@ -89,23 +89,23 @@ async fn files_are_bounded_and_a_stranger_gets_no_room_for_one() {
         .await
         .attach("a", &"x".repeat(70_000))
         .await
-        .says(413, "65536");
+        .shows(413, "65536");
     eve.sign_in(&thread).await;
-    eve.attach("a", "").await.says(422, "has 0 bytes");
+    eve.attach("a", "").await.shows(422, "has 0 bytes");
     eve.attach("a", &"x".repeat(2_000_001))
         .await
-        .says(422, "has 2000001 bytes, and may have 1 to 2000000");
+        .shows(422, "has 2000001 bytes, and may have 1 to 2000000");
     eve.attach("a", &"x".repeat(2_064_000))
         .await
-        .says(413, "2064000");
+        .shows(413, "2064000");
     for bytes in [2_000_000, 1, 1, 1, 1] {
-        eve.attach("a", &"x".repeat(bytes)).await.says(200, "");
+        eve.attach("a", &"x".repeat(bytes)).await.shows(200, "");
     }
-    eve.attach("sixth", "x").await.says(409, "6 &#62; 5");
+    eve.attach("sixth", "x").await.shows(409, "6 &#62; 5");
     assert!(!eve.open(&thread).await.html.contains("sixth"));
     eve.send("delete2", &[])
         .await
         .attach("sixth", "x")
         .await
-        .says(200, "sixth");
+        .shows(200, "sixth");
 }

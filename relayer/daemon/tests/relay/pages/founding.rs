@@ -9,7 +9,7 @@ async fn a_group_is_founded_once_by_who_may_and_served_after_a_lost_disk() {
         .await
         .sign_in("/found/group")
         .await
-        .says(403, "not open to you");
+        .shows(403, "not open to you");
     let (mut eve, wallet) = (
         Browser::of(&club.relay, "Eve").await,
         ethereum("Eve").address(),
@@ -28,25 +28,25 @@ async fn a_group_is_founded_once_by_who_may_and_served_after_a_lost_disk() {
         .await
         .send("plan", &answers(&pasted))
         .await;
-    eve.says(422, "Row 2, “Jo")
-        .says(422, "checksum")
-        .says(422, "The same wallet is in row 1");
+    eve.shows(422, "Row 2, “Jo")
+        .shows(422, "checksum")
+        .shows(422, "The same wallet is in row 1");
     let answers = answers(pasted.lines().next().unwrap());
     eve.send("plan", &answers)
         .await
-        .says(200, "at least 60 % of all weight")
-        .says(200, "pays the fees");
+        .shows(200, "at least 60 % of all weight")
+        .shows(200, "pays the fees");
     assert_eq!(club.world.transactions("carrier").await, 0);
     let confirmed = [&answers[..], &[("button", "found-for-site")]].concat();
     for _ in 0..2 {
-        club.meanwhile(eve.open("/found/group").await.send("plan", &confirmed))
+        club.while_polling(eve.open("/found/group").await.send("plan", &confirmed))
             .await
-            .says(200, "is founded.");
+            .shows(200, "is founded.");
     }
     assert_eq!(club.world.transactions("carrier").await, 1);
 
     club.config.database.set_file_name("new disk.db");
-    club.relay = club.world.relay_by(&club.config, &[]).await;
+    club.relay = club.world.relay_from(&club.config, &[]).await;
     let is_served = async || {
         Browser::of(&club.relay, "Eve")
             .await
@@ -75,7 +75,7 @@ async fn a_venture_and_its_new_groups_have_one_plan_and_no_heir_unasked() {
                 ],
             )
             .await
-            .says(200, "founded together");
+            .shows(200, "founded together");
         back = format!("{}.", eve.path);
     }
     let answers = |button| {
@@ -91,21 +91,21 @@ async fn a_venture_and_its_new_groups_have_one_plan_and_no_heir_unasked() {
         .await
         .send("plan", &answers("found-for-site"))
         .await
-        .says(200, "no longer here");
+        .shows(200, "no longer here");
     eve.open(&back)
         .await
         .send("plan", &answers("found"))
         .await
-        .says(200, "with this site as heir");
+        .shows(200, "with this site as heir");
     assert_eq!(eve.html.matches("is founded at").count(), 3);
     assert_eq!(club.world.transactions("carrier").await, 0);
-    club.meanwhile(eve.send("plan", &answers("found-for-site")))
+    club.while_polling(eve.send("plan", &answers("found-for-site")))
         .await
-        .says(200, "Invitation for Mill");
+        .shows(200, "Invitation for Mill");
     assert_eq!(club.world.transactions("carrier").await, 3);
     eve.open(&format!("/wallet?back={}", club.at("invitations")))
         .await
-        .says(200, "invited to “club”");
+        .shows(200, "invited to “club”");
 }
 
 #[tokio::test]
@@ -147,7 +147,7 @@ async fn a_group_that_seats_a_stranger_reaches_neither_mail_nor_calendar_unasked
             ("heir", &club.group),
             ("button", "found"),
         ];
-        club.meanwhile(eve.sign_in("/found/group").await.send("plan", &answers))
+        club.while_polling(eve.sign_in("/found/group").await.send("plan", &answers))
             .await;
         let group = between(&eve.path, "/groups/", "/");
         club.world.advance(60).await;
@@ -156,7 +156,7 @@ async fn a_group_that_seats_a_stranger_reaches_neither_mail_nor_calendar_unasked
         assert!(
             !fay.open(&calendar)
                 .await
-                .says(200, "Tent")
+                .shows(200, "Tent")
                 .html
                 .contains("Spam")
         );
@@ -167,7 +167,7 @@ async fn a_group_that_seats_a_stranger_reaches_neither_mail_nor_calendar_unasked
             .await;
         club.world.advance(DAY).await;
         assert!(club.mail().await.concat().contains("Spam"));
-        fay.open(&calendar).await.says(200, "Spam");
+        fay.open(&calendar).await.shows(200, "Spam");
     }
 }
 
@@ -190,7 +190,7 @@ async fn two_houses_have_one_plan_and_nothing_is_founded_before_it_is_confirmed(
             .await
             .send("add-partner", &answers)
             .await
-            .says(200, "founded together");
+            .shows(200, "founded together");
     }
     assert_eq!(eve.html.matches("is founded at").count(), 2);
     let confirmed = [("button", "found-for-site")];
@@ -199,16 +199,16 @@ async fn two_houses_have_one_plan_and_nothing_is_founded_before_it_is_confirmed(
         .await
         .send("", &confirmed)
         .await
-        .says(403, "not open to you");
+        .shows(403, "not open to you");
     assert_eq!(club.world.transactions("carrier").await, 0);
-    club.meanwhile(eve.send("", &confirmed))
+    club.while_polling(eve.send("", &confirmed))
         .await
-        .says(200, "done ✓")
-        .says(200, "to be our house");
+        .shows(200, "done ✓")
+        .shows(200, "to be our house");
     assert_eq!(club.world.transactions("carrier").await, 2);
     eve.open("/found/partnership?house=expired")
         .await
-        .says(200, "no longer here");
+        .shows(200, "no longer here");
 }
 
 #[tokio::test]
@@ -231,7 +231,7 @@ async fn an_operator_drops_a_group_that_was_founded_on_the_pages_and_can_take_it
     eve.sign_in("/found/group").await;
     let mut groups = Vec::new();
     for name in ["Spam", "Elm House"] {
-        club.meanwhile(eve.open("/found/group").await.send("plan", &answers(name)))
+        club.while_polling(eve.open("/found/group").await.send("plan", &answers(name)))
             .await;
         groups.push(between(&eve.path, "/groups/", "/").to_owned());
     }
@@ -242,7 +242,7 @@ async fn an_operator_drops_a_group_that_was_founded_on_the_pages_and_can_take_it
     for (dropped, status) in [(vec![spam.clone()], 404), (vec![], 200)] {
         club.relay.stop().await.unwrap();
         club.config.pages.as_mut().unwrap().dropped = dropped.into_iter().collect();
-        club.relay = club.world.relay_by(&club.config, &[]).await;
+        club.relay = club.world.relay_from(&club.config, &[]).await;
         for group in groups
             .iter()
             .filter(|group| status == 200 || *group != spam)
@@ -252,18 +252,18 @@ async fn an_operator_drops_a_group_that_was_founded_on_the_pages_and_can_take_it
                 club.world.post(&club.relay, &form, &ballot).await.1["type"]
                     != "/problems/group-not-followed"
             };
-            club.meanwhile(club.world.until("it is hosted", is_hosted))
+            club.while_polling(club.world.until("it is hosted", is_hosted))
                 .await;
         }
         assert_eq!(club.world.post(&club.relay, &form, &ballot).await.0, status);
         let mut eve = Browser::of(&club.relay, "Eve").await;
         assert_eq!(
-            eve.says(200, "Elm House").html.contains("Spam"),
+            eve.shows(200, "Elm House").html.contains("Spam"),
             status == 200
         );
         eve.open(&format!("/groups/{spam}/proposals/1"))
             .await
-            .says(status, "");
+            .shows(status, "");
         if status == 404 {
             eve.sign_in("/found/group")
                 .await

@@ -21,9 +21,9 @@ async fn a_pasted_list_keeps_email_addresses_out_of_the_plan() {
         .await
         .send("plan", &form(&pasted))
         .await;
-    eve.says(200, "Seat 2: José, 0x")
-        .says(200, "These columns were ignored: column 1.")
-        .says(200, "The email addresses were ignored");
+    eve.shows(200, "Seat 2: José, 0x")
+        .shows(200, "These columns were ignored: column 1.")
+        .shows(200, "The email addresses were ignored");
     assert!(!between(&eve.html, "<main", "<form").contains("eve@example.org"));
 
     let unclear = format!("Eve\t020 7946 0000\t{first}");
@@ -31,8 +31,8 @@ async fn a_pasted_list_keeps_email_addresses_out_of_the_plan() {
         .await
         .send("plan", &form(&unclear))
         .await;
-    eve.says(422, "Row 1")
-        .says(422, "Add a first row of headings");
+    eve.shows(422, "Row 1")
+        .shows(422, "Add a first row of headings");
 }
 
 #[tokio::test]
@@ -50,11 +50,11 @@ async fn notices_about_a_subgroups_members_must_be_confirmed() {
         .await
         .send("review", &form)
         .await;
-    eve.says(422, "joined into the public name")
-        .says(422, "send the form again");
+    eve.shows(422, "joined into the public name")
+        .shows(422, "send the form again");
     let seen = between(&eve.html, "name=\"members-notices\" value=\"", "\"").to_owned();
     let confirmed = [&form[..], &[("members-notices", &seen)]].concat();
-    eve.send("review", &confirmed).await.says(200, "Eve Lee");
+    eve.send("review", &confirmed).await.shows(200, "Eve Lee");
     assert!(!between(&eve.html, "<pre", "</pre>").contains("example.org"));
 
     let draft = [&confirmed[..], &[("button", "draft")]].concat();
@@ -64,7 +64,7 @@ async fn notices_about_a_subgroups_members_must_be_confirmed() {
         .await
         .send("review", &draft)
         .await;
-    eve.says(200, "Eve Lee");
+    eve.shows(200, "Eve Lee");
     assert!(
         eve.path.contains("/talk/") && !eve.html.contains("eve@example.org"),
         "{}",
@@ -88,13 +88,13 @@ async fn amounts_take_either_decimal_mark_and_text_is_cleaned() {
     };
     let page = club.at("propose/spend-several");
     eve.open(&page).await.send("review", &form(&comma)).await;
-    eve.says(200, "12.50 EUR").says(200, "Schermkast");
+    eve.shows(200, "12.50 EUR").shows(200, "Schermkast");
     eve.open(&page).await.send("review", &form(&unclear)).await;
-    eve.says(422, "This could mean 1500 or 1.5.");
+    eve.shows(422, "This could mean 1500 or 1.5.");
     eve.cookies
         .insert("folkmoot-language".to_owned(), "es".to_owned());
     eve.open(&page).await.send("review", &form(&point)).await;
-    eve.says(200, "12,50 EUR");
+    eve.shows(200, "12,50 EUR");
 }
 
 #[tokio::test]
@@ -113,12 +113,12 @@ async fn a_filter_that_cannot_be_read_is_reported_and_shows_no_results() {
         ),
         ("dues?amount=10&first-day=01/02/2020", "year, month and day"),
     ] {
-        eve.open(&club.at(page)).await.says(422, fault);
+        eve.open(&club.at(page)).await.shows(422, fault);
         assert!(!eve.html.contains("<table"), "{page}");
     }
     eve.open(&club.at("proposals?search=Te%C2%ADnt"))
         .await
-        .says(200, "<table");
+        .shows(200, "<table");
 }
 
 #[tokio::test]
@@ -127,11 +127,11 @@ async fn exports_keep_their_columns_and_add_some_for_spreadsheets() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("treasury?table=movements&format=csv"))
         .await
-        .says(
+        .shows(
             200,
             r#""when","who","why","in","out","balance","denomination","when_utc","in_minor_units""#,
         )
-        .says(200, ",10000,10000");
+        .shows(200, ",10000,10000");
 }
 
 #[tokio::test]
@@ -148,5 +148,5 @@ async fn a_new_member_is_not_named_by_an_email_address() {
         .await
         .send("review", &filled)
         .await
-        .says(422, "Names are public");
+        .shows(422, "Names are public");
 }

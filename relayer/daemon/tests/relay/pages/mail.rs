@@ -12,7 +12,7 @@ impl Club {
         let mut member = Browser::of(&self.relay, name).await;
         member.sign_in("/notifications").await;
         let fields = [("mail", address), ("often", "each")];
-        member.send("subscribe", &fields).await.says(200, address);
+        member.send("subscribe", &fields).await.shows(200, address);
         let mail = self.mailbox.new_mail().remove(0);
         let token = between(&mail, "/mail/", ">");
         member.open(&format!("/mail/{token}/confirm")).await;
@@ -72,9 +72,9 @@ async fn a_confirmation_that_was_not_sent_leaves_the_subscription_as_it_was() {
         ("josé@valley.example", 409, "Use another address"),
     ] {
         let fields = [("mail", address), ("often", "each")];
-        eve.send("subscribe", &fields).await.says(status, problem);
+        eve.send("subscribe", &fields).await.shows(status, problem);
         let page = eve.open("/notifications").await;
-        page.says(200, "Mail goes to");
+        page.shows(200, "Mail goes to");
     }
 }
 
@@ -128,7 +128,7 @@ async fn a_page_that_waits_for_the_mail_server_keeps_no_api_request_waiting() {
     club.relay.stop().await.unwrap();
     club.config.limits.max_requests_at_once = 1;
     let groups = [("club", club.group.as_str())];
-    club.relay = club.world.relay_by(&club.config, &groups).await;
+    club.relay = club.world.relay_from(&club.config, &groups).await;
     club.settles().await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.sign_in("/notifications").await;
@@ -144,5 +144,5 @@ async fn a_page_that_waits_for_the_mail_server_keeps_no_api_request_waiting() {
     };
     let fields = [("mail", "eve@example.org"), ("often", "each")];
     let (page, ()) = tokio::join!(eve.send("subscribe", &fields), probe);
-    page.says(200, "gets nothing until");
+    page.shows(200, "gets nothing until");
 }

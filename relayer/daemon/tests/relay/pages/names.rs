@@ -7,10 +7,10 @@ use super::{Browser, Club, charter, member};
 
 #[tokio::test]
 async fn a_member_group_can_be_admitted_and_renamed_as_bikes_at_work() {
-    let club = Club::under(charter(7)).await;
+    let club = Club::with_charter(charter(7)).await;
     let cell = club
         .world
-        .found("cell", charter(1), vec![member("Bob")])
+        .create_group("cell", charter(1), vec![member("Bob")])
         .await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
     let admission = [
@@ -24,7 +24,7 @@ async fn a_member_group_can_be_admitted_and_renamed_as_bikes_at_work() {
         .await
         .send("review", &admission)
         .await;
-    club.meanwhile(eve.sign()).await;
+    club.while_polling(eve.sign()).await;
     let actions = club.actions_of(2).await;
     assert!(matches!(&actions[..], [Action::AdmitSeat { seat }] if seat.name == "bikes@home"));
     club.passes(ProposalId(2)).await;
@@ -36,13 +36,13 @@ async fn a_member_group_can_be_admitted_and_renamed_as_bikes_at_work() {
             .await
             .send("review", &renaming(seat, name))
             .await
-            .says(422, "leave out the email address");
+            .shows(422, "leave out the email address");
     }
     eve.open(&form)
         .await
         .send("review", &renaming("5", "bikes@work"))
         .await;
-    club.meanwhile(eve.sign()).await;
+    club.while_polling(eve.sign()).await;
     let actions = club.actions_of(3).await;
     assert!(
         matches!(&actions[..], [Action::ChangeSeat { name: Some(name), .. }] if name == "bikes@work")

@@ -4,7 +4,7 @@ use folkmoot_rules::wallet_formats::eip191_digest;
 
 use super::Club;
 use crate::relay::browser::{Browser, between};
-use crate::relay::people::ethereum;
+use crate::relay::builders::ethereum;
 
 #[tokio::test]
 async fn an_account_whose_test_signature_does_not_match_is_not_connected() {
@@ -18,7 +18,7 @@ async fn an_account_whose_test_signature_does_not_match_is_not_connected() {
     for (account, status, connected) in [("Fay's safe", 403, "Eve"), ("Fay", 200, "Fay")] {
         let address = ethereum(account).address();
         let fields = [("wallet", &*address), ("test-signature", &signature)];
-        visitor.send("wallet", &fields).await.says(status, "");
+        visitor.send("wallet", &fields).await.shows(status, "");
         let cookie = &visitor.cookies["folkmoot-wallet"];
         assert_eq!(*cookie, ethereum(connected).address());
     }

@@ -18,7 +18,7 @@ impl Club {
         for name in ["Eve", "Fay"] {
             world.cast(relay, name, group, proposal, Choice::Yes).await;
         }
-        self.meanwhile(world.until("it has passed", async || {
+        self.while_polling(world.until("it has passed", async || {
             world.proposal(group, proposal).await.tally.seats.present() == 3
         }))
         .await;
@@ -37,13 +37,13 @@ async fn one_proposal_pays_several_payees_and_warns_of_their_sum() {
         .send("review", &filled(&wrong))
         .await;
     for fault in ["a space, and an amount", "checksum", "more than 0", "Row 4"] {
-        eve.says(422, fault);
+        eve.shows(422, fault);
     }
     let rows = format!("{ann}\t60.50\r\n{other}; 40");
     eve.send("review", &filled(&rows))
         .await
-        .says(200, "has only 100.00 EUR today, and this takes 100.50 EUR");
-    club.meanwhile(eve.sign()).await;
+        .shows(200, "has only 100.00 EUR today, and this takes 100.50 EUR");
+    club.while_polling(eve.sign()).await;
     assert_eq!(
         club.actions_of(2).await,
         [spend(&ann, 6_050), spend(&other, 4_000)]
@@ -58,7 +58,7 @@ async fn a_payment_is_warned_of_what_is_decided_and_not_yet_paid() {
             duration: Seconds::days(1),
         });
     }
-    let club = Club::under(slow).await;
+    let club = Club::with_charter(slow).await;
     let large = vec![spend(&club.world.address("Ann"), 9_000)];
     let large = club
         .world
@@ -69,10 +69,10 @@ async fn a_payment_is_warned_of_what_is_decided_and_not_yet_paid() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("proposals/1"))
         .await
-        .says(200, "but 90.00 EUR are decided and not yet paid");
+        .shows(200, "but 90.00 EUR are decided and not yet paid");
     eve.open(&club.at("proposals/2"))
         .await
-        .says(200, "10.00 EUR would be left");
+        .shows(200, "10.00 EUR would be left");
 }
 
 #[tokio::test]
@@ -101,16 +101,16 @@ async fn an_allowance_is_given_by_a_form_shows_what_is_left_and_is_not_overspent
         ("denom", "ustake"),
         ("reason", "Rent"),
     ];
-    club.meanwhile(eve.open(&form).await.send("review", &paid).await.sign())
+    club.while_polling(eve.open(&form).await.send("review", &paid).await.sign())
         .await;
     eve.open(&club.at("treasury?table=budgets&format=csv"))
         .await
-        .says(200, "20.00,12.00,8.00");
+        .shows(200, "20.00,12.00,8.00");
     eve.open(&form)
         .await
         .send("review", &paid)
         .await
-        .says(422, "8.00 EUR are left, and this takes 12.00 EUR");
+        .shows(422, "8.00 EUR are left, and this takes 12.00 EUR");
 
     let role = |days| {
         [
@@ -128,8 +128,8 @@ async fn an_allowance_is_given_by_a_form_shows_what_is_left_and_is_not_overspent
         .await
         .send("review", &role(""))
         .await
-        .says(422, "This is needed");
+        .shows(422, "This is needed");
     eve.send("review", &role("7"))
         .await
-        .says(200, "may spend 50.00 EUR within 7 days");
+        .shows(200, "may spend 50.00 EUR within 7 days");
 }

@@ -37,44 +37,47 @@ async fn a_poll_takes_one_answer_a_seat_until_it_closes_and_says_a_tie() {
     };
     eve.send("poll", &asked("Lake"))
         .await
-        .says(422, "2 to 20 rows");
+        .shows(422, "2 to 20 rows");
     eve.send("poll", &asked("Lake\nLake\nSea\u{202e}"))
         .await
-        .says(422, "Row 2")
-        .says(422, "Row 3");
+        .shows(422, "Row 2")
+        .shows(422, "Row 3");
     eve.send("poll", &asked("Lake\r\n<i>Hills\r\n\r\nשלום"))
         .await
-        .says(200, "binds nobody")
-        .says(200, "&#60;i&#62;Hills");
+        .shows(200, "binds nobody")
+        .shows(200, "&#60;i&#62;Hills");
     let (poll, form) = (eve.path.clone(), club.at("propose/statement?poll=1"));
-    answers(&mut eve, &poll, "3").await.says(422, "Choose one");
+    answers(&mut eve, &poll, "3").await.shows(422, "Choose one");
     answers(&mut eve, &poll, "1").await;
     answers(&mut eve, &poll, "0")
         .await
-        .says(200, "has answered “Lake”");
+        .shows(200, "has answered “Lake”");
     // Both wallets belong to the board's seat, so they count as one answer.
     answers(&mut bea, &poll, "0").await;
-    answers(&mut ben, &poll, "2").await.says(200, "2 of 4");
+    answers(&mut ben, &poll, "2").await.shows(200, "2 of 4");
     answers(&mut stranger, &poll, "0")
         .await
-        .says(403, "no seat");
-    eve.open(&form).await.says(409, "still open");
+        .shows(403, "no seat");
+    eve.open(&form).await.shows(409, "still open");
 
     club.world.advance(2 * DAY).await;
     club.settles().await;
     answers(&mut ben, &poll, "0")
         .await
-        .says(409, "was not counted")
-        .says(409, "a tie between “Lake” and")
-        .says(409, &form);
+        .shows(409, "was not counted")
+        .shows(409, "a tie between “Lake” and")
+        .shows(409, &form);
     eve.open(&format!("{poll}?table=result&format=json"))
         .await
-        .says(200, r#"{"answers":"0","choice":"<i>Hills"}]"#);
-    eve.open(&form).await.says(200, "value=\"Where to?\"").says(
-        200,
-        "Lake: 1\nשלום: 1\n&#60;i&#62;Hills: 0\nIt is a tie between “Lake” and “שלום”.",
-    );
-    stranger.open(&form).await.says(403, "no seat");
+        .shows(200, r#"{"answers":"0","choice":"<i>Hills"}]"#);
+    eve.open(&form)
+        .await
+        .shows(200, "value=\"Where to?\"")
+        .shows(
+            200,
+            "Lake: 1\nשלום: 1\n&#60;i&#62;Hills: 0\nIt is a tie between “Lake” and “שלום”.",
+        );
+    stranger.open(&form).await.shows(403, "no seat");
     assert!(
         !Browser::of(&club.relay, "Fay")
             .await
@@ -86,19 +89,19 @@ async fn a_poll_takes_one_answer_a_seat_until_it_closes_and_says_a_tie() {
 
     ben.open("/my-words?format=json")
         .await
-        .says(200, "\"answer\": \"שלום\"");
+        .shows(200, "\"answer\": \"שלום\"");
     ben.open(&poll)
         .await
         .send("delete-poll", &[])
         .await
-        .says(403, "Only its author");
+        .shows(403, "Only its author");
     eve.open(&poll)
         .await
         .send("delete-poll", &[])
         .await
-        .says(200, "no poll");
+        .shows(200, "no poll");
     assert!(!club.world.has_on_disk("Hills"));
-    ben.open("/my-words?format=json").await.says(200, "[]");
+    ben.open("/my-words?format=json").await.shows(200, "[]");
 }
 
 #[tokio::test]
@@ -114,11 +117,11 @@ async fn an_election_leads_by_one_link_to_the_proposal_that_appoints_its_winner(
     };
     eve.send("election", &asked("Zoe\nAnn\n1"))
         .await
-        .says(422, "No person in this group")
-        .says(422, "earlier row");
+        .shows(422, "No person in this group")
+        .shows(422, "earlier row");
     eve.send("election", &asked("1\nfay"))
         .await
-        .says(200, "Election: treasurer");
+        .shows(200, "Election: treasurer");
     let poll = eve.path.clone();
     answers(&mut eve, &poll, "1").await;
     club.world.advance(DAY).await;
@@ -126,12 +129,12 @@ async fn an_election_leads_by_one_link_to_the_proposal_that_appoints_its_winner(
     let link = club.at("propose/appoint?poll=1");
     eve.open(&poll)
         .await
-        .says(200, "most answers went to “Fay (3)”")
-        .says(200, &link);
+        .shows(200, "most answers went to “Fay (3)”")
+        .shows(200, &link);
     eve.open(&link)
         .await
-        .says(200, "value=\"3\" required checked")
-        .says(200, "value=\"treasurer\" selected");
+        .shows(200, "value=\"3\" required checked")
+        .shows(200, "value=\"treasurer\" selected");
     let text = between(&eve.html, "dir=\"auto\">The members", "<").to_owned();
     assert!(text.contains("Fay (3): 1\nAnn (1): 0"), "{text}");
     let filled = [
@@ -140,7 +143,7 @@ async fn an_election_leads_by_one_link_to_the_proposal_that_appoints_its_winner(
         ("role", "treasurer"),
         ("text", &text),
     ];
-    club.meanwhile(eve.send("review", &filled).await.sign())
+    club.while_polling(eve.send("review", &filled).await.sign())
         .await;
     let appoints = Action::Appoint {
         seat: SeatId(3),

@@ -10,7 +10,7 @@ use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_rules::SeatId;
 
 use super::{Browser, Club, DAY, charter, ethereum};
-use crate::relay::people::{account, member};
+use crate::relay::builders::{account, member};
 
 /// The name of the wallet that Eve's seat is recovered to.
 const NEW: &str = "Eve's new phone";
@@ -35,7 +35,7 @@ async fn recovering() -> Club {
 async fn eve_contests(club: &Club) {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     let form = club.at("do/contest-recovery");
-    club.meanwhile(eve.open(&form).await.send("review", &[]).await.sign())
+    club.while_polling(eve.open(&form).await.send("review", &[]).await.sign())
         .await;
 }
 
@@ -78,14 +78,14 @@ async fn a_frozen_seat_says_what_settles_it_and_offers_nothing_that_is_refused()
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("seats/2"))
         .await
-        .says(200, "This seat is frozen")
-        .says(200, &format!("recovery complete {} 2", club.group));
+        .shows(200, "This seat is frozen")
+        .shows(200, &format!("recovery complete {} 2", club.group));
     eve_contests(&club).await;
     eve.open(&club.at("seats/2"))
         .await
-        .says(200, "This seat is frozen")
-        .says(200, "A decision of the group settles")
-        .says(200, &format!("recovery settle {} 2 --end", club.group));
+        .shows(200, "This seat is frozen")
+        .shows(200, "A decision of the group settles")
+        .shows(200, &format!("recovery settle {} 2 --end", club.group));
     assert_eq!(eve.html.matches("frozen").count(), 1);
     let mut fay = Browser::of(&club.relay, "Fay").await;
     fay.open(&club.at("seats/3")).await;
@@ -99,7 +99,7 @@ async fn a_frozen_seat_says_what_settles_it_and_offers_nothing_that_is_refused()
     ] {
         let link = format!("/do/{act}");
         assert!(!eve.html.contains(&link), "{act}");
-        fay.says(200, &link);
+        fay.shows(200, &link);
     }
 }
 
@@ -111,13 +111,13 @@ async fn the_page_of_a_seat_shows_who_approved_which_wallet() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("seats/2"))
         .await
-        .says(200, &format!("Seat 1 (Ann) has approved wallet {wallet}"))
-        .says(200, "/do/add-wallet");
+        .shows(200, &format!("Seat 1 (Ann) has approved wallet {wallet}"))
+        .shows(200, "/do/add-wallet");
     assert!(!eve.html.contains("frozen"));
     let command = format!("recovery approve {} 2", club.group);
     assert!(!eve.html.contains(&command));
     let mut fay = Browser::of(&club.relay, "Fay").await;
-    fay.open(&club.at("seats/2")).await.says(200, &command);
+    fay.open(&club.at("seats/2")).await.shows(200, &command);
 }
 
 #[tokio::test]
@@ -126,16 +126,16 @@ async fn a_member_sees_a_recovery_on_the_home_page_and_contests_it() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open("/")
         .await
-        .says(200, "Somebody is recovering your seat");
+        .shows(200, "Somebody is recovering your seat");
     eve.open(&club.at("seats/2"))
         .await
-        .says(200, "Contest the recovery");
+        .shows(200, "Contest the recovery");
     let form = club.at("do/contest-recovery");
-    club.meanwhile(eve.open(&form).await.send("review", &[]).await.sign())
+    club.while_polling(eve.open(&form).await.send("review", &[]).await.sign())
         .await;
     eve.open(&club.at("seats/2"))
         .await
-        .says(200, "is contested");
+        .shows(200, "is contested");
 }
 
 #[tokio::test]
@@ -154,14 +154,14 @@ async fn a_payment_with_a_long_text_is_signed_with_payee_and_amount() {
         .await
         .send("review", &filled)
         .await;
-    eve.says(200, &format!("Pay: 987ustake to {ann}"));
-    club.meanwhile(eve.sign()).await;
+    eve.shows(200, &format!("Pay: 987ustake to {ann}"));
+    club.while_polling(eve.sign()).await;
     assert_eq!(club.actions_of(2).await, [super::spend(&ann, 987)]);
 }
 
 async fn inbox_has(club: &Club, name: &'static str, text: &str) -> bool {
     let mut browser = Browser::of(&club.relay, name).await;
-    browser.open("/").await.says(200, "").html.contains(text)
+    browser.open("/").await.shows(200, "").html.contains(text)
 }
 
 #[tokio::test]
@@ -177,7 +177,7 @@ async fn only_the_other_guardians_are_asked_for_their_approval() {
         apprentice: false,
         allowance: None,
     });
-    let club = Club::under(rules).await;
+    let club = Club::with_charter(rules).await;
     let actions = [1, 3]
         .map(|seat| Action::Appoint {
             seat: SeatId(seat),
@@ -247,8 +247,8 @@ async fn a_recovery_proposal_that_is_carried_out_says_that_the_wallet_still_wait
     let mut fay = Browser::of(&club.relay, "Fay").await;
     fay.open(&club.at("proposals/2"))
         .await
-        .says(200, "carried out")
-        .says(200, "It takes effect only after the notice");
+        .shows(200, "carried out")
+        .shows(200, "It takes effect only after the notice");
 }
 
 #[tokio::test]
@@ -261,8 +261,8 @@ async fn the_warning_of_a_departure_formats_the_amount_and_says_whose_address_is
     let mut fay = Browser::of(&club.relay, "Fay").await;
     fay.open(&club.at("proposals/2"))
         .await
-        .says(200, &format!("owns 12.50 EUR, which will be paid to {ann}"))
-        .says(200, "belongs to the member who gives up the seat");
+        .shows(200, &format!("owns 12.50 EUR, which will be paid to {ann}"))
+        .shows(200, "belongs to the member who gives up the seat");
 }
 
 #[tokio::test]
@@ -281,9 +281,9 @@ async fn a_contest_stops_freezing_a_seat_when_the_last_voter_leaves() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("seats/2"))
         .await
-        .says(200, "This seat is frozen");
+        .shows(200, "This seat is frozen");
     ann_sends(&club, &ExecuteMsg::Leave {}).await;
-    eve.open(&club.at("seats/2")).await.says(200, "/do/leave");
+    eve.open(&club.at("seats/2")).await.shows(200, "/do/leave");
     assert!(!eve.html.contains("This seat is frozen"));
 }
 
@@ -303,7 +303,7 @@ async fn the_roles_and_delegation_pages_hide_what_a_frozen_seat_cannot_do() {
     ];
     let (mut eve, why) = (Browser::of(&club.relay, "Eve").await, "Your seat is frozen");
     for (page, link) in offers {
-        eve.open(&club.at(page)).await.says(200, link);
+        eve.open(&club.at(page)).await.shows(200, link);
         assert!(!eve.html.contains(why), "{page}");
     }
     let recover = Action::RecoverSeat {
@@ -312,7 +312,7 @@ async fn the_roles_and_delegation_pages_hide_what_a_frozen_seat_cannot_do() {
     };
     decide(&club, vec![recover]).await;
     for (page, link) in offers {
-        eve.open(&club.at(page)).await.says(200, why);
+        eve.open(&club.at(page)).await.shows(200, why);
         assert!(!eve.html.contains(link), "{link}");
     }
 }
@@ -329,7 +329,7 @@ async fn the_treasury_page_hides_what_a_frozen_seat_cannot_do() {
         .await;
     let links = ["/do/pledge", "/do/take-stake"];
     for link in links {
-        ann.open(&club.at("treasury")).await.says(200, link);
+        ann.open(&club.at("treasury")).await.shows(200, link);
     }
     let recover = Action::RecoverSeat {
         seat: SeatId(1),
@@ -338,8 +338,8 @@ async fn the_treasury_page_hides_what_a_frozen_seat_cannot_do() {
     decide(&club, vec![recover]).await;
     ann.open(&club.at("treasury"))
         .await
-        .says(200, "Your seat is frozen")
-        .says(200, "/do/contribute");
+        .shows(200, "Your seat is frozen")
+        .shows(200, "/do/contribute");
     for link in links {
         assert!(!ann.html.contains(link), "{link}");
     }

@@ -15,7 +15,7 @@ async fn a_restore_revokes_calendar_links_and_shows_the_lost_period_for_four_wee
         .await;
     let (_, section) = eve.html.split_once("<h2>Calendar").unwrap();
     let calendar = format!("/members/{}", between(section, "/members/", "?"));
-    eve.open(&calendar).await.says(200, "VCALENDAR");
+    eve.open(&calendar).await.shows(200, "VCALENDAR");
     assert!(!eve.open("/").await.html.contains("restored"));
     let cookies = eve.cookies;
 
@@ -25,15 +25,15 @@ async fn a_restore_revokes_calendar_links_and_shows_the_lost_period_for_four_wee
     assert_eq!(recorded.await.unwrap(), 1);
     club.relay = club
         .world
-        .relay_by(&club.config, &[("club", &club.group)])
+        .relay_from(&club.config, &[("club", &club.group)])
         .await;
     club.settles().await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.cookies = cookies;
-    eve.open(&calendar).await.says(404, "");
+    eve.open(&calendar).await.shows(404, "");
     eve.open(&club.at("talk"))
         .await
-        .says(200, "value=\"sign-in\"");
+        .shows(200, "value=\"sign-in\"");
     for (page, notice) in [
         (
             "/",
@@ -45,10 +45,10 @@ async fn a_restore_revokes_calendar_links_and_shows_the_lost_period_for_four_wee
             "entre el 2025-12-31 00:00:00 UTC y el 2026-01-01 00:00:00 UTC",
         ),
     ] {
-        eve.open(page).await.says(200, notice);
+        eve.open(page).await.shows(200, notice);
     }
     club.world.clock.advance(Duration::from_secs(28 * DAY - 1));
-    eve.open("/").await.says(200, "restored from a backup");
+    eve.open("/").await.shows(200, "restored from a backup");
     club.world.clock.advance(Duration::from_secs(1));
     assert!(!eve.open("/").await.html.contains("restored"));
 }

@@ -14,7 +14,7 @@ use super::{Browser, Club, DAY, between, charter, ethereum, member, signer, spen
 impl Club {
     /// Rolls the chain back, and gives the relayer time to notice.
     async fn rolls_back(&self, snapshot: Value) {
-        self.world.set_back(snapshot).await;
+        self.world.roll_back(snapshot).await;
         for _ in 0..3 {
             self.world.clock.advance(Duration::from_secs(10));
             self.relay.settle().await.unwrap();
@@ -33,7 +33,10 @@ impl Club {
         } = self;
         let proposal = world.propose("Ann", group, title, vec![action]).await;
         for receipt in void {
-            assert_eq!(world.ended(relay, receipt).await["state"], "refused");
+            assert_eq!(
+                world.final_receipt(relay, receipt).await["state"],
+                "refused"
+            );
         }
         world.vote("Ann", group, proposal, Choice::Yes).await;
         let mut receipts = Vec::new();
@@ -64,7 +67,7 @@ impl Club {
 }
 
 #[track_caller]
-fn lacks(browser: &Browser, texts: &[&str]) {
+fn assert_absent(browser: &Browser, texts: &[&str]) {
     for text in texts {
         assert!(
             !browser.html.contains(text),
@@ -95,13 +98,13 @@ async fn a_lost_payment_disappears_while_the_chain_is_still_shorter_than_before(
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("treasury"))
         .await
-        .says(200, ">99.00<")
-        .says(200, "miller");
+        .shows(200, ">99.00<")
+        .shows(200, "miller");
 
     club.rolls_back(snapshot).await;
-    eve.open(&club.at("treasury")).await.says(200, ">100.00<");
-    lacks(&eve, &[">99.00<", "miller"]);
-    eve.open(&club.at("proposals/2")).await.says(404, "");
+    eve.open(&club.at("treasury")).await.shows(200, ">100.00<");
+    assert_absent(&eve, &[">99.00<", "miller"]);
+    eve.open(&club.at("proposals/2")).await.shows(404, "");
 }
 
 #[tokio::test]
@@ -127,14 +130,14 @@ async fn the_journal_notices_a_rollback_that_the_relayer_has_no_record_of() {
         ..
     } = club;
     relay.stop().await.unwrap();
-    world.set_back(snapshot).await;
+    world.roll_back(snapshot).await;
     for suffix in ["", "-wal", "-shm"] {
         drop(std::fs::remove_file(format!(
             "{}{suffix}",
             config.database.display()
         )));
     }
-    let relay = world.relay_by(&config, &[("club", &group)]).await;
+    let relay = world.relay_from(&config, &[("club", &group)]).await;
     for _ in 0..3 {
         relay.refresh_pages().await.unwrap();
         world.clock.advance(Duration::from_secs(10));
@@ -142,8 +145,8 @@ async fn the_journal_notices_a_rollback_that_the_relayer_has_no_record_of() {
     let mut eve = Browser::of(&relay, "Eve").await;
     eve.open(&format!("/groups/{group}/proposals"))
         .await
-        .says(200, "Tent");
-    lacks(&eve, &["miller"]);
+        .shows(200, "Tent");
+    assert_absent(&eve, &["miller"]);
 }
 
 #[tokio::test]
@@ -164,7 +167,7 @@ async fn comments_and_files_do_not_move_to_a_proposal_that_gets_the_same_number(
     for _ in 0..5 {
         eve.attach("invoice.txt", "100")
             .await
-            .says(200, "invoice.txt");
+            .shows(200, "invoice.txt");
     }
     let file = format!("/files/{}", between(&eve.html, "href=\"/files/", "\""));
 
@@ -173,15 +176,15 @@ async fn comments_and_files_do_not_move_to_a_proposal_that_gets_the_same_number(
         .propose("Ann", &club.group, "Sell the van", vec![])
         .await;
     club.settles().await;
-    eve.open(&lost).await.says(200, "Sell the van");
-    lacks(&eve, &["pay at once", "invoice.txt"]);
-    eve.attach("van.txt", "A van").await.says(200, "van.txt");
-    eve.open(&kept).await.says(200, "A tent is good");
+    eve.open(&lost).await.shows(200, "Sell the van");
+    assert_absent(&eve, &["pay at once", "invoice.txt"]);
+    eve.attach("van.txt", "A van").await.shows(200, "van.txt");
+    eve.open(&kept).await.shows(200, "A tent is good");
     let mut fay = club.signed_in("Fay", "talk").await;
-    fay.open(&file).await.says(404, "");
+    fay.open(&file).await.shows(404, "");
     // The author can still read, download and delete all of it.
-    eve.open("/my-words").await.says(200, "pay at once");
-    eve.open(&file).await.says(200, "100");
+    eve.open("/my-words").await.shows(200, "pay at once");
+    eve.open(&file).await.shows(200, "100");
 }
 
 #[tokio::test]
@@ -208,33 +211,33 @@ async fn posts_answers_and_candidacies_do_not_move_to_a_member_who_gets_the_same
         .await
         .send("post", &[("words", "Glad to be here")])
         .await
-        .says(200, "Glad");
+        .shows(200, "Glad");
     gus.open(&poll)
         .await
         .send("answer", &[("poll-answer", "0")])
         .await
-        .says(200, "2 of 5");
+        .shows(200, "2 of 5");
     let draft = [("title", "An idea of Gus"), ("button", "draft")];
     gus.open(&club.at("propose/statement"))
         .await
         .send("review", &draft)
         .await
-        .says(200, "An idea");
+        .shows(200, "An idea");
 
     club.rolls_back(snapshot).await;
     club.admits("Hal", &receipts).await;
     let mut hal = club.signed_in("Hal", "talk").await;
-    lacks(hal.says(200, "How are you?"), &["An idea"]);
-    hal.open(&gus.path).await.says(404, "");
-    lacks(hal.open(&round).await, &["Glad"]);
+    assert_absent(hal.shows(200, "How are you?"), &["An idea"]);
+    hal.open(&gus.path).await.shows(404, "");
+    assert_absent(hal.open(&round).await, &["Glad"]);
     hal.send("post", &[("words", "Hello")])
         .await
-        .says(200, "Hello");
-    hal.open(&poll).await.says(200, "1 of 5");
+        .shows(200, "Hello");
+    hal.open(&poll).await.shows(200, "1 of 5");
     club.world.advance(DAY).await;
     club.settles().await;
-    lacks(
-        hal.open(&poll).await.says(200, "went to “Gus (5)”"),
+    assert_absent(
+        hal.open(&poll).await.shows(200, "went to “Gus (5)”"),
         &["propose/appoint"],
     );
 }
@@ -245,10 +248,13 @@ async fn a_group_that_gets_the_address_of_a_lost_one_starts_without_its_discussi
     let snapshot = club.world.snapshot().await;
     let cell = club
         .world
-        .found("cell", charter(3), vec![member("Ann"), signer("Eve")])
+        .create_group("cell", charter(3), vec![member("Ann"), signer("Eve")])
         .await;
     club.relay.stop().await.unwrap();
-    club.relay = club.world.relay_by(&club.config, &[("cell", &cell)]).await;
+    club.relay = club
+        .world
+        .relay_from(&club.config, &[("cell", &cell)])
+        .await;
     club.group = cell;
     club.settles().await;
     let mut eve = club.signed_in("Eve", "talk").await;
@@ -257,13 +263,13 @@ async fn a_group_that_gets_the_address_of_a_lost_one_starts_without_its_discussi
         ("when", "2026-02-01T19:30"),
         ("link", "https://meet.example.org/x"),
     ];
-    eve.send("meeting", &meeting).await.says(200, "Assembly");
+    eve.send("meeting", &meeting).await.shows(200, "Assembly");
     eve.send("round", &[("question", "Who is leaving?")])
         .await
-        .says(200, "Who is leaving?");
+        .shows(200, "Who is leaving?");
     let round = eve.path.clone();
 
-    club.world.set_back(snapshot).await;
+    club.world.roll_back(snapshot).await;
     let is_gone = async || {
         drop(club.relay.refresh_pages().await);
         Browser::of(&club.relay, "Eve")
@@ -276,16 +282,16 @@ async fn a_group_that_gets_the_address_of_a_lost_one_starts_without_its_discussi
     club.world.until("the lost group is gone", is_gone).await;
     let again = club
         .world
-        .found("cell", charter(3), vec![member("Ann"), signer("Fay")])
+        .create_group("cell", charter(3), vec![member("Ann"), signer("Fay")])
         .await;
     assert_eq!(again, club.group);
     club.relay.refresh_pages().await.unwrap();
     let mut fay = club.signed_in("Fay", "talk").await;
-    lacks(
-        fay.says(200, "Sharing rounds"),
+    assert_absent(
+        fay.shows(200, "Sharing rounds"),
         &["Assembly", "Who is leaving?"],
     );
-    fay.open(&round).await.says(404, "");
+    fay.open(&round).await.shows(404, "");
 }
 
 #[tokio::test]
@@ -344,11 +350,11 @@ async fn posts_from_before_the_migration_stay_and_then_do_not_move_either() {
     club.relay.stop().await.unwrap();
     club.relay = club
         .world
-        .relay_by(&club.config, &[("club", &club.group)])
+        .relay_from(&club.config, &[("club", &club.group)])
         .await;
     club.settles().await;
     let mut eve = club.signed_in("Eve", "proposals/2/talk").await;
-    eve.says(200, "pay at once");
+    eve.shows(200, "pay at once");
     let waiting = "SELECT count(*) FROM posts WHERE seat_since = 0";
     let is_migrated = async || {
         sqlx::query_scalar::<_, i64>(waiting)
@@ -371,16 +377,16 @@ async fn posts_from_before_the_migration_stay_and_then_do_not_move_either() {
         club.settles().await;
         eve.open(&club.at(&format!("proposals/{id}/talk")))
             .await
-            .says(200, "Sell the van");
-        lacks(&eve, &["pay at once", "Lost before"]);
+            .shows(200, "Sell the van");
+        assert_absent(&eve, &["pay at once", "Lost before"]);
     }
     eve.open(&club.at("proposals/1/talk"))
         .await
-        .says(200, "A tent is good");
+        .shows(200, "A tent is good");
     eve.open(&club.at("polls/4"))
         .await
-        .says(200, "Where to?")
-        .says(200, "1 of 4");
+        .shows(200, "Where to?")
+        .shows(200, "1 of 4");
 }
 
 #[tokio::test]

@@ -20,7 +20,7 @@ async fn sign_in(club: &Club) -> Browser {
 async fn is_signed_in(club: &Club, cookies: &Cookies) -> bool {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.cookies.clone_from(cookies);
-    eve.open(&club.at("talk")).await.says(200, "");
+    eve.open(&club.at("talk")).await.shows(200, "");
     !eve.html.contains("value=\"sign-in\"")
 }
 
@@ -30,7 +30,7 @@ async fn restart(mut club: Club, meanwhile: impl Future<Output = ()>) -> Club {
     meanwhile.await;
     club.relay = club
         .world
-        .relay_by(&club.config, &[("club", &club.group)])
+        .relay_from(&club.config, &[("club", &club.group)])
         .await;
     club.settles().await;
     club

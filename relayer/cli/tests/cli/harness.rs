@@ -1,7 +1,7 @@
 //! The test harness, which runs the `folkmoot` binary and a chain as child processes.
 //!
-//! Start a chain with `Net::start`, and create a group with `Net::found`. Then run commands with `Net::json`,
-//! `Net::words` or `Net::error`, whose first argument is the index of the funded account that signs. Use
+//! Start a chain with `Net::start`, and create a group with `Net::create_group`. Then run commands with `Net::json`,
+//! `Net::text` or `Net::error`, whose first argument is the index of the funded account that signs. Use
 //! `on_both_chains!` to run a test on wasmd too, and `program` for commands that need no chain.
 
 use std::io::{BufRead, BufReader};
@@ -30,7 +30,7 @@ pub fn program(folder: &Path) -> Command {
 
 /// Asserts that `words` contains each of `parts`.
 #[track_caller]
-pub fn has(words: &str, parts: &[&str]) {
+pub fn assert_has(words: &str, parts: &[&str]) {
     for part in parts {
         assert!(words.contains(part), "no {part:?} in\n{words}");
     }
@@ -38,13 +38,13 @@ pub fn has(words: &str, parts: &[&str]) {
 
 /// The exit code and output of a finished command.
 #[derive(Debug)]
-pub struct Said {
+pub struct CommandOutput {
     pub code: i32,
     pub stdout: String,
     pub stderr: String,
 }
 
-impl Said {
+impl CommandOutput {
     pub fn of(output: &Output) -> Self {
         let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
         Self {
@@ -62,7 +62,7 @@ impl Said {
     }
 
     /// Asserts success, and returns stdout.
-    pub fn words(self) -> String {
+    pub fn text(self) -> String {
         assert_eq!(self.code, 0, "{self:?}");
         self.stdout
     }
@@ -92,8 +92,8 @@ impl Daemon {
     /// Sends SIGTERM, as a service manager does, and waits for a clean exit.
     pub fn stop(mut self) {
         let pid = self.0.id().to_string();
-        let told = Command::new("kill").args(["-TERM", &pid]).status().unwrap();
-        assert!(told.success());
+        let signalled = Command::new("kill").args(["-TERM", &pid]).status().unwrap();
+        assert!(signalled.success());
         let ended = self.0.wait().unwrap();
         assert!(ended.success(), "{ended}");
     }
@@ -129,14 +129,14 @@ macro_rules! on_both_chains {
     ($($test:ident => $play:ident, $accounts:literal;)*) => {
         $(#[test]
         fn $test() {
-            $play($crate::cli::program::Net::start());
+            $play($crate::cli::harness::Net::start());
         })*
 
         mod wasmd {
             $(#[test]
             #[ignore = "needs wasmd: scripts/suite-wasmd"]
             fn $test() {
-                super::$play($crate::cli::program::Net::wasmd($accounts));
+                super::$play($crate::cli::harness::Net::wasmd($accounts));
             })*
         }
     };
@@ -202,8 +202,8 @@ impl Net {
         command
     }
 
-    pub fn run(&self, account: usize, arguments: &[&str]) -> Said {
-        Said::of(&self.command(account).args(arguments).output().unwrap())
+    pub fn run(&self, account: usize, arguments: &[&str]) -> CommandOutput {
+        CommandOutput::of(&self.command(account).args(arguments).output().unwrap())
     }
 
     pub fn json(&self, account: usize, arguments: &[&str]) -> Value {
@@ -211,8 +211,8 @@ impl Net {
         self.run(account, &arguments).json()
     }
 
-    pub fn words(&self, account: usize, arguments: &[&str]) -> String {
-        self.run(account, arguments).words()
+    pub fn text(&self, account: usize, arguments: &[&str]) -> String {
+        self.run(account, arguments).text()
     }
 
     pub fn error(&self, account: usize, arguments: &[&str]) -> String {
@@ -220,7 +220,7 @@ impl Net {
     }
 
     /// Creates a group and returns its address. Each member is given as NAME=HOLDER.
-    pub fn found(&self, name: &str, members: &[String], more: &[&str]) -> String {
+    pub fn create_group(&self, name: &str, members: &[String], more: &[&str]) -> String {
         let mut arguments = vec!["group", "create", "--name", name];
         for member in members {
             arguments.extend(["--member", member]);

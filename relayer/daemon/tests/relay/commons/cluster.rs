@@ -1,7 +1,7 @@
 //! The harness for commons tests: registered cooperatives, on one server or several.
 //!
 //! Each cooperative has a steward and a contributor, called its hand. Methods identify a cooperative by its index in
-//! `NAMES`. Start with `Valley::shared`, send commands with `record`, approve motions with `adopt`, and call `settle`
+//! `NAMES`. Start with `Cluster::shared`, send commands with `record`, approve motions with `adopt`, and call `settle`
 //! before checking the result.
 
 use std::net::SocketAddr;
@@ -24,13 +24,13 @@ use sqlx::{AnyConnection, AssertSqlSafe, Connection};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 
-use crate::relay::people::{account, charter, ethereum, member, signer};
+use crate::relay::builders::{account, charter, ethereum, member, signer};
 use crate::relay::world::{DENOM, GENESIS, World};
 
 /// The names of the cooperatives, and also of their stewards. The bakery's contributor is `bakery's hand`.
 pub const NAMES: [&str; 5] = ["bakery", "couriers", "farm", "grocery", "workshop"];
 
-pub struct Valley {
+pub struct Cluster {
     pub world: World,
     pub network: String,
     pub groups: Vec<String>,
@@ -87,22 +87,25 @@ async fn new_database() -> Option<Secret> {
 
 /// Starts a TCP proxy with no target. Returns its port, and a sender that sets the target.
 pub async fn line() -> (u16, watch::Sender<Option<SocketAddr>>) {
-    let (listener, (line, leads)) = (
+    let (listener, (line, target)) = (
         TcpListener::bind("127.0.0.1:0").await.unwrap(),
         watch::channel(None::<SocketAddr>),
     );
     let port = listener.local_addr().unwrap().port();
     tokio::spawn(async move {
-        while let Ok((mut near, _)) = listener.accept().await {
-            let mut leads = leads.clone();
+        while let Ok((mut inbound, _)) = listener.accept().await {
+            let mut target = target.clone();
             tokio::spawn(async move {
-                let to = (*leads.borrow_and_update())?;
-                let mut far = TcpStream::connect(to).await.ok()?;
-                near.set_nodelay(true).and(far.set_nodelay(true)).ok()?;
+                let to = (*target.borrow_and_update())?;
+                let mut outbound = TcpStream::connect(to).await.ok()?;
+                inbound
+                    .set_nodelay(true)
+                    .and(outbound.set_nodelay(true))
+                    .ok()?;
                 tokio::select! {
                     biased;
-                    _ = leads.changed() => None,
-                    copied = tokio::io::copy_bidirectional(&mut near, &mut far) => copied.ok(),
+                    _ = target.changed() => None,
+                    copied = tokio::io::copy_bidirectional(&mut inbound, &mut outbound) => copied.ok(),
                 }
             });
         }
@@ -141,7 +144,7 @@ pub async fn sign(name: &str, text: &str) -> Value {
     }
 }
 
-impl Valley {
+impl Cluster {
     /// Starts three cooperatives on one server.
     pub async fn shared() -> Self {
         Self::of(3, 1, |_| {}).await
@@ -165,9 +168,9 @@ impl Valley {
                 ..signer(&format!("{name}'s hand"))
             };
             let address = world
-                .found(name, charter(3), vec![member(name), hand])
+                .create_group(name, charter(3), vec![member(name), hand])
                 .await;
-            world.give(&address, 1_000_000).await;
+            world.contribute(&address, 1_000_000).await;
             groups.push(address.clone());
             seats.push(SeatSpec {
                 holder: Holder::Group {
@@ -177,7 +180,7 @@ impl Valley {
                 ..member(name)
             });
         }
-        let network = world.found("network", charter(7), seats).await;
+        let network = world.create_group("network", charter(7), seats).await;
         let identity = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).unwrap();
         let (certificate, files) = (
             identity.cert.pem(),
@@ -192,7 +195,7 @@ impl Valley {
             .add_root_certificate(reqwest::Certificate::from_pem(certificate.as_bytes()).unwrap())
             .build()
             .unwrap();
-        let mut valley = Self {
+        let mut cluster = Self {
             world,
             network,
             groups,
@@ -202,12 +205,12 @@ impl Valley {
             certificate,
         };
         for nth in 0..cooperatives {
-            valley
+            cluster
                 .decide(
                     nth,
                     vec![
                         Action::Join {
-                            group: valley.network.clone(),
+                            group: cluster.network.clone(),
                             lead_time: Seconds::days(3),
                         },
                         Action::appoint(SeatId(1)),
@@ -215,9 +218,9 @@ impl Valley {
                 )
                 .await;
         }
-        valley.serve(servers, files, change).await;
-        valley.register().await;
-        valley
+        cluster.serve(servers, files, change).await;
+        cluster.register().await;
+        cluster
     }
 
     async fn serve(&mut self, servers: usize, files: [PathBuf; 2], change: impl Fn(&mut Config)) {
@@ -296,18 +299,18 @@ impl Valley {
 
     pub async fn start(&mut self, nth: usize) {
         let config = &self.servers[nth].config;
-        let relay = self.world.relay_by(config, &self.served_by(nth)).await;
+        let relay = self.world.relay_from(config, &self.served_by(nth)).await;
         relay.settle().await.unwrap();
         relay.refresh_pages().await.unwrap();
         self.servers[nth].relay = Some(relay);
-        self.mend(nth);
+        self.reconnect(nth);
     }
 
     /// Starts a second instance of the first server. It has its own relayer database, but shares the commons database.
-    pub async fn twin(&self) -> Relay {
+    pub async fn start_replica(&self) -> Relay {
         let mut config = self.servers[0].config.clone();
         config.database.set_extension("second");
-        let second = self.world.relay_by(&config, &self.served_by(0)).await;
+        let second = self.world.relay_from(&config, &self.served_by(0)).await;
         second.settle().await.unwrap();
         second.refresh_pages().await.unwrap();
         second
@@ -325,7 +328,7 @@ impl Valley {
     }
 
     /// Makes a server reachable at its public address.
-    pub fn mend(&self, nth: usize) {
+    pub fn reconnect(&self, nth: usize) {
         self.servers[nth].line.send_replace(
             self.relay(nth)
                 .api_url()
@@ -412,12 +415,16 @@ impl Valley {
     }
 
     /// Returns a client for the first server that isn't signed in.
-    pub fn stranger(&self) -> Client {
+    pub fn anonymous_client(&self) -> Client {
         Client::new(self.http.clone(), &self.hub(0).settings.origin)
     }
 
     pub async fn grant(&self, name: &str, bind: Option<String>) -> Grant {
-        let text = self.stranger().challenge(&self.wallet(name)).await.unwrap();
+        let text = self
+            .anonymous_client()
+            .challenge(&self.wallet(name))
+            .await
+            .unwrap();
         Grant::Wallet {
             signature: sign(name, &text).await,
             text,
@@ -427,7 +434,7 @@ impl Valley {
     }
 
     pub async fn token(&self, name: &str) -> String {
-        self.stranger()
+        self.anonymous_client()
             .token(&self.grant(name, None).await)
             .await
             .unwrap()
@@ -435,7 +442,7 @@ impl Valley {
     }
 
     pub async fn client(&self, name: &str) -> Client {
-        self.stranger().with_token(&self.token(name).await)
+        self.anonymous_client().with_token(&self.token(name).await)
     }
 
     /// Submits a command as the steward of cooperative `by`, on its own server. Returns the aggregate's id.
@@ -527,11 +534,11 @@ impl Valley {
     }
 
     pub async fn adopt(&self, by: usize, id: Uuid) {
-        self.carry(by, self.proposal(by, id).unwrap()).await;
+        self.pass_proposal(by, self.proposal(by, id).unwrap()).await;
     }
 
     pub async fn decide(&self, by: usize, actions: Vec<Action>) {
-        self.carry(
+        self.pass_proposal(
             by,
             ProposalSpec {
                 title: "A decision".to_owned(),
@@ -543,7 +550,7 @@ impl Valley {
         .await;
     }
 
-    pub async fn carry(&self, by: usize, proposal: ProposalSpec) {
+    pub async fn pass_proposal(&self, by: usize, proposal: ProposalSpec) {
         let (name, group) = (NAMES[by], &self.groups[by]);
         self.world
             .call(name, group, &ExecuteMsg::Propose { proposal })

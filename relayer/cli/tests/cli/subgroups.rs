@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::program::{Net, on_both_chains};
+use super::harness::{Net, on_both_chains};
 
 on_both_chains! {
     documents_are_adopted_and_read => documents, 3;
@@ -17,7 +17,7 @@ struct Group {
 /// Creates a group with Joe as its only member, and 400 in the common fund.
 fn cooperative(net: Net) -> Group {
     let members = [format!("Joe={}", net.address(0))];
-    let address = net.found("Cooperative", &members, &[]);
+    let address = net.create_group("Cooperative", &members, &[]);
     net.json(1, &["treasury", "contribute", &address, "400ustake"]);
     Group { net, address }
 }
@@ -28,7 +28,7 @@ impl Group {
         let Self { net, address } = self;
         std::fs::write(net.folder.path().join("action.json"), content.to_string()).unwrap();
         let propose = ["propose", address, "--title", "T", option, "action.json"];
-        let words = net.words(0, &propose);
+        let words = net.text(0, &propose);
         net.json(0, &["vote", address, number, "yes"]);
         net.json(1, &["execute", address, number]);
         words
@@ -38,7 +38,7 @@ impl Group {
 fn documents(net: Net) {
     let group = cooperative(net);
     let Group { net, address } = &group;
-    let none = net.words(0, &["document", "list", address]);
+    let none = net.text(0, &["document", "list", address]);
     assert!(
         none.contains("Documents of Cooperative\n  none yet"),
         "{none}"
@@ -55,7 +55,7 @@ fn documents(net: Net) {
         "{words}"
     );
     group.decides("2", "--adopt-document", &state("State of 2028"));
-    let latest = net.words(0, &["document", "show", address, "cell-state"]);
+    let latest = net.text(0, &["document", "show", address, "cell-state"]);
     for part in [
         "the cell state, version 2: State of 2028",
         "adopted by proposal 2 on ",
@@ -76,7 +76,7 @@ fn documents(net: Net) {
     assert!(error.contains(told), "{error}");
     net.json(0, &["vote", address, "3", "yes"]);
     net.json(1, &["execute", address, "3"]);
-    let checked = net.words(0, &check);
+    let checked = net.text(0, &check);
     assert!(
         checked.contains("purpose.txt matches version 1"),
         "{checked}"
@@ -90,7 +90,7 @@ fn documents(net: Net) {
         error.contains("there is no document 'requirements'"),
         "{error}"
     );
-    let shown = net.words(0, &["group", "show", address]);
+    let shown = net.text(0, &["group", "show", address]);
     assert!(
         shown.contains("Documents\n  the cell state, version 2"),
         "{shown}"
@@ -120,12 +120,12 @@ fn subgroups(net: Net) {
     );
     let view = net.json(0, &["group", "show", below]);
     assert_eq!(view["group"]["sealed"], true);
-    let words = net.words(0, &["group", "show", address]);
+    let words = net.text(0, &["group", "show", address]);
     assert!(
         words.contains(&format!("Subgroups\n  Orchard {below} by proposal 1")),
         "{words}"
     );
-    let admission = net.words(0, &["group", "admission", address, below]);
+    let admission = net.text(0, &["group", "admission", address, below]);
     assert!(
         admission.contains("yes: it runs trusted code"),
         "{admission}"
@@ -134,7 +134,7 @@ fn subgroups(net: Net) {
     let error = net.error(1, &["group", "wind-up", below]);
     assert!(error.contains("the group goes on: 1 seats vote"), "{error}");
     net.json(0, &["leave", below]);
-    let wound_up = net.words(1, &["group", "wind-up", below]);
+    let wound_up = net.text(1, &["group", "wind-up", below]);
     assert!(
         wound_up.contains("The money that Orchard has left after its debts is due to its heir"),
         "{wound_up}"

@@ -41,6 +41,6 @@ async fn talk_forges_nothing_whatever_is_typed() {
             assert_eq!(eve.status, status, "{page} {form}");
             assert!(!eve.html.contains("<img src=x"), "{page} {form}");
         }
-        eve.says(200, "img src=x");
+        eve.shows(200, "img src=x");
     }
 }

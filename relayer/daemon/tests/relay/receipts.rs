@@ -15,12 +15,12 @@ use serde_json::json;
 use tokio::sync::Semaphore;
 
 use super::ballots::{group, kept};
+use super::builders::{account, ethereum};
 use super::orders;
-use super::people::{account, ethereum};
 use super::world::{DAY, World};
 
 /// Stores a ballot, then restarts the relayer with an account that has no coins. Returns the relayer and the receipt.
-async fn with_a_kept_ballot(world: &World, north: &str, id: ProposalId) -> (Relay, String) {
+async fn with_stored_ballot(world: &World, north: &str, id: ProposalId) -> (Relay, String) {
     let gate = Arc::new(Gate(Semaphore::new(0)));
     let before = world
         .relay_with("relay.db", &[("north", north)], gate)
@@ -39,12 +39,12 @@ async fn with_a_kept_ballot(world: &World, north: &str, id: ProposalId) -> (Rela
 #[tokio::test]
 async fn a_ballot_with_a_receipt_waits_until_its_carrier_can_pay() {
     let (world, north, id) = group(false).await;
-    let (relay, receipt) = with_a_kept_ballot(&world, &north, id).await;
+    let (relay, receipt) = with_stored_ballot(&world, &north, id).await;
     let poor = account("somebody poor").address("wasm").unwrap();
     // The relayer issues no more receipts while it can't pay.
     let ballot = world.ballot("Eli", &north, id, Choice::Yes).await;
     let body = serde_json::to_value(ballot).unwrap();
-    let (status, problem) = world.hand_in(&relay, &north, id, &body).await;
+    let (status, problem) = world.submit(&relay, &north, id, &body).await;
     assert_eq!(
         (status, &problem["type"]),
         (503, &json!("/problems/cannot-pay")),
@@ -55,7 +55,7 @@ async fn a_ballot_with_a_receipt_waits_until_its_carrier_can_pay() {
     world.clock.advance(Duration::from_secs(60));
     relay.settle().await.unwrap();
     assert_eq!(world.receipt(&relay, &receipt).await["state"], "carried");
-    assert_eq!(world.hand_in(&relay, &north, id, &body).await.0, 202);
+    assert_eq!(world.submit(&relay, &north, id, &body).await.0, 202);
 }
 
 #[tokio::test]
@@ -68,7 +68,7 @@ async fn no_receipt_is_given_for_what_comes_too_late() {
     relay.settle().await.unwrap();
     world.advance(deadline - world.now().await - 4).await;
     relay.settle().await.unwrap();
-    let (status, problem) = world.hand_in(&relay, &north, id, &body).await;
+    let (status, problem) = world.submit(&relay, &north, id, &body).await;
     assert_eq!(
         (status, &problem["type"]),
         (409, &json!("/problems/too-late")),
@@ -106,11 +106,11 @@ async fn a_crowd_of_strangers_costs_one_question_a_proposal_and_block() {
             (&json!({}), 400),
             (&json!({ "ballots": [1, 2, 3] }), 202),
         ] {
-            let (found, answer) = world.hand_in(&relay, &north, id, body).await;
+            let (found, answer) = world.submit(&relay, &north, id, body).await;
             assert_eq!(found, status, "{answer}");
         }
         let far = ProposalId(id.0 + 1_000_000);
-        assert_eq!(world.hand_in(&relay, &north, far, &stranger).await.0, 404);
+        assert_eq!(world.submit(&relay, &north, far, &stranger).await.0, 404);
         // Anyone may request a member's signing form.
         for (wallet, status) in [(&mallory, 403), (&eve, 200)] {
             let wanted = json!({ "wallet": wallet, "choice": "no" });
@@ -121,7 +121,7 @@ async fn a_crowd_of_strangers_costs_one_question_a_proposal_and_block() {
             assert_eq!(found, status, "{answer}");
             let mut order = answer["order"].clone();
             order["signatures"] = json!([{ "wallet": wallet, "signature": "00".repeat(65) }]);
-            let (found, answer) = orders::hand_in(&world, &relay, &north, &order).await;
+            let (found, answer) = orders::submit(&world, &relay, &north, &order).await;
             assert!(matches!(found, 400 | 422), "{found} {answer}");
         }
     }
@@ -129,7 +129,7 @@ async fn a_crowd_of_strangers_costs_one_question_a_proposal_and_block() {
     // Proposals that may have just been opened cost one more query in total.
     for ahead in 1..=16 {
         let next = ProposalId(id.0 + ahead);
-        assert_eq!(world.hand_in(&relay, &north, next, &stranger).await.0, 404);
+        assert_eq!(world.submit(&relay, &north, next, &stranger).await.0, 404);
     }
     assert_eq!(queries() - before, 2, "{:?}", proxy.requests());
 }
@@ -137,7 +137,7 @@ async fn a_crowd_of_strangers_costs_one_question_a_proposal_and_block() {
 #[tokio::test]
 async fn a_ballot_that_was_overtaken_is_told_so_in_its_receipt() {
     let (world, north, id) = group(false).await;
-    let (relay, receipt) = with_a_kept_ballot(&world, &north, id).await;
+    let (relay, receipt) = with_stored_ballot(&world, &north, id).await;
     let withdraw = ExecuteMsg::Withdraw { proposal: id };
     world.call("Ann", &north, &withdraw).await.unwrap();
     relay.settle().await.unwrap();
@@ -152,7 +152,7 @@ async fn a_ballot_that_was_overtaken_is_told_so_in_its_receipt() {
 #[tokio::test]
 async fn a_ballot_of_a_group_that_is_followed_no_longer_ends_with_a_reason() {
     let (world, north, id) = group(false).await;
-    let (relay, receipt) = with_a_kept_ballot(&world, &north, id).await;
+    let (relay, receipt) = with_stored_ballot(&world, &north, id).await;
     drop(relay);
     // The operator has removed the group from the configuration.
     let relay = world.relay(&[]).await;
@@ -190,7 +190,7 @@ async fn offer(world: &World, relay: &Relay, north: &str, seconds: u64) -> (u16,
     let expires = world.now().await + seconds;
     let ballot = world.ballot_on(&view, "Eve", north, Choice::Yes, 1, expires);
     let (status, answer) = world
-        .hand_in(relay, north, view.proposal, &json!(ballot))
+        .submit(relay, north, view.proposal, &json!(ballot))
         .await;
     (status, answer["detail"].to_string())
 }
@@ -202,7 +202,7 @@ async fn a_receipt_is_given_where_a_granter_pays_and_only_then() {
     let mut config = world.config("relay.db");
     config.fees.gas_price = "0.01ustake".parse().unwrap();
     config.fees.granter = Some(world.address("carrier"));
-    let relay = world.relay_by(&config, &[("north", &north)]).await;
+    let relay = world.relay_from(&config, &[("north", &north)]).await;
     let (status, detail) = offer(&world, &relay, &north, DAY).await;
     assert!(status == 503 && detail.contains("fee grant"), "{detail}");
     world.grant_fees("carrier", "north's relayer").await;
@@ -232,7 +232,7 @@ async fn with_a_spent_budget_a_receipt_is_given_only_for_what_can_wait_a_day() {
     let mut config = world.config("relay.db");
     config.fees.gas_price = "0.01ustake".parse().unwrap();
     config.fees.budget = 6_000;
-    let relay = world.relay_by(&config, &[("north", &north)]).await;
+    let relay = world.relay_from(&config, &[("north", &north)]).await;
     world.cast(&relay, "Eli", &north, id, Choice::Yes).await;
     relay.settle().await.unwrap();
     let (status, detail) = offer(&world, &relay, &north, 3_600).await;
@@ -246,7 +246,7 @@ async fn with_a_spent_budget_a_receipt_is_given_only_for_what_can_wait_a_day() {
 #[tokio::test]
 async fn a_ballot_on_a_proposal_that_can_not_be_read_any_more_ends() {
     let (world, north, id) = group(false).await;
-    let (relay, receipt) = with_a_kept_ballot(&world, &north, id).await;
+    let (relay, receipt) = with_stored_ballot(&world, &north, id).await;
     drop(relay);
     let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
     proxy.set(Fault::Unheard { proposal: id.0 });
@@ -254,10 +254,13 @@ async fn a_ballot_on_a_proposal_that_can_not_be_read_any_more_ends() {
     world.vote("Ann", &north, id, Choice::Yes).await;
     let mut config = world.config("relay.db");
     config.nodes = vec![proxy.url()];
-    let relay = world.relay_by(&config, &[("north", &north)]).await;
+    let relay = world.relay_from(&config, &[("north", &north)]).await;
     relay.settle().await.unwrap();
     world.advance(4 * DAY).await;
-    assert_eq!(world.ended(&relay, &receipt).await["state"], "refused");
+    assert_eq!(
+        world.final_receipt(&relay, &receipt).await["state"],
+        "refused"
+    );
 }
 
 /// Holds each job after it is claimed, until the semaphore has a permit.

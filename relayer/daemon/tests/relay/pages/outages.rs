@@ -15,7 +15,7 @@ async fn a_proposal_that_can_not_be_read_is_shown_as_such() {
     club.config.database.set_file_name("older.db");
     club.relay = club
         .world
-        .relay_by(&club.config, &[("club", &club.group)])
+        .relay_from(&club.config, &[("club", &club.group)])
         .await;
     club.settles().await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
@@ -24,11 +24,11 @@ async fn a_proposal_that_can_not_be_read_is_shown_as_such() {
         club.at("proposals"),
         format!("/groups/{}", club.group),
     ] {
-        eve.open(&page).await.says(200, "shows nowhere: #1");
+        eve.open(&page).await.shows(200, "shows nowhere: #1");
     }
     eve.open(&club.at("proposals/1"))
         .await
-        .says(501, "This proposal exists");
+        .shows(501, "This proposal exists");
 }
 
 #[tokio::test]
@@ -70,7 +70,7 @@ async fn a_mail_that_a_stop_cuts_short_is_sent_again_under_the_same_id() {
         .await;
     club.relay = club
         .world
-        .relay_by(&club.config, &[("club", &club.group)])
+        .relay_from(&club.config, &[("club", &club.group)])
         .await;
     let mails = club.mail().await;
     let [again, next] = &mails[..] else {

@@ -5,19 +5,19 @@ use folkmoot_group::charter::{Refer, Round, Stage};
 use folkmoot_group::msg::{ExecuteMsg, NoticeView, QueryMsg};
 use folkmoot_rules::{Choice, Fallback, ProposalId, Resolving, ReviewMode, Rule, Seconds, Status};
 
-use super::people::{charter, member, spend};
+use super::builders::{charter, member, spend};
 use super::world::{DAY, World};
 
 const WEEK: Seconds = Seconds::days(7);
 
 /// Ann's group, `cell`, and Bob's oversight group, `house`, which reviews its decisions.
-struct Houses {
+struct Oversight {
     world: World,
     cell: String,
     house: String,
 }
 
-impl Houses {
+impl Oversight {
     async fn new(mode: ReviewMode) -> Self {
         let names = [
             "founder",
@@ -28,21 +28,25 @@ impl Houses {
             "house's relayer",
         ];
         let world = World::with(&names).await;
-        let cell = world.found("cell", charter(3), vec![member("Ann")]).await;
-        let house = world.found("house", charter(3), vec![member("Bob")]).await;
-        world.give(&cell, 100).await;
-        let houses = Self { world, cell, house };
-        let (cell, house) = (houses.cell.clone(), houses.house.clone());
+        let cell = world
+            .create_group("cell", charter(3), vec![member("Ann")])
+            .await;
+        let house = world
+            .create_group("house", charter(3), vec![member("Bob")])
+            .await;
+        world.contribute(&cell, 100).await;
+        let oversight = Self { world, cell, house };
+        let (cell, house) = (oversight.cell.clone(), oversight.house.clone());
         let appoint = Action::AppointHouse {
             group: house.clone(),
             response_time: WEEK,
         };
-        houses.decides("Ann", &cell, appoint).await;
+        oversight.decides("Ann", &cell, appoint).await;
         let agree = Action::BecomeHouse {
             group: cell.clone(),
             response_time: WEEK,
         };
-        houses.decides("Bob", &house, agree).await;
+        oversight.decides("Bob", &house, agree).await;
         let mut next = charter(3);
         if mode == ReviewMode::Escalate {
             let round = Round {
@@ -64,8 +68,8 @@ impl Houses {
             version: 1,
             charter: Box::new(next),
         };
-        houses.decides("Ann", &cell, amend).await;
-        houses
+        oversight.decides("Ann", &cell, amend).await;
+        oversight
     }
 
     /// Has one member propose, pass and execute an action.
@@ -99,60 +103,62 @@ impl Houses {
 /// The oversight group is notified at once. If it doesn't object, the proposal is executed when the review period ends.
 #[tokio::test]
 async fn a_house_is_told_and_what_it_lets_pass_is_executed() {
-    let houses = Houses::new(ReviewMode::Optimistic).await;
-    let world = &houses.world;
-    let relay = world.relay(&[("cell", &houses.cell)]).await;
-    let id = houses.passes_a_spend().await;
+    let oversight = Oversight::new(ReviewMode::Optimistic).await;
+    let world = &oversight.world;
+    let relay = world.relay(&[("cell", &oversight.cell)]).await;
+    let id = oversight.passes_a_spend().await;
     relay.settle().await.unwrap();
-    let notice = houses.notice(id).await.expect("a notice");
-    let status = world.proposal(&houses.cell, id).await.status;
+    let notice = oversight.notice(id).await.expect("a notice");
+    let status = world.proposal(&oversight.cell, id).await.status;
     let until = notice.ends.at;
     assert_eq!(status, Status::Referred { until });
     world.advance(13 * DAY).await;
     relay.settle().await.unwrap();
-    assert_eq!(world.proposal(&houses.cell, id).await.status, status);
+    assert_eq!(world.proposal(&oversight.cell, id).await.status, status);
     world.advance(2 * DAY).await;
     relay.settle().await.unwrap();
-    let status = world.proposal(&houses.cell, id).await.status;
+    let status = world.proposal(&oversight.cell, id).await.status;
     assert_eq!(status, Status::Executed);
 }
 
 /// A relayer that serves only the oversight group also sends the notice, because it follows the groups under review.
 #[tokio::test]
 async fn a_house_finds_the_groups_that_it_looks_at() {
-    let houses = Houses::new(ReviewMode::Optimistic).await;
-    let world = &houses.world;
-    let relay = world.relay(&[("house", &houses.house)]).await;
+    let oversight = Oversight::new(ReviewMode::Optimistic).await;
+    let world = &oversight.world;
+    let relay = world.relay(&[("house", &oversight.house)]).await;
     relay.settle().await.unwrap();
-    let id = houses.passes_a_spend().await;
+    let id = oversight.passes_a_spend().await;
     relay.settle().await.unwrap();
-    assert!(houses.notice(id).await.is_some());
+    assert!(oversight.notice(id).await.is_some());
 }
 
 /// The relayer requests ratification in time, returns the approval and executes the proposal.
 #[tokio::test]
 async fn a_yes_is_asked_for_and_carried_back() {
-    let houses = Houses::new(ReviewMode::Ratify).await;
-    let world = &houses.world;
+    let oversight = Oversight::new(ReviewMode::Ratify).await;
+    let world = &oversight.world;
     let relay = world
-        .relay(&[("cell", &houses.cell), ("house", &houses.house)])
+        .relay(&[("cell", &oversight.cell), ("house", &oversight.house)])
         .await;
-    let id = houses.passes_a_spend().await;
+    let id = oversight.passes_a_spend().await;
     relay.settle().await.unwrap();
-    let mirror = houses.notice(id).await.unwrap().mirror.unwrap();
-    world.vote("Bob", &houses.house, mirror, Choice::Yes).await;
+    let mirror = oversight.notice(id).await.unwrap().mirror.unwrap();
+    world
+        .vote("Bob", &oversight.house, mirror, Choice::Yes)
+        .await;
     relay.settle().await.unwrap();
-    let told = world.proposal(&houses.house, mirror).await.roll_up;
+    let told = world.proposal(&oversight.house, mirror).await.roll_up;
     assert!(told.unwrap().by_group_account);
-    let status = world.proposal(&houses.cell, id).await.status;
+    let status = world.proposal(&oversight.cell, id).await.status;
     assert_eq!(status, Status::Executed);
 }
 
 /// A proposal that is still blocked when resolving ends is escalated, and proceeds if the oversight group approves.
 #[tokio::test]
 async fn what_stays_blocked_is_escalated_and_the_answer_carried_back() {
-    let houses = Houses::new(ReviewMode::Escalate).await;
-    let Houses { world, cell, house } = &houses;
+    let oversight = Oversight::new(ReviewMode::Escalate).await;
+    let Oversight { world, cell, house } = &oversight;
     let relay = world.relay(&[("cell", cell), ("house", house)]).await;
     let pay = vec![spend(&world.address("Bob"), 10)];
     let id = world.propose("Ann", cell, "Pay Bob", pay).await;
@@ -166,17 +172,17 @@ async fn what_stays_blocked_is_escalated_and_the_answer_carried_back() {
     relay.settle().await.unwrap();
     let resolving = world.proposal(cell, id).await.status;
     assert!(matches!(resolving, Status::Resolving { .. }), "{resolving}");
-    assert!(houses.notice(id).await.is_none());
+    assert!(oversight.notice(id).await.is_none());
     world.advance(2 * DAY).await;
     relay.settle().await.unwrap();
-    let mirror = houses.notice(id).await.unwrap().mirror.unwrap();
+    let mirror = oversight.notice(id).await.unwrap().mirror.unwrap();
     world.vote("Bob", house, mirror, Choice::Yes).await;
     relay.settle().await.unwrap();
     let status = world.proposal(cell, id).await.status;
     assert_eq!(status, Status::Executed);
 }
 
-impl Houses {
+impl Oversight {
     /// Has Bob propose a veto of one of the cell's decisions.
     async fn vetoes(&self, proposal: ProposalId) -> ProposalId {
         let veto = Action::Veto {
@@ -199,32 +205,32 @@ impl Houses {
 /// waiting.
 #[tokio::test]
 async fn a_veto_that_failed_is_reported() {
-    let houses = Houses::new(ReviewMode::Optimistic).await;
-    let world = &houses.world;
-    let relay = world.relay(&[("house", &houses.house)]).await;
+    let oversight = Oversight::new(ReviewMode::Optimistic).await;
+    let world = &oversight.world;
+    let relay = world.relay(&[("house", &oversight.house)]).await;
     relay.settle().await.unwrap();
-    let id = houses.passes_a_spend().await;
+    let id = oversight.passes_a_spend().await;
     relay.settle().await.unwrap();
-    let veto = houses.vetoes(id).await;
+    let veto = oversight.vetoes(id).await;
     relay.settle().await.unwrap();
-    assert_eq!(houses.held_by(id).await, Some(veto));
+    assert_eq!(oversight.held_by(id).await, Some(veto));
     world.advance(3 * DAY).await;
     relay.settle().await.unwrap();
-    assert_eq!(houses.held_by(id).await, None);
+    assert_eq!(oversight.held_by(id).await, None);
 }
 
 /// A relayer with no earlier state finds a veto that failed while it wasn't running.
 #[tokio::test]
 async fn a_veto_that_failed_is_reported_after_a_restart() {
-    let houses = Houses::new(ReviewMode::Optimistic).await;
-    let world = &houses.world;
-    let id = houses.passes_a_spend().await;
+    let oversight = Oversight::new(ReviewMode::Optimistic).await;
+    let world = &oversight.world;
+    let id = oversight.passes_a_spend().await;
     let refer = ExecuteMsg::Refer { proposal: id };
-    world.call("Ann", &houses.cell, &refer).await.unwrap();
-    let veto = houses.vetoes(id).await;
+    world.call("Ann", &oversight.cell, &refer).await.unwrap();
+    let veto = oversight.vetoes(id).await;
     world.advance(4 * DAY).await;
-    assert_eq!(houses.held_by(id).await, Some(veto));
-    let relay = world.relay(&[("house", &houses.house)]).await;
+    assert_eq!(oversight.held_by(id).await, Some(veto));
+    let relay = world.relay(&[("house", &oversight.house)]).await;
     relay.settle().await.unwrap();
-    assert_eq!(houses.held_by(id).await, None);
+    assert_eq!(oversight.held_by(id).await, None);
 }

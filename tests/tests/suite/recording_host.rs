@@ -11,34 +11,34 @@ use folkmoot_stories::{Account, BallotOutcome, Host, HostError, Message, Outcome
 use serde_json::Value;
 
 /// An attribute that the chain adds to every event.
-const OF_THE_CHAIN: &str = "msg_index";
+const CHAIN_ATTRIBUTE: &str = "msg_index";
 /// The attribute or field that holds a failure's explanation.
 const REASON: &str = "reason";
 /// In an event, only Unix timestamps are this large.
-const INSTANTS: u64 = 1_000_000_000;
+const MIN_TIMESTAMP: u64 = 1_000_000_000;
 
 /// Wraps a host and records the transactions submitted to it.
-pub struct Witness<H> {
+pub struct RecordingHost<H> {
     host: H,
-    seen: RefCell<Vec<String>>,
+    results: RefCell<Vec<String>>,
 }
 
-impl<H: Host> Witness<H> {
+impl<H: Host> RecordingHost<H> {
     pub fn of(host: H) -> Self {
         Self {
             host,
-            seen: RefCell::default(),
+            results: RefCell::default(),
         }
     }
 
     /// Returns the recorded results, one for each transaction.
-    pub fn into_seen(self) -> Vec<String> {
-        self.seen.into_inner()
+    pub fn into_results(self) -> Vec<String> {
+        self.results.into_inner()
     }
 }
 
 #[async_trait(?Send)]
-impl<H: Host> Host for Witness<H> {
+impl<H: Host> Host for RecordingHost<H> {
     fn setting(&self) -> &Setting {
         self.host.setting()
     }
@@ -52,13 +52,13 @@ impl<H: Host> Host for Witness<H> {
         let ours = !messages.iter().any(is_count_absent);
         let name = by.name.clone();
         // Transactions may be concurrent, so reserve a slot now to keep them in the order of sending.
-        let place = self.seen.borrow().len();
+        let place = self.results.borrow().len();
         if ours {
-            self.seen.borrow_mut().push(String::new());
+            self.results.borrow_mut().push(String::new());
         }
         let result = self.host.submit(by, messages).await;
         if ours {
-            self.seen.borrow_mut()[place] = format!("{name}: {}", written(&result));
+            self.results.borrow_mut()[place] = format!("{name}: {}", format_result(&result));
         }
         result
     }
@@ -109,25 +109,25 @@ fn is_count_absent(message: &Message) -> bool {
     matches!(message, Message::Call { msg, .. } if matches!(**msg, ExecuteMsg::CountAbsent { .. }))
 }
 
-fn written(result: &Result<Outcome, HostError>) -> String {
+fn format_result(result: &Result<Outcome, HostError>) -> String {
     match result {
         // Each chain wraps a contract's error differently, and the story checks the contract's own message.
         Err(HostError::Refused(_)) => "refused".to_owned(),
         Err(HostError::Broken(reason)) => format!("broken: {reason}"),
         Ok(outcome) => {
-            let answers = outcome.answers.iter().map(|answer| answer_of(answer));
-            let events = outcome.events.iter().filter(|it| is_contracts(it));
+            let answers = outcome.answers.iter().map(|answer| format_response(answer));
+            let events = outcome.events.iter().filter(|it| is_contract_event(it));
             let lines: Vec<String> = answers.chain(events.map(event)).collect();
             lines.join("\n  ")
         }
     }
 }
 
-fn answer_of(answer: &[u8]) -> String {
+fn format_response(answer: &[u8]) -> String {
     let text = match serde_json::from_slice::<Value>(answer) {
-        Ok(mut told) => {
-            without_reasons(&mut told);
-            told.to_string()
+        Ok(mut json) => {
+            without_reasons(&mut json);
+            json.to_string()
         }
         Err(_) => String::from_utf8_lossy(answer).into_owned(),
     };
@@ -139,8 +139,8 @@ fn answer_of(answer: &[u8]) -> String {
 }
 
 /// Replaces each reason with whether it is present, because reasons mention periods that are scaled on real nodes.
-fn without_reasons(told: &mut Value) {
-    match told {
+fn without_reasons(json: &mut Value) {
+    match json {
         Value::Array(items) => items.iter_mut().for_each(without_reasons),
         Value::Object(fields) => {
             for (key, value) in fields {
@@ -168,18 +168,18 @@ fn without_address(word: &str) -> String {
     )
 }
 
-fn is_contracts(event: &Event) -> bool {
+fn is_contract_event(event: &Event) -> bool {
     event.kind == "wasm" || event.kind.starts_with("wasm-")
 }
 
 fn event(event: &Event) -> String {
     let attributes = event.attributes.iter();
-    let attributes = attributes.filter(|(key, _)| key != OF_THE_CHAIN);
+    let attributes = attributes.filter(|(key, _)| key != CHAIN_ATTRIBUTE);
     let mut attributes: Vec<String> = attributes
         .map(|(key, value)| match key.as_str() {
             // The reason for a failed call is worded by the chain, or redacted.
             REASON => format!("{key} is told: {}", !value.is_empty()),
-            _ => format!("{key}={}", lasting(value)),
+            _ => format!("{key}={}", normalize(value)),
         })
         .collect();
     // Chains sort the attributes after a call between contracts, and nothing depends on their order.
@@ -188,10 +188,10 @@ fn event(event: &Event) -> String {
 }
 
 /// Replaces a timestamp, hash or address with a placeholder.
-fn lasting(value: &str) -> &str {
+fn normalize(value: &str) -> &str {
     let is_hash = value.len() == 64 && value.chars().all(|c| c.is_ascii_hexdigit());
     match value.parse::<u64>() {
-        Ok(number) if number >= INSTANTS => "instant",
+        Ok(number) if number >= MIN_TIMESTAMP => "instant",
         _ if is_hash => "hash",
         _ if value.starts_with("wasm1") => "address",
         _ => value,

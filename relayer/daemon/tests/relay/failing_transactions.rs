@@ -7,24 +7,26 @@ use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::{Choice, ProposalId, Status};
 use folkmoot_store::{DutyFilter, DutyState, PageRequest};
 
-use super::people::{account, charter, member, spend};
+use super::builders::{account, charter, member, spend};
 use super::venture::Venture;
 use super::world::{DAY, GENESIS, World};
 
 const HOUR: u64 = 3_600;
 
 /// Ann's group, which has passed a payment that exceeds its balance.
-struct Poor {
+struct Underfunded {
     world: World,
     north: String,
     id: ProposalId,
 }
 
-impl Poor {
+impl Underfunded {
     async fn new() -> Self {
         let names = ["founder", "carrier", "Ann", "caterer", "north's relayer"];
         let world = World::with(&names).await;
-        let north = world.found("north", charter(3), vec![member("Ann")]).await;
+        let north = world
+            .create_group("north", charter(3), vec![member("Ann")])
+            .await;
         let actions = vec![spend(&world.address("caterer"), 700)];
         let id = world.propose("Ann", &north, "A tent", actions).await;
         world.vote("Ann", &north, id, Choice::Yes).await;
@@ -54,52 +56,52 @@ async fn pass(world: &World, relay: &Relay, seconds: u64) {
 
 #[tokio::test]
 async fn an_execution_that_fails_for_a_month_costs_little_and_is_done_once_it_can_be() {
-    let poor = Poor::new().await;
-    let world = &poor.world;
-    let relay = poor.relay().await;
+    let fixture = Underfunded::new().await;
+    let world = &fixture.world;
+    let relay = fixture.relay().await;
     relay.settle().await.unwrap();
-    assert_eq!(poor.status().await, Status::ExecutionFailed);
+    assert_eq!(fixture.status().await, Status::ExecutionFailed);
     for _ in 0..12 {
         pass(world, &relay, 5 * 60).await;
     }
     for _ in 0..28 {
         pass(world, &relay, DAY).await;
     }
-    let paid = poor.paid().await;
+    let paid = fixture.paid().await;
     assert!(paid <= 2, "{paid} transactions for nothing");
     // A plain bank transfer emits no event from the group's contract.
-    world.send(&poor.north, 700).await;
+    world.send(&fixture.north, 700).await;
     let height = world.client.status().await.unwrap().height;
     relay.settle().await.unwrap();
-    assert_eq!(poor.status().await, Status::Executed);
+    assert_eq!(fixture.status().await, Status::Executed);
     let now = world.client.status().await.unwrap().height;
     assert!(now <= height + 2, "{} blocks later", now - height);
-    assert_eq!(poor.paid().await, paid + 1);
+    assert_eq!(fixture.paid().await, paid + 1);
 }
 
 #[tokio::test]
 async fn a_restart_makes_nothing_that_failed_cost_again() {
-    let poor = Poor::new().await;
-    let relay = poor.relay().await;
+    let fixture = Underfunded::new().await;
+    let relay = fixture.relay().await;
     relay.settle().await.unwrap();
-    let paid = poor.paid().await;
+    let paid = fixture.paid().await;
     relay.stop().await.unwrap();
     for _ in 0..5 {
-        let relay = poor.relay().await;
+        let relay = fixture.relay().await;
         relay.settle().await.unwrap();
         relay.stop().await.unwrap();
     }
-    assert_eq!(poor.paid().await, paid);
+    assert_eq!(fixture.paid().await, paid);
 }
 
 #[tokio::test]
 async fn a_duty_whose_time_is_over_is_closed() {
-    let poor = Poor::new().await;
-    let relay = poor.relay().await;
+    let fixture = Underfunded::new().await;
+    let relay = fixture.relay().await;
     relay.settle().await.unwrap();
-    pass(&poor.world, &relay, 31 * DAY).await;
-    assert_eq!(poor.status().await, Status::Expired);
-    pass(&poor.world, &relay, HOUR).await;
+    pass(&fixture.world, &relay, 31 * DAY).await;
+    assert_eq!(fixture.status().await, Status::Expired);
+    pass(&fixture.world, &relay, HOUR).await;
     let store = relay.store();
     let mut book = store.begin().await.unwrap();
     let all = DutyFilter::default();

@@ -5,21 +5,21 @@ use folkmoot_hub::{Checkpoint, VerifyError, verify};
 use folkmoot_journal::About;
 use serde_json::json;
 
-use super::valley::{Valley, run};
+use super::cluster::{Cluster, run};
 
 /// Replaces the server's checkpoints with this one.
-async fn keep(valley: &Valley, checkpoint: Checkpoint) {
+async fn replace_checkpoints(cluster: &Cluster, checkpoint: Checkpoint) {
     let body = json!([checkpoint]);
     let change = format!("UPDATE bookmarks SET body = '{body}' WHERE id = 'checkpoints'");
-    valley.tamper(0, &change).await;
+    cluster.tamper(0, &change).await;
 }
 
 #[tokio::test]
 async fn what_is_changed_or_cut_off_is_found_offline() {
-    let valley = Valley::shared().await;
-    valley.offer(1, "Van", "open").await;
-    valley.settle().await;
-    let (hub, last) = (valley.hub(0), valley.hub(0).position());
+    let cluster = Cluster::shared().await;
+    cluster.offer(1, "Van", "open").await;
+    cluster.settle().await;
+    let (hub, last) = (cluster.hub(0), cluster.hub(0).position());
     let check = async |kept| {
         verify(&hub.settings.database, &*hub.journal, kept)
             .await
@@ -32,7 +32,7 @@ async fn what_is_changed_or_cut_off_is_found_offline() {
     );
     for statement in ["UPDATE log SET body = ''", "DELETE FROM log"] {
         assert!(
-            run(&mut valley.database(0).await, statement)
+            run(&mut cluster.database(0).await, statement)
                 .await
                 .unwrap_err()
                 .contains("append-only")
@@ -54,7 +54,7 @@ async fn what_is_changed_or_cut_off_is_found_offline() {
             "is not what was signed",
         ),
     ] {
-        valley.tamper(0, change).await;
+        cluster.tamper(0, change).await;
         assert!(
             check(kept.clone()).await.unwrap_err().ends_with(found),
             "{change}"
@@ -70,10 +70,10 @@ async fn what_is_changed_or_cut_off_is_found_offline() {
 
 #[tokio::test]
 async fn an_event_is_not_hidden_or_shown_by_the_columns_beside_it() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    valley.offer(1, "Van", "internal").await;
-    valley.settle().await;
-    let (hub, last) = (valley.hub(0), valley.hub(0).position());
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    cluster.offer(1, "Van", "internal").await;
+    cluster.settle().await;
+    let (hub, last) = (cluster.hub(0), cluster.hub(0).position());
     let check = || verify(&hub.settings.database, &*hub.journal, Vec::new());
     let texts = ["id", "aggregate_id", "event_type", "readers"].map(|column| {
         [
@@ -84,29 +84,29 @@ async fn an_event_is_not_hidden_or_shown_by_the_columns_beside_it() {
     let number = ["version = version + 1", "version = version - 1"].map(str::to_owned);
     let update = |change| format!("UPDATE log SET {change} WHERE position = {last}");
     for [change, back] in texts.into_iter().chain([number]) {
-        valley.tamper(0, &update(change)).await;
+        cluster.tamper(0, &update(change)).await;
         let found = check().await;
         assert!(
             matches!(found, Err(VerifyError::Altered(at)) if at == last),
             "{back}: {found:?}"
         );
-        valley.tamper(0, &update(back)).await;
+        cluster.tamper(0, &update(back)).await;
     }
     check().await.unwrap();
 }
 
 #[tokio::test]
 async fn a_checkpoint_counts_only_by_an_account_of_its_group() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    valley.settle().await;
-    let hub = valley.hub(0);
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    cluster.settle().await;
+    let hub = cluster.hub(0);
     let honest = hub.checkpoints().await.unwrap().remove(0);
     for signer in ["founder", "couriers's relayer"] {
         let forged = Checkpoint {
-            seals: vec![valley.seal(0, signer, &honest.statement()).await],
+            seals: vec![cluster.seal(0, signer, &honest.statement()).await],
             ..honest.clone()
         };
-        keep(&valley, forged).await;
+        replace_checkpoints(&cluster, forged).await;
         let found = verify(&hub.settings.database, &*hub.journal, Vec::new()).await;
         assert!(
             matches!(found, Err(VerifyError::Stranger { .. })),
@@ -117,22 +117,24 @@ async fn a_checkpoint_counts_only_by_an_account_of_its_group() {
 
 #[tokio::test]
 async fn a_checkpoint_of_the_journal_does_not_vouch_for_the_commons() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    valley.settle().await;
-    let hub = valley.hub(0);
-    keep(&valley, hub.checkpoints().await.unwrap().remove(1)).await;
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    cluster.settle().await;
+    let hub = cluster.hub(0);
+    replace_checkpoints(&cluster, hub.checkpoints().await.unwrap().remove(1)).await;
     let found = verify(&hub.settings.database, &*hub.journal, Vec::new()).await;
     assert!(matches!(found, Err(VerifyError::Unsigned(_))), "{found:?}");
 }
 
 #[tokio::test]
 async fn a_dismissed_account_vouches_only_for_what_was_kept_elsewhere() {
-    let valley = Valley::of(2, 1, |_| {}).await;
-    let hub = valley.hub(0);
-    let about = About::kept(&*hub.journal, &valley.groups[0]).await.unwrap();
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let hub = cluster.hub(0);
+    let about = About::kept(&*hub.journal, &cluster.groups[0])
+        .await
+        .unwrap();
     let mut charter = Box::new(about.unwrap().charter.charter.clone());
-    charter.group_accounts = vec![valley.world.address("founder")];
-    valley
+    charter.group_accounts = vec![cluster.world.address("founder")];
+    cluster
         .decide(
             0,
             vec![Action::AmendCharter {
@@ -141,15 +143,15 @@ async fn a_dismissed_account_vouches_only_for_what_was_kept_elsewhere() {
             }],
         )
         .await;
-    valley.settle().await;
+    cluster.settle().await;
     let check = |kept| verify(&hub.settings.database, &*hub.journal, kept);
     let mut signed = check(Vec::new()).await.unwrap().checkpoints.remove(0);
     signed.seals = vec![
-        valley
+        cluster
             .seal(0, "bakery's relayer", &signed.statement())
             .await,
     ];
-    keep(&valley, signed.clone()).await;
+    replace_checkpoints(&cluster, signed.clone()).await;
     let found = check(Vec::new()).await;
     assert!(matches!(found, Err(VerifyError::Dismissed)), "{found:?}");
     check(vec![signed]).await.unwrap();

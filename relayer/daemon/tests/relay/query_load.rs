@@ -7,14 +7,14 @@ use folkmoot_daemon::relay::{Signers, start};
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, Status};
 
-use super::blind::Behind;
-use super::people::{account, charter, member, signer};
+use super::builders::{account, charter, member, signer};
+use super::faulty_nodes::ProxiedChain;
 use super::venture::Venture;
 use super::world::World;
 
 #[tokio::test]
 async fn a_start_reads_only_what_has_changed_since_the_last() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
     relay.stop().await.unwrap();
@@ -45,7 +45,7 @@ async fn a_start_reads_only_what_has_changed_since_the_last() {
 
 #[tokio::test]
 async fn a_group_that_answers_slowly_delays_no_other() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
     let gate = Gate::default();
@@ -64,7 +64,7 @@ async fn a_group_that_answers_slowly_delays_no_other() {
 
 #[tokio::test]
 async fn ballots_whose_group_answers_slowly_delay_no_other() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let (world, north) = (&behind.world, &behind.north);
     let id = world.propose("Ann", north, "A tent", vec![]).await;
     let relay = behind.relay().await;
@@ -139,12 +139,12 @@ async fn a_crowd_of_voters_shares_queries_and_each_seat_still_counts_once() {
     let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
     let mut seats = vec![member("Ann")];
     seats.extend(names.iter().map(|name| signer(name)));
-    let north = world.found("north", charter(3), seats).await;
+    let north = world.create_group("north", charter(3), seats).await;
     let id = world.propose("Ann", &north, "A tent", vec![]).await;
     let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
     let mut config = world.config("relay.db");
     config.nodes = vec![proxy.url()];
-    let relay = world.relay_by(&config, &[("north", &north)]).await;
+    let relay = world.relay_from(&config, &[("north", &north)]).await;
     relay.settle().await.unwrap();
     let vote_elsewhere = async |name: &str| {
         let ballots = vec![world.ballot(name, &north, id, Choice::No).await];
@@ -157,7 +157,7 @@ async fn a_crowd_of_voters_shares_queries_and_each_seat_still_counts_once() {
     let vote_here = async |name: &str, choice| {
         let ballot = world.ballot(name, &north, id, choice).await;
         let body = serde_json::to_value(ballot).unwrap();
-        world.hand_in(&relay, &north, id, &body).await
+        world.submit(&relay, &north, id, &body).await
     };
     vote_elsewhere("Voter 58").await;
 
@@ -167,7 +167,7 @@ async fn a_crowd_of_voters_shares_queries_and_each_seat_still_counts_once() {
     }
     let batch = serde_json::json!({ "ballots": ballots });
     let before = proxy.requests()["abci_query"];
-    assert_eq!(world.hand_in(&relay, &north, id, &batch).await.0, 202);
+    assert_eq!(world.submit(&relay, &north, id, &batch).await.0, 202);
     let queries = proxy.requests()["abci_query"] - before;
     assert!(queries < 50, "{queries} queries for 50 ballots");
     relay.settle().await.unwrap();
@@ -180,7 +180,10 @@ async fn a_crowd_of_voters_shares_queries_and_each_seat_still_counts_once() {
     vote_elsewhere("Voter 59").await;
     let (_, answer) = vote_here("Voter 59", Choice::Yes).await;
     match answer["receipt"].as_str() {
-        Some(receipt) => assert_eq!(world.ended(&relay, receipt).await["state"], "refused"),
+        Some(receipt) => assert_eq!(
+            world.final_receipt(&relay, receipt).await["state"],
+            "refused"
+        ),
         None => assert_eq!(answer["type"], "/problems/already-voted"),
     }
     let seats = world.proposal(&north, id).await.tally.seats;

@@ -1,6 +1,6 @@
 //! The read-only commands that members, secretaries and treasurers use.
 
-use super::program::{Net, Said, has, on_both_chains};
+use super::harness::{CommandOutput, Net, assert_has, on_both_chains};
 
 on_both_chains! {
     names_local_time_decimals_and_spreadsheets => club, 3;
@@ -20,9 +20,9 @@ fn club(net: Net) {
     let members = format!("\u{feff}Joe={}\r\nAnn={ann}\r\n", net.address(0));
     let utf_16 = members.encode_utf16().flat_map(u16::to_le_bytes);
     std::fs::write(&list, utf_16.collect::<Vec<u8>>()).unwrap();
-    let group = net.found("Readers", &[], &["--members-file", "members.txt"]);
+    let group = net.create_group("Readers", &[], &["--members-file", "members.txt"]);
     let local = |arguments: &[&str]| {
-        Said::of(
+        CommandOutput::of(
             &net.command(0)
                 .env("TZ", "JST-9")
                 .env("FOLKMOOT_DENOMINATIONS", "ustake:2:EUR")
@@ -30,7 +30,7 @@ fn club(net: Net) {
                 .output()
                 .unwrap(),
         )
-        .words()
+        .text()
     };
     net.json(0, &["treasury", "contribute", &group, "10000ustake"]);
     local(&[
@@ -42,15 +42,15 @@ fn club(net: Net) {
         &format!("{ann}:12.5EUR"),
     ]);
     net.json(0, &["vote", &group, "1", "yes"]);
-    has(
+    assert_has(
         &local(&["inbox", "--as", &ann]),
         &["Vote: #1 Lamp", "in Readers", " JST"],
     );
-    has(
+    assert_has(
         &local(&["inbox", "--as", &net.address(0)]),
         &["Nothing needs your attention"],
     );
-    has(
+    assert_has(
         &local(&["group", "show", &group, "--proposal", "1"]),
         &[
             "pay 12.50 EUR to “Ann”",
@@ -58,13 +58,13 @@ fn club(net: Net) {
             "Not voted\n  seat 2 (Ann)",
         ],
     );
-    has(
+    assert_has(
         &local(&["group", "show", &group, "--proposal", "1", "--csv"]),
         &["1,\"Joe\",\"yes\",1,", "2,\"Ann\",\"\""],
     );
     net.json(1, &["vote", &group, "1", "yes"]);
     net.json(1, &["execute", &group, "1"]);
-    has(
+    assert_has(
         &local(&["treasury", "movements", &group, "--csv"]),
         &[
             "\"contribution received\",100.00,\"\",100.00",
@@ -72,7 +72,7 @@ fn club(net: Net) {
         ],
     );
     let changed = local(&["charter", "change", &group, "--quorum", "60%", "--dry-run"]);
-    has(
+    assert_has(
         &changed,
         &["- It passes with", "Quorum: at least 60 % of all weight"],
     );
@@ -83,9 +83,9 @@ fn club(net: Net) {
 fn a_mirror_shows_its_original_and_a_house_its_notices_concerns_and_vetoes() {
     let net = Net::start();
     let [cell, house] = [("Cell", 0), ("House", 1)]
-        .map(|(name, who)| net.found(name, &[format!("Ann={}", net.address(who))], &[]));
+        .map(|(name, who)| net.create_group(name, &[format!("Ann={}", net.address(who))], &[]));
     let spend = format!("{}:7ustake", net.address(2));
-    let joint = net.found(
+    let joint = net.create_group(
         "Joint",
         &[
             format!("Ann={}", net.address(0)),
@@ -110,8 +110,8 @@ fn a_mirror_shows_its_original_and_a_house_its_notices_concerns_and_vetoes() {
         ],
     );
     net.json(0, &["execute", &joint, "1", "--fan-out"]);
-    has(
-        &net.words(0, &["group", "show", &cell, "--proposal", "2"]),
+    assert_has(
+        &net.text(0, &["group", "show", &cell, "--proposal", "2"]),
         &[
             "| For all of us",
             "mirror of #1 of group “Joint”",
@@ -151,7 +151,7 @@ fn a_mirror_shows_its_original_and_a_house_its_notices_concerns_and_vetoes() {
     let error = net.error(0, &["execute", &cell, "5"]);
     assert!(error.contains("--refer"), "{error}");
     net.json(0, &["execute", &cell, "5", "--refer"]);
-    let waiting = net.words(1, &["group", "show", &house, "--proposals"]);
+    let waiting = net.text(1, &["group", "show", &house, "--proposals"]);
     assert!(waiting.contains("Notices"), "{waiting}");
     let about = format!("{cell}:5");
     net.json(
@@ -166,8 +166,8 @@ fn a_mirror_shows_its_original_and_a_house_its_notices_concerns_and_vetoes() {
             "Who is paid?",
         ],
     );
-    has(
-        &net.words(1, &["group", "show", &house]),
+    assert_has(
+        &net.text(1, &["group", "show", &house]),
         &[
             "Notices\n  #5 T of group “Cell”",
             "more blocks",
@@ -181,8 +181,8 @@ fn a_mirror_shows_its_original_and_a_house_its_notices_concerns_and_vetoes() {
         "2",
         &["--veto", &about, "--ground", "breach-of-agreement"],
     );
-    has(
-        &net.words(0, &["group", "show", &cell, "--proposal", "5"]),
+    assert_has(
+        &net.text(0, &["group", "show", &cell, "--proposal", "5"]),
         &[
             "Who is paid?",
             "proposal #2, executed: it breaks an agreement",

@@ -9,21 +9,21 @@ use folkmoot_daemon::relay::{Relay, Signers, start};
 use folkmoot_rules::{Choice, ProposalId, Status};
 use serde_json::{Value, json};
 
-use super::people::{account, charter, member, signer, spend};
+use super::builders::{account, charter, member, signer, spend};
 use super::world::World;
 
 /// Longer than the first few retry delays after a failed read.
-const BEFORE_ANOTHER_LOOK: Duration = Duration::from_secs(60);
+const RETRY_DELAY: Duration = Duration::from_secs(60);
 
 /// Two unrelated groups, on a chain behind a proxy that injects faults.
-pub struct Behind {
+pub struct ProxiedChain {
     pub world: World,
     pub proxy: Proxy,
     pub north: String,
     pub south: String,
 }
 
-impl Behind {
+impl ProxiedChain {
     pub async fn new() -> Self {
         let names = [
             "founder",
@@ -36,10 +36,12 @@ impl Behind {
         ];
         let world = World::with(&names).await;
         let seats = vec![member("Ann"), signer("Eve"), signer("Eli")];
-        let north = world.found("north", charter(3), seats).await;
-        let south = world.found("south", charter(3), vec![member("Bob")]).await;
+        let north = world.create_group("north", charter(3), seats).await;
+        let south = world
+            .create_group("south", charter(3), vec![member("Bob")])
+            .await;
         for group in [&north, &south] {
-            world.give(group, 10_000).await;
+            world.contribute(group, 10_000).await;
         }
         let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
         Self {
@@ -98,15 +100,15 @@ impl Behind {
     }
 
     /// Advances the relayer's clock until it retries failed reads.
-    async fn later(&self, relay: &Relay) {
-        self.world.clock.advance(BEFORE_ANOTHER_LOOK);
+    async fn wait_for_retry(&self, relay: &Relay) {
+        self.world.clock.advance(RETRY_DELAY);
         relay.settle().await.unwrap();
     }
 }
 
 #[tokio::test]
 async fn a_group_that_can_not_be_read_delays_no_other() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
     let exchanged = Rule::of(Fault::Exchanged).about(&behind.north);
@@ -128,7 +130,7 @@ async fn a_group_that_can_not_be_read_delays_no_other() {
     );
 
     behind.proxy.clear();
-    behind.later(&relay).await;
+    behind.wait_for_retry(&relay).await;
     let (status, health) = behind.ready(&relay).await;
     assert_eq!(status, 200, "{health}");
     let receipt = behind
@@ -142,7 +144,7 @@ async fn a_group_that_can_not_be_read_delays_no_other() {
 
 #[tokio::test]
 async fn a_group_that_can_not_be_read_at_the_start_delays_no_other() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let id = behind.decided(&["Bob"], &behind.south).await;
     behind
         .proxy
@@ -156,14 +158,14 @@ async fn a_group_that_can_not_be_read_at_the_start_delays_no_other() {
     let id = world.propose("Ann", north, "A tent", vec![]).await;
     let ballot = world.ballot("Eve", north, id, Choice::Yes).await;
     let body = serde_json::to_value(ballot).unwrap();
-    let (status, problem) = world.hand_in(&relay, north, id, &body).await;
+    let (status, problem) = world.submit(&relay, north, id, &body).await;
     assert_eq!(status, 503, "{problem}");
     assert_eq!(problem["type"], "/problems/group-unreadable", "{problem}");
 }
 
 #[tokio::test]
 async fn a_group_with_fields_that_nobody_knows_is_read() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     behind.proxy.set(Fault::Newer);
     let relay = behind.relay().await;
     let id = behind.decided(&["Bob"], &behind.south).await;
@@ -174,7 +176,7 @@ async fn a_group_with_fields_that_nobody_knows_is_read() {
 
 #[tokio::test]
 async fn a_proposal_of_a_kind_that_nobody_has_heard_of_is_left_alone() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let south = &behind.south;
     let newer = behind.decided(&["Bob"], south).await;
     let unheard = Fault::Unheard { proposal: newer.0 };
@@ -198,7 +200,7 @@ async fn a_proposal_of_a_kind_that_nobody_has_heard_of_is_left_alone() {
 
 #[tokio::test]
 async fn a_first_read_that_is_refused_is_tried_again() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let id = behind.decided(&["Bob"], &behind.south).await;
     let refused = Fault::Refused {
         code: 11,
@@ -214,14 +216,14 @@ async fn a_first_read_that_is_refused_is_tried_again() {
     assert_eq!(status, 503, "{health}");
     let detail = health["groups"]["detail"].as_str().unwrap();
     assert!(detail.contains("out of gas"), "{health}");
-    behind.later(&relay).await;
+    behind.wait_for_retry(&relay).await;
     assert_eq!(behind.status(&behind.south, id).await, Status::Executed);
     assert_eq!(behind.ready(&relay).await.0, 200);
 }
 
 #[tokio::test]
 async fn a_receipted_ballot_outlives_a_first_read_that_fails() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let (world, north) = (&behind.world, &behind.north);
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
@@ -241,14 +243,14 @@ async fn a_receipted_ballot_outlives_a_first_read_that_fails() {
         .set(Rule::of(Fault::Exchanged).about(north).times(1));
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
-    behind.later(&relay).await;
+    behind.wait_for_retry(&relay).await;
     let receipt = world.receipt(&relay, &receipt).await;
     assert_eq!(receipt["state"], "carried", "{receipt}");
 }
 
 #[tokio::test]
 async fn a_chain_that_was_set_back_is_not_ready() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
     assert_eq!(behind.ready(&relay).await.0, 200);
@@ -266,7 +268,7 @@ async fn a_chain_that_was_set_back_is_not_ready() {
 }
 
 /// Checks that the relayer discards what it read before a rollback, and executes a payment that passes afterwards.
-async fn goes_on_with_the_chain(behind: &Behind, relay: &Relay) {
+async fn assert_recovers(behind: &ProxiedChain, relay: &Relay) {
     let id = behind.decided(&["Bob"], &behind.south).await;
     for _ in 0..6 {
         behind.world.clock.advance(Duration::from_secs(5));
@@ -276,7 +278,7 @@ async fn goes_on_with_the_chain(behind: &Behind, relay: &Relay) {
     let (status, health) = behind.ready(relay).await;
     let detail = health["chain"]["detail"].as_str().unwrap();
     assert!(status == 503 && detail.contains("set back"), "{health}");
-    behind.later(relay).await;
+    behind.wait_for_retry(relay).await;
     assert_eq!(behind.ready(relay).await.0, 200);
 }
 
@@ -284,20 +286,20 @@ async fn goes_on_with_the_chain(behind: &Behind, relay: &Relay) {
 async fn a_chain_that_was_set_back_is_read_anew() {
     // Lose fewer blocks than a transaction's timeout, because the chain behind the proxy keeps its real height.
     for lost in [1, 3, 10] {
-        let behind = Behind::new().await;
+        let behind = ProxiedChain::new().await;
         behind.mine(40).await;
         let relay = behind.relay().await;
         relay.settle().await.unwrap();
         let from = behind.proxy.height().await.unwrap();
         let to = from - lost;
         behind.proxy.set(Fault::Rollback { from, to });
-        goes_on_with_the_chain(&behind, &relay).await;
+        assert_recovers(&behind, &relay).await;
     }
 }
 
 #[tokio::test]
 async fn a_chain_that_took_the_place_of_another_is_known_after_a_restart() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
     behind.mine(1).await;
@@ -320,7 +322,7 @@ async fn a_chain_that_took_the_place_of_another_is_known_after_a_restart() {
 
 #[tokio::test]
 async fn a_chain_that_makes_no_blocks_any_more_is_not_ready() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     for _ in 0..6 {
         behind.mine(1).await;
@@ -336,7 +338,7 @@ async fn a_chain_that_makes_no_blocks_any_more_is_not_ready() {
 
 #[tokio::test]
 async fn a_chain_that_waits_for_transactions_is_ready() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     behind.decided(&["Bob"], &behind.south).await;
     relay.settle().await.unwrap();
@@ -347,7 +349,7 @@ async fn a_chain_that_waits_for_transactions_is_ready() {
 
 #[tokio::test]
 async fn a_new_relayer_begins_at_the_head_and_a_late_one_leaves_blocks_behind() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     behind.mine(600).await;
     let first = behind.decided(&["Bob"], &behind.south).await;
     let relay = behind.relay().await;
@@ -366,7 +368,7 @@ async fn a_new_relayer_begins_at_the_head_and_a_late_one_leaves_blocks_behind() 
 
 #[tokio::test]
 async fn what_no_event_tells_is_found_within_a_hundred_blocks() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
     behind.proxy.set(Fault::Eventless);
@@ -380,7 +382,7 @@ async fn what_no_event_tells_is_found_within_a_hundred_blocks() {
 
 #[tokio::test]
 async fn without_any_results_the_groups_are_read_at_a_bounded_rate() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
     behind.proxy.set(Fault::DiscardsResults);
@@ -402,13 +404,13 @@ async fn without_any_results_the_groups_are_read_at_a_bounded_rate() {
         "{health}"
     );
     let id = behind.decided(&["Bob"], &behind.south).await;
-    behind.later(&relay).await;
+    behind.wait_for_retry(&relay).await;
     assert_eq!(behind.status(&behind.south, id).await, Status::Executed);
 }
 
 #[tokio::test]
 async fn a_node_that_catches_up_is_not_ready() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
     behind.proxy.set(Fault::CatchingUp { blocks: 0 });
@@ -420,7 +422,7 @@ async fn a_node_that_catches_up_is_not_ready() {
     behind.proxy.clear();
     behind.proxy.set(Fault::CatchingUp { blocks: 3 });
     for _ in 0..2 {
-        behind.later(&relay).await;
+        behind.wait_for_retry(&relay).await;
     }
     behind.proxy.clear();
     let (status, health) = behind.ready(&relay).await;
@@ -429,7 +431,7 @@ async fn a_node_that_catches_up_is_not_ready() {
 
 #[tokio::test]
 async fn blocks_whose_results_are_gone_are_left_behind() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
     let height = behind.world.client.status().await.unwrap().height;
@@ -446,7 +448,7 @@ async fn blocks_whose_results_are_gone_are_left_behind() {
 
 #[tokio::test]
 async fn blocks_that_nobody_can_parse_are_left_behind() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
     let height = behind.world.client.status().await.unwrap().height;
@@ -459,7 +461,7 @@ async fn blocks_that_nobody_can_parse_are_left_behind() {
 
 #[tokio::test]
 async fn a_nodes_key_is_shown_to_nobody() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let node = behind.proxy.url().replace("//", "//operator:PASSWORD@") + "/v1/API-KEY";
     let relay = behind.relay_at(&[&node]).await;
     relay.settle().await.unwrap();
@@ -486,7 +488,7 @@ async fn a_nodes_key_is_shown_to_nobody() {
 
 #[tokio::test]
 async fn another_node_is_used_and_the_bad_one_is_named() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let bad = behind.proxy.url();
     let good = behind.world.chain.rpc_url();
     let relay = behind
@@ -495,7 +497,7 @@ async fn another_node_is_used_and_the_bad_one_is_named() {
     relay.settle().await.unwrap();
     for fault in [Fault::Status(403), Fault::Html, Fault::ErrorBody] {
         behind.proxy.clear();
-        behind.later(&relay).await;
+        behind.wait_for_retry(&relay).await;
         behind.proxy.set(fault.clone());
         let id = behind.decided(&["Bob"], &behind.south).await;
         relay.settle().await.unwrap();
@@ -511,7 +513,7 @@ async fn another_node_is_used_and_the_bad_one_is_named() {
 
 #[tokio::test]
 async fn a_stale_answer_is_not_believed() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let (world, south) = (&behind.world, &behind.south);
     let relay = behind.relay().await;
     let actions = vec![spend(&world.address("caterer"), 500)];
@@ -527,7 +529,7 @@ async fn a_stale_answer_is_not_believed() {
 
 #[tokio::test]
 async fn a_login_page_is_no_proposal_of_a_newer_kind() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let (world, south) = (&behind.world, &behind.south);
     let relay = behind.relay().await;
     let actions = vec![spend(&world.address("caterer"), 500)];
@@ -551,7 +553,7 @@ async fn a_login_page_is_no_proposal_of_a_newer_kind() {
 
 #[tokio::test]
 async fn a_status_that_can_not_be_read_is_the_nodes_trouble() {
-    let behind = Behind::new().await;
+    let behind = ProxiedChain::new().await;
     let client = Client::connect(&behind.proxy.url()).await.unwrap();
     behind.proxy.set(Fault::OtherJson);
     let error = client.status().await.unwrap_err();

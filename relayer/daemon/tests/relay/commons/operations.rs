@@ -3,19 +3,19 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::valley::Valley;
+use super::cluster::Cluster;
 
 #[tokio::test]
 async fn a_cooperative_is_read_and_not_registered_twice_until_the_rate_limit_is_reached() {
-    let valley = Valley::of(2, 1, |config| {
+    let cluster = Cluster::of(2, 1, |config| {
         config.limits.proxies.clear();
         config.limits.max_requests_per_minute = 10.try_into().unwrap()
     })
     .await;
-    let baker = valley.client("bakery").await;
+    let baker = cluster.client("bakery").await;
     let read = async || {
         baker
-            .request(Method::GET, &format!("cooperatives/{}", valley.ids[0]))
+            .request(Method::GET, &format!("cooperatives/{}", cluster.ids[0]))
             .send()
             .await
             .unwrap()
@@ -36,14 +36,14 @@ async fn a_cooperative_is_read_and_not_registered_twice_until_the_rate_limit_is_
 
 #[tokio::test]
 async fn board_and_alerts_ask_for_what_is_measured_and_see_an_unpaid_debt() {
-    let valley = Valley::of(2, 2, |_| {}).await;
-    let id = valley.exchange(0, 1).await;
+    let cluster = Cluster::of(2, 2, |_| {}).await;
+    let id = cluster.exchange(0, 1).await;
     for side in [0, 1] {
-        valley.adopt(side, id).await;
+        cluster.adopt(side, id).await;
     }
-    valley.settle().await;
-    valley.execute(id).await;
-    valley
+    cluster.settle().await;
+    cluster.execute(id).await;
+    cluster
         .record(
             0,
             "dispute_raised",
@@ -52,11 +52,11 @@ async fn board_and_alerts_ask_for_what_is_measured_and_see_an_unpaid_debt() {
         )
         .await
         .unwrap();
-    valley.stranger().me().await.unwrap_err();
-    valley.world.advance(100).await;
-    valley.settle().await;
+    cluster.anonymous_client().me().await.unwrap_err();
+    cluster.world.advance(100).await;
+    cluster.settle().await;
 
-    let metrics = valley.hub(0).metrics.text().unwrap();
+    let metrics = cluster.hub(0).metrics.text().unwrap();
     let value = |name: &str| {
         metrics.lines().find_map(|line| {
             line.strip_prefix("folkmoot_commons_")?

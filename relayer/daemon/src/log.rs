@@ -92,8 +92,8 @@ impl<W: Write> Write for OneLine<W> {
     fn write(&mut self, entry: &[u8]) -> std::io::Result<usize> {
         let end = entry.strip_suffix(b"\n").map_or(entry.len(), <[u8]>::len);
         let (said, last) = entry.split_at(end);
-        for (place, line) in said.split(|byte| matches!(byte, b'\n' | b'\r')).enumerate() {
-            if place > 0 {
+        for (position, line) in said.split(|byte| matches!(byte, b'\n' | b'\r')).enumerate() {
+            if position > 0 {
                 self.0.write_all(b"\\n")?;
             }
             self.0.write_all(line)?;

@@ -153,8 +153,8 @@ fn groups(now: &ChainStatus) -> Part {
 /// Describes the proposals that only a newer relayer can read.
 fn newer(now: &ChainStatus) -> String {
     let proposals = now.newer.iter().flat_map(|(group, proposals)| {
-        let told = move |proposal| format!("{proposal} of {group}");
-        proposals.iter().map(told)
+        let label = move |proposal| format!("{proposal} of {group}");
+        proposals.iter().map(label)
     });
     let named: Vec<String> = proposals.take(MAX_NAMED).collect();
     if named.is_empty() {

@@ -66,12 +66,12 @@ pub struct SharedStatus {
 
 impl SharedStatus {
     pub(crate) fn starting(chain_time: u64, followed: BTreeSet<String>) -> Self {
-        let pulse = Self::default();
-        pulse.update(|now| {
+        let shared = Self::default();
+        shared.update(|now| {
             now.chain_time = chain_time;
             now.followed = followed;
         });
-        pulse
+        shared
     }
 
     /// Returns a copy of the whole status.

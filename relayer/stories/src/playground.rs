@@ -16,11 +16,11 @@ use crate::people::{Person, fund_accounts};
 const PLAY_MONEY: u128 = 1_000_000;
 
 /// Handles requests one at a time until the web app shuts down.
-pub async fn serve(host: &Rpc, mut wishes: PlaygroundCommands) {
+pub async fn serve(host: &Rpc, mut commands: PlaygroundCommands) {
     let mut gardens = 0;
-    while let Some((wish, granted)) = wishes.recv().await {
+    while let Some((command, granted)) = commands.recv().await {
         let granting = async {
-            match wish {
+            match command {
                 PlaygroundCommand::Seat(name, wallet) => {
                     let visitor = SeatSpec {
                         name,

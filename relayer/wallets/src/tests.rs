@@ -32,12 +32,12 @@ fn whoever_collects_turns_a_high_s_and_takes_what_wallets_write() {
     for vector in vectors("eip191") {
         let wallet = Wallet::Ethereum(format!("0x{}", word(&vector, "signer")));
         let text = word(&vector, "text");
-        let told = normalize_signature(&wallet, &vector["signature"], &TYPED, text);
+        let result = normalize_signature(&wallet, &vector["signature"], &TYPED, text);
         // what the contract refuses for its form alone
         let good = ["accepted", "high_s"].contains(&word(&vector, "verdict"))
             || vector["name"] == "compact";
-        assert_eq!(told.is_ok(), good, "{}: {told:?}", vector["name"]);
-        if let Ok(signed) = told {
+        assert_eq!(result.is_ok(), good, "{}: {result:?}", vector["name"]);
+        if let Ok(signed) = result {
             assert_eq!(check_signature(&signed, &TYPED, text), Ok(()));
             assert_eq!(signs_typed_data(&signed), Ok(false));
         }
@@ -45,15 +45,15 @@ fn whoever_collects_turns_a_high_s_and_takes_what_wallets_write() {
     for vector in vectors("eip712") {
         let wallet = Wallet::Ethereum(format!("0x{}", word(&vector, "signer")));
         let digest = hex::decode(word(&vector, "digest")).unwrap();
-        let told = normalize_signature(
+        let result = normalize_signature(
             &wallet,
             &vector["signature"],
             &digest.try_into().unwrap(),
             "",
         );
         match word(&vector, "verdict") {
-            "accepted" | "high_s" => assert_eq!(signs_typed_data(&told.unwrap()), Ok(true)),
-            "other_signer" => assert_eq!(told, Err(ProofError::DoesNotFit.into())),
+            "accepted" | "high_s" => assert_eq!(signs_typed_data(&result.unwrap()), Ok(true)),
+            "other_signer" => assert_eq!(result, Err(ProofError::DoesNotFit.into())),
             _ => {}
         }
     }
@@ -62,13 +62,13 @@ fn whoever_collects_turns_a_high_s_and_takes_what_wallets_write() {
         let text = String::from_utf8(STANDARD.decode(word(&vector, "data")).unwrap()).unwrap();
         let kind = json!({ "type": "tendermint/PubKeySecp256k1", "value": vector["pubkey"] });
         let answer = json!({ "pub_key": kind, "signature": vector["signature"] });
-        let told = normalize_signature(&wallet, &answer, &TYPED, &text);
+        let result = normalize_signature(&wallet, &answer, &TYPED, &text);
         let good = ["accepted", "high_s"].contains(&word(&vector, "verdict"));
-        assert_eq!(told.is_ok(), good, "{}: {told:?}", vector["name"]);
+        assert_eq!(result.is_ok(), good, "{}: {result:?}", vector["name"]);
         // the key is found where the wallet's answer has none
         let alone = normalize_signature(&wallet, &vector["signature"], &TYPED, &text);
         if good {
-            assert_eq!(alone, told, "{}", vector["name"]);
+            assert_eq!(alone, result, "{}", vector["name"]);
         }
     }
 }
@@ -96,17 +96,17 @@ fn an_ethereum_signature_may_be_written_in_many_ways() {
             signed.signature.to_base64(),
         ];
         for way in ways {
-            let told = normalize_signature(&signed.wallet, &json!(way), &TYPED, TEXT);
-            assert_eq!(told.as_ref(), Ok(&signed), "{way}");
-            let told =
+            let result = normalize_signature(&signed.wallet, &json!(way), &TYPED, TEXT);
+            assert_eq!(result.as_ref(), Ok(&signed), "{way}");
+            let result =
                 normalize_signature(&signed.wallet, &json!({ "signature": way }), &TYPED, TEXT);
-            assert_eq!(told.as_ref(), Ok(&signed), "{way}");
+            assert_eq!(result.as_ref(), Ok(&signed), "{way}");
         }
         let mut v_of_none = bytes.to_vec();
         v_of_none[64] = 5;
-        let told =
+        let result =
             normalize_signature(&signed.wallet, &json!(hex::encode(v_of_none)), &TYPED, TEXT);
-        assert_eq!(told, Err(ProofError::DoesNotFit.into()));
+        assert_eq!(result, Err(ProofError::DoesNotFit.into()));
     }
 }
 
@@ -166,12 +166,12 @@ fn a_passkeys_answer_is_taken_as_the_browser_gives_it() {
     );
     let mut spoilt = key.answer(TEXT, false);
     spoilt["response"]["signature"] = json!("00112233");
-    let told = normalize_signature(&wallet, &spoilt, &TYPED, TEXT);
-    assert_eq!(told, Err(NormalizeError::Der { bytes: 4 }));
+    let result = normalize_signature(&wallet, &spoilt, &TYPED, TEXT);
+    assert_eq!(result, Err(NormalizeError::Der { bytes: 4 }));
     let bare = json!({ "signature": high["response"]["signature"] });
-    let told = normalize_signature(&wallet, &bare, &TYPED, TEXT);
+    let result = normalize_signature(&wallet, &bare, &TYPED, TEXT);
     let part = "authenticator_data";
-    assert_eq!(told, Err(NormalizeError::Missing { part }));
+    assert_eq!(result, Err(NormalizeError::Missing { part }));
 }
 
 #[test]

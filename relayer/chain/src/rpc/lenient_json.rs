@@ -189,7 +189,7 @@ mod tests {
     #[test]
     fn unknown_fields_are_left_out_wherever_they_stand() {
         let inner = json!({"count": 7, "new": {"count": 8}});
-        let told = json!({
+        let input = json!({
             "new": [1, 2],
             "kinds": ["plain", {"holding": inner}, {"named": {"inner": inner, "new": 1}}, {"pair": [1, inner]}],
             "maybe": inner,
@@ -205,12 +205,12 @@ mod tests {
             maybe: Some(seven()),
             other: None,
         };
-        assert_eq!(read::<Outer>(&told).unwrap(), expected);
+        assert_eq!(read::<Outer>(&input).unwrap(), expected);
     }
 
     #[test]
     fn what_can_not_be_left_out_is_an_error() {
-        for (told, why) in [
+        for (input, why) in [
             (json!("unheard"), "unknown variant `unheard`"),
             (json!({"unheard": 1}), "unknown variant `unheard`"),
             (json!({"plain": {"but": 1}}), "more than is known"),
@@ -218,8 +218,8 @@ mod tests {
             (json!({"pair": [1, {"count": 1}, 2]}), "invalid length"),
             (json!({"holding": 1, "named": 2}), "invalid"),
         ] {
-            let error = read::<Kind>(&told).unwrap_err().to_string();
-            assert!(error.contains(why), "{told}: {error}");
+            let error = read::<Kind>(&input).unwrap_err().to_string();
+            assert!(error.contains(why), "{input}: {error}");
         }
     }
 }

@@ -104,7 +104,7 @@ impl<N: Node> Actor<N> {
             let fee = price.fee(gas);
             let draft = self.draft(jobs, account, &status, gas, fee);
             let signed = draft.sign(self.signer.as_ref()).await?;
-            let ticket = PendingTx {
+            let pending = PendingTx {
                 hash: signed.hash,
                 from_height: status.height,
                 timeout_height: draft.timeout_height,
@@ -112,8 +112,8 @@ impl<N: Node> Actor<N> {
                 fee,
                 payer: self.payer().to_owned(),
             };
-            announce(jobs, &ranges, &ticket).await?;
-            let delivery = self.delivery(&signed, ticket.clone(), account.sequence);
+            announce(jobs, &ranges, &pending).await?;
+            let delivery = self.delivery(&signed, pending.clone(), account.sequence);
             match delivery.run(blocks).await? {
                 Delivered::Included(found) => {
                     for announce in jobs.iter().filter_map(|job| job.announce.as_ref()) {
@@ -127,14 +127,14 @@ impl<N: Node> Actor<N> {
                         if prices.refused(&refusal, &price, gas)
                             && attempt < self.config.attempts => {}
                     _ => {
-                        let hash = ticket.hash;
+                        let hash = pending.hash;
                         return Err(WriteError::Refused { hash, refusal }.into());
                     }
                 },
                 Delivered::Lost => {
                     return Err(WriteError::TimedOut {
-                        hash: ticket.hash,
-                        timeout_height: ticket.timeout_height,
+                        hash: pending.hash,
+                        timeout_height: pending.timeout_height,
                     }
                     .into());
                 }
@@ -289,7 +289,7 @@ impl<N: Node> Actor<N> {
     fn delivery<'a>(
         &'a self,
         signed: &'a Signed,
-        ticket: PendingTx,
+        pending: PendingTx,
         sequence: u64,
     ) -> Delivery<'a, N> {
         Delivery {
@@ -299,7 +299,7 @@ impl<N: Node> Actor<N> {
             address: &self.address,
             progress: &self.progress,
             signed,
-            ticket,
+            pending,
             sequence,
         }
     }
@@ -348,12 +348,12 @@ async fn announce(
             0 => whole.fee % count,
             _ => 0,
         };
-        let ticket = PendingTx {
+        let pending = PendingTx {
             place: u64::try_from(range.start).unwrap_or(u64::MAX),
             fee: (whole.fee / count).saturating_add(rest),
             ..whole.clone()
         };
-        let result = announce.signed(&ticket).await;
+        let result = announce.signed(&pending).await;
         result.map_err(|reason| BatchError::by(index, WriteError::Unannounced(reason)))?;
     }
     Ok(())

@@ -40,7 +40,7 @@ pub(super) struct Delivery<'a, N> {
     pub(super) address: &'a str,
     pub(super) progress: &'a Progress,
     pub(super) signed: &'a Signed,
-    pub(super) ticket: PendingTx,
+    pub(super) pending: PendingTx,
     pub(super) sequence: u64,
 }
 
@@ -51,7 +51,7 @@ impl<N: Node> Delivery<'_, N> {
         &self,
         mut blocks: Option<FeedReceiver>,
     ) -> Result<Delivered, WriteError> {
-        let hash = self.ticket.hash;
+        let hash = self.pending.hash;
         match self.node.broadcast(self.signed.bytes.clone()).await {
             Ok(_) => debug!(account = self.address, %hash, self.sequence, "sent"),
             Err(ChainError::Refused { refusal, .. }) => return self.rejected(refusal),
@@ -74,7 +74,7 @@ impl<N: Node> Delivery<'_, N> {
             from_height,
             timeout_height,
             ..
-        } = self.ticket;
+        } = self.pending;
         let polling = async {
             self.clock.sleep(FALLBACK_POLL).await;
             self.poll_until_settled(Backoff::new(FALLBACK_POLL, FALLBACK_POLL), 1)
@@ -113,8 +113,8 @@ impl<N: Node> Delivery<'_, N> {
         mut backoff: Backoff,
         polls_per_broadcast: u32,
     ) -> Result<Delivered, WriteError> {
-        let hash = self.ticket.hash;
-        let mut stall = StallTimer::at(self.ticket.from_height);
+        let hash = self.pending.hash;
+        let mut stall = StallTimer::at(self.pending.from_height);
         for poll in 1_u32.. {
             if let Some(ended) = self.poll_once().await? {
                 return Ok(ended);
@@ -134,7 +134,7 @@ impl<N: Node> Delivery<'_, N> {
         }
         Err(WriteError::Unknown {
             hash,
-            timeout_height: self.ticket.timeout_height,
+            timeout_height: self.pending.timeout_height,
             seconds: stall.waited.as_secs(),
         })
     }
@@ -145,7 +145,7 @@ impl<N: Node> Delivery<'_, N> {
             from_height,
             timeout_height,
             ..
-        } = self.ticket;
+        } = self.pending;
         match tx_outcome(self.node, hash, from_height, timeout_height).await {
             Ok(TxOutcome::Included(found)) => Ok(Some(Delivered::Included(found))),
             Ok(TxOutcome::Lost) => Ok(Some(Delivered::Lost)),
@@ -168,13 +168,13 @@ impl<N: Node> Delivery<'_, N> {
         }
         if is_unpaid(&refusal) {
             return Err(WriteError::Unfunded {
-                address: self.ticket.payer.clone(),
+                address: self.pending.payer.clone(),
                 denom: self.config.gas_price.denom().to_owned(),
                 reason: refusal.to_string(),
             });
         }
         Err(WriteError::Refused {
-            hash: self.ticket.hash,
+            hash: self.pending.hash,
             refusal,
         })
     }
@@ -194,7 +194,14 @@ impl<N: Node> Delivery<'_, N> {
             return None;
         }
         let height = self.node.status().await.ok()?.height;
-        match search(self.node, self.ticket.hash, self.ticket.from_height, height).await {
+        match search(
+            self.node,
+            self.pending.hash,
+            self.pending.from_height,
+            height,
+        )
+        .await
+        {
             Ok(Some(found)) => Some(Delivered::Included(Box::new(found))),
             Ok(None) => Some(Delivered::WrongSequence(committed)),
             Err(_) => None,

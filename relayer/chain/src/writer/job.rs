@@ -54,8 +54,8 @@ impl Job {
 
     /// Fails the job before signing if this check finds that the fee would be wasted.
     #[must_use]
-    pub fn unless(mut self, foresight: SimulationCheck) -> Self {
-        self.foresight = Some(foresight);
+    pub fn unless(mut self, check: SimulationCheck) -> Self {
+        self.foresight = Some(check);
         self
     }
 
@@ -103,7 +103,7 @@ pub struct PendingTx {
 pub trait BroadcastHook: Send + Sync {
     /// Called after signing and before the broadcast. An error cancels the broadcast. If it is called again for the
     /// same job, the new transaction replaces the previous one.
-    async fn signed(&self, ticket: &PendingTx) -> Result<(), String>;
+    async fn signed(&self, pending: &PendingTx) -> Result<(), String>;
 
     /// Called when the transaction is in a block and its fee is paid, even if it failed.
     async fn included(&self, hash: TxHash);

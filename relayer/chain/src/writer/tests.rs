@@ -193,12 +193,12 @@ async fn a_transaction_whose_place_was_taken_is_signed_again() {
     let suite = Suite::with(|config| config.timeout_blocks = 1_000);
     suite.write().await.unwrap();
     suite.node.forget_next(1);
-    let tickets = Tickets::default();
-    let job = suite.job().announced_to(Arc::new(tickets.clone()));
+    let hook = RecordingHook::default();
+    let job = suite.job().announced_to(Arc::new(hook.clone()));
     let (node, address) = (suite.node.clone(), suite.writer.address().to_owned());
-    *tickets.then.lock().unwrap() = Some(Box::new(move || node.fund(&address, 7)));
+    *hook.then.lock().unwrap() = Some(Box::new(move || node.fund(&address, 7)));
     let two = suite.writer.write(job).await.unwrap();
-    let seen = tickets.seen.lock().unwrap().clone();
+    let seen = hook.seen.lock().unwrap().clone();
     assert_eq!(
         seen.len(),
         2,
@@ -364,45 +364,45 @@ async fn an_account_that_is_not_there_can_be_funded_later() {
 #[tokio::test]
 async fn what_is_not_written_down_is_not_sent() {
     let suite = Suite::new();
-    let tickets = Tickets {
+    let hook = RecordingHook {
         refuses: true,
-        ..Tickets::default()
+        ..RecordingHook::default()
     };
-    let job = suite.job().announced_to(Arc::new(tickets.clone()));
+    let job = suite.job().announced_to(Arc::new(hook.clone()));
     let error = suite.writer.write(job).await.unwrap_err();
     assert_eq!(
         error,
         WriteError::Unannounced("the book is closed".to_owned())
     );
     assert_eq!(suite.node.broadcasts(), 0);
-    assert_eq!(tickets.seen.lock().unwrap().len(), 1);
+    assert_eq!(hook.seen.lock().unwrap().len(), 1);
 }
 
 #[tokio::test]
 async fn an_announced_transaction_is_found_after_a_restart() {
     let suite = Suite::new();
-    let tickets = Tickets::default();
-    let job = suite.job().announced_to(Arc::new(tickets.clone()));
+    let hook = RecordingHook::default();
+    let job = suite.job().announced_to(Arc::new(hook.clone()));
     suite.writer.write(job).await.unwrap();
-    let ticket = tickets.seen.lock().unwrap()[0].clone();
+    let pending = hook.seen.lock().unwrap()[0].clone();
     suite.node.keep_no_index();
     suite.node.mine(30);
     let found = tx_outcome(
         &suite.node,
-        ticket.hash,
-        ticket.from_height,
-        ticket.timeout_height,
+        pending.hash,
+        pending.from_height,
+        pending.timeout_height,
     )
     .await
     .unwrap();
-    assert!(matches!(found, TxOutcome::Included(tx) if tx.hash == ticket.hash));
+    assert!(matches!(found, TxOutcome::Included(tx) if tx.hash == pending.hash));
     let never = TxHash::of(b"never sent");
     assert_eq!(
         tx_outcome(
             &suite.node,
             never,
-            ticket.from_height,
-            ticket.timeout_height
+            pending.from_height,
+            pending.timeout_height
         )
         .await
         .unwrap(),
@@ -415,14 +415,14 @@ async fn a_fee_that_is_refused_as_too_low_is_raised_at_once() {
     let price = |text: &str| format!("{text}ustake").parse().unwrap();
     let prices = Prices::between(price("0.01"), price("0.1"), 100);
     let suite = Suite::with(|config| config.prices = Some(prices.clone()));
-    let tickets = Tickets::default();
-    let job = || suite.job().announced_to(Arc::new(tickets.clone()));
+    let hook = RecordingHook::default();
+    let job = || suite.job().announced_to(Arc::new(hook.clone()));
     let refusal = "insufficient fees; got: 1501ustake required: 6501ustake: insufficient fee";
     suite.node.refuse_next(13, refusal);
     let one = suite.writer.write(job()).await.unwrap();
-    let fees = |seen: &[PendingTx]| seen.iter().map(|ticket| ticket.fee).collect::<Vec<_>>();
-    assert_eq!(fees(&tickets.seen.lock().unwrap()), [1_501, 6_502]);
-    assert_eq!(*tickets.paid.lock().unwrap(), [one.hash]);
+    let fees = |seen: &[PendingTx]| seen.iter().map(|pending| pending.fee).collect::<Vec<_>>();
+    assert_eq!(fees(&hook.seen.lock().unwrap()), [1_501, 6_502]);
+    assert_eq!(*hook.paid.lock().unwrap(), [one.hash]);
     suite
         .node
         .refuse_next(13, "insufficient fees; required: 99999ustake");
@@ -468,7 +468,7 @@ type Then = Box<dyn FnOnce() + Send>;
 /// A broadcast hook that records pending transactions. It can run a callback on the first one, to interfere with the
 /// writer.
 #[derive(Clone, Default)]
-struct Tickets {
+struct RecordingHook {
     seen: Arc<Mutex<Vec<PendingTx>>>,
     paid: Arc<Mutex<Vec<TxHash>>>,
     then: Arc<Mutex<Option<Then>>>,
@@ -476,9 +476,9 @@ struct Tickets {
 }
 
 #[async_trait]
-impl BroadcastHook for Tickets {
-    async fn signed(&self, ticket: &PendingTx) -> Result<(), String> {
-        self.seen.lock().unwrap().push(ticket.clone());
+impl BroadcastHook for RecordingHook {
+    async fn signed(&self, pending: &PendingTx) -> Result<(), String> {
+        self.seen.lock().unwrap().push(pending.clone());
         if let Some(then) = self.then.lock().unwrap().take() {
             then();
         }

@@ -53,7 +53,7 @@ pub struct Args {
 
 /// Parses a story's name, and lists all the names in the help.
 fn story_parser() -> impl TypedValueParser<Value = &'static Story> {
-    PossibleValuesParser::new(Story::all().map(|tale| PossibleValue::new(tale.name)))
+    PossibleValuesParser::new(Story::all().map(|story| PossibleValue::new(story.name)))
         .try_map(|name| name.parse::<&'static Story>())
 }
 
@@ -73,8 +73,8 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
             args.story
         )));
     }
-    let place = args.place.open(args.story).await?;
-    let host = host(place.clone()).await.map_err(failed)?;
+    let chain_config = args.place.open(args.story).await?;
+    let host = host(chain_config.clone()).await.map_err(failed)?;
     host.use_services(folkmoot_stories::Services {
         postgres: args.postgres.clone(),
         broker: args.broker.clone(),
@@ -91,17 +91,17 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
         output.object(&open)?;
     }
     let narrator = Narrator::of(output, args.story);
-    let told = args.story.play(&host, &narrator).await;
-    narrator.end(told)?;
+    let result = args.story.play(&host, &narrator).await;
+    narrator.end(result)?;
     if args.variations {
-        variations(place.as_ref(), output).await?;
+        variations(chain_config.as_ref(), output).await?;
     }
     if args.once {
         return Ok(());
     }
     let pages = host.open_pages().await.map_err(failed)?;
     // The playground needs the built-in chain: on another, time can't be moved and a seat would cost real coins.
-    let requests = place
+    let requests = chain_config
         .is_none()
         .then(|| pages.open_playground(host.node_url()));
     match output.is_json() {
@@ -120,27 +120,30 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
 }
 
 /// Connects to the given chain, or else starts an embedded one.
-async fn host(place: Option<ChainConfig>) -> Result<Rpc, HostError> {
-    match place {
-        Some(place) => Rpc::connect(place).await,
+async fn host(chain_config: Option<ChainConfig>) -> Result<Rpc, HostError> {
+    match chain_config {
+        Some(chain_config) => Rpc::connect(chain_config).await,
         None => Rpc::embedded().await,
     }
 }
 
 /// Plays each variation with its own people and groups.
-async fn variations(place: Option<&ChainConfig>, output: &mut Output) -> Result<(), CliError> {
+async fn variations(
+    chain_config: Option<&ChainConfig>,
+    output: &mut Output,
+) -> Result<(), CliError> {
     if !output.is_json() {
         output.line(&format!("\n{}", bold("What else could have happened")))?;
     }
     let mut played = 0;
     for (number, variation) in all().enumerate() {
-        let place = place.map(|place| ChainConfig {
-            edition: format!("{} {number}", place.edition),
-            ..place.clone()
+        let chain_config = chain_config.map(|chain_config| ChainConfig {
+            edition: format!("{} {number}", chain_config.edition),
+            ..chain_config.clone()
         });
         let Variation { name, told, .. } = variation;
         let failed = |error| CliError::other(format!("variation {name} can't start"), error);
-        let host = host(place).await.map_err(failed)?;
+        let host = host(chain_config).await.map_err(failed)?;
         let result = variation.play(&host).await;
         let differs = |error| {
             let what = format!("variation {name} did not go as expected");
@@ -206,17 +209,17 @@ impl Endpoints {
 /// Prints a story's steps on stdout.
 struct Narrator<'o> {
     output: RefCell<&'o mut Output>,
-    tale: &'static Story,
+    story: &'static Story,
     chapter: RefCell<&'static str>,
     /// The error from a failed write to stdout.
     write_error: RefCell<Option<CliError>>,
 }
 
 impl<'o> Narrator<'o> {
-    fn of(output: &'o mut Output, tale: &'static Story) -> Self {
+    fn of(output: &'o mut Output, story: &'static Story) -> Self {
         Self {
             output: RefCell::new(output),
-            tale,
+            story,
             chapter: RefCell::default(),
             write_error: RefCell::default(),
         }
@@ -224,8 +227,8 @@ impl<'o> Narrator<'o> {
 
     /// Converts the story's result. A failed write keeps its own error, so that a closed pipe still ends the command
     /// quietly.
-    fn end(self, told: StoryResult<()>) -> Result<(), CliError> {
-        match (told, self.write_error.into_inner()) {
+    fn end(self, result: StoryResult<()>) -> Result<(), CliError> {
+        match (result, self.write_error.into_inner()) {
             (Ok(()), _) => Ok(()),
             (Err(StoryError::Untold { .. }), Some(write_error)) => Err(write_error),
             (Err(error), _) => Err(CliError::other("the story did not go as expected", error)),
@@ -235,14 +238,14 @@ impl<'o> Narrator<'o> {
     fn print_step(&self, step: &Step) -> Result<(), CliError> {
         let mut output = self.output.borrow_mut();
         if !output.is_json() {
-            let chapter = self.tale.chapter(step.step);
+            let chapter = self.story.chapter(step.step);
             if self.chapter.replace(chapter) != chapter {
                 output.line(&format!("\n{}", bold(chapter)))?;
             }
         }
         output.tell(&StepReport {
             step,
-            lasting: self.tale.is_lasting(step.step),
+            lasting: self.story.is_lasting(step.step),
         })
     }
 }
@@ -307,7 +310,7 @@ fn wrap(text: &str) -> Vec<String> {
 mod tests {
     use super::*;
 
-    fn tale() -> &'static Story {
+    fn story() -> &'static Story {
         Story::all().next().unwrap()
     }
 
@@ -321,11 +324,11 @@ mod tests {
             })
         };
         let mut output = Output::to(true, Box::new(std::io::sink()));
-        let error = Narrator::of(&mut output, tale())
+        let error = Narrator::of(&mut output, story())
             .end(differs())
             .unwrap_err();
         assert!(error.chain().contains("expected 2, but found 3"), "{error}");
-        let narrator = Narrator::of(&mut output, tale());
+        let narrator = Narrator::of(&mut output, story());
         narrator.write_error.replace(Some(CliError::Closed));
         let untold = StoryError::Untold {
             reason: "nobody reads".to_owned(),

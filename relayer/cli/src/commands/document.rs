@@ -160,22 +160,22 @@ pub async fn run(args: DocumentArgs, output: &mut Output) -> Result<(), CliError
 
 /// Reports the newest adopted version whose hash matches the file.
 async fn check(
-    paper: &DocumentFileArgs,
+    args: &DocumentFileArgs,
     chain: &ChainArgs,
     output: &mut Output,
 ) -> Result<(), CliError> {
-    let sha256 = paper.sha256()?;
+    let sha256 = args.sha256()?;
     let client = Client::connect(&chain.node).await?;
-    let reader = Reader::new(&client, &paper.group);
-    let versions = reader.document_versions(&paper.document).await?;
+    let reader = Reader::new(&client, &args.group);
+    let versions = reader.document_versions(&args.document).await?;
     let mut same = versions
         .into_iter()
         .rev()
         .filter(|adopted| adopted.sha256.as_slice() == sha256);
     let Some(adopted) = same.next() else {
         let (file, document) = (
-            paper.file.display(),
-            display::locale().document(&paper.document),
+            args.file.display(),
+            display::locale().document(&args.document),
         );
         return Err(CliError::refused(format!(
             "{file} is not a version of {document} that the group adopted: its sha-256 is {}",
@@ -185,7 +185,7 @@ async fn check(
     if !output.is_json() {
         output.line(&format!(
             "{} matches version {}.",
-            paper.file.display(),
+            args.file.display(),
             adopted.version
         ))?;
     }

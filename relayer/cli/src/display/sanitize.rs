@@ -72,17 +72,17 @@ mod tests {
     const FORGED: &str = "Bread\n  executed\r\u{1b}[32mseat 1: yes\u{2028}#7 Etwas\u{200f}";
 
     /// Asserts that the forged text can't start a line, and that no control character is left.
-    fn assert_contained(told: &str) {
-        for line in told.lines().skip(1) {
+    fn assert_contained(text: &str) {
+        for line in text.lines().skip(1) {
             let line = line.trim_start();
             assert!(
                 !line.starts_with("executed") && !line.starts_with("seat 1"),
-                "{told}"
+                "{text}"
             );
         }
         assert!(
-            !told.contains(['\u{1b}', '\r', '\u{2028}', '\u{200f}']),
-            "{told:?}"
+            !text.contains(['\u{1b}', '\r', '\u{2028}', '\u{200f}']),
+            "{text:?}"
         );
     }
 

@@ -187,12 +187,12 @@ struct BudgetCharge {
 
 #[async_trait]
 impl BroadcastHook for BudgetCharge {
-    async fn signed(&self, ticket: &PendingTx) -> Result<(), String> {
+    async fn signed(&self, pending: &PendingTx) -> Result<(), String> {
         let noting = async {
             let mut store = self.context.store.begin().await?;
             let allowed = self
                 .context
-                .record_fee(store.as_mut(), &self.group, CARRY_ORDERS, ticket)
+                .record_fee(store.as_mut(), &self.group, CARRY_ORDERS, pending)
                 .await?;
             store.save().await.map(|()| allowed)
         };

@@ -18,23 +18,23 @@ impl Context {
         store: &mut dyn Repository,
         group: &str,
         kind: &str,
-        ticket: &PendingTx,
+        pending: &PendingTx,
     ) -> Result<Result<(), String>, StoreError> {
         let now = self.clock.now();
-        let hash = ticket.hash.to_string();
+        let hash = pending.hash.to_string();
         let paid = store.payments().on_day(group, now).await?;
         let spent = paid.saturating_add(store.payments().signed_in(&hash, group).await?);
-        if let Some(reason) = self.over_budget(group, kind, spent, ticket.fee) {
+        if let Some(reason) = self.over_budget(group, kind, spent, pending.fee) {
             return Ok(Err(reason));
         }
         let payment = Payment {
             hash,
-            place: ticket.place,
+            place: pending.place,
             group: group.to_owned(),
             kind: kind.to_owned(),
-            payer: ticket.payer.clone(),
-            amount: ticket.fee,
-            timeout_height: ticket.timeout_height,
+            payer: pending.payer.clone(),
+            amount: pending.fee,
+            timeout_height: pending.timeout_height,
         };
         store.payments().signed(&payment, now).await?;
         Ok(Ok(()))

@@ -37,15 +37,15 @@ impl Roster {
     /// Rebuilds the index by wallet, which isn't serialized.
     pub(crate) fn indexed(mut self) -> Self {
         self.index.clear();
-        for (place, seat) in self.seats.iter().enumerate() {
+        for (position, seat) in self.seats.iter().enumerate() {
             match &seat.holder {
                 Holder::Keys { wallets, .. } => {
                     let keys = wallets.iter().map(|wallet| wallet.key());
-                    let keys = keys.map(|key| (key.to_ascii_lowercase(), place));
+                    let keys = keys.map(|key| (key.to_ascii_lowercase(), position));
                     self.index.extend(keys);
                 }
                 Holder::Group { address, .. } | Holder::Contract { address } => {
-                    self.index.insert(address.clone(), place);
+                    self.index.insert(address.clone(), position);
                 }
             }
         }
@@ -64,8 +64,8 @@ impl Roster {
 
     /// Finds the seat that a wallet or contract holds, ignoring case.
     pub fn seat_of(&self, holder: &str) -> Option<&SeatView> {
-        let place = self.index.get(&holder.to_ascii_lowercase())?;
-        self.seats.get(*place)
+        let position = self.index.get(&holder.to_ascii_lowercase())?;
+        self.seats.get(*position)
     }
 }
 

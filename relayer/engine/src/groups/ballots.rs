@@ -65,7 +65,7 @@ impl GroupCache {
     pub(super) async fn refresh_all_ballots(
         &mut self,
         context: &Context,
-        book: &DutyTracker,
+        tracker: &DutyTracker,
         since: Moment,
         refreshed: &mut Refreshed,
     ) {
@@ -73,7 +73,8 @@ impl GroupCache {
         let slice = context.clock.sleep(TIME_SLICE).shared();
         for (group, proposal) in std::mem::take(&mut self.ballots) {
             let read_key: ReadKey = (group.clone(), Some(proposal));
-            if is_carrying(context, book, &group, proposal) || self.unread.waits(&read_key, now) {
+            if is_carrying(context, tracker, &group, proposal) || self.unread.waits(&read_key, now)
+            {
                 self.ballots.insert((group, proposal));
                 continue;
             }
@@ -174,12 +175,17 @@ impl GroupCache {
     }
 }
 
-fn is_carrying(context: &Context, book: &DutyTracker, group: &str, proposal: ProposalId) -> bool {
+fn is_carrying(
+    context: &Context,
+    tracker: &DutyTracker,
+    group: &str,
+    proposal: ProposalId,
+) -> bool {
     let key = Key {
         chain: context.client.chain_id().to_owned(),
         group: group.to_owned(),
         subject: proposal.0,
         kind: Kind::CarryBallots,
     };
-    book.progress(&key) == Some(Progress::Running)
+    tracker.progress(&key) == Some(Progress::Running)
 }

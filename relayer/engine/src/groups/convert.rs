@@ -30,7 +30,7 @@ pub(super) struct Structure {
     pub group: Group,
     /// Seats that have left.
     pub left: Vec<SeatView>,
-    pub roll: Roster,
+    pub roster: Roster,
     /// All linked groups: joint groups, member groups, oversight groups and overseen groups.
     pub neighbours: BTreeSet<String>,
     /// The neighbours that this group oversees.
@@ -102,7 +102,7 @@ fn structure_of(
         neighbours: neighbours.collect(),
         reviewed: Vec::new(),
         left,
-        roll: Roster::of(view, live),
+        roster: Roster::of(view, live),
         group: Group {
             address: view.address.clone(),
             height,

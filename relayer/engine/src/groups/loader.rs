@@ -208,7 +208,7 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
     let mut list = List::behind(known.over);
     let mut unread = None;
     if everything {
-        let newest = structure.as_ref().map(|fresh| fresh.roll.newest);
+        let newest = structure.as_ref().map(|fresh| fresh.roster.newest);
         let listed = list.read(contract, newest, &known.reviewed, since).await;
         unread = listed.err().map(|error| (Stale::whole(), error));
     }

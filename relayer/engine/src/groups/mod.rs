@@ -106,10 +106,10 @@ impl GroupCache {
     /// Marks the group whose turn it is at this height as stale, if any. This finds changes that no event reported.
     pub(crate) fn invalidate_in_turn(&mut self, height: u64) {
         let period = RELOAD_PERIOD.max(self.groups.len().saturating_mul(RELOAD_SPACING));
-        let place = usize::try_from(height).unwrap_or_default() % period;
-        let turn = place
+        let position = usize::try_from(height).unwrap_or_default() % period;
+        let turn = position
             .is_multiple_of(RELOAD_SPACING)
-            .then_some(place / RELOAD_SPACING);
+            .then_some(position / RELOAD_SPACING);
         let group = turn.and_then(|turn| self.groups.keys().nth(turn).cloned());
         if let Some(group) = group {
             self.invalidate(&group);
@@ -216,7 +216,7 @@ impl GroupCache {
     pub(crate) async fn refresh(
         &mut self,
         context: &Context,
-        book: &DutyTracker,
+        tracker: &DutyTracker,
         since: Moment,
     ) -> Refreshed {
         let now = context.clock.now();
@@ -236,7 +236,7 @@ impl GroupCache {
                 },
             }
         }
-        self.refresh_all_ballots(context, book, since, &mut refreshed)
+        self.refresh_all_ballots(context, tracker, since, &mut refreshed)
             .await;
         let any_read = refreshed.any_read;
         let is_outage = |error: &JobError| !any_read || error.is_store_error();
@@ -311,7 +311,7 @@ impl GroupCache {
 
     fn learn(&mut self, context: &Context, address: &str, found: Found, refreshed: &mut Refreshed) {
         if let Some(fresh) = found.structure {
-            context.rolls.insert(address, fresh.roll);
+            context.rolls.insert(address, fresh.roster);
             // Only follow the neighbours of groups that this relayer signs for.
             if context.accounts.own(address).is_some() {
                 refreshed.found.extend(fresh.neighbours.iter().cloned());
@@ -406,15 +406,15 @@ impl CachedGroup {
     /// proposal is finished.
     fn put(&mut self, metrics: &Metrics, number: ProposalId, fresh: Option<Proposal>) -> bool {
         let proposals = &mut self.group.proposals;
-        let place = proposals.iter().position(|one| one.proposal == number);
-        let before = place.and_then(|place| proposals.get(place));
+        let position = proposals.iter().position(|one| one.proposal == number);
+        let before = position.and_then(|position| proposals.get(position));
         let is_newer =
             |before: &Proposal| fresh.as_ref().is_some_and(|it| it.height < before.height);
         if before.is_some_and(is_newer) {
             // The proposal was refreshed separately while its group was being read.
             return false;
         }
-        let before = place.map(|place| proposals.remove(place));
+        let before = position.map(|position| proposals.remove(position));
         let Some(fresh) = fresh else {
             self.newer.insert(number);
             return false;

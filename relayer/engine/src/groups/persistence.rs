@@ -52,11 +52,11 @@ impl GroupCache {
     }
 
     fn written(&self, context: &Context, group: &str) -> Option<Group> {
-        let roll = context.rolls.of(group)?;
+        let roster = context.rolls.of(group)?;
         let written = Written {
             program: PROGRAM,
             known: self.groups.get(group)?,
-            roll: &roll,
+            roll: &roster,
         };
         match serde_json::to_string(&written) {
             Ok(knowledge) => Some(Group {
@@ -94,8 +94,10 @@ impl GroupCache {
         self.saved.is_synced = true;
         let mut next = context.accounts.operated();
         while let Some(address) = next.pop() {
-            let place = saved.binary_search_by(|group| group.address.cmp(&address));
-            let found = place.ok().and_then(|place| record(&saved.remove(place)));
+            let position = saved.binary_search_by(|group| group.address.cmp(&address));
+            let found = position
+                .ok()
+                .and_then(|position| record(&saved.remove(position)));
             let Some(Record { known, roll, .. }) = found else {
                 self.follow(&address);
                 continue;

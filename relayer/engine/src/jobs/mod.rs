@@ -25,6 +25,7 @@ mod transactions;
 pub(crate) use error::Cost;
 pub use error::{JobError, Reason};
 pub use perform::{Done, Perform};
+pub(crate) use recorder::{Purpose, TxRecorder};
 pub(crate) use recover::recover;
 pub use registry::performer;
 pub use results::{ReceiptResult, signers};

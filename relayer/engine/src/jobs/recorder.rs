@@ -1,4 +1,4 @@
-//! Records a job's transaction before it is broadcast.
+//! Records the transaction of a job or of a batch of orders before it is broadcast.
 
 use async_trait::async_trait;
 use folkmoot_chain::{BroadcastHook, PendingTx, TxHash};
@@ -6,26 +6,36 @@ use folkmoot_plan::Key;
 use folkmoot_store::{ReceiptId, SignedTx, StoreError};
 use tracing::warn;
 
+use crate::accounts::CARRY_ORDERS;
 use crate::context::Context;
 use crate::faults::FaultPoint;
 
-/// Records a job's transaction with its ballots and its fee. Stops the broadcast if the fee exceeds the group's budget.
-pub(super) struct TxRecorder {
+/// Records a transaction with its receipts and its fee. Stops the broadcast if the fee exceeds the group's budget.
+pub(crate) struct TxRecorder {
     pub context: Context,
-    pub key: Key,
+    pub purpose: Purpose,
+    /// The ballots or orders in the transaction.
     pub receipts: Vec<ReceiptId>,
+}
+
+/// What a transaction is sent for.
+pub(crate) enum Purpose {
+    Job(Key),
+    Orders { group: String },
 }
 
 #[async_trait]
 impl BroadcastHook for TxRecorder {
-    async fn signed(&self, ticket: &PendingTx) -> Result<(), String> {
-        match self.write(ticket).await {
+    async fn signed(&self, pending: &PendingTx) -> Result<(), String> {
+        match self.write(pending).await {
             Ok(is_allowed) => is_allowed?,
             Err(error) if !self.receipts.is_empty() => return Err(error.to_string()),
             // The contract applies other messages only once, so sending twice is better than sending late.
             Err(error) => warn!(%error, "a transaction leaves without a note in the book"),
         }
-        self.context.faults.reach(FaultPoint::Signed).await;
+        if matches!(self.purpose, Purpose::Job(_)) {
+            self.context.faults.reach(FaultPoint::Signed).await;
+        }
         Ok(())
     }
 
@@ -35,31 +45,41 @@ impl BroadcastHook for TxRecorder {
 }
 
 impl TxRecorder {
-    async fn write(&self, ticket: &PendingTx) -> Result<Result<(), String>, StoreError> {
-        let (key, group) = (self.key.to_string(), &self.key.group);
+    async fn write(&self, pending: &PendingTx) -> Result<Result<(), String>, StoreError> {
+        let (group, kind) = match &self.purpose {
+            Purpose::Job(key) => (key.group.as_str(), key.kind.as_str()),
+            Purpose::Orders { group } => (group.as_str(), CARRY_ORDERS),
+        };
         let tx = SignedTx {
-            hash: ticket.hash.to_string(),
-            from_height: ticket.from_height,
-            timeout_height: ticket.timeout_height,
-            place: ticket.place,
+            hash: pending.hash.to_string(),
+            from_height: pending.from_height,
+            timeout_height: pending.timeout_height,
+            place: pending.place,
         };
         let now = self.context.clock.now();
-        // Receipts must survive any crash, so ballots need a durable transaction.
+        // Receipts must survive any crash, so they need a durable transaction.
         let mut store = match self.receipts.is_empty() {
             true => self.context.store.begin_light().await?,
             false => self.context.store.begin().await?,
         };
-        let kind = self.key.kind;
         let allowed = self
             .context
-            .record_fee(store.as_mut(), group, kind.as_str(), ticket)
+            .record_fee(store.as_mut(), group, kind, pending)
             .await?;
         if allowed.is_err() {
             store.cancel().await?;
             return Ok(allowed);
         }
-        store.duties().signed(&key, &tx, now).await?;
-        store.ballots().signed(&self.receipts, &tx, now).await?;
+        match &self.purpose {
+            Purpose::Job(key) => {
+                let key = key.to_string();
+                store.duties().signed(&key, &tx, now).await?;
+                store.ballots().signed(&self.receipts, &tx, now).await?;
+            }
+            Purpose::Orders { .. } => {
+                store.orders().signed(&self.receipts, &tx, now).await?;
+            }
+        }
         store.save().await?;
         Ok(Ok(()))
     }

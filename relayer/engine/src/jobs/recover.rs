@@ -50,8 +50,8 @@ async fn check_transaction(context: &Context, duty: &Duty) -> Result<(), JobErro
     match fate {
         Ok(TxOutcome::Included(found)) => {
             context.mark_paid(&tx.hash).await;
-            let carries = duty.kind == Kind::CarryBallots.as_str() && found.code == 0;
-            match carries {
+            let has_ballot_results = duty.kind == Kind::CarryBallots.as_str() && found.code == 0;
+            match has_ballot_results {
                 true => write_results(context, duty, tx, &found).await,
                 false => Ok(()),
             }

@@ -46,11 +46,11 @@ impl ReceiptResult {
     }
 }
 
-/// Decodes ballot results from a transaction's data, starting at the message with index `place`.
+/// Decodes ballot results from a transaction's data, starting at the message with index `first_message`.
 pub(super) fn decode_results(
     hash: &str,
     data: &[u8],
-    place: u64,
+    first_message: u64,
     ballots: usize,
 ) -> Result<Vec<BallotResult>, JobError> {
     let unreadable = |reason: String| Reason::Answer {
@@ -58,9 +58,9 @@ pub(super) fn decode_results(
         reason,
     };
     let answers = TxMsgData::decode(data).map_err(|error| unreadable(error.to_string()))?;
-    let place = usize::try_from(place).unwrap_or(usize::MAX);
+    let first_message = usize::try_from(first_message).unwrap_or(usize::MAX);
     let mut results: Vec<BallotResult> = Vec::with_capacity(ballots);
-    for answer in answers.msg_responses.iter().skip(place) {
+    for answer in answers.msg_responses.iter().skip(first_message) {
         if results.len() >= ballots {
             break;
         }
@@ -73,8 +73,8 @@ pub(super) fn decode_results(
     match results.len() == ballots {
         true => Ok(results),
         false => {
-            let told = format!("it tells of {} ballots, not of {ballots}", results.len());
-            Err(unreadable(told).into())
+            let detail = format!("it tells of {} ballots, not of {ballots}", results.len());
+            Err(unreadable(detail).into())
         }
     }
 }

@@ -10,7 +10,7 @@ use folkmoot_store::ReceiptId;
 
 use super::error::{JobError, Reason};
 use super::perform::Done;
-use super::recorder::TxRecorder;
+use super::recorder::{Purpose, TxRecorder};
 use crate::context::Context;
 use crate::faults::FaultPoint;
 
@@ -38,7 +38,7 @@ impl Context {
         self.write(&writer, key, vec![call], Vec::new()).await
     }
 
-    /// Sends a message whose effect can fail inside a successful transaction. `foresight` detects that failure in the
+    /// Sends a message whose effect can fail inside a successful transaction. `check` detects that failure in the
     /// simulated events.
     ///
     /// Unless the failure is already `on_record`, the transaction is sent anyway, so that members can read the reason
@@ -50,12 +50,12 @@ impl Context {
         group: &str,
         message: &ExecuteMsg,
         on_record: bool,
-        foresight: SimulationCheck,
+        check: SimulationCheck,
     ) -> Result<(Included, bool), JobError> {
         let writer = self.any_writer(group)?;
         let call = call(&writer, group, message)?;
         let job = self.job(key, vec![call], Vec::new());
-        match self.send(&writer, job.clone().unless(foresight)).await {
+        match self.send(&writer, job.clone().unless(check)).await {
             Err(JobError::Retry(Reason::Write(WriteError::Foreseen(_)))) if !on_record => {
                 Ok((self.send(&writer, job).await?, true))
             }
@@ -83,22 +83,22 @@ impl Context {
         self.send(writer, self.job(key, messages, receipts)).await
     }
 
-    /// Like [`Context::write`], but sends nothing if `foresight` objects to the simulated events.
+    /// Like [`Context::write`], but sends nothing if `check` objects to the simulated events.
     pub async fn write_unless(
         &self,
         writer: &Writer,
         key: &Key,
         messages: Vec<Any>,
-        foresight: SimulationCheck,
+        check: SimulationCheck,
     ) -> Result<Included, JobError> {
         let job = self.job(key, messages, Vec::new());
-        self.send(writer, job.unless(foresight)).await
+        self.send(writer, job.unless(check)).await
     }
 
     fn job(&self, key: &Key, messages: Vec<Any>, receipts: Vec<ReceiptId>) -> Job {
         let recorder = TxRecorder {
             context: self.clone(),
-            key: key.clone(),
+            purpose: Purpose::Job(key.clone()),
             receipts,
         };
         Job::of(messages).announced_to(Arc::new(recorder))

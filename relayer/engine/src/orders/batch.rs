@@ -6,21 +6,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use async_trait::async_trait;
 use folkmoot_api::error::OrderError;
 use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_chain::{
-    BroadcastHook, Event, Job, Node, PendingTx, Refusal, SimulationCheck, TxHash, TxOutcome,
-    WriteError, execute, tx_outcome,
+    Event, Job, Node, Refusal, SimulationCheck, TxHash, TxOutcome, WriteError, execute, tx_outcome,
 };
 use folkmoot_rules::SeatId;
-use folkmoot_store::{BallotState, ReceiptId, SignedOrder as StoredOrder, SignedTx, StoreError};
+use folkmoot_store::{BallotState, ReceiptId, SignedOrder as StoredOrder};
 use tracing::warn;
 
 use super::outcome::{OrderOutcome, opened_proposal, order_events};
-use crate::accounts::CARRY_ORDERS;
 use crate::context::Context;
-use crate::jobs::{JobError, Reason, ReceiptResult};
+use crate::jobs::{JobError, Purpose, Reason, ReceiptResult, TxRecorder};
 use crate::settings::ProposalIdFn;
 
 /// The most orders in one transaction. It is small because one order can cost as much as a proposal.
@@ -188,8 +185,10 @@ async fn submit(
     let call = execute(writer.address(), group, &message, Vec::new())?;
     let recorder = TxRecorder {
         context: context.clone(),
-        group: group.to_owned(),
-        orders: orders.to_vec(),
+        purpose: Purpose::Orders {
+            group: group.to_owned(),
+        },
+        receipts: orders.iter().map(|one| one.receipt.clone()).collect(),
     };
     let foreseen = Arc::new(Mutex::new(Refusals::new()));
     let job = Job::of(vec![call])
@@ -208,8 +207,8 @@ async fn submit(
         }
         Err(error) => return Err(error.into()),
     };
-    let result = |(place, order)| {
-        let said = result_of(order, refusals.get(&place), height);
+    let result = |(index, order)| {
+        let said = result_of(order, refusals.get(&index), height);
         (order, outcome(order, said, &events, proposal_id))
     };
     let results = (0..).zip(orders).map(result).collect();
@@ -227,52 +226,6 @@ fn all_refused(group: &str, orders: usize, foreseen: Arc<Mutex<Refusals>>) -> Si
         *foreseen.lock().unwrap_or_else(PoisonError::into_inner) = refusals;
         is_pointless.then(|| format!("group {group} refuses all orders"))
     })
-}
-
-/// Records the transaction before it is broadcast.
-struct TxRecorder {
-    context: Context,
-    group: String,
-    orders: Vec<StoredOrder>,
-}
-
-#[async_trait]
-impl BroadcastHook for TxRecorder {
-    async fn signed(&self, ticket: &PendingTx) -> Result<(), String> {
-        match self.write(ticket).await {
-            Ok(allowed) => allowed,
-            Err(error) => Err(error.to_string()),
-        }
-    }
-
-    async fn included(&self, hash: TxHash) {
-        self.context.mark_paid(&hash.to_string()).await;
-    }
-}
-
-impl TxRecorder {
-    async fn write(&self, ticket: &PendingTx) -> Result<Result<(), String>, StoreError> {
-        let tx = SignedTx {
-            hash: ticket.hash.to_string(),
-            from_height: ticket.from_height,
-            timeout_height: ticket.timeout_height,
-            place: ticket.place,
-        };
-        let receipts: Vec<_> = self.orders.iter().map(|one| one.receipt.clone()).collect();
-        let mut store = self.context.store.begin().await?;
-        let allowed = self
-            .context
-            .record_fee(store.as_mut(), &self.group, CARRY_ORDERS, ticket)
-            .await?;
-        if allowed.is_err() {
-            store.cancel().await?;
-            return Ok(allowed);
-        }
-        let now = self.context.clock.now();
-        store.orders().signed(&receipts, &tx, now).await?;
-        store.save().await?;
-        Ok(Ok(()))
-    }
 }
 
 /// Why a group rejected orders, by their index in the batch.

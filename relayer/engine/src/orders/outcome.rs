@@ -110,8 +110,8 @@ mod tests {
             event("club", "order_carried", "9"),
             event("joint", "proposal_opened", "9"),
         ];
-        for (number, places) in [(7, vec![0]), (8, vec![2]), (9, vec![5]), (10, vec![])] {
-            let own: Vec<Event> = places.iter().map(|at: &usize| all[*at].clone()).collect();
+        for (number, indices) in [(7, vec![0]), (8, vec![2]), (9, vec![5]), (10, vec![])] {
+            let own: Vec<Event> = indices.iter().map(|at: &usize| all[*at].clone()).collect();
             assert_eq!(order_events(&all, "club", 1, number), own, "{number}");
         }
     }

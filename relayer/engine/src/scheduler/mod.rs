@@ -52,7 +52,7 @@ pub(crate) struct Scheduler {
     commands: mpsc::Receiver<Command>,
     follower: BlockFollower,
     cache: GroupCache,
-    book: DutyTracker,
+    tracker: DutyTracker,
     pool: JobPool,
     rotation: Rotation,
     rechecks: Rechecks,
@@ -82,7 +82,7 @@ impl Scheduler {
             context,
             commands,
             cache: GroupCache::default(),
-            book: DutyTracker::default(),
+            tracker: DutyTracker::default(),
             rechecks: Rechecks::default(),
             backlog: Backlog::default(),
             waiters: Vec::new(),
@@ -108,7 +108,7 @@ impl Scheduler {
             tokio::select! {
                 biased;
                 () = stop.cancelled() => break,
-                request = self.operator.next(&self.book, self.follower.saved()) => self.apply_request(request),
+                request = self.operator.next(&self.tracker, self.follower.saved()) => self.apply_request(request),
                 Some(ended) = self.pool.next() => self.all_ended(ended).await,
                 // Blocks come before commands, because commands may never stop arriving.
                 block = self.follower.next() => self.read(block).await,
@@ -141,17 +141,21 @@ impl Scheduler {
     /// Recovers interrupted jobs, restores the cache, and follows the groups that this relayer signs for.
     async fn begin(&mut self) {
         let running = loop {
-            match queue::open(&self.context, &mut self.book).await {
+            match queue::open(&self.context, &mut self.tracker).await {
                 Ok(running) => break running,
                 Err(error) => self.sleep_after(&error.into()).await,
             }
         };
-        while let Err(error) = self.operator.poll(&self.book, self.follower.saved()).await {
+        while let Err(error) = self
+            .operator
+            .poll(&self.tracker, self.follower.saved())
+            .await
+        {
             self.sleep_after(&error.into()).await;
         }
         for duty in running {
             if let Ok(key) = duty.key.parse::<Key>() {
-                self.book.note(key.clone(), Progress::Running);
+                self.tracker.note(key.clone(), Progress::Running);
                 self.pool.recover_job(duty, key);
             }
         }
@@ -215,7 +219,7 @@ impl Scheduler {
         }
         if self.follower.take_rolled_back() {
             self.cache.reset();
-            self.book
+            self.tracker
                 .retain(|_, progress| progress == Progress::Running);
         }
         if self
@@ -282,7 +286,10 @@ impl Scheduler {
         let since = self.follower.moment().await?;
         let mut outage = None;
         loop {
-            let refreshed = self.cache.refresh(&self.context, &self.book, since).await;
+            let refreshed = self
+                .cache
+                .refresh(&self.context, &self.tracker, since)
+                .await;
             outage = outage.or(refreshed.outage);
             let found = refreshed.found.iter();
             if found.filter(|group| self.cache.follow(group)).count() == 0 {
@@ -295,7 +302,7 @@ impl Scheduler {
         let next_height = self.follower.next_height();
         let (chain_time, followed) = (self.follower.last_time(), self.cache.followed());
         let (unread, newer) = (self.cache.unread(), self.cache.newer());
-        let trail = self.follower.history().clone();
+        let history = self.follower.history().clone();
         let rollback = self.follower.rollback().cloned();
         let blindness = self.follower.read_failure().map(str::to_owned);
         let is_complete = self.cache.are_complete();
@@ -315,7 +322,7 @@ impl Scheduler {
                 // After a rollback, the chain's time can go backwards.
                 false => chain_time,
             };
-            now.trail = trail;
+            now.trail = history;
             now.set_back = rollback;
             now.blindness = blindness;
             now.followed = followed;
@@ -331,7 +338,7 @@ impl Scheduler {
         let (chain, is_guess) = self.follower.time(clock).await?;
         let view = self.cache.view(&self.context);
         let now = Now { chain, clock };
-        let mut duties = plan(&view, &self.book, now);
+        let mut duties = plan(&view, &self.tracker, now);
         {
             let is_skipped = |duty: &Duty| self.operator.skips(duty);
             duties.retain(|duty| !is_skipped(duty));
@@ -340,7 +347,7 @@ impl Scheduler {
         }
         obsolete::close_all(
             &self.context,
-            &mut self.book,
+            &mut self.tracker,
             view,
             &self.cache.unread(),
             now,
@@ -358,7 +365,7 @@ impl Scheduler {
         if duties.is_empty() {
             return Ok(0);
         }
-        let jobs = queue::claim_jobs(&self.context, &mut self.book, duties).await?;
+        let jobs = queue::claim_jobs(&self.context, &mut self.tracker, duties).await?;
         self.context.faults.reach(FaultPoint::Claimed).await;
         let started = jobs.len();
         for job in jobs {
@@ -404,7 +411,7 @@ impl Scheduler {
         }
         let now = self.context.clock.now();
         self.context.accounts.payers().read(&new.blocks);
-        self.rechecks.mark_due(&mut self.book, &new.blocks, now);
+        self.rechecks.mark_due(&mut self.tracker, &new.blocks, now);
         for block in &new.blocks {
             self.cache.touch(touched(block));
             self.cache.invalidate_in_turn(block.height);
@@ -430,19 +437,19 @@ impl Scheduler {
                 .touch_ballots(&key.group, ProposalId(key.subject));
         }
         match finished.progress {
-            None => self.book.forget(&key),
+            None => self.tracker.forget(&key),
             Some(Progress::GivenUp { .. }) => {
                 let height = self.follower.next_height();
-                self.book.note(key, Progress::GivenUp { height });
+                self.tracker.note(key, Progress::GivenUp { height });
             }
-            Some(progress) => self.book.note(key, progress),
+            Some(progress) => self.tracker.note(key, progress),
         }
     }
 
     fn apply_request(&mut self, request: OperatorRequest) {
         for key in request.retry {
             info!(%key, "to be tried again, as the operator asks");
-            self.book.forget(&key);
+            self.tracker.forget(&key);
         }
         if let Some(from) = request.replay {
             info!(from, "reading the chain again, as the operator asks");
@@ -455,7 +462,7 @@ impl Scheduler {
     fn forget_completed(&mut self) {
         let read = self.follower.next_height();
         let is_fresh = self.cache.is_fresh(self.context.clock.now());
-        self.book.retain(|_, progress| match progress {
+        self.tracker.retain(|_, progress| match progress {
             Progress::Done { height } => !(is_fresh && height < read),
             Progress::Running
             | Progress::BackingOff { .. }

@@ -14,19 +14,19 @@ use crate::jobs::JobError;
 /// Closes all obsolete jobs. Skips the groups in `unread`, whose cached state is stale.
 pub(super) async fn close_all(
     context: &Context,
-    book: &mut DutyTracker,
+    tracker: &mut DutyTracker,
     view: View,
     unread: &BTreeMap<String, String>,
     now: Now,
 ) {
-    for key in found(book, view, unread, now) {
+    for key in found(tracker, view, unread, now) {
         let closed = async {
             let ending = ending(context, &key).await?;
             info!(%key, ?ending, "nothing asks for it any more");
             Ok::<_, JobError>(write(context, &key.to_string(), &ending).await?)
         };
         match closed.await {
-            Ok(()) => book.forget(&key),
+            Ok(()) => tracker.forget(&key),
             // The next planning round tries again.
             Err(error) => debug!(%key, %error, "not closed yet"),
         }
@@ -34,7 +34,7 @@ pub(super) async fn close_all(
 }
 
 fn found(
-    book: &DutyTracker,
+    tracker: &DutyTracker,
     mut view: View,
     unread: &BTreeMap<String, String>,
     now: Now,
@@ -45,7 +45,7 @@ fn found(
             Progress::BackingOff { .. } | Progress::Stuck { .. }
         )
     };
-    let mut waiting = book.iter().filter(|(key, progress)| {
+    let mut waiting = tracker.iter().filter(|(key, progress)| {
         // Pending ballots are closed by their own rule.
         let is_of_ballots = matches!(key.kind, Kind::CarryBallots | Kind::RefuseBallots);
         waits(*progress) && !is_of_ballots && !unread.contains_key(&key.group)

@@ -51,13 +51,13 @@ impl OperatorRequests {
 
     /// Waits for the next request, which may never come. `saved` is the cursor as this process last wrote it. This is
     /// cancel-safe.
-    pub(super) async fn next(&mut self, book: &DutyTracker, saved: u64) -> OperatorRequest {
+    pub(super) async fn next(&mut self, tracker: &DutyTracker, saved: u64) -> OperatorRequest {
         loop {
             if let Some(pause) = &mut self.pause {
                 pause.as_mut().await;
                 self.pause = None;
             }
-            let found = self.poll(book, saved).await;
+            let found = self.poll(tracker, saved).await;
             self.pause = Some(pause(&self.context));
             match found {
                 Ok(Some(request)) => return request,
@@ -70,7 +70,7 @@ impl OperatorRequests {
     /// Returns what has changed since the last poll, if anything.
     pub(super) async fn poll(
         &mut self,
-        book: &DutyTracker,
+        tracker: &DutyTracker,
         saved: u64,
     ) -> Result<Option<OperatorRequest>, StoreError> {
         let now = self.context.clock.now();
@@ -84,7 +84,7 @@ impl OperatorRequests {
         store.cancel().await?;
         let keys = due.iter().filter_map(|duty| duty.key.parse().ok());
         let request = OperatorRequest {
-            retry: keys.filter(|key| waits(book, key, now)).collect(),
+            retry: keys.filter(|key| waits(tracker, key, now)).collect(),
             replay: cursor.filter(|cursor| *cursor < saved),
         };
         let skipped: BTreeSet<String> = skipped.into_iter().collect();
@@ -106,8 +106,8 @@ fn pause(context: &Context) -> BoxFuture<'static, ()> {
 }
 
 /// Whether this process wouldn't run the job now by itself.
-fn waits(book: &DutyTracker, key: &Key, now: u64) -> bool {
-    match book.progress(key) {
+fn waits(tracker: &DutyTracker, key: &Key, now: u64) -> bool {
+    match tracker.progress(key) {
         None | Some(Progress::Running) => false,
         Some(Progress::BackingOff { until, .. } | Progress::Stuck { until, .. }) => until > now,
         Some(Progress::Done { .. } | Progress::GivenUp { .. }) => true,

@@ -52,10 +52,10 @@ pub(super) enum AttemptResult {
     },
 }
 
-/// Adds the waiting jobs to `book`, and returns the jobs that were running when the relayer last stopped.
+/// Adds the waiting jobs to `tracker`, and returns the jobs that were running when the relayer last stopped.
 pub(super) async fn open(
     context: &Context,
-    book: &mut DutyTracker,
+    tracker: &mut DutyTracker,
 ) -> Result<Vec<folkmoot_store::Duty>, StoreError> {
     let mut store = context.store.read().await?;
     let running = list(store.as_mut(), DutyState::Running).await?;
@@ -73,7 +73,7 @@ pub(super) async fn open(
                 },
                 false => Progress::BackingOff { since, until },
             };
-            book.note(key, progress);
+            tracker.note(key, progress);
         }
     }
     Ok(running)
@@ -107,7 +107,7 @@ async fn list(
 /// record.
 pub(super) async fn claim_jobs(
     context: &Context,
-    book: &mut DutyTracker,
+    tracker: &mut DutyTracker,
     duties: Vec<Duty>,
 ) -> Result<Vec<ClaimedJob>, StoreError> {
     let chain = context.client.chain_id();
@@ -142,7 +142,7 @@ pub(super) async fn claim_jobs(
         }
     };
     for one in &jobs {
-        book.note(one.key.clone(), Progress::Running);
+        tracker.note(one.key.clone(), Progress::Running);
     }
     Ok(jobs)
 }
@@ -180,13 +180,13 @@ async fn claim(
         match known.state {
             // No other process uses this database, so the last attempt's result couldn't be recorded.
             DutyState::Running => {
-                let setback = FailedAttempt {
+                let attempt = FailedAttempt {
                     not_before: now,
                     error: "how the last try ended is not known",
                     paid: false,
                     foreseen: false,
                 };
-                store.duties().retry(&text, setback, now).await?;
+                store.duties().retry(&text, attempt, now).await?;
             }
             DutyState::Done | DutyState::Failed => store.duties().reopen(&text, now, now).await?,
             DutyState::Planned => before = Some(known.not_before).filter(|time| *time > now),
@@ -230,13 +230,13 @@ pub(super) async fn write(
             reason,
             cost,
         } => {
-            let setback = FailedAttempt {
+            let attempt = FailedAttempt {
                 not_before: *not_before,
                 error: reason,
                 paid: cost.paid,
                 foreseen: cost.foreseen,
             };
-            store.duties().retry(key, setback, now).await?;
+            store.duties().retry(key, attempt, now).await?;
         }
         AttemptResult::Failed { reason } => store.duties().fail(key, reason, now).await?,
     }

@@ -18,9 +18,9 @@ pub(super) struct Rechecks {
 
 impl Rechecks {
     /// Marks as due the stuck jobs that are worth rechecking after these blocks.
-    pub(super) fn mark_due(&mut self, book: &mut DutyTracker, blocks: &[BlockView], now: u64) {
+    pub(super) fn mark_due(&mut self, tracker: &mut DutyTracker, blocks: &[BlockView], now: u64) {
         let is_stuck = |progress| matches!(progress, Progress::Stuck { foreseen: true, until, .. } if until > now);
-        let stuck = book.iter().filter(|(_, progress)| is_stuck(*progress));
+        let stuck = tracker.iter().filter(|(_, progress)| is_stuck(*progress));
         let mut stuck: Vec<Key> = stuck.map(|(key, _)| key.clone()).collect();
         if stuck.is_empty() {
             return;
@@ -39,7 +39,7 @@ impl Rechecks {
                 until: now,
                 foreseen: true,
             };
-            book.note(key.clone(), due);
+            tracker.note(key.clone(), due);
         }
         self.last = stuck.iter().take(IN_TURN).next_back().cloned();
     }
@@ -72,8 +72,8 @@ mod tests {
         }
     }
 
-    fn book() -> DutyTracker {
-        let mut book = DutyTracker::default();
+    fn tracker() -> DutyTracker {
+        let mut tracker = DutyTracker::default();
         for subject in 0..10 {
             for group in ["north", "south"] {
                 let stuck = Progress::Stuck {
@@ -81,15 +81,15 @@ mod tests {
                     until: 9_999,
                     foreseen: true,
                 };
-                book.note(key(group, subject), stuck);
+                tracker.note(key(group, subject), stuck);
             }
         }
-        book
+        tracker
     }
 
-    fn due(book: &DutyTracker) -> Vec<Key> {
+    fn due(tracker: &DutyTracker) -> Vec<Key> {
         let due = |progress| matches!(progress, Progress::Stuck { until, .. } if until <= 5);
-        let found = book.iter().filter(|(_, progress)| due(*progress));
+        let found = tracker.iter().filter(|(_, progress)| due(*progress));
         found.map(|(key, _)| key.clone()).collect()
     }
 
@@ -121,18 +121,18 @@ mod tests {
 
     #[test]
     fn every_stuck_duty_gets_its_turn() {
-        let (mut book, mut rechecks) = (book(), Rechecks::default());
+        let (mut tracker, mut rechecks) = (tracker(), Rechecks::default());
         for blocks in 1..=10 {
-            rechecks.mark_due(&mut book, &[], 5);
-            assert_eq!(due(&book).len(), 2 * blocks);
+            rechecks.mark_due(&mut tracker, &[], 5);
+            assert_eq!(due(&tracker).len(), 2 * blocks);
         }
     }
 
     #[test]
     fn those_of_a_group_that_a_block_mentions_are_looked_at_at_once() {
-        let (mut book, mut rechecks) = (book(), Rechecks::default());
-        rechecks.mark_due(&mut book, &[gift("south")], 5);
-        let due = due(&book);
+        let (mut tracker, mut rechecks) = (tracker(), Rechecks::default());
+        rechecks.mark_due(&mut tracker, &[gift("south")], 5);
+        let due = due(&tracker);
         let of_south = due.iter().filter(|key| key.group == "south");
         assert_eq!(
             (of_south.count(), due.len()),

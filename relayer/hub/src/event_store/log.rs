@@ -84,7 +84,7 @@ impl Log {
             BulkInsert::replacing("snapshots", SNAPSHOTS),
         );
         let (mut tip, mut latest) = (previous.clone(), BTreeMap::new());
-        for (place, Decided { event, aggregate }) in all {
+        for (index, Decided { event, aggregate }) in all {
             let body = serde_json::to_string(event)?;
             tip = tip.next(&digest(&body));
             log.push([
@@ -97,9 +97,9 @@ impl Log {
                 &body,
                 &tip.hash,
             ]);
-            latest.insert(place, (tip.position, aggregate));
+            latest.insert(index, (tip.position, aggregate));
         }
-        for (place, (position, aggregate)) in latest {
+        for (index, (position, aggregate)) in latest {
             let [resource, starts, ends] =
                 aggregate
                     .slot()
@@ -111,7 +111,7 @@ impl Log {
                         ]
                     });
             snapshots.push([
-                place,
+                index,
                 &position,
                 &readers(aggregate.head.public, &aggregate.head.participants),
                 &serde_json::to_string(aggregate)?,
@@ -137,11 +137,11 @@ impl Log {
         let mut rows = query
             .bind(position.cast_signed())
             .fetch(self.database.pool(Service::Events));
-        while let Some((place, at, body)) = rows.try_next().await? {
+        while let Some((index, at, body)) = rows.try_next().await? {
             position = position.max(at.cast_unsigned());
-            all.push((place, serde_json::from_str(&body)?));
+            all.push((index, serde_json::from_str(&body)?));
         }
-        all.sort_unstable_by_key(|(place, _)| *place);
+        all.sort_unstable_by_key(|(index, _)| *index);
         let all = all.into_iter().map(|(_, one)| one).collect();
         Ok((all, self.tip_at(position).await?))
     }

@@ -8,7 +8,8 @@ use sqlx::sqlite::SqliteRow;
 use sqlx::{Row, SqliteConnection};
 
 use super::columns::{
-    get_u64, get_u64_option, push_page, scalar_u64, signed_tx, to_i64, to_i64_option, unknown_state,
+    fetch_page, get_u64, get_u64_option, scalar_u64, signed_tx, to_i64, to_i64_option,
+    unknown_state,
 };
 use crate::{
     Ballot, BallotFilter, BallotRepository, BallotState, MAX_PAGE, NewBallot, Page, PageRequest,
@@ -335,13 +336,7 @@ impl BallotRepository for Ballots<'_> {
                 .push(" AND proposal = ")
                 .push_bind(to_i64("proposal", proposal)?);
         }
-        push_page(&mut query, page);
-        let rows = query.build().fetch_all(&mut *self.db).await?;
-        let entries: Result<Vec<_>, StoreError> = rows
-            .iter()
-            .map(|row| Ok((row.try_get("id")?, ballot(row)?)))
-            .collect();
-        Ok(Page::of(entries?, page.take()))
+        fetch_page(self.db, query, page, ballot).await
     }
 
     async fn count(&mut self, state: BallotState) -> Result<u64, StoreError> {

@@ -2,9 +2,9 @@
 
 use sqlx::Row;
 use sqlx::query_builder::QueryBuilder;
-use sqlx::sqlite::{Sqlite, SqliteRow};
+use sqlx::sqlite::{Sqlite, SqliteConnection, SqliteRow};
 
-use crate::{Order, PageRequest, SignedTx, StoreError};
+use crate::{Order, Page, PageRequest, SignedTx, StoreError};
 
 /// Converts a value to SQLite's signed integer type. `what` names the value in the error.
 pub(super) fn to_i64(what: &'static str, value: u64) -> Result<i64, StoreError> {
@@ -72,9 +72,14 @@ pub(super) fn unknown_state(name: &str) -> StoreError {
     }
 }
 
-/// Appends the cursor, order and limit to a list query. It fetches one extra row, to detect whether another page
-/// follows.
-pub(super) fn push_page(query: &mut QueryBuilder<Sqlite>, page: PageRequest) {
+/// Runs a list query for one page, and converts each row with `read`. It fetches one extra row, to detect whether
+/// another page follows.
+pub(super) async fn fetch_page<T>(
+    db: &mut SqliteConnection,
+    mut query: QueryBuilder<Sqlite>,
+    page: PageRequest,
+    read: fn(&SqliteRow) -> Result<T, StoreError>,
+) -> Result<Page<T>, StoreError> {
     let newest = page.order == Order::NewestFirst;
     if let Some(mark) = page.after {
         query
@@ -89,4 +94,10 @@ pub(super) fn push_page(query: &mut QueryBuilder<Sqlite>, page: PageRequest) {
         })
         .push(" LIMIT ")
         .push_bind(i64::from(page.take()) + 1);
+    let rows = query.build().fetch_all(db).await?;
+    let entries: Result<Vec<_>, StoreError> = rows
+        .iter()
+        .map(|row| Ok((row.try_get("id")?, read(row)?)))
+        .collect();
+    Ok(Page::of(entries?, page.take()))
 }

@@ -6,7 +6,8 @@ use sqlx::sqlite::{SqliteQueryResult, SqliteRow};
 use sqlx::{Row, SqliteConnection};
 
 use super::columns::{
-    get_u64, get_u64_option, push_page, scalar_u64, signed_tx, to_i64, to_i64_option, unknown_state,
+    fetch_page, get_u64, get_u64_option, scalar_u64, signed_tx, to_i64, to_i64_option,
+    unknown_state,
 };
 use crate::{
     Duty, DutyFilter, DutyRepository, DutyState, FailedAttempt, MAX_PAGE, NewDuty, Page,
@@ -224,13 +225,7 @@ impl DutyRepository for Duties<'_> {
                 .push(" AND proposal = ")
                 .push_bind(to_i64("proposal", proposal)?);
         }
-        push_page(&mut query, page);
-        let rows = query.build().fetch_all(&mut *self.db).await?;
-        let entries: Result<Vec<_>, StoreError> = rows
-            .iter()
-            .map(|row| Ok((row.try_get("id")?, duty(row)?)))
-            .collect();
-        Ok(Page::of(entries?, page.take()))
+        fetch_page(self.db, query, page, duty).await
     }
 
     async fn count(&mut self, state: DutyState) -> Result<u64, StoreError> {

@@ -5,7 +5,7 @@ use sqlx::query_builder::QueryBuilder;
 use sqlx::sqlite::SqliteRow;
 use sqlx::{Row, SqliteConnection};
 
-use super::columns::push_page;
+use super::columns::fetch_page;
 use crate::{Group, GroupRepository, Page, PageRequest, StoreError};
 
 pub(super) struct Groups<'a> {
@@ -49,13 +49,7 @@ impl GroupRepository for Groups<'_> {
     }
 
     async fn list(&mut self, page: PageRequest) -> Result<Page<Group>, StoreError> {
-        let mut query = QueryBuilder::new("SELECT * FROM groups WHERE 1 = 1");
-        push_page(&mut query, page);
-        let rows = query.build().fetch_all(&mut *self.db).await?;
-        let entries: Result<Vec<_>, StoreError> = rows
-            .iter()
-            .map(|row| Ok((row.try_get("id")?, group(row)?)))
-            .collect();
-        Ok(Page::of(entries?, page.take()))
+        let query = QueryBuilder::new("SELECT * FROM groups WHERE 1 = 1");
+        fetch_page(self.db, query, page, group).await
     }
 }

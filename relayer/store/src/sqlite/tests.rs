@@ -29,20 +29,23 @@ async fn a_commit_that_fails_leaves_no_transaction_behind() {
     let store = store(folder.path()).await;
     spoil(&store).await;
     for _ in 0..3 {
-        let mut book = store.begin().await.unwrap();
-        assert!(book.cursor().start("one", 5).await.unwrap());
-        let error = book.save().await.unwrap_err().to_string();
+        let mut transaction = store.begin().await.unwrap();
+        assert!(transaction.cursor().start("one", 5).await.unwrap());
+        let error = transaction.save().await.unwrap_err().to_string();
         assert!(error.contains("FOREIGN KEY"), "{error}");
     }
     sqlx::query("DROP TRIGGER spoilt")
         .execute(&store.writer)
         .await
         .unwrap();
-    let mut book = store.begin().await.unwrap();
-    assert!(book.cursor().start("one", 5).await.unwrap());
-    book.save().await.unwrap();
-    let mut book = store.read().await.unwrap();
-    assert_eq!(book.cursor().next_height("one").await.unwrap(), Some(5));
+    let mut transaction = store.begin().await.unwrap();
+    assert!(transaction.cursor().start("one", 5).await.unwrap());
+    transaction.save().await.unwrap();
+    let mut transaction = store.read().await.unwrap();
+    assert_eq!(
+        transaction.cursor().next_height("one").await.unwrap(),
+        Some(5)
+    );
 }
 
 #[tokio::test]
@@ -106,11 +109,18 @@ async fn a_database_from_before_is_moved_on_and_loses_nothing() {
         old.close().await;
 
         let store = store(folder.path()).await;
-        let mut book = store.read().await.unwrap();
-        assert_eq!(book.cursor().next_height("one").await.unwrap(), Some(7));
-        let waiting = book.ballots().waiting_for("wasm1g", 3, 9).await.unwrap();
+        let mut transaction = store.read().await.unwrap();
+        assert_eq!(
+            transaction.cursor().next_height("one").await.unwrap(),
+            Some(7)
+        );
+        let waiting = transaction
+            .ballots()
+            .waiting_for("wasm1g", 3, 9)
+            .await
+            .unwrap();
         assert_eq!(waiting.len(), 1, "moved on from version {version}");
-        book.cancel().await.unwrap();
+        transaction.cancel().await.unwrap();
         store.close().await;
         std::fs::remove_file(&path).unwrap();
     }

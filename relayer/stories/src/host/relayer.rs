@@ -10,12 +10,11 @@ use folkmoot_chain::{LocalSigner, Signer, http};
 use folkmoot_daemon::config::{Commons, Config, Fees, Secret, Site};
 use folkmoot_daemon::relay::{self, Relay, Signers};
 use folkmoot_pages::{ANYBODY, Pages};
+use folkmoot_protocol::intake::{Problem, Receipt, ReceiptState, Submitted};
 use folkmoot_rules::ProposalId;
-use folkmoot_store::BallotState;
 use rand::RngCore;
 use rand::rngs::OsRng;
 use secrecy::SecretString;
-use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use tempfile::TempDir;
 
@@ -44,27 +43,6 @@ pub(super) struct Relayer {
     edition: String,
     pub(super) services: Services,
     _folder: TempDir,
-}
-
-/// The API's response to a submitted ballot.
-#[derive(Deserialize)]
-struct Accepted {
-    receipt: String,
-}
-
-/// The API's report on a ballot's progress.
-#[derive(Deserialize)]
-struct Receipt {
-    state: BallotState,
-    reason: Option<String>,
-}
-
-/// The fields of an API error that stories use.
-#[derive(Deserialize)]
-struct Problem {
-    title: String,
-    #[serde(default)]
-    detail: String,
 }
 
 /// External services for the commons server. Without any, it stores its data in SQLite.
@@ -285,7 +263,7 @@ impl Relayer {
             .ok_or_else(|| broken("the server is stopped"))?;
         let url = format!("{api}/api/v1/groups/{group}/proposals/{proposal}/ballots");
         // Send them one at a time, so that they are counted in the story's order.
-        let mut submitted: Vec<Result<Accepted, String>> = vec![];
+        let mut submitted: Vec<Result<Submitted, String>> = vec![];
         for ballot in ballots {
             submitted.push(self.send(self.http.post(&url).json(ballot)).await?);
         }
@@ -294,7 +272,7 @@ impl Relayer {
         for receipt in submitted {
             carried.push(match receipt {
                 Err(refused) => BallotOutcome::Refused(refused),
-                Ok(Accepted { receipt }) => self.await_receipt(&api, &receipt).await?,
+                Ok(Submitted { receipt }) => self.await_receipt(&api, &receipt).await?,
             });
         }
         Ok(carried)
@@ -307,11 +285,11 @@ impl Relayer {
         for _ in 0..MAX_POLLS {
             let found: Receipt = self.send(self.http.get(&url)).await?.map_err(broken)?;
             match found.state {
-                BallotState::Carried => return Ok(BallotOutcome::Counted),
-                BallotState::Refused => {
+                ReceiptState::Carried => return Ok(BallotOutcome::Counted),
+                ReceiptState::Refused => {
                     return Ok(BallotOutcome::Refused(found.reason.unwrap_or_default()));
                 }
-                BallotState::Received => tokio::time::sleep(POLL).await,
+                ReceiptState::Received | ReceiptState::Other(_) => tokio::time::sleep(POLL).await,
             }
             self.settle().await?;
         }
@@ -329,7 +307,7 @@ impl Relayer {
         if answer.status().is_success() {
             return answer.json().await.map(Ok).map_err(broken);
         }
-        let Problem { title, detail } = answer.json().await.map_err(broken)?;
+        let Problem { title, detail, .. } = answer.json().await.map_err(broken)?;
         Ok(Err(format!("{title}: {detail}")))
     }
 }

@@ -163,10 +163,10 @@ fn a_rule_in_figures_is_what_counting_gives() {
     ];
     for (rule, seats, words) in table {
         let electorate = seated(seats.into(), seats).all;
-        let told = Words::default().figures(&rule, &electorate).unwrap();
+        let explanation = Words::default().figures(&rule, &electorate).unwrap();
         assert!(
-            told.ends_with(&format!("of today, {words}.")),
-            "{seats}: {told}"
+            explanation.ends_with(&format!("of today, {words}.")),
+            "{seats}: {explanation}"
         );
     }
     let unequal = seated(54, 2).all;
@@ -205,12 +205,12 @@ fn when_a_pledge_counts_is_explained() {
 /// Delegation is mentioned only if it is allowed, along with its effect on consent.
 #[test]
 fn delegates_are_explained_where_there_are_any() {
-    let told = |delegation| {
+    let explanation = |delegation| {
         let mut charter = CharterSpec::simple(Rule::majority(), Seconds::days(7));
         charter.delegation = delegation;
         text(&explain(&charter, None))
     };
-    assert!(!told(Delegating::Nowhere).contains("carry its weight"));
-    assert!(told(Delegating::InVotes).contains("each seat speaks for itself; in the vote"));
-    assert!(told(Delegating::Everywhere).contains("blocks for each seat they speak for"));
+    assert!(!explanation(Delegating::Nowhere).contains("carry its weight"));
+    assert!(explanation(Delegating::InVotes).contains("each seat speaks for itself; in the vote"));
+    assert!(explanation(Delegating::Everywhere).contains("blocks for each seat they speak for"));
 }

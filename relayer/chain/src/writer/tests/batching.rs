@@ -77,14 +77,14 @@ async fn what_fails_in_a_block_is_tried_without_the_one_that_it_failed_by() {
 async fn who_does_not_let_it_leave_keeps_nobody_else() {
     let suite = joining(10_000_000);
     let (open, closed) = (
-        Tickets::default(),
-        Tickets {
+        RecordingHook::default(),
+        RecordingHook {
             refuses: true,
-            ..Tickets::default()
+            ..RecordingHook::default()
         },
     );
-    let writes = [&open, &closed, &open].map(|tickets| {
-        let job = suite.job().announced_to(Arc::new(tickets.clone()));
+    let writes = [&open, &closed, &open].map(|hook| {
+        let job = suite.job().announced_to(Arc::new(hook.clone()));
         suite.writer.write(job)
     });
     let [one, two, three] = futures::future::join_all(writes).await.try_into().unwrap();
@@ -96,7 +96,7 @@ async fn who_does_not_let_it_leave_keeps_nobody_else() {
     let seen = open.seen.lock().unwrap().clone();
     let last: Vec<_> = seen
         .iter()
-        .filter(|ticket| ticket.hash == one.hash)
+        .filter(|pending| pending.hash == one.hash)
         .collect();
     assert_eq!([last[0].place, last[1].place], [0, 1]);
     assert_eq!(last[0].fee + last[1].fee, 7_501);

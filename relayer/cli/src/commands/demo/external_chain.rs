@@ -52,7 +52,7 @@ impl ChainChoiceArgs {
         let config = self.signer.writer(&client, &self.prefix).await?;
         let gas_price = config.gas_price.clone();
         let session = Session::with(client, purse.clone(), config)?;
-        let mut place = ChainConfig {
+        let mut chain_config = ChainConfig {
             nodes: self.node.clone(),
             purse,
             prefix: self.prefix.clone(),
@@ -62,10 +62,10 @@ impl ChainChoiceArgs {
             time: self.time_scale,
             edition: edition()?,
         };
-        check_funds(&session, &place, story).await?;
+        check_funds(&session, &chain_config, story).await?;
         let code = find(&session.client, &self.code).await?;
-        place.code_id = ensure_stored(&session, code).await?.id;
-        Ok(Some(place))
+        chain_config.code_id = ensure_stored(&session, code).await?.id;
+        Ok(Some(chain_config))
     }
 }
 
@@ -100,12 +100,12 @@ async fn confirm_time_travel(client: &Client) -> Result<(), CliError> {
 /// Checks that the signing account can pay for the whole story.
 async fn check_funds(
     session: &Session,
-    place: &ChainConfig,
+    chain_config: &ChainConfig,
     story: &Story,
 ) -> Result<(), CliError> {
-    let (address, denom) = (&session.address, &place.denom);
+    let (address, denom) = (&session.address, &chain_config.denom);
     let held = session.client.balance(address, denom).await?;
-    let needed = place.cost(story);
+    let needed = chain_config.cost(story);
     if held >= needed {
         return Ok(());
     }

@@ -39,19 +39,19 @@ impl Check {
         }
     }
 
-    pub fn broken(name: &'static str, found: impl Into<String>, mend: impl Into<String>) -> Self {
+    pub fn broken(name: &'static str, found: impl Into<String>, fix: impl Into<String>) -> Self {
         Self {
             name,
             health: Health::Broken,
             found: found.into(),
-            mend: Some(mend.into()),
+            mend: Some(fix.into()),
         }
     }
 
-    pub fn warning(name: &'static str, found: impl Into<String>, mend: impl Into<String>) -> Self {
+    pub fn warning(name: &'static str, found: impl Into<String>, fix: impl Into<String>) -> Self {
         Self {
             health: Health::Look,
-            ..Self::broken(name, found, mend)
+            ..Self::broken(name, found, fix)
         }
     }
 }
@@ -77,7 +77,7 @@ impl Report for CheckReport {
                 Health::Broken => bad("broken"),
             };
             lines.push(format!("{mark}  {}: {}", check.name, check.found));
-            lines.extend(check.mend.iter().map(|mend| format!("        → {mend}")));
+            lines.extend(check.mend.iter().map(|fix| format!("        → {fix}")));
         }
         lines.join("\n")
     }

@@ -95,8 +95,8 @@ async fn accept(
     is_late: bool,
 ) -> Result<Vec<Result<ReceiptId, Problem>>, Problem> {
     let mut results = Vec::with_capacity(ballots.len());
-    let (mut good, mut places) = (Vec::new(), Vec::new());
-    for (place, ballot) in ballots.into_iter().enumerate() {
+    let (mut good, mut indices) = (Vec::new(), Vec::new());
+    for (index, ballot) in ballots.into_iter().enumerate() {
         let validated = match ballot {
             Ok(ballot) => validate(state, validator, group, ballot).await,
             Err(problem) => Err(problem),
@@ -105,7 +105,7 @@ async fn accept(
             Ok(Validated::Known(receipt)) => Ok(receipt),
             Ok(Validated::New(checked)) => {
                 let receipt = checked.receipt.clone();
-                places.push(place);
+                indices.push(index);
                 good.push(Checked {
                     is_late,
                     ..*checked
@@ -117,8 +117,8 @@ async fn accept(
     }
     if !good.is_empty() {
         let saved = state.batch_writer.save(good).await?;
-        for (place, result) in places.into_iter().zip(saved) {
-            if let Some(found) = results.get_mut(place) {
+        for (index, result) in indices.into_iter().zip(saved) {
+            if let Some(found) = results.get_mut(index) {
                 *found = result;
             }
         }

@@ -106,10 +106,10 @@ fn a_status_survives_the_way_into_planning() {
         ),
         (S::NoQuorum, O::NoQuorum, 1, None, None, 2_000),
     ] {
-        let mut told = view(status, outcome, yes);
-        told.facts.moved = moved_at.map(|at| Moved { at, outcome });
-        told.facts.ended = ended;
-        let proposal = proposal_of(&told, 9, as_of);
+        let mut reported = view(status, outcome, yes);
+        reported.facts.moved = moved_at.map(|at| Moved { at, outcome });
+        reported.facts.ended = ended;
+        let proposal = proposal_of(&reported, 9, as_of);
         let found = folkmoot_plan::assess(&proposal, as_of);
         assert_eq!(
             (found.status, found.outcome),
@@ -122,11 +122,11 @@ fn a_status_survives_the_way_into_planning() {
 
 #[test]
 fn a_mirror_is_over_when_it_is_rolled_up() {
-    let mut told = view(Status::Passed, Outcome::Passed, 2);
-    told.translation = Some(Translation::default());
-    told.facts.later.clear();
-    told.facts.is_mirror = true;
-    told.origin = Origin::Mirror {
+    let mut reported = view(Status::Passed, Outcome::Passed, 2);
+    reported.translation = Some(Translation::default());
+    reported.facts.later.clear();
+    reported.facts.is_mirror = true;
+    reported.origin = Origin::Mirror {
         group: "above".to_owned(),
         proposal: ProposalId(9),
         version: 1,
@@ -135,17 +135,17 @@ fn a_mirror_is_over_when_it_is_rolled_up() {
         fallback: false,
     };
     for (as_of, ripe) in [(DEADLINE, true), (9_000, true)] {
-        let proposal = proposal_of(&told, 9, as_of);
+        let proposal = proposal_of(&reported, 9, as_of);
         let found = folkmoot_plan::assess(&proposal, as_of);
         assert_eq!((found.status, found.ripe), (Status::Passed, ripe));
         assert!(!is_over(&proposal, as_of));
     }
-    told.roll_up = Some(RollUpView {
+    reported.roll_up = Some(RollUpView {
         ballot: UpstreamBallot::Signal(Signal::Yes),
         verdict: Verdict::Counted,
         at: DEADLINE,
         height: Height(9),
         by_group_account: true,
     });
-    assert!(is_over(&proposal_of(&told, 9, DEADLINE), DEADLINE));
+    assert!(is_over(&proposal_of(&reported, 9, DEADLINE), DEADLINE));
 }

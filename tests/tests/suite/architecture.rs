@@ -170,7 +170,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-plan",
             "folkmoot-presets",
             "folkmoot-rules",
-            "folkmoot-store",
+            "folkmoot-protocol",
             "folkmoot-api",
         ],
     ),

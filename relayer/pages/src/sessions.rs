@@ -1,6 +1,8 @@
 //! Sign-ins, which survive a restart. The database has only a hash of each cookie.
 
+use std::collections::HashMap;
 use std::hash::{BuildHasher, RandomState};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use folkmoot_hub::Claims;
 use folkmoot_rules::Seconds;
@@ -19,10 +21,11 @@ const MAX_SESSIONS: i64 = 16_384;
 
 /// If kind `?1` has more than `?2` sessions, deletes the oldest session of the client that has the most.
 const EVICT: &str = "DELETE FROM sessions WHERE (SELECT count(*) FROM sessions WHERE is_account = ?1) > ?2 AND rowid = \
-    (SELECT min(rowid) FROM sessions WHERE is_account = ?1 GROUP BY client ORDER BY count(*) DESC, min(rowid) LIMIT 1)";
+    (SELECT min(rowid) FROM sessions WHERE is_account = ?1 GROUP BY client ORDER BY count(*) DESC, min(rowid) LIMIT 1) \
+    RETURNING id";
 
 /// Who has signed in. It is stored as JSON.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Session {
     Wallet(String),
@@ -33,8 +36,11 @@ pub(crate) enum Session {
     },
 }
 
+/// Lookups only read memory, so strangers' cookies can't keep the database busy.
 pub(crate) struct Sessions {
     db: SqlitePool,
+    /// The rows of the table by their id, each with the time at which it started.
+    live: Mutex<HashMap<String, (u64, Session)>>,
     /// Hashes client addresses with a random key, so that they can't be recovered from the database.
     client_hasher: RandomState,
 }
@@ -43,12 +49,30 @@ fn id_of(token: &str) -> String {
     hex::encode(Sha256::digest(token))
 }
 
+/// A session from the future also counts as expired, in case the clock was set back.
+fn is_current(started_at: u64, now: u64) -> bool {
+    now.abs_diff(started_at) < SESSION_LIFETIME.0
+}
+
 impl Sessions {
-    pub(crate) fn new(db: SqlitePool) -> Self {
-        Self {
+    pub(crate) async fn load(db: SqlitePool) -> Result<Self, sqlx::Error> {
+        let rows: Vec<(String, i64, String)> =
+            sqlx::query_as("SELECT id, started_at, body FROM sessions")
+                .fetch_all(&db)
+                .await?;
+        let live = rows.into_iter().filter_map(|(id, started_at, body)| {
+            let session = serde_json::from_str(&body).ok()?;
+            Some((id, (started_at.cast_unsigned(), session)))
+        });
+        Ok(Self {
             db,
+            live: Mutex::new(live.collect()),
             client_hasher: RandomState::new(),
-        }
+        })
+    }
+
+    fn live(&self) -> MutexGuard<'_, HashMap<String, (u64, Session)>> {
+        self.live.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Starts a session, and returns the token for its cookie.
@@ -58,46 +82,52 @@ impl Sessions {
         from: ClientAddr,
         now: u64,
     ) -> Result<String, Refusal> {
-        self.prune(now).await?;
         let (token, is_account) = (random_token(), matches!(session, Session::Account { .. }));
+        let mut transaction = self.db.begin().await?;
         sqlx::query("INSERT INTO sessions (id, is_account, body, client, started_at) VALUES (?, ?, ?, ?, ?)")
             .bind(id_of(&token))
             .bind(is_account)
             .bind(serde_json::json!(session).to_string())
             .bind(self.client_hasher.hash_one(from).cast_signed())
             .bind(now.cast_signed())
-            .execute(&self.db)
+            .execute(&mut *transaction)
             .await?;
-        let evict = sqlx::query(EVICT).bind(is_account).bind(MAX_SESSIONS);
-        evict.execute(&self.db).await?;
+        let evicted: Option<String> = sqlx::query_scalar(EVICT)
+            .bind(is_account)
+            .bind(MAX_SESSIONS)
+            .fetch_optional(&mut *transaction)
+            .await?;
+        transaction.commit().await?;
+        let mut live = self.live();
+        if let Some(id) = evicted {
+            live.remove(&id);
+        }
+        live.insert(id_of(&token), (now, session));
         Ok(token)
     }
 
-    pub(crate) async fn get(&self, token: &str, now: u64) -> Result<Option<Session>, Refusal> {
-        if token.is_empty() {
-            return Ok(None);
-        }
-        let body: Option<String> = sqlx::query_scalar(
-            "SELECT body FROM sessions WHERE id = ? AND abs(? - started_at) < ?",
-        )
-        .bind(id_of(token))
-        .bind(now.cast_signed())
-        .bind(SESSION_LIFETIME.0.cast_signed())
-        .fetch_optional(&self.db)
-        .await?;
-        Ok(body.and_then(|body| serde_json::from_str(&body).ok()))
+    pub(crate) fn get(&self, token: &str, now: u64) -> Option<Session> {
+        let live = self.live();
+        let (started_at, session) = live.get(&id_of(token))?;
+        is_current(*started_at, now).then(|| session.clone())
     }
 
-    pub(crate) async fn end(&self, token: &str) -> Result<(), Refusal> {
-        if !token.is_empty() {
-            let delete = sqlx::query("DELETE FROM sessions WHERE id = ?").bind(id_of(token));
-            delete.execute(&self.db).await?;
+    /// Ends a session at once. If the database fails, a restart within the session's lifetime would revive it.
+    pub(crate) async fn end(&self, token: &str) {
+        let id = id_of(token);
+        if self.live().remove(&id).is_none() {
+            return;
         }
-        Ok(())
+        let delete = sqlx::query("DELETE FROM sessions WHERE id = ?").bind(id);
+        if let Err(error) = delete.execute(&self.db).await {
+            tracing::warn!(%error, "an ended session could not be deleted");
+        }
     }
 
-    /// Deletes expired sessions. A session from the future also expires, in case the clock was set back.
+    /// Deletes expired sessions.
     pub(crate) async fn prune(&self, now: u64) -> Result<(), Refusal> {
+        self.live()
+            .retain(|_, (started_at, _)| is_current(*started_at, now));
         sqlx::query("DELETE FROM sessions WHERE abs(? - started_at) >= ?")
             .bind(now.cast_signed())
             .bind(SESSION_LIFETIME.0.cast_signed())
@@ -113,12 +143,32 @@ mod tests {
 
     use super::*;
 
-    #[tokio::test]
-    async fn a_flood_evicts_only_its_own_sessions() {
+    async fn database() -> SqlitePool {
         let options = SqlitePoolOptions::new().max_connections(1);
         let db = options.connect("sqlite::memory:").await.unwrap();
         sqlx::migrate!().run(&db).await.unwrap();
-        let sessions = Sessions::new(db.clone());
+        db
+    }
+
+    #[tokio::test]
+    async fn reading_and_ending_a_session_work_without_the_database() {
+        let db = database().await;
+        let sessions = Sessions::load(db.clone()).await.unwrap();
+        let session = Session::Wallet("wallet".to_owned());
+        let token = sessions
+            .begin(session, ClientAddr(None), 1_000)
+            .await
+            .unwrap();
+        db.close().await;
+        assert!(sessions.get(&token, 1_000).is_some());
+        sessions.end(&token).await;
+        assert!(sessions.get(&token, 1_000).is_none());
+    }
+
+    #[tokio::test]
+    async fn a_flood_evicts_only_its_own_sessions() {
+        let db = database().await;
+        let sessions = Sessions::load(db.clone()).await.unwrap();
         let begin = async |last: u8| {
             let from = ClientAddr(Some([10, 0, 0, last].into()));
             let session = Session::Wallet("wallet".to_owned());
@@ -131,8 +181,7 @@ mod tests {
         flood.execute(&db).await.unwrap();
         let newcomer = begin(3).await;
         for (token, is_kept) in [(member, true), (flooder, false), (newcomer, true)] {
-            let session = sessions.get(&token, 1_000).await.unwrap();
-            assert_eq!(session.is_some(), is_kept);
+            assert_eq!(sessions.get(&token, 1_000).is_some(), is_kept);
         }
     }
 }

@@ -128,7 +128,9 @@ impl Pages {
         tokio::spawn(anchor_older_posts(db.0.clone(), model.clone()));
         Ok(Self(Arc::new(Site {
             restores: restores.map_err(DatabaseError::at(&settings.talk))?,
-            sessions: Sessions::new(db.0.clone()),
+            sessions: Sessions::load(db.0.clone())
+                .await
+                .map_err(DatabaseError::at(&settings.talk))?,
             db,
             streams: StreamLimits::new(settings.max_streams),
             renderer: Renderer::new(),

@@ -35,7 +35,7 @@ pub struct Upload(pub usize);
 
 impl Upload {
     /// Decides from the headers, before the body is read, so that non-members keep the ordinary limit.
-    pub(crate) async fn of(pages: &Pages, head: &Parts) -> Option<Self> {
+    pub(crate) fn of(pages: &Pages, head: &Parts) -> Option<Self> {
         let path = head
             .uri
             .path()
@@ -45,7 +45,7 @@ impl Upload {
             .filter(|_| head.method == Method::POST)?
             .split_once("/proposals/")?;
         let mut req = RequestContext::new(pages, head);
-        req.load_session().await;
+        req.load_session();
         req.model.group(group)?.state.seats.of(req.signed_in()?)?;
         usize::try_from(MAX_FILE + FORM_OVERHEAD).ok().map(Self)
     }

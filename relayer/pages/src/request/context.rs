@@ -112,13 +112,8 @@ impl RequestContext {
     }
 
     /// Looks up the session cookie. If the database fails, the visitor counts as signed out, so public pages still work.
-    pub(crate) async fn load_session(&mut self) {
-        let found = self
-            .site
-            .sessions
-            .get(self.cookie("session"), self.clock())
-            .await;
-        self.session = found.unwrap_or_default();
+    pub(crate) fn load_session(&mut self) {
+        self.session = self.site.sessions.get(self.cookie("session"), self.clock());
     }
 
     /// Returns the path and query of this request.

@@ -111,7 +111,7 @@ pub(crate) async fn choose_wallet(req: &RequestContext) -> Reply {
 
 /// Ends the session, and remembers another wallet. An empty `wallet` means none.
 async fn switch(req: &RequestContext, wallet: String) -> Reply {
-    req.site.sessions.end(req.cookie("session")).await?;
+    req.site.sessions.end(req.cookie("session")).await;
     let unsynced = if req.form_value(UNSYNCED).is_empty() {
         ""
     } else {

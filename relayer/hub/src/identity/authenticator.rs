@@ -185,7 +185,11 @@ impl Authenticator {
 
     /// Returns the time at which a challenge was issued, if it is still valid.
     async fn check_nonce(&self, nonce: &str) -> Result<u64, Refusal> {
-        let issued = self.sessions.key.verify_nonce(nonce).await?;
+        let issued = self
+            .sessions
+            .key
+            .verify_nonce(nonce, self.clock.now())
+            .await?;
         let issued = issued.filter(|issued| self.clock.now() < issued + CHALLENGE_SECS);
         issued.ok_or_else(|| {
             Rule::SignedOut.because(format!(

@@ -109,11 +109,12 @@ impl Sessions {
         let (id, generation) = (&claims.sid, claims.generation.ok_or_else(invalid_token)?);
         let tokens = self.issue(id, &claims.sub, generation + 1, now).await?;
         let advance = sqlx::query(
-            "UPDATE sessions SET generation = generation + 1, expires = $1 WHERE id = $2 AND generation = $3",
+            "UPDATE sessions SET generation = generation + 1, expires = $1 WHERE id = $2 AND generation = $3 AND wallet = $4",
         )
         .bind((now + REFRESH_TOKEN_SECS).cast_signed())
         .bind(id.clone())
-        .bind(generation);
+        .bind(generation)
+        .bind(claims.sub.clone());
         if self.write(advance).await? {
             return Ok(tokens);
         }
@@ -154,7 +155,7 @@ impl Sessions {
 
     /// Returns the claims of an unexpired token, even if its session was revoked.
     pub async fn claims(&self, token: &str, now: u64) -> Result<TokenClaims, Refusal> {
-        let claims = self.key.verify_token::<TokenClaims>(token).await?;
+        let claims = self.key.verify_token::<TokenClaims>(token, now).await?;
         claims
             .filter(|claims| now < claims.exp)
             .ok_or_else(invalid_token)
@@ -178,9 +179,10 @@ impl Sessions {
             return Err(invalid_token());
         }
         let cooperative: Option<String> = sqlx::query_scalar(
-            "SELECT cooperative FROM sessions WHERE id = $1 AND generation IS NOT NULL",
+            "SELECT cooperative FROM sessions WHERE id = $1 AND wallet = $2 AND generation IS NOT NULL",
         )
         .bind(claims.sid.clone())
+        .bind(claims.sub.clone())
         .fetch_optional(self.database.read_pool(Service::Identity))
         .await
         .map_err(DatabaseError::from)?;

@@ -58,14 +58,15 @@ impl SigningKey {
         Ok(())
     }
 
-    /// Returns the public key of this or another process.
-    async fn public_key(&self, id: i64) -> Result<Option<Vec<u8>>, Refusal> {
+    /// Returns the public key of this process, or the unexpired key of another.
+    async fn public_key(&self, id: i64, now: u64) -> Result<Option<Vec<u8>>, Refusal> {
         if id == self.id {
             return Ok(Some(self.pair()?.public_key().as_ref().to_vec()));
         }
         let stored: Option<String> =
-            sqlx::query_scalar("SELECT public_key FROM public_keys WHERE id = $1")
+            sqlx::query_scalar("SELECT public_key FROM public_keys WHERE id = $1 AND expires > $2")
                 .bind(id)
+                .bind(now.cast_signed())
                 .fetch_optional(self.database.read_pool(Service::Identity))
                 .await
                 .map_err(DatabaseError::from)?;
@@ -82,7 +83,7 @@ impl SigningKey {
     }
 
     /// Returns the time at which a nonce was created, if a process of this server created it.
-    pub async fn verify_nonce(&self, nonce: &str) -> Result<Option<u64>, Refusal> {
+    pub async fn verify_nonce(&self, nonce: &str, now: u64) -> Result<Option<u64>, Refusal> {
         let bytes = hex::decode(nonce).unwrap_or_default();
         let Some((payload, signature)) = bytes.split_at_checked(24) else {
             return Ok(None);
@@ -90,7 +91,7 @@ impl SigningKey {
         let &[time, id, _] = payload.as_chunks::<8>().0 else {
             return Ok(None);
         };
-        let key = self.public_key(i64::from_be_bytes(id)).await?;
+        let key = self.public_key(i64::from_be_bytes(id), now).await?;
         let is_valid = key.is_some_and(|key| {
             let key = UnparsedPublicKey::new(&ED25519, key);
             key.verify(payload, signature).is_ok()
@@ -113,12 +114,13 @@ impl SigningKey {
     pub async fn verify_token<T: DeserializeOwned>(
         &self,
         token: &str,
+        now: u64,
     ) -> Result<Option<T>, Refusal> {
         let header = jsonwebtoken::decode_header(token).ok();
         let Some(id) = header.and_then(|header| header.kid?.parse::<i64>().ok()) else {
             return Ok(None);
         };
-        let Some(key) = self.public_key(id).await? else {
+        let Some(key) = self.public_key(id, now).await? else {
             return Ok(None);
         };
         let mut validation = Validation::new(Algorithm::EdDSA);

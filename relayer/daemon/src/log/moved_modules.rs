@@ -47,6 +47,40 @@ const MOVED: &[(&str, &str)] = &[
     ("relay::worker", "folkmoot_engine::scheduler"),
 ];
 
+/// The same for the other crates, with both paths in full.
+const MOVED_ELSEWHERE: &[(&str, &str)] = &[
+    ("folkmoot_chain::nodes", "folkmoot_chain::rpc::failover"),
+    (
+        "folkmoot_chain::wake",
+        "folkmoot_chain::blocks::subscription",
+    ),
+    (
+        "folkmoot_chain::writer::delivery",
+        "folkmoot_chain::writer::broadcast_retry",
+    ),
+    ("folkmoot_hub::clerk", "folkmoot_hub::disputes"),
+    ("folkmoot_hub::clerk", "folkmoot_hub::reconciler"),
+    (
+        "folkmoot_hub::federation::importing",
+        "folkmoot_hub::federation::client",
+    ),
+    ("folkmoot_hub::keys", "folkmoot_hub::identity::member_keys"),
+    (
+        "folkmoot_journal::follower::balancing",
+        "folkmoot_journal::follower::reconcile",
+    ),
+    (
+        "folkmoot_journal::follower::blocks",
+        "folkmoot_journal::follower::rollback",
+    ),
+    ("folkmoot_journal::reading", "folkmoot_journal::reader"),
+    ("folkmoot_pages::talk::store", "folkmoot_pages::database"),
+    (
+        "folkmoot_pages::told::mail",
+        "folkmoot_pages::notifications::smtp",
+    ),
+];
+
 /// Repeats each directive of a filter for the moved modules that it used to cover.
 pub(super) fn with_moved_modules(filter: &str) -> String {
     let mut directives: Vec<_> = filter.split(',').map(split_target).collect();
@@ -74,7 +108,10 @@ fn new_paths(target: &str) -> Vec<&'static str> {
         return vec![ENGINE];
     }
     let Some(module) = target.strip_prefix("folkmoot_daemon::") else {
-        return Vec::new();
+        let covered = MOVED_ELSEWHERE
+            .iter()
+            .filter(|(old, new)| old.starts_with(target) && !new.starts_with(target));
+        return covered.map(|(_, new)| *new).collect();
     };
     let covered = MOVED.iter().filter(|(old, _)| old.starts_with(module));
     covered.map(|(_, new)| *new).collect()
@@ -85,12 +122,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_directive_for_the_daemon_covers_the_engine() {
+    fn a_directive_covers_the_modules_that_moved() {
         for (filter, added) in [
             ("warn,folkmoot_daemon=debug", "folkmoot_engine=debug,"),
             ("folkmoot_daemon", "folkmoot_engine,"),
             ("folkmoot_daemon[duty]=info", "folkmoot_engine[duty]=info,"),
             ("folkmoot_daemon::peers=off", "folkmoot_engine::peers=off,"),
+            (
+                "folkmoot_pages::told=off",
+                "folkmoot_pages::notifications::smtp=off,",
+            ),
             ("warn,folkmoot=info,folkmoot_hub=debug", ""),
             ("", ""),
         ] {

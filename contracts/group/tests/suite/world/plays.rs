@@ -9,6 +9,8 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::str::FromStr;
+use std::sync::Mutex;
+use std::thread;
 
 use proptest::strategy::Strategy;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestError, TestRng, TestRunner};
@@ -49,10 +51,10 @@ impl Plays {
 
     /// Runs the scenarios and prints the event counts, even if one fails.
     #[track_caller]
-    pub fn play<S: Strategy, K: Ord + Debug>(
+    pub fn play<S: Strategy<Value: Send>, K: Ord + Debug + Send>(
         &self,
         story: &S,
-        live: impl Fn(S::Value) -> Tale<K>,
+        live: impl Fn(S::Value) -> Tale<K> + Sync,
     ) -> Tale<K> {
         let mut seed = [0; 32];
         seed[..8].copy_from_slice(&self.seed.to_le_bytes());
@@ -61,7 +63,11 @@ impl Plays {
             max_shrink_iters: self.shrinks,
             ..Config::default()
         };
-        let (tale, result) = play(&seed, config, story, live);
+        // Shrinking is sequential, so a failure plays the scenarios again on this thread.
+        let (tale, result) = match play_in_parallel(&seed, config.clone(), story, &live) {
+            Some(tale) => (tale, Ok(())),
+            None => play(&seed, config, story, live),
+        };
         println!("{tale:#?}");
         if let Err(failure) = result {
             panic!("seed {}: {failure}", self.seed);
@@ -90,6 +96,36 @@ pub fn play<S: Strategy, K: Ord>(
         Ok::<(), TestCaseError>(())
     });
     (tale.into_inner(), result)
+}
+
+/// Runs the same scenarios as [`play`] on all cores. Returns `None` if one fails.
+fn play_in_parallel<S: Strategy<Value: Send>, K: Ord + Send>(
+    seed: &[u8; 32],
+    config: Config,
+    story: &S,
+    live: &(impl Fn(S::Value) -> Tale<K> + Sync),
+) -> Option<Tale<K>> {
+    let queue = Mutex::new(Vec::new());
+    let (mut total, drawn) = play(seed, config, story, |scenario| {
+        queue.lock().unwrap().push(scenario);
+        Tale::new()
+    });
+    drawn.ok()?;
+    let work = || {
+        let scenarios = std::iter::from_fn(|| queue.lock().unwrap().pop());
+        scenarios.flat_map(live).collect::<Vec<_>>()
+    };
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    let results: Vec<_> = thread::scope(|scope| {
+        let workers: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
+        workers.into_iter().map(|worker| worker.join()).collect()
+    });
+    for counts in results {
+        for (event, count) in counts.ok()? {
+            *total.entry(event).or_default() += count;
+        }
+    }
+    Some(total)
 }
 
 fn from_env<T: FromStr>(name: &str, otherwise: T) -> T {

@@ -58,6 +58,7 @@ async fn a_sign_in_survives_a_restart_and_still_ends_after_an_hour() {
     club.world.clock.advance(Duration::from_secs(1));
     assert!(!is_signed_in(&club, &cookies).await);
     sign_in(&club).await;
+    club.relay.pages().unwrap().prune_sessions().await;
     assert_eq!(stored(&club).await.len(), 1, "the expired row is deleted");
 }
 

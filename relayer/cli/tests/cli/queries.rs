@@ -43,7 +43,7 @@ fn club(net: Net) {
     ]);
     net.json(0, &["vote", &group, "1", "yes"]);
     assert_has(
-        &local(&["inbox", "--as", &ann]),
+        &local(&["inbox", "--key", &ann]),
         &["Vote: #1 Lamp", "in Readers", " JST"],
     );
     assert_has(

@@ -20,6 +20,7 @@ pub struct ViewerArgs {
     /// Show what this key or wallet needs to do. Optional if you have only one key
     #[arg(
         long = "as",
+        alias = "key",
         env = KEY,
         value_name = "KEY|WALLET",
         hide_env_values = true

@@ -43,8 +43,8 @@ pub(super) async fn open_proposal<'h>(
     let step = Step {
         step: "proposed",
         told: format!(
-            "Joe asks the committee to pay a caterer. His proposal, \"{BBQ}\", is open for {}. The clubs have {} to \
-             vote, which leaves time for their results to reach the committee.",
+            "Joe asks the committee to pay a caterer. His proposal, \"{BBQ}\", is open for {}. Each club has {} to \
+             vote, and the rest is spare time in case a result is delayed.",
             days(JOINT),
             days(INTERNAL)
         ),
@@ -201,8 +201,8 @@ pub(super) async fn oem_decides(
     let step = Step {
         step: "decided",
         told: format!(
-            "After {}, voting closes in Outdoor Enthusiasts of Maine. {}. This club needs half of its members to \
-             vote and a simple majority, so it approves the proposal.",
+            "After {}, voting closes in Outdoor Enthusiasts of Maine. {}. Its rules need at least half of the \
+             members to vote, and more yes votes than no votes. The club approves the proposal.",
             days(INTERNAL),
             describe_tally(&view)
         ),

@@ -66,7 +66,7 @@ pub(super) async fn try_paying_twice(
         .await?;
     let step = Step {
         step: "paid_once",
-        told: "Joe tries to make the same payment again. Folkmoot refuses, because a proposal can only be paid once."
+        told: "Could the caterer be paid twice? Joe tries, and Folkmoot refuses: a proposal can only be paid once."
             .to_owned(),
         proposal: Some(joint.id),
         outcome: Some("refused".to_owned()),

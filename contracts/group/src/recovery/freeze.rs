@@ -9,10 +9,13 @@ use crate::seats::keys::SeatKeys;
 
 /// Whether this message is forbidden for a frozen seat.
 pub(crate) const fn blocks(msg: &ExecuteMsg) -> bool {
+    // Cancelling a pledge only protects the stake.
+    if let ExecuteMsg::Pledge { amount } = msg {
+        return !amount.amount.is_zero();
+    }
     matches!(
         msg,
         ExecuteMsg::TakeStake { .. }
-            | ExecuteMsg::Pledge { .. }
             | ExecuteMsg::SpendAllowance { .. }
             | ExecuteMsg::NamePayOut { .. }
             | ExecuteMsg::Leave {}

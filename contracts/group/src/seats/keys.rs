@@ -23,6 +23,8 @@ pub(crate) enum KeyChange {
     PayOut,
     Plan,
     Delegation,
+    /// The pledge in this denomination, until its cycle opens.
+    Pledge(String),
 }
 
 #[derive(Encode, Decode, Clone, Debug)]

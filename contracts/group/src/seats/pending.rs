@@ -3,17 +3,18 @@
 //! A wallet's changes end as soon as its removal is announced, and it can begin no new ones. Nothing therefore has to
 //! happen when the removal takes effect.
 
-use cosmwasm_std::{Env, MessageInfo, Response, StdResult, Storage};
+use cosmwasm_std::{Coin, Env, MessageInfo, Response, StdResult, Storage};
 
 use crate::error::{ContractError, RecoveryError};
-use crate::events::Event;
+use crate::events::{Event, TreasuryEvent};
 use crate::msg::SeatId;
 use crate::proposals::decision::moment;
 use crate::seats::delegations;
 use crate::seats::keys::{Begun, KeyChange, SeatKeys};
 use crate::seats::own_wallets::OwnWallets;
 use crate::seats::seat::Seat;
-use crate::treasury::payouts;
+use crate::treasury::clock::clock;
+use crate::treasury::{payouts, stakes};
 
 /// Records that the sender begins a change.
 ///
@@ -43,6 +44,7 @@ pub(crate) fn begin(
         let is_pending = match &begun.change {
             KeyChange::Offer(key) => own.offered(key).is_some(),
             KeyChange::Removal(key) => own.is_leaving(key),
+            KeyChange::Pledge(denom) => stakes::has_pledge(storage, id, denom).unwrap_or(true),
             _ => true,
         };
         is_pending && begun.change != change
@@ -58,7 +60,7 @@ pub(super) fn end_changes_of(
     env: &Env,
     (id, own): (SeatId, &mut OwnWallets),
     key: &str,
-) -> StdResult<Response> {
+) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
     let mut keys = SeatKeys::load(storage, now, id)?;
     let began = |change: KeyChange| keys.begun(&change).map(|begun| begun.by == key);
@@ -76,6 +78,19 @@ pub(super) fn end_changes_of(
             to: None,
             until: 0,
         });
+    }
+    for begun in &keys.begun {
+        if let KeyChange::Pledge(denom) = &begun.change
+            && begun.by == key
+            && stakes::has_pledge(storage, id, denom)?
+        {
+            let now = clock(storage, env)?;
+            response = response.add_event(TreasuryEvent::StakePledged {
+                seat: id,
+                cycle: stakes::pledge(storage, now, id, denom, 0)?,
+                amount: &Coin::new(0u128, denom),
+            });
+        }
     }
     if began(KeyChange::Plan) == Some(true) {
         keys.next_plan = None;

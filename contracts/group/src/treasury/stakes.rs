@@ -292,6 +292,12 @@ pub(crate) fn pledge(
     Ok(cycle)
 }
 
+/// Whether a seat has a pledge for the next cycle.
+pub(crate) fn has_pledge(storage: &dyn Storage, seat: SeatId, denom: &str) -> StdResult<bool> {
+    let next = ledger::reserved(storage, denom)?.next_cycle();
+    Ok(load(storage, seat, denom)?.contribution(next) > 0)
+}
+
 /// Checks that a cycle can open now, and returns the denomination's reserves.
 pub(crate) fn may_open(
     storage: &dyn Storage,

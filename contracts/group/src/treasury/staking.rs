@@ -15,7 +15,9 @@ use crate::msg::{ExecuteMsg, ProposalId, SeatId};
 use crate::permission::Caller;
 use crate::proposals::book;
 use crate::proposals::decision::moment;
+use crate::seats::keys::KeyChange;
 use crate::seats::live::live;
+use crate::seats::pending;
 use crate::seats::registry;
 use crate::seats::seat::Seat;
 use crate::seats::weights;
@@ -124,7 +126,7 @@ pub fn take_stake(
 /// Message: sets how much of the sender's free stake goes into the next cycle. Zero cancels the pledge.
 ///
 /// # Errors
-/// The free stake is too small.
+/// The free stake is too small, or the sender's removal is announced.
 #[inline(never)]
 pub fn pledge(
     deps: DepsMut,
@@ -133,13 +135,17 @@ pub fn pledge(
     caller: Caller,
     amount: &Coin,
 ) -> Result<Response, ContractError> {
-    let (id, _) = caller.seat(info)?;
+    let (id, seat) = caller.seat(info)?;
     let pledged = match amount.amount.is_zero() {
         true => 0,
         false => ledger::amount_of(amount)?,
     };
     let now = clock(deps.storage, env)?;
     let cycle = stakes::pledge(deps.storage, now, id, &amount.denom, pledged)?;
+    if pledged > 0 {
+        let change = KeyChange::Pledge(amount.denom.clone());
+        pending::begin(deps.storage, env, info, (id, &seat), change)?;
+    }
     Ok(Response::new().add_event(TreasuryEvent::StakePledged {
         seat: id,
         cycle,

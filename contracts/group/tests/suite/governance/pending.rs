@@ -39,6 +39,7 @@ fn everything_that_a_removed_wallet_began_ends() {
     stolen.sends(group, &plan(&[], Some(thief))).ok();
     stolen.sends(group, &remove(tablet)).ok();
     stolen.delegates(group, ben);
+    stolen.pledges(group, 10_000).ok();
     assert!(matches!(
         keys(group).unwrap().pending[..],
         [
@@ -49,6 +50,7 @@ fn everything_that_a_removed_wallet_began_ends() {
     ));
     ann.sends(group, &remove(stolen)).ok();
     thief.confirms(group, 1).refused("has not offered");
+    assert_eq!(group.free_and_pledged(1), (10_000, 0));
     world.advance(WEEK);
     assert_eq!(group.seat(1).holder, ann.seat_with(&[tablet]).holder);
     assert_eq!(group.delegations(), []);
@@ -79,6 +81,8 @@ fn a_wallet_can_begin_nothing_during_its_notice() {
     ] {
         stolen.sends(group, &msg).refused("is being removed");
     }
+    ann.stakes(world, group, 10_000);
+    stolen.pledges(group, 1).refused("is being removed");
 }
 
 #[test]
@@ -88,11 +92,15 @@ fn what_other_wallets_began_goes_on() {
     ann.sends(group, &add(&laptop)).ok();
     ann.names_pay_out(group, &laptop.address).ok();
     ann.delegates(group, ben);
+    ann.stakes(world, group, 10_000);
+    stolen.pledges(group, 10_000).ok();
+    ann.pledges(group, 6_000).ok();
     ann.sends(group, &remove(stolen)).ok();
     laptop.confirms(group, 1).ok();
     world.advance(WEEK);
     assert_eq!(group.pay_out(1).address, Some(laptop.address.to_string()));
     assert_eq!(group.delegations(), [(1, 2)]);
+    assert_eq!(group.free_and_pledged(1), (10_000, 6_000));
 }
 
 #[test]

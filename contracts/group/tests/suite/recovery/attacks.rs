@@ -57,6 +57,16 @@ fn a_thief_who_contests_gains_nothing() {
 }
 
 #[test]
+fn a_frozen_seat_can_cancel_its_pledge() {
+    let club = Club::new();
+    let (group, old) = (&club.group, &club.old);
+    old.pledges(group, 4_000).ok();
+    club.decides(vec![recover(&club.new)]);
+    old.pledges(group, 0).ok();
+    assert_eq!(group.free_and_pledged(ANN), (4_000, 0));
+}
+
+#[test]
 fn a_pay_out_address_that_a_thief_put_in_force_ends_with_the_recovery() {
     let club = Club::new();
     club.old.names_pay_out(&club.group, &club.old.address).ok();

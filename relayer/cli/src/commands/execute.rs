@@ -1,7 +1,8 @@
 //! `folkmoot execute`: the steps that anyone can take, so that a group never depends on a relayer.
 
 use clap::Args;
-use folkmoot_api::msg::{ExecuteMsg, ProposalId, ProposalView, SeatId};
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{ExecuteMsg, LinkState, ProposalId, ProposalView, SeatId, UplinkView};
 use folkmoot_chain::Node;
 use folkmoot_daemon::relay::proposal_of;
 use folkmoot_plan::{Kind, due};
@@ -79,6 +80,8 @@ struct StepReport {
     #[serde(skip)]
     actions: Vec<String>,
     #[serde(skip)]
+    pending_joins: Vec<UplinkView>,
+    #[serde(skip)]
     now: u64,
 }
 
@@ -118,7 +121,7 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
     };
     let mut called = NameCache::for_actions(&reader, &actions).await;
     called.read_groups(&reader, &view.origin).await;
-    let actions = actions
+    let described = actions
         .iter()
         .map(|one| called.action(&args.group, one))
         .collect();
@@ -134,7 +137,8 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
         proposal: reader.proposal(proposal).await?,
         transaction: Transaction::from(&sent),
         attention: attention(sent.events(), &args.group),
-        actions,
+        actions: described,
+        pending_joins: pending_joins(&reader, &actions).await?,
         now: reader.now().await?,
         group: args.group.clone(),
     };
@@ -153,6 +157,37 @@ impl StepReport {
         let mut attention = self.attention.iter();
         attention.any(|attention| attention.what == "execution_failed")
     }
+
+    /// Explains that the group isn't a member of a joint group yet, and how it becomes one.
+    fn describe_pending_join(&self, link: &UplinkView) -> String {
+        format!(
+            "The group has applied to join {}, but is not a member yet.\n\
+             Next, the joint group must vote to admit it, with a lead time of {}. To propose that, one of its members \
+             runs `folkmoot propose` with `--admit NAME=group:{}@LEAD-TIME`.",
+            self.named.address(&link.group),
+            link.lead_time,
+            self.group
+        )
+    }
+}
+
+/// Returns the links to the joint groups that `actions` join and that haven't admitted this group yet.
+async fn pending_joins(
+    reader: &Reader<'_>,
+    actions: &[Action],
+) -> Result<Vec<UplinkView>, CliError> {
+    let mut joined = Vec::new();
+    for action in actions {
+        if let Action::Join { group, .. } = action {
+            joined.push(group);
+        }
+    }
+    if joined.is_empty() {
+        return Ok(Vec::new());
+    }
+    let mut links = reader.uplinks().await?;
+    links.retain(|link| link.state == LinkState::Offered && joined.contains(&&link.group));
+    Ok(links)
 }
 
 /// Builds the error for a proposal under review. The contract's error gives only the review's end time, which may have
@@ -275,6 +310,8 @@ impl Report for StepReport {
             lines.push(format!("  {}", display::status(&self.proposal, self.now)));
             let up = display::describe_roll_up(&self.named, &self.proposal, self.now);
             lines.extend(up.map(|up| format!("  {up}")));
+            let pending = self.pending_joins.iter();
+            lines.extend(pending.map(|link| self.describe_pending_join(link)));
         }
         if !(dry && self.failed()) {
             lines.push(self.transaction.words());

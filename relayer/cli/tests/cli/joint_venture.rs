@@ -1,15 +1,15 @@
 //! Two groups run a joint venture from the command line alone, without a relayer.
 
-use super::harness::{Net, on_both_chains};
+use super::harness::{Net, assert_has, on_both_chains};
 
-/// Opens a proposal, has every member vote yes, and executes it.
-fn decide(net: &Net, group: &str, members: &[usize], arguments: &[&str]) {
+/// Opens a proposal, has every member vote yes, and executes it. Returns the output of `execute`.
+fn decide(net: &Net, group: &str, members: &[usize], arguments: &[&str]) -> String {
     let opened = net.json(members[0], arguments);
     let number = opened["proposal"].to_string();
     for member in members {
         net.json(*member, &["vote", group, &number, "yes"]);
     }
-    net.json(members[0], &["execute", group, &number]);
+    net.text(members[0], &["execute", group, &number])
 }
 
 on_both_chains! {
@@ -46,12 +46,9 @@ fn by_hand(net: Net) {
     );
     let committee = net.create_group("Committee", &seats, &["--preset", "equal-partners"]);
 
-    decide(
-        &net,
-        &swim,
-        &[0, 1],
-        &["join", &swim, &committee, "--lead-time", "3d"],
-    );
+    let join = ["join", &swim, &committee, "--lead-time", "3d"];
+    let joined = decide(&net, &swim, &[0, 1], &join);
+    assert!(!joined.contains("not a member yet"), "{joined}");
     let shown = net.text(0, &["group", "show", &committee]);
     assert!(
         shown.contains("1 OEM: ") && shown.contains("; waiting for that group to join"),
@@ -184,5 +181,14 @@ fn by_hand(net: Net) {
     assert!(
         shown.contains("2 Swim Buddies: ") && shown.contains("; left on "),
         "{shown}"
+    );
+
+    // The committee no longer has a seat for Swim Buddies, so joining again is only an application.
+    assert_has(
+        &decide(&net, &swim, &[0, 1], &join),
+        &[
+            &format!("applied to join “Committee” ({committee}), but is not a member yet."),
+            &format!("--admit NAME=group:{swim}@LEAD-TIME"),
+        ],
     );
 }

@@ -61,7 +61,7 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
             sign,
         } => {
             existing(&sign.signer.keys.home)?;
-            treasury::donate(group, &amount, &sign, output).await
+            treasury::donate(group, &amount, treasury::Source::Issued, &sign, output).await
         }
         Command::SetupLink { home } => {
             let home = existing(&home)?;

@@ -73,6 +73,16 @@ struct DonationReport {
     amount: Vec<Coin>,
     #[serde(flatten)]
     transaction: Transaction,
+    #[serde(skip)]
+    source: Source,
+}
+
+/// Where a contribution comes from. The transaction is the same for both, and only the wording differs.
+#[derive(Debug, Clone, Copy)]
+pub enum Source {
+    Donated,
+    /// Issued by a site's operator, for example as an opening balance.
+    Issued,
 }
 
 pub async fn run(args: TreasuryArgs, output: &mut Output) -> Result<(), CliError> {
@@ -90,7 +100,7 @@ pub async fn run(args: TreasuryArgs, output: &mut Output) -> Result<(), CliError
             group,
             amount,
             sign,
-        } => donate(group, &amount, &sign, output).await,
+        } => donate(group, &amount, Source::Donated, &sign, output).await,
         Command::Movements(args) => movements::run(args, output).await,
         Command::Dues(args) => dues::run(args, output).await,
         Command::Look(command) => queries::run(command, output).await,
@@ -98,17 +108,18 @@ pub async fn run(args: TreasuryArgs, output: &mut Output) -> Result<(), CliError
     }
 }
 
-/// Donates the signer's coins to a group's common fund.
+/// Sends the signer's coins to a group's common fund.
 pub async fn donate(
     group: String,
     amount: &str,
+    source: Source,
     sign: &SignArgs,
     output: &mut Output,
 ) -> Result<(), CliError> {
     let amount = parse::coins(amount)?;
     let session = Session::open(sign).await?;
     let name = Reader::new(&session.client, &group).group().await?.name;
-    output.tell(&contribute(&session, group, name, amount).await?)
+    output.tell(&contribute(&session, group, name, amount, source).await?)
 }
 
 async fn contribute(
@@ -116,6 +127,7 @@ async fn contribute(
     group: String,
     name: String,
     mut amount: Vec<Coin>,
+    source: Source,
 ) -> Result<DonationReport, CliError> {
     // The bank module requires coins to be sorted by denomination.
     amount.sort_by(|one, other| one.denom.cmp(&other.denom));
@@ -133,6 +145,7 @@ async fn contribute(
         name,
         amount,
         transaction: Transaction::from(&sent),
+        source,
     })
 }
 
@@ -148,7 +161,10 @@ impl Report for TreasuryReport {
 
 impl Report for DonationReport {
     fn words(&self) -> String {
-        let did = self.transaction.tense("would be donated", "were donated");
+        let did = match self.source {
+            Source::Donated => self.transaction.tense("would be donated", "were donated"),
+            Source::Issued => self.transaction.tense("would be issued", "were issued"),
+        };
         let (coins, name) = (display::coins(&self.amount), display::line(&self.name));
         format!(
             "{coins} {did} to the common fund of {name}.\n{}",

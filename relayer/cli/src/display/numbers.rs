@@ -70,7 +70,7 @@ pub fn sums(sums: &[TreasurySum]) -> Vec<String> {
             let amount = |part: &Coin| locale().amount(part.amount, &part.denom);
             let [common, given, paid] = [&sum.common_fund, &sum.given, &sum.paid].map(amount);
             let mut line = format!(
-                "{common} {denom} in the common fund; {given} donated and {paid} paid so far"
+                "{common} {denom} in the common fund; {given} donated or issued, and {paid} paid so far"
             );
             for (part, what) in [
                 (&sum.free_stakes, "free stakes"),

@@ -315,7 +315,8 @@ fn commands_use_the_currency_of_their_site() {
     let setting = r#"denominations = ["ustake:2:EUR"]"#;
     std::fs::write(site.home().join("relay.toml"), setting).unwrap();
     let group = club(&site, "Bread", &["ann"], &[Voter::new(1)]);
-    site.text(&["site", "issue", &group, "12,50EUR"]);
+    let issued = site.text(&["site", "issue", &group, "12,50EUR"]);
+    assert_has(&issued, &["were issued to the common fund of Bread."]);
     assert_eq!(site.funds(&group), "1250");
     assert_has(&site.text(&["treasury", "show", &group]), &["12.50 EUR"]);
 }

@@ -100,7 +100,7 @@ fn from_stake_to_payment(net: Net) {
     );
     let shown = net.text(0, &["treasury", "show", group]);
     for part in [
-        "70 ustake in the common fund; 70 donated and 20 paid",
+        "70 ustake in the common fund; 70 donated or issued, and 20 paid",
         "40 in funding cycle pools",
     ] {
         assert!(shown.contains(part), "{part}: {shown}");
